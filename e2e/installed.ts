@@ -56,7 +56,8 @@ export class Installed {
   #options(env: Record<string, string>) {
     return {
       cwd: this.folder,
-      env: { ...process.env, BROWSER: 'none', ...env },
+      // Playwright sets FORCE_COLOR, of which Node warns whoever has set NO_COLOR.
+      env: { ...process.env, FORCE_COLOR: undefined, BROWSER: 'none', ...env },
       shell: IS_WINDOWS,
     };
   }
