@@ -1,5 +1,5 @@
 import { ArrowLeft, ArrowRight, MonitorOff } from 'lucide-react';
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { type FromAfar, pressedAfar } from '../../../store/commands/ofStage';
 import { notesAt, questionsAfter } from '../../../store/page/asking';
 import type { Programme, ToldBeat } from '../../../store/page/inOrder';
@@ -127,7 +127,7 @@ function Now({ programme: { beats }, standing, isLost }: Omit<SpeakerProps, 'ask
 
 /** The keys that tell, wherever the focus is: a clicker may be heard by this window or by the other. */
 function useKeys(ask: Ask): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const does: FromAfar | null = pressedAfar(event);
       const isOnButton = event.key === ' ' && event.target instanceof HTMLButtonElement;
