@@ -1,9 +1,9 @@
 import type { Address } from '../../base/address';
 import { Nodes } from '../../base/nodes.testkit';
 import { paxosPeerOf } from './bugLab';
-import type { Call } from './mailRoom';
 import type { Message } from './messages';
 import { type Peer, statusOf } from './peer';
+import type { Call } from './routing';
 import { DEFAULT_SETTINGS, type Settings } from './settings';
 
 /** Peers of the library, and nobody above them. */

@@ -3,8 +3,8 @@ import { among } from '../../base/nodes.testkit';
 import { formatBallot } from '../ballot';
 import { ballot } from '../ballot.testkit';
 import { timersOf } from '../basic/effects.testkit';
-import { multiPeer } from './mailRoom';
 import { Cluster, log, votes } from './multi.testkit';
+import { multiPeer } from './routing';
 import type { MultiServer } from './server';
 import {
   commandAt,

@@ -1,6 +1,6 @@
 import type { Effect } from '../../base/actor';
-import type { Address } from '../../base/address';
 import type { RoleState, RoleStep } from '../../base/stepper';
+import { type MailRoom, post } from '../mailRoom';
 import type { AcceptorEvent, AcceptorRole } from './acceptor';
 import type { CommanderEvent, CommanderRole, CommanderState } from './commander';
 import { type LeaderEvent, type LeaderRole, leaderRole } from './leader';
@@ -13,9 +13,6 @@ import type { ScoutEvent, ScoutRole, ScoutState } from './scout';
 import { blankAcceptor, type PmmcServer } from './server';
 import type { Settings } from './settings';
 
-type Effects = Effect<Message>[];
-export type Delivery = { readonly from: Address; readonly letter: Letter };
-
 export interface Roles {
   readonly replica: ReplicaRole;
   readonly leader: LeaderRole;
@@ -25,13 +22,9 @@ export interface Roles {
   readonly tenant: TenantRole;
 }
 
-/** A server on its way through one event: its roles, what it asks of the world, and the letters still to be handed over. */
-export interface Desk {
+export interface Desk extends MailRoom<PmmcServer, Letter, Message> {
   readonly roles: Roles;
   readonly settings: Settings;
-  server: PmmcServer;
-  readonly effects: Effects;
-  readonly letters: Delivery[];
 }
 
 /** Whoever is done is gone. False when the event was nothing to it. */
@@ -118,20 +111,15 @@ function adopt<C>(
   change: Partial<PmmcServer>,
 ): boolean {
   if (state !== before) desk.server = { ...desk.server, ...change };
-  for (const effect of effects) post(desk, effect);
+  for (const effect of effects) dispatch(desk, effect);
   return state !== before || effects.length > 0;
 }
 
 /** Orders and, unless they are to travel, messages to this server itself stay inside. */
-export function post(desk: Desk, effect: Effect<Letter>): void {
-  if (effect.type !== 'send') {
-    desk.effects.push(effect);
-    return;
-  }
+export function dispatch(desk: Desk, effect: Effect<Letter>): void {
   const { self } = desk.server;
-  const { message } = effect;
-  const to = effect.to === HERE ? self : effect.to;
-  if (isWord(message) || (to === self && desk.settings.toSelf === 'call'))
-    desk.letters.push({ from: self, letter: message });
-  else desk.effects.push({ type: 'send', to, message });
+  const addressed = effect.type === 'send' && effect.to === HERE ? { ...effect, to: self } : effect;
+  post(desk, addressed, (to, letter) =>
+    isWord(letter) || (to === self && desk.settings.toSelf === 'call') ? null : letter,
+  );
 }

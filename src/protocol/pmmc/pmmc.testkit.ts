@@ -5,8 +5,8 @@ import { formatBallot } from '../ballot';
 import type { Value } from '../value';
 import { PMMC_WRONG_RULES, wrongPmmcPeer } from './bugLab';
 import { writeReconfiguration } from './configuration';
-import type { Call } from './mailRoom';
 import type { Message, MessageKind } from './messages';
+import type { Call } from './routing';
 import type { PmmcServer } from './server';
 import { RETRY, type Settings } from './settings';
 

@@ -1,7 +1,7 @@
 import { explain } from '../../base/actor';
 import {
   type Desk,
-  post,
+  dispatch,
   runCommander,
   runLandlord,
   runLeader,
@@ -67,7 +67,7 @@ function report(desk: Desk): void {
   desk.server = { ...desk.server, reports: attempt + 1 };
   desk.effects.push(explain('replica.report', { slotOut }));
   const message: Message = { protocol: 'pmmc', kind: 'progress', slotOut, attempt };
-  for (const to of desk.server.servers) post(desk, { type: 'send', to, message });
+  for (const to of desk.server.servers) dispatch(desk, { type: 'send', to, message });
 }
 
 export function leaseLater({ server, effects }: Desk): void {

@@ -1,8 +1,8 @@
 import type { Actor } from '../../../base/actor';
 import { varied, type WrongRuleGroup } from '../../wrongRule';
-import { type Call, makePaxosPeer } from '../mailRoom';
 import type { Message } from '../messages';
 import type { Peer } from '../peer';
+import { type Call, makePaxosPeer } from '../routing';
 import { type BasicRules, rightRules } from '../rules';
 import type { Settings } from '../settings';
 import { ACCEPTORS } from './acceptors';

@@ -1,5 +1,5 @@
 import { varied, type WrongRuleGroup } from '../../wrongRule';
-import { type MultiActor, multiPeerBy } from '../mailRoom';
+import { type MultiActor, multiPeerBy } from '../routing';
 import { type MultiRules, RIGHT_RULES, rightRulesOf } from '../rules';
 import type { Settings } from '../settings';
 import { WRONG_ACCEPTORS } from './acceptor';

@@ -1,6 +1,6 @@
 import { setAt } from '../../../base/intMap';
 import { varied, type WrongRule, type WrongRuleGroup } from '../../wrongRule';
-import { type PmmcActor, pmmcPeer } from '../mailRoom';
+import { type PmmcActor, pmmcPeer } from '../routing';
 import { type PmmcRules, RIGHT_RULES } from '../rules';
 import type { Settings } from '../settings';
 

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { among } from '../../base/nodes.testkit';
 import { ballot } from '../ballot.testkit';
 import { rulesOf, timersOf } from '../basic/effects.testkit';
-import { multiPeer } from './mailRoom';
 import { MESSAGE_KINDS, type Message } from './messages';
 import { Cluster, led, log, votes } from './multi.testkit';
+import { multiPeer } from './routing';
 
 /** "p1a" as often as it was sent. */
 function counts(cluster: Cluster): Record<string, number> {

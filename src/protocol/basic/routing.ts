@@ -2,7 +2,8 @@ import { type Actor, type Effect, explain, type Self, type Step } from '../../ba
 import type { Address } from '../../base/address';
 import { emptyIntMap, getAt } from '../../base/intMap';
 import type { Json } from '../../base/json';
-import type { RoleStep } from '../../base/stepper';
+import type { RoleState, RoleStep } from '../../base/stepper';
+import { type Delivery, handOver, type MailRoom, post } from '../mailRoom';
 import type { Value } from '../value';
 import { type AcceptorRole, makeAcceptor } from './acceptor';
 import { hearDones } from './forgetting';
@@ -33,23 +34,27 @@ export type Call =
 export const DEFAULT_RETRY_MS = 40;
 
 type Effects = Effect<Message>[];
-type Delivery = { readonly from: Address; readonly letter: Letter };
 
-/** Who works in the mail room, and the rules of the house. */
-interface Staff {
+interface Roles {
   readonly acceptor: AcceptorRole;
   readonly proposer: ProposerRole;
   readonly library: LibraryRules;
 }
 
+/** An event concerns one instance, which joins the server's others when all letters are handed over. */
+interface Desk extends MailRoom<Peer, Letter, Message> {
+  readonly roles: Roles;
+  readonly seq: number;
+  instance: Instance;
+}
+
 /**
- * The MIT lab's Paxos peer as an actor, which decides by these rules. The mail room routes each message to its role,
- * carries what a role says to a role of the same server as a function call, seals the rest with the instance and this
- * server's Done, and forgets.
+ * The MIT lab's Paxos peer as an actor, which decides by these rules. It routes each message to its role, seals what leaves
+ * the server with the instance and this server's Done, and forgets.
  */
 export function makePaxosPeer(rules: BasicRules): Actor<Peer, Message, Call> {
   const { library } = rules;
-  const staff: Staff = {
+  const roles: Roles = {
     acceptor: makeAcceptor(rules.acceptor),
     proposer: makeProposer(rules.proposer),
     library,
@@ -76,14 +81,23 @@ export function makePaxosPeer(rules: BasicRules): Actor<Peer, Message, Call> {
         const refusal = refuseForgotten(library, heard, from, message);
         return { state: heard, effects: [...effects, ...refusal] };
       }
-      return deliver(staff, heard, message.seq, [{ from, letter: message }], effects);
+      const { seq } = message;
+      const letters = [{ from, letter: message }];
+      return finish({
+        roles,
+        server: heard,
+        seq,
+        instance: instanceOf(heard, seq),
+        effects,
+        letters,
+      });
     },
 
     timeout(state, name) {
       const seq = Number(name.slice(RETRY.length + 1));
       const instance = getAt(state.instances, seq);
       if (!instance) return { state, effects: [] };
-      return runProposer(staff, state, seq, instance, {
+      return runProposer(roles, state, seq, instance, {
         type: 'RETRY',
         seen: instance.acceptor.context.promised,
       });
@@ -91,7 +105,7 @@ export function makePaxosPeer(rules: BasicRules): Actor<Peer, Message, Call> {
 
     call(state, request) {
       return request.type === 'start'
-        ? start(staff, state, request.seq, request.value)
+        ? start(roles, state, request.seq, request.value)
         : done(library, state, request.seq);
     },
 
@@ -118,7 +132,7 @@ function makePeer(rules: LibraryRules, { address, servers, timers }: Self): Peer
 // ---- the library's calls ------------------------------------------------------------------------------------------
 
 /** Start(seq, v): ignored below Min; otherwise the proposer drives until the instance is decided. */
-function start(staff: Staff, peer: Peer, seq: number, value: Value): Step<Peer, Message> {
+function start(roles: Roles, peer: Peer, seq: number, value: Value): Step<Peer, Message> {
   if (seq < peer.min) {
     return {
       state: peer,
@@ -127,11 +141,11 @@ function start(staff: Staff, peer: Peer, seq: number, value: Value): Step<Peer, 
   }
   const heard = hearOf(peer, seq);
   const instance = instanceOf(heard, seq);
-  if (!staff.library.maySetOut(instance)) {
+  if (!roles.library.maySetOut(instance)) {
     const known = instance.learner.context.value;
     return { state: heard, effects: [explain('library.startDecided', { seq, value, known })] };
   }
-  return runProposer(staff, heard, seq, instance, {
+  return runProposer(roles, heard, seq, instance, {
     type: 'PROPOSE',
     value,
     seen: instance.acceptor.context.promised,
@@ -183,23 +197,17 @@ function answerToDecided({ ballot, attempt }: MessageOf<'decided'>): Letter | nu
 // ---- routing ------------------------------------------------------------------------------------------------------
 
 function runProposer(
-  staff: Staff,
+  roles: Roles,
   peer: Peer,
   seq: number,
   instance: Instance,
   event: ProposerEvent,
 ): Step<Peer, Message> {
-  const effects: Effects = [];
-  const step = heardOut(staff, peer, seq, staff.proposer.step(instance.proposer, event));
-  const local: Delivery[] = [];
-  dispatch(staff.library, peer, seq, step, effects, local);
-  return deliver(
-    staff,
-    withInstance(peer, seq, { ...instance, proposer: step.state }),
-    seq,
-    local,
-    effects,
-  );
+  const desk: Desk = { roles, server: peer, seq, instance, effects: [], letters: [] };
+  const step = heardOut(roles, peer, seq, roles.proposer.step(instance.proposer, event));
+  desk.instance = { ...instance, proposer: dispatch(desk, step) };
+  desk.server = withInstance(peer, seq, desk.instance);
+  return finish(desk);
 }
 
 /**
@@ -207,7 +215,7 @@ function runProposer(
  * acceptor beside it hears of its ballot all the same, so that a restart finds it on the disk.
  */
 function heardOut<S>(
-  { library }: Staff,
+  { library }: Roles,
   peer: Peer,
   seq: number,
   step: RoleStep<S, Letter>,
@@ -217,67 +225,50 @@ function heardOut<S>(
   return { ...step, effects: step.effects.filter(own) };
 }
 
-/** Hands letters to their roles until none is left; what roles of one server say to each other never leaves it. */
-function deliver(
-  staff: Staff,
-  peer: Peer,
-  seq: number,
-  letters: Delivery[],
-  effects: Effects,
-): Step<Peer, Message> {
-  let instance = instanceOf(peer, seq);
-  for (let next = letters.shift(); next; next = letters.shift()) {
-    instance = receiveLetter(staff, peer, seq, instance, next, effects, letters);
-  }
-  return { state: staff.library.elsewhere(withInstance(peer, seq, instance), seq), effects };
+function finish(desk: Desk): Step<Peer, Message> {
+  handOver(desk, deliver);
+  const { roles, server, seq, instance, effects } = desk;
+  return { state: roles.library.elsewhere(withInstance(server, seq, instance), seq), effects };
 }
 
-function receiveLetter(
-  staff: Staff,
-  peer: Peer,
-  seq: number,
-  instance: Instance,
-  { from, letter }: Delivery,
-  effects: Effects,
-  local: Delivery[],
-): Instance {
+function deliver(desk: Desk, { from, letter }: Delivery<Letter>): void {
+  const { roles, server, seq, instance } = desk;
+  const { library } = roles;
+  const { ballot } = letter;
   switch (letter.kind) {
-    case 'prepare':
+    case 'prepare': {
+      const step = roles.acceptor.step(instance.acceptor, { type: 'PREPARE', from, ballot });
+      const learner = library.knownWhenAsked(instance.learner);
+      desk.instance = { ...instance, acceptor: dispatch(desk, step), learner };
+      break;
+    }
     case 'accept': {
-      const { ballot } = letter;
-      const step = staff.acceptor.step(
-        instance.acceptor,
-        letter.kind === 'prepare'
-          ? { type: 'PREPARE', from, ballot }
-          : { type: 'ACCEPT', from, ballot, value: letter.value },
-      );
-      dispatch(staff.library, peer, seq, step, effects, local);
-      const { learner } = instance;
-      const known = letter.kind === 'prepare' ? staff.library.knownWhenAsked(learner) : learner;
-      return { ...instance, acceptor: step.state, learner: known };
+      const { value } = letter;
+      const step = roles.acceptor.step(instance.acceptor, { type: 'ACCEPT', from, ballot, value });
+      desk.instance = { ...instance, acceptor: dispatch(desk, step) };
+      break;
     }
     case 'decided': {
-      const { ballot, value } = letter;
+      const { value } = letter;
       const step = learnerRole.step(instance.learner, { type: 'DECIDED', from, ballot, value });
-      dispatch(staff.library, peer, seq, step, effects, local);
-      const proposer = staff.proposer.step(instance.proposer, { type: 'LEARNED' });
-      dispatch(staff.library, peer, seq, proposer, effects, local);
-      const answer = from === peer.self ? null : answerToDecided(letter);
+      desk.instance = { ...instance, learner: dispatch(desk, step) };
+      tellProposer(desk, { type: 'LEARNED' });
+      const answer = from === server.self ? null : answerToDecided(letter);
       if (answer)
-        effects.push({ type: 'send', to: from, message: seal(staff.library, peer, seq, answer) });
-      return { ...instance, learner: step.state, proposer: proposer.state };
+        desk.effects.push({ type: 'send', to: from, message: seal(library, server, seq, answer) });
+      break;
     }
-    case 'ack': {
-      const step = staff.proposer.step(instance.proposer, { type: 'ANSWERED', from });
-      dispatch(staff.library, peer, seq, step, effects, local);
-      return { ...instance, proposer: step.state };
-    }
-    default: {
-      const step = staff.proposer.step(instance.proposer, staff.library.readReply(from, letter));
-      dispatch(staff.library, peer, seq, step, effects, local);
-      return { ...instance, proposer: step.state };
-    }
+    case 'ack':
+      tellProposer(desk, { type: 'ANSWERED', from });
+      break;
+    default:
+      tellProposer(desk, library.readReply(from, letter));
   }
+}
+
+function tellProposer(desk: Desk, event: ProposerEvent): void {
+  const step = desk.roles.proposer.step(desk.instance.proposer, event);
+  desk.instance = { ...desk.instance, proposer: dispatch(desk, step) };
 }
 
 /**
@@ -290,32 +281,19 @@ function seal(rules: LibraryRules, peer: Peer, seq: number, letter: Letter): Mes
   return allDone === null ? { seq, done, ...letter } : { seq, done, allDone, ...letter };
 }
 
-/** Seals a role's effects: letters to others become messages, letters to this server stay inside. */
-function dispatch(
-  rules: LibraryRules,
-  peer: Peer,
-  seq: number,
-  step: RoleStep<unknown, Letter>,
-  effects: Effects,
-  local: Delivery[],
-): void {
-  for (const effect of step.effects) {
-    switch (effect.type) {
-      case 'send': {
-        const { to, message: letter } = effect;
-        if (rules.isCall(peer, to, letter)) local.push({ from: peer.self, letter });
-        else effects.push({ type: 'send', to, message: seal(rules, peer, seq, letter) });
-        break;
-      }
-      case 'explain':
-        effects.push(explain(effect.rule, { seq, ...effect.because }));
-        break;
-      case 'setTimer':
-        effects.push({ type: 'setTimer', name: timerName(seq), after: effect.after });
-        break;
-      case 'cancelTimer':
-        effects.push({ type: 'cancelTimer', name: timerName(seq) });
-        break;
-    }
-  }
+/** Posts a role's effects, and gives its next state. */
+function dispatch<S>(desk: Desk, { state, effects }: RoleStep<S, Letter>): RoleState<S> {
+  const { server, seq } = desk;
+  const { library } = desk.roles;
+  const sealed = (to: Address, letter: Letter) =>
+    library.isCall(server, to, letter) ? null : seal(library, server, seq, letter);
+  for (const effect of effects) post(desk, ofInstance(seq, effect), sealed);
+  return state;
+}
+
+/** A role does not know which instance it serves. */
+function ofInstance(seq: number, effect: Effect<Letter>): Effect<Letter> {
+  if (effect.type === 'send') return effect;
+  if (effect.type === 'explain') return explain(effect.rule, { seq, ...effect.because });
+  return { ...effect, name: timerName(seq) };
 }

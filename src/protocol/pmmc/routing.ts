@@ -3,6 +3,7 @@ import type { Address } from '../../base/address';
 import { lastKey } from '../../base/intMap';
 import type { Json } from '../../base/json';
 import { sameBallot } from '../ballot';
+import { type Delivery, handOver } from '../mailRoom';
 import type { Value } from '../value';
 import { makeAcceptor } from './acceptor';
 import { clearableUpTo, withReport } from './clearing';
@@ -11,7 +12,6 @@ import { newCommander } from './commanderRules';
 import {
   beAcceptor,
   beLeader,
-  type Delivery,
   type Desk,
   type Roles,
   runAcceptor,
@@ -24,7 +24,7 @@ import {
 } from './desk';
 import { makeLeader } from './leader';
 import { makeTenant } from './lease';
-import { isWord, type Word } from './letters';
+import { isWord, type Letter, type Word } from './letters';
 import type { Message, MessageOf } from './messages';
 import { makeReplica } from './replica';
 import { type PmmcRules, RIGHT_RULES } from './rules';
@@ -43,8 +43,8 @@ export interface Call {
 export type PmmcActor = Actor<PmmcServer, Message, Call>;
 
 /**
- * A server of PMMC as an actor. The mail room routes each message to its role, sends scouts out and appoints commanders for
- * the leader, buries them when they are done, and hands over what roles of one server say to each other as a function call.
+ * A server of PMMC as an actor. It routes each message to its role, sends scouts out and appoints commanders for
+ * the leader, and lets them go when they are done.
  */
 export function pmmcPeer(
   settings: Partial<Settings> = {},
@@ -63,7 +63,7 @@ export function pmmcPeer(
   function handle(server: PmmcServer, begin: (desk: Desk) => void): Step<PmmcServer, Message> {
     const desk: Desk = { roles, settings: all, server, effects: [], letters: [] };
     begin(desk);
-    for (let next = desk.letters.shift(); next; next = desk.letters.shift()) deliver(desk, next);
+    handOver(desk, deliver);
     keepRetrying(desk);
     return { state: desk.server, effects: desk.effects };
   }
@@ -113,7 +113,7 @@ function receiveProgress(desk: Desk, from: Address, message: MessageOf<'progress
 
 // ---- letters ------------------------------------------------------------------------------------------------------
 
-function deliver(desk: Desk, { from, letter }: Delivery): void {
+function deliver(desk: Desk, { from, letter }: Delivery<Letter>): void {
   if (isWord(letter)) hear(desk, letter);
   else receive(desk, from, letter);
 }

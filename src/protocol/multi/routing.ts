@@ -1,7 +1,8 @@
-import { type Actor, type Effect, explain, type Step } from '../../base/actor';
+import { type Actor, explain, type Step } from '../../base/actor';
 import type { Address } from '../../base/address';
 import type { Json } from '../../base/json';
 import type { RoleStep } from '../../base/stepper';
+import { type Delivery, handOver, type MailRoom, post } from '../mailRoom';
 import type { Value } from '../value';
 import { type AcceptorEvent, type AcceptorRole, acceptorRole, makeAcceptor } from './acceptor';
 import { type LeaderEvent, type LeaderRole, leaderRole, makeLeader, type With } from './leader';
@@ -20,9 +21,6 @@ export interface Call {
   readonly isRequest?: boolean;
 }
 
-type Effects = Effect<Message>[];
-type Delivery = { readonly from: Address; readonly letter: Letter };
-
 interface Roles {
   readonly acceptor: AcceptorRole;
   readonly learner: LearnerRole;
@@ -31,12 +29,8 @@ interface Roles {
 
 const RIGHT_ROLES: Roles = { acceptor: acceptorRole, learner: learnerRole, leader: leaderRole };
 
-/** A server on its way through one event: its roles, what it asks of the world, and the letters still to be handed over. */
-interface Desk {
+interface Desk extends MailRoom<MultiServer, Letter, Message> {
   readonly roles: Roles;
-  server: MultiServer;
-  readonly effects: Effects;
-  readonly letters: Delivery[];
 }
 
 const TIMER_EVENTS = {
@@ -47,10 +41,7 @@ const TIMER_EVENTS = {
 
 export type MultiActor = Actor<MultiServer, Message, Call>;
 
-/**
- * A server of Multi-Paxos as an actor. The mail room shows the leader role the ballot of every message, routes the
- * message to its role, and hands over what a role says to a role of the same server as a function call.
- */
+/** A server of Multi-Paxos as an actor. It shows the leader role the ballot of every message, and routes the message to its role. */
 export function multiPeer(settings: Settings = DEFAULT_SETTINGS): MultiActor {
   if (settings.edition === 1) return makePeer(settings, RIGHT_ROLES, RIGHT_RULES);
   return multiPeerBy(rightRulesOf(settings), settings);
@@ -91,7 +82,6 @@ function makePeer(settings: Settings, roles: Roles, { survives }: MultiRules): M
   };
 }
 
-/** Begins, then hands letters to their roles until none is left; what roles of one server say never leaves it. */
 function handleBy(
   roles: Roles,
   server: MultiServer,
@@ -99,11 +89,11 @@ function handleBy(
 ): Step<MultiServer, Message> {
   const desk: Desk = { roles, server, effects: [], letters: [] };
   begin(desk);
-  for (let next = desk.letters.shift(); next; next = desk.letters.shift()) deliver(desk, next);
+  handOver(desk, deliver);
   return { state: desk.server, effects: desk.effects };
 }
 
-function deliver(desk: Desk, { from, letter }: Delivery): void {
+function deliver(desk: Desk, { from, letter }: Delivery<Letter>): void {
   switch (letter.kind) {
     case 'p1a': {
       const { decided } = desk.server.learner.context;
@@ -215,20 +205,10 @@ function adopt<R extends 'acceptor' | 'learner' | 'leader'>(
   step: RoleStep<MultiServer[R]['context'], Letter>,
 ): void {
   if (step.state !== desk.server[role]) desk.server = { ...desk.server, [role]: step.state };
-  for (const effect of step.effects) post(desk, effect);
-}
-
-/** Words to neighbours and, unless they are to travel, messages to this server itself stay inside. */
-function post(desk: Desk, effect: Effect<Letter>): void {
-  if (effect.type !== 'send') {
-    desk.effects.push(effect);
-    return;
-  }
   const { self, toSelf } = desk.server;
-  const { to, message } = effect;
-  if (isInside(message) || (to === self && toSelf !== 'message'))
-    desk.letters.push({ from: self, letter: message });
-  else desk.effects.push({ type: 'send', to, message });
+  const seal = (to: Address, letter: Letter) =>
+    isInside(letter) || (to === self && toSelf !== 'message') ? null : letter;
+  for (const effect of step.effects) post(desk, effect, seal);
 }
 
 function isInside(letter: Letter): letter is Exclude<Letter, Message> {
