@@ -39,6 +39,31 @@ test('a student’s own patterns are typed, seen, judged and kept', async ({ pag
   await expect(patterns).toHaveValue(/^promise .*\naccepted /);
 });
 
+test('fields of %v that are named take an accusation back, and stay with their file', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const log = logOf('1 -> 0 PrepareReply {1 4 7 true}', '1 -> 2 AcceptReply {1 3 5 true}');
+  await page.locator(files).setInputFiles(log);
+  await expect(scope.region('Verdict')).toContainText('although it has promised');
+  await expect(page.getByText('This verdict holds only if')).toBeVisible();
+  await scope.button('Name my fields…').click();
+  const patterns = page.getByRole('textbox', { name: /One pattern a line/ });
+  await patterns.fill(
+    (await patterns.inputValue()).replaceAll(/Reply \{.*\}/g, 'Reply {Me Seq N OK}'),
+  );
+  await expect(page.getByText('2 of 4 lines are read.')).toBeVisible();
+  await scope.button('Judge these lines').click();
+  await expect(scope.region('Verdict')).not.toContainText('although');
+
+  await page.goto(`/#lines=${encodeURIComponent('promise other')}&view=bench`);
+  await page.reload();
+  await expect(scope.region('Cluster')).toBeVisible();
+  await page.locator(files).setInputFiles(log);
+  await expect(scope.region('Lines')).toContainText('promise 7, instance 4');
+});
+
 test('a link brings patterns along, and a log of DSLabs needs none', async ({ page }) => {
   const pattern = String.raw`promise ^peer (?<peer>\d+) says yes to (?<ballot>\d+)`;
   await page.goto(`/#lines=${encodeURIComponent(pattern)}&view=bench`);

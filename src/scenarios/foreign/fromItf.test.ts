@@ -50,7 +50,7 @@ describe('a trace of abstract Paxos', () => {
     });
     const ballot = { round: 1, server: 0 };
     expect(trace.steps).toMatchObject([
-      { line: 1, at: 1_000, act: 'prepare', kind: '1a', peer: 0, from: null, to: null, ballot },
+      { line: 1, at: 0, act: 'prepare', kind: '1a', peer: 0, from: null, to: null, ballot },
       { line: 2, act: 'promise', peer: 2, from: 2, to: null, ballot, votes: [] },
       {
         line: 3,

@@ -141,8 +141,6 @@ type Type = keyof typeof ACTS;
 const byAct = (a: Message, b: Message) => (a.type < b.type ? -1 : a.type > b.type ? 1 : 0);
 
 const POSITION = 0;
-/** One state a millisecond, so that a timeline has something to lay out. */
-const STATE = 1_000;
 
 function stepOf(
   { fields }: ItfRecord,
@@ -158,7 +156,7 @@ function stepOf(
   const value = act === 'accept' || act === 'accepted' ? valueIn(fields, 'val', pointer) : null;
   return {
     line: index,
-    at: index * STATE,
+    at: 0,
     act,
     kind,
     peer: from ?? NOBODY,

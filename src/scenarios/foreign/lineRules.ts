@@ -1,9 +1,9 @@
 import { type Entries, type Entry, testIn } from './entries';
 import { kindOf } from './kinds';
-import { bareName, kindNamed, toldIn, valueIn } from './messages';
+import { bareName, holdsValue, kindNamed, toldIn, valueIn } from './messages';
 import { inOneProtocol } from './oneProtocol';
 import { outcomeAmong, outcomeIn, outcomeOf } from './outcome';
-import { ballotIn, structOf } from './struct';
+import { ballotIn, type Struct, structNamed, structOf } from './struct';
 
 /** How somebody's own log lines are read: a pattern whose named parts say what a line tells. */
 export interface LineRule {
@@ -12,11 +12,16 @@ export interface LineRule {
   readonly pattern: RegExp;
 }
 
-/** The rules, one a line: a kind or `*`, and a pattern; or a kind, `=`, and what somebody calls such messages. */
+/**
+ * The rules, one a line: a kind or `*`, and a pattern; a kind, `=`, and what somebody calls such messages; or the name of
+ * a struct and its fields in braces.
+ */
 export interface LineRules {
   readonly rules: readonly LineRule[];
   /** Kinds by the {@link bareName} of messages. */
   readonly names: ReadonlyMap<string, string>;
+  /** The fields of structs that are printed without them, by the same names. */
+  readonly structs: ReadonlyMap<string, readonly string[]>;
   readonly problems: readonly string[];
 }
 
@@ -26,10 +31,15 @@ const LONGEST_RULE = 500;
 export function readRules(text: string): LineRules {
   const rules: LineRule[] = [];
   const names = new Map<string, string>();
+  const structs = new Map<string, string[]>();
   const problems: string[] = [];
   for (const [index, row] of text.split('\n').slice(0, MOST_RULES).entries()) {
     if (row.trim() === '') continue;
     const [, name = '', source = ''] = /^\s*(\S+)\s+(.*?)\s*$/.exec(row) ?? [];
+    if (/^\{[\w\s,]+\}$/.test(source)) {
+      structs.set(bareName(name), source.toLowerCase().match(/\w+/g) ?? []);
+      continue;
+    }
     const kind = name === '*' ? null : kindNamed(name);
     if (kind && source.startsWith('=')) {
       for (const called of source.slice(1).split(',')) names.set(bareName(called), kind);
@@ -40,7 +50,7 @@ export function readRules(text: string): LineRules {
     if (typeof pattern === 'string') problems.push(`line ${index + 1}: ${pattern}`);
     else rules.push({ kind: kind ?? null, pattern });
   }
-  return { rules, names, problems };
+  return { rules, names, structs, problems };
 }
 
 function compiled(source: string): RegExp | string {
@@ -112,11 +122,17 @@ export function unknownNames(lines: readonly string[], rules: LineRules): readon
 
 const isAnswer = (kind: string) => ['promise', 'accepted'].includes(kindOf(kind)?.act ?? '');
 
+function structIn(message: string, structs: LineRules['structs']): Struct | null {
+  const struct = structOf(message);
+  const fields = struct?.fields.has('0') && structs.get(bareName(struct.name));
+  return fields ? structNamed(message, fields, fields.findIndex(holdsValue)) : struct;
+}
+
 /** Null for a message of another kind, such as a client's. */
-function fieldsIn({ rule, match }: Found, { names }: LineRules): Entry['fields'] | null {
+function fieldsIn({ rule, match }: Found, { names, structs }: LineRules): Entry['fields'] | null {
   const groups: Groups = match.groups ?? {};
   const { message, sender, receiver } = groups;
-  const struct = message === undefined ? null : structOf(message);
+  const struct = message === undefined ? null : structIn(message, structs);
   const name = groups.kind ?? struct?.name ?? '';
   const kind = rule.kind ?? names.get(bareName(name)) ?? kindNamed(name);
   if (kind === undefined) return null;

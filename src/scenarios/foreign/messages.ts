@@ -29,13 +29,15 @@ export function bareName(name: string): string {
   return (name.split(/[.$/]/).at(-1) ?? '').toLowerCase().replace(/[^a-z0-9]/g, '');
 }
 
+const VALUE = /^(value|val|v|command|cmd|operation|op|amocommand)$/;
+
 /** By their names without underscores; of two for one part, the later counts. */
 const FIELDS: readonly (readonly [part: string, names: RegExp])[] = [
   ['ballot', /^(ballot|ballotnum(ber)?|proposal(num(ber)?|id)?|n|num|number|pnum|round)$/],
   ['seq', /^(seq|seqnum|index|idx)$/],
   // Beside a slot, a sequence number is a client's.
   ['seq', /^(slot|slotnum(ber)?|slotin|instance|inst)$/],
-  ['value', /^(value|val|v|command|cmd|operation|op|amocommand)$/],
+  ['value', VALUE],
 ];
 
 /** The latest vote, in a promise: its ballot and its value. */
@@ -46,6 +48,9 @@ const VOTED_VALUE =
 /** The votes in all slots. */
 const VOTES =
   /^(accepted|votes?|log|slots|entries|proposals|p(roposal)?values|acceptedlog|acceptedvalues)$/;
+
+export const holdsValue = (field: string): boolean =>
+  [VALUE, VOTED_VALUE].some((names) => names.test(bareName(field)));
 
 export type Told = ReadonlyMap<string, unknown>;
 

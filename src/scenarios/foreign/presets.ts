@@ -2,7 +2,23 @@
 export interface Preset {
   readonly name: string;
   readonly rules: string;
+  /** What it takes for granted, and no line shows. */
+  readonly assumes?: string;
+  /** It is there to be edited, so no file is read by it unasked. */
+  readonly isTemplate?: true;
 }
+
+export const OWN_STRUCTS: Preset = {
+  name: 'Go, %v of structs whose fields you name',
+  isTemplate: true,
+  rules: String.raw`PrepareArgs {Seq N}
+PrepareReply {Seq N OK Na Va}
+AcceptArgs {Seq N V}
+AcceptReply {Seq N OK}
+DecidedArgs {Seq V}
+* \b(?<sender>\w+) -> (?<to>\w+):? (?<message>[*&\w.]+ ?&?\{.*\})
+* \b(?<receiver>\w+) <- (?<from>\w+):? (?<message>[*&\w.]+ ?&?\{.*\})`,
+};
 
 export const PRESETS: readonly Preset[] = [
   {
@@ -17,9 +33,12 @@ export const PRESETS: readonly Preset[] = [
   },
   {
     name: 'Go, "%d -> %d %T %v" of {Seq, N, V}',
+    assumes:
+      '%v names no fields. This verdict holds only if each struct begins with the instance and the ballot.',
     rules: String.raw`* \b(?<sender>\w+) -> (?<to>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}
 * \b(?<receiver>\w+) <- (?<from>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}`,
   },
+  OWN_STRUCTS,
   {
     name: 'ShiViz',
     rules: String.raw`* \b(?<kind>\w+) (?<ballot>\d[\w.]*)(?:, (?:instance|slot) (?<seq>\d+))?(?:: (?<value>.*))?\n(?<peer>\S+) \{"`,

@@ -22,6 +22,20 @@ export function structOf(text: string): Struct | null {
   return { name, fields: new Map(fields) };
 }
 
+/**
+ * A struct that Go printed with `%v`, under the names that a person gave its fields. One space stands between two fields,
+ * also around an empty text; what is left over belongs to the field at `wide`. It has no fields if they do not fit.
+ */
+export function structNamed(text: string, names: readonly string[], wide: number): Struct {
+  const [, , name = '', , body = ''] = HEAD.exec(text) ?? [];
+  const parts = splitAt(body, ' ');
+  const over = parts.length - names.length;
+  if (over > 0 && wide >= 0)
+    parts.splice(wide, over + 1, parts.slice(wide, wide + over + 1).join(' '));
+  const fitting = parts.length === names.length ? names : [];
+  return { name, fields: new Map(fitting.map((field, i) => [field, parts[i] ?? ''])) };
+}
+
 const NAMED = /^(\w+)[=:](.*)$/s;
 
 /** Where fields have names, a part without one belongs to the value before it: "V:hello world". */
@@ -46,8 +60,11 @@ export function structsIn(text: string): { key: string | null; struct: Struct }[
   });
 }
 
+const partsOf = (body: string, separator: ',' | ' ') =>
+  splitAt(body, separator).filter((part) => part !== '');
+
 /** Parts between the separators that stand in no brackets of their own. */
-function partsOf(body: string, separator: ',' | ' '): string[] {
+function splitAt(body: string, separator: ',' | ' '): string[] {
   const parts: string[] = [];
   let [depth, from] = [0, 0];
   for (let i = 0; i <= body.length; i++) {
@@ -55,8 +72,7 @@ function partsOf(body: string, separator: ',' | ' '): string[] {
     if (character !== undefined && '({['.includes(character)) depth++;
     else if (character !== undefined && ')}]'.includes(character)) depth--;
     else if (character === undefined || (depth === 0 && character === separator)) {
-      const part = body.slice(from, i).trim();
-      if (part !== '') parts.push(part);
+      parts.push(body.slice(from, i).trim());
       from = i + 1;
     }
   }

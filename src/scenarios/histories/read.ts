@@ -8,7 +8,7 @@ import { readEdn } from './edn';
 
 /** The calls of clients as the linearizability checker judges them, or why a text has none. */
 export type HistoryRead =
-  | { readonly ok: true; readonly operations: readonly Operation[] }
+  | { readonly ok: true; readonly operations: readonly Operation[]; readonly isOfJepsen?: true }
   | { readonly ok: false; readonly reason: string };
 
 /**
@@ -68,7 +68,7 @@ function withPlace(
   read: ReturnType<typeof readEvents>,
   lineOf: (index: number) => number | null,
 ): HistoryRead {
-  if (read.ok) return read;
+  if (read.ok) return { ...read, isOfJepsen: true };
   const line = lineOf(Number(read.pointer.split('/')[1]));
   return refused(`${line === null ? '' : `line ${line}: `}${whereAndWhy(read)}`);
 }

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { FORMS, filesOf, isMessage } from '../../scenarios/foreign/students.testkit';
 import { lineNumber } from '../../scenarios/foreign/trace';
 import { corrected, type ForeignOpened, type OpenForeign, openForeign } from './foreign';
+import { OWN_STRUCTS } from './logLines';
 import { openOther } from './otherTexts';
 
 const sample = (name: string) => readFileSync(`public/foreign/${name}.jsonl`, 'utf8');
@@ -98,5 +99,34 @@ describe.each(Object.entries(FORMS))('a log, %s, is opened as it is', (form, wri
   it('and a right one not accused', () => {
     const { judgement } = opened('right');
     expect([judgement.violations, judgement.doubts]).toEqual([[], []]);
+  });
+});
+
+describe('structs that are printed with %v', () => {
+  const fields = 'PrepareReply {Me Seq N Err Na Va}\nAcceptReply {Me Seq N Err V Done}';
+  const kept = { ofFile: `${OWN_STRUCTS.rules}\n${fields}`, last: null };
+  const log = (vote: string) => [
+    {
+      name: 'lab.log',
+      text: `1 -> 0 *paxos.PrepareReply &{1 4 7  0 }\n1 -> 2 *paxos.AcceptReply &{${vote}}`,
+    },
+  ];
+
+  it('are read by the fields that a person named, with empty texts and spaces in a value', () => {
+    const { trace, judgement } = shown(openForeign(log('1 3 5  two words -1'), kept));
+    expect(trace.steps).toMatchObject([{ position: 4 }, { position: 3, value: 'two words' }]);
+    expect(judgement.violations).toEqual([]);
+  });
+
+  it('show a broken promise, and none where the answer is a no', () => {
+    const broken = (vote: string) => shown(openForeign(log(vote), kept)).judgement.violations;
+    expect(broken('1 4 5  x -1')).toMatchObject([{ property: 'SD-accept-guard', line: 2 }]);
+    expect(broken('1 4 5 Reject x -1')).toEqual([]);
+  });
+
+  it('are not understood where fields are missing, though a preset would read them', () => {
+    expect(openForeign(log('1 4 5'), kept)).toMatchObject({
+      foreign: { account: { unread: [{ line: 2 }] } },
+    });
   });
 });

@@ -3,6 +3,7 @@ import { openForeignFiles } from '../../scenarios/foreign/open';
 import type { Account, ForeignRead, ForeignRun, TextFile } from '../../scenarios/foreign/read';
 import type { ForeignTrace } from '../../scenarios/foreign/trace';
 import type { Problem } from '../session/state';
+import type { KeptRules } from './keptRules';
 import { nearestPreset, type OpenLines, readByAnyRules } from './logLines';
 
 /** A run with what the safety properties say of it. */
@@ -51,13 +52,17 @@ const judged = (run: ForeignRun): JudgedRun => ({ ...run, judgement: judgeForeig
  * Reads and judges foreign traces: in our own form, else by patterns that are known. Lines that none of them fits are
  * opened to have patterns made for them; a refusal names the line and the reason.
  */
-export function openForeign(files: readonly TextFile[], kept: string | null = null): ForeignOpened {
+export function openForeign(
+  files: readonly TextFile[],
+  kept: KeptRules = { ofFile: null, last: null },
+): ForeignOpened {
   const read = openForeignFiles(files);
   if (read.ok) return { foreign: shownOf(read, files, null) };
   const byRules = readByAnyRules(files, kept);
   if (byRules) return { foreign: shownOf(byRules.read, files, byRules.rules) };
   const reason = `${read.line === 0 ? '' : `line ${read.line}: `}${read.reason}`;
-  if (read.isLog) return { lines: { files, rules: kept ?? nearestPreset(files), reason } };
+  if (read.isLog)
+    return { lines: { files, rules: kept.ofFile ?? kept.last ?? nearestPreset(files), reason } };
   const title = read.line === 0 ? 'This cannot be opened' : 'This trace cannot be opened';
   return { problem: { title, reason } };
 }

@@ -26,9 +26,9 @@ describe('a history of client calls', () => {
     expect([title, reason]).toEqual(['This history is linearizable', '2 calls were judged.']);
     expect(calls).toMatchObject([
       { words: 'put = a', number: 1 },
-      { words: 'get → a', number: 2, told: 'C2 get → a: took effect as number 2.' },
+      { words: 'get → a', number: 2, told: 'P1 get → a: took effect as number 2.' },
     ]);
-    expect([...clients.values()]).toEqual(['C1', 'C2']);
+    expect([...clients.values()]).toEqual(['P0', 'P1']);
   });
 
   it('is not when a read sees what was never there, and shows the call without a place', () => {
@@ -39,7 +39,7 @@ describe('a history of client calls', () => {
     );
     expect(verdict).toBe('not linearizable');
     expect(reason).toBe(
-      'get → b by client C2 has no place: before it the key held "a". 2 calls were read.',
+      'get → b by client P1 has no place: before it the key held "a". 2 calls were read.',
     );
     expect(calls.map(({ stuck }) => stuck)).toEqual([false, true]);
   });

@@ -26,13 +26,19 @@ const STEPS = 1_000_000;
 export function openHistory(text: string): HistoryOpened {
   const read = readHistory(text);
   if (!read.ok) return { problem: { title: 'This history cannot be opened', reason: read.reason } };
-  const { operations } = read;
+  const operations = read.isOfJepsen ? read.operations.map(byProcess) : read.operations;
   const answer = checkHistory(operations, { steps: STEPS });
   const names = [...new Set(operations.map(({ client }) => client))];
   const calls = shownCalls(operations, answer, names);
   const clients = new Map(names.map((name, i) => [CLERK_BASE + 1 + i, name]));
   return { history: { verdict: answer.verdict, ...inWords(answer, operations), calls, clients } };
 }
+
+/** Clerks count from 1, and Jepsen's processes from 0: a person looks for the number that stands in the file. */
+const byProcess = (operation: Operation): Operation => ({
+  ...operation,
+  client: operation.client.replace(/^C(\d+)$/, (_, number) => `P${number - 1}`),
+});
 
 function inWords(answer: Answer, operations: readonly Operation[]) {
   const isOne = operations.length === 1;

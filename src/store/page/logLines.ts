@@ -4,8 +4,9 @@ import {
   readRules,
   unknownNames,
 } from '../../scenarios/foreign/lineRules';
-import { PRESETS, type Preset } from '../../scenarios/foreign/presets';
+import { OWN_STRUCTS, PRESETS, type Preset } from '../../scenarios/foreign/presets';
 import { type ForeignRead, readForeignFiles, type TextFile } from '../../scenarios/foreign/read';
+import type { KeptRules } from './keptRules';
 
 /** Files whose lines are read by patterns, while these are tried. */
 export interface OpenLines {
@@ -27,12 +28,14 @@ export interface ReadByRules {
   readonly rules: string;
 }
 
-/** By the patterns, of those that are known, that read most lines; null where none reads any. */
-export function readByAnyRules(
-  files: readonly TextFile[],
-  kept: string | null,
-): ReadByRules | null {
-  const known = [...(kept === null ? [] : [kept]), ...PRESETS.map(({ rules }) => rules)];
+/** By the file's own patterns, else by the known ones that read most lines; null where none reads any. */
+export function readByAnyRules(files: readonly TextFile[], kept: KeptRules): ReadByRules | null {
+  if (kept.ofFile !== null) {
+    const read = readByRules(files, kept.ofFile);
+    if (read.ok) return { read, rules: kept.ofFile };
+  }
+  const presets = PRESETS.filter(({ isTemplate }) => !isTemplate);
+  const known = [...(kept.last === null ? [] : [kept.last]), ...presets.map(({ rules }) => rules)];
   let best: ReadByRules | null = null;
   for (const rules of known) {
     const read = readByRules(files, rules);
@@ -101,4 +104,4 @@ function stretched(
   return [...stretches, { text: line.slice(at), part: null }];
 }
 
-export { PRESETS, readRules };
+export { OWN_STRUCTS, PRESETS, readRules };

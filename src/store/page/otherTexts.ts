@@ -6,9 +6,9 @@ import { loadRules } from './keptRules';
 
 /** What others write: a trace of servers or a history of calls, with its judgement. Null for a scenario with a mistake. */
 export function openOther(files: readonly TextFile[]): ForeignOpened | HistoryOpened | null {
-  const [{ text }] = files as [TextFile];
+  const [{ name, text }] = files as [TextFile];
   if (isMeantAsScenario(text)) return null;
-  return isHistory(text) ? openHistory(text) : openForeign(files, loadRules());
+  return isHistory(text) ? openHistory(text) : openForeign(files, loadRules(name));
 }
 
 /** Those keys stand in every scenario, and in nothing else that is opened here. */

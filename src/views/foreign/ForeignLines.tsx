@@ -22,7 +22,7 @@ export function ForeignLines({ run: { trace, judgement }, chosen, onChoose }: Pr
   const first = Math.max(0, chosen - AROUND);
   const shown = trace.steps.slice(first, chosen + AROUND + 1);
   // Many logs tell the second at most.
-  const isTimed = new Set(shown.map(({ at }) => at)).size > shown.length / 4;
+  const isTimed = new Set(shown.map(({ at }) => at)).size > Math.max(1, shown.length / 4);
   const broken = propertiesByStep(judgement.violations);
   const doubtful = propertiesByStep(judgement.doubts);
   return (

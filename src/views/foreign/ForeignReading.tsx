@@ -1,7 +1,7 @@
 import type { Judgement } from '../../scenarios/foreign/judge';
 import { type ForeignTrace, lineName } from '../../scenarios/foreign/trace';
 import { type Correction, corrected, type OpenForeign } from '../../store/page/foreign';
-import { PRESETS } from '../../store/page/logLines';
+import { OWN_STRUCTS, PRESETS } from '../../store/page/logLines';
 import type { Elsewhere } from '../../store/page/pageSession';
 import { spaced } from '../../store/reading/words';
 
@@ -46,6 +46,20 @@ export function ForeignReading({ foreign, onChange }: Props) {
         >
           Read my lines…
         </button>
+      )}
+      {preset?.assumes && (
+        <span>
+          <strong>{preset.assumes}</strong>{' '}
+          <button
+            type="button"
+            className="button"
+            onClick={() =>
+              onChange({ files: foreign.files, rules: OWN_STRUCTS.rules, reason: null })
+            }
+          >
+            Name my fields…
+          </button>
+        </span>
       )}
     </div>
   );

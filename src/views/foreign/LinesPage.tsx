@@ -29,14 +29,14 @@ export function LinesPage({ open, onChange, onClose }: Props) {
   const text = files[0]?.text ?? '';
   const lines = useMemo(() => litLines(text, tried), [text, tried]);
   const read = useMemo(() => readByRules(files, tried), [files, tried]);
-  const { problems } = useMemo(() => readRules(tried), [tried]);
+  const { problems, structs } = useMemo(() => readRules(tried), [tried]);
   const unknown = useMemo(() => unknownMessages(text, tried), [text, tried]);
   const unread = read.ok ? read.account.unread[0] : read;
   const [copied, setCopied] = useState(false);
 
   function judge() {
     if (!read.ok) return;
-    keepRules(rules);
+    keepRules(rules, files);
     onChange(shownOf(read, files, rules));
   }
 
@@ -81,6 +81,14 @@ export function LinesPage({ open, onChange, onClose }: Props) {
             <code>accepted</code>, <code>reject</code> or <code>decide</code>. Where one form of
             line says yes or no, name that word <code>ok</code>.
           </p>
+          {structs.size > 0 && (
+            <p>
+              <strong>List the fields of each struct in the order of your code.</strong> Call the
+              instance <code>Seq</code>, the ballot asked about <code>N</code>, the value{' '}
+              <code>V</code>, yes or no <code>OK</code>, and an earlier vote <code>Na</code> and{' '}
+              <code>Va</code>.
+            </p>
+          )}
           <textarea
             id="line-rules"
             className="mono"

@@ -215,6 +215,7 @@ describe('a history of anybody', () => {
     const [client, key] = ['C1', ''];
     expect(answer).toEqual({
       ok: true,
+      isOfJepsen: true,
       operations: [
         { client, key, op: 'put', value: '3', call: 0, return: 2 },
         { client: 'C2', key, op: 'get', call: 4, return: 5, result: '3' },
@@ -229,6 +230,7 @@ describe('a history of anybody', () => {
       read(entry({ f: 'cas', value }), entry({ f: 'cas', value, type: 'ok', time: 2_000 })),
     ).toEqual({
       ok: true,
+      isOfJepsen: true,
       operations: [
         { client: 'C1', key: 'k', op: 'cas', value: [null, 'b'], call: 0, return: 1, result: true },
       ],
