@@ -48,8 +48,6 @@ const STORIES = ['', 'multi/', 'pmmc/', 'bugs/'].flatMap((folder) =>
 /** Values for which a server beside the log has no room: they end in an ellipsis there. */
 const SHORTENED: Readonly<Record<string, string>> = {
   'bugs/answers-kept-for-ever': 'big=',
-  'bugs/apply-over-holes': 'k+=x',
-  'bugs/filter-on-arrival-only': 'k+=x',
 };
 
 for (const [id, beats] of STORIES) {
@@ -157,3 +155,20 @@ function piledUp(page: Page): Promise<(string | null)[]> {
       .map(({ textContent }) => textContent);
   });
 }
+
+for (const [id, seen] of [
+  ['apply-over-holes', ['S1: k=xy', 'S2: k=y', 'C1: got y']],
+  ['holes-never-filled', ['C2: waits']],
+  ['max-from-own-starts', ['S1: 3', 'S2: -1']],
+  ['done-not-monotone', ['S1: 0', 'S1: 1']],
+] as const)
+  test(`${id}: what its last beat tells of stands under the log`, async ({ page }) => {
+    await page.goto(`./#view=stage&scenario=bugs/${id}`);
+    await page
+      .getByRole('button', { name: /^Beat \d+$/ })
+      .last()
+      .click();
+    await expect(page.getByRole('region', { name: 'Log' }).getByRole('definition')).toContainText([
+      ...seen,
+    ]);
+  });

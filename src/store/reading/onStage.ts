@@ -207,7 +207,7 @@ export function callOnStage(message: ClusterMessage): string {
     const { op, key, value } = message.operation;
     return op === 'get' ? `get ${key}` : `${key} ${op === 'put' ? '=' : '+='} ${value}`;
   }
-  return message.kind === 'reply' ? (message.result ?? 'done') : '';
+  return message.kind === 'reply' ? (message.result ?? 'reply') : '';
 }
 
 /** The value that a message carries, if it is one: what tells two rival accepts apart. */

@@ -56,7 +56,9 @@ export function beatsOf({ script }: Scenario): readonly Beat[] {
 /** Whether a story is told with the log: its servers never change places, so it has its room from the first beat or never. */
 export function tellsOfLog(beats: readonly Pick<Beat, 'show'>[], { cluster }: Scenario): boolean {
   const shown = beats.flatMap(({ show }) => show ?? []);
-  return shown.length > 0 ? shown.includes('log') : !PROTOCOLS[cluster.protocol].isPerInstance;
+  return shown.length > 0
+    ? shown.includes('log') || shown.includes('key/value')
+    : !PROTOCOLS[cluster.protocol].isPerInstance;
 }
 
 /** The instances or slots that a story points at. */

@@ -1,5 +1,6 @@
 import { type CSSProperties, useContext, useMemo } from 'react';
 import type { Moment } from '../../scenarios/run';
+import { readTopic, topicsOf } from '../../store/reading/besideLog';
 import { type Cell, cellAt, cellName, highestInstance } from '../../store/reading/cells';
 import { changesIn } from '../../store/reading/configurations';
 import { factsOf } from '../../store/reading/inspect';
@@ -32,6 +33,7 @@ export function StageLog({ seq, spotlight, most = 4 }: LogProps) {
   const last = useMemo(() => Math.max(0, ...positionsTold(beatsOf(scenario))), [scenario]);
   const columns = Math.min(most, Math.max(FEWEST, last - words.first + 1));
   const places = placesAround(moment, words.first, seq, columns);
+  const topics = useMemo(() => topicsOf(scenario), [scenario]);
   const changes = changesIn(moment);
   const isChanged = (place: number) => changes.some(({ position }) => position === place);
   return (
@@ -39,7 +41,13 @@ export function StageLog({ seq, spotlight, most = 4 }: LogProps) {
       className="st-log"
       aria-label="Log"
       data-region="Log"
-      style={{ '--places': columns, '--servers': moment.world.nodes.length } as CSSProperties}
+      style={
+        {
+          '--places': columns,
+          '--servers': moment.world.nodes.length,
+          '--topics': topics.length,
+        } as CSSProperties
+      }
     >
       <table>
         <thead>
@@ -112,6 +120,16 @@ export function StageLog({ seq, spotlight, most = 4 }: LogProps) {
           ))}
         </tbody>
       </table>
+      {topics.map((topic) => (
+        <dl key={topic}>
+          <dt>{topic}</dt>
+          {readTopic(moment, topic).map(([address, text]) => (
+            <dd key={address}>
+              {nameOf(address)}: <b>{text}</b>
+            </dd>
+          ))}
+        </dl>
+      ))}
     </section>
   );
 }
