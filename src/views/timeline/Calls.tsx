@@ -3,7 +3,7 @@ import type { CallFact } from '../../check/calls';
 import { answerOf, wordsOf } from '../../store/reading/keyValue';
 import { useSession, useVerbs } from '../common/useSession';
 import { laneY } from './lanes';
-import { busyTimes, MOST_APART } from './thinned';
+import { busyTimes, MOST_APART, triesIn } from './thinned';
 import { xOf } from './timeScale';
 import type { Layer } from './useTimeline';
 
@@ -40,7 +40,7 @@ export const Calls = memo(function Calls({ lanes, frame }: Layer) {
           from={xOf(frame.scale, Math.max(call.calledAt, frame.from))}
           to={xOf(frame.scale, Math.min(call.returnedAt ?? Math.max(now, call.calledAt), frame.to))}
           y={laneY(lanes, call.clerk)}
-          ticks={call.tries.map(({ at }) => xOf(frame.scale, at))}
+          ticks={triesIn(call.tries, frame, frame.scale).map((at) => xOf(frame.scale, at))}
           isSelected={selected?.clerk === call.clerk && selected.id === call.id}
         />
       ))}

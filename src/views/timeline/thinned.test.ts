@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { busyTimes, starsOf } from './thinned';
+import { busyTimes, starsOf, triesIn } from './thinned';
 
 const scale = { origin: 0, perPx: 100 };
 
@@ -26,4 +26,10 @@ test('calls of one clerk are one band until it pauses for long enough to be seen
     { clerk: 102, from: 10, to: 20, calls: 1 },
     { clerk: 101, from: 900, to: 950, calls: 1 },
   ]);
+});
+
+test('of endless tries, those in the window are drawn, as far as they have room', () => {
+  const tries = Array.from({ length: 10_000 }, (_, i) => ({ servers: [1], at: i * 100 }));
+  expect(triesIn(tries, { from: 450, to: 700 }, { perPx: 1 })).toEqual([500, 600, 700]);
+  expect(triesIn(tries, { from: 0, to: 1_000_000 }, { perPx: 2_500 })).toHaveLength(100);
 });

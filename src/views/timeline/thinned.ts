@@ -2,6 +2,7 @@ import type { Address } from '../../base/address';
 import type { CallFact } from '../../check/calls';
 import type { Micros } from '../../sim/time';
 import type { ChosenMoment } from '../../store/reading/choices';
+import type { TimeWindow } from './inView';
 import type { TimeScale } from './timeScale';
 
 /** More stars or calls than this are not told apart. */
@@ -49,6 +50,22 @@ export function busyTimes(
     }
     busy.to = returnedAt ?? now;
     busy.calls++;
+  }
+  return times;
+}
+
+/** When a call was tried in a window, as far as ticks can be told apart: a clerk that is cut off tries for ever. */
+export function triesIn(
+  tries: CallFact['tries'],
+  { from, to }: TimeWindow,
+  { perPx }: Pick<TimeScale, 'perPx'>,
+): readonly Micros[] {
+  const times: Micros[] = [];
+  let next = from;
+  for (const { at } of tries) {
+    if (at < next || at > to) continue;
+    times.push(at);
+    next = at + 2 * SEEN_GAP * perPx;
   }
   return times;
 }
