@@ -96,3 +96,15 @@ test('a history in EDN is drawn with the call that has no place', async ({ page 
   await expect(scope.region('Verdict')).toContainText('This history is not linearizable.');
   await expect(page.getByRole('button', { name: /no order has a place for it/ })).toBeVisible();
 });
+
+test('a verdict says what it leaves out, and such a log cannot be called complete', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await page
+    .locator(files)
+    .setInputFiles(logOf('0 -> 1 PrepareArgs {Seq:0 N:3}', '1 -> 0 PrepareReply {OK:true}'));
+  await expect(scope.region('Verdict')).toContainText('leaves out 1 line');
+  await expect(page.getByRole('checkbox', { name: /^Every message/ })).toHaveCount(0);
+});

@@ -50,6 +50,8 @@ export function readRules(text: string): LineRules {
     if (typeof pattern === 'string') problems.push(`line ${index + 1}: ${pattern}`);
     else rules.push({ kind: kind ?? null, pattern });
   }
+  if (rules.length === 0 && structs.size > 0)
+    problems.push('A pattern must find these structs: keep the lines that begin with *.');
   return { rules, names, structs, problems };
 }
 
@@ -87,6 +89,7 @@ export function entriesByRules(text: string, rules: LineRules): Entries {
   const lines = text.split('\n');
   const entries: Entry[] = [];
   const tests: Entries['tests'][number][] = [];
+  const unread: Entries['unread'][number][] = [];
   let count = 0;
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue;
@@ -94,13 +97,14 @@ export function entriesByRules(text: string, rules: LineRules): Entries {
     const line = index + 1;
     const found = matchOf(lines, index, rules);
     const fields = found && fieldsIn(found, rules);
-    if (fields) entries.push({ line, fields, before: content });
+    if (typeof fields === 'string') unread.push({ line, reason: fields });
+    else if (fields) entries.push({ line, fields, before: content });
     else {
       const title = testIn(content);
       if (title !== null) tests.push({ line, title });
     }
   }
-  return { entries: inOneProtocol(entries), unread: [], tests, lines: count };
+  return { entries: inOneProtocol(entries), unread, tests, lines: count };
 }
 
 type Groups = Readonly<Record<string, string | undefined>>;
@@ -128,14 +132,20 @@ function structIn(message: string, structs: LineRules['structs']): Struct | null
   return fields ? structNamed(message, fields, fields.findIndex(holdsValue)) : struct;
 }
 
-/** Null for a message of another kind, such as a client's. */
-function fieldsIn({ rule, match }: Found, { names, structs }: LineRules): Entry['fields'] | null {
+/** Null for a message of another kind, such as a client's; a text says why it cannot be read. */
+function fieldsIn(
+  { rule, match }: Found,
+  { names, structs }: LineRules,
+): Entry['fields'] | string | null {
   const groups: Groups = match.groups ?? {};
   const { message, sender, receiver } = groups;
   const struct = message === undefined ? null : structIn(message, structs);
   const name = groups.kind ?? struct?.name ?? '';
   const kind = rule.kind ?? names.get(bareName(name)) ?? kindNamed(name);
   if (kind === undefined) return null;
+  const listed = structs.get(bareName(name));
+  if (listed && struct?.fields.size === 0)
+    return `this ${name} does not have the ${listed.length} fields that are named for it`;
   const told = new Map<string, unknown>(struct ? toldIn(struct, kind) : []);
   for (const part of ['ballot', 'seq', 'value'])
     if (groups[part] !== undefined) told.set(part, groups[part]);

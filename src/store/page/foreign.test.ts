@@ -126,7 +126,9 @@ describe('structs that are printed with %v', () => {
 
   it('are not understood where fields are missing, though a preset would read them', () => {
     expect(openForeign(log('1 4 5'), kept)).toMatchObject({
-      foreign: { account: { unread: [{ line: 2 }] } },
+      foreign: {
+        account: { unread: [{ line: 2, reason: expect.stringContaining('the 6 fields') }] },
+      },
     });
   });
 });

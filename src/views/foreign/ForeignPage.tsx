@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ForeignTrace } from '../../scenarios/foreign/trace';
 import { corrected, type JudgedRun, type OpenForeign } from '../../store/page/foreign';
 import type { Elsewhere } from '../../store/page/pageSession';
+import { Caveat } from './Caveat';
 import { ForeignHeader } from './ForeignHeader';
 import { ForeignLine } from './ForeignLine';
 import { ForeignLines } from './ForeignLines';
@@ -46,8 +47,14 @@ export function ForeignPage({ foreign, onChange, onClose }: Props) {
         <ForeignVerdict
           run={run}
           onGo={goToLine}
-          onComplete={() => onChange(corrected(foreign, { shows: 'all' }))}
-        />
+          onComplete={
+            foreign.account.unread.length > 0
+              ? null
+              : () => onChange(corrected(foreign, { shows: 'all' }))
+          }
+        >
+          <Caveat foreign={foreign} onChange={onChange} />
+        </ForeignVerdict>
         <div className="foreign-regions">
           <ForeignTimeline run={run} chosen={chosen} onChoose={setChosen} />
           <ForeignLog trace={trace} chosen={chosen} />

@@ -1,7 +1,7 @@
 import type { Judgement } from '../../scenarios/foreign/judge';
 import { type ForeignTrace, lineName } from '../../scenarios/foreign/trace';
 import { type Correction, corrected, type OpenForeign } from '../../store/page/foreign';
-import { OWN_STRUCTS, PRESETS } from '../../store/page/logLines';
+import { PRESETS } from '../../store/page/logLines';
 import type { Elsewhere } from '../../store/page/pageSession';
 import { spaced } from '../../store/reading/words';
 
@@ -22,7 +22,7 @@ export function ForeignReading({ foreign, onChange }: Props) {
       {runs.length > 1 && <Runs foreign={foreign} onChange={onChange} />}
       <Voters trace={trace} onCorrect={correct} />
       {trace.isFromZero && <span>Your peer 0 is S1 here</span>}
-      {trace.unit === 'line' && (
+      {trace.unit === 'line' && foreign.account.unread.length === 0 && (
         <label>
           <input
             type="checkbox"
@@ -46,20 +46,6 @@ export function ForeignReading({ foreign, onChange }: Props) {
         >
           Read my lines…
         </button>
-      )}
-      {preset?.assumes && (
-        <span>
-          <strong>{preset.assumes}</strong>{' '}
-          <button
-            type="button"
-            className="button"
-            onClick={() =>
-              onChange({ files: foreign.files, rules: OWN_STRUCTS.rules, reason: null })
-            }
-          >
-            Name my fields…
-          </button>
-        </span>
       )}
     </div>
   );

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { ForeignViolation } from '../../scenarios/foreign/judge';
 import { sameMistakes } from '../../scenarios/foreign/sameMistake';
 import { type ForeignTrace, lineName } from '../../scenarios/foreign/trace';
@@ -8,12 +9,13 @@ import { useText } from '../common/useWords';
 interface Props {
   readonly run: JudgedRun;
   onGo(line: number): void;
-  /** A person says that every message stands in the trace. */
-  onComplete(): void;
+  /** A person says that every message stands in the trace; null where lines were left out. */
+  readonly onComplete: (() => void) | null;
+  readonly children: ReactNode;
 }
 
 /** The first line that breaks a safety property, what it rests on, and where the same mistake is told of. */
-export function ForeignVerdict({ run, onGo, onComplete }: Props) {
+export function ForeignVerdict({ run, onGo, onComplete, children }: Props) {
   const { trace, judgement } = run;
   const [first, ...later] = judgement.violations;
   // What may follow from a certain break is no news.
@@ -25,6 +27,7 @@ export function ForeignVerdict({ run, onGo, onComplete }: Props) {
       data-broken={first !== undefined || undefined}
       data-doubtful={doubt !== undefined || undefined}
     >
+      {children}
       {first ? (
         <>
           <Violation violation={first} trace={trace} onGo={onGo} />
@@ -54,7 +57,7 @@ export function ForeignVerdict({ run, onGo, onComplete }: Props) {
         </p>
       )}
       {doubt && <Doubt doubt={doubt} trace={trace} onGo={onGo} onComplete={onComplete} />}
-      <Untold run={run} />
+      <Untold run={run} onComplete={onComplete} />
     </section>
   );
 }
@@ -106,22 +109,25 @@ function SameMistakes({
 
 interface DoubtProps extends Omit<ViolationProps, 'violation'> {
   readonly doubt: ForeignViolation;
-  onComplete(): void;
+  readonly onComplete: Props['onComplete'];
 }
 
 /** What a log that lacks lines shows, too. */
 function Doubt({ doubt, trace, onGo, onComplete }: DoubtProps) {
+  const files = trace.files.length > 0 ? 'these files' : 'this file';
   const text = useText();
   return (
     <p className="foreign-doubt">
-      If every message stands in {trace.files.length > 0 ? 'these files' : 'this file'},{' '}
+      If every message stands in {onComplete ? files : 'the lines that were read'},{' '}
       {lineName(trace, doubt.line)} breaks {doubt.property}: {text(doubt.sentence)}{' '}
       <button type="button" className="button" onClick={() => onGo(doubt.line)}>
         Go to {lineName(trace, doubt.line)}
       </button>{' '}
-      <button type="button" className="button" onClick={onComplete}>
-        Every message does
-      </button>
+      {onComplete && (
+        <button type="button" className="button" onClick={onComplete}>
+          Every message does
+        </button>
+      )}
     </p>
   );
 }
@@ -137,7 +143,7 @@ function judged({ judgement: { verdicts } }: JudgedRun): string {
 }
 
 /** What rests on lines that may be missing is nobody's fault. */
-function Untold({ run: { trace, judgement } }: { run: JudgedRun }) {
+function Untold({ run: { trace, judgement }, onComplete }: Pick<Props, 'run' | 'onComplete'>) {
   const text = useText();
   const untold = judgement.verdicts.filter((it) => it.judged === 0 && it.untold > 0 && !it.doubt);
   if (untold.length === 0) return null;
@@ -155,7 +161,7 @@ function Untold({ run: { trace, judgement } }: { run: JudgedRun }) {
           </li>
         ))}
       </ul>
-      {trace.shows !== 'all' && (
+      {onComplete && trace.shows !== 'all' && (
         <p>
           Lines may be missing. If none is, not even what a peer tells itself, tick the box above.
         </p>

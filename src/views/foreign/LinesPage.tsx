@@ -32,6 +32,7 @@ export function LinesPage({ open, onChange, onClose }: Props) {
   const { problems, structs } = useMemo(() => readRules(tried), [tried]);
   const unknown = useMemo(() => unknownMessages(text, tried), [text, tried]);
   const unread = read.ok ? read.account.unread[0] : read;
+  const passed = new Set(read.ok ? read.account.unread.map(({ line }) => line) : []);
   const [copied, setCopied] = useState(false);
 
   function judge() {
@@ -76,17 +77,19 @@ export function LinesPage({ open, onChange, onClose }: Props) {
             <code>to</code>, <code>kind</code>, <code>seq</code>, <code>ballot</code>,{' '}
             <code>value</code>.
           </label>
-          <p>
-            What happened is <code>prepare</code>, <code>promise</code>, <code>accept</code>,{' '}
-            <code>accepted</code>, <code>reject</code> or <code>decide</code>. Where one form of
-            line says yes or no, name that word <code>ok</code>.
-          </p>
-          {structs.size > 0 && (
+          {structs.size === 0 ? (
+            <p>
+              What happened is <code>prepare</code>, <code>promise</code>, <code>accept</code>,{' '}
+              <code>accepted</code>, <code>reject</code> or <code>decide</code>. Where one form of
+              line says yes or no, name that word <code>ok</code>.
+            </p>
+          ) : (
             <p>
               <strong>List the fields of each struct in the order of your code.</strong> Call the
               instance <code>Seq</code>, the ballot asked about <code>N</code>, the value{' '}
               <code>V</code>, yes or no <code>OK</code>, and an earlier vote <code>Na</code> and{' '}
-              <code>Va</code>.
+              <code>Va</code>. Other fields keep their names. A reply needs <code>Seq</code> and{' '}
+              <code>N</code> too: add them to your struct if it has none.
             </p>
           )}
           <textarea
@@ -133,7 +136,7 @@ export function LinesPage({ open, onChange, onClose }: Props) {
           <ol>
             {lines.map((stretches, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place
-              <li key={i} data-read={stretches.length > 1 || undefined}>
+              <li key={i} data-read={(stretches.length > 1 && !passed.has(i + 1)) || undefined}>
                 {stretches.map(({ text: words, part }, at) =>
                   part === null ? (
                     words
@@ -144,6 +147,7 @@ export function LinesPage({ open, onChange, onClose }: Props) {
                     </mark>
                   ),
                 )}
+                {passed.has(i + 1) && <strong> not read</strong>}
               </li>
             ))}
           </ol>
