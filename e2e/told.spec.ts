@@ -158,6 +158,7 @@ function piledUp(page: Page): Promise<(string | null)[]> {
 
 for (const [id, seen] of [
   ['apply-over-holes', ['S1: k=xy', 'S2: k=y', 'C1: got y']],
+  ['answers-kept-for-ever', ['S1: 6 kept']],
   ['holes-never-filled', ['C2: waits']],
   ['max-from-own-starts', ['S1: 3', 'S2: -1']],
   ['done-not-monotone', ['S1: 0', 'S1: 1']],

@@ -6,23 +6,25 @@ import type { Moment } from '../../scenarios/run';
 import { reachOf } from './logMarkers';
 
 /** What a story may tell of, and neither a server's card nor its log shows. */
-export type Topic = 'Done' | 'Min' | 'Max' | 'map' | 'call';
+export type Topic = 'Done' | 'Min' | 'Max' | 'map' | 'call' | 'answers';
 
 /** More servers or clerks have no room under the log. */
 const MOST = 3;
 
-const claims = (condition: Condition | undefined, about: 'min' | 'max'): boolean =>
-  condition?.[about] !== undefined || (condition?.all ?? []).some((part) => claims(part, about));
+const partsOf = (condition: Condition = {}): readonly Condition[] => [
+  condition,
+  ...(condition.all ?? []).flatMap((part) => partsOf(part)),
+];
 
 /** The same from its first beat to its last, so that nothing jumps. */
 export function topicsOf({ script, cluster }: Scenario): readonly Topic[] {
   if (cluster.peers > MOST) return [];
-  const isClaimed = (about: 'min' | 'max') =>
-    script.some((step) => step.verb === 'say' && claims(step.arg.expect, about));
+  const claims = script.flatMap((step) => (step.verb === 'say' ? partsOf(step.arg.expect) : []));
   const topics: Topic[] = [];
-  if (isClaimed('min')) topics.push('Done', 'Min');
-  if (isClaimed('max')) topics.push('Max');
+  if (claims.some(({ min }) => min)) topics.push('Done', 'Min');
+  if (claims.some(({ max }) => max)) topics.push('Max');
   if (cluster.clerks > 0 && cluster.clerks <= MOST) topics.push('map', 'call');
+  if (claims.some(({ violated }) => violated === 'KV-memory')) topics.push('answers');
   return topics;
 }
 
@@ -40,13 +42,17 @@ export function readTopic(moment: Moment, topic: Topic): readonly (readonly [Add
       serviceLeft(node)
         ?.database.map((entry) => entry.join('='))
         .join(' ') || '–';
+    const answers = `${serviceLeft(node)?.sessions.length ?? 0} kept`;
     // The lab's library says -1 for none.
-    return [node.address, String({ Done: done, Min: firstKept, Max: lastHeard, map }[topic] ?? -1)];
+    return [
+      node.address,
+      String({ Done: done, Min: firstKept, Max: lastHeard, map, answers }[topic] ?? -1),
+    ];
   });
 }
 
 function outcomeOf(call: CallFact | undefined): string {
   if (!call) return '–';
-  if (call.returnedAt === null) return 'waits';
+  if (call.returnedAt === null) return call.id > 1 ? 'waits again' : 'waits';
   return call.op === 'get' ? `got ${call.result || 'nothing'}` : 'done';
 }

@@ -9,12 +9,20 @@ import '../header/help.css';
 export function StageHelp() {
   const openForm = useVerbs('openForm');
   const preferences = useSession((state) => state.preferences);
+  const hasClerks = useSession(({ scenario }) => scenario.cluster.clerks > 0);
   return (
     <Dialog title="What you see" look="stage-help" onClose={() => openForm(null)}>
       <p>
         Servers agree on a value in two phases: <b>prepare</b> asks for a promise, <b>accept</b> for
         a vote. Papers and labs call the messages of a leader P1A, P1B (its answer), P2A and P2B.
       </p>
+      {hasClerks && (
+        <p>
+          Under the log, <b>map</b> is each server’s database: what it has applied, which may be
+          less than its log holds. <b>call</b> is each clerk’s latest call; it waits until the
+          answer has arrived.
+        </p>
+      )}
       <WordsOfPaxos />
       <KeyTable {...stageKeys(preferences)} />
     </Dialog>
