@@ -285,9 +285,10 @@ function seal(rules: LibraryRules, peer: Peer, seq: number, letter: Letter): Mes
 function dispatch<S>(desk: Desk, { state, effects }: RoleStep<S, Letter>): RoleState<S> {
   const { server, seq } = desk;
   const { library } = desk.roles;
-  const sealed = (to: Address, letter: Letter) =>
-    library.isCall(server, to, letter) ? null : seal(library, server, seq, letter);
-  for (const effect of effects) post(desk, ofInstance(seq, effect), sealed);
+  for (const effect of effects)
+    post(desk, ofInstance(seq, effect), (to, letter) =>
+      library.isCall(server, to, letter) ? null : seal(library, server, seq, letter),
+    );
   return state;
 }
 

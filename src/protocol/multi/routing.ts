@@ -206,9 +206,10 @@ function adopt<R extends 'acceptor' | 'learner' | 'leader'>(
 ): void {
   if (step.state !== desk.server[role]) desk.server = { ...desk.server, [role]: step.state };
   const { self, toSelf } = desk.server;
-  const seal = (to: Address, letter: Letter) =>
-    isInside(letter) || (to === self && toSelf !== 'message') ? null : letter;
-  for (const effect of step.effects) post(desk, effect, seal);
+  for (const effect of step.effects)
+    post(desk, effect, (to, letter) =>
+      isInside(letter) || (to === self && toSelf !== 'message') ? null : letter,
+    );
 }
 
 function isInside(letter: Letter): letter is Exclude<Letter, Message> {
