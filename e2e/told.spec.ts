@@ -173,3 +173,15 @@ for (const [id, seen] of [
       ...seen,
     ]);
   });
+
+for (const [id, count] of [
+  ['bugs/local-read', 1],
+  ['multi/returning-server', 0],
+] as const)
+  test(`${id}: the help tells of maps only where they are drawn`, async ({ page }) => {
+    await page.goto(`./#view=stage&scenario=${id}`);
+    await page.getByRole('button', { name: 'Help' }).click();
+    const help = page.getByRole('dialog', { name: 'What you see' });
+    await expect(help).toBeVisible();
+    await expect(help.getByText('Under the log')).toHaveCount(count);
+  });

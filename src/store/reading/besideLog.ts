@@ -38,11 +38,9 @@ export function readTopic(moment: Moment, topic: Topic): readonly (readonly [Add
     ]);
   return world.nodes.map((node) => {
     const { done, firstKept, lastHeard } = reachOf(moment, node.address);
-    const map =
-      serviceLeft(node)
-        ?.database.map((entry) => entry.join('='))
-        .join(' ') || '–';
-    const answers = `${serviceLeft(node)?.sessions.length ?? 0} kept`;
+    const service = serviceLeft(node);
+    const map = service?.database.map((entry) => entry.join('=')).join(' ') || '–';
+    const answers = `${service?.sessions.length ?? 0} kept`;
     // The lab's library says -1 for none.
     return [
       node.address,
@@ -54,5 +52,5 @@ export function readTopic(moment: Moment, topic: Topic): readonly (readonly [Add
 function outcomeOf(call: CallFact | undefined): string {
   if (!call) return '–';
   if (call.returnedAt === null) return call.id > 1 ? 'waits again' : 'waits';
-  return call.op === 'get' ? `got ${call.result || 'nothing'}` : 'done';
+  return call.op === 'get' ? `got ${(call.result ?? 'nothing') || '""'}` : 'done';
 }

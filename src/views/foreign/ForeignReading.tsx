@@ -22,7 +22,7 @@ export function ForeignReading({ foreign, onChange }: Props) {
       {runs.length > 1 && <Runs foreign={foreign} onChange={onChange} />}
       <Voters trace={trace} onCorrect={correct} />
       {trace.isFromZero && <span>Your peer 0 is S1 here</span>}
-      {trace.unit === 'line' && foreign.account.unread.length === 0 && (
+      {trace.unit === 'line' && (trace.shows === 'all' || foreign.account.unread.length === 0) && (
         <label>
           <input
             type="checkbox"

@@ -2,6 +2,7 @@ import { LayoutGrid } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { createStore, useStore } from 'zustand';
 import { type OnStage, titleOnStage, USUAL_PLACE } from '../../store/commands/ofStage';
+import { topicsOf } from '../../store/reading/besideLog';
 import { askedOf } from '../../store/session/questions';
 import { unfoldedIn } from '../../store/session/unfolding';
 import { onDemand } from '../common/onDemand';
@@ -107,7 +108,7 @@ export function Stage() {
       </main>
       <StageControls stage={stage} />
       <Blank stage={stage} />
-      {isHelped && <StageHelp />}
+      {isHelped && <StageHelp showsMaps={tellsOfLog && topicsOf(scenario).includes('map')} />}
       {isLecture && <Lecture stage={stage} speaker={speaker} />}
     </div>
   );
