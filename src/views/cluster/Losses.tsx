@@ -4,9 +4,9 @@ import { messageLabel } from '../common/messageLabel';
 import { useSession, useVerbs } from '../common/useSession';
 import { BallotText } from './BallotText';
 import { CrossMark } from './CrossMark';
+import { type LossPicture, lossesBefore, pictureOf } from './droppedMessages';
 import { at, pointAt } from './geometry/curve';
 import type { Ways } from './geometry/ways';
-import { type LossPicture, lossesBefore, pictureOf } from './losses';
 import { useMoving } from './useMoving';
 import { useOffsets } from './useOffsets';
 

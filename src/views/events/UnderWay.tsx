@@ -1,8 +1,8 @@
 import { useRef } from 'react';
 import { isHeartbeat } from '../../store/reading/words';
 import { useSession } from '../common/useSession';
+import { underWay } from './messagesInFlight';
 import { UnderWayLine } from './UnderWayLine';
-import { underWay } from './underWay';
 
 /** Every message in flight with what can be done to it: the keyboard's and the screen reader's way to act. */
 export function UnderWay() {

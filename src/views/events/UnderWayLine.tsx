@@ -15,7 +15,7 @@ import {
 import { KindMark } from '../common/KindMark';
 import { useSession, useWholeSession } from '../common/useSession';
 import { useText } from '../common/useWords';
-import type { WireUnderWay } from './underWay';
+import type { WireUnderWay } from './messagesInFlight';
 
 interface UnderWayLineProps {
   readonly wire: WireUnderWay;

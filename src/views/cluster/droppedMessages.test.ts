@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../../cluster/world';
 import { createTraceLog } from '../../store/reading/trace';
-import { lossesBefore, pictureOf } from './losses';
+import { lossesBefore, pictureOf } from './droppedMessages';
 
 type Posted = ClusterOutcome['posted'][number];
 
