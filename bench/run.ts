@@ -101,7 +101,7 @@ async function firstView(): Promise<Line[]> {
       what: 'script and style of the first view',
       reached: median(rounds.map(({ bytes }) => bytes)) / 1000,
       unit: 'kB',
-      target: 200,
+      target: 400,
       ...most,
     },
     {

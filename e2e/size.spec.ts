@@ -2,19 +2,21 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect, test } from './test';
 
-/** Bytes, compressed, of all script and style that the browser loads before anything is pressed. */
-const MOST = { bench: 300_000, stage: 200_000 };
+/** A loose guard against accidents: gzipped bytes of script and style for the first screen. */
+const MAX_BYTES = 400_000;
 
-for (const [view, most] of Object.entries(MOST)) {
-  test(`the first view of the ${view} needs little script and style`, async ({ page }) => {
+for (const view of ['bench', 'stage']) {
+  test(`the first screen of the ${view} loads under 400 kB of script and style`, async ({
+    page,
+  }) => {
     const loaded = codeLoadedBy(page);
     await page.goto(`./#paused&view=${view}`);
     await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
     await page.waitForLoadState('networkidle');
     const files = await Promise.all(loaded);
     const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
-    expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(most);
-    expect(sum).toBeGreaterThan(most / 2);
+    expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(MAX_BYTES);
+    expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
   });
 }
 

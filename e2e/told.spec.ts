@@ -52,7 +52,7 @@ const SHORTENED: Readonly<Record<string, string>> = {
 
 for (const [id, beats] of STORIES) {
   const counts = (fault: string) => !(id in SHORTENED && fault.startsWith(`cut: ${SHORTENED[id]}`));
-  test(`${id}: what it points at is seen`, async ({ page }) => {
+  test(`${id}: what it points at is seen`, { tag: '@slow' }, async ({ page }) => {
     test.slow();
     await page.goto(`./#view=stage&scenario=${id}`);
     await page.evaluate(() => document.fonts.ready);

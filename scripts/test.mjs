@@ -1,80 +1,106 @@
-// `npm test`: every check, one after the other, whatever the ones before said.
-// The last line is the sum over all of them: `N passed, N failed`.
-import { spawnSync } from 'node:child_process';
+// Runs the tests of one tier: `fast` (npm test), `slow` (npm run test:slow) or `all` (.ci/run).
+// A failing step does not stop the later ones. The last line is the total: `N passed, N failed`.
 import { rmSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { giveUp } from '../bin/giveUp.mjs';
 import { freePort } from './test/freePort.mjs';
-import { playwrightTally, vitestTally } from './test/tally.mjs';
+import { runNode, toolScript } from './test/runNode.mjs';
+import { formatTally, playwrightTally, sum, tally, vitestTally } from './test/tally.mjs';
 
 /** @typedef {import('./test/tally.mjs').Tally} Tally */
 
-const root = fileURLToPath(new URL('..', import.meta.url));
-const vitestReport = join(root, 'test-results', 'vitest.json');
-const playwrightReport = join(root, 'test-results', 'playwright.json');
-const total = { passed: 0, failed: 0 };
+/** Matches the tag `@slow` and files named `*.slow.spec.ts`. */
+const SLOW_SPEC = '@slow|\\.slow\\.spec\\.';
 
-/** A check without a report of its own counts as one test. */
-const oneCheck = (/** @type {boolean} */ succeeded) =>
-  succeeded ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
-/** Having a browser is no achievement, not having one is a failure. */
-const onlyFailure = (/** @type {boolean} */ succeeded) => ({
-  passed: 0,
-  failed: succeeded ? 0 : 1,
-});
+/** @type {Record<string, { checks: boolean, vitest: string[], playwright: string[] }>} */
+const TIERS = {
+  fast: {
+    checks: true,
+    vitest: ['--exclude', '**/*.slow.test.*'],
+    playwright: ['--grep-invert', SLOW_SPEC],
+  },
+  slow: {
+    checks: false,
+    vitest: ['.slow.test.', '--passWithNoTests'],
+    playwright: ['--grep', SLOW_SPEC],
+  },
+  all: { checks: true, vitest: [], playwright: [] },
+};
 
-step('Types', 'tsc -p .', oneCheck);
-step('Lint and format', 'biome check --error-on-warnings', oneCheck);
-step('Dead code', 'knip', oneCheck);
-step(
-  'Unit tests',
-  `vitest run --reporter=default --reporter=json --outputFile.json=${relative(vitestReport)}`,
-  (succeeded) => vitestTally(vitestReport, succeeded),
-  vitestReport,
-);
-step('Browser', 'node scripts/ensure-browser.mjs', onlyFailure);
-step(
-  'End-to-end tests',
-  'playwright test',
-  (succeeded) => playwrightTally(playwrightReport, succeeded),
-  playwrightReport,
-  { E2E_PORT: String(await freePort()) },
-);
+const [tierName = 'fast', ...extra] = process.argv.slice(2);
+const tier = TIERS[tierName];
+if (tier === undefined || extra.length > 0)
+  giveUp(
+    'usage: node scripts/test.mjs [fast|slow|all]\n' +
+      'To run single files: npm run test:unit -- FILE, or npm run test:e2e -- FILE',
+    2,
+  );
 
+process.chdir(fileURLToPath(new URL('..', import.meta.url)));
+
+const total = sum([
+  ...(tier.checks ? await staticChecks() : []),
+  await unitTests(tier.vitest),
+  await browserTests(tier.playwright),
+]);
 process.exitCode = total.failed === 0 ? 0 : 1;
-console.log(`\n${total.passed} passed, ${total.failed} failed`);
+console.log(`\n${formatTally(total)}`);
+
+/** They run side by side, and each counts as one test. */
+function staticChecks() {
+  /** @type {[title: string, args: string[]][]} */
+  const checks = [
+    ['Types', [toolScript('typescript', 'tsc'), '-p', '.']],
+    ['Lint and format', [toolScript('@biomejs/biome', 'biome'), 'check', '--error-on-warnings']],
+    ['Dead code', [toolScript('knip', 'knip')]],
+  ];
+  return Promise.all(
+    checks.map(([title, args]) =>
+      step(title, async () =>
+        tally((await runNode(args, { buffered: true })) ? { passed: 1 } : { failed: 1 }),
+      ),
+    ),
+  );
+}
+
+/** @param {string[]} filter */
+function unitTests(filter) {
+  const report = freshReport('vitest');
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const args = [toolScript('vitest', 'vitest'), 'run', ...filter, ...reporters];
+  return step('Unit tests', async () => vitestTally(report, await runNode(args)));
+}
+
+/** @param {string[]} filter */
+function browserTests(filter) {
+  const report = freshReport('playwright');
+  const args = [toolScript('@playwright/test', 'playwright'), 'test', ...filter];
+  return step('End-to-end tests', async () => {
+    if (!(await runNode(['scripts/ensure-browser.mjs']))) return tally({ failed: 1 });
+    const env = { E2E_PORT: process.env.E2E_PORT ?? String(await freePort()) };
+    return playwrightTally(report, await runNode(args, { env }));
+  });
+}
+
+/**
+ * Removes the previous report, which would otherwise be counted if the runner crashes.
+ * @param {string} runner
+ */
+function freshReport(runner) {
+  const file = `test-results/${runner}.json`;
+  rmSync(file, { force: true });
+  return file;
+}
 
 /**
  * @param {string} title
- * @param {string} command
- * @param {(succeeded: boolean) => Tally} count
- * @param {string} [report] removed first: an old report must not speak for a runner that crashed
- * @param {Record<string, string>} [env]
+ * @param {() => Promise<Tally>} run
  */
-function step(title, command, count, report, env = {}) {
-  if (report !== undefined) rmSync(report, { force: true });
-  console.log(`\n── ${title}: ${command}`);
+async function step(title, run) {
+  console.log(`── ${title} …`);
   const started = Date.now();
-  const [program = '', ...args] = command.split(' ');
-  const result = spawnSync(program, args, {
-    cwd: root,
-    env: { ...process.env, ...env, PATH: pathWithLocalTools() },
-    // On Windows the tools are .cmd files, which only a shell can start.
-    shell: process.platform === 'win32',
-    stdio: ['ignore', 'inherit', 'inherit'],
-  });
-  const tally = count(result.status === 0);
-  total.passed += tally.passed;
-  total.failed += tally.failed;
+  const result = await run();
   const seconds = ((Date.now() - started) / 1000).toFixed(1);
-  console.log(`── ${title}: ${tally.passed} passed, ${tally.failed} failed, ${seconds} s`);
-}
-
-/** @param {string} path */
-function relative(path) {
-  return path.slice(root.length);
-}
-
-function pathWithLocalTools() {
-  return [join(root, 'node_modules', '.bin'), process.env.PATH].join(delimiter);
+  console.log(`── ${title}: ${formatTally(result)}, ${seconds} s`);
+  return result;
 }

@@ -1,38 +1,90 @@
-// Counts tests from the runners' JSON reports. A skipped test has not passed, and a runner that
-// crashed, or failed without a failed test, is itself one failure.
+// Counts tests from the runners' JSON reports. A runner that crashed, or failed without a failed
+// test, counts as one failure.
 import { readFileSync } from 'node:fs';
 
-/** @typedef {{ passed: number, failed: number }} Tally */
+/**
+ * @typedef {object} Tally
+ * @property {number} passed
+ * @property {number} failed
+ * @property {number} skipped
+ * @property {string[]} flaky browser tests that passed only on retry; they are not among `passed`
+ */
+
+/**
+ * @param {Partial<Tally>} counts
+ * @returns {Tally}
+ */
+export function tally(counts) {
+  return { passed: 0, failed: 0, skipped: 0, flaky: [], ...counts };
+}
+
+/** @param {Tally[]} tallies */
+export function sum(tallies) {
+  return tallies.reduce(
+    (a, b) => ({
+      passed: a.passed + b.passed,
+      failed: a.failed + b.failed,
+      skipped: a.skipped + b.skipped,
+      flaky: [...a.flaky, ...b.flaky],
+    }),
+    tally({}),
+  );
+}
+
+/**
+ * Flaky tests are named on lines above the counts, so that the last line keeps its format.
+ * @param {Tally} counts
+ */
+export function formatTally({ passed, failed, skipped, flaky }) {
+  const counts = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+  const names = flaky.map((name) => `FLAKY (passed only on retry, not counted): ${name}`);
+  return [...names, counts].join('\n');
+}
 
 /**
  * @param {string} reportFile
  * @param {boolean} succeeded
- * @returns {Tally}
  */
 export function vitestTally(reportFile, succeeded) {
-  return tallyOf(reportFile, succeeded, (report) => {
-    // A file that cannot even be loaded fails without having any tests.
+  return readTally(reportFile, succeeded, (report) => {
+    // A file that cannot be loaded fails without having any tests.
     const brokenFiles = report.testResults.filter(
       (/** @type {any} */ file) => file.status === 'failed' && file.assertionResults.length === 0,
     );
-    return {
+    return tally({
       passed: report.numPassedTests,
       failed: report.numFailedTests + brokenFiles.length,
-    };
+      skipped: report.numPendingTests + report.numTodoTests,
+    });
   });
 }
 
 /**
  * @param {string} reportFile
  * @param {boolean} succeeded
- * @returns {Tally}
  */
 export function playwrightTally(reportFile, succeeded) {
-  return tallyOf(reportFile, succeeded, ({ stats }) => {
-    if (stats.flaky > 0)
-      console.log(`── ${stats.flaky} passed only at a second try: see "flaky" above`);
-    return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
-  });
+  return readTally(reportFile, succeeded, ({ stats, suites }) =>
+    tally({
+      passed: stats.expected,
+      failed: stats.unexpected,
+      skipped: stats.skipped,
+      flaky: suites.flatMap(flakyTests),
+    }),
+  );
+}
+
+/**
+ * @param {any} suite
+ * @returns {string[]}
+ */
+function flakyTests({ specs = [], suites = [] }) {
+  const own = specs
+    .filter((/** @type {any} */ spec) =>
+      spec.tests.some((/** @type {any} */ test) => test.status === 'flaky'),
+    )
+    .map((/** @type {any} */ spec) => `${spec.file}:${spec.line} ${spec.title}`);
+  return [...own, ...suites.flatMap(flakyTests)];
 }
 
 /**
@@ -41,12 +93,12 @@ export function playwrightTally(reportFile, succeeded) {
  * @param {(report: any) => Tally} count
  * @returns {Tally}
  */
-function tallyOf(reportFile, succeeded, count) {
+function readTally(reportFile, succeeded, count) {
   try {
-    const tally = count(JSON.parse(readFileSync(reportFile, 'utf8')));
-    if (succeeded || tally.failed > 0) return tally;
-    return { passed: tally.passed, failed: 1 };
-  } catch {
-    return { passed: 0, failed: 1 };
+    const counts = count(JSON.parse(readFileSync(reportFile, 'utf8')));
+    return succeeded || counts.failed > 0 ? counts : { ...counts, failed: 1 };
+  } catch (error) {
+    console.error(`Cannot read ${reportFile}: ${error instanceof Error ? error.message : error}`);
+    return tally({ failed: 1 });
   }
 }
