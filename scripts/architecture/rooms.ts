@@ -100,7 +100,13 @@ export const ROOMS: Readonly<Record<string, Room>> = {
 };
 
 /** What may lie in `src` outside the rooms. `main.tsx` wires everything and may import everything. */
-export const OUTSIDE_ROOMS = ['main.tsx', 'architecture.test.ts', 'docs.test.ts', 'vite-env.d.ts'];
+export const OUTSIDE_ROOMS = [
+  'main.tsx',
+  'architecture.test.ts',
+  'docs.test.ts',
+  'fileNames.test.ts',
+  'vite-env.d.ts',
+];
 
 /** What a role needs to write down its machine. Running a machine is the stepper's business. */
 export const MACHINE_WORDS = ['setup', 'assign', 'enqueueActions', 'and', 'or', 'not'];
