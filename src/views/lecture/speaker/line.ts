@@ -1,5 +1,6 @@
 /** A line between two windows of one browser. */
 export interface Line<Word> {
+  /** Does nothing once the line is closed: a message may still be in preparation at that point. */
   say(word: Word): void;
   close(): void;
 }
@@ -29,6 +30,7 @@ export function openLine<Said, Heard>(
   const me = newName();
   const heard = new Map<string, number>();
   let said = 0;
+  let isClosed = false;
   let caller: Window | null = null;
   const channel = openChannel(`paxoscope.${pair}`);
 
@@ -55,6 +57,7 @@ export function openLine<Said, Heard>(
   channel?.addEventListener('message', ({ data }) => receive(data));
   return {
     say(word) {
+      if (isClosed) return;
       const letter: Letter = { pair, sender: me, nth: ++said, word };
       channel?.postMessage(letter);
       const other = partner() ?? caller;
@@ -62,6 +65,7 @@ export function openLine<Said, Heard>(
       other?.postMessage(letter, self.origin === 'null' ? '*' : self.origin);
     },
     close() {
+      isClosed = true;
       window.removeEventListener('message', onMessage);
       channel?.close();
     },
