@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
+import { digestOfMoment, digestOfScenario } from '../../scenarios/share/fingerprints';
 import { toMs } from '../reading/words';
 import { pageAt } from './page.testkit';
 import released from './releasedRuns.json';
 
-// What people kept of the first release, links, recordings and a saved session: each opens on the very moment.
+// Links, recordings and saved sessions from releases 50cb5f1 and a7f4129. The digests were recorded by running a7f4129;
+// never regenerate them from later code.
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
 const SESSIONS = released.flatMap(({ session, ...kept }) =>
@@ -13,13 +15,15 @@ const RECORDINGS = released.flatMap(({ recording, ...kept }) =>
   recording ? [{ ...kept, recording }] : [],
 );
 
-type Page = Awaited<ReturnType<typeof pageAt>>;
-
-function expectAt({ state }: Page, { event, ms }: { readonly event: number; readonly ms: number }) {
-  const { depth, moment, problem } = state();
-  expect({ depth, ms: Math.floor(toMs(moment.world.now)), problem }).toEqual({
-    ...{ depth: event, ms, problem: null },
-  });
+function expectAt({ state }, { about: _about, ...recorded }) {
+  const { depth, moment, scenario, problem } = state();
+  expect(problem).toBeNull();
+  expect({
+    event: depth,
+    ms: Math.floor(toMs(moment.world.now)),
+    scenarioDigest: digestOfScenario(scenario),
+    snapshotDigest: digestOfMoment(moment),
+  }).toEqual(recorded);
 }
 
 test.each(LINKS)('a link: $about', async ({ link, ...kept }) => {
