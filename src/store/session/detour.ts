@@ -2,18 +2,23 @@ import type { ClusterCall, ClusterEvent, ClusterOutcome } from '../../cluster/wo
 import type { Moment, Run } from '../../scenarios/run';
 import { timeByHand } from '../../sim/byHand';
 import type { Happening } from '../../sim/events';
-import { serverAt } from '../../sim/world';
+import { nodeAt } from '../../sim/world';
 import { isRoutine } from '../reading/heartbeats';
 import { otherwise } from '../reading/otherwise';
+import { describeOutcome } from '../reading/progress';
 import { isHeartbeat } from '../reading/words';
 import { departureOf, type Stop } from './beats';
 import type { Cursor } from './cursor';
+import { dueCall, type LessonCalls, lessonCallsOf } from './lessonCalls';
 
 /** Leaves a story for what could happen otherwise, and comes back to it. */
 export interface Detour {
   /** Does it now, on a branch of its own: the story keeps its future. False when it cannot be done. */
   act(happening: Happening<ClusterCall>, said: string): boolean;
-  /** Lets the next thing happen that can be seen, by itself and without the script. False when there is none. */
+  /**
+   * Advances to the next visible event. Of the script, only proposals and client calls still happen. When nothing new
+   * happens, reports the outcome and returns false.
+   */
   goOn(): boolean;
   /** To what was seen or done before on this detour; false at its beginning. */
   stepBack(): boolean;
@@ -57,26 +62,57 @@ export function createDetour(cursor: Cursor): Detour {
     return impossible === null;
   }
 
-  function step(): boolean {
+  function lessonCalls(): LessonCalls {
+    return lessonCallsOf(branch(), departureOf(branch()) ?? branch().depth + 1);
+  }
+
+  function step(calls: LessonCalls): boolean {
     const { depth, length, moment, run } = branch();
     if (depth < length) return branch().forward();
-    const event = run.nextUnscripted(moment) ?? nextByHand(moment);
+    const natural = run.nextUnscripted(moment) ?? nextByHand(moment);
+    const event = dueCall(branch(), calls, natural === null) ?? natural;
     if (event) branch().act(event);
     return event !== null;
   }
 
   function goOn(): boolean {
     const from = branch().depth;
-    for (let i = 0; i < MOST_UNSEEN && step(); i++) {
+    // A call is always visible and ends the loop, so this stays current.
+    const calls = lessonCalls();
+    for (let i = 0; i < MOST_UNSEEN && step(calls); i++) {
       if (!isSeenAt(branch().depth)) continue;
       arrive();
       return true;
     }
     branch().seek(from);
+    const pending = calls.pending.map((call) => call.step);
+    cursor.tell(describeOutcome(branch().moment, pending));
     return false;
   }
 
+  /** Retries that reach nobody go on forever, so only the first of a series is shown. */
   function isSeenAt(depth: number): boolean {
+    if (!hasEffectAt(depth)) return false;
+    if (!isFutileAt(depth)) return true;
+    let previous = depth - 1;
+    while (previous > 0 && !hasEffectAt(previous) && !doneAt(previous)) previous--;
+    return !isFutileAt(previous);
+  }
+
+  function isFutileAt(depth: number): boolean {
+    const { eventAt, recordAt, momentAt } = branch();
+    if (eventAt(depth)?.type !== 'fire') return false;
+    const { world } = momentAt(depth) as Moment;
+    return (recordAt(depth) as ClusterOutcome).posted.every(
+      ({ wire, fate }) =>
+        fate === 'cut' ||
+        fate === 'deaf' ||
+        isHeartbeat(wire.message) ||
+        nodeAt(world, wire.to).status === 'crashed',
+    );
+  }
+
+  function hasEffectAt(depth: number): boolean {
     const { eventAt, recordAt } = branch();
     return isSeen(eventAt(depth) as ClusterEvent, recordAt(depth) as ClusterOutcome);
   }
@@ -86,7 +122,9 @@ export function createDetour(cursor: Cursor): Detour {
     let depth = branch().depth - 1;
     while (depth > first && !doneAt(depth) && !isSeenAt(depth)) depth--;
     if (depth < first) return false;
-    travel(() => branch().seek(depth));
+    cursor.pause();
+    branch().seek(depth);
+    arrive();
     return true;
   }
 
@@ -103,6 +141,7 @@ export function createDetour(cursor: Cursor): Detour {
       brancher.tryOut(brancher.placeAt(departure - 1), trial, 'Back to the story.');
       branch().seek(depthOf(stop));
     }, stop);
+    store.setState({ toast: null });
   }
 
   function depthOf({ beat = -1, question }: Partial<Stop>): number {
@@ -112,7 +151,10 @@ export function createDetour(cursor: Cursor): Detour {
 
   function whatIfs(): readonly string[] {
     const { departures, depth } = branch();
-    return departures.filter((at) => at <= depth).flatMap((at) => doneAt(at) ?? []);
+    const { madeAt } = lessonCalls();
+    return departures
+      .filter((at) => at <= depth && !madeAt.includes(at))
+      .flatMap((at) => doneAt(at) ?? []);
   }
 
   /** What was done there by hand; null for what happened by itself. */
@@ -126,21 +168,26 @@ export function createDetour(cursor: Cursor): Detour {
 
 /** Where nothing happens without a hand: the oldest message arrives or, when there is none, the next timer fires. */
 function nextByHand({ world }: Moment): ClusterEvent | null {
-  const statusOf = (address: number) => serverAt(world, address)?.status;
+  const statusOf = (address: number) => nodeAt(world, address).status;
   const [oldest] = world.wires
     .filter(({ to }) => statusOf(to) !== 'paused')
     .toSorted((a, b) => a.id - b.id);
   const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
   if (oldest) return byHand(world, { type: 'deliver', wire: oldest.id });
-  return timer ? byHand(world, { type: 'fire', node: timer.node, timer: timer.name }) : null;
+  if (!timer) return null;
+  // If the clock stood still, a short periodic timer would always come before an election timeout.
+  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
 }
 
 function byHand(world: Moment['world'], happening: Happening<ClusterCall>): ClusterEvent {
   return { ...happening, at: timeByHand(world, happening) } as ClusterEvent;
 }
 
-/** A timer is seen by what it has its server say. */
+/** A timer or a ping is visible only if it makes its server send something other than a heartbeat. */
 function isSeen(event: ClusterEvent, outcome: ClusterOutcome): boolean {
+  if (event.type === 'call') return true;
   if (outcome.explanations.length === 0 || isRoutine(event, outcome)) return false;
-  return event.type !== 'fire' || outcome.posted.some(({ wire }) => !isHeartbeat(wire.message));
+  const kind = outcome.ended?.wire.message.kind;
+  const isPeriodic = event.type === 'fire' || kind === 'ping' || kind === 'pong';
+  return !isPeriodic || outcome.posted.some(({ wire }) => !isHeartbeat(wire.message));
 }

@@ -89,10 +89,7 @@ export function createTelling(cursor: Cursor, story: Story, isCalm: () => boolea
     const { leftAt, beat, question } = place();
     if (leftAt !== null) {
       if (detour.goOn()) walk(branch().depth - 1);
-      else {
-        playing.setState(false, true);
-        cursor.tell('Nothing more happens by itself.');
-      }
+      else playing.setState(false, true);
       return;
     }
     const ahead = questionAhead();

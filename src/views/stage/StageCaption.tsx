@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { toldOnStage } from '../../store/reading/onStage';
+import { obstacleToProgress } from '../../store/reading/progress';
 import { listed } from '../../store/reading/words';
 import { firstBallotOf } from '../../store/session/firstBallot';
 import { Prose } from '../common/Prose';
@@ -29,7 +30,7 @@ export function StageCaption() {
 /** More would hide the last. */
 const MOST_TOLD = 2;
 
-/** What was done by hand, and what the last event came to. */
+/** What the user changed, what now blocks progress, and the last event. */
 function WhatIf() {
   const { whatIfs } = useVerbs('telling');
   const moment = useSession((state) => state.moment);
@@ -38,7 +39,8 @@ function WhatIf() {
   const done = useMemo(() => whatIfs().slice(-MOST_TOLD), [whatIfs, moment]);
   return (
     <p className="st-caption st-what-if" role="status" aria-live="polite">
-      <strong>What if</strong> {done.length > 0 ? listed(done) : 'it goes another way'}?
+      <strong>What if</strong> {done.length > 0 ? listed(done) : 'it goes another way'}?{' '}
+      {obstacleToProgress(moment)}
       <small>{toldOnStage(moment, headline)}</small>
     </p>
   );

@@ -1,0 +1,69 @@
+import type { Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const crash = (page: Page, server: string) =>
+  page.getByRole('button', { name: `${server}: crash it` }).click();
+const caption = (page: Page) => page.locator('.st-caption');
+const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
+const server = (page: Page, name: string) => page.getByRole('group', { name });
+
+async function nextUntil(page: Page, outcome: string): Promise<void> {
+  await expect(async () => {
+    await next(page).click();
+    expect(await page.getByText(outcome).count()).toBeGreaterThan(0);
+  }).toPass({ intervals: [0], timeout: 60_000 });
+}
+
+test('on the first screen, a click on S3 followed by Next ends with apple decided', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await crash(page, 'S3');
+  await nextUntil(page, '“apple” is decided.');
+  await expect(caption(page)).toContainText('What if S3 crashes?');
+  for (const reload of [false, true]) {
+    if (reload) {
+      await new Paxoscope(page).sessionKept();
+      await page.reload();
+    }
+    await expect(server(page, 'S1, up')).toContainText(/decided\s*apple/);
+    await expect(server(page, 'S2, up')).toContainText(/decided\s*apple/);
+    await expect(server(page, 'S3, crashed')).toBeVisible();
+  }
+});
+
+test('two crashes leave no majority, until a server comes back', async ({ page }) => {
+  await page.goto('./');
+  await crash(page, 'S2');
+  await crash(page, 'S3');
+  await expect(caption(page)).toContainText('No majority: only 1 of 3 servers is up.');
+  await nextUntil(page, 'Nothing is decided.');
+  await page.getByRole('button', { name: 'S2: bring it back' }).click();
+  await expect(caption(page)).not.toContainText('No majority');
+  await nextUntil(page, '“apple” is decided.');
+});
+
+test('leaving the presentation after closing the speaker window causes no error', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await expect(next(page)).toBeVisible();
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(speaker.getByRole('region', { name: 'Now' })).toBeVisible();
+  await speaker.close();
+  await page.getByRole('button', { name: 'Start here: how three servers agree' }).click();
+  // The stage loads the scenario a second time for the speaker window, and then sends it.
+  const loadedTwice = nthResponse(page, /opening\.json/, 2);
+  await page.getByText('Two proposers race for one instance').first().click();
+  await loadedTwice;
+  await page.getByRole('button', { name: 'Go to end' }).click();
+  await expect(page.getByText('Something in the page failed')).toBeHidden();
+});
+
+function nthResponse(page: Page, url: RegExp, nth: number) {
+  let count = 0;
+  return page.waitForResponse((response) => url.test(response.url()) && ++count === nth);
+}
