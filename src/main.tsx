@@ -7,7 +7,8 @@ import {
   fetchText,
   isUpdated,
 } from './store/page/browser';
-import { browserOrder, browserSession } from './store/page/browserSession';
+import { browserDrafts } from './store/page/browserDrafts';
+import { browserHistory, browserOrder, browserSession } from './store/page/browserSession';
 import { loadCatalogue, loadScenario } from './store/page/catalogue';
 import { explorerOnDemand } from './store/page/explorerOnDemand';
 import { asksToFollow, readLink, speakerPairOf } from './store/page/link';
@@ -29,6 +30,8 @@ async function main(root: HTMLElement): Promise<void> {
   }
   const session = await openPage({
     lastSession: browserSession,
+    drafts: browserDrafts(),
+    history: browserHistory,
     frames: browserFrames,
     explorer: explorerOnDemand(loadExplorer),
     keeper: browserKeeper,
@@ -49,7 +52,8 @@ async function main(root: HTMLElement): Promise<void> {
   addEventListener('unhandledrejection', ({ reason }) => {
     if (reason instanceof Error) void session.failed(reason);
   });
-  addEventListener('hashchange', () => void session.scenarios.follow(readLink(location.hash)));
+  // Following files starts with the page.
+  addEventListener('hashchange', () => asksToFollow(location.hash) && location.reload());
   if (asksToFollow(location.hash)) {
     const [{ followFiles }, { watchedFiles }] = await Promise.all([
       import('./store/page/following'),

@@ -10,6 +10,7 @@ import { Problem } from './notices/Problem';
 import { ScenarioDrop } from './notices/ScenarioDrop';
 import { Toast } from './notices/Toast';
 import { UnderWay } from './notices/UnderWay';
+import { UnsavedDraft } from './notices/UnsavedDraft';
 import './app.css';
 
 const ForeignPage = onDemand(async () => (await import('./foreign/ForeignPage')).ForeignPage);
@@ -54,6 +55,7 @@ export function Page() {
         <Toast />
         <UnderWay />
         <Problem />
+        <UnsavedDraft />
         <ScenarioDrop />
       </Boundary>
     </div>

@@ -23,3 +23,6 @@ export const MAX_BROKEN = 64;
 export const MAX_NAME = 100;
 /** An expression of a repeat is short; the evaluator recurses into its parentheses. */
 export const MAX_EXPRESSION = 200;
+
+/** The id of a built-in scenario: its path under `public/scenarios`, without `.json`. */
+export const SCENARIO_ID = /^[A-Za-z0-9-]+(\/[A-Za-z0-9-]+)*$/;

@@ -24,6 +24,10 @@ export const browserAlarm: Alarm = (ms, ring) => {
 /** Lets the page draw, and hear what was pressed, before long work goes on. */
 export const rest = (ms = 0): Promise<void> => new Promise((wake) => setTimeout(wake, ms));
 
+/** An id that is unique in this browser. */
+export const randomId = (): string =>
+  [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
+
 /** Chromium tells how full its memory is, and nobody else does. */
 export const browserMemory: MemoryCheck = () => {
   const { memory } = performance as {

@@ -1,11 +1,16 @@
+import { randomId } from './browser';
 import type { KeptOrder } from './inOrder';
+import type { BrowserHistory, HistoryEntry } from './navigation';
 import type { OrderKeeper, SessionKeeper } from './pageSession';
 
-/** The latest session of all tabs; a promise: what earlier versions kept here still opens. */
-const LATEST = 'paxoscope.session';
-/** What this tab showed, and behind which address. */
-const OF_TAB = 'paxoscope.session';
+/** In local storage the latest session of all tabs, in session storage this tab's. What earlier releases kept here still opens. */
+const SESSION = 'paxoscope.session';
+/** The address at which this tab showed its session. */
 const ADDRESS = 'paxoscope.session.address';
+/** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
+const MIGRATED = 'paxoscope.session.migrated';
+const STORAGES = [() => localStorage, () => sessionStorage];
+const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
 const QUIET_MS = 700;
 /** While the run plays there is no quiet: so much of it may be missing after a reload. */
@@ -29,15 +34,23 @@ function callWhenQuiet(): void {
 /** Where sessions are kept, as texts of links. Storage may be missing, full or forbidden: then nothing is remembered. */
 export const browserSession: SessionKeeper = {
   load(isAsked) {
-    const ofTab = read(() => sessionStorage, OF_TAB);
+    const ofTab = read(() => sessionStorage, SESSION);
     const isSame = read(() => sessionStorage, ADDRESS) === location.hash;
     if (ofTab !== null && isSame && isReload()) return ofTab;
-    return isAsked ? null : (ofTab ?? read(() => localStorage, LATEST));
+    return isAsked ? null : (ofTab ?? read(() => localStorage, SESSION));
   },
   save(text) {
-    write(() => localStorage, LATEST, text);
-    write(() => sessionStorage, OF_TAB, text);
+    for (const storage of STORAGES)
+      if (write(storage, SESSION, text)) write(storage, MIGRATED, endOf(text));
     write(() => sessionStorage, ADDRESS, location.hash);
+  },
+  fromEarlierRelease: () =>
+    STORAGES.flatMap((storage) => {
+      const text = read(storage, SESSION);
+      return text !== null && endOf(text) !== read(storage, MIGRATED) ? [text] : [];
+    }),
+  markMigrated() {
+    for (const storage of STORAGES) write(storage, MIGRATED, endOf(read(storage, SESSION)));
   },
   whenQuiet(callback) {
     const now = performance.now();
@@ -53,6 +66,28 @@ export const browserSession: SessionKeeper = {
   },
 };
 
+export const browserHistory: BrowserHistory = {
+  hash: () => location.hash,
+  entry: () => (typeof history.state?.key === 'string' ? (history.state as HistoryEntry) : null),
+  newKey: randomId,
+  push: (hash, entry) => setAddress('pushState', hash, entry),
+  replace(hash, entry) {
+    const isOfSession = read(() => sessionStorage, ADDRESS) === location.hash;
+    setAddress('replaceState', hash, entry);
+    // It is still the same run, so a reload still restores it.
+    if (isOfSession) write(() => sessionStorage, ADDRESS, location.hash);
+  },
+  onNavigate: (callback) => addEventListener('popstate', callback),
+};
+
+function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: HistoryEntry): void {
+  try {
+    history[method](entry, '', location.href.replace(/#.*$/, '') + hash);
+  } catch {
+    // Safari and Firefox throw when the history changes too often. The address then lags behind.
+  }
+}
+
 const ORDER = 'paxoscope.order';
 
 /** Two tabs may tell two lectures. */
@@ -65,7 +100,7 @@ export const browserOrder: OrderKeeper = {
       return null;
     }
   },
-  save: (order) => write(() => sessionStorage, ORDER, order && JSON.stringify(order)),
+  save: (order) => void write(() => sessionStorage, ORDER, order && JSON.stringify(order)),
 };
 
 /** Also when the browser brings a tab back that it had closed or put to sleep. */
@@ -83,11 +118,12 @@ function read(storage: () => Storage, key: string): string | null {
   }
 }
 
-function write(storage: () => Storage, key: string, text: string | null): void {
+function write(storage: () => Storage, key: string, text: string | null): boolean {
   try {
     if (text === null) storage().removeItem(key);
     else storage().setItem(key, text);
+    return true;
   } catch {
-    // Not remembered; the page goes on.
+    return false;
   }
 }

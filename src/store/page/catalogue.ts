@@ -1,5 +1,6 @@
 import { whenLoaded } from '../../base/lazy';
 import { type CatalogueEntry, decodeScenario, type Scenario } from '../../scenarios/format';
+import { SCENARIO_ID } from '../../scenarios/format/limits';
 import { whereAndWhy } from '../../scenarios/format/refusal';
 import { loadFor } from '../../scenarios/loadFor';
 import { whyNot } from '../../scenarios/run';
@@ -26,8 +27,6 @@ function refuse(refusal: Parameters<typeof whereAndWhy>[0]): Loaded {
     problem: { title: 'This scenario cannot be opened', reason: whereAndWhy(refusal) },
   };
 }
-
-const ID = /^[A-Za-z0-9-]+(\/[A-Za-z0-9-]+)*$/;
 
 /**
  * A scenario that comes with the page, by its id.
@@ -62,7 +61,7 @@ async function asItWas(
 }
 
 async function loadPresent(fetchText: FetchText, id: string): Promise<Loaded> {
-  if (!ID.test(id))
+  if (!SCENARIO_ID.test(id))
     return { problem: { title: 'There is no such scenario', reason: `"${id.slice(0, 80)}"` } };
   try {
     return await readScenario(await fetchText(`scenarios/${id}.json`));

@@ -1,4 +1,5 @@
 import type { CatalogueEntry } from './catalogue';
+import type { StoredDraft } from './draftStorage';
 
 /** Scenarios that belong together, under a heading of their own. */
 export interface Shelf {
@@ -27,7 +28,7 @@ export function shelvesOf(
   text = '',
   recent: readonly string[] = [],
 ): readonly Shelf[] {
-  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = wordsOf(text);
   const shelves = new Map<string, { part: Part; entries: CatalogueEntry[] }>();
   for (const entry of inOrder(catalogue)) {
     const [part, title] = placeOf(entry);
@@ -42,6 +43,14 @@ export function shelvesOf(
   if (words.length > 0 || latest.length === 0) return all;
   return [{ part: 'Recent', title: 'Recent', entries: latest }, ...all];
 }
+
+/** The drafts whose titles have all words of a search. */
+export const draftsMatching = (drafts: readonly StoredDraft[], text: string): StoredDraft[] =>
+  drafts.filter(({ title }) =>
+    wordsOf(text).every((word) => `${title} drafts`.toLowerCase().includes(word)),
+  );
+
+const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
 
 /** The story that a course tells after this one; what is no part of it is followed by its beginning. */
 export function nextStory(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { FIRST_VISIT_ON_STAGE, firstView, isFirstVisit } from './firstView';
+import { firstView, isFirstVisit } from './firstView';
 import type { View } from './layout';
 import { readLink } from './link';
 import { pageAt } from './page.testkit';
@@ -12,14 +12,9 @@ const at = (hash: string, returns = false, leftAt: View | null = null) => ({
 
 describe('who opens the page', () => {
   test('for the first time, by the bare address, stands on the stage', () => {
-    expect(firstView(at(''), true)).toBe('stage');
-    expect(firstView(at('#theme=dark'), true)).toBe('stage');
-    expect(isFirstVisit(at(''), true)).toBe(true);
-  });
-
-  test('stands on the bench where the switch is off', () => {
-    expect(firstView(at(''), false)).toBe('bench');
-    expect(isFirstVisit(at(''), false)).toBe(false);
+    expect(firstView(at(''))).toBe('stage');
+    expect(firstView(at('#theme=dark'))).toBe('stage');
+    expect(isFirstVisit(at(''))).toBe(true);
   });
 
   test.each([
@@ -33,19 +28,19 @@ describe('who opens the page', () => {
     '#full=log',
     '#view=bench',
   ])('by %s stands on the bench', (hash) => {
-    expect(firstView(at(hash), true)).toBe('bench');
-    expect(isFirstVisit(at(hash), true)).toBe(false);
+    expect(firstView(at(hash))).toBe('bench');
+    expect(isFirstVisit(at(hash))).toBe(false);
   });
 
   test('by a link that says so stands on the stage', () => {
-    expect(firstView(at('#scenario=lost-decision&view=stage'), false)).toBe('stage');
-    expect(firstView(at('#run=1.abc&view=stage', true, 'bench'), true)).toBe('stage');
+    expect(firstView(at('#scenario=lost-decision&view=stage'))).toBe('stage');
+    expect(firstView(at('#run=1.abc&view=stage', true, 'bench'))).toBe('stage');
   });
 
   test('again is where they were; in another tab, on the bench', () => {
-    expect(firstView(at('', true, 'stage'), true)).toBe('stage');
-    expect(firstView(at('', true, 'bench'), true)).toBe('bench');
-    expect(firstView(at('', true), true)).toBe('bench');
+    expect(firstView(at('', true, 'stage'))).toBe('stage');
+    expect(firstView(at('', true, 'bench'))).toBe('bench');
+    expect(firstView(at('', true))).toBe('bench');
   });
 });
 
@@ -54,8 +49,7 @@ describe('the page', () => {
 
   test('begins with the introduction, at its first beat, paused', async () => {
     const { session, state } = await pageAt('', bare);
-    expect(session.layout.getState().view).toBe(FIRST_VISIT_ON_STAGE ? 'stage' : 'bench');
-    if (!FIRST_VISIT_ON_STAGE) return;
+    expect(session.layout.getState().view).toBe('stage');
     expect(state()).toMatchObject({ scenarioId: 'introduction', depth: 0, playing: false });
     expect(state().story).toMatchObject({ stepping: 'beats', beat: 0, begins: true });
   });

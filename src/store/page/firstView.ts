@@ -1,9 +1,6 @@
 import type { View } from './layout';
 import type { LinkRequest } from './link';
 
-/** Whether the bare address opens the stage for who has never been here. The one place to change it. */
-export const FIRST_VISIT_ON_STAGE = true;
-
 /** What the stage tells who has never been here. */
 export const INTRODUCTION = 'introduction';
 /** What one tries on the bench after it. */
@@ -19,16 +16,17 @@ export interface Visit {
 }
 
 /** Whether this is the bare address, and nothing is known of who comes. */
-export function isFirstVisit({ link, returns }: Visit, onStage = FIRST_VISIT_ON_STAGE): boolean {
-  return onStage && !returns && asksNothing(link);
+export function isFirstVisit({ link, returns }: Visit): boolean {
+  return !returns && asksNothing(link);
 }
 
 /** Links say where they open, or open the bench; who returns stands where they were. */
-export function firstView(visit: Visit, onStage?: boolean): View {
+export function firstView(visit: Visit): View {
   const { link, returns, leftAt } = visit;
   if (link.view) return link.view;
   if (returns && leftAt) return leftAt;
-  return isFirstVisit(visit, onStage) ? 'stage' : 'bench';
+  if (link.draft) return 'write';
+  return isFirstVisit(visit) ? 'stage' : 'bench';
 }
 
 /** A theme is how to look at it, and not what at. */

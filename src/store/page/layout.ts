@@ -182,23 +182,21 @@ const TRIED = ['cluster', 'timeline,log'] as const;
  * own stories are told like that on the stage alone: on the bench all of them can be tried.
  */
 export function followStory(layout: LayoutStore, { store }: Pick<Session, 'store'>): void {
-  const shownIn = ({ scenarioId, story }: SessionState) => {
-    if (scenarioId === TRY_IT) return TRIED;
-    return scenarioId === null && story.stepping === 'beats' ? story.show : null;
-  };
   store.subscribe((state, before) => {
-    const show = shownIn(state);
-    if (show !== shownIn(before))
-      layout.setState({ columns: show && readColumns(show.join(';')), full: null });
+    if (shownIn(state) !== shownIn(before))
+      layout.setState({ columns: storyColumns(state), full: null });
   });
 }
 
-/** The stage tells stories; whatever else is opened from there stands on the bench. */
-export function leaveForTheBench(layout: LayoutStore, { store }: Pick<Session, 'store'>): void {
-  store.subscribe(({ scenario, story }, before) => {
-    if (scenario !== before.scenario && story.stepping === 'events')
-      layout.setState({ view: 'bench' });
-  });
+/** The columns that the current slide asks for; null for the usual ones. */
+export function storyColumns(state: SessionState): readonly Column[] | null {
+  const show = shownIn(state);
+  return show && readColumns(show.join(';'));
+}
+
+function shownIn({ scenarioId, story }: SessionState): readonly string[] | null {
+  if (scenarioId === TRY_IT) return TRIED;
+  return scenarioId === null && story.stepping === 'beats' ? story.show : null;
 }
 
 // ---- links --------------------------------------------------------------------------------------------------------

@@ -24,6 +24,8 @@ export interface LinkRequest {
   readonly run: string | null;
   /** A running order, as the overview of the stage writes it. */
   readonly order: string | null;
+  /** The id of a draft in this browser. */
+  readonly draft: string | null;
 }
 
 /** The address of a run, behind the page's own. */
@@ -62,8 +64,13 @@ export function readLink(hash: string): LinkRequest {
     lines: parameters.get('lines'),
     run: parameters.get('run'),
     order: parameters.get('order'),
+    draft: parameters.get('draft'),
   };
 }
+
+/** The options of an address, each as it is written: `seed=3`, `paused`. */
+export const optionsIn = (hash: string): readonly string[] =>
+  asWritten(hash).split('&').filter(Boolean);
 
 /**
  * As the page wrote it: messengers encode it, once or twice, and the end of a sentence may have become a part of it. No link of

@@ -84,8 +84,10 @@ export function createOpening(options: OpeningOptions): Opening {
     },
     runUnder: (protocol, preemption = 'wait') => openInWay(present(), { protocol, preemption }),
     async changeWay(asks) {
-      const way = wayOf(asks, present().scenario);
-      if (way) await openInWay(present(), way);
+      const { scenario, id } = present();
+      const way = wayOf(asks, scenario);
+      if (way || asks.seed !== null)
+        await openInWay({ scenario: withSeed(scenario, asks.seed), id }, way);
     },
   };
 }

@@ -147,10 +147,14 @@ const isSameBeat = (
 ): boolean => one.scenario === other?.scenario && one.beat === other.beat;
 
 /** Opens what a file, a paste or a link brought; a bad one is reported, and nothing on screen is lost. */
-export async function openOrder(session: PageSession, text: string): Promise<void> {
+export async function openOrder(
+  session: PageSession,
+  text: string,
+  visit = (open: () => void) => open(),
+): Promise<void> {
   const read = await readOrder(text, session.scenarios.load);
   if ('problem' in read) session.notices.report(read.problem);
-  else tell(session, read.programme);
+  else visit(() => tell(session, read.programme));
 }
 
 export async function openOrderLink(session: PageSession, link: string): Promise<void> {

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { fakeDrafts, fakeHistory } from './browser.testkit';
 import { loadCatalogue, loadScenario } from './catalogue';
 import { explorerOfHand } from './explorer.testkit';
 import { readLink } from './link';
@@ -17,6 +18,8 @@ export async function pageAt(address: string, outside: Partial<PageOptions> = {}
     loadCatalogue: () => loadCatalogue(fetchShipped),
     lastSession: { load: () => null, save: () => {}, whenQuiet: () => {} },
     explorer: explorer.explorer,
+    drafts: fakeDrafts(),
+    history: fakeHistory(`#paused&${address}`),
     ...outside,
   });
   /** So many pictures; false when nobody waits for the next one. */

@@ -1,36 +1,41 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { whenLoaded } from '../../base/lazy';
+import type { Cluster } from '../../scenarios/format';
 import type { Draft } from '../session/draft';
-import type { Preferences } from '../session/preferences';
 import { createSession, type Session } from '../session/session';
+import { namesContent } from './address';
+import { createDrafts } from './drafts';
 import { createFailures } from './failures';
 import { firstView, INTRODUCTION, isFirstVisit, type Visit } from './firstView';
+import { applyPreferences, followLink, startPresentation } from './followLink';
 import { type RunningOrder, tellInOrder } from './inOrder';
 import { keepSession, tellOfReturn } from './keeping';
-import { keepRules } from './keptRules';
 import {
   bring,
   createLayout,
   followStory,
   type LayoutKeeper,
   type LayoutStore,
-  leaveForTheBench,
   type View,
 } from './layout';
 import type { LinkRequest } from './link';
 import { orMeant } from './missing';
+import { createNavigation } from './navigation';
 import { createOpening, withSeed } from './opening';
 import type { Elsewhere, PageOptions, PageSession } from './pageSession';
+import { showLatestDraft } from './place';
+import { rescueDrafts } from './rescueDrafts';
 import { createRunLinks } from './runLinks';
 import { createSafetyPlace, type SafetyStore } from './safetyPlace';
 import { inWay, tellIfInstead, wayOf } from './ways';
+import { tellWritten } from './writing';
 
 export const OPENING = 'opening';
 
 export async function openPage(options: PageOptions): Promise<PageSession> {
-  const { link, loadScenario, lastSession, orderKeeper } = options;
-  const isAsked = [link.scenario, link.protocol, link.run, link.order].some((one) => one !== null);
-  const kept = lastSession.load(isAsked);
+  const { link, lastSession, orderKeeper } = options;
+  const { loadScenario, originalCluster } = rememberingClusters(options.loadScenario);
+  const kept = lastSession.load(namesContent(link) || link.protocol !== null);
   const visit: Visit = {
     link,
     returns: kept !== null,
@@ -39,12 +44,17 @@ export async function openPage(options: PageOptions): Promise<PageSession> {
   const view = firstView(visit);
   options.prepare?.(view);
 
-  const { session, catalogue, first } = await openFirst(options, visit);
-  // A story waits for its teller, and a run that is opened stands where it was left.
-  const isWanted = (kept ?? link.run ?? link.order) !== null;
-  if (!isWanted && !link.paused && session.store.getState().story.stepping === 'events')
-    session.playback.play();
-  takeRules(session, link);
+  const [{ session, catalogue, first }] = await Promise.all([
+    openFirst({ ...options, loadScenario }, visit),
+    rescueDrafts(lastSession, options.drafts),
+  ]);
+  // A restored run stands where it was left, and a lesson waits for its presenter.
+  if ((kept ?? link.run ?? link.order ?? link.draft) === null) {
+    startPresentation(session, view);
+    const isLesson = view === 'stage' || session.store.getState().story.stepping === 'beats';
+    if (!isLesson && !link.paused) session.playback.play();
+  }
+  applyPreferences(session, link);
 
   const layout = layoutOf(session, link, view, options.layoutKeeper);
   const draft = createStore<Draft | null>(() => null);
@@ -52,13 +62,37 @@ export async function openPage(options: PageOptions): Promise<PageSession> {
   const foreign = createStore<Elsewhere | null>(() => null);
   const failures = createFailures(session, options.isUpdated ?? (async () => false));
   const links = createRunLinks({ session, draft, first, loadScenario });
-  const { openById, changeWay, ...opening } = createOpening({
-    session,
-    catalogue,
-    foreign,
-    loadScenario,
-    openOrder: async (text) => (await import('./orders')).openOrder(page, text),
+  const drafts = createDrafts(session, draft, options.drafts);
+  const stores = { session, layout, order, foreign, drafts };
+  const navigation = createNavigation({
+    page: stores,
+    history: options.history,
+    follow,
+    originalCluster,
   });
+
+  /** What the user opens gets a history entry. A link has one already, and says in which view it opens. */
+  const openChosen: Session['open'] = (scenario, id) =>
+    navigation.visit(() => {
+      session.open(scenario, id);
+      foreign.setState(null, true);
+      if (session.store.getState().story.stepping === 'events') layout.setState({ view: 'bench' });
+    });
+  const openForWriting: Session['openCourse'] = (...course) =>
+    navigation.visit(() => {
+      foreign.setState(null, true);
+      layout.setState({ view: 'write', full: null });
+      return session.openCourse(...course);
+    });
+  const openingBy = (open: Session['open']) =>
+    createOpening({
+      session: { ...session, open },
+      catalogue,
+      foreign,
+      loadScenario,
+      openOrder: async (text) => (await import('./orders')).openOrder(page, text, navigation.visit),
+    });
+  const { openById, changeWay: _, ...opening } = openingBy(openChosen);
 
   async function openRun(text: string): Promise<void> {
     const problem = await links.open(text);
@@ -69,18 +103,14 @@ export async function openPage(options: PageOptions): Promise<PageSession> {
     await (await import('./orders')).openOrderLink(page, text);
   }
 
-  async function follow(asks: LinkRequest): Promise<void> {
-    takeRules(session, asks);
-    if (asks.run || asks.scenario || asks.view) layout.setState({ view: asks.view ?? 'bench' });
-    if (asks.run) return openRun(asks.run);
-    if (asks.order) return followOrder(asks.order);
-    if (asks.scenario) return openById(asks.scenario, asks.seed, asks);
-    await changeWay(asks);
+  function follow(asks: LinkRequest): Promise<void> {
+    const openers = { ...openingBy(session.open), openRun, openOrder: followOrder };
+    return followLink(stores, openers, asks);
   }
 
   const page: PageSession = {
     ...session,
-    open: (scenario, id) => void whenLoaded(() => session.open(scenario, id)),
+    open: (scenario, id) => void whenLoaded(() => openChosen(scenario, id)),
     telling: tellInOrder(session, order),
     order,
     scenarios: {
@@ -114,18 +144,24 @@ export async function openPage(options: PageOptions): Promise<PageSession> {
     failed: failures.tell,
     foreign,
     draft,
+    drafts: { ...drafts, open: (id) => drafts.open(id, undefined, openForWriting) },
     safety: safetyOf(layout),
     layout,
     explorer: failures.watched(options.explorer),
   };
 
   async function bringBack(): Promise<void> {
-    if (kept === null) return link.run === null ? undefined : openRun(link.run);
+    if (kept === null) {
+      if (link.run !== null) await openRun(link.run);
+      else if (link.draft !== null) await drafts.open(link.draft);
+      return;
+    }
     const problem = await links.open(kept);
     // On the stage a reload is nothing to speak of: the story stands where it stood.
     if (problem || layout.getState().view === 'bench') tellOfReturn(session, problem);
     // From now on it is this tab's own.
     if (!problem) lastSession.save(kept);
+    await showLatestDraft(drafts, link.draft, session.store.getState().depth);
   }
 
   async function bringBackOrder(): Promise<void> {
@@ -139,11 +175,9 @@ export async function openPage(options: PageOptions): Promise<PageSession> {
   order.subscribe((told) => orderKeeper?.save(told && { file: told.file, at: told.at }));
 
   // A long run comes back before the eyes of whoever waits for it.
-  await Promise.race([bringBack().then(bringBackOrder), isAtWork(session)]);
-  leaveForTheBench(layout, session);
+  await Promise.race([navigation.start(() => bringBack().then(bringBackOrder)), isAtWork(session)]);
   tellWhatIsWritten(layout, session, draft);
   const keep = keepSession(session, links.shareKept, lastSession, draft);
-  links.fetchOnceMoved();
   tellOfUnread(session, options);
   return page;
 }
@@ -172,10 +206,6 @@ async function openFirst(options: PageOptions, visit: Visit) {
   tellIfInstead(session, chosen, scenario);
   // A link to nothing opens the usual page, and says so.
   if ('problem' in asked) session.notices.report(asked.problem);
-  if (isTheme(link.theme))
-    session.store.setState(({ preferences }) => ({
-      preferences: { ...preferences, theme: link.theme as Preferences['theme'] },
-    }));
   return { session, catalogue, first: { id, scenario } };
 }
 
@@ -203,18 +233,24 @@ function safetyOf(layout: LayoutStore): SafetyStore {
   return safety;
 }
 
-/** A link may bring the patterns by which somebody's log is read. */
-function takeRules({ notices }: Session, { lines }: LinkRequest): void {
-  if (lines === null) return;
-  keepRules(lines);
-  notices.tell('The patterns of this link are kept: open the log whose lines they read.');
+/** Remembers the cluster of each built-in scenario that is loaded, so that an address names only what differs from it. */
+function rememberingClusters(load: PageOptions['loadScenario']) {
+  const clusters = new Map<string, Cluster>();
+  return {
+    originalCluster: (id: string) => clusters.get(id),
+    async loadScenario(id: string, digest?: string) {
+      const loaded = await load(id, digest);
+      if ('scenario' in loaded) clusters.set(id, loaded.scenario.cluster);
+      return loaded;
+    },
+  };
 }
 
 /** What was written is told on the stage as a story of its own. */
 function tellWhatIsWritten(layout: LayoutStore, session: Session, draft: StoreApi<Draft | null>) {
   layout.subscribe(({ view }, before) => {
     if (view === 'stage' && before.view !== 'stage' && draft.getState())
-      void import('./writing').then(({ tellWritten }) => tellWritten(session, draft.getState()));
+      void tellWritten(session, draft.getState());
   });
 }
 
@@ -234,8 +270,4 @@ function isAtWork({ store }: Session): Promise<void> {
       resolve();
     });
   });
-}
-
-function isTheme(theme: string | null): boolean {
-  return theme === 'light' || theme === 'dark' || theme === 'projector';
 }

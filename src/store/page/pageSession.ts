@@ -8,6 +8,7 @@ import type { SessionOptions } from '../session/cursor';
 import type { Draft } from '../session/draft';
 import type { Session } from '../session/session';
 import type { CatalogueEntry, Loaded } from './catalogue';
+import type { DraftEnvironment, Drafts } from './drafts';
 import type { OpenableFile } from './fileText';
 import type { AwaitedFiles, OpenForeign } from './foreign';
 import type { OpenHistory } from './history';
@@ -15,6 +16,7 @@ import type { KeptOrder, OrderStore } from './inOrder';
 import type { LayoutKeeper, LayoutStore, View } from './layout';
 import type { LinkRequest } from './link';
 import type { OpenLines } from './logLines';
+import type { BrowserHistory } from './navigation';
 import type { SafetyStore } from './safetyPlace';
 
 /** What the page starts from. */
@@ -25,6 +27,8 @@ export interface PageOptions extends SessionOptions {
   loadCatalogue(): Promise<readonly CatalogueEntry[]>;
   /** Where the last session is kept between visits. */
   readonly lastSession: SessionKeeper;
+  readonly drafts: DraftEnvironment;
+  readonly history: BrowserHistory;
   /** Who searches for runs; never while the page waits. */
   readonly explorer: Explorer;
   /** Whether the server has a later page than this one. */
@@ -41,6 +45,9 @@ export interface SessionKeeper {
   /** After a reload what was there; else the last one, unless the address asks for something. */
   load(isAsked: boolean): string | null;
   save(text: string | null): void;
+  /** The saved sessions that were written before drafts had their own storage. */
+  fromEarlierRelease?(): readonly string[];
+  markMigrated?(): void;
   /** Calls back once: when the page has been quiet for a moment, or after a few seconds if it is not. */
   whenQuiet(callback: () => void): void;
   /** Calls back whenever the page is left or out of sight. */
@@ -61,6 +68,8 @@ export interface PageSession extends Session {
   readonly explorer: Explorer;
   /** What a person wrote about the run; it goes with its files and links, and is there after a reload. */
   readonly draft: StoreApi<Draft | null>;
+  /** The lessons that the user wrote. */
+  readonly drafts: Pick<Drafts, 'store' | 'remove'> & { open(id: string): Promise<void> };
   /** What of the Safety region is open. */
   readonly safety: SafetyStore;
   /** Which regions are on the screen, and where. */

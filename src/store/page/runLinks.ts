@@ -4,15 +4,8 @@ import type { Draft } from '../session/draft';
 import type { Session } from '../session/session';
 import type { Problem } from '../session/state';
 import type { Loaded } from './catalogue';
-import type { Origin } from './sharing';
-
-let sharing: typeof import('./sharing') | undefined;
-
-/** What writes and reads links is fetched when somebody moves, or comes with a link. While the page is left, only what is here can still be used. */
-async function loadSharing() {
-  sharing ??= await import('./sharing');
-  return sharing;
-}
+import { encodeKept, encodeSession, type Origin, openSession } from './sharing';
+import { encodeWritten } from './writing';
 
 interface RunLinksOptions {
   readonly session: Session;
@@ -29,8 +22,6 @@ export interface RunLinks {
   shareKept(): Promise<EncodedLink>;
   /** Null when all is as it was shared. */
   open(text: string): Promise<Problem | null>;
-  /** Whoever moves may leave at any moment, and then nothing can be fetched any more. */
-  fetchOnceMoved(): void;
 }
 
 export function createRunLinks(options: RunLinksOptions): RunLinks {
@@ -49,25 +40,11 @@ export function createRunLinks(options: RunLinksOptions): RunLinks {
   }
 
   /** Once something is written about a run, it is a story of its own; null until then. */
-  const asWritten = async () =>
-    draft.getState() && (await import('./writing')).encodeWritten(session, draft.getState());
+  const asWritten = () => encodeWritten(session, draft.getState());
 
   return {
-    async share() {
-      return (await asWritten()) ?? (await loadSharing()).encodeSession(session, await originOf());
-    },
-    async shareKept() {
-      return (await asWritten()) ?? (await loadSharing()).encodeKept(session, await originOf());
-    },
-    async open(text) {
-      return (await loadSharing()).openSession(session, text, loadScenario);
-    },
-    fetchOnceMoved() {
-      const stopWaiting = session.store.subscribe(() => {
-        stopWaiting();
-        // If it fails, it is tried again.
-        loadSharing().catch(() => {});
-      });
-    },
+    share: async () => (await asWritten()) ?? encodeSession(session, await originOf()),
+    shareKept: async () => (await asWritten()) ?? encodeKept(session, await originOf()),
+    open: (text) => openSession(session, text, loadScenario),
   };
 }

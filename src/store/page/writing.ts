@@ -20,21 +20,23 @@ async function atLeisure<R>(work: Generator<unknown, R, void>): Promise<R> {
   }
 }
 
-/** The shown branch as a scenario of its own that is told beat by beat, with everything that was written about it. */
-export function recordStory(
+/** Captures the shown branch and what is written about it, to be recorded as a lesson event by event. */
+export function storyRecording(
   session: Pick<Session, 'record' | 'store'>,
   draft: Draft | null,
-): Promise<Recording> {
+): ReturnType<typeof recording> {
   const { speed, scenario } = session.store.getState();
   const { title, summary } = draftOf(draft, session.record.told());
-  return atLeisure(
-    recording(session, draft, {
-      title: title?.trim() || scenario.title,
-      ...(summary !== null && { summary: summary.trim() }),
-      playback: { speed, step: 'beats' },
-    }),
-  );
+  return recording(session, draft, {
+    title: title?.trim() || scenario.title,
+    ...(summary !== null && { summary: summary.trim() }),
+    playback: { speed, step: 'beats' },
+  });
 }
+
+/** The shown branch as a scenario of its own that is told beat by beat, with everything that was written about it. */
+export const recordStory = (...of: Parameters<typeof storyRecording>): Promise<Recording> =>
+  atLeisure(storyRecording(...of));
 
 /**
  * That story as the text of a link.
@@ -72,6 +74,8 @@ export async function tellWritten(session: Session, draft: Draft | null): Promis
   if (!isWritten(draft, told) || storyOf(draft, told).length === 0) return;
   const { depth } = session.store.getState();
   const { scenario, ending, refused } = await recordStory(session, draft);
+  // Something else was opened meanwhile.
+  if (session.record.told().run !== told.run) return;
   const course = { deviations: [], length: ending.depth };
   const there = Math.min(depth, ending.depth);
   const stopped = refused

@@ -1,10 +1,12 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { CatalogueEntry } from '../../store/page/catalogue';
-import { type Part, type Shelf, shelvesOf } from '../../store/page/choosing';
+import { draftsMatching, type Part, type Shelf, shelvesOf } from '../../store/page/choosing';
 import type { Choosing } from '../../store/page/layout';
 import { recentIds, remember } from '../../store/page/recent';
 import { Dialog } from '../common/Dialog';
 import { useVerbs } from '../common/useSession';
+import { DraftList } from './DraftList';
 import { Entry } from './Entry';
 import { OwnFiles } from './OwnFiles';
 import './sheet.css';
@@ -20,6 +22,8 @@ const MOVES: Readonly<Record<string, number>> = {
 export function Sheet({ from, onClose }: { readonly from: Choosing; onClose(): void }) {
   const { catalogue, openById, openText } = useVerbs('scenarios');
   const [text, setText] = useState('');
+  const drafts = useVerbs('drafts');
+  const shownDrafts = draftsMatching(useStore(drafts.store).all, text);
   const [recent] = useState(recentIds);
   const shelves = useMemo(() => shelvesOf(catalogue, text, recent), [catalogue, text, recent]);
   const entries = useMemo(() => shelves.flatMap((shelf) => shelf.entries), [shelves]);
@@ -56,6 +60,7 @@ export function Sheet({ from, onClose }: { readonly from: Choosing; onClose(): v
     const move = MOVES[event.key];
     if (move) moveTo(at + move);
     else if (event.key === 'Enter' && entry) choose(entry);
+    else if (event.key === 'Enter' && shownDrafts[0]) void drafts.open(shownDrafts[0].id);
     else return;
     event.preventDefault();
   }
@@ -100,7 +105,15 @@ export function Sheet({ from, onClose }: { readonly from: Choosing; onClose(): v
         </button>
       </nav>
       <div ref={list} className="sheet-all">
-        {entries.length === 0 && (
+        <DraftList
+          drafts={shownDrafts}
+          onOpen={(id) => void drafts.open(id)}
+          onDelete={(id) => {
+            drafts.remove(id);
+            field.current?.focus();
+          }}
+        />
+        {entries.length + shownDrafts.length === 0 && (
           <p role="status">Nothing here has these words. Fewer letters find more.</p>
         )}
         <div id={name} role="listbox" aria-label="Scenarios">

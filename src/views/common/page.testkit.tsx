@@ -1,5 +1,6 @@
 import { act, type ReactElement } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
+import { fakeDrafts, fakeHistory } from '../../store/page/browser.testkit';
 import { readScenario } from '../../store/page/catalogue';
 import { explorerOfHand } from '../../store/page/explorer.testkit';
 import { openPage } from '../../store/page/page';
@@ -52,6 +53,8 @@ export async function show(
   const told = { protocol: 'basic', peers: 3, delivery: 'manual', ...cluster };
   const file = { format: 'paxoscope/1', title: 'A test', cluster: told, script };
   const session = await openPage({
+    drafts: fakeDrafts(),
+    history: fakeHistory(''),
     frames: { request: () => {}, now: () => 0 },
     keeper: { load: () => ({}), save: () => {} },
     link: {

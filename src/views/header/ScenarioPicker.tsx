@@ -1,4 +1,5 @@
 import { CirclePlus, FolderOpen, TableOfContents } from 'lucide-react';
+import { useStore } from 'zustand';
 import type { CatalogueEntry } from '../../store/page/catalogue';
 import { OpenFile } from '../common/OpenFile';
 import { ScenarioOptions } from '../common/ScenarioOptions';
@@ -12,23 +13,40 @@ function byGroup(
   return groups;
 }
 
-/** Chooses among the scenarios that came with the page, or opens a file. */
+/** Starts the value of a draft's option. No scenario id has a colon. */
+const DRAFT = 'draft:';
+
+/** Chooses among the drafts and the scenarios that came with the page, or opens a file. */
 export function ScenarioPicker() {
   const { catalogue, openById } = useVerbs('scenarios');
   const layout = useVerbs('layout');
   const openForm = useVerbs('openForm');
   const id = useSession((state) => state.scenarioId);
   const title = useSession((state) => state.scenario.title);
+  const drafts = useVerbs('drafts');
+  const { all, openId } = useStore(drafts.store);
+  const openDraft = all.find((draft) => draft.id === openId);
+  const open = (value: string) =>
+    value.startsWith(DRAFT) ? drafts.open(value.slice(DRAFT.length)) : openById(value);
   return (
     <>
       <select
         className="select header-scenario"
         aria-label="Scenario"
         title={title}
-        value={id ?? ''}
-        onChange={(event) => void openById(event.target.value)}
+        value={openDraft ? DRAFT + openDraft.id : (id ?? '')}
+        onChange={(event) => void open(event.target.value)}
       >
-        {id === null && <option value="">{title}</option>}
+        {id === null && !openDraft && <option value="">{title}</option>}
+        {all.length > 0 && (
+          <optgroup label="Your drafts">
+            {all.map((draft) => (
+              <option key={draft.id} value={DRAFT + draft.id}>
+                {draft.title}
+              </option>
+            ))}
+          </optgroup>
+        )}
         <ScenarioOptions groups={byGroup(catalogue)} />
       </select>
       <button

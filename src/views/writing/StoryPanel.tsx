@@ -1,5 +1,6 @@
 import { Download, Link, Presentation, X } from 'lucide-react';
 import { useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { MAX_TEXT, MAX_TITLE } from '../../scenarios/format/limits';
 import { isSamePlace } from '../../store/session/draft';
 import { CommandButton } from '../common/CommandButton';
@@ -69,8 +70,23 @@ export function StoryPanel({ draft }: { readonly draft: ReturnType<typeof useDra
           </button>
         </p>
       )}
+      <DraftStatus />
       <Taking isEmpty={story.every(({ text }) => text === '')} />
     </div>
+  );
+}
+
+/** Says whether the lesson is saved, and where to find it again. */
+function DraftStatus() {
+  const { all, openId } = useStore(useWholeSession().drafts.store);
+  const draft = all.find(({ id }) => id === openId);
+  if (!draft) return null;
+  return (
+    <p className="write-saved">
+      {draft.isSaved
+        ? 'Saved in this browser, under “Your drafts” in the list of scenarios.'
+        : 'Not saved: the browser’s storage is full or unavailable. Use Save file.'}
+    </p>
   );
 }
 

@@ -3,7 +3,7 @@ import { fromMs } from '../../../sim/time';
 import { decodeScenario, type Scenario } from '../../format';
 import * as a from '../../format/atoms';
 import { fileOfScenario } from '../../format/encode';
-import { MAX_MS } from '../../format/limits';
+import { MAX_MS, SCENARIO_ID } from '../../format/limits';
 import { below, parsed, Refusal } from '../../format/refusal';
 import type { Deviation } from '../deviations';
 import { SHORT } from '../fingerprints';
@@ -35,7 +35,7 @@ const digest = v.pipe(
 );
 const id = v.pipe(
   a.text(1, 200, 'the name of a scenario'),
-  v.regex(/^[a-z0-9-]+(\/[a-z0-9-]+)*$/, 'expected the name of a scenario'),
+  v.regex(SCENARIO_ID, 'expected the name of a scenario'),
 );
 const events = a.whole(0, MOST_EVENTS, `a number of events, 0 to ${MOST_EVENTS}`);
 const record = v.custom<Record<string, unknown>>(a.isObject, 'expected an object');

@@ -1,0 +1,45 @@
+import type { Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const slide = (page: Page, n: number, of: number) =>
+  page.getByRole('list', { name: `Beat ${n} of ${of}` });
+
+test('the address follows the lesson; Back, Forward and reload keep the slide', async ({
+  page,
+}) => {
+  await page.goto('./#view=stage&scenario=introduction');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(slide(page, 2, 8)).toBeVisible();
+  await page.keyboard.press('o');
+  await page.getByRole('option', { name: /^The leader dies/ }).click();
+  await expect(page).toHaveURL(/#view=stage&scenario=multi\/hole-takeover$/);
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(slide(page, 2, 12)).toBeVisible();
+
+  await page.goBack();
+  await expect(slide(page, 2, 8)).toBeVisible();
+  await page.goForward();
+  await expect(slide(page, 2, 12)).toBeVisible();
+
+  await new Paxoscope(page).sessionKept();
+  await page.keyboard.press('v');
+  await expect(page).toHaveURL(/#view=bench&scenario=multi\/hole-takeover$/);
+  await page.reload();
+  await expect(page.getByRole('group', { name: 'Beats' })).toHaveText(/^Beat\s+2 of 12/);
+  await page.goBack();
+  await expect(slide(page, 1, 8)).toBeVisible();
+});
+
+test('a link entered in the same tab sets the view and the full-size panel', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.open();
+  await expect(scope.region('Cluster')).toBeVisible();
+  await page.goto('./#view=stage&scenario=multi/kill-the-leader');
+  await expect(slide(page, 1, 3)).toBeVisible();
+  await page.goto('./#view=bench&full=timeline&scenario=multi/late-rejections');
+  await expect(scope.region('Timeline')).toBeVisible();
+  await expect(scope.region('Cluster')).toBeHidden();
+});
