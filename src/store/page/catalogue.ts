@@ -4,6 +4,7 @@ import { SCENARIO_ID } from '../../scenarios/format/limits';
 import { whereAndWhy } from '../../scenarios/format/refusal';
 import { loadFor } from '../../scenarios/loadFor';
 import { whyNot } from '../../scenarios/run';
+import { digestOfScenario, shortened } from '../../scenarios/share/fingerprints';
 import type { Problem } from '../session/state';
 
 export type { CatalogueEntry };
@@ -48,7 +49,6 @@ async function asItWas(
   present: Scenario,
   digest: string,
 ): Promise<Loaded | null> {
-  const { digestOfScenario, shortened } = await import('../../scenarios/share/fingerprints');
   const isIt = (scenario: Scenario) => shortened(digestOfScenario(scenario)) === digest;
   if (isIt(present)) return { scenario: present };
   const first: Scenario = { ...present, cluster: { ...present.cluster, edition: 1 } };

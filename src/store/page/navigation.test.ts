@@ -8,7 +8,6 @@ import { pageAt } from './page.testkit';
 async function tabAt(hash: string, history = fakeHistory(hash)) {
   const page = await pageAt('', { history, link: readLink(history.hash()) });
   const { session, state } = page;
-  /** Waits until what an address opens is there, and its layout is set. */
   const shows = (id: string | null) => expect.poll(() => state().scenarioId).toBe(id);
   return { ...page, history, shows, layout: () => session.layout.getState() };
 }
@@ -58,12 +57,12 @@ describe('the address', () => {
 
 describe('Back and Forward', () => {
   test('return to every slide, also where two share an event', async () => {
-    const { session, history, state, shows } = await tabAt(INTRO);
+    const { session, history, state, shows } = await tabAt('#scenario=multi/hole-slides');
     for (let slide = 0; slide < state().story.beats; slide++) {
       session.telling.goToBeat(slide);
       await session.scenarios.openById('lost-decision');
       history.go(-1);
-      await shows('introduction');
+      await shows('multi/hole-slides');
       await expect.poll(() => state().story.beat).toBe(slide);
     }
   });

@@ -13,6 +13,8 @@ export function Caption() {
   const longest = useMemo(() => longestOf(beatsOf(scenario)), [scenario]);
   const text = useSession((state) => state.story.text) ?? '';
   const story = useSession((state) => state.story.stepping === 'beats');
+  // A run that goes event by event moves on under its caption.
+  const isPast = useSession((state) => state.story.text !== null && !state.story.begins) && !story;
   const caption = useRef<HTMLParagraphElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another text is read from its beginning
   useLayoutEffect(() => {
@@ -25,6 +27,7 @@ export function Caption() {
       <p
         ref={caption}
         className="caption"
+        data-past={isPast || undefined}
         role="status"
         aria-live={story ? 'polite' : 'off'}
         // Only what is long scrolls, and what scrolls must be reached by keyboard.

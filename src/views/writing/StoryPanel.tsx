@@ -84,8 +84,8 @@ function DraftStatus() {
   return (
     <p className="write-saved">
       {draft.isSaved
-        ? 'Saved in this browser, under “Your drafts” in the list of scenarios.'
-        : 'Not saved: the browser’s storage is full or unavailable. Use Save file.'}
+        ? 'Saved in this browser, under “Your drafts”.'
+        : 'Not saved in this browser. Use Save file.'}
     </p>
   );
 }
