@@ -1,3 +1,5 @@
+import type { Edition } from '../protocol/edition';
+
 /** Every way to agree that a cluster can run. */
 export type ProtocolName = 'basic' | 'multi' | 'pmmc';
 
@@ -35,7 +37,7 @@ export interface Cluster {
   /** Whether what a server says to itself is a function call, or travels as a message (multi, pmmc). */
   readonly toSelf: 'call' | 'message';
   /** Which edition of the right rules: 1 is what the first release did. */
-  readonly edition: 1 | 2;
+  readonly edition: Edition;
   /** Whether a decision is sent once, or again until everyone has answered (basic). */
   readonly announce: 'once' | 'until-answered';
   /** Whether messages carry their sender's own Done, or what it knows of everybody's (basic). */

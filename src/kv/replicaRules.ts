@@ -88,5 +88,5 @@ const SECOND_EDITION: Partial<ReplicaRules> = {
 
 /** The right rules of this edition. */
 export function replicaRules(edition: Settings['edition']): ReplicaRules {
-  return edition === 2 ? { ...REPLICA_RULES, ...SECOND_EDITION } : REPLICA_RULES;
+  return edition >= 2 ? { ...REPLICA_RULES, ...SECOND_EDITION } : REPLICA_RULES;
 }

@@ -1,5 +1,7 @@
-import { expect, test } from 'vitest';
-import { scenario } from './cluster.testkit';
+import { describe, expect, test } from 'vitest';
+import type { RolesServer } from '../cluster/world';
+import { playOn, scenario } from './cluster.testkit';
+import { createRun } from './run';
 import { runToVerdict } from './verdict';
 
 // Leases trust clocks, and nothing else: not that messages are quick, that servers stay up, or that the same ones vote.
@@ -50,4 +52,84 @@ test('the next holder does not miss what other acceptors have accepted', () => {
   ];
   const { verdict, message } = runToVerdict(scenario(script, { ...CLUSTER, window: 1 }));
   expect(verdict, message).toBe('pass');
+});
+
+describe('edition 3', () => {
+  const verdictOf = (script: readonly unknown[], more: object) =>
+    runToVerdict(
+      scenario([...script, { expect: { safe: true } }], {
+        ...CLUSTER,
+        edition: 3,
+        window: 1,
+        ...more,
+      }),
+    );
+  const put = (value: string) => ({
+    call: { clerk: 'C1', op: 'put', key: 'k', value, wait: 5000 },
+  });
+  const get = (clerk: string, to: string) => ({ call: { clerk, op: 'get', key: 'k', to: [to] } });
+
+  test.each([
+    [
+      'is cut off from the old acceptor',
+      [
+        ['S1', 'C2'],
+        ['S2', 'S3', 'S4', 'S5', 'C1'],
+      ],
+    ],
+    ['still reaches the old acceptor', null],
+  ])('a holder that misses a reconfiguration and %s reads nothing stale', (_, groups) => {
+    const isolate = groups
+      ? [{ partition: groups }]
+      : ['S2', 'S4', 'S5'].map((from) => ({ cut: { from, to: 'S1' } }));
+    const script = [
+      { kill: 'S2' },
+      put('old'),
+      { restart: 'S2' },
+      { run: 500 },
+      ...isolate,
+      { propose: { peer: 'S2', value: 'reconfigure(S5)' } },
+      put('new'),
+      get('C2', 'S1'),
+      { run: 500 },
+      { expect: { not: { result: { clerk: 'C2', nth: 1, value: 'old' } } } },
+    ];
+    const { verdict, message } = verdictOf(script, {
+      clerks: 2,
+      network: { delay: [1, 1] },
+      timers: { clerkRetry: 10 },
+    });
+    expect(verdict, message).toBe('pass');
+  });
+
+  test('reads take no slot after a reconfiguration', () => {
+    const script = [
+      { kill: 'S2' },
+      { reconfigure: { peers: ['S5'] } },
+      { run: 100 },
+      { kill: 'S3' },
+      put('a'),
+      { run: 200 },
+      get('C1', 'S1'),
+      { run: 200 },
+      { expect: { result: { clerk: 'C1', nth: 2, value: 'a' } } },
+      { expect: { not: { executed: { peer: 'S1', atLeast: 3 } } } },
+    ];
+    const { verdict, message } = verdictOf(script, {});
+    expect(verdict, message).toBe('pass');
+  });
+
+  test.each([
+    [70, false],
+    [95, false],
+    [105, true],
+  ])('with a delay of %i ms, the 200 ms lease is reported too short: %s', (delay, isTooShort) => {
+    const cluster = { ...CLUSTER, edition: 3, network: { delay: [delay, delay] } };
+    const run = createRun(scenario([{ kill: 'S2' }], cluster));
+    const { state } = playOn(run, run.initial, 2000).world.nodes[0] ?? {};
+    const { granted, term } = (state as RolesServer).tenant?.context ?? {};
+    expect(term?.isTooShort).toBe(isTooShort);
+    expect(term?.heldFrom !== 0).toBe(!isTooShort);
+    if (delay === 70) expect(granted).toBeGreaterThan(0);
+  });
 });

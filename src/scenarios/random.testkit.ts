@@ -210,10 +210,11 @@ export class Walk {
     if (anew !== JSON.stringify(told)) expect(JSON.parse(anew)).toEqual(told);
   }
 
-  /** Everything back as it was meant to be. */
-  heal(): void {
+  /** Repairs everything, except for the servers that are to stay off. */
+  heal(stayOff: ReadonlySet<number> = new Set()): void {
     for (const { address, status } of this.moment.world.nodes) {
-      if (status === 'crashed') this.act({ type: 'restart', node: address });
+      if (status === 'crashed' && !stayOff.has(address))
+        this.act({ type: 'restart', node: address });
       if (status === 'paused') this.act({ type: 'resume', node: address });
     }
     this.act({ type: 'heal' });
@@ -267,5 +268,34 @@ export class CountedWalk extends Walk {
 
   protected override check(_before: Moment, _event: ClusterEvent, { record }: Told): void {
     this.counts.add(record);
+  }
+}
+
+/** How much of the full random test suite to run. */
+export class Effort {
+  private readonly share: number;
+  private readonly seedOffset: number;
+
+  constructor(share: number, seedOffset: number) {
+    this.share = share;
+    this.seedOffset = seedOffset;
+  }
+
+  /** The parameters for this share of so many runs. Failures are not shrunk, which would take minutes. */
+  runs(full: number): { numRuns: number; seed?: number; endOnFailure: true } {
+    const { seed } = fc.readConfigureGlobal();
+    const numRuns = Math.ceil(full * this.share);
+    return {
+      numRuns,
+      endOnFailure: true,
+      ...(seed !== undefined && { seed: seed + this.seedOffset }),
+    };
+  }
+
+  /** Checks that the runs were not trivial. `full` is the least count in the full suite; a few runs only show that it occurs. */
+  expectAtLeast(count: number, full: number): void {
+    const expected = full * this.share;
+    const least = this.share >= 0.2 ? expected / 2 : Math.min(1, expected / 5);
+    expect(count).toBeGreaterThanOrEqual(Math.floor(least));
   }
 }

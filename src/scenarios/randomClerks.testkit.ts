@@ -94,10 +94,11 @@ export const outstanding = ({ facts, world }: Moment): (CallFact | number)[] => 
 export function expectTheLog(
   { world, facts, protocol }: Moment,
   log: readonly (string | undefined)[],
+  replicas = world.nodes,
 ): void {
   expect(log.every((entry) => entry !== undefined)).toBe(true);
   const { map, results } = meaningOf(log, PROTOCOLS[protocol].appendAnswer);
-  for (const { state } of world.nodes) {
+  for (const { state } of replicas) {
     const service = serviceOf(state);
     expect(service?.applied).toBe(log.length - 1 + PROTOCOLS[protocol].first);
     expect(new Map(service?.database)).toEqual(map);

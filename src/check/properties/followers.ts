@@ -1,10 +1,10 @@
 import type { Address } from '../../base/address';
 import { changedKeys, emptyIntMap, getAt, type IntMap } from '../../base/intMap';
-import { remainsAt } from '../../cluster/reading';
 import { type Observed, type Remains, stateIn } from '../../cluster/world';
 import { type Ballot, compareBallots, sameBallot } from '../../protocol/ballot';
 import type { Vote } from '../../protocol/vote';
 import { type Facts, isAsked } from '../facts';
+import { keptBefore } from './keptBefore';
 import { judgingScenes, type Rules } from './perScene';
 import { type Deed, votersOf } from './proof';
 import type { About, Property } from './property';
@@ -35,7 +35,7 @@ const judging = judgingScenes((step: Observed, facts): AcceptorScene | null => {
   const server = step.outcome.node;
   const is = server === null ? null : acceptorIn(stateIn(step.after, server));
   if (server === null || !is) return null;
-  return { server, is, kept: acceptorIn(remainsAt(step.before, server)), facts };
+  return { server, is, kept: acceptorIn(keptBefore(step, server)), facts };
 });
 
 function perAcceptor(

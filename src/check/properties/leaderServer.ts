@@ -1,7 +1,8 @@
 import { slotsChanged } from '../../cluster/multi/slotsChanged';
-import { positionsAsked, positionsTouched, remainsAt } from '../../cluster/reading';
+import { positionsAsked, positionsTouched } from '../../cluster/reading';
 import { type LeaderRemains, type LeaderServer, type Observed, stateIn } from '../../cluster/world';
 import type { Facts } from '../facts';
+import { keptBefore } from './keptBefore';
 import { judgingScenes, type Rules } from './perScene';
 import type { About, Property } from './property';
 
@@ -28,7 +29,7 @@ function sceneOf(step: Observed, facts: Facts): LeaderScene | null {
   const is = stateIn(step.after, server) as LeaderServer | null;
   const was = stateIn(step.before, server) as LeaderServer | null;
   if (!is) return null;
-  const kept = remainsAt(step.before, server) as LeaderRemains | null;
+  const kept = keptBefore(step, server) as LeaderRemains | null;
   const changed = 'learner' in is ? slotsChanged(kept, is) : positionsTouched(step, server);
   const asks = positionsAsked(step, server);
   return { server, is, was, kept, changed, asks, step, facts };

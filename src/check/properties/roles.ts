@@ -1,10 +1,10 @@
 import type { Because } from '../../base/actor';
 import type { Address } from '../../base/address';
 import { getAt, type IntMap } from '../../base/intMap';
-import { remainsAt } from '../../cluster/reading';
+import { configurationsIn as configurationsKnown, membersAt } from '../../cluster/members';
 import { type Observed, type RolesServer, stateIn } from '../../cluster/world';
 import { type Ballot, compareBallots, sameBallot } from '../../protocol/ballot';
-import type { PmmcRecords } from '../../protocol/pmmc';
+import { mayReadLocally, type PmmcRecords } from '../../protocol/pmmc';
 import { clearableUpTo } from '../../protocol/pmmc/clearing';
 import type { CommanderState } from '../../protocol/pmmc/commander';
 import {
@@ -15,6 +15,7 @@ import {
 } from '../../protocol/pmmc/configuration';
 import { majorityOf } from '../../protocol/quorum';
 import type { Facts } from '../facts';
+import { keptBefore } from './keptBefore';
 import { judgingScenes, type Rules } from './perScene';
 import type { About, Property } from './property';
 
@@ -37,7 +38,7 @@ function sceneOf(step: Observed, facts: Facts): RolesScene | null {
   const is = stateIn(step.after, server) as RolesServer | null;
   if (!is) return null;
   const was = stateIn(step.before, server) as RolesServer | null;
-  const kept = remainsAt(step.before, server) as PmmcRecords | null;
+  const kept = keptBefore(step, server) as PmmcRecords | null;
   return { server, is, was, kept, step, facts };
 }
 
@@ -184,17 +185,34 @@ function configurationsIn({
 
 const holdsLease = (state: RolesServer | null) => state?.tenant?.value === 'holding';
 
+/**
+ * A replica that has not heard of a reconfiguration may still get the old acceptors' lease. That is harmless as long as it
+ * cannot read locally.
+ */
+function conflict(a: RolesServer, b: RolesServer): boolean {
+  const [first, second] = [a, b].map(({ tenant }) => tenant?.context.term?.since ?? 1) as [
+    number,
+    number,
+  ];
+  return first === second || mayReadLocally(first < second ? a : b);
+}
+
+const beginsToRead = (was: RolesServer | null, is: RolesServer): boolean =>
+  is.edition !== undefined && mayReadLocally(is) && !(was && mayReadLocally(was));
+
 const oneLease = perRoles(
   {
     id: 'PM-one-lease',
-    says: 'At most one replica that is up holds the lease.',
+    says: 'At most one replica that is up holds the lease. A lease of an ended configuration counts only while its holder can read locally.',
     scope: 'cluster',
   },
   {
-    concerns: ({ was, is }) => holdsLease(is) && !holdsLease(was),
-    judge({ step }) {
+    concerns: ({ was, is }) => holdsLease(is) && (!holdsLease(was) || beginsToRead(was, is)),
+    judge({ step, is }) {
       const holders = step.after.nodes.flatMap(({ address, status, state }) =>
-        status === 'up' && holdsLease(state as RolesServer) ? [address] : [],
+        status === 'up' && holdsLease(state as RolesServer) && conflict(is, state as RolesServer)
+          ? [address]
+          : [],
       );
       return holders.length > 1 ? { holders } : null;
     },
@@ -214,12 +232,17 @@ export const clearsOnlyThePerformed = perRoles(
   },
   {
     concerns: ({ kept, is }) => clearedIn(is) !== clearedIn(kept),
-    judge({ is, facts }): Because | null {
-      const [first] = (is.replica ?? is.leader)?.context.configurations ?? [];
-      if (!first) return null;
+    judge({ kept, is, step, facts }): Because | null {
       const progress = is.replicas.map((replica) => (facts.executed[replica - 1] ?? 0) + 1);
-      const bound = clearableUpTo(progress, first.acceptors.length);
-      return clearedIn(is) <= bound ? null : { cleared: clearedIn(is), bound };
+      const [first] = configurationsKnown(step.before);
+      const cleared = clearedIn(is);
+      for (let slot = clearedIn(kept) + 1; slot <= cleared; slot++) {
+        // Before edition 3, the first configuration says how many crashes must be survived.
+        const acceptors = is.edition ? membersAt(step.before, slot) : first?.acceptors;
+        const bound = clearableUpTo(progress, acceptors?.length ?? 1);
+        if (slot > bound) return { cleared, bound };
+      }
+      return null;
     },
   },
 );

@@ -17,6 +17,7 @@ const ACTIONS: ActionsOfRules<MultiRuleId> = {
   'leader.follow': ['follow the higher ballot'],
   'leader.stepDown': ['step down', 'step down for a while'],
   'leader.leaveLead': ['leave the lead to others'],
+  'leader.noQuorum': ['give up the ballot'],
   'leader.askFirst': ['ask first'],
   'leader.answerFirst': ['say whether it hears a leader', 'say that it leads'],
   'leader.countUnled': ['count who hears no leader'],

@@ -10,6 +10,7 @@ export const TELLING: readonly (MultiRuleId | KvRuleId)[] = [
   'leader.decide',
   'leader.stepDown',
   'leader.leaveLead',
+  'leader.noQuorum',
   'leader.elect',
   'leader.propose',
   'acceptor.refuseP2A',

@@ -28,15 +28,17 @@ import { traits } from './traits';
 const wrongRules = among(PMMC_WRONG_RULES);
 const NONE: IntMap<never> = { size: 0, chunks: [] };
 
+const hasClientId = (value: Value): boolean => readOperation(value) !== null;
+
 /** Paxos Made Moderately Complex; with clerks, the key/value service above each replica. */
 export const pmmc: Protocol<RolesServer, PmmcRecords, Message> = {
   ...traits,
   inside,
 
-  server({ clerks, window, roles, preemption, toSelf, improvements }, wrong = []) {
+  server({ clerks, window, roles, preemption, toSelf, improvements, edition }, wrong = []) {
     const policy = preemption === 'pre-vote' ? 'wait' : preemption;
     const settings = { window, roles: addressed(roles), preemption: policy, toSelf, improvements };
-    const peer = wrongPmmcPeer(settings, wrongRules(wrong));
+    const peer = wrongPmmcPeer({ ...settings, edition, hasClientId }, wrongRules(wrong));
     return clerks === 0 ? peer : pmmcKvServer(peer);
   },
   wrongRules: PMMC_BUG_LAB,
@@ -90,11 +92,12 @@ export const pmmc: Protocol<RolesServer, PmmcRecords, Message> = {
   // Scouts and commanders come and go; these stay.
   rolesIn(remains) {
     const { replica, acceptor } = remains;
-    const leader = 'scouts' in remains ? (remains as RolesServer).leader : null;
+    const { leader = null, tenant = null } = 'scouts' in remains ? (remains as RolesServer) : {};
     return {
       ...(replica && { replica }),
       ...(leader && { leader }),
       ...(acceptor && { acceptor }),
+      ...(tenant && { lease: tenant }),
     };
   },
   serviceIn: ({ service }) => service ?? null,

@@ -2,6 +2,7 @@ import {
   acceptorMachine,
   commanderMachine,
   leaderMachine,
+  leaseMachine,
   replicaMachine,
   scoutMachine,
 } from '../../protocol/pmmc';
@@ -15,9 +16,11 @@ const ACTIONS: ActionsOfRules<PmmcRuleId> = {
   'replica.learn': ['perform and propose'],
   'replica.ignoreDecision': ['ignore the decision'],
   'replica.askAgain': ['ask again'],
+  'replica.report': ['report slot_out'],
   'replica.teach': ['teach it'],
   'leader.sendScouts': ['send out scouts'],
   'leader.active': ['take over'],
+  'leader.ignoreAdopted': ['ignore the report'],
   'leader.answerDecided': ['answer with the decision'],
   'leader.passOverCleared': ['ignore the cleared slot'],
   'leader.preempted': ['try the next ballot', 'pause for a while', 'watch the other leader'],
@@ -30,6 +33,8 @@ const ACTIONS: ActionsOfRules<PmmcRuleId> = {
   'scout.count': ['count the promise'],
   'scout.adopted': ['report adopted'],
   'scout.preempted': ['report preempted'],
+  'scout.stop': ['stop asking'],
+  'commander.stop': ['stop asking'],
   'commander.begin': ['ask all acceptors'],
   'commander.askAgain': ['ask again'],
   'commander.count': ['count the vote'],
@@ -42,7 +47,15 @@ const ACTIONS: ActionsOfRules<PmmcRuleId> = {
   'acceptor.acceptPvalue': ['accept'],
   'acceptor.refusePvalue': ['refuse the P2A'],
   'acceptor.passOverCleared': ['ignore the cleared slot'],
+  'acceptor.refuseCleared': ['refuse the cleared slot'],
   'acceptor.clearLog': ['clear'],
+  'lease.ask': ['ask for the lease', 'ask again', 'ask to prolong it'],
+  'lease.count': ['count the grant'],
+  'lease.hold': ['hold it'],
+  'lease.prolong': ['hold it longer'],
+  'lease.lapse': ['give it up', 'give it up and ask again'],
+  'lease.move': ['wait until the old lease ends'],
+  'lease.tooShort': ['report that the lease is too short'],
 };
 
 export const inside: Inside = {
@@ -53,6 +66,7 @@ export const inside: Inside = {
     scout: scoutMachine,
     commander: commanderMachine,
     acceptor: acceptorMachine,
+    lease: leaseMachine,
   },
   actionsOfRules: ACTIONS,
 };

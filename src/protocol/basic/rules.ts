@@ -40,7 +40,7 @@ export function rightRules({ edition, announce, tellDone }: Settings): BasicRule
     proposer: { ...proposer, ...(announce === 'until-answered' && UNTIL_ANSWERED) },
     library: {
       ...library,
-      ...(edition === 2 && SECOND_EDITION),
+      ...(edition >= 2 && SECOND_EDITION),
       ...(tellDone === 'all' && TELLING_ALL),
     },
   };

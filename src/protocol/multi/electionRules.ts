@@ -47,7 +47,7 @@ export function newcomer(
 }
 
 /** What belongs to one ballot, and is gone with it. */
-function idle(servers: readonly Address[]) {
+export function idle(servers: readonly Address[]) {
   return {
     attempts: 0,
     reports: [],
@@ -78,6 +78,8 @@ export interface ElectionRules {
   promisesNeeded(servers: number): number;
   /** What this server lacks it can learn, though the other has cleared so much. */
   canCatchUp(log: LearnerContext, event: PromiseEvent): boolean;
+  /** Under pre-vote, a leader or candidate that no majority answers gives up its ballot. */
+  readonly checksQuorum: boolean;
 }
 
 export const ELECTION_RULES: ElectionRules = {
@@ -94,6 +96,7 @@ export const ELECTION_RULES: ElectionRules = {
   isCounted: (counted, server) => counted.includes(server),
   promisesNeeded: majorityOf,
   canCatchUp: () => true,
+  checksQuorum: false,
 };
 
 const NOTHING = {};

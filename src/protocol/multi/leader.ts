@@ -61,6 +61,8 @@ export interface LeaderContext {
   readonly executedBy: readonly number[];
   /** Policy pre-vote: its latest question whether others hear a leader. */
   readonly inquiry?: Inquiry;
+  /** Policy pre-vote, from edition 3: the other servers that answered this leader since it last counted a majority. */
+  readonly answered?: readonly Address[];
 }
 
 export interface Inquiry {
@@ -141,6 +143,13 @@ const setUp = (judge: proposing.LeaderRules) =>
       'second miss in a row': ({ context }) => judge.isLongSilence(context),
       'second miss in a row, policy pre-vote': ({ context }) =>
         judge.isLongSilence(context) && context.preemption === 'pre-vote',
+      'no majority answers, edition 3, policy pre-vote': ({ context }) =>
+        preVote.hasLostQuorum(judge, context),
+      'no majority promises, edition 3, policy pre-vote': ({ context }) =>
+        preVote.hasFailedElection(judge, context),
+      'edition 3, policy pre-vote': ({ context }) => preVote.checksQuorum(judge, context),
+      'answers this ballot, edition 3, policy pre-vote': ({ context, event }) =>
+        preVote.isNewAnswer(judge, context, event as SeenEvent),
       'completes a majority that hears no leader': ({ context, event }) =>
         preVote.completesMajority(judge, context, event as PreVoteReplyEvent),
       'ballot > any seen': ({ context, event }) => judge.isHigher(context, event as SeenEvent),
@@ -174,6 +183,11 @@ const setUp = (judge: proposing.LeaderRules) =>
       'listen on': assign(({ context }) => election.listenOn(context)),
       'count a miss': assign(({ context }) => election.miss(context)),
       'ask first': assign(({ context }) => preVote.askFirst(judge, context)),
+      'note who answers': assign(({ context, event }) =>
+        preVote.noteAnswer(context, event as SeenEvent),
+      ),
+      'check for a majority': assign(({ context }) => preVote.checkQuorum(context)),
+      'give up the ballot': assign(({ context }) => preVote.giveUp(context)),
       'count who hears no leader': assign(({ context, event }) =>
         preVote.countUnled(judge, context, event as PreVoteReplyEvent),
       ),
@@ -202,9 +216,10 @@ const setUp = (judge: proposing.LeaderRules) =>
       'ignore the promise': assign(({ context, event }) =>
         election.ignorePromise(context, event as PromiseEvent),
       ),
-      lead: assign(({ context, event }) =>
-        proposing.lead(judge, context, event as With<PromiseEvent>),
-      ),
+      lead: assign(({ context, event }) => ({
+        ...proposing.lead(judge, context, event as With<PromiseEvent>),
+        ...preVote.firstAnswers(judge, context, event as PromiseEvent),
+      })),
       propose: assign(({ context, event }) =>
         proposing.propose(judge, context, event as With<ProposeEvent>),
       ),
@@ -286,7 +301,14 @@ const machineOf = (judge: proposing.LeaderRules) =>
       electing: {
         on: {
           ...passive,
-          CHECK: { actions: 'ask again' },
+          CHECK: [
+            {
+              guard: 'no majority promises, edition 3, policy pre-vote',
+              target: 'following',
+              actions: 'give up the ballot',
+            },
+            { actions: 'ask again' },
+          ],
           SEEN: preempted,
           P1B: [
             {
@@ -304,9 +326,23 @@ const machineOf = (judge: proposing.LeaderRules) =>
         on: {
           ...always,
           PRE_VOTE: { actions: 'say that it leads' },
-          CHECK: { actions: 'listen on' },
+          CHECK: [
+            {
+              guard: 'no majority answers, edition 3, policy pre-vote',
+              target: 'following',
+              actions: 'give up the ballot',
+            },
+            { guard: 'edition 3, policy pre-vote', actions: 'check for a majority' },
+            { actions: 'listen on' },
+          ],
           HEARTBEAT_DUE: { actions: 'send heartbeats' },
-          SEEN: preempted,
+          SEEN: [
+            ...preempted,
+            {
+              guard: 'answers this ballot, edition 3, policy pre-vote',
+              actions: 'note who answers',
+            },
+          ],
           P1B: [
             { guard: 'first promise of this ballot', actions: 'count the promise' },
             { actions: 'ignore the promise' },

@@ -2,9 +2,17 @@ import { explain } from '../../base/actor';
 import type { Outbox } from '../../base/stepper';
 import { sameBallot } from '../ballot';
 import { majorityOf } from '../quorum';
-import { checkLater, type ElectionRules, ownerSeen, toEach } from './electionRules';
-import type { Inquiry, LeaderContext, PreVoteEvent, PreVoteReplyEvent } from './leader';
+import { checkLater, type ElectionRules, idle, ownerSeen, toEach } from './electionRules';
+import type {
+  Inquiry,
+  LeaderContext,
+  PreVoteEvent,
+  PreVoteReplyEvent,
+  PromiseEvent,
+  SeenEvent,
+} from './leader';
 import type { Letter } from './letters';
+import { HEARTBEAT } from './settings';
 
 type Ruling = Partial<LeaderContext> & Outbox<Letter>;
 
@@ -84,5 +92,72 @@ export function countUnled(
   return {
     ...(counts && { inquiry: { ...(leader.inquiry as Inquiry), unled } }),
     outbox: [explain('leader.countUnled', { from, isLed, counts, count: unled.length, majority })],
+  };
+}
+
+// ---- CheckQuorum (Raft) -------------------------------------------------------------------------------------------
+// A server that hears the owner of the highest ballot refuses pre-votes. An owner that reaches only a minority must
+// therefore fall silent, or it keeps a connected majority from electing anyone.
+
+/** How often a candidate sends its P1A before it gives up. */
+const MAX_ATTEMPTS = 4;
+
+export function checksQuorum(rules: ElectionRules, { preemption }: LeaderContext): boolean {
+  return rules.checksQuorum && preemption === 'pre-vote';
+}
+
+function hasQuorum({ answered = [], servers }: LeaderContext): boolean {
+  return answered.length + 1 >= majorityOf(servers.length);
+}
+
+/** True at the second check in a row without answers from a majority. */
+export function hasLostQuorum(rules: ElectionRules, leader: LeaderContext): boolean {
+  return checksQuorum(rules, leader) && !hasQuorum(leader) && leader.misses > 0;
+}
+
+export function hasFailedElection(rules: ElectionRules, leader: LeaderContext): boolean {
+  return checksQuorum(rules, leader) && leader.attempts >= MAX_ATTEMPTS;
+}
+
+export function isNewAnswer(
+  rules: ElectionRules,
+  leader: LeaderContext,
+  event: SeenEvent,
+): boolean {
+  if (!checksQuorum(rules, leader) || !sameBallot(event.ballot, leader.ballot)) return false;
+  return event.from !== leader.self && !leader.answered?.includes(event.from);
+}
+
+/** The promises that elect a leader count as its first answers. */
+export function firstAnswers(
+  rules: ElectionRules,
+  leader: LeaderContext,
+  event: PromiseEvent,
+): Partial<LeaderContext> {
+  if (!checksQuorum(rules, leader)) return {};
+  const promisers = [...leader.reports, event].map(({ from }) => from);
+  return { answered: promisers.filter((server) => server !== leader.self) };
+}
+
+export function noteAnswer({ answered = [] }: LeaderContext, { from }: SeenEvent): Ruling {
+  return { answered: [...answered, from], outbox: [] };
+}
+
+export function checkQuorum(leader: LeaderContext): Ruling {
+  const outbox = [checkLater(leader)];
+  return hasQuorum(leader) ? { answered: [], misses: 0, outbox } : { misses: 1, outbox };
+}
+
+export function giveUp(leader: LeaderContext): Ruling {
+  return {
+    ...idle(leader.servers),
+    answered: [],
+    heard: false,
+    misses: 0,
+    outbox: [
+      explain('leader.noQuorum', { ballot: leader.ballot }),
+      { type: 'cancelTimer', name: HEARTBEAT },
+      checkLater(leader),
+    ],
   };
 }

@@ -35,6 +35,7 @@ export const MULTI_PSEUDOCODE: readonly PseudoGroup[] = [
       line(0, 'policy pre-vote, silent twice: ask first', 'leader.askFirst'),
       line(1, 'run if a majority hears no leader', 'leader.countUnled'),
       line(0, 'on that question: do I hear a leader?', 'leader.answerFirst'),
+      line(0, 'pre-vote, no majority answers: give up', 'leader.noQuorum'),
       line(0, 'run, when silent twice or by policy:', ...RUN),
       line(1, 'ballot = my next one > seen', 'leader.elect'),
       line(1, 'send P1A(ballot) to all', ...RUN),

@@ -35,6 +35,11 @@ const RIGHT_RULES_2: MultiRules = {
   leader: { ...RIGHT_RULES.leader, ...SECOND },
 };
 
+const RIGHT_RULES_3: MultiRules = {
+  ...RIGHT_RULES_2,
+  leader: { ...RIGHT_RULES_2.leader, checksQuorum: true },
+};
+
 /** Correct Multi-Paxos in this edition. */
 export const rightRulesOf = ({ edition }: Pick<Settings, 'edition'>): MultiRules =>
-  edition === 1 ? RIGHT_RULES : RIGHT_RULES_2;
+  ({ 1: RIGHT_RULES, 2: RIGHT_RULES_2, 3: RIGHT_RULES_3 })[edition];

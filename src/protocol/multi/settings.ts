@@ -1,3 +1,5 @@
+import type { Edition } from '../edition';
+
 /** What a leader, or a server that tries to become one, does when it sees a higher ballot. */
 export type Preemption =
   /** It takes the other for the new leader and waits for it (DSLabs). */
@@ -18,7 +20,7 @@ export interface Settings {
   /** `message`: what a server says to itself travels too, as on the CS 505 slides; both labs make it a function call. */
   readonly toSelf: 'call' | 'message';
   /** Which edition of the right rules: what was played by the first one is played by it again. */
-  readonly edition: 1 | 2;
+  readonly edition: Edition;
 }
 
 export const DEFAULT_SETTINGS: Settings = { preemption: 'wait', toSelf: 'call', edition: 1 };

@@ -36,6 +36,7 @@ export type MultiRuleId =
   | 'leader.follow'
   | 'leader.stepDown'
   | 'leader.leaveLead'
+  | 'leader.noQuorum'
   | 'leader.askFirst'
   | 'leader.answerFirst'
   | 'leader.countUnled'
@@ -103,6 +104,11 @@ export const MULTI_RULES: Readonly<Record<MultiRuleId, RuleWording>> = {
     title: 'Leave the lead to others',
     sentence: ({ ballot: mine, from, slot, cleared }, me) =>
       say`${me} gives up ${at(mine)}: it lacks ${range(slot, cleared)}, which ${server(from)} has applied and cleared. Whoever has applied that much can lead.`,
+  },
+  'leader.noQuorum': {
+    title: 'Give up without a majority',
+    sentence: ({ ballot: mine }, me) =>
+      say`${me} gives up ${at(mine)}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.`,
   },
   'leader.askFirst': {
     title: 'Ask first',

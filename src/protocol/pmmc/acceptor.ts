@@ -48,6 +48,8 @@ const setUp = (judge: rules.AcceptorRules) =>
         event.type === 'P2A'
           ? judge.mayAccept(context, event)
           : rules.isOwn(context, event as P1AEvent),
+      'slot is cleared, edition 3': ({ context, event }) =>
+        judge.refusesCleared && (event as P2AEvent).slot <= context.cleared,
       'slot is cleared': ({ context, event }) => (event as P2AEvent).slot <= context.cleared,
     },
     actions: {
@@ -63,11 +65,17 @@ const setUp = (judge: rules.AcceptorRules) =>
       'ignore the cleared slot': assign(({ context, event }) =>
         rules.ignoreCleared(context, event as P2AEvent),
       ),
+      'refuse the cleared slot': assign(({ context, event }) =>
+        rules.refuseCleared(context, event as P2AEvent),
+      ),
       clear: assign(({ context, event }) => rules.clear(context, event as ClearEvent)),
     },
   });
 
-const outdated = { guard: 'slot is cleared', actions: 'ignore the cleared slot' } as const;
+const outdated = [
+  { guard: 'slot is cleared, edition 3', actions: 'refuse the cleared slot' },
+  { guard: 'slot is cleared', actions: 'ignore the cleared slot' },
+] as const;
 
 const machineOf = (judge: rules.AcceptorRules) =>
   setUp(judge).createMachine({
@@ -78,7 +86,7 @@ const machineOf = (judge: rules.AcceptorRules) =>
       free: {
         on: {
           P1A: { target: 'bound', actions: 'adopt' },
-          P2A: [outdated, { actions: 'refuse the P2A' }],
+          P2A: [...outdated, { actions: 'refuse the P2A' }],
           CLEAR: { actions: 'clear' },
         },
       },
@@ -90,7 +98,7 @@ const machineOf = (judge: rules.AcceptorRules) =>
             { actions: 'refuse the P1A' },
           ],
           P2A: [
-            outdated,
+            ...outdated,
             { guard: 'ballot = own', actions: 'accept' },
             { actions: 'refuse the P2A' },
           ],

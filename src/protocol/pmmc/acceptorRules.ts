@@ -5,7 +5,7 @@ import type { Outbox } from '../../base/stepper';
 import { type Ballot, compareBallots, sameBallot } from '../ballot';
 import type { AcceptorContext, ClearEvent, P1AEvent, P2AEvent } from './acceptor';
 import type { Letter } from './letters';
-import type { Message, Pvalue } from './messages';
+import { type Message, originOf, type P2B, type Pvalue } from './messages';
 
 type Ruling = Partial<AcceptorContext> & Outbox<Letter>;
 
@@ -18,6 +18,8 @@ export interface AcceptorRules {
   mayAccept(acceptor: AcceptorContext, event: P2AEvent): boolean;
   /** What it holds as accepted after a P2A that it refuses. */
   acceptedAfterRefusal(acceptor: AcceptorContext, event: P2AEvent): IntMap<Pvalue>;
+  /** It answers a P2A for a garbage-collected slot, so that the commander can stop. */
+  readonly refusesCleared: boolean;
 }
 
 export const ACCEPTOR_RULES: AcceptorRules = {
@@ -25,6 +27,7 @@ export const ACCEPTOR_RULES: AcceptorRules = {
   // The paper’s equality: a higher ballot has to ask for its promise first, which reports what was accepted before.
   mayAccept: (acceptor, { ballot }) => sameBallot(ballot, acceptor.ballot),
   acceptedAfterRefusal: ({ accepted }) => accepted,
+  refusesCleared: false,
 };
 
 export const isOwn = (acceptor: AcceptorContext, { ballot }: P1AEvent) =>
@@ -64,7 +67,12 @@ export function accept(acceptor: AcceptorContext, event: P2AEvent): Ruling {
   const told = explain('acceptor.acceptPvalue', { from, ballot, slot, value, before });
   const outbox = [told, answer(from, answerTo(acceptor, event, true))];
   if (before && sameBallot(before.ballot, ballot)) return { outbox };
-  const accepted = setAt(acceptor.accepted, slot, { ballot, value, configuration });
+  const accepted = setAt(acceptor.accepted, slot, {
+    ballot,
+    value,
+    configuration,
+    ...originOf(event),
+  });
   if (!before || !acceptor.keepsAll) return { accepted, outbox };
   const older = getAt(acceptor.earlier, slot) ?? [];
   return { accepted, earlier: setAt(acceptor.earlier, slot, [...older, before]), outbox };
@@ -89,6 +97,17 @@ export function refuseP2A(
 export function ignoreCleared(acceptor: AcceptorContext, { from, slot }: P2AEvent): Ruling {
   return {
     outbox: [explain('acceptor.passOverCleared', { from, slot, cleared: acceptor.cleared })],
+  };
+}
+
+export function refuseCleared(acceptor: AcceptorContext, event: P2AEvent): Ruling {
+  const { from, slot } = event;
+  const { cleared } = acceptor;
+  return {
+    outbox: [
+      explain('acceptor.refuseCleared', { from, slot, cleared }),
+      answer(from, { ...answerTo(acceptor, event, false), cleared }),
+    ],
   };
 }
 
@@ -120,7 +139,7 @@ function answerTo(
   { ballot: promised }: AcceptorContext,
   { ballot, slot, attempt }: P2AEvent,
   accepted: boolean,
-): Message {
+): P2B {
   return { protocol: 'pmmc', kind: 'p2b', ballot, slot, accepted, promised, attempt };
 }
 

@@ -6,10 +6,10 @@ import type { Value } from '../value';
 import * as rules from './commanderRules';
 import type { Configuration } from './configuration';
 import type { Letter } from './letters';
-import type { P2B } from './messages';
+import type { P2B, WithOrigin } from './messages';
 
 /** Phase 2 of one slot in one ballot. */
-export interface CommanderContext {
+export interface CommanderContext extends WithOrigin {
   readonly ballot: Ballot;
   readonly slot: number;
   readonly value: Value;
@@ -28,13 +28,23 @@ export interface VoteEvent extends P2B {
   readonly from: Address;
 }
 
-export type CommanderEvent = { readonly type: 'BEGIN' | 'RETRY' } | VoteEvent;
+/** From edition 3: its server has learned that the slots from `first` to `last` are decided. */
+export interface DecidedEvent {
+  readonly type: 'DECIDED';
+  readonly first: number;
+  readonly last: number;
+}
+
+export type CommanderEvent = { readonly type: 'BEGIN' | 'RETRY' } | VoteEvent | DecidedEvent;
 export type CommanderState = RoleState<CommanderContext>;
 
 const setUp = (judge: rules.CommanderRules) =>
   setup({
     types: {} as { context: CommanderContext & Outbox<Letter>; events: CommanderEvent },
     guards: {
+      'includes its slot': ({ context, event }) =>
+        rules.includesSlot(context, event as DecidedEvent),
+      'slot is cleared': ({ event }) => (event as VoteEvent).cleared !== undefined,
       'follows a higher ballot': ({ context, event }) =>
         judge.isPreempted(context, event as VoteEvent),
       'has not adopted this ballot': ({ context, event }) =>
@@ -45,6 +55,7 @@ const setUp = (judge: rules.CommanderRules) =>
       'has waited long enough': ({ context }) => context.hasWaited,
     },
     actions: {
+      'stop asking': assign(({ context }) => rules.stop(context)),
       'ask all acceptors': assign(({ context }) => rules.begin(context)),
       'ask again': assign(({ context }) => rules.askAgain(context)),
       'wait a little longer': assign({ hasWaited: true, outbox: [] }),
@@ -82,7 +93,9 @@ const machineOf = (judge: rules.CommanderRules) =>
             { guard: 'has waited long enough', actions: 'ask again' },
             { actions: 'wait a little longer' },
           ],
+          DECIDED: { guard: 'includes its slot', target: 'stopped', actions: 'stop asking' },
           P2B: [
+            { guard: 'slot is cleared', target: 'stopped', actions: 'stop asking' },
             { guard: 'follows a higher ballot', target: 'preempted', actions: 'report preempted' },
             { guard: 'has not adopted this ballot', actions: 'send it the P1A' },
             { guard: 'completes a majority', target: 'decided', actions: 'tell the replicas' },
@@ -92,6 +105,7 @@ const machineOf = (judge: rules.CommanderRules) =>
       },
       decided: {},
       preempted: {},
+      stopped: {},
     },
   });
 

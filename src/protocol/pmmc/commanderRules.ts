@@ -2,9 +2,9 @@ import { type Effect, explain } from '../../base/actor';
 import type { Address } from '../../base/address';
 import type { Outbox } from '../../base/stepper';
 import { type Ballot, compareBallots } from '../ballot';
-import type { CommanderContext, VoteEvent } from './commander';
+import type { CommanderContext, DecidedEvent, VoteEvent } from './commander';
 import { HERE, type Letter, type Word } from './letters';
-import type { Message } from './messages';
+import { type Decision, type Message, originOf, type WithOrigin } from './messages';
 import { isMajorityIn, tallyOf } from './quorums';
 
 type Ruling = Partial<CommanderContext> & Outbox<Letter>;
@@ -28,6 +28,9 @@ export const COMMANDER_RULES: CommanderRules = {
 export const isBehind = ({ ballot }: CommanderContext, { accepted, promised }: VoteEvent) =>
   !accepted && compareBallots(promised, ballot) < 0;
 
+export const includesSlot = ({ slot }: CommanderContext, { first, last }: DecidedEvent): boolean =>
+  first <= slot && slot <= last;
+
 export const isFirst = ({ waitfor }: CommanderContext, { from, accepted }: VoteEvent) =>
   accepted && waitfor.includes(from);
 
@@ -42,10 +45,10 @@ export function completesMajority(
 // ---- rules --------------------------------------------------------------------------------------------------------
 
 export function newCommander(
-  { ballot, slot, value, configuration }: Extract<Word, { kind: 'commander' }>,
+  { ballot, slot, value, configuration, origin }: Extract<Word, { kind: 'commander' }>,
   replicas: readonly Address[],
 ): CommanderContext {
-  const about = { ballot, slot, value, configuration, replicas };
+  const about = { ballot, slot, value, configuration, replicas, ...originOf({ origin }) };
   return { ...about, waitfor: configuration.acceptors, attempts: 0, hasWaited: false };
 }
 
@@ -73,10 +76,14 @@ export function decide(commander: CommanderContext, event: VoteEvent): Ruling {
   const { slot, value, replicas } = commander;
   const waitfor = without(commander, event);
   const told = explain('commander.decide', { ...factsOf(commander, waitfor, event), value });
-  const done: Letter = { kind: 'done', slot, value };
+  const done: Letter = { kind: 'done', slot, value, ...originOf(commander) };
   return {
     waitfor,
-    outbox: [told, { type: 'send', to: HERE, message: done }, ...tell(replicas, slot, value, 0)],
+    outbox: [
+      told,
+      { type: 'send', to: HERE, message: done },
+      ...tell(replicas, slot, commander, 0),
+    ],
   };
 }
 
@@ -92,6 +99,10 @@ export function reportPreempted(commander: CommanderContext, event: VoteEvent): 
       { type: 'send', to: HERE, message: report },
     ],
   };
+}
+
+export function stop({ ballot, slot }: CommanderContext): Ruling {
+  return { outbox: [explain('commander.stop', { ballot, slot })] };
 }
 
 /** The acceptor never got the P1A of this ballot, and accepts nothing before it has. */
@@ -111,17 +122,25 @@ export function sendP1A(commander: CommanderContext, { from, promised }: VoteEve
 export function tell(
   replicas: readonly Address[],
   first: number,
-  value: string,
+  { value, origin }: WithOrigin & { readonly value: string },
   attempt: number,
 ): Effect<Letter>[] {
-  const message: Message = { protocol: 'pmmc', kind: 'decision', first, values: [value], attempt };
+  const message: Decision = {
+    protocol: 'pmmc',
+    kind: 'decision',
+    first,
+    values: [value],
+    attempt,
+    ...(origin && { origins: [origin] }),
+  };
   return replicas.map((to) => ({ type: 'send', to, message }));
 }
 
 // ---- parts --------------------------------------------------------------------------------------------------------
 
-function ask({ ballot, slot, value, configuration, waitfor, attempts: attempt }: CommanderContext) {
-  const pvalue = { ballot, slot, value, configuration };
+function ask(commander: CommanderContext) {
+  const { ballot, slot, value, configuration, waitfor, attempts: attempt } = commander;
+  const pvalue = { ballot, slot, value, configuration, ...originOf(commander) };
   const message: Message = { protocol: 'pmmc', kind: 'p2a', ...pvalue, attempt };
   return waitfor.map((to): Effect<Letter> => ({ type: 'send', to, message }));
 }

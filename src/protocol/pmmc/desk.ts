@@ -10,7 +10,7 @@ import { HERE, isWord, type Letter } from './letters';
 import type { Message } from './messages';
 import type { ReplicaEvent, ReplicaRole } from './replica';
 import type { ScoutEvent, ScoutRole, ScoutState } from './scout';
-import { blankAcceptor, type PmmcServer } from './server';
+import { blankAcceptor, blankLandlord, type PmmcServer } from './server';
 import type { Settings } from './settings';
 
 export interface Roles {
@@ -44,6 +44,13 @@ export function runCommander(
   return adopt(desk, commander, step, { commanders });
 }
 
+/** From edition 3, a commander stops once its slot is known to be decided. */
+export function tellCommanders(desk: Desk, first: number, last: number): void {
+  if (desk.settings.edition < 3 || last < first) return;
+  for (const commander of desk.server.commanders)
+    runCommander(desk, commander, { type: 'DECIDED', first, last });
+}
+
 function replaced<T extends { readonly value: string }>(
   all: readonly T[],
   before: T,
@@ -67,6 +74,11 @@ export function beLeader(desk: Desk): void {
 
 export function beAcceptor(desk: Desk): void {
   desk.server = { ...desk.server, acceptor: desk.server.acceptor ?? blankAcceptor(desk.settings) };
+}
+
+export function beLandlord(desk: Desk): void {
+  const { landlord, pace } = desk.server;
+  if (!landlord) desk.server = { ...desk.server, landlord: blankLandlord(pace) };
 }
 
 export function runReplica(desk: Desk, event: ReplicaEvent): void {
@@ -116,7 +128,7 @@ function adopt<C>(
 }
 
 /** Orders and, unless they are to travel, messages to this server itself stay inside. */
-export function dispatch(desk: Desk, effect: Effect<Letter>): void {
+function dispatch(desk: Desk, effect: Effect<Letter>): void {
   const { self } = desk.server;
   const addressed = effect.type === 'send' && effect.to === HERE ? { ...effect, to: self } : effect;
   post(desk, addressed, (to, letter) =>

@@ -3,6 +3,7 @@ export { acceptorMachine } from './acceptor';
 export { PMMC_BUG_LAB, PMMC_WRONG_RULES, wrongPmmcPeer } from './bugLab';
 export { commanderMachine } from './commander';
 export { leaderMachine } from './leader';
+export { leaseMachine } from './lease';
 export type { Message, MessageKind } from './messages';
 export { identityOf, isReply, MESSAGE_KINDS, slotsOf } from './messages';
 export { replicaMachine } from './replica';

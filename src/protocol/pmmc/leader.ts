@@ -8,11 +8,11 @@ import type { ClearEvent } from './acceptor';
 import type { Configuration } from './configuration';
 import * as rules from './leaderRules';
 import type { Letter } from './letters';
-import type { Adopted, Ping, Pong, Propose } from './messages';
+import type { Adopted, Ping, Pong, Propose, WithOrigin } from './messages';
 import { type Pace, type Preemption, paceOf } from './settings';
 
 /** The one command that a leader wants in a slot. */
-export interface Proposal {
+export interface Proposal extends WithOrigin {
   readonly value: Value;
   /** The configuration of the slot, by its first slot. */
   readonly since: number;
@@ -70,7 +70,7 @@ export interface PongEvent extends Pong {
 }
 
 /** The slot is decided: its commander says so, or the replica beside it. */
-export interface DoneEvent {
+export interface DoneEvent extends WithOrigin {
   readonly type: 'DONE';
   readonly slot: number;
   readonly value: Value;
@@ -97,6 +97,8 @@ const setUp = (judge: rules.LeaderRules) =>
         judge.isAdopted(context, (event as ProposeEvent).configuration),
       'its rival leads there no more': ({ context, event }) =>
         rules.isRivalGone(context, event as ProposeEvent),
+      'adopted already': ({ context, event }) =>
+        rules.isAdoptedAgain(context, event as AdoptedEvent),
       'ballot = own': ({ context, event }) => rules.isOwn(context, event as AdoptedEvent),
       'ballot > own, policy retry': ({ context, event }) =>
         rules.isHigher(context, event as PreemptedEvent) && context.preemption === 'retry',
@@ -129,6 +131,7 @@ const setUp = (judge: rules.LeaderRules) =>
       'take over': assign(({ context, event }) =>
         rules.takeOver(judge, context, event as AdoptedEvent),
       ),
+      'ignore the report': assign(({ event }) => rules.ignoreAdopted(event as AdoptedEvent)),
       'try the next ballot': assign(({ context, event }) =>
         rules.tryNext(context, event as PreemptedEvent),
       ),
@@ -191,7 +194,7 @@ const machineOf = (judge: rules.LeaderRules) =>
             { guard: 'its acceptors follow', actions: 'appoint a commander' },
             { actions: 'note it and send out a scout' },
           ],
-          ADOPTED: adopted,
+          ADOPTED: [{ guard: 'adopted already', actions: 'ignore the report' }, adopted],
           PREEMPTED: preempted,
         },
       },

@@ -17,7 +17,7 @@ import type {
   ProposeEvent,
 } from './leader';
 import { HERE, type Letter } from './letters';
-import type { Message, Pvalue } from './messages';
+import { type Message, originOf, type Pvalue } from './messages';
 import { BACKOFF, type Pace, PING, type Preemption } from './settings';
 
 type Ruling = Partial<LeaderContext> & Outbox<Letter>;
@@ -33,8 +33,8 @@ export interface LeaderRules {
 
 export const LEADER_RULES: LeaderRules = {
   // What was accepted may be chosen, so it beats any wish; what is known to be decided stays.
-  respect: (own, { value, configuration: { since } }) =>
-    own?.decided ? own : { value, since, asked: null, decided: false },
+  respect: (own, { value, origin, configuration: { since } }) =>
+    own?.decided ? own : { value, since, asked: null, decided: false, ...originOf({ origin }) },
   // Other acceptors may have accepted something, too, and have promised it nothing.
   isAdopted: ({ adoptedIn }, { since }) => adoptedIn.includes(since),
 };
@@ -47,6 +47,13 @@ export const isDecided = ({ proposals }: LeaderContext, { slot }: ProposeEvent) 
 /** A scout that was sent out for an earlier ballot has nothing to say any more. */
 export const isOwn = (leader: LeaderContext, { ballot }: AdoptedEvent) =>
   sameBallot(ballot, leader.ballot);
+
+/**
+ * A second scout can go out while the report of the first is in flight. Acting on both reports could change a value that
+ * the leader has already proposed in this ballot.
+ */
+export const isAdoptedAgain = (leader: LeaderContext, event: AdoptedEvent): boolean =>
+  isOwn(leader, event) && leader.adoptedIn.includes(event.since);
 
 export const isHigher = (leader: LeaderContext, { ballot }: PreemptedEvent) =>
   compareBallots(ballot, leader.ballot) > 0;
@@ -224,7 +231,7 @@ export function command(leader: LeaderContext, event: ProposeEvent): Ruling {
     proposals: setAt(proposals, slot, { ...wanted, asked: ballot }),
     outbox: [
       ...(noted.outbox ?? []),
-      here({ kind: 'commander', ballot, slot, value, configuration }),
+      here({ kind: 'commander', ballot, slot, value, configuration, ...originOf(wanted) }),
     ],
   };
 }
@@ -234,11 +241,11 @@ export function answerDecided(
   { proposals }: LeaderContext,
   { from, slot, attempt }: ProposeEvent,
 ): Ruling {
-  const { value } = getAt(proposals, slot) as Proposal;
+  const decided = getAt(proposals, slot) as Proposal;
   return {
     outbox: [
-      explain('leader.answerDecided', { from, slot, value }),
-      ...tell([from], slot, value, attempt),
+      explain('leader.answerDecided', { from, slot, value: decided.value }),
+      ...tell([from], slot, decided, attempt),
     ],
   };
 }
@@ -268,7 +275,9 @@ export function takeOver(rules: LeaderRules, leader: LeaderContext, event: Adopt
     if (wanted.since !== since || wanted.decided || !configuration) return;
     const { value } = wanted;
     proposals = setAt(proposals, slot, { ...wanted, asked: ballot });
-    outbox.push(here({ kind: 'commander', ballot, slot, value, configuration }));
+    outbox.push(
+      here({ kind: 'commander', ballot, slot, value, configuration, ...originOf(wanted) }),
+    );
   });
   return {
     proposals,
@@ -280,12 +289,18 @@ export function takeOver(rules: LeaderRules, leader: LeaderContext, event: Adopt
   };
 }
 
-export function done({ proposals, cleared }: LeaderContext, { slot, value }: DoneEvent): Ruling {
+export function ignoreAdopted({ ballot }: AdoptedEvent): Ruling {
+  return { outbox: [explain('leader.ignoreAdopted', { ballot })] };
+}
+
+export function done({ proposals, cleared }: LeaderContext, event: DoneEvent): Ruling {
+  const { slot, value } = event;
   const known = getAt(proposals, slot);
   if (slot <= cleared || known?.decided) return { outbox: [] };
   const since = known?.since ?? 1;
   const asked = known?.value === value ? known.asked : null;
-  return { proposals: setAt(proposals, slot, { value, since, asked, decided: true }), outbox: [] };
+  const decided = { value, since, asked, decided: true, ...originOf(event) };
+  return { proposals: setAt(proposals, slot, decided), outbox: [] };
 }
 
 export function clear(leader: LeaderContext, { bound }: ClearEvent): Ruling {
@@ -295,14 +310,21 @@ export function clear(leader: LeaderContext, { bound }: ClearEvent): Ruling {
 
 // ---- parts --------------------------------------------------------------------------------------------------------
 
-function withProposal(leader: LeaderContext, { slot, value, configuration }: ProposeEvent) {
+function withProposal(leader: LeaderContext, event: ProposeEvent) {
+  const { slot, value, configuration } = event;
   const { since } = configuration;
   const configurations = leader.configurations.some((known) => known.since === since)
     ? leader.configurations
     : [...leader.configurations, configuration].sort((a, b) => a.since - b.since);
   const proposals = getAt(leader.proposals, slot)
     ? leader.proposals
-    : setAt(leader.proposals, slot, { value, since, asked: null, decided: false });
+    : setAt(leader.proposals, slot, {
+        value,
+        since,
+        asked: null,
+        decided: false,
+        ...originOf(event),
+      });
   return { proposals, configurations };
 }
 

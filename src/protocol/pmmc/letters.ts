@@ -1,7 +1,7 @@
 import type { Ballot } from '../ballot';
 import type { Value } from '../value';
 import type { Configuration } from './configuration';
-import type { Message } from './messages';
+import type { Message, WithOrigin } from './messages';
 
 /** What a role says: a message, or an order of a leader to its scouts and commanders, which live beside it. */
 export type Letter = Message | Word;
@@ -14,15 +14,15 @@ export type Word =
       readonly configuration: Configuration;
     }
   /** The leader appoints a commander. */
-  | {
+  | (WithOrigin & {
       readonly kind: 'commander';
       readonly ballot: Ballot;
       readonly slot: number;
       readonly value: Value;
       readonly configuration: Configuration;
-    }
+    })
   /** A commander is done. */
-  | { readonly kind: 'done'; readonly slot: number; readonly value: Value };
+  | (WithOrigin & { readonly kind: 'done'; readonly slot: number; readonly value: Value });
 
 /** The address of whoever lives on the same server. */
 export const HERE = 0;

@@ -1,3 +1,4 @@
+import type { Address } from '../../base/address';
 import { keyedHash } from '../../base/dice';
 import type { IntMap } from '../../base/intMap';
 import type { Ballot } from '../ballot';
@@ -5,8 +6,21 @@ import type { Value } from '../value';
 import type { Vote } from '../vote';
 import type { Configuration } from './configuration';
 
+/**
+ * From edition 3, a command without a client id carries the replica that proposed it. A replica proposes one command per
+ * slot, so this tells equal texts apart.
+ */
+export type WithOrigin = { readonly origin?: Address };
+
+/** Copies the origin. The key stays absent if there is none, because digests cover keys. */
+export const originOf = ({
+  origin,
+}: {
+  readonly origin?: Address | null | undefined;
+}): WithOrigin => (origin ? { origin } : {});
+
 /** PMMC's pvalue without its slot, and the configuration on whose behalf it was accepted. */
-export type Pvalue = Vote & { readonly configuration: Configuration };
+export type Pvalue = Vote & WithOrigin & { readonly configuration: Configuration };
 
 /**
  * What the roles say to each other (PMMC, figures 1 to 7). An answer names the ballot of its question, because roles of one
@@ -34,7 +48,7 @@ interface Sent {
 }
 
 /** A replica wants this command in this slot. */
-export interface Propose extends Sent {
+export interface Propose extends Sent, WithOrigin {
   readonly kind: 'propose';
   readonly slot: number;
   readonly value: Value;
@@ -47,6 +61,8 @@ export interface Decision extends Sent {
   readonly kind: 'decision';
   readonly first: number;
   readonly values: readonly Value[];
+  /** The origin of each value; absent if none has one. */
+  readonly origins?: readonly (Address | null)[];
 }
 
 /** A scout asks an acceptor to follow its ballot, on behalf of the configuration that begins there. */
@@ -71,7 +87,7 @@ export interface P1B extends Sent {
 }
 
 /** A commander asks an acceptor to accept a pvalue. */
-export interface P2A extends Sent {
+export interface P2A extends Sent, WithOrigin {
   readonly kind: 'p2a';
   readonly ballot: Ballot;
   readonly slot: number;
@@ -85,6 +101,8 @@ export interface P2B extends Sent {
   readonly slot: number;
   readonly accepted: boolean;
   readonly promised: Ballot | null;
+  /** From edition 3, in the refusal of a garbage-collected slot: the last slot that is collected. */
+  readonly cleared?: number;
 }
 
 /** A scout is back: a majority of the acceptors of the configuration follows the ballot. */
@@ -117,10 +135,12 @@ export interface Pong extends Sent {
   readonly ballot: Ballot;
 }
 
-/** Clearing: how far a replica is. */
+/** How far a replica is: for garbage collection and, from edition 3, for catching up. */
 export interface Progress extends Sent {
   readonly kind: 'progress';
   readonly slotOut: number;
+  /** From edition 3: the configurations that follow from the slots it has applied, the oldest first. */
+  readonly configurations?: readonly Configuration[];
 }
 
 /** A replica asks for the lease, or to prolong it. */

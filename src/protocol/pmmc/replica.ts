@@ -27,6 +27,9 @@ export interface ReplicaContext {
   readonly checkedAt: number;
   /** How many times it asked again. */
   readonly attempts: number;
+  /** From edition 3: its own address, and the origin of each decided command that has one. */
+  readonly self?: Address;
+  readonly origins?: IntMap<Address>;
 }
 
 export interface RequestEvent {
@@ -39,13 +42,26 @@ export interface DecisionEvent extends Decision {
   readonly from: Address;
 }
 
-/** Another replica stands still at a slot that this one has performed. */
-export interface BehindEvent extends Progress {
-  readonly type: 'BEHIND';
-  readonly from: Address;
+/** It is time to tell these servers how far it is. */
+export interface ReportEvent {
+  readonly type: 'REPORT_DUE';
+  readonly to: readonly Address[];
+  readonly attempt: number;
 }
 
-export type ReplicaEvent = RequestEvent | DecisionEvent | BehindEvent | { readonly type: 'RETRY' };
+export interface ProgressEvent extends Progress {
+  readonly type: 'PROGRESS';
+  readonly from: Address;
+  /** The highest slot_out that the sender reported before. */
+  readonly highest: number;
+}
+
+export type ReplicaEvent =
+  | RequestEvent
+  | DecisionEvent
+  | ReportEvent
+  | ProgressEvent
+  | { readonly type: 'RETRY' };
 export type ReplicaState = RoleState<ReplicaContext>;
 
 const setUp = (judge: rules.ReplicaRules) =>
@@ -53,8 +69,10 @@ const setUp = (judge: rules.ReplicaRules) =>
     types: {} as { context: ReplicaContext & Outbox<Letter>; events: ReplicaEvent },
     guards: {
       'is in hand or decided': ({ context, event }) =>
-        rules.isKnown(context, (event as RequestEvent).value),
+        rules.isKnown(judge, context, (event as RequestEvent).value),
       'is no news': ({ context, event }) => rules.isNoNews(context, event as DecisionEvent),
+      'sender is stuck behind': ({ context, event }) =>
+        (event as ProgressEvent).slotOut < context.slotOut && judge.isStuck(event as ProgressEvent),
       'slot_out stands still': ({ context }) => rules.standsStill(context),
     },
     actions: {
@@ -70,7 +88,10 @@ const setUp = (judge: rules.ReplicaRules) =>
       'ignore the decision': assign(({ event }) => rules.ignoreDecision(event as DecisionEvent)),
       'ask again': assign(({ context }) => rules.askAgain(judge, context)),
       'note slot_out': assign(({ context }) => ({ checkedAt: context.slotOut, outbox: [] })),
-      'teach it': assign(({ context, event }) => rules.teach(context, event as BehindEvent)),
+      'report slot_out': assign(({ context, event }) =>
+        rules.report(judge, context, event as ReportEvent),
+      ),
+      'teach it': assign(({ context, event }) => rules.teach(context, event as ProgressEvent)),
     },
   });
 
@@ -94,7 +115,8 @@ const machineOf = (judge: rules.ReplicaRules) =>
             { guard: 'slot_out stands still', actions: 'ask again' },
             { actions: 'note slot_out' },
           ],
-          BEHIND: { actions: 'teach it' },
+          REPORT_DUE: { actions: 'report slot_out' },
+          PROGRESS: { guard: 'sender is stuck behind', actions: 'teach it' },
         },
       },
     },

@@ -9,8 +9,14 @@ import {
   sameMembers,
 } from './configuration';
 import type { Letter } from './letters';
-import type { Message } from './messages';
-import type { BehindEvent, DecisionEvent, ReplicaContext, RequestEvent } from './replica';
+import { type Message, originOf } from './messages';
+import type {
+  DecisionEvent,
+  ProgressEvent,
+  ReplicaContext,
+  ReportEvent,
+  RequestEvent,
+} from './replica';
 
 type Ruling = Partial<ReplicaContext> & Outbox<Letter>;
 type Effects = Effect<Letter>[];
@@ -24,6 +30,12 @@ export interface ReplicaRules {
   takesEffectAt(slot: number, window: number): number;
   /** It asks again when nothing comes. */
   asksAgain: boolean;
+  /** Whether requests with this text are all the same command. */
+  isIdentifiedByText(value: Value): boolean;
+  /** Whether a replica that is behind needs to be sent the decisions it lacks. */
+  isStuck(report: ProgressEvent): boolean;
+  /** Its progress reports include the configurations that it knows. */
+  reportsConfigurations: boolean;
 }
 
 export const REPLICA_RULES: ReplicaRules = {
@@ -31,16 +43,19 @@ export const REPLICA_RULES: ReplicaRules = {
   hasRoom: ({ slotIn, slotOut, window }) => slotIn < slotOut + window,
   takesEffectAt: (slot, window) => slot + window,
   asksAgain: true,
+  isIdentifiedByText: () => true,
+  isStuck: ({ slotOut, highest }) => slotOut === highest,
+  reportsConfigurations: false,
 };
 
 // ---- guards -------------------------------------------------------------------------------------------------------
 
 /**
- * A command is its text: a client gives the same one to several replicas. A no-op is never the same again, and neither is a
+ * A client sends the same command to several replicas, and sends it again. A no-op is never the same again, and neither is a
  * configuration, to which a cluster may return.
  */
-export function isKnown(replica: ReplicaContext, value: Value): boolean {
-  if (value === NO_OP) return false;
+export function isKnown(rules: ReplicaRules, replica: ReplicaContext, value: Value): boolean {
+  if (value === NO_OP || !rules.isIdentifiedByText(value)) return false;
   if (replica.requests.includes(value) || isAt(replica.proposals, value)) return true;
   return readReconfiguration(value) === null && isAt(replica.decisions, value);
 }
@@ -101,14 +116,16 @@ export function ignoreRequest({ decisions }: ReplicaContext, { value }: RequestE
 export function learn(rules: ReplicaRules, replica: ReplicaContext, event: DecisionEvent): Ruling {
   const { from, first, values } = event;
   const outbox: Effects = [];
-  let { decisions } = replica;
+  let { decisions, origins } = replica;
   values.forEach((value, i) => {
     const slot = first + i;
     if (getAt(decisions, slot) !== undefined) return;
     decisions = setAt(decisions, slot, value);
+    const origin = event.origins?.[i];
+    if (origins && origin) origins = setAt(origins, slot, origin);
     outbox.push(explain('replica.learn', { from, slot, value }));
   });
-  let next: ReplicaContext = { ...replica, decisions };
+  let next: ReplicaContext = { ...replica, decisions, ...(origins && { origins }) };
   while (getAt(decisions, next.slotOut) !== undefined) next = perform(rules, next, outbox);
   const last = lastKey(decisions);
   if (last >= next.slotOut) outbox.push(explain('replica.hole', { hole: next.slotOut, last }));
@@ -134,16 +151,28 @@ export function askAgain(rules: ReplicaRules, replica: ReplicaContext): Ruling {
     const value = getAt(proposals, slot) ?? NO_OP;
     proposals = setAt(proposals, slot, value);
     outbox.push(explain('replica.askAgain', { slot, value }));
-    outbox.push(...toLeaders(replica, slot, value, attempt + 1));
+    outbox.push(...toLeaders(rules, replica, slot, value, attempt + 1));
   }
   const slotIn = Math.max(replica.slotIn, last + 1);
   return { proposals, slotIn, attempts: attempt + 1, outbox };
 }
 
-/** Replicas learn from each other what leaders and acceptors have forgotten. */
+/** Any server may have something to forget or to teach. */
+export function report(
+  rules: ReplicaRules,
+  { slotOut, configurations }: ReplicaContext,
+  { to: servers, attempt }: ReportEvent,
+): Ruling {
+  const known = rules.reportsConfigurations && { configurations };
+  const message: Message = { protocol: 'pmmc', kind: 'progress', slotOut, attempt, ...known };
+  const sent = servers.map((to): Effect<Letter> => ({ type: 'send', to, message }));
+  return { outbox: [explain('replica.report', { slotOut }), ...sent] };
+}
+
+/** Replicas learn from each other what they missed. Leaders and acceptors may have forgotten it, or be switched off. */
 export function teach(
-  { decisions }: ReplicaContext,
-  { from, slotOut, attempt }: BehindEvent,
+  { decisions, origins: known }: ReplicaContext,
+  { from, slotOut, highest, attempt }: ProgressEvent,
 ): Ruling {
   const values: Value[] = [];
   while (values.length < MOST_TAUGHT) {
@@ -153,10 +182,23 @@ export function teach(
   }
   if (values.length === 0) return { outbox: [] };
   const last = slotOut + values.length - 1;
-  const message: Message = { protocol: 'pmmc', kind: 'decision', first: slotOut, values, attempt };
+  const origins = values.map((_, i) => (known && getAt(known, slotOut + i)) ?? null);
+  const message: Message = {
+    protocol: 'pmmc',
+    kind: 'decision',
+    first: slotOut,
+    values,
+    attempt,
+    ...(origins.some((origin) => origin !== null) && { origins }),
+  };
   return {
     outbox: [
-      explain('replica.teach', { to: from, first: slotOut, last }),
+      explain('replica.teach', {
+        to: from,
+        first: slotOut,
+        last,
+        ...(slotOut < highest && { highest }),
+      }),
       { type: 'send', to: from, message },
     ],
   };
@@ -178,7 +220,7 @@ function propose(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects):
     proposals = setAt(proposals, slotIn, value);
     const { since, leaders } = configurationAt(replica.configurations, slotIn);
     outbox.push(explain('replica.proposeSlot', { slot: slotIn, value, to: leaders, since }));
-    outbox.push(...toLeaders(replica, slotIn, value, 0));
+    outbox.push(...toLeaders(rules, replica, slotIn, value, 0));
   }
   if (requests.length > 0) {
     const { slotOut, window } = replica;
@@ -188,7 +230,8 @@ function propose(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects):
 }
 
 function toLeaders(
-  { configurations }: ReplicaContext,
+  rules: ReplicaRules,
+  { configurations, self }: ReplicaContext,
   slot: number,
   value: Value,
   attempt: number,
@@ -201,6 +244,7 @@ function toLeaders(
     value,
     configuration,
     attempt,
+    ...(needsOrigin(rules, value) && originOf({ origin: self })),
   };
   return configuration.leaders.map((to) => ({ type: 'send', to, message }));
 }
@@ -209,7 +253,7 @@ function toLeaders(
 function perform(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects): ReplicaContext {
   const { slotOut: slot, decisions } = replica;
   const value = getAt(decisions, slot) as Value;
-  const next = { ...putBack(replica, slot, value, outbox), slotOut: slot + 1 };
+  const next = { ...putBack(rules, replica, slot, value, outbox), slotOut: slot + 1 };
   const reconfigured = reconfigure(rules, next, slot, value);
   if (reconfigured === next) outbox.push(explain('replica.perform', { slot, value }));
   else {
@@ -219,7 +263,12 @@ function perform(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects):
   return reconfigured;
 }
 
+/** Any no-op fills a slot as well as another. */
+const needsOrigin = (rules: ReplicaRules, value: Value): boolean =>
+  value !== NO_OP && !rules.isIdentifiedByText(value);
+
 function putBack(
+  rules: ReplicaRules,
   replica: ReplicaContext,
   slot: number,
   decided: Value,
@@ -227,10 +276,16 @@ function putBack(
 ): ReplicaContext {
   const own = getAt(replica.proposals, slot);
   // Whoever else proposed the same command has got it decided.
-  const requests = replica.requests.filter((request) => request !== decided);
+  const requests = rules.isIdentifiedByText(decided)
+    ? replica.requests.filter((request) => request !== decided)
+    : replica.requests;
   const next = { ...replica, requests, proposals: dropBelow(replica.proposals, slot + 1) };
-  if (own === undefined || own === decided || isSettled(replica, own)) return next;
-  if (requests.includes(own)) return next;
+  if (own === undefined) return next;
+  const origin = replica.origins && getAt(replica.origins, slot);
+  const isDone = needsOrigin(rules, own)
+    ? own === decided && (origin ?? replica.self) === replica.self
+    : own === decided || isSettled(replica, own) || requests.includes(own);
+  if (isDone) return next;
   outbox.push(explain('replica.putBack', { slot, value: own, decided }));
   return { ...next, requests: [...requests, own] };
 }

@@ -6,11 +6,12 @@ import { sameBallot } from '../ballot';
 import { type Delivery, handOver } from '../mailRoom';
 import type { Value } from '../value';
 import { makeAcceptor } from './acceptor';
-import { clearableUpTo, withReport } from './clearing';
 import { makeCommander } from './commander';
 import { newCommander } from './commanderRules';
+import { configurationAt } from './configuration';
 import {
   beAcceptor,
+  beLandlord,
   beLeader,
   type Desk,
   type Roles,
@@ -21,13 +22,15 @@ import {
   runReplica,
   runScout,
   runTenant,
+  tellCommanders,
 } from './desk';
 import { makeLeader } from './leader';
 import { makeTenant } from './lease';
 import { isWord, type Letter, type Word } from './letters';
-import type { Message, MessageOf } from './messages';
+import { type Message, type MessageOf, originOf } from './messages';
+import { receiveProgress } from './progress';
 import { makeReplica } from './replica';
-import { type PmmcRules, RIGHT_RULES } from './rules';
+import { type PmmcRules, rightRulesOf } from './rules';
 import { makeScout } from './scout';
 import { newScout } from './scoutRules';
 import { type DurablePmmc, makeServer, type PmmcServer, revive } from './server';
@@ -48,7 +51,7 @@ export type PmmcActor = Actor<PmmcServer, Message, Call>;
  */
 export function pmmcPeer(
   settings: Partial<Settings> = {},
-  rules: PmmcRules = RIGHT_RULES,
+  rules: PmmcRules = rightRulesOf({ ...DEFAULT_SETTINGS, ...settings }),
 ): PmmcActor {
   const all = { ...DEFAULT_SETTINGS, ...settings };
   const roles: Roles = {
@@ -64,6 +67,7 @@ export function pmmcPeer(
     const desk: Desk = { roles, settings: all, server, effects: [], letters: [] };
     begin(desk);
     handOver(desk, deliver);
+    followConfiguration(desk);
     keepRetrying(desk);
     return { state: desk.server, effects: desk.effects };
   }
@@ -87,28 +91,13 @@ export function pmmcPeer(
   };
 }
 
-// ---- clearing -----------------------------------------------------------------------------------------------------
-
-function receiveProgress(desk: Desk, from: Address, message: MessageOf<'progress'>): void {
-  const { replicas, progress, replica, acceptor } = desk.server;
-  const { slotOut } = message;
-  const standsStill = progress[replicas.indexOf(from)] === slotOut;
-  if (standsStill && replica && slotOut < replica.context.slotOut)
-    runReplica(desk, { type: 'BEHIND', from, ...message });
-  const known = withReport(progress, replicas, from, slotOut);
-  desk.server = { ...desk.server, progress: known };
-  const bound = clearableUpTo(
-    known,
-    desk.settings.roles.acceptors?.length ?? desk.server.servers.length,
-  );
-  const cleared = Math.max(
-    acceptor?.context.cleared ?? 0,
-    desk.server.leader?.context.cleared ?? 0,
-  );
-  if (bound <= cleared || !(acceptor || desk.server.leader)) return;
-  desk.effects.push(explain('acceptor.clearLog', { first: cleared + 1, last: bound }));
-  runAcceptor(desk, { type: 'CLEAR', bound });
-  runLeader(desk, { type: 'CLEAR', bound });
+/** From edition 3, the acceptors of the replica's next slot grant its lease. */
+function followConfiguration(desk: Desk): void {
+  const { replica, tenant } = desk.server;
+  if (!replica || !tenant?.context.term) return;
+  const configuration = configurationAt(replica.context.configurations, replica.context.slotOut);
+  if (configuration.since !== tenant.context.term.since)
+    runTenant(desk, { type: 'RECONFIGURED', configuration });
 }
 
 // ---- letters ------------------------------------------------------------------------------------------------------
@@ -127,8 +116,10 @@ function receive(desk: Desk, from: Address, message: Message): void {
     case 'decision':
       runReplica(desk, { type: 'DECISION', from, ...message });
       message.values.forEach((value, i) => {
-        runLeader(desk, { type: 'DONE', slot: message.first + i, value });
+        const origin = originOf({ origin: message.origins?.[i] });
+        runLeader(desk, { type: 'DONE', slot: message.first + i, value, ...origin });
       });
+      tellCommanders(desk, message.first, message.first + message.values.length - 1);
       break;
     case 'p1a':
       beAcceptor(desk);
@@ -160,6 +151,7 @@ function receive(desk: Desk, from: Address, message: Message): void {
       receiveProgress(desk, from, message);
       break;
     case 'lease':
+      beLandlord(desk);
       runLandlord(desk, { type: 'LEASE', from, highest: highestAccepted(desk.server), ...message });
       break;
     case 'grant':
@@ -177,7 +169,8 @@ function hear(desk: Desk, word: Word): void {
       appoint(desk, word);
       break;
     case 'done':
-      runLeader(desk, { type: 'DONE', slot: word.slot, value: word.value });
+      runLeader(desk, { type: 'DONE', slot: word.slot, value: word.value, ...originOf(word) });
+      tellCommanders(desk, word.slot, word.slot);
   }
 }
 

@@ -28,13 +28,21 @@ export interface PromiseEvent extends P1B {
   readonly from: Address;
 }
 
-export type ScoutEvent = { readonly type: 'BEGIN' | 'RETRY' } | PromiseEvent;
+/** From edition 3: a replica has applied every slot before the configuration that begins at `since`. */
+export interface ReconfiguredEvent {
+  readonly type: 'RECONFIGURED';
+  readonly since: number;
+}
+
+export type ScoutEvent = { readonly type: 'BEGIN' | 'RETRY' } | PromiseEvent | ReconfiguredEvent;
 export type ScoutState = RoleState<ScoutContext>;
 
 const setUp = (judge: rules.ScoutRules) =>
   setup({
     types: {} as { context: ScoutContext & Outbox<Letter>; events: ScoutEvent },
     guards: {
+      'its configuration has ended': ({ context, event }) =>
+        context.configuration.since < (event as ReconfiguredEvent).since,
       'promised a higher ballot': ({ context, event }) =>
         rules.isPreempted(context, event as PromiseEvent),
       'completes a majority': ({ context, event }) =>
@@ -43,6 +51,7 @@ const setUp = (judge: rules.ScoutRules) =>
       'has waited long enough': ({ context }) => context.hasWaited,
     },
     actions: {
+      'stop asking': assign(({ context }) => rules.stop(context)),
       'ask all acceptors': assign(({ context }) => rules.begin(context)),
       'ask again': assign(({ context }) => rules.askAgain(context)),
       'wait a little longer': assign({ hasWaited: true, outbox: [] }),
@@ -74,6 +83,11 @@ const machineOf = (judge: rules.ScoutRules) =>
             { guard: 'has waited long enough', actions: 'ask again' },
             { actions: 'wait a little longer' },
           ],
+          RECONFIGURED: {
+            guard: 'its configuration has ended',
+            target: 'stopped',
+            actions: 'stop asking',
+          },
           P1B: [
             {
               guard: 'promised a higher ballot',
@@ -87,6 +101,7 @@ const machineOf = (judge: rules.ScoutRules) =>
       },
       adopted: {},
       preempted: {},
+      stopped: {},
     },
   });
 

@@ -100,6 +100,11 @@ export function reportPreempted({ ballot }: ScoutContext, event: PromiseEvent): 
   };
 }
 
+/** The acceptors of an ended configuration may be switched off, so they might never answer. */
+export function stop({ ballot, configuration: { since } }: ScoutContext): Ruling {
+  return { outbox: [explain('scout.stop', { ballot, since })] };
+}
+
 // ---- parts --------------------------------------------------------------------------------------------------------
 
 function ask({ ballot, configuration, waitfor, attempts: attempt }: ScoutContext) {

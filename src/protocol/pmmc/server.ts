@@ -1,6 +1,8 @@
 import type { Self } from '../../base/actor';
 import type { Address } from '../../base/address';
+import { emptyIntMap } from '../../base/intMap';
 import type { Ballot } from '../ballot';
+import type { Edition } from '../edition';
 import { type AcceptorState, freshAcceptor } from './acceptor';
 import type { CommanderState } from './commander';
 import type { Configuration } from './configuration';
@@ -8,6 +10,7 @@ import { type LeaderState, leaderRole } from './leader';
 import { newLeader } from './leaderRules';
 import { type LandlordState, landlordRole, type TenantState, tenantRole } from './lease';
 import { newTenant } from './leaseRules';
+import { newTerm, ROUNDS_PER_LEASE } from './leaseTerm';
 import { type ReplicaState, replicaRole } from './replica';
 import { newReplica } from './replicaRules';
 import type { ScoutState } from './scout';
@@ -16,6 +19,8 @@ import { type Pace, paceOf, type Settings } from './settings';
 /** One server, and the roles that live on it: each is a machine of its own, and none reads another's context. */
 export interface PmmcServer {
   readonly protocol: 'pmmc';
+  /** Absent before edition 3. */
+  readonly edition?: Edition;
   readonly self: Address;
   readonly servers: readonly Address[];
   readonly pace: Pace;
@@ -31,7 +36,7 @@ export interface PmmcServer {
   readonly landlord: LandlordState | null;
   /** Somebody here waits for an answer, so that the retry timer runs. */
   readonly isRetrying: boolean;
-  /** Clearing: the slot_out that each replica told last, in the order of `replicas`. */
+  /** The highest slot_out that each replica has reported, in the order of `replicas`. */
   readonly progress: readonly number[];
   /** Times that it told its own. */
   readonly reports: number;
@@ -42,15 +47,19 @@ export function makeServer({ address, servers, timers }: Self, settings: Setting
   const first = firstConfiguration(servers, members);
   const pace = paceOf(timers);
   const leader = newLeader(address, pace, settings.preemption, [first]);
+  const { edition } = settings;
+  const replica = {
+    ...newReplica(settings.window, [first]),
+    ...(edition >= 3 && { self: address, origins: emptyIntMap<Address>() }),
+  };
   return {
     protocol: 'pmmc',
+    ...(edition >= 3 && { edition }),
     self: address,
     servers,
     pace,
     replicas,
-    replica: replicas.includes(address)
-      ? replicaRole.initial(newReplica(settings.window, [first]))
-      : null,
+    replica: replicas.includes(address) ? replicaRole.initial(replica) : null,
     leader: first.leaders.includes(address) ? leaderRole.initial(leader) : null,
     scouts: [],
     commanders: [],
@@ -62,19 +71,22 @@ export function makeServer({ address, servers, timers }: Self, settings: Setting
   };
 }
 
-/** The acceptors of the first configuration grant leases, whoever votes later. */
+/** The first acceptors grant the lease. Before edition 3 they do so for ever, whoever votes later. */
 function leaseRoles(
   acceptors: readonly Address[],
   replicas: readonly Address[],
   self: Address,
-  { lease: length }: Pace,
-  { improvements }: Settings,
+  pace: Pace,
+  { improvements, edition }: Settings,
 ): Pick<PmmcServer, 'tenant' | 'landlord'> {
   if (!improvements.includes('lease')) return { tenant: null, landlord: null };
-  const isTenant = replicas.includes(self);
+  const tenant =
+    edition >= 3
+      ? { ...newTenant(acceptors, pace.lease / ROUNDS_PER_LEASE), term: newTerm(1) }
+      : newTenant(acceptors, Math.floor(pace.lease / 2));
   return {
-    tenant: isTenant ? tenantRole.initial(newTenant(acceptors, Math.floor(length / 2))) : null,
-    landlord: acceptors.includes(self) ? landlordRole.initial({ holder: null, length }) : null,
+    tenant: replicas.includes(self) ? tenantRole.initial(tenant) : null,
+    landlord: acceptors.includes(self) ? blankLandlord(pace) : null,
   };
 }
 
@@ -84,6 +96,9 @@ export function firstConfiguration(
 ): Configuration {
   return { since: 1, acceptors, leaders };
 }
+
+export const blankLandlord = ({ lease: length }: Pace): LandlordState =>
+  landlordRole.initial({ holder: null, length });
 
 export const blankAcceptor = ({ improvements }: Settings) =>
   freshAcceptor(!improvements.includes('one-value'));
@@ -157,8 +172,8 @@ export function servesClients({ replica, tenant }: PmmcServer): boolean {
 /** Whether its replica may answer a read from what it has performed. */
 export function mayReadLocally({ replica, tenant }: PmmcServer): boolean {
   if (!replica || tenant?.value !== 'holding') return false;
-  // The first acceptors grant the lease, and cannot tell what later ones have accepted.
-  if (replica.context.configurations.length > 1) return false;
-  const { upTo } = tenant.context;
+  const { upTo, term } = tenant.context;
+  // Before edition 3 the first acceptors grant the lease, and cannot tell what later ones have accepted.
+  if (!term && replica.context.configurations.length > 1) return false;
   return upTo !== null && replica.context.slotOut > upTo;
 }

@@ -1,4 +1,6 @@
 import type { Address } from '../../base/address';
+import type { Edition } from '../edition';
+import type { Value } from '../value';
 
 /** What a leader does when it is preempted. */
 export type Preemption =
@@ -34,6 +36,9 @@ export interface Settings {
   /** `message`: what roles of one server say to each other travels, too. */
   readonly toSelf: 'call' | 'message';
   readonly improvements: readonly Improvement[];
+  readonly edition: Edition;
+  /** Whether a command contains its client's id and request number, so that its text identifies it. */
+  readonly hasClientId: (value: Value) => boolean;
 }
 
 export const DEFAULT_SETTINGS: Settings = {
@@ -42,6 +47,8 @@ export const DEFAULT_SETTINGS: Settings = {
   preemption: 'wait',
   toSelf: 'call',
   improvements: [],
+  edition: 1,
+  hasClientId: () => false,
 };
 
 /** The timers of a server: whoever waits for an answer asks again; pauses and pings of a preempted leader; reports. */

@@ -1,7 +1,5 @@
-import { explain } from '../../base/actor';
 import {
   type Desk,
-  dispatch,
   runCommander,
   runLandlord,
   runLeader,
@@ -9,7 +7,6 @@ import {
   runScout,
   runTenant,
 } from './desk';
-import type { Message } from './messages';
 import { isWaiting } from './replicaRules';
 import { BACKOFF, GRANT, LEASE, PING, REPORT, RETRY } from './settings';
 
@@ -53,21 +50,19 @@ export function keepRetrying(desk: Desk): void {
   );
 }
 
+/** Garbage collection needs frequent reports. From edition 3 replicas also report without it, less often, to catch up. */
 export function reportLater({ settings, server, effects }: Desk): void {
-  if (!server.replica || !settings.improvements.includes('clearing')) return;
-  const { report: every } = server.pace;
+  const isClearing = settings.improvements.includes('clearing');
+  const catchesUp = settings.edition >= 3 && server.servers.length > 1;
+  if (!server.replica || !(isClearing || catchesUp)) return;
+  const every = isClearing ? server.pace.report : server.pace.ping;
   effects.push({ type: 'setTimer', name: REPORT, after: [every, every] });
 }
 
-/** Everybody may have something to forget, or to teach. */
 function report(desk: Desk): void {
-  const { replica, reports: attempt } = desk.server;
-  if (!replica) return;
-  const { slotOut } = replica.context;
+  const { servers, reports: attempt } = desk.server;
   desk.server = { ...desk.server, reports: attempt + 1 };
-  desk.effects.push(explain('replica.report', { slotOut }));
-  const message: Message = { protocol: 'pmmc', kind: 'progress', slotOut, attempt };
-  for (const to of desk.server.servers) dispatch(desk, { type: 'send', to, message });
+  runReplica(desk, { type: 'REPORT_DUE', to: servers, attempt });
 }
 
 export function leaseLater({ server, effects }: Desk): void {

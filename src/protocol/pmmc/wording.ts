@@ -40,6 +40,7 @@ export type PmmcRuleId =
   | 'replica.teach'
   | 'leader.sendScouts'
   | 'leader.active'
+  | 'leader.ignoreAdopted'
   | 'leader.respect'
   | 'leader.note'
   | 'leader.answerDecided'
@@ -54,6 +55,7 @@ export type PmmcRuleId =
   | 'scout.count'
   | 'scout.adopted'
   | 'scout.preempted'
+  | 'scout.stop'
   | 'scout.late'
   | 'commander.begin'
   | 'commander.askAgain'
@@ -61,6 +63,7 @@ export type PmmcRuleId =
   | 'commander.decide'
   | 'commander.preempted'
   | 'commander.sendP1A'
+  | 'commander.stop'
   | 'commander.late'
   | 'acceptor.followBallot'
   | 'acceptor.followStill'
@@ -68,12 +71,15 @@ export type PmmcRuleId =
   | 'acceptor.acceptPvalue'
   | 'acceptor.refusePvalue'
   | 'acceptor.passOverCleared'
+  | 'acceptor.refuseCleared'
   | 'acceptor.clearLog'
   | 'lease.ask'
   | 'lease.count'
   | 'lease.hold'
   | 'lease.prolong'
   | 'lease.lapse'
+  | 'lease.move'
+  | 'lease.tooShort'
   | 'lease.grant'
   | 'lease.refuse'
   | 'lease.expire';
@@ -133,7 +139,7 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
   'replica.putBack': {
     title: 'Lose a slot',
     sentence: ({ slot, value, decided }, me) =>
-      say`${me}’s replica wanted ${text(value)} in slot ${count(slot)}, where ${text(decided)} is decided: ${text(value)} needs another slot.`,
+      say`${me}’s replica wanted ${text(value)} in slot ${count(slot)}, where ${decided === value ? 'another replica’s ' : ''}${text(decided)} is decided: ${text(value)} needs another slot.`,
   },
   'replica.askAgain': {
     title: 'Propose again',
@@ -152,8 +158,8 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
   },
   'replica.teach': {
     title: 'Teach another replica',
-    sentence: ({ to, first, last }, me) =>
-      say`${me}’s replica tells ${server(to)}, which has reported no progress, what is decided in ${range(first, last)}.`,
+    sentence: ({ to, first, last, highest }, me) =>
+      say`${me}’s replica tells ${server(to)}, which ${highest ? 'reports less than it once did' : 'has reported no progress'}, what is decided in ${range(first, last)}.`,
   },
 
   'leader.sendScouts': { title: 'Send out a scout', sentence: sendScouts },
@@ -161,6 +167,11 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
     title: 'Become active',
     sentence: ({ ballot: mine }, me) =>
       say`${me}’s leader is active: its scout came back, a majority of the acceptors has promised ${at(mine)}.`,
+  },
+  'leader.ignoreAdopted': {
+    title: 'Adopted already',
+    sentence: ({ ballot: mine }, me) =>
+      say`${me}’s leader ignores a second report that ${at(mine)} is adopted: within one ballot it must not change what it proposes.`,
   },
   'leader.respect': {
     title: 'Respect what was accepted',
@@ -231,6 +242,11 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
     sentence: ({ from, ballot: mine, higher }, me) =>
       say`${me}’s scout for ${at(mine)} gives up: ${server(from)} has promised ${at(higher)}, which is higher.`,
   },
+  'scout.stop': {
+    title: 'Scout stops',
+    sentence: ({ ballot: mine, since }, me) =>
+      say`${me}’s scout for ${at(mine)} stops: the configuration that began at slot ${count(since)} has ended, and all its slots are decided.`,
+  },
   'scout.late': {
     title: 'Late promise',
     sentence: ({ from, ballot: mine }, me) =>
@@ -267,6 +283,11 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
     sentence: ({ to, ballot: mine, promised }, me) =>
       say`${me}’s commander sends ${server(to)} the P1A of ${at(mine)}: ${server(to)} could not accept, for it followed ${ballot(promised) ? say`only ${at(promised)}` : 'no ballot'}.`,
   },
+  'commander.stop': {
+    title: 'Commander stops',
+    sentence: ({ slot }, me) =>
+      say`${me}’s commander of slot ${count(slot)} stops: that slot is already decided.`,
+  },
   'commander.late': {
     title: 'Late vote',
     sentence: ({ from, ballot: mine, slot }, me) =>
@@ -290,6 +311,11 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
     title: 'P2A for a cleared slot',
     sentence: ({ slot, cleared }, me) =>
       say`${me}’s acceptor ignores a P2A for slot ${count(slot)}: everything up to slot ${count(cleared)} is cleared.`,
+  },
+  'acceptor.refuseCleared': {
+    title: 'Refuse a garbage-collected slot',
+    sentence: ({ slot, cleared }, me) =>
+      say`${me}’s acceptor refuses a P2A for slot ${count(slot)}: everything up to slot ${count(cleared)} is decided and garbage-collected.`,
   },
   'acceptor.clearLog': {
     title: 'Clear',
@@ -322,6 +348,16 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
   'lease.lapse': {
     title: 'Lose the lease',
     sentence: (_, me) => say`${me}’s replica gives up its lease: by its own clock it is over.`,
+  },
+  'lease.move': {
+    title: 'Move the lease',
+    sentence: ({ since, acceptors, length }, me) =>
+      say`${me}’s replica needs its lease from ${servers(acceptors)} now, in the configuration that begins at slot ${count(since)}. It waits at least ${count(length)} ms before it asks, so that no replica still reads under the old lease.`,
+  },
+  'lease.tooShort': {
+    title: 'Lease too short',
+    sentence: ({ from, length }, me) =>
+      say`${me}’s replica gets ${whose(from, me)} grant after the ${count(length)} ms lease has already ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
   },
   'lease.grant': {
     title: 'Grant the lease',

@@ -99,7 +99,7 @@ export const cluster = v.pipe(
         v.record(name, timerMs, 'expected an object of milliseconds'),
         v.maxEntries(32, 'expected at most 32 timers'),
         v.description(
-          'Milliseconds by name: retry (a proposer tries again), heartbeat, heartbeatCheck, clerkRetry, …',
+          'Milliseconds by name: retry (a proposer tries again), heartbeat, heartbeatCheck, clerkRetry, lease, …',
         ),
       ),
     ),
@@ -124,9 +124,9 @@ export const cluster = v.pipe(
     ),
     edition: optional(
       v.pipe(
-        v.picklist([1, 2], 'expected 1 or 2'),
+        v.picklist([1, 2, 3], 'expected 1, 2 or 3'),
         v.description(
-          'Which edition of the right rules. Absent means 1, the first release; what is written now says 2.',
+          'The edition of the protocols; each includes the corrections of the earlier ones. Default: 1, the first release. Use 3 for new files.',
         ),
       ),
     ),

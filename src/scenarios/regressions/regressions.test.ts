@@ -6,7 +6,7 @@ import { shippedIn } from '../shipped.testkit';
 
 const { files, play } = shippedIn('../../src/scenarios/regressions');
 
-test('they are here', () => expect(files).toHaveLength(10));
+test('they are here', () => expect(files).toHaveLength(27));
 
 describe.each(files)('%s', (name) => {
   test('does what is right', () => expect(play(name).cue.failure).toBeNull());

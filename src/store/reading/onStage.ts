@@ -86,7 +86,11 @@ function leaderOnStage(moment: Moment, server: Address, slot: number): ServerOnS
       ? `${leadership.promises.length} of ${leadership.majority} promises`
       : '';
   const pauses = leadership?.part === 'backing off' && 'pauses';
-  const leases = rolesServer(moment, server)?.tenant?.value === 'holding' && 'has the lease';
+  const tenant = rolesServer(moment, server)?.tenant;
+  const leases =
+    tenant?.value === 'holding'
+      ? 'has the lease'
+      : tenant?.context.term?.isTooShort && 'lease too short';
   return {
     status,
     promised: adopted,

@@ -29,6 +29,8 @@ export function rolesMessageFacts(
     case 'p2a':
       return [['value', slideValue(message.value)]];
     case 'p2b':
+      if (message.cleared !== undefined)
+        return [['answer', `no: garbage-collected up to slot ${message.cleared}`]];
       return [
         ['answer', message.accepted ? accepted : `no: not ${accepted}`],
         [promised, formatBallot(message.promised)],

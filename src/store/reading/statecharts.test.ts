@@ -13,7 +13,7 @@ import { createRun, type Moment } from '../../scenarios/run';
 import { createBranch } from '../session/branch';
 import { insideOf } from './inside';
 import { roleOfRule } from './records';
-import { type Chart, chartsOf, transitionsInUse } from './statecharts';
+import { type Chart, chartsOf, type Policy, transitionsInUse } from './statecharts';
 import { transitionsTaken } from './transitionsTaken';
 
 const MACHINES = {
@@ -38,7 +38,13 @@ const IDLE: Readonly<Record<string, readonly string[]>> = {
   'multi leader': ['leader.adopt', 'leader.fillGap', 'leader.resend', 'leader.teach'],
   'multi learner': ['learner.decide', 'learner.report', 'learner.lost'],
 };
-const SILENT = ['begin to listen', 'listen on', 'note a sign of life'];
+const SILENT = [
+  'check for a majority',
+  'note who answers',
+  'begin to listen',
+  'listen on',
+  'note a sign of life',
+];
 
 interface Way {
   readonly target?: string;
@@ -99,6 +105,7 @@ describe('of the leader’s policies', () => {
   const used = (preemption: 'wait' | 'retry' | 'backoff') => transitionsInUse(leader, preemption);
   const unused = (preemption: 'wait' | 'retry' | 'backoff') =>
     leader.transitions
+      .filter(({ guard }) => !guard?.includes('edition 3'))
       .filter((transition) => transition.guard !== null && !used(preemption).has(transition))
       .map(({ from, to, guard }) => `${from} to ${to}: ${guard}`);
 
@@ -120,6 +127,16 @@ describe('of the leader’s policies', () => {
       'leading to electing: ballot > any seen, policy retry',
       'leading to following: ballot > any seen',
     ]);
+  });
+
+  test('checking for a majority is in use only with pre-vote in edition 3', () => {
+    const givesUp = (...policies: Policy[]) =>
+      [...transitionsInUse(leader, ...policies)].some(({ actions }) =>
+        actions.includes('give up the ballot'),
+      );
+    expect(givesUp('pre-vote', 'edition 3')).toBe(true);
+    expect(givesUp('pre-vote', 'edition 2')).toBe(false);
+    expect(givesUp('wait', 'edition 3')).toBe(false);
   });
 
   test('a role without policies uses all that it has', () => {

@@ -36,7 +36,7 @@ export function chartsOf(protocol: Moment['protocol']): readonly Chart[] {
 }
 
 /** The settings of a cluster whose values machines name in their guards: what a preempted leader does, and so on. */
-export type Policy = Cluster['preemption'] | Cluster['announce'];
+export type Policy = Cluster['preemption'] | Cluster['announce'] | `edition ${Cluster['edition']}`;
 
 /** The transitions that a server of such a cluster can take. A machine holds all policies; a cluster has one of a kind. */
 export function transitionsInUse(
@@ -44,6 +44,7 @@ export function transitionsInUse(
   ...policies: readonly Policy[]
 ): ReadonlySet<ChartTransition> {
   const ours = transitions.filter((transition) => {
+    if (transition.guard?.includes('edition 3') && !policies.includes('edition 3')) return false;
     const policy = policyOf(transition);
     return policy
       ? policies.some((one) => one === policy)

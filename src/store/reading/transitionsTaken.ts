@@ -65,6 +65,7 @@ function transitionOf({ chart, seat, after, said }: Passage, i: number, from: st
   const { rule } = said[i] as Explanation;
   const alongWith = said[i - 1]?.rule;
   if (rule === 'leader.sendP1A' && alongWith === 'leader.noteExecuted') return undefined;
+  if (rule === 'lease.ask' && alongWith === 'lease.lapse') return undefined;
   const actions = insideOf(chart.protocol).actionsOfRules[rule] ?? [];
   const event = eventNamed(said, i);
   const possible = chart.transitions.filter(
@@ -122,9 +123,14 @@ function takenByLeader(passage: Passage, from: string): readonly ChartTransition
 
 function silentAction({ seat, event, before, after, said }: Passage): string | null {
   if (event.type === 'restart') return said.length === 0 ? 'begin to listen' : null;
-  if (event.type === 'fire')
-    return event.timer === 'heartbeatCheck' && said.length === 0 ? 'listen on' : null;
-  const heard = !hasHeard(before, seat) && hasHeard(after, seat);
+  const [was, is] = [before, after].map((moment) => leaderAt(moment, seat));
+  const checksQuorum = was?.value === 'leading' && was.context.answered !== undefined;
+  if (event.type === 'fire') {
+    if (event.timer !== 'heartbeatCheck' || said.length > 0) return null;
+    return checksQuorum ? 'check for a majority' : 'listen on';
+  }
+  if (checksQuorum && was.context.answered !== is?.context.answered) return 'note who answers';
+  const heard = !was?.context.heard && is?.context.heard;
   const otherwise = said.some(({ rule }) => HEARING.includes(rule));
   return heard && !otherwise ? 'note a sign of life' : null;
 }
@@ -132,9 +138,9 @@ function silentAction({ seat, event, before, after, said }: Passage): string | n
 /** These note a sign of life themselves. */
 const HEARING: readonly string[] = ['leader.follow', 'leader.stepDown'];
 
-function hasHeard({ world }: Moment, { server }: Seat): boolean {
+function leaderAt({ world }: Moment, { server }: Seat): LeaderServer['leader'] | undefined {
   const state = serverAt(world, server)?.state as LeaderServer | null | undefined;
-  return state?.leader.context.heard ?? false;
+  return state?.leader;
 }
 
 const TAKEN: Readonly<Record<ProtocolName, typeof takenInLibrary>> = {

@@ -10,7 +10,7 @@ test.each([
   [{ protocol: 'multi', peers: 5, clerks: 0, preemption: 'retry' }, { preemption: 'retry' }],
 ] as const)('a run of one’s own stands still, and is saved as a file: %o', (asked, settings) => {
   const begun = newRun(asked);
-  expect(begun.cluster).toMatchObject({ edition: 2, peers: asked.peers, ...settings });
+  expect(begun.cluster).toMatchObject({ edition: 3, peers: asked.peers, ...settings });
   const { state } = sessionOf(begun);
   expect(state()).toMatchObject({ playing: false, depth: 0 });
   expect(state().moment.world.nodes).toHaveLength(asked.peers);

@@ -1,6 +1,7 @@
 import { nameOf } from '../../base/address';
 import { PROTOCOLS } from '../../cluster/protocols';
 import type { ProtocolName } from '../../cluster/settings';
+import { LATEST_EDITION } from '../../protocol/edition';
 import type { Preemption } from '../../protocol/multi';
 import type { Scenario } from '../../scenarios/format';
 import { completeCluster, type RawCluster } from '../../scenarios/format/cluster';
@@ -25,7 +26,13 @@ export function newRun({ protocol, peers, clerks, preemption, spare = 0 }: NewRu
     ...(hasLeader && { preemption }),
     ...(rolesApart && spare > 0 && { roles: allBut(spare, peers) }),
   };
-  const cluster = completeCluster({ protocol, peers, clerks, edition: 2, ...settings });
+  const cluster = completeCluster({
+    protocol,
+    peers,
+    clerks,
+    edition: LATEST_EDITION,
+    ...settings,
+  });
   const servers = peers === 1 ? 'One server' : `${peers} servers`;
   return {
     title: `A run of your own: ${servers.toLowerCase()}`,

@@ -78,13 +78,18 @@ describe('under another way to agree', () => {
   const multi = scenario([call], { protocol: 'multi', clerks: 1, ...slow });
   const basic = scenario([call], { clerks: 1, ...slow });
 
-  test('everything else stays', () => {
+  test('it runs in the latest edition, and everything else stays', () => {
     const there = under(multi, { protocol: 'basic', preemption: 'wait' });
     expect(there).toEqual({
       ...multi,
-      cluster: { ...multi.cluster, protocol: 'basic', timers: there.cluster.timers },
+      cluster: { ...multi.cluster, protocol: 'basic', edition: 3, timers: there.cluster.timers },
     });
     expect(whyNot(there)).toBeNull();
+  });
+
+  test('pre-vote comes in the latest edition; another policy keeps the edition', () => {
+    expect(under(multi, { protocol: 'multi', preemption: 'pre-vote' }).cluster.edition).toBe(3);
+    expect(under(multi, { protocol: 'multi', preemption: 'retry' }).cluster.edition).toBe(1);
   });
 
   test('the timers that the file did not set suit its network', () => {

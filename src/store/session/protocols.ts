@@ -1,6 +1,7 @@
 import { PROTOCOL_NAMES, PROTOCOLS } from '../../cluster/protocols';
 import type { ProtocolName } from '../../cluster/settings';
 import { DEFAULT_RETRY_MS } from '../../protocol/basic';
+import { LATEST_EDITION } from '../../protocol/edition';
 import { type Preemption, paceOf } from '../../protocol/multi/settings';
 import type { Cluster, Condition, Scenario, Step, Verb } from '../../scenarios/format';
 
@@ -39,11 +40,14 @@ export function under(
   }
   if (!hasLeader || cluster.preemption === preemption) return scenario;
   const timers = { backoff: suited.backoff, ...cluster.timers };
-  return { ...scenario, cluster: { ...cluster, preemption, timers } };
+  // Pre-vote is the only policy that an edition corrects. With the others, nothing but the policy changes.
+  const edition = preemption === 'pre-vote' ? LATEST_EDITION : cluster.edition;
+  return { ...scenario, cluster: { ...cluster, preemption, timers, edition } };
 }
 
-/** What only one protocol knows, as the other takes it. */
+/** Under another protocol it is a new run: the latest edition, and defaults for what only one protocol knows. */
 const FOR_ANY = {
+  edition: LATEST_EDITION,
   toSelf: 'call',
   announce: 'once',
   tellDone: 'own',

@@ -73,9 +73,10 @@ function RoleChart({ chart, seat, depth }: { chart: Chart; seat: Seat; depth: nu
   const moment = useSession((state) => state.moment);
   const preemption = useSession(({ scenario }) => scenario.cluster.preemption);
   const announce = useSession(({ scenario }) => scenario.cluster.announce);
+  const edition = useSession(({ scenario }) => scenario.cluster.edition);
   const used = useMemo(
-    () => transitionsInUse(chart, preemption, announce),
-    [chart, preemption, announce],
+    () => transitionsInUse(chart, preemption, announce, `edition ${edition}`),
+    [chart, preemption, announce, edition],
   );
   const down = serverAt(moment.world, seat.server)?.status === 'crashed';
   const state = down ? null : stateIn(moment, chart, seat);

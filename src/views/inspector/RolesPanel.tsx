@@ -35,6 +35,7 @@ export function RolesPanel({
         ]
       : []),
     ...(acceptor ? [{ role: 'acceptor', facts: <Acceptor acceptor={acceptor} slot={seq} /> }] : []),
+    ...(replica && replica.holdsLease !== null ? [{ role: 'lease' }] : []),
     ...(moment.world.clerks.length > 0 && replica
       ? [{ role: 'service', facts: <ReplicaFacts server={server} /> }]
       : []),

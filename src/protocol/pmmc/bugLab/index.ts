@@ -1,8 +1,8 @@
 import { setAt } from '../../../base/intMap';
 import { varied, type WrongRule, type WrongRuleGroup } from '../../wrongRule';
 import { type PmmcActor, pmmcPeer } from '../routing';
-import { type PmmcRules, RIGHT_RULES } from '../rules';
-import type { Settings } from '../settings';
+import { type PmmcRules, rightRulesOf } from '../rules';
+import { DEFAULT_SETTINGS, type Settings } from '../settings';
 
 export type WrongPmmcRule = WrongRule<PmmcRules>;
 
@@ -136,5 +136,5 @@ export function wrongPmmcPeer(
   settings: Partial<Settings>,
   wrong: readonly WrongPmmcRule[],
 ): PmmcActor {
-  return pmmcPeer(settings, varied(RIGHT_RULES, wrong));
+  return pmmcPeer(settings, varied(rightRulesOf({ ...DEFAULT_SETTINGS, ...settings }), wrong));
 }

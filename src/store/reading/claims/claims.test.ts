@@ -45,6 +45,7 @@ const CLUSTERS = [
   { protocol: 'basic', edition: 2, announce: 'until-answered', tellDone: 'all' },
   { protocol: 'multi', edition: 2 },
   { protocol: 'multi', edition: 2, preemption: 'pre-vote' },
+  { protocol: 'multi', edition: 3, preemption: 'pre-vote' },
 ];
 
 const PMMC_CLUSTERS = [
@@ -53,6 +54,8 @@ const PMMC_CLUSTERS = [
   { preemption: 'backoff', improvements: ['one-value', 'clearing'] },
   { preemption: 'wait', improvements: ['clearing'] },
   { preemption: 'wait', improvements: ['lease'] },
+  { edition: 3, window: 1, improvements: ['clearing'] },
+  { edition: 3, window: 1, improvements: ['lease'] },
 ].map((settings) => ({ protocol: 'pmmc', ...settings }));
 
 /** What the hand does at this moment, or null when there is nothing it could be done to. */

@@ -227,6 +227,20 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, Claim>> = {
       ],
     ],
   ],
+  'leader.noQuorum': [
+    [
+      [
+        '{me} gives up {ballot}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.',
+        ({ server, serverBefore, servers }, { ballot }) => {
+          const { value, context } = serverBefore.leader;
+          const heard =
+            value === 'leading' ? (context.answered?.length ?? 0) + 1 : context.reports.length;
+          const isOver = server.leader.value === 'following';
+          return is(context.ballot, ballot) && isOver && 2 * heard <= servers.length;
+        },
+      ],
+    ],
+  ],
   'leader.askFirst': [
     [
       [

@@ -1,5 +1,6 @@
 import { scenario } from '../../../scenarios/cluster.testkit';
 import type { Scenario } from '../../../scenarios/format';
+import { shippedIn } from '../../../scenarios/shipped.testkit';
 
 // What random runs seldom come to, so that every phrase is said whatever they draw.
 
@@ -223,5 +224,22 @@ const OF_PMMC = [
   ),
 ];
 
+/** The regression scenarios that show the rules of edition 3. */
+const OF_EDITION_3 = [
+  'adopted-twice',
+  'empty-replica-is-not-taught',
+  'lease-old-acceptors',
+  'lease-too-short',
+  'same-command-at-two-replicas',
+  'commander-hears-no-replica',
+  'scout-of-retired-acceptors',
+  'pre-vote-leader-without-majority',
+].map((name) => shippedIn('../../src/scenarios/regressions').load(`${name}.json`));
+
 /** What random runs seldom come to. */
-export const RARE: readonly Scenario[] = [...OF_THE_LIBRARY, ...OF_MULTI_PAXOS, ...OF_PMMC];
+export const RARE: readonly Scenario[] = [
+  ...OF_THE_LIBRARY,
+  ...OF_MULTI_PAXOS,
+  ...OF_PMMC,
+  ...OF_EDITION_3,
+];

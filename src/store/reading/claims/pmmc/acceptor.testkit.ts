@@ -1,4 +1,5 @@
-import { is, isAbove, type Seen, shows } from '../seen.testkit';
+import { membersAt } from '../../../../cluster/members';
+import { is, isAbove, isSame, type Seen, shows } from '../seen.testkit';
 import { whose } from '../shared.testkit';
 import { before, type ClaimsOf, hears, now, says, sends, slotOutOf, slots } from './roles.testkit';
 
@@ -92,6 +93,13 @@ export const ACCEPTOR_CLAIMS: ClaimsOf<'acceptor' | 'lease'> = {
     '{me}’s acceptor ignores a P2A for slot {slot}: everything up to slot {last} is cleared.',
     (seen, { slot, last }) => slot <= last && now(seen).acceptor?.context.cleared === last,
   ),
+  'acceptor.refuseCleared': says(
+    '{me}’s acceptor refuses a P2A for slot {slot}: everything up to slot {last} is decided and garbage-collected.',
+    (seen, { slot, last }) =>
+      slot <= last &&
+      now(seen).acceptor?.context.cleared === last &&
+      seen.servers.some((one) => slotOutOf(seen, one) > last),
+  ),
   'acceptor.clearLog': [
     [
       [
@@ -111,7 +119,12 @@ export const ACCEPTOR_CLAIMS: ClaimsOf<'acceptor' | 'lease'> = {
     [['{me}’s replica asks {servers} ', (seen, { servers }) => sends(seen, servers, 'lease')]],
     [
       ['to prolong its lease.', (seen) => hasLease(seen)],
-      ['for the lease.', (seen) => !before(seen).tenant?.context.granted],
+      [
+        'for the lease.',
+        (seen) =>
+          !before(seen).tenant?.context.granted ||
+          seen.outcome.explanations.some(({ rule }) => rule === 'lease.lapse'),
+      ],
     ],
   ],
   'lease.count': [
@@ -151,6 +164,34 @@ export const ACCEPTOR_CLAIMS: ClaimsOf<'acceptor' | 'lease'> = {
     '{me}’s replica gives up its lease: by its own clock it is over.',
     (seen) => !hasLease(seen),
   ),
+  'lease.move': says(
+    '{me}’s replica needs its lease from {servers} now, in the configuration that begins at slot {slot}. It waits at least {ms} ms before it asks, so that no replica still reads under the old lease.',
+    (seen, { servers, slot, ms }) => {
+      const { now: time, timers } = seen.after.world;
+      const due = timers.find(({ node, name }) => node === seen.node && name === 'lease');
+      const waits = due !== undefined && due.at >= time + ms * 1000;
+      return (
+        waits &&
+        !hasLease(seen) &&
+        slotOutOf(seen) >= slot &&
+        isSame(membersAt(seen.after.world, slot), servers)
+      );
+    },
+  ),
+  'lease.tooShort': [
+    [['{me}’s replica gets ', (seen) => seen.received?.kind === 'grant']],
+    whose(
+      'grant after the {ms} ms lease has already ended. ',
+      (seen, who, { ms }) =>
+        hears(seen, who, 'grant', { granted: true }) && now(seen).pace?.lease === ms,
+    ),
+    [
+      [
+        'If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.',
+        (seen) => before(seen).tenant?.context.granted === now(seen).tenant?.context.granted,
+      ],
+    ],
+  ],
   'lease.grant': [
     [['{me} grants the lease to ', (seen) => seen.sent('grant').every(({ granted }) => granted)]],
     whose('replica.', (seen, who) => holder(seen) === who),

@@ -44,6 +44,13 @@ export const LEADER_CLAIMS: ClaimsOf<'leader'> = {
           majorityOf(acceptors.length),
       ) === true,
   ),
+  'leader.ignoreAdopted': says(
+    '{me}’s leader ignores a second report that {ballot} is adopted: within one ballot it must not change what it proposes.',
+    (seen, { ballot }) =>
+      is(leaderOf(seen)?.ballot, ballot) &&
+      before(seen).leader?.value === 'active' &&
+      before(seen).leader?.context.proposals === leaderOf(seen)?.proposals,
+  ),
   'leader.respect': [
     [
       [

@@ -1,4 +1,5 @@
 import { keysFrom } from '../../../../base/intMap';
+import { factsOf } from '../../../../check/facts';
 import { membersAt, quorumAt } from '../../../../cluster/members';
 import { majorityOf } from '../../../../protocol/quorum';
 import { is, isAbove, isSame, type Seen } from '../seen.testkit';
@@ -12,6 +13,7 @@ import {
   promisers,
   says,
   sends,
+  slotOutOf,
 } from './roles.testkit';
 
 const isMajorityOfSome = (seen: Seen, n: number) =>
@@ -79,6 +81,16 @@ export const PHASE_CLAIMS: ClaimsOf<'scout' | 'commander'> = {
       isAbove(held, ballot) &&
       hasPromised(seen, from, held) &&
       hears(seen, from, 'p1b', { promised: held }),
+  ),
+  'scout.stop': says(
+    '{me}’s scout for {ballot} stops: the configuration that began at slot {slot} has ended, and all its slots are decided.',
+    (seen, { slot }) =>
+      now(seen).scouts?.every(({ context }) => context.configuration.since !== slot) === true &&
+      seen.servers.some((one) =>
+        now(seen, one).replica?.context.configurations.some(
+          ({ since }) => slot < since && since <= slotOutOf(seen, one),
+        ),
+      ),
   ),
   'scout.late': says(
     '{me} has no use for {from}’s P1B for {ballot}: no scout waits for it any more.',
@@ -163,6 +175,10 @@ export const PHASE_CLAIMS: ClaimsOf<'scout' | 'commander'> = {
       ['no ballot.', (seen) => seen.received?.kind === 'p2b' && seen.received.promised === null],
     ],
   ],
+  'commander.stop': says(
+    '{me}’s commander of slot {slot} stops: that slot is already decided.',
+    (seen, { slot }) => factsOf(seen.after.facts, slot).chosen.length > 0,
+  ),
   'commander.late': says(
     '{me} has no use for {from}’s P2B for slot {slot} at {ballot}: no commander waits for it any more.',
     (seen, { ballot, from, slot }) =>

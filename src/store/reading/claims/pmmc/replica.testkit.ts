@@ -93,8 +93,10 @@ export const REPLICA_CLAIMS: ClaimsOf<'replica'> = {
   ),
   'replica.hole': says(
     '{me}’s replica must not apply slot {last} yet: it does not know what is decided in slot {slot}.',
-    (seen, { slot, last }) =>
-      slot < last && !seen.factsBefore(slot).learned.some(({ server }) => server === seen.node),
+    (seen, { slot, last }) => {
+      const { replica } = before(seen);
+      return slot < last && !!replica && getAt(replica.context.decisions, slot) === undefined;
+    },
   ),
   'replica.perform': says(
     '{me}’s replica applies slot {slot}, {value}: every earlier slot is applied.',
@@ -114,11 +116,25 @@ export const REPLICA_CLAIMS: ClaimsOf<'replica'> = {
       ['votes.', (_, { servers }) => servers.length === 1],
     ],
   ],
-  'replica.putBack': says(
-    '{me}’s replica wanted {own} in slot {slot}, where {value} is decided: {other} needs another slot.',
-    (seen, { value, own, other, slot }) =>
-      knows(seen, slot, value) && own === other && holds(seen, own),
-  ),
+  'replica.putBack': [
+    [['{me}’s replica wanted {own} in slot {slot}, where ', (seen, { own }) => holds(seen, own)]],
+    [
+      [
+        'another replica’s {value} is decided: ',
+        (seen, { slot }) => {
+          const origins = now(seen).replica?.context.origins;
+          return !!origins && (getAt(origins, slot) ?? seen.node) !== seen.node;
+        },
+      ],
+      ['{value} is decided: ', () => true],
+    ],
+    [
+      [
+        '{other} needs another slot.',
+        (seen, { value, own, other, slot }) => knows(seen, slot, value) && own === other,
+      ],
+    ],
+  ],
   'replica.askAgain': says(
     '{me}’s replica has waited too long for slot {slot} and proposes {value} there: whoever knows the decision will tell.',
     (seen, { value, slot }) =>
@@ -141,6 +157,11 @@ export const REPLICA_CLAIMS: ClaimsOf<'replica'> = {
       [
         '{me}’s replica tells {to}, which has reported no progress, what is decided in ',
         (seen, { to }) => hears(seen, to, 'progress'),
+      ],
+      [
+        '{me}’s replica tells {to}, which reports less than it once did, what is decided in ',
+        ({ received, after }, { to }) =>
+          received?.kind === 'progress' && received.slotOut <= (after.facts.executed[to - 1] ?? 0),
       ],
     ],
     slots((seen, last) => last < slotOutOf(seen)),

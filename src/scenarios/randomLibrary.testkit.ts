@@ -7,6 +7,7 @@ import { type Instance, type Status, statusOf } from '../protocol/basic';
 import { type Act, done, scenario, start } from './cluster.testkit';
 import {
   at,
+  type Effort,
   HANDS,
   handAct,
   networkOf,
@@ -101,48 +102,50 @@ class LibraryWalk extends Walk {
   }
 }
 
-test.each([
-  ['as first released', {}],
-  ['of edition 2', { edition: 2 }],
-  ['that tell decisions until answered', { announce: 'until-answered' }],
-  ['that tell what all are done with', { tellDone: 'all' }],
-])('200 random runs %s: safe at every step, pure, and live once healed', (_name, settings) => {
-  let [steps, competed, forgot] = [0, 0, 0];
-  fc.assert(
-    fc.property(plan, ({ turns, ...cluster }) => {
-      const walk = new LibraryWalk(createRun(scenario([], { ...cluster, ...settings })));
-      for (const turn of turns) {
-        walk.rest(turn.rest);
-        const act = actFor(walk.moment, turn);
-        if (act) walk.act(act);
-      }
-      walk.heal();
-      const driven = walk.atWork();
-      walk.untilQuiet(...QUIET);
-      steps += walk.steps;
-      expect(walk.atWork()).toEqual([]);
-      const nodes = peersOf(walk.moment);
-      for (const line of driven) {
-        const [server, seq] = [Number(line[1]), Number(line.slice(3))];
-        const peer = nodes[server - 1]?.peer;
-        expect(peer && statusOf(peer, seq).fate).not.toBe('pending');
-      }
-      for (const { peer } of nodes)
-        for (const { address } of nodes)
-          expect(peer && statusOf(peer, 100 + address)).toEqual({
-            fate: 'decided',
-            value: 'new',
-          });
-      // Ghosts that show the runs were not empty ones.
-      for (let seq = 0; seq < 6; seq++) {
-        const facts = getAt(walk.moment.facts.instances, seq);
-        if (facts && facts.ballots.length > 1) competed++;
-      }
-      if (nodes.some(({ peer }) => peer && peer.min > 0)) forgot++;
-    }),
-    { numRuns: 200 },
-  );
-  expect(steps).toBeGreaterThan(10_000);
-  expect(competed).toBeGreaterThan(20);
-  expect(forgot).toBeGreaterThan(2);
-});
+export function testLibrary(effort: Effort): void {
+  test.each([
+    ['as first released', {}],
+    ['of edition 3', { edition: 3 }],
+    ['that tell decisions until answered', { announce: 'until-answered' }],
+    ['that tell what all are done with', { tellDone: 'all' }],
+  ])('random runs %s: safe at every step, pure, and live once healed', (_name, settings) => {
+    let [steps, competed, forgot] = [0, 0, 0];
+    fc.assert(
+      fc.property(plan, ({ turns, ...cluster }) => {
+        const walk = new LibraryWalk(createRun(scenario([], { ...cluster, ...settings })));
+        for (const turn of turns) {
+          walk.rest(turn.rest);
+          const act = actFor(walk.moment, turn);
+          if (act) walk.act(act);
+        }
+        walk.heal();
+        const driven = walk.atWork();
+        walk.untilQuiet(...QUIET);
+        steps += walk.steps;
+        expect(walk.atWork()).toEqual([]);
+        const nodes = peersOf(walk.moment);
+        for (const line of driven) {
+          const [server, seq] = [Number(line[1]), Number(line.slice(3))];
+          const peer = nodes[server - 1]?.peer;
+          expect(peer && statusOf(peer, seq).fate).not.toBe('pending');
+        }
+        for (const { peer } of nodes)
+          for (const { address } of nodes)
+            expect(peer && statusOf(peer, 100 + address)).toEqual({
+              fate: 'decided',
+              value: 'new',
+            });
+        // Ghosts that show the runs were not empty ones.
+        for (let seq = 0; seq < 6; seq++) {
+          const facts = getAt(walk.moment.facts.instances, seq);
+          if (facts && facts.ballots.length > 1) competed++;
+        }
+        if (nodes.some(({ peer }) => peer && peer.min > 0)) forgot++;
+      }),
+      effort.runs(200),
+    );
+    effort.expectAtLeast(steps, 10_000);
+    effort.expectAtLeast(competed, 20);
+    effort.expectAtLeast(forgot, 2);
+  });
+}

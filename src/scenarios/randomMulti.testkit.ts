@@ -10,6 +10,7 @@ import {
   at,
   CountedWalk,
   Counts,
+  type Effort,
   fire,
   HANDS,
   handAct,
@@ -145,7 +146,12 @@ function isSettled(moment: Moment): boolean {
 }
 
 /** Random runs of clusters set up so, each under random hands; then `judge` has the word. */
-function inRuns(numRuns: number, setUp: object, judge: (walk: Walk) => void): Counts {
+function inRuns(
+  effort: Effort,
+  numRuns: number,
+  setUp: object,
+  judge: (walk: Walk) => void,
+): Counts {
   const counts = new Counts();
   fc.assert(
     fc.property(plan, ({ turns, ...drawn }: Plan) => {
@@ -158,7 +164,7 @@ function inRuns(numRuns: number, setUp: object, judge: (walk: Walk) => void): Co
       expectLinearizable(walk.moment);
       judge(walk);
     }),
-    { numRuns },
+    effort.runs(numRuns),
   );
   return counts;
 }
@@ -176,6 +182,26 @@ function expectHealed(walk: Walk, isSo: (moment: Moment) => boolean): void {
   expectTheLog(walk.moment, logOf(walk.moment));
 }
 
+/** A bare majority is connected. The old leader reaches one member of it, and the other servers reach nobody. */
+function expectMajorityServes(walk: Walk): void {
+  walk.heal();
+  expect(walk.until(isLed, WITHIN_MS)).toBe(true);
+  const [leader] = leadersIn(walk.moment) as [number];
+  const servers = walk.moment.world.nodes.map(({ address }) => address);
+  if (servers.length < 3) return;
+  const majority = servers.filter((one) => one !== leader).slice(0, majorityOf(servers.length));
+  for (const from of servers)
+    for (const to of servers) {
+      const isInside = majority.includes(from) && majority.includes(to);
+      const isBridge = [from, to].every((one) => one === leader || one === majority[0]);
+      if (from !== to && !isInside && !isBridge) walk.act({ type: 'cut', link: { from, to } });
+    }
+  for (const { address } of walk.moment.world.clerks)
+    walk.act(callFor(walk.moment, address, address));
+  walk.until((moment) => outstanding(moment).length === 0, WITHIN_MS);
+  expect(outstanding(walk.moment)).toEqual([]);
+}
+
 /** The leader of a healed cluster is not challenged any more. */
 function expectStable(walk: Walk): void {
   const leaders = leadersIn(walk.moment);
@@ -183,52 +209,6 @@ function expectStable(walk: Walk): void {
   walk.until(({ world }) => world.now > later, WITHIN_MS);
   expect(leadersIn(walk.moment)).toEqual(leaders);
 }
-
-test('200 random runs: linearizable, safe at every step, pure, and live once healed', () => {
-  const counts = inRuns(200, {}, (walk) => {
-    expectHealed(walk, isSettled);
-    expectStable(walk);
-  });
-  expect(counts.steps).toBeGreaterThan(80_000);
-  // Take-overs, with a vote to adopt, and with a gap to fill; leaders preempted; servers that were behind.
-  expect(counts.of('leader.lead')).toBeGreaterThan(250);
-  expect(counts.of('leader.adopt')).toBeGreaterThan(80);
-  expect(counts.of('leader.fillGap')).toBeGreaterThan(0);
-  expect(counts.of('leader.stepDown')).toBeGreaterThan(150);
-  expect(counts.of('acceptor.refuseP2A')).toBeGreaterThan(150);
-  expect(counts.of('leader.teach')).toBeGreaterThan(100);
-  expect(counts.of('log.clear')).toBeGreaterThan(1_000);
-});
-
-describe('set up in another way it is as safe:', () => {
-  test('50 runs in which a preempted leader backs off; live, though they may go on preempting each other', () => {
-    const counts = inRuns(50, { preemption: 'backoff' }, (walk) => expectHealed(walk, isServed));
-    expect(counts.of('leader.stepDown')).toBeGreaterThan(100);
-  });
-
-  test('50 runs in which whoever misses the leader asks the others first', () => {
-    const counts = inRuns(50, { preemption: 'pre-vote' }, (walk) => {
-      expectHealed(walk, isSettled);
-      expectStable(walk);
-    });
-    expect(counts.of('leader.askFirst')).toBeGreaterThan(100);
-    expect(counts.of('leader.lead')).toBeGreaterThan(50);
-  });
-
-  test('50 runs in which it runs phase 1 again at once, which may never end', () => {
-    const counts = inRuns(50, { preemption: 'retry' }, (walk) => {
-      walk.rest(300);
-      expectLinearizable(walk.moment);
-    });
-    expect(counts.of('leader.elect')).toBeGreaterThan(1_000);
-    expect(counts.of('leader.adopt')).toBeGreaterThan(0);
-  });
-
-  test('30 runs in which servers write to themselves too', () => {
-    const counts = inRuns(30, { toSelf: 'message' }, (walk) => expectHealed(walk, isSettled));
-    expect(counts.of('leader.decide')).toBeGreaterThan(100);
-  });
-});
 
 const isLed = (moment: Moment) => leadersIn(moment).length === 1;
 
@@ -251,46 +231,106 @@ function isServedByTheRest(moment: Moment): boolean {
   );
 }
 
-test('20 runs in which a server comes back without its disk, and another one dies', () => {
-  const counts = new Counts();
-  const drawn = fc.record({
-    peers: fc.integer({ min: 3, max: 5 }),
-    seed: fc.nat(),
-    network: networkOf([1, 3], 0.1),
-    lost: fc.nat({ max: 4 }),
-    other: fc.nat({ max: 3 }),
-    rest: fc.nat({ max: 200 }),
+export function testMultiPaxos(effort: Effort): void {
+  test('random runs: linearizable, safe at every step, pure, and live once healed', () => {
+    const counts = inRuns(effort, 200, {}, (walk) => {
+      expectHealed(walk, isSettled);
+      expectStable(walk);
+    });
+    effort.expectAtLeast(counts.steps, 80_000);
+    // Take-overs, with a vote to adopt, and with a gap to fill; leaders preempted; servers that were behind.
+    effort.expectAtLeast(counts.of('leader.lead'), 250);
+    effort.expectAtLeast(counts.of('leader.adopt'), 80);
+    effort.expectAtLeast(counts.of('leader.fillGap'), 0);
+    effort.expectAtLeast(counts.of('leader.stepDown'), 150);
+    effort.expectAtLeast(counts.of('acceptor.refuseP2A'), 150);
+    effort.expectAtLeast(counts.of('leader.teach'), 100);
+    effort.expectAtLeast(counts.of('log.clear'), 1_000);
   });
-  const runs = fc.property(drawn, ({ lost, other, rest, ...cluster }) => {
-    const set = { protocol: 'multi', clerks: 2, edition: 2, ...cluster };
-    const walk = new CountedWalk(createRun(scenario([], set)), counts);
-    const call = () => {
-      for (const { address } of walk.moment.world.clerks)
-        for (const pick of [1, 2, 3]) walk.act(callFor(walk.moment, address, pick));
-    };
-    const mustBe = (isSo: (moment: Moment) => boolean) => {
-      if (!walk.until(isSo, WITHIN_MS)) throw new Error(`not ${isSo.name} after ${WITHIN_MS} ms`);
-    };
-    call();
-    mustBe(isSettled);
-    const node = 1 + (lost % cluster.peers);
-    walk.act({ type: 'crash', node, storage: 'lost' });
-    // It has forgotten its ballots, and hears of a higher one before it runs.
-    mustBe(isLed);
-    walk.act({ type: 'restart', node });
-    walk.rest(100 + rest);
-    const dead = 1 + ((node + (other % (cluster.peers - 1))) % cluster.peers);
-    walk.act({ type: 'crash', node: dead });
-    // It is the first to miss the leader.
-    for (let i = 0; i < 3; i++) walk.act({ type: 'fire', node, timer: HEARTBEAT_CHECK });
-    call();
-    mustBe(isServedByTheRest);
-    walk.heal();
-    call();
-    mustBe(isServedByTheRest);
-    expectLinearizable(walk.moment);
+
+  describe('set up in another way it is as safe:', () => {
+    test('runs in which a preempted leader backs off; live, though they may go on preempting each other', () => {
+      const counts = inRuns(effort, 50, { preemption: 'backoff' }, (walk) =>
+        expectHealed(walk, isServed),
+      );
+      effort.expectAtLeast(counts.of('leader.stepDown'), 100);
+    });
+
+    test('runs in which whoever misses the leader asks the others first', () => {
+      const counts = inRuns(effort, 50, { preemption: 'pre-vote' }, (walk) => {
+        expectHealed(walk, isSettled);
+        expectStable(walk);
+      });
+      effort.expectAtLeast(counts.of('leader.askFirst'), 100);
+      effort.expectAtLeast(counts.of('leader.lead'), 50);
+    });
+
+    test.each(['call', 'message'])('runs of edition 3 with pre-vote and toSelf %s', (toSelf) => {
+      const counts = inRuns(effort, 50, { edition: 3, preemption: 'pre-vote', toSelf }, (walk) => {
+        expectMajorityServes(walk);
+        expectHealed(walk, isSettled);
+      });
+      effort.expectAtLeast(counts.of('leader.noQuorum'), 20);
+    });
+
+    test('runs in which it runs phase 1 again at once, which may never end', () => {
+      const counts = inRuns(effort, 50, { preemption: 'retry' }, (walk) => {
+        walk.rest(300);
+        expectLinearizable(walk.moment);
+      });
+      effort.expectAtLeast(counts.of('leader.elect'), 1_000);
+      effort.expectAtLeast(counts.of('leader.adopt'), 0);
+    });
+
+    test('runs in which servers write to themselves too', () => {
+      const counts = inRuns(effort, 30, { toSelf: 'message' }, (walk) =>
+        expectHealed(walk, isSettled),
+      );
+      effort.expectAtLeast(counts.of('leader.decide'), 100);
+    });
   });
-  fc.assert(runs, { numRuns: 20 });
-  expect(counts.of('leader.leaveLead')).toBeGreaterThan(5);
-  expect(counts.of('learner.lost')).toBeGreaterThan(100);
-});
+
+  test('runs in which a server comes back without its disk, and another one dies', () => {
+    const counts = new Counts();
+    const drawn = fc.record({
+      peers: fc.integer({ min: 3, max: 5 }),
+      seed: fc.nat(),
+      network: networkOf([1, 3], 0.1),
+      lost: fc.nat({ max: 4 }),
+      other: fc.nat({ max: 3 }),
+      rest: fc.nat({ max: 200 }),
+    });
+    const runs = fc.property(drawn, ({ lost, other, rest, ...cluster }) => {
+      const set = { protocol: 'multi', clerks: 2, edition: 2, ...cluster };
+      const walk = new CountedWalk(createRun(scenario([], set)), counts);
+      const call = () => {
+        for (const { address } of walk.moment.world.clerks)
+          for (const pick of [1, 2, 3]) walk.act(callFor(walk.moment, address, pick));
+      };
+      const mustBe = (isSo: (moment: Moment) => boolean) => {
+        if (!walk.until(isSo, WITHIN_MS)) throw new Error(`not ${isSo.name} after ${WITHIN_MS} ms`);
+      };
+      call();
+      mustBe(isSettled);
+      const node = 1 + (lost % cluster.peers);
+      walk.act({ type: 'crash', node, storage: 'lost' });
+      // It has forgotten its ballots, and hears of a higher one before it runs.
+      mustBe(isLed);
+      walk.act({ type: 'restart', node });
+      walk.rest(100 + rest);
+      const dead = 1 + ((node + (other % (cluster.peers - 1))) % cluster.peers);
+      walk.act({ type: 'crash', node: dead });
+      // It is the first to miss the leader.
+      for (let i = 0; i < 3; i++) walk.act({ type: 'fire', node, timer: HEARTBEAT_CHECK });
+      call();
+      mustBe(isServedByTheRest);
+      walk.heal();
+      call();
+      mustBe(isServedByTheRest);
+      expectLinearizable(walk.moment);
+    });
+    fc.assert(runs, effort.runs(20));
+    effort.expectAtLeast(counts.of('leader.leaveLead'), 5);
+    effort.expectAtLeast(counts.of('learner.lost'), 100);
+  });
+}
