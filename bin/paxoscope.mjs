@@ -2,7 +2,7 @@
 // The command of the package: serves the page, or runs one of the command lines.
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { giveUp } from './giveUp.mjs';
+import { escapeControls, giveUp } from './giveUp.mjs';
 import { askedPort, servePage } from './servePage.mjs';
 import { watch } from './watch.mjs';
 
@@ -26,7 +26,7 @@ if (command === undefined) await servePage(findPage(), askedPort());
 else if (command === 'watch') await watch('paxoscope watch', findPage);
 else if (COMMANDS.includes(command)) await import(built(`dist-commands/${command}.js`).href);
 else if (command === '--help' || command === '-h') console.log(USAGE);
-else giveUp(`${USAGE}\n\nThere is no command "${command}".`, 2);
+else giveUp(`${USAGE}\n\nThere is no command "${escapeControls(command)}".`, 2);
 
 /** @param {string} path */
 function built(path) {

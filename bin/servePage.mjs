@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { fileServer } from './fileServer.mjs';
-import { giveUp } from './giveUp.mjs';
+import { escapeControls, giveUp } from './giveUp.mjs';
 import { openInBrowser } from './openInBrowser.mjs';
 
 const HOST = '127.0.0.1';
@@ -13,7 +13,10 @@ export function askedPort() {
   if (!text) return undefined;
   const port = /^\d+$/.test(text) ? Number(text) : Number.NaN;
   if (port <= HIGHEST_PORT) return port;
-  return giveUp(`PORT is "${text}". Expected a whole number up to ${HIGHEST_PORT}.`, 2);
+  return giveUp(
+    `PORT is "${escapeControls(text)}". Expected a whole number up to ${HIGHEST_PORT}.`,
+    2,
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { giveUp } from './giveUp.mjs';
+import { escapeControls, giveUp } from './giveUp.mjs';
 import { askedPort, servePage } from './servePage.mjs';
 import { watchedFiles } from './watchedFiles.mjs';
 
@@ -27,7 +27,7 @@ export async function watch(called, findPage) {
 /** @param {string} called */
 function watchedPaths(called) {
   const misused = (/** @type {string} */ reason) =>
-    giveUp(`${usage(called)}\n${reason}; --help says more`, 2);
+    giveUp(`${usage(called)}\n${escapeControls(reason)}; --help says more`, 2);
   const { values, positionals } = readArguments(misused);
   if (values.help) {
     console.log(`${usage(called)}\n\n${HELP}`);
@@ -35,10 +35,22 @@ function watchedPaths(called) {
   }
   if (positionals.length === 0) misused('no file is named');
   for (const path of positionals) {
-    const found = statSync(path, { throwIfNoEntry: false });
+    const found = statOf(path, misused);
     if (found && !found.isFile()) misused(`${path} is no file`);
   }
   return positionals;
+}
+
+/**
+ * @param {string} path
+ * @param {(reason: string) => never} misused
+ */
+function statOf(path, misused) {
+  try {
+    return statSync(path, { throwIfNoEntry: false });
+  } catch (error) {
+    return misused(/** @type {Error} */ (error).message);
+  }
 }
 
 /** @param {(reason: string) => never} misused */

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { parseArgs } from 'node:util';
+import { escapeControls } from './escapeControls';
 
 /** A flag that takes a number: a whole one from 0, unless it says otherwise. */
 interface NumberFlag {
@@ -24,7 +25,8 @@ export type Numbers = Readonly<Record<string, number>>;
 export interface Command<Line extends { readonly verdict: string }> extends Manual {
   readonly statuses: Readonly<Record<Line['verdict'], number>>;
   readonly judge: (file: string, numbers: Numbers) => Iterable<Line>;
-  readonly inWords: (line: Line) => string;
+  /** One line of text, or several. */
+  readonly inWords: (line: Line) => string | readonly string[];
 }
 
 interface Arguments {
@@ -42,7 +44,7 @@ export function runCommand<Line extends { readonly verdict: string }>(command: C
   if (read === 'help') {
     console.log(help(command));
   } else if (typeof read === 'string') {
-    console.error(`${usage(command)}\n${read}; --help says more`);
+    console.error(`${usage(command)}\n${escapeControls(read)}; --help says more`);
     process.exitCode = MISUSED;
   } else {
     process.exitCode = judgeAll(command, read);
@@ -56,7 +58,8 @@ function judgeAll<Line extends { readonly verdict: string }>(
   let highest = 0;
   for (const file of files) {
     for (const line of judge(file, numbers)) {
-      console.log(json ? JSON.stringify(line) : inWords(line));
+      const output = json ? [JSON.stringify(line)] : [inWords(line)].flat();
+      console.log(output.map(escapeControls).join('\n'));
       highest = Math.max(highest, statuses[line.verdict as Line['verdict']]);
     }
   }
@@ -85,7 +88,8 @@ function readArguments(flags: Manual['flags'], args: string[]): Arguments | stri
     const json = values.json === true;
     return { files: positionals, json, numbers: Object.fromEntries(given) };
   } catch (error) {
-    return (error as Error).message;
+    // Some messages of parseArgs have several lines.
+    return (error as Error).message.replaceAll('\n', ' ');
   }
 }
 

@@ -1,11 +1,9 @@
-import { closeSync, openSync, readSync } from 'node:fs';
-import { decodeText } from '../../base/decodeText';
 import { type Answer, checkHistory } from '../../check/linearizability/check';
 import type { Operation } from '../../check/linearizability/history';
 import { operationInWords, quoted } from '../../check/linearizability/words';
-import { MAX_BYTES } from '../format/limits';
 import { readHistory } from '../histories/read';
 import { type Numbers, runCommand } from './command';
+import { readText } from './readText';
 
 interface Line {
   readonly file: string;
@@ -23,33 +21,9 @@ function secondsSince(start: bigint): number {
   return Number(process.hrtime.bigint() - start) / 1e9;
 }
 
-/** Reads one byte more than is allowed at most, so that a device without end is refused too. */
-function readBytes(file: string): Buffer {
-  const handle = openSync(file, 'r');
-  try {
-    const buffer = Buffer.alloc(MAX_BYTES + 1);
-    let length = 0;
-    while (length < buffer.length) {
-      const count = readSync(handle, buffer, length, buffer.length - length, null);
-      if (count === 0) break;
-      length += count;
-    }
-    return buffer.subarray(0, length);
-  } finally {
-    closeSync(handle);
-  }
-}
-
 function load(file: string): readonly Operation[] | string {
-  let bytes: Uint8Array;
-  try {
-    bytes = readBytes(file);
-  } catch (error) {
-    return `cannot be read: ${(error as Error).message}`;
-  }
-  if (bytes.length > MAX_BYTES) return 'expected at most 5 MiB';
-  const decoded = decodeText(bytes);
-  if (!decoded.ok) return `cannot be read: ${decoded.reason}`;
+  const decoded = readText(file);
+  if (!decoded.ok) return decoded.reason;
   const read = readHistory(decoded.text);
   return read.ok ? read.operations : read.reason;
 }
