@@ -24,13 +24,19 @@ export function recording(
 export const recordSession = (...of: Parameters<typeof recording>): Recording =>
   doAll(recording(...of));
 
-/** "paxoscope-two-proposers-race.json". */
+/** "paxoscope-two-proposers-race.json". Keeps the letters and digits of every script, with their accents. */
 export function fileName(title: string, extension: string): string {
-  const words = title
+  const visible = title.replace(/\p{Default_Ignorable_Code_Point}/gu, '');
+  const words = visible
     .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-+|-+$/g, '');
-  return `paxoscope-${words.slice(0, 60) || 'run'}${extension}`;
+    .normalize('NFC')
+    .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu);
+  // 60 UTF-16 units are at most 180 bytes; file systems allow 255. The cut may split a surrogate pair.
+  const name = words
+    ?.join('-')
+    .slice(0, 60)
+    .replace(/\p{Cs}$/u, '');
+  return `paxoscope-${name ?? 'run'}${extension}`;
 }
 
 /** The shown branch, for the exports. */
