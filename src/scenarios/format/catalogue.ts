@@ -10,7 +10,7 @@ export interface CatalogueEntry {
   readonly id: string;
   readonly title: string;
   readonly group: string;
-  /** What it is about, in one sentence. */
+  /** What it is about, in one sentence; for a lab test, preceded by how it differs from the lab’s. */
   readonly says: string;
   /** How long it is: a story has beats, everything else about so many events. */
   readonly beats?: number;
@@ -32,7 +32,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   bugs: 'The bug lab: wrong on purpose',
   'mit-paxos': 'MIT 6.824 library tests',
   'mit-kvpaxos': 'MIT 6.824 key/value tests',
-  dslabs: 'DSLabs Paxos lab tests',
+  dslabs: 'DSLabs Paxos lab tests (without 1 and 20–26)',
 };
 
 /** What the page shows first. */
@@ -101,7 +101,7 @@ export function catalogueOf(
       id,
       title: scenario.title,
       group: groupOf(id),
-      says: firstSentence(scenario.summary ?? ''),
+      says: shortSummary(scenario.summary ?? ''),
       ...(scenario.playback?.step === 'beats'
         ? { beats: scenario.script.filter(({ verb }) => verb === 'say').length }
         : { events: eventsOf(scenario, id) }),
@@ -115,6 +115,14 @@ function scenarioOf(id: string, text: string): Scenario {
   const decoded = decodeScenario(text);
   if (decoded.ok) return decoded.scenario;
   throw new Error(`${id}.json ${decoded.pointer}: ${decoded.reason}`);
+}
+
+/** The sentence that opens the summary of a test that checks less than the lab’s original. */
+const LAB_CAVEAT = /^(Shortened|Looser than the lab|No takeover is tested): .*?\. /;
+
+function shortSummary(summary: string): string {
+  const caveat = LAB_CAVEAT.exec(summary)?.[0] ?? '';
+  return caveat + firstSentence(summary.slice(caveat.length));
 }
 
 /** In the bug lab every summary begins with the same three words. */
