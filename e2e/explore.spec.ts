@@ -169,7 +169,7 @@ test('prove it: all that can happen in a small cluster, and what breaks it with 
   await scope.button('Prove it').click();
   await expect(
     lab.verdict(
-      /All [\d\s]+ states that can be reached with 3 acceptors and 1 ballot, without crashes .* are safe/,
+      /All [\d\s]+ states that can be reached with 3 acceptors and 1 proposer, without crashes .* are safe/,
     ),
   ).toBeVisible();
   expect(await lab.violations()).toEqual([]);
@@ -198,4 +198,19 @@ test('a break that a story shows: the shortest way to it is looked for from its 
   await page.getByRole('button', { name: 'Find the shortest run' }).click();
   await expect(lab.verdict(/Broken in \d+ steps/)).toBeVisible();
   await expect(lab.branches).toHaveAccessibleName(/shown: Counterexample: /);
+});
+
+test('a run that is already broken is not called safe, and one click searches from before the break', async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const { scope } = lab;
+  await scope.openPaused('bugs/same-ballots');
+  await scope.toEnd();
+  await lab.open('Explore');
+  await scope.button('Explore').click();
+  await expect(lab.verdict(/Safety is already broken.*Event \d+ violates/)).toBeVisible();
+  await scope.button('Search from before the break').click();
+  await expect(lab.verdict(/Broken in \d+ steps/)).toBeVisible();
+  await expect(page.locator('.explore-scope dt')).toHaveText(['Start', 'Bounds', 'Assumptions']);
 });

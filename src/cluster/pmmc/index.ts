@@ -117,7 +117,7 @@ export const pmmc: Protocol<RolesServer, PmmcRecords, Message> = {
   // Ballots begin with round 0, and whoever waits has not used its next one yet.
   highestRound({ leader }) {
     const isUsed = leader?.value === 'active' || leader?.value === 'scouting';
-    return (leader?.context.ballot.round ?? 0) + (isUsed ? 1 : 0);
+    return Math.max(0, (leader?.context.ballot.round ?? 0) - (isUsed ? 0 : 1));
   },
   recordsIn({ acceptor, replica, leader, scouts }) {
     const records = new Map<number, Set<Value>>();

@@ -63,6 +63,7 @@ describe('npm run explore', () => {
         depth: 16,
         seconds: expect.any(Number),
         bounds: { seconds: 60, timeouts: 0 },
+        scope: expect.objectContaining({ start: expect.stringMatching(/^From event 2, the end/) }),
       },
     ]);
     expect(status).toBe(0);
@@ -70,17 +71,18 @@ describe('npm run explore', () => {
 
   test('is honest about what it did not see', async () => {
     const { status, lines } = await explore(file('right'), '--states', '500');
-    expect(lines).toEqual([
-      expect.stringMatching(/^bounded .* by the number of states: no proof$/),
+    expect(lines[0]).toMatch(/^bounded .* by the number of states: no proof$/);
+    expect(lines.slice(1, 4)).toEqual([
+      expect.stringMatching(/^ {2}Start: From event 2, /),
+      expect.stringMatching(/^ {2}Bounds: .*at most 2 timeouts.* 500 states/),
+      expect.stringMatching(/^ {2}Assumes: /),
     ]);
     expect(status).toBe(0);
   });
 
   test('says when nothing was tried, and from where something would be', async () => {
     const { status, lines } = await explore(file('right'), '--from', '0');
-    expect(lines).toEqual([
-      expect.stringMatching(/nothing can happen from there: no proof; try --from 2$/),
-    ]);
+    expect(lines[0]).toMatch(/nothing can happen from there: no proof; try --from 2$/);
     expect(status).toBe(0);
     const from = await explore(file('right'), '--from', '2', '--timeouts', '0', '--json');
     expect(JSON.parse(from.lines[0] ?? '')).toMatchObject({ states: 19_231, from: 2 });
@@ -93,7 +95,7 @@ describe('npm run explore', () => {
       asIfRight: true,
     });
     const { lines } = await explore(file('alone'), '--timeouts', '0');
-    expect(lines).toEqual([expect.stringMatching(/what is wrong made no difference: no proof$/)]);
+    expect(lines[0]).toMatch(/what is wrong made no difference: no proof$/);
   });
 
   test('gives a counterexample that is a scenario, and shows the violation', async () => {
@@ -106,6 +108,22 @@ describe('npm run explore', () => {
       arg: { violated: told[1].violated },
     });
     expect(status).toBe(1);
+  });
+
+  test('a script that is already broken gets flags that find the violation from before it', async () => {
+    const story = 'public/scenarios/bugs/accept-keeps-np.json';
+    const { status, lines } = await explore(story);
+    expect(status).toBe(1);
+    const [, flags = ''] = /already broken at event 11.*: (--from .*)$/.exec(lines[1] ?? '') ?? [];
+    const found = JSON.parse((await explore(story, ...flags.split(' '), '--json')).lines[0] ?? '');
+    expect(found).toMatchObject({ violated: 'SD-promise-monotone', from: 5 });
+    expect(found.violatedAt).toBeUndefined();
+    // The counterexample leaves the script where the search began.
+    const read = decodeScenario(JSON.stringify(found.counterexample));
+    expect(read.ok && runToVerdict(read.scenario)).toMatchObject({
+      verdict: 'pass',
+      events: 5 + found.depth,
+    });
   });
 
   test.each([

@@ -1,12 +1,23 @@
 import { DEFAULT_STATES } from '../../check/explorer/limits';
 import type { ClusterEvent } from '../../cluster/world';
+import { textOf } from '../../protocol/saying';
 import type { Bounds, ExploreRequest, Finding } from '../explore/contract';
 import { counterexample } from '../explore/counterexample';
 import { startExploration } from '../explore/exploration';
-import { isTelling, otherStarts, SMALL } from '../explore/starts';
+import { describeCaveats, describeScope, notReproducible } from '../explore/scope';
+import {
+  beforeViolation,
+  isOfSearch,
+  isTelling,
+  otherStarts,
+  priorViolation,
+  SMALL,
+} from '../explore/starts';
 import type { Scenario } from '../format';
 import { fileOfScenario } from '../format/encode';
 import { createRun, type Moment } from '../run';
+import { record } from '../share/record/record';
+import { doAll } from '../share/replay';
 import { type Numbers, runCommand } from './command';
 import { readScenarioFile } from './scenarioFile';
 
@@ -28,7 +39,17 @@ interface Line {
   readonly asIfRight?: true;
   readonly from?: number;
   readonly tryFrom?: number;
+  /** The bounds that go with `tryFrom`, where they differ. */
+  readonly tryBounds?: Bounds;
   readonly bounds?: Bounds;
+  /** The event of the script that already violates safety; no search was run. */
+  readonly violatedAt?: number;
+  readonly scope?: {
+    readonly start: string;
+    readonly bounds: string;
+    readonly assumptions: readonly string[];
+  };
+  readonly caveats?: readonly string[];
   readonly violated?: string;
   readonly counterexample?: Record<string, unknown>;
 }
@@ -63,22 +84,33 @@ function explore(file: string, { from, ...given }: Numbers): Line {
     const message = `the script fails at step ${failure.step}: ${failure.message}`;
     return { file, verdict: 'invalid', message };
   }
-  const [broken] = moment.violations;
-  if (broken) {
-    const nothing = { states: 1, transitions: 0, depth: 0, seconds: 0 };
-    return { file, verdict: 'violation', ...nothing, ...inTheScript(scenario, broken.property) };
-  }
   const request: ExploreRequest = {
     ...{ scenario, moment, bounds },
     ...{ aim: { kind: 'violation' }, shortest: true },
   };
+  const isAtEnd = createRun(scenario).isThrough(moment);
+  const start = `event ${events.length}${isAtEnd ? ', the end of the script' : ' of the script'}`;
+  const { assumptions, ...rest } = describeScope(request, start);
+  const scope = { ...rest, assumptions: assumptions.map((it) => textOf(it)) };
+  const prior = priorViolation(request);
+  if (prior) {
+    const before = beforeViolation((index) => events[index - 1], prior.step);
+    return {
+      ...{ file, verdict: 'violation', states: 1, transitions: 0, depth: 0, seconds: 0 },
+      ...{ violatedAt: prior.step, tryFrom: before.from, tryBounds: before.bounds, scope },
+      ...(!isOfSearch(prior.event) && { caveats: [notReproducible(prior.step)] }),
+      ...{ violated: prior.property, counterexample: fileOfScenario(scenario) },
+    };
+  }
   const finding = searched(request);
   const better = isTelling(finding) ? undefined : betterStart(request, events.length);
+  const caveats = describeCaveats(finding, bounds);
   return {
-    ...{ file, ...told(finding), bounds },
+    ...{ file, ...told(finding), bounds, scope },
+    ...(caveats.length > 0 && { caveats }),
     ...(from !== undefined && { from }),
     ...(better !== undefined && { tryFrom: better }),
-    ...found(request, finding),
+    ...found(request, finding, isAtEnd ? null : events.length),
   };
 }
 
@@ -88,6 +120,7 @@ function betterStart(request: ExploreRequest, from: number): number | undefined 
   const bounds = { ...request.bounds, ...SMALL };
   return otherStarts(played(scenario).events, from).find((at) => {
     const other = played(scenario, at).moment;
+    if (other.violations.length > 0) return false;
     if (String(other.world.broken) !== String(moment.world.broken)) return false;
     return isTelling(searched({ ...request, moment: other, bounds, shortest: false }));
   });
@@ -110,26 +143,47 @@ function told(finding: Finding) {
   };
 }
 
-function found({ scenario, moment }: ExploreRequest, { violated, run }: Finding) {
+/** @param length the number of events played, if the search started before the end of the script */
+function found(
+  { scenario, moment }: ExploreRequest,
+  { violated, run }: Finding,
+  length: number | null,
+) {
   if (violated === undefined || !run) return {};
   const end = { verb: 'expect', arg: { violated } } as const;
-  const shown = counterexample(createRun(scenario), moment, run, end);
+  const { title } = scenario;
+  const leadUp =
+    length === null
+      ? scenario
+      : doAll(record(createRun(scenario), { deviations: [], length }, { title })).scenario;
+  const shown = counterexample({ ...createRun(scenario), scenario: leadUp }, moment, run, end);
   return { violated, counterexample: fileOfScenario(shown) };
 }
 
-function inTheScript(scenario: Scenario, violated: string) {
-  return { violated, counterexample: fileOfScenario(scenario) };
-}
-
-function inWords(line: Line): string {
-  const { file, verdict, states, transitions, depth, seconds } = line;
-  if (verdict === 'invalid') return `invalid  ${file}  ${line.message}`;
+function inWords(line: Line): string | readonly string[] {
+  const { file, verdict, states, transitions, depth, seconds, scope, caveats = [] } = line;
+  if (!scope) return `invalid  ${file}  ${line.message}`;
   const size = `${states} states, ${transitions} transitions, depth ${depth}, ${seconds} s`;
   const why = line.boundedBy ? `  by ${line.boundedBy}: no proof` : '';
-  const shown = line.counterexample
-    ? `  ${line.violated}\n${JSON.stringify(line.counterexample)}`
-    : '';
-  return `${verdict}  ${file}  ${size}${why}${saysNothing(line)}${shown}`;
+  const violated = line.violated ? `  ${line.violated}` : '';
+  return [
+    `${verdict}  ${file}  ${size}${why}${saysNothing(line)}${violated}`,
+    ...[...alreadyBroken(line), ...caveats].map((caveat) => `  Note: ${caveat}`),
+    `  Start: ${scope.start}`,
+    `  Bounds: ${scope.bounds}`,
+    ...scope.assumptions.map((assumption) => `  Assumes: ${assumption}`),
+    ...(line.counterexample ? [JSON.stringify(line.counterexample)] : []),
+  ];
+}
+
+function alreadyBroken({ violatedAt, tryFrom, tryBounds }: Line): readonly string[] {
+  if (violatedAt === undefined) return [];
+  const flags = Object.entries({ from: tryFrom, ...tryBounds }).map(
+    ([flag, n]) => `--${flag} ${n}`,
+  );
+  return [
+    `Safety is already broken at event ${violatedAt}, so nothing was searched. To search from before the break: ${flags.join(' ')}`,
+  ];
 }
 
 function saysNothing({ verdict, transitions, asIfRight, tryFrom }: Line): string {
@@ -153,7 +207,7 @@ runCommand<Line>({
       about: `timers that fire, each at any moment; ${DEFAULTS.timeouts} unless given`,
     },
     dones: { about: 'calls of Done by the applications of a library; 0 unless given' },
-    rounds: { about: 'the highest round of a ballot' },
+    rounds: { about: 'the highest round of a ballot; PMMC starts at round 0' },
     from: { about: 'start after so many events of the script; at its end unless given' },
   } satisfies Record<keyof Bounds | 'from', unknown>,
   statuses: { exhausted: 0, bounded: 0, violation: 1, invalid: 2 },

@@ -60,8 +60,7 @@ export function clusterSystem(
     moves,
     move: (_place, node, move) => miniature.act(node, actOf(move)),
     ...(rounds !== undefined && {
-      within: (place: number, { state }: NodeState) =>
-        place >= moment.world.nodes.length || highestRound(state as ServerState | null) <= rounds,
+      within: (_place: number, node: NodeState) => roundOf(node) <= rounds,
     }),
     watch(facts, { extra }) {
       const step = atItsTurn(extra as Observed, facts);
@@ -81,8 +80,11 @@ export function clusterSystem(
   }
 }
 
-const highestRound = (state: ServerState | null) =>
-  state ? protocolOf(state).highestRound(state) : 0;
+/** The highest round that a server has used; 0 for a client or a crashed server. */
+export function roundOf({ address, state }: Pick<NodeState, 'address' | 'state'>): number {
+  if (!state || isClerk(address)) return 0;
+  return protocolOf(state as ServerState).highestRound(state as ServerState);
+}
 
 const CRASH: Move = { kind: 'crash', name: 'crash' };
 const RESTART: Move = { kind: 'restart', name: 'restart' };

@@ -70,6 +70,10 @@ export interface Finding extends Progress {
   readonly run?: readonly ClusterEvent[];
   /** Rules are wrong, but from the start on none ever answered otherwise than the right one would. */
   readonly asIfRight?: true;
+  /** Where rounds are bounded: no state that was visited has a higher one. */
+  readonly highestRound?: number;
+  /** `run` needs a wrong clock: this acceptor's grant expires while the holder still relies on it. */
+  readonly earlyExpiry?: { readonly acceptor: string; readonly holder: string };
   readonly bytes: number;
   /** The chance that two states were taken for one, about. */
   readonly collision: number;

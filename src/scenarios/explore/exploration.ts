@@ -11,8 +11,9 @@ import { kernelFor } from '../../cluster/kernels';
 import type { ClusterEvent, ClusterMessage } from '../../cluster/world';
 import { createRun } from '../run';
 import { createWitness } from './asIfRight';
-import { clusterSystem } from './clusterSystem';
+import { clusterSystem, roundOf } from './clusterSystem';
 import type { Bounds, ExploreRequest, Finding, Progress } from './contract';
+import { findEarlyExpiry } from './earlyExpiry';
 import { createMiniature, type NodeState } from './miniature';
 import { playAgain } from './replay';
 
@@ -35,10 +36,22 @@ export function startExploration(
   const { seed } = moment.world;
   const witness = createWitness(kernelFor(scenario.cluster), moment.world);
   const system = clusterSystem(request, witness);
-  const search = createExploration(system, {
-    ...{ limits: limitsOf(bounds), now, shortest },
-    walks: request.onlyWalks ? { ...MORE_WALKS, seed: seed + 1 } : { ...walks, seed },
-  });
+  const { within } = system;
+  let highestRound = Math.max(...system.nodes.map(roundOf));
+  const trackingRounds = within && {
+    within(place: number, node: NodeState): boolean {
+      const isWithin = within(place, node);
+      if (isWithin) highestRound = Math.max(highestRound, roundOf(node));
+      return isWithin;
+    },
+  };
+  const search = createExploration(
+    { ...system, ...trackingRounds },
+    {
+      ...{ limits: limitsOf(bounds), now, shortest },
+      walks: request.onlyWalks ? { ...MORE_WALKS, seed: seed + 1 } : { ...walks, seed },
+    },
+  );
   return {
     run: search.run,
     stop: search.stop,
@@ -49,6 +62,7 @@ export function startExploration(
       return {
         ...found(request, search),
         ...(witness.isAsIfRight && { asIfRight: true as const }),
+        ...(within && search.result.path === null && { highestRound }),
       };
     },
   };
@@ -88,6 +102,8 @@ function found(request: ExploreRequest, search: Search): Finding {
   const { verdict, path, property, bounds, isComplete, bytes, collision } = result;
   const isFound = verdict === 'violation' || verdict === 'goal';
   const by = bounds.find((bound) => bound in WORDS);
+  const run = path && played(request, search, path);
+  const earlyExpiry = run && findEarlyExpiry(request, run);
   return {
     ...told(result),
     ...(path && { depth: path.length }),
@@ -96,7 +112,8 @@ function found(request: ExploreRequest, search: Search): Finding {
     verdict: isFound ? verdict : isComplete && by === undefined ? 'exhausted' : 'bounded',
     ...(by !== undefined && !isFound && { boundedBy: WORDS[by] as string }),
     ...(property !== null && { violated: property }),
-    ...(path && { run: played(request, search, path) }),
+    ...(run && { run }),
+    ...(earlyExpiry && { earlyExpiry }),
     bytes,
     collision,
   };

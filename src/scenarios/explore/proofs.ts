@@ -2,8 +2,10 @@ import { nameOf } from '../../base/address';
 import { PROTOCOLS } from '../../cluster/protocols';
 import type { ProtocolName } from '../../cluster/settings';
 import { type Cluster, decodeScenario, type Scenario } from '../format';
-import { createRun } from '../run';
+import { createRun, type Moment } from '../run';
+import { roundOf } from './clusterSystem';
 import type { Bounds, ExploreRequest } from './contract';
+import { plural } from './scope';
 
 /** A cluster that is small enough to see all that can happen in it. */
 export interface ProofSize {
@@ -27,12 +29,13 @@ export function proofOf(size: ProofSize, broken: readonly string[]): ExploreRequ
   let moment = run.initial;
   for (let event = run.next(moment); event; event = run.next(moment))
     moment = run.step(moment, event).state;
-  return { scenario, moment, bounds: boundsOf(size), aim: { kind: 'violation' }, shortest: true };
-}
-
-/** How many ballots there can be in all. */
-export function ballotsOf({ proposers, rounds }: ProofSize): number {
-  return proposers * rounds;
+  return {
+    scenario,
+    moment,
+    bounds: boundsOf(size, moment),
+    aim: { kind: 'violation' },
+    shortest: true,
+  };
 }
 
 /** Said of a size before it is tried; null when it is known to end, within seconds and the usual memory. */
@@ -42,12 +45,14 @@ export function warningOf({ acceptors, proposers, rounds }: ProofSize): string |
   return 'Likely too many states for a proof: it will stop at its bounds, and say how far it came.';
 }
 
-function boundsOf({ protocol, proposers, rounds }: ProofSize): Bounds {
+function boundsOf({ protocol, proposers, rounds }: ProofSize, start: Moment): Bounds {
   // A timer that fires begins the next round of its proposer; the first one began with the call.
   const timeouts = proposers * (rounds - 1);
+  // PMMC counts rounds from 0, the other protocols from 1.
+  const firstRound = Math.max(...start.world.nodes.map(roundOf));
   return {
     timeouts: PROTOCOLS[protocol].hasLeader ? 2 * timeouts : timeouts,
-    rounds,
+    rounds: firstRound + rounds - 1,
     seconds: 600,
   };
 }
@@ -61,7 +66,7 @@ function scenarioOf(size: ProofSize, broken: readonly string[]): Scenario {
       roles: { replicas: players, leaders: players },
     }),
   };
-  const title = `A proof: ${acceptors} acceptors, ${ballotsOf(size)} ${ballotsOf(size) === 1 ? 'ballot' : 'ballots'}`;
+  const title = `A proof: ${acceptors} acceptors, ${plural(size.proposers, 'proposer')}`;
   const script = BEGINNINGS[protocol](size);
   const decoded = decodeScenario(JSON.stringify({ format: 'paxoscope/1', title, cluster, script }));
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);

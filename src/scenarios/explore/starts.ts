@@ -1,5 +1,6 @@
+import type { Violation } from '../../check/properties/property';
 import type { ClusterEvent } from '../../cluster/world';
-import type { Bounds, Finding } from './contract';
+import type { Bounds, ExploreRequest, Finding } from './contract';
 
 /** What a search does by itself. Everything else must have been done before it starts. */
 const OF_A_SEARCH: readonly ClusterEvent['type'][] = [
@@ -32,6 +33,41 @@ export function otherStarts(events: readonly ClusterEvent[], from: number): read
 
 /** Each is tried by a search of its own. */
 const MOST_STARTS = 8;
+
+/**
+ * The violation that a search would look for, if it has happened before the start. Such a search must not be run: it
+ * only finds new violations, and would call a broken run safe.
+ */
+export function priorViolation({
+  moment,
+  aim,
+}: Pick<ExploreRequest, 'moment' | 'aim'>): Violation | undefined {
+  if (aim.kind !== 'violation') return undefined;
+  const asked = moment.violations.filter(({ property }) => (aim.property ?? property) === property);
+  // Prefer one that a search can reproduce: it makes no calls.
+  return asked.find(({ event }) => isOfSearch(event)) ?? asked[0];
+}
+
+/**
+ * Where to start a search for the violation at event `end`: after the last call, or change of the network or the rules,
+ * before it. The bounds are those that the known run keeps to.
+ * @param eventAt counts from 1
+ */
+export function beforeViolation(
+  eventAt: (index: number) => ClusterEvent | null | undefined,
+  end: number,
+): { readonly from: number; readonly bounds: Bounds } {
+  const counts = { fire: 0, crash: 0, duplicate: 0, deliver: 0 };
+  let from = end;
+  for (; from > 0; from--) {
+    const event = eventAt(from);
+    if (!event || (!isOfSearch(event) && from < end)) break;
+    if (event.type in counts) counts[event.type as keyof typeof counts]++;
+  }
+  const { fire: timeouts, crash: crashes, duplicate: duplications, deliver } = counts;
+  const depth = timeouts + 2 * crashes + duplications + deliver;
+  return { from, bounds: { timeouts, crashes, duplications, depth } };
+}
 
 /** Nothing at all could happen from where it started. */
 export const isStill = ({ verdict, transitions }: Finding): boolean =>

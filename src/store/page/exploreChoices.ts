@@ -28,7 +28,7 @@ const HAPPENINGS: readonly BoundField[] = [
   {
     key: 'rounds',
     label: 'Highest round',
-    help: 'No server goes beyond it: 2 allows 1.S1 and 2.S1.',
+    help: 'No server goes beyond it: 2 allows ballot 2.S1, but not 3.S1.',
     mayBeEmpty: true,
   },
   {

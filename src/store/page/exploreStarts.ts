@@ -1,6 +1,6 @@
 import type { ClusterEvent } from '../../cluster/world';
 import type { Bounds, ExploreRequest } from '../../scenarios/explore/contract';
-import { isOfSearch, otherStarts } from '../../scenarios/explore/starts';
+import { beforeViolation, otherStarts } from '../../scenarios/explore/starts';
 import type { Moment, Run } from '../../scenarios/run';
 import { BEGINNING } from '../../sim/history';
 import type { Place } from '../session/branching';
@@ -57,13 +57,14 @@ export function startsElsewhere(session: Session, broken: readonly string[]): re
   const known = Array.from({ length }, (_, i) => session.record.eventAt(i + 1) as ClusterEvent);
   const tip = startAt(session, length);
   const { events, moments } = played(tip.place.run, tip.moment, () => true, MOST_EVENTS_AHEAD);
-  return otherStarts([...known, ...events], depth).map((at) => {
+  const starts = otherStarts([...known, ...events], depth).map((at) => {
     if (at <= length) return withRules(startAt(session, at), broken);
     const beyond = at - length;
     const moment = moments[beyond - 1] as Moment;
     const start = { ...tip, leadUp: events.slice(0, beyond), moment, words: `event ${at}` };
     return withRules(start, broken);
   });
+  return starts.filter(({ moment }) => moment.violations.length === 0);
 }
 
 /**
@@ -77,17 +78,8 @@ export function startBeforeBreak(
   const { moment } = session.store.getState();
   const end = moment.violations.find((violation) => violation.property === property)?.step;
   if (end === undefined) return null;
-  const counts = { fire: 0, crash: 0, duplicate: 0, deliver: 0 };
-  let depth = end;
-  for (; depth > 0; depth--) {
-    const event = session.record.eventAt(depth);
-    if (!event || (!isOfSearch(event) && depth < end)) break;
-    if (event.type in counts) counts[event.type as keyof typeof counts]++;
-  }
-  const { fire: timeouts, crash: crashes, duplicate: duplications, deliver } = counts;
-  const most = timeouts + 2 * crashes + duplications + deliver;
-  const bounds = { timeouts, crashes, duplications, losses: 0, depth: most, states: 4_000_000 };
-  return { start: startAt(session, depth), bounds };
+  const { from, bounds } = beforeViolation((index) => session.record.eventAt(index), end);
+  return { start: startAt(session, from), bounds: { ...bounds, losses: 0, states: 4_000_000 } };
 }
 
 const MOST_EVENTS = 2000;

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { textOf } from '../../protocol/saying';
 import { playOn, scenario } from '../../scenarios/cluster.testkit';
+import { describeWorkload } from '../../scenarios/explore/scope';
 import { createRun } from '../../scenarios/run';
 import { finding } from './explorer.testkit';
-import { coveredWords, nameOfFound, proofWords, verdictOf } from './exploreWords';
+import { nameOfFound, proofWords, verdictOf } from './exploreWords';
 import type { Question } from './exploring';
 
 const ASKED: Question = {
@@ -11,6 +12,9 @@ const ASKED: Question = {
   isKnown: false,
   from: 'event 12',
   goal: null,
+  property: null,
+  priorViolation: null,
+  scope: { start: '', bounds: '', assumptions: [] },
   isPruned: false,
   bounds: { timeouts: 2, rounds: 2, losses: 1 },
   size: null,
@@ -24,11 +28,26 @@ describe('what a finding comes to', () => {
     const { tone, headline, detail } = verdictOf(finding({ verdict: 'exhausted' }), ASKED);
     expect(tone).toBe('proof');
     expect(headline).toBe(
-      'All 12\u00a0345 states that 3 servers and 2 proposals can reach from event 12, without crashes and within the limits below, are safe.',
+      'All 12\u00a0345 states that 3 servers and 2 proposals can reach from event 12, without crashes and within the bounds and assumptions below, are safe.',
     );
     expect(detail).toBe(
-      'Nothing was left out: a proof for this cluster and these limits. Limits: at most 2 timers fire, rounds up to 2, no crashes, at most 1 message lost, no messages twice. Any message may come at any time, or never.',
+      'Nothing was left out: a proof for this starting point, these bounds and these assumptions only.',
     );
+  });
+
+  test('a search for one property does not call the states safe', () => {
+    const { headline } = verdictOf(finding({}), { ...ASKED, property: 'SD-agreement' });
+    expect(headline).toMatch(/^SD-agreement holds in all /);
+    expect(headline).not.toContain('safe');
+  });
+
+  test('a run that needs a wrong clock says so', () => {
+    const earlyExpiry = { acceptor: 'S2', holder: 'S1' };
+    const found = finding({ verdict: 'violation', violated: 'PM-one-lease', run: [], earlyExpiry });
+    expect(verdictOf(found, ASKED)).toMatchObject({
+      headline: expect.stringContaining('with a wrong clock'),
+      detail: expect.stringContaining('S2 lets its grant expire before the lease of S1'),
+    });
   });
 
   test('what was not gone on from is left out, and said to be', () => {
@@ -74,7 +93,7 @@ describe('what a finding comes to', () => {
     const question: Question = { ...ASKED, kind: 'prove', size };
     const verdict = verdictOf(finding({ verdict: 'exhausted', states: 69_568 }), question);
     expect(verdict.headline).toBe(
-      'All 69\u00a0568 states that can be reached with 3 acceptors and 3 ballots, without crashes and within the limits below, are safe.',
+      'All 69\u00a0568 states that can be reached with 3 acceptors and 3 proposers, without crashes and within the bounds and assumptions below, are safe.',
     );
   });
 
@@ -98,7 +117,7 @@ describe('what a finding comes to', () => {
       tone: 'bad',
       headline: 'Broken in 2 steps.',
       detail:
-        'No longer true: “At most one value is ever chosen in an instance, and all who learn learn the same.” (SD-agreement) No run from there is shorter.',
+        'No longer true: “At most one value is ever chosen in an instance, and all who learn learn the same.” (SD-agreement) No run within these bounds is shorter.',
     });
     expect(verdictOf({ ...found, phase: 'walks' }, ASKED).detail).toContain('may be a shorter');
     expect(textOf(nameOfFound(found, ASKED))).toMatch(/^Counterexample: At most one value/);
@@ -120,11 +139,11 @@ describe('what a finding comes to', () => {
 test('what would be proved is told before', () => {
   const size = { protocol: 'basic', acceptors: 3, proposers: 2, rounds: 1 } as const;
   expect(proofWords(size)).toEqual({
-    what: '2 of 3 servers propose a value each for one instance: 2 ballots. Messages come in any order, or never.',
+    what: '2 of 3 servers propose a value each for one instance. No server uses more than 1 ballot. Messages come in any order, or never.',
     warning: '',
   });
   expect(proofWords({ ...size, acceptors: 5, rounds: 3 })).toEqual({
-    what: expect.stringContaining('6 ballots, up to round 3'),
+    what: expect.stringContaining('more than 3 ballots'),
     warning: expect.stringContaining('too many states'),
   });
 });
@@ -132,7 +151,7 @@ test('what would be proved is told before', () => {
 describe('what a search covers', () => {
   const covered = (script: readonly unknown[], cluster: object = {}) => {
     const run = createRun(scenario(script, cluster), true);
-    return coveredWords(playOn(run, run.initial, 50));
+    return describeWorkload(playOn(run, run.initial, 50));
   };
 
   test.each([

@@ -1,16 +1,15 @@
-import { forEachAt } from '../../base/intMap';
 import { PROPERTIES } from '../../check/properties/all';
 import { goesBy } from '../../check/properties/known';
+import type { Violation } from '../../check/properties/property';
 import { PROTOCOLS } from '../../cluster/protocols';
-import type { ClerkState } from '../../kv';
 import { type Said, say, saying, textOf } from '../../protocol/saying';
 import { spaced } from '../../protocol/sentences';
 import type { VocabularyName } from '../../protocol/vocabulary';
 import { wrongRule } from '../../scenarios/bugLab';
-import type { Bounds, Finding, Progress } from '../../scenarios/explore/contract';
-import { ballotsOf, type ProofSize, warningOf } from '../../scenarios/explore/proofs';
-import { isStill } from '../../scenarios/explore/starts';
-import type { Moment } from '../../scenarios/run';
+import type { Finding, Progress } from '../../scenarios/explore/contract';
+import { type ProofSize, warningOf } from '../../scenarios/explore/proofs';
+import { describeCaveats, notReproducible, plural } from '../../scenarios/explore/scope';
+import { isOfSearch, isStill } from '../../scenarios/explore/starts';
 import { quotedTitles } from '../reading/wrongRules';
 import type { Elsewhere, Question } from './exploring';
 
@@ -26,16 +25,30 @@ export interface Verdict {
 /** The same, before its text is made. */
 type SaidVerdict = Pick<Verdict, 'tone'> & { readonly [P in 'headline' | 'detail']: Said };
 
+/** Null while there is none yet. */
 export function verdictOf(
-  finding: Finding,
+  finding: Finding | null,
   question: Question,
   vocabulary: VocabularyName = 'papers',
-): Verdict {
-  const { tone, headline, detail } = saidOf(finding, question);
+): Verdict | null {
+  const { priorViolation, bounds } = question;
+  const said = priorViolation
+    ? alreadyBroken(priorViolation)
+    : finding && saidOf(finding, question);
+  if (!said) return null;
+  const caveats = finding ? describeCaveats(finding, bounds) : [];
   return {
-    tone,
-    headline: textOf(headline, vocabulary),
-    detail: textOf(detail, vocabulary),
+    tone: said.tone,
+    headline: textOf(said.headline, vocabulary),
+    detail: [textOf(said.detail, vocabulary), ...caveats].join(' '),
+  };
+}
+
+function alreadyBroken({ property, step }: Violation): SaidVerdict {
+  return {
+    tone: 'bad',
+    headline: 'Safety is already broken.',
+    detail: say`Nothing was searched. Event ${step} violates ${property}: “${saysOf(property)}”`,
   };
 }
 
@@ -51,7 +64,7 @@ function saidOf(finding: Finding, question: Question): SaidVerdict {
     case 'violation':
       return {
         tone: 'bad',
-        headline: `Broken in ${steps(finding)}.`,
+        headline: `Broken in ${steps(finding)}${finding.earlyExpiry ? ', with a wrong clock' : ''}.`,
         detail: say`${brokenWords(finding)} ${lengthWords(finding)}`,
       };
     case 'goal':
@@ -78,9 +91,9 @@ function reachWords({ states }: Finding, { kind, size, bounds, covers, from }: Q
       : `with at most ${count(crashes)} ${crashes === 1 ? 'crash' : 'crashes'}`;
   const reach =
     kind === 'prove' && size
-      ? `that can be reached with ${size.acceptors} acceptors and ${plural(ballotsOf(size), 'ballot')}`
+      ? `that can be reached with ${size.acceptors} acceptors and ${plural(size.proposers, 'proposer')}`
       : `that ${covers} can reach from ${from}`;
-  return `${all} ${reach}, ${faults} and within the limits below`;
+  return `${all} ${reach}, ${faults} and within the bounds and assumptions below`;
 }
 
 function brokenWords({ violated = '' }: Finding): Said {
@@ -92,7 +105,7 @@ const steps = ({ run = [] }: Pick<Finding, 'run'>): string =>
 
 function lengthWords({ phase }: Finding): string {
   return phase === 'breadth'
-    ? 'No run from there is shorter.'
+    ? 'No run within these bounds is shorter.'
     : 'Found by random walks and shortened; there may be a shorter run.';
 }
 
@@ -103,7 +116,7 @@ function idleWords(finding: Finding, question: Question): SaidVerdict {
   return {
     tone: 'open',
     headline: say`${quoted(question)} made no difference from ${question.from} on.`,
-    detail: say`In ${reachWords(finding, question)}, every server did what the right rules say: no proof of what the wrong one does. ${limitWords(question.bounds)}`,
+    detail: say`In ${reachWords(finding, question)}, every server did what the right rules say: no proof of what the wrong one does.`,
   };
 }
 
@@ -117,19 +130,21 @@ function notShown(question: Question): Said {
   const rules = broken.length === 1 ? 'this rule is' : 'these rules are';
   const isUnsafe = broken.some((id) => wrongRule(protocol, id)?.breaks !== null);
   const why = isUnsafe
-    ? 'What breaks then needs more than these limits allow.'
+    ? 'A violation needs another starting point or wider bounds.'
     : 'That makes the cluster slow or stuck, and breaks no safety property.';
   return say` This although ${rules} wrong on purpose: ${quoted(question)}. ${why}`;
 }
 
 function safeWords(finding: Finding, question: Question): SaidVerdict {
-  const { bounds, isPruned } = question;
+  const { property, isPruned } = question;
   const reach = reachWords(finding, question);
-  const headline = `${reach[0]?.toUpperCase()}${reach.slice(1)}, ${finding.states === 1 ? 'is' : 'are'} safe.`;
+  const headline = property
+    ? `${property} holds in ${reach}.`
+    : `${reach[0]?.toUpperCase()}${reach.slice(1)}, ${finding.states === 1 ? 'is' : 'are'} safe.`;
   return {
     tone: 'proof',
     headline,
-    detail: say`${isPruned ? 'Nothing was left out but what lies beyond the states that it was not to go on from' : 'Nothing was left out'}: a proof for this cluster and these limits.${notShown(question)} ${limitWords(bounds)}`,
+    detail: say`${isPruned ? 'Nothing was left out but what lies beyond the states that it was not to go on from' : 'Nothing was left out'}: a proof for this starting point, these bounds and these assumptions only.${notShown(question)}`,
   };
 }
 
@@ -137,7 +152,7 @@ function neverWords(finding: Finding, question: Question): SaidVerdict {
   return {
     tone: 'proof',
     headline: say`It never comes to that in ${reachWords(finding, question)}.`,
-    detail: say`${limitWords(question.bounds)}${idleNote(finding, question)}`,
+    detail: say`Another starting point or wider bounds may still lead there.${idleNote(finding, question)}`,
   };
 }
 
@@ -151,23 +166,6 @@ function openWords(finding: Finding, question: Question): SaidVerdict {
     headline: say`${what} in ${count(finding.states)} states, up to ${finding.depth} steps deep.`,
     detail: say`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may come to an end.${idleNote(finding, question)}`,
   };
-}
-
-/** What could happen at all. */
-function limitWords(bounds: Bounds): string {
-  const { timeouts = 0, rounds, dones = 0, crashes = 0, losses = 0, duplications = 0 } = bounds;
-  const most = (number: number, one: string, many: string) =>
-    number === 0 ? `no ${many}` : `at most ${count(number)} ${number === 1 ? one : many}`;
-  const parts = [
-    most(timeouts, 'timer fires', 'timers fire'),
-    ...(rounds === undefined ? [] : [`rounds up to ${rounds}`]),
-    ...(dones > 0 ? [most(dones, 'call of Done', 'calls of Done')] : []),
-    most(crashes, 'crash', 'crashes'),
-    // A message that never comes is as good as lost.
-    ...(losses > 0 ? [most(losses, 'message lost', 'messages lost')] : []),
-    most(duplications, 'message twice', 'messages twice'),
-  ];
-  return `Limits: ${parts.join(', ')}. Any message may come at any time, or never.`;
 }
 
 /** "Searched from event 12: 12 345 states, 45 678 steps tried, 9 steps deep, 1.5 s." */
@@ -188,48 +186,26 @@ export function phaseWords(progress: Progress | null, from: string): string {
 /** What would be proved of a cluster of this size, and what to expect. */
 export function proofWords(size: ProofSize): { readonly what: string; readonly warning: string } {
   const { protocol, acceptors, proposers, rounds } = size;
-  const ballots = ballotsOf(size);
   const who = proposers === 1 ? 'One server' : `${proposers} of ${acceptors} servers`;
   const { hasLeader, rolesApart } = PROTOCOLS[protocol];
   const does =
     hasLeader && !rolesApart
       ? `${proposers === 1 ? 'leads and has' : 'have led, one after the other, each with'} a command for slot 1`
       : `${proposers === 1 ? 'proposes a value' : 'propose a value each'} for ${hasLeader ? 'slot 1' : 'one instance'}`;
-  const each = rounds === 1 ? '' : `, up to round ${rounds}`;
+  const ballots =
+    rolesApart && proposers === 1
+      ? 'Nobody can preempt the only leader, so it uses one ballot.'
+      : `No server uses more than ${plural(rounds, 'ballot')}.`;
   return {
-    what: `${who} ${does}: ${ballots} ${ballots === 1 ? 'ballot' : 'ballots'}${each}. Messages come in any order, or never.`,
+    what: `${who} ${does}. ${ballots} Messages come in any order, or never.`,
     warning: warningOf(size) ?? '',
   };
-}
-
-/** Who is there, and what they have been asked for: "3 servers and 2 proposals". */
-export function coveredWords({ protocol, world, facts }: Moment): string {
-  const { nodes, clerks } = world;
-  const servers = plural(nodes.length, 'server');
-  if (clerks.length > 0) {
-    const calls = clerks.reduce((sum, { state }) => sum + (state ? callsOf(state) : 0), 0);
-    return `${servers} and ${plural(calls, 'call')}`;
-  }
-  let proposals = facts.commands.length;
-  if (PROTOCOLS[protocol].isPerInstance)
-    forEachAt(facts.instances, ({ proposed }) => {
-      proposals += proposed.length;
-    });
-  return `${servers} and ${plural(proposals, 'proposal')}`;
-}
-
-/** Those that wait for their turn included. */
-const callsOf = ({ context }: ClerkState): number => context.calls + context.queue.size;
-
-/** "1 server", "3 servers", "no server" */
-function plural(number: number, one: string): string {
-  return number === 0 ? `no ${one}` : `${count(number)} ${number === 1 ? one : `${one}s`}`;
 }
 
 /** What is offered when a search says nothing: why there, and what is on the button. */
 export function elsewhereWords(
   elsewhere: Elsewhere,
-  { broken, protocol }: Question,
+  { broken, protocol, priorViolation }: Question,
 ): { readonly why: Said; readonly verb: string } {
   if (elsewhere.kind === 'story') {
     return {
@@ -238,6 +214,16 @@ export function elsewhereWords(
     };
   }
   const { words } = elsewhere.start;
+  if (elsewhere.kind === 'beforeBreak') {
+    const caveat =
+      priorViolation && !isOfSearch(priorViolation.event)
+        ? ` ${notReproducible(priorViolation.step)}`
+        : '';
+    return {
+      why: `A search from ${words} looks for the shortest run that violates ${elsewhere.property}.${caveat}`,
+      verb: 'Search from before the break',
+    };
+  }
   const does = broken.length > 0 ? 'what is wrong makes a difference' : 'something can happen';
   return { why: `From ${words} on, ${does}.`, verb: `Search from ${words}` };
 }

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { PROPERTIES } from '../../check/properties/all';
 import { goesBy } from '../../check/properties/known';
+import type { Violation } from '../../check/properties/property';
 import { isViolation } from '../../scenarios/explore/condition';
 import type {
   Aim,
@@ -11,7 +12,8 @@ import type {
   Progress,
 } from '../../scenarios/explore/contract';
 import { type ProofSize, proofOf } from '../../scenarios/explore/proofs';
-import { isTelling } from '../../scenarios/explore/starts';
+import { describeScope, describeWorkload, type Scope } from '../../scenarios/explore/scope';
+import { isTelling, priorViolation } from '../../scenarios/explore/starts';
 import type { Condition } from '../../scenarios/format';
 import type { Moment } from '../../scenarios/run';
 import type { Account } from '../reading/accounts';
@@ -31,7 +33,7 @@ import {
   startHere,
   startsElsewhere,
 } from './exploreStarts';
-import { coveredWords, nameOfFound, openedWords } from './exploreWords';
+import { nameOfFound, openedWords } from './exploreWords';
 import { findTellingStart } from './tellingStart';
 
 /** What a search was asked. */
@@ -44,6 +46,11 @@ export interface Question {
   readonly from: string;
   /** The condition that is searched for, as it was written; null when a violation is. */
   readonly goal: string | null;
+  /** The one property that is checked; null for all of them, or for a condition. */
+  readonly property: string | null;
+  /** What it looks for has happened before its start, so no search is run. */
+  readonly priorViolation: Violation | null;
+  readonly scope: Scope;
   readonly isPruned: boolean;
   readonly bounds: Bounds;
   readonly size: ProofSize | null;
@@ -66,6 +73,13 @@ export interface ShownRun {
 /** Where a search says something, when the one that was asked for says nothing. */
 export type Elsewhere =
   | { readonly kind: 'start'; readonly start: Start }
+  /** Before the violation that had already happened at the start. */
+  | {
+      readonly kind: 'beforeBreak';
+      readonly property: string;
+      readonly start: Start;
+      readonly bounds: Bounds;
+    }
   /** The story of a rule that is wrong, which ends with what it breaks. */
   | { readonly kind: 'story'; readonly rule: string };
 
@@ -174,10 +188,13 @@ export function createExploring(session: Session, explorer: Explorer, stories: S
 
   function findShortest(property: string): void {
     const found = startBeforeBreak(session, property);
-    if (!found) return;
+    if (found) searchShortest(property, found.start, found.bounds);
+  }
+
+  function searchShortest(property: string, start: Start, bounds: Bounds): void {
     const aim: Aim = { kind: 'violation', property };
     const how = { shortest: true, prune: null, goal: null, isKnown: true };
-    searchFrom(found.start, found.bounds, aim, how);
+    searchFrom(start, bounds, aim, how);
   }
 
   function searchFrom(
@@ -213,13 +230,17 @@ export function createExploring(session: Session, explorer: Explorer, stories: S
         isKnown: false,
         isPruned: false,
         size,
-        ...about('its beginning', request),
+        ...about('the beginning of a new cluster', request),
       },
     );
   }
 
   function search(mine: Search, question: Question): void {
     present = mine;
+    if (question.priorViolation) {
+      reportPriorViolation(question, question.priorViolation);
+      return;
+    }
     store.setState({ ...NOTHING, status: 'searching', refused: null, question });
     const cursor = cursorOf(session);
     const isMine = () => present === mine;
@@ -236,6 +257,13 @@ export function createExploring(session: Session, explorer: Explorer, stories: S
     });
   }
 
+  function reportPriorViolation(question: Question, { property }: Violation): void {
+    if (store.getState().status === 'searching') explorer.stop();
+    const before = question.kind === 'explore' ? startBeforeBreak(session, property) : null;
+    const elsewhere: Elsewhere | null = before && { kind: 'beforeBreak', property, ...before };
+    store.setState({ ...NOTHING, status: 'found', refused: null, question, elsewhere });
+  }
+
   function lookElsewhere(mine: Search, { protocol, broken }: Question): void {
     const rule = broken.find((one) => stories.tells(protocol, one));
     const offer = (start: Start | null) => {
@@ -249,6 +277,10 @@ export function createExploring(session: Session, explorer: Explorer, stories: S
   async function searchElsewhere(): Promise<void> {
     const { elsewhere, question } = store.getState();
     if (!elsewhere || !question || !present) return;
+    if (elsewhere.kind === 'beforeBreak') {
+      searchShortest(elsewhere.property, elsewhere.start, elsewhere.bounds);
+      return;
+    }
     if (elsewhere.kind === 'start') {
       const { start } = elsewhere;
       const request = { ...present.request, moment: start.moment };
@@ -301,9 +333,18 @@ function aimOf(goal: Condition | null): Aim {
   return { kind: 'violation', property };
 }
 
-function about(from: string, { bounds, moment }: ExploreRequest) {
-  const { protocol, world } = moment;
-  return { from, bounds, protocol, covers: coveredWords(moment), broken: world.broken ?? [] };
+function about(from: string, request: ExploreRequest) {
+  const { bounds, moment, aim } = request;
+  return {
+    from,
+    bounds,
+    protocol: moment.protocol,
+    covers: describeWorkload(moment),
+    broken: moment.world.broken ?? [],
+    property: (aim.kind === 'violation' && aim.property) || null,
+    priorViolation: priorViolation(request) ?? null,
+    scope: describeScope(request, from),
+  };
 }
 
 function shownIn(session: Session, count: number): ShownRun {

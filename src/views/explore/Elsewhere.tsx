@@ -14,7 +14,6 @@ export function Elsewhere({ question }: { question: Question }) {
   const { why, verb } = elsewhereWords(elsewhere, question);
   return (
     <div className="explore-run">
-      <p>{text(why)}</p>
       <button
         type="button"
         className="button button-primary"
@@ -22,6 +21,7 @@ export function Elsewhere({ question }: { question: Question }) {
       >
         <Telescope size={14} aria-hidden="true" /> {verb}
       </button>
+      <p>{text(why)}</p>
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { useSession } from '../common/useSession';
 import { Elsewhere } from './Elsewhere';
 import { Figures } from './Figures';
 import { FoundRun } from './FoundRun';
+import { SearchScope } from './SearchScope';
 import { useExploring } from './useExploring';
 
 const ICONS: Readonly<Record<Verdict['tone'], typeof Flag>> = {
@@ -33,13 +34,13 @@ export function Outcome({ kind }: { kind: Question['kind'] }) {
   const failure = useStore(exploring.store, (state) => state.failure);
   const words = useSession(({ preferences }) => preferences.words);
   const mine = question?.kind === kind ? question : null;
-  const verdict = mine && finding ? verdictOf(finding, mine, words) : null;
+  const verdict = mine && verdictOf(finding, mine, words);
   const place = useRef<HTMLDivElement>(null);
-  const asked = mine !== null && (status === 'searching' || finding !== null || failure !== null);
+  const asked = mine !== null && (status === 'searching' || verdict !== null || failure !== null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it comes into view when it begins and when it ends
   useEffect(() => {
     if (asked && place.current) bringUp(place.current);
-  }, [asked, status]);
+  }, [asked, status, mine]);
   const Icon = verdict && ICONS[verdict.tone];
   return (
     <div ref={place} className="explore-outcome">
@@ -70,6 +71,7 @@ export function Outcome({ kind }: { kind: Question['kind'] }) {
         <p className="explore-effort">{effortWords(progress, mine.from)}</p>
       )}
       {mine && finding?.run && <FoundRun kind={kind} run={finding.run} />}
+      {mine && verdict && <SearchScope scope={mine.scope} />}
     </div>
   );
 }

@@ -41,8 +41,8 @@ export function Prove() {
         }}
       >
         <p>
-          A small cluster, all that can happen in it, and no bound on how deep: either everything is
-          safe, or here is the shortest run that is not.
+          A small cluster without crashes or duplicated messages, searched to any depth: either
+          every state is safe, or here is the shortest run that is not.
         </p>
         <div className="explore-row">
           {choices.map(({ key, label, options }) => (
