@@ -18,7 +18,7 @@ export default defineConfig({
   },
   worker: { format: 'es' },
   test: {
-    include: ['src/**/*.test.{ts,tsx}', 'bench/**/*.test.ts'],
+    include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     environment: 'node',
     setupFiles: ['scripts/test/fixedSeed.ts', 'src/scenarios/all.ts'],
     // Modules hold no state that a test could leave behind, and loading them anew for every file takes longer than most tests.

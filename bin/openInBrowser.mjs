@@ -9,7 +9,11 @@ export function openInBrowser(address) {
   const opener = desktopOpener();
   if (opener === undefined) return;
   const [command, ...args] = opener;
-  const child = spawn(command, [...args, address], { stdio: 'ignore', detached: true });
+  const child = spawn(command, [...args, address], {
+    stdio: 'ignore',
+    // On Windows a detached process gets a console window of its own.
+    detached: process.platform !== 'win32',
+  });
   child.on('error', () => {});
   child.unref();
 }

@@ -51,7 +51,8 @@ export async function serve(folder, port, answer) {
     } catch (error) {
       const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
       const isTaken = code === 'EADDRINUSE';
-      if (isTaken && port === undefined && next < HIGHEST_PORT) continue;
+      // Windows reserves ranges of ports, for example for Hyper-V, and answers EACCES there.
+      if ((isTaken || code === 'EACCES') && port === undefined && next < HIGHEST_PORT) continue;
       giveUp(isTaken ? `Port ${next} is taken. Set PORT to another one.` : message, 1);
     }
   }

@@ -1,12 +1,12 @@
-import { execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
+import { exec, execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 
 export const CHECKOUT = fileURLToPath(new URL('..', import.meta.url));
 
-const IS_WINDOWS = process.platform === 'win32';
+export const IS_WINDOWS = process.platform === 'win32';
 
 export interface Ended {
   readonly status: number | null;
@@ -30,7 +30,7 @@ export class Installed {
     mkdirSync(user);
     writeFileSync(join(user, 'package.json'), '{}\n');
     const source =
-      origin === 'a git address' ? `git+file://${repository}` : await pack(repository, place);
+      origin === 'a git address' ? `git+${pathToFileURL(repository)}` : await pack(repository, place);
     await npm(['install', source], user);
     return new Installed(user);
   }
@@ -38,7 +38,7 @@ export class Installed {
   /** Runs the command to its end. */
   paxoscope(args: readonly string[], env: Record<string, string> = {}): Promise<Ended> {
     return new Promise((resolve) => {
-      const child = execFile(this.#command, args, this.#options(env), (_error, output, errors) => {
+      const child = execFile(...this.#command(args), this.#options(env), (_error, output, errors) => {
         resolve({ status: child.exitCode, output, errors });
       });
     });
@@ -46,11 +46,15 @@ export class Installed {
 
   /** Lets the command serve the page on a free port, and says where it does. */
   serve(): Promise<Served> {
-    return serve(this.#command, [], this.#options({ PORT: '0' }));
+    return serve(...this.#command([]), this.#options({ PORT: '0' }));
   }
 
-  get #command(): string {
-    return join(this.folder, 'node_modules', '.bin', 'paxoscope');
+  /** On Windows the command is a .cmd file, whose shell would survive or orphan a stopped server. */
+  #command(args: readonly string[]): [string, readonly string[]] {
+    const modules = join(this.folder, 'node_modules');
+    return IS_WINDOWS
+      ? [process.execPath, [join(modules, 'paxoscope', 'bin', 'paxoscope.mjs'), ...args]]
+      : [join(modules, '.bin', 'paxoscope'), args];
   }
 
   #options(env: Record<string, string>) {
@@ -58,7 +62,6 @@ export class Installed {
       cwd: this.folder,
       // Playwright sets FORCE_COLOR, of which Node warns whoever has set NO_COLOR.
       env: { ...process.env, FORCE_COLOR: undefined, BROWSER: 'none', ...env },
-      shell: IS_WINDOWS,
     };
   }
 }
@@ -102,13 +105,15 @@ async function commitCheckout(repository: string): Promise<void> {
   writeFileSync(join(repository, '.git', 'info', 'exclude'), 'node_modules\n');
   await git(`--work-tree=${CHECKOUT}`, 'add', '--all', '--', CHECKOUT);
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@localhost'];
-  await git(...author, 'commit', '--quiet', '--message', 'The checkout');
+  await git(...author, 'commit', '--no-gpg-sign', '--quiet', '--message', 'The checkout');
 }
 
 /** Packs a clone, for the page of the checkout may be served to other tests while this one builds. */
 async function pack(repository: string, place: string): Promise<string> {
   const clone = join(place, 'clone');
-  await promisify(execFile)('git', ['clone', '--quiet', repository, clone]);
+  // The default of Git for Windows, which .gitattributes must override.
+  const crlf = ['--config', 'core.autocrlf=true'];
+  await promisify(execFile)('git', ['clone', '--quiet', ...crlf, repository, clone]);
   symlinkSync(join(CHECKOUT, 'node_modules'), join(clone, 'node_modules'), 'junction');
   const { stdout } = await npm(['pack', '--json', '--pack-destination', place], clone);
   const [{ filename }] = JSON.parse(stdout);
@@ -118,5 +123,7 @@ async function pack(repository: string, place: string): Promise<string> {
 /** What `npm ci` has fetched for the checkout is not asked for again. */
 function npm(args: readonly string[], cwd: string) {
   const env = { ...process.env, npm_config_prefer_offline: 'true', npm_config_allow_git: 'all' };
-  return promisify(execFile)('npm', args, { cwd, env, shell: IS_WINDOWS });
+  if (!IS_WINDOWS) return promisify(execFile)('npm', args, { cwd, env });
+  // npm.cmd needs a shell, for which Node does not quote arguments.
+  return promisify(exec)(`npm ${args.map((arg) => `"${arg}"`).join(' ')}`, { cwd, env });
 }

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CHECKOUT, Installed } from './installed';
+import { CHECKOUT, Installed, IS_WINDOWS } from './installed';
 import { test as base, expect } from './test';
 
 /** The page of these tests is the one that the installed command serves. */
@@ -12,7 +12,8 @@ const test = base.extend<{ origin: 'a packed file' | 'a git address'; installed:
   origin: ['a packed file', { option: true }],
   installed: [
     async ({ origin }, use) => {
-      const place = mkdtempSync(join(tmpdir(), 'paxoscope-'));
+      // Building and running must work in a path with a space.
+      const place = mkdtempSync(join(tmpdir(), 'paxoscope package '));
       try {
         await use(await Installed.from(origin, place));
       } finally {
@@ -25,7 +26,8 @@ const test = base.extend<{ origin: 'a packed file' | 'a git address'; installed:
   baseURL: async ({ installed }, use) => {
     const { address, stop } = await installed.serve();
     await use(address);
-    expect(await stop()).toBe(0);
+    // Windows has no SIGTERM to handle: the process is killed.
+    expect(await stop()).toBe(IS_WINDOWS ? null : 0);
   },
 });
 
@@ -33,7 +35,7 @@ const OPENING = join(CHECKOUT, 'public/scenarios/opening.json');
 const TWO_PROPOSALS = join(CHECKOUT, 'public/scenarios/two-proposals.json');
 
 for (const origin of ['a packed file', 'a git address'] as const) {
-  test.describe(`installed from ${origin}`, () => {
+  test.describe(`installed from ${origin}`, { tag: origin === 'a git address' ? '@slow' : [] }, () => {
     test.use({ origin });
 
     test('paxoscope serves the page and judges files', async ({ page, installed }) => {

@@ -1,26 +1,27 @@
 // Makes sure that there is a Chromium for the end-to-end tests, and remembers which one.
 // Nothing is trusted for merely existing: every candidate must launch and render text.
 // E2E_CHROMIUM=/path/to/chromium decides the matter by hand.
-import { aptChromium, playwrightDownload } from './browser/download.mjs';
-import { npmChromium } from './browser/npmChromium.mjs';
+import { installWithApt } from './browser/apt.mjs';
+import { downloadWithPlaywright } from './browser/download.mjs';
 import { probe } from './browser/probe.mjs';
 import { recordBrowser, recordedBrowser } from './browser/record.mjs';
 import { systemBrowsers } from './browser/system.mjs';
 
 /** @typedef {import('./browser/record.mjs').Browser} Browser */
 
+const PLAYWRIGHT_CHROMIUM = { name: "Playwright's own Chromium" };
+
 /**
- * What is there, then the builds of Playwright and Debian, and a third party's copy last.
+ * Installed browsers first, then Playwright's download, then the system's package.
  * A way is tried only when all before it failed.
  * @type {{ way: string, candidates: () => Promise<Browser[]> | Browser[] }[]}
  */
 const WAYS = [
   { way: 'the browser found last time', candidates: () => listOf(recordedBrowser()) },
-  { way: "Playwright's own", candidates: () => [{ name: "Playwright's own Chromium" }] },
+  { way: "Playwright's own", candidates: () => [PLAYWRIGHT_CHROMIUM] },
   { way: 'a browser of this system', candidates: systemBrowsers },
-  { way: 'Playwright download', candidates: playwrightDownload },
-  { way: 'apt', candidates: aptChromium },
-  { way: 'Chromium from npm', candidates: async () => listOf(await npmChromium()) },
+  { way: 'Playwright download', candidates: () => (downloadWithPlaywright() ? [PLAYWRIGHT_CHROMIUM] : []) },
+  { way: 'apt', candidates: async () => ((await installWithApt()) ? systemBrowsers() : []) },
 ];
 
 const override = process.env.E2E_CHROMIUM;

@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { giveUp } from '../bin/giveUp.mjs';
+import { isInteractive } from './browser/apt.mjs';
 import { freePort } from './test/freePort.mjs';
 import { runNode, toolScript } from './test/runNode.mjs';
 import { formatTally, playwrightTally, sum, tally, vitestTally } from './test/tally.mjs';
@@ -37,6 +38,10 @@ if (tier === undefined || extra.length > 0)
   );
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
+
+// On a terminal this may ask a question, so it comes first. Elsewhere it runs in the background.
+const hasBrowser = runNode(['scripts/ensure-browser.mjs'], { buffered: !isInteractive() });
+if (isInteractive()) await hasBrowser;
 
 const total = sum([
   ...(tier.checks ? await staticChecks() : []),
@@ -76,7 +81,7 @@ function browserTests(filter) {
   const report = freshReport('playwright');
   const args = [toolScript('@playwright/test', 'playwright'), 'test', ...filter];
   return step('End-to-end tests', async () => {
-    if (!(await runNode(['scripts/ensure-browser.mjs']))) return tally({ failed: 1 });
+    if (!(await hasBrowser)) return tally({ failed: 1 });
     const env = { E2E_PORT: process.env.E2E_PORT ?? String(await freePort()) };
     return playwrightTally(report, await runNode(args, { env }));
   });

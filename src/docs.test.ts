@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { ROOMS, type Room } from '../scripts/architecture/rooms';
@@ -118,5 +118,5 @@ function mayImport(name: string, { imports, types = [], neighbours }: Room): str
 function linksOf(page: string): string[] {
   const targets = [...read(page).matchAll(/\]\(([^)\s]+)\)/g)].map(([, target = '']) => target);
   const files = targets.filter((target) => !/^(https?:|#)/.test(target));
-  return files.map((target) => join(dirname(page), target.replace(/#.*/, '')));
+  return files.map((target) => posix.join(posix.dirname(page), target.replace(/#.*/, '')));
 }

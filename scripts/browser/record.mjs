@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url';
 
 /**
  * A way to launch a Chromium. Without a path Playwright uses its own download.
- * @typedef {{ name: string, executablePath?: string, env?: Record<string, string> }} Browser
+ * @typedef {{ name: string, executablePath?: string }} Browser
  */
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-export const cacheFolder = join(root, 'node_modules', '.cache', 'paxoscope-browser');
+const cacheFolder = join(root, 'node_modules', '.cache', 'paxoscope-browser');
 const recordFile = join(cacheFolder, 'browser.json');
 
 /**
@@ -42,20 +42,6 @@ export function recordBrowser(browser) {
  * @param {Browser | undefined} browser
  */
 export function launchOptions(browser) {
-  if (browser === undefined) return {};
-  const { executablePath, env } = browser;
-  return {
-    ...(executablePath === undefined ? {} : { executablePath }),
-    ...(env === undefined ? {} : { env: { ...definedVariables(), ...env } }),
-  };
-}
-
-/** @returns {Record<string, string>} */
-function definedVariables() {
-  /** @type {Record<string, string>} */
-  const variables = {};
-  for (const [name, value] of Object.entries(process.env)) {
-    if (value !== undefined) variables[name] = value;
-  }
-  return variables;
+  const executablePath = browser?.executablePath;
+  return executablePath === undefined ? {} : { executablePath };
 }

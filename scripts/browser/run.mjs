@@ -17,7 +17,7 @@ export function run(command, args, { limitMs, env = {} }) {
   if (result.status === 0) return true;
   const output = `${result.stdout ?? ''}${result.stderr ?? ''}`.trim().split('\n').slice(-6);
   const reason = result.error?.message ?? `exit code ${result.status}`;
-  console.log(`  ${command} ${args[0] ?? ''} failed: ${reason}`);
+  console.log(`  ${[command, ...args].join(' ')} failed: ${reason}`);
   for (const line of output) console.log(`    ${line}`);
   return false;
 }
