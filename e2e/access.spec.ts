@@ -6,7 +6,8 @@ const SIZES = { projector: { width: 1280, height: 720 }, phone: { width: 390, he
 
 for (const theme of ['light', 'dark', 'projector']) {
   for (const [size, viewport] of Object.entries(SIZES)) {
-    test(`axe finds nothing on the first screen, ${theme} on a ${size}`, async ({ page }) => {
+    const tag = theme === 'light' && size === 'projector' ? '' : ' @slow';
+    test(`axe finds nothing on the first screen, ${theme} on a ${size}${tag}`, async ({ page }) => {
       // The whole page is read, every contrast measured.
       test.slow();
       await page.setViewportSize(viewport);

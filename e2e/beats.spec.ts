@@ -8,7 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const BEATS = 8;
 
-test('the clicker alone: a story forth and back, the same words and the same pictures', async ({
+test('the clicker alone: a story forth and back, the same words and the same pictures @slow', async ({
   page,
 }) => {
   // Every picture of the story is compared with itself.
@@ -42,7 +42,7 @@ test('the clicker alone: a story forth and back, the same words and the same pic
   await expect(story.scope.position).toHaveValue('0');
 });
 
-test('the clicker is obeyed wherever the lecturer clicked before', async ({ page }) => {
+test('the clicker is obeyed wherever the lecturer clicked before @slow', async ({ page }) => {
   const story = new Story(page);
   await story.scope.openPaused('hole-and-no-op');
   await story.press('PageDown', 2, 6);
@@ -105,7 +105,7 @@ for (const [theme, width, height] of [
   ['dark', 1024, 768],
   ['light', 390, 844],
 ] as const) {
-  test(`nothing jumps between beats, and axe finds nothing: ${theme}, ${width}x${height}`, async ({
+  test(`nothing jumps between beats, and axe finds nothing: ${theme}, ${width}x${height} @slow`, async ({
     page,
   }) => {
     // The whole page is read, every contrast measured.

@@ -5,7 +5,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const TITLE = 'Accept without looking at the promise';
 
-test('a switch is an act: told on screen, in the events and on the timeline, and taken back', async ({
+test('a switch is an act: told on screen, in the events and on the timeline, and taken back @slow', async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -67,7 +67,7 @@ test('the lab is filtered, tells what breaks, and plays the story', async ({ pag
   await expect(lab.badge).toContainText(LATE);
 });
 
-test('the badge is seen on a phone, whatever is open, and leads to the lab', async ({ page }) => {
+test('the badge is seen on a phone, whatever is open, and leads to the lab @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new Lab(page);
   await lab.scope.openPaused('bugs/late-rejections');

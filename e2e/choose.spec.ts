@@ -107,7 +107,7 @@ test('after a story comes the next one of the course', async ({ page }) => {
   await expect(beat(page, 1)).toBeVisible();
 });
 
-test('on the bench a button beside the drop-down opens it, and gets the focus back', async ({
+test('on the bench a button beside the drop-down opens it, and gets the focus back @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -174,7 +174,7 @@ test('each view loads without the code of the other', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
-  test('it is told and chosen by tapping, and nothing is cut', async ({ page }) => {
+  test('it is told and chosen by tapping, and nothing is cut @slow', async ({ page }) => {
     await page.goto('./');
     await tellAll(page, (next) => next.tap());
     const doors = page.getByRole('button', { name: /^(Stories|Try it yourself|Your own lab)$/ });
@@ -191,7 +191,7 @@ test.describe('on a phone', () => {
 });
 
 for (const theme of ['light', 'dark', 'projector'])
-  test(`axe finds nothing where one chooses, ${theme}`, async ({ page }) => {
+  test(`axe finds nothing where one chooses, ${theme} @slow`, async ({ page }) => {
     await page.goto(`./#scenario=introduction&view=stage&theme=${theme}`);
     await page.getByRole('button', { name: 'Start here' }).click();
     await expect(chosen(page)).toBeVisible();

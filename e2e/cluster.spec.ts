@@ -14,7 +14,7 @@ test('on opening something is happening, and an instance gets decided by itself'
   await expect(scope.narration).not.toBeEmpty();
 });
 
-test('stepping forward and back finds the very same picture', async ({ page }) => {
+test('stepping forward and back finds the very same picture @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(14);
@@ -52,7 +52,7 @@ test('an act is undone with one key, and the message is under way again', async 
   await expect(message).toHaveCount(1);
 });
 
-test('with a minority dead an instance is still decided', async ({ page }) => {
+test('with a minority dead an instance is still decided @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step();
@@ -83,7 +83,7 @@ test('with a majority dead nothing is decided, until one comes back', async ({ p
   ).toBeVisible();
 });
 
-test('two proposers race and exactly one value is chosen', async ({ page }) => {
+test('two proposers race and exactly one value is chosen @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.toEnd();
@@ -94,7 +94,7 @@ test('two proposers race and exactly one value is chosen', async ({ page }) => {
   expect(['grape', 'guava']).toContain(values[0]);
 });
 
-test('Done at every peer makes cells forgotten and Min advance', async ({ page }) => {
+test('Done at every peer makes cells forgotten and Min advance @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('mit-paxos/t-p01-basic');
   await scope.stepUntil(/S3 .*(learns|decided)/);
@@ -111,7 +111,7 @@ test('Done at every peer makes cells forgotten and Min advance', async ({ page }
     await expect(scope.cell(`${name}, instance 0, forgotten`)).toBeVisible();
 });
 
-test('a server can be called by hand: Start(seq, value)', async ({ page }) => {
+test('a server can be called by hand: Start(seq, value) @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.server('S2, up').focus();
@@ -158,7 +158,7 @@ test('a bad scenario is refused with its place and reason, and nothing on screen
   expect(await scope.picture()).toEqual(picture);
 });
 
-test('a peer dragged away from the ring stands on the other side of a partition', async ({
+test('a peer dragged away from the ring stands on the other side of a partition @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

@@ -103,7 +103,7 @@ test('the counters say what the script’s own expectation says', async ({ page 
   ]);
 });
 
-test('they follow the cursor and keep their places', async ({ page }) => {
+test('they follow the cursor and keep their places @slow', async ({ page }) => {
   const costs = new Costs(page);
   await costs.scope.openPaused(STORY);
   const compare = costs.counters.getByRole('button', { name: 'Compare…' });
@@ -132,7 +132,7 @@ test('they follow the cursor and keep their places', async ({ page }) => {
   expect(await costs.said()).toEqual(saidAtEnd);
 });
 
-test('the same run in five ways: without a leader a command needs more messages', async ({
+test('the same run in five ways: without a leader a command needs more messages @slow', async ({
   page,
 }) => {
   const costs = new Costs(page);
@@ -163,7 +163,7 @@ test('the same run in five ways: without a leader a command needs more messages'
   expect(violations.map(({ id }) => id)).toEqual([]);
 });
 
-test('another way runs here from its row', async ({ page }) => {
+test('another way runs here from its row @slow', async ({ page }) => {
   const costs = new Costs(page);
   await costs.scope.openPaused(STORY);
   await costs.scope.toEnd();
@@ -178,7 +178,7 @@ test('another way runs here from its row', async ({ page }) => {
   expect(await costs.messages()).toBe(0);
 });
 
-test('where no client calls, a story can be opened that has some', async ({ page }) => {
+test('where no client calls, a story can be opened that has some @slow', async ({ page }) => {
   const costs = new Costs(page);
   await costs.scope.openPaused();
   await costs.scope.step(30);
@@ -201,7 +201,7 @@ test('a link runs a scenario under another protocol, as the control does', async
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('dslabs/d06-healed');
 });
 
-test('on a phone the counters and the comparison can be reached', async ({ page }) => {
+test('on a phone the counters and the comparison can be reached @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const costs = new Costs(page);
   await costs.scope.openPaused(STORY);

@@ -76,7 +76,7 @@ test('where nothing was sent yet nothing is proved, and one click leads to where
   await expect(lab.branches).toHaveAccessibleName(/shown: Counterexample: /);
 });
 
-test('a wrong rule that makes no difference is not proved safe: its story shows what it does', async ({
+test('a wrong rule that makes no difference is not proved safe: its story shows what it does @slow', async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -105,7 +105,7 @@ async function searchForLong(page: Page, lab: Lab): Promise<void> {
   await expect(page.locator('.explore-figures dd').first()).not.toHaveText('0');
 }
 
-test('the worker dies in mid-search: it is said, nothing else is lost, and exploring works again', async ({
+test('the worker dies in mid-search: it is said, nothing else is lost, and exploring works again @slow', async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -130,7 +130,7 @@ test('the worker dies in mid-search: it is said, nothing else is lost, and explo
   expect(await standing(lab)).toEqual(before);
 });
 
-test('a run in which … : a ready-made condition, one that is written, and one that makes no sense', async ({
+test('a run in which … : a ready-made condition, one that is written, and one that makes no sense @slow', async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -158,7 +158,7 @@ test('a run in which … : a ready-made condition, one that is written, and one 
   await expect(lab.branches).toHaveAccessibleName(/shown: Found: /);
 });
 
-test('prove it: all that can happen in a small cluster, and what breaks it with a wrong rule', async ({
+test('prove it: all that can happen in a small cluster, and what breaks it with a wrong rule @slow', async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -186,7 +186,7 @@ test('prove it: all that can happen in a small cluster, and what breaks it with 
   await expect(lab.badge).toContainText('Accept without looking at the promise');
 });
 
-test('a break that a story shows: the shortest way to it is looked for from its proof', async ({
+test('a break that a story shows: the shortest way to it is looked for from its proof @slow', async ({
   page,
 }) => {
   const lab = new Lab(page);

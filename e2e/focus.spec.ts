@@ -26,7 +26,7 @@ test.describe('a control that was clicked gives the keys back', () => {
     await spacePlaysAndArrowsStep(scope);
   });
 
-  test('a list to choose from', async ({ page }) => {
+  test('a list to choose from @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     const speed = page.getByRole('combobox', { name: 'Speed' });
@@ -43,7 +43,7 @@ test.describe('a control that was clicked gives the keys back', () => {
     await spacePlaysAndArrowsStep(scope);
   });
 
-  test('the slider', async ({ page }) => {
+  test('the slider @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     await scope.step(4);
@@ -52,7 +52,7 @@ test.describe('a control that was clicked gives the keys back', () => {
     await spacePlaysAndArrowsStep(scope);
   });
 
-  test('a tab', async ({ page }) => {
+  test('a tab @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     const tab = page.getByRole('tab', { name: 'Under way (0)' });
@@ -67,7 +67,7 @@ test.describe('a control that was clicked gives the keys back', () => {
   });
 });
 
-test('whoever comes to a control by keyboard has its own keys there', async ({ page }) => {
+test('whoever comes to a control by keyboard has its own keys there @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.button('Go to end').focus();
@@ -120,7 +120,7 @@ test.describe('when it closes, the focus is back where it was', () => {
   const above = (page: Page, { opens = 'dialog' }: Opener) => page.getByRole(opens);
 
   for (const [name, opener] of Object.entries(OPENERS)) {
-    test(name, async ({ page }) => {
+    test(`${name} @slow`, async ({ page }) => {
       const scope = new Paxoscope(page);
       await scope.openPaused(opener.scenario);
       const button = opener.button(scope);
@@ -154,7 +154,7 @@ test.describe('when it closes, the focus is back where it was', () => {
     });
   }
 
-  test('a form that is filled in, opened by a key at a server', async ({ page }) => {
+  test('a form that is filled in, opened by a key at a server @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     const server = scope.server('S2, up');
@@ -168,7 +168,7 @@ test.describe('when it closes, the focus is back where it was', () => {
     await expect(scope.server('S2, crashed')).toBeFocused();
   });
 
-  test('a form from the menu of a server, and the menu itself', async ({ page }) => {
+  test('a form from the menu of a server, and the menu itself @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     const server = scope.server('S2, up');
@@ -203,7 +203,7 @@ test.describe('when it closes, the focus is back where it was', () => {
   });
 });
 
-test('a region fills the page by its name, by key and by pointer, and goes back the same ways', async ({
+test('a region fills the page by its name, by key and by pointer, and goes back the same ways @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

@@ -47,7 +47,7 @@ test('a wrong trace opens on the line that breaks a promise', async ({ page }) =
   await expect(scope.position).toHaveValue(position);
 });
 
-test('in a long log the instance of the chosen line is in sight', async ({ page }) => {
+test('in a long log the instance of the chosen line is in sight @slow', async ({ page }) => {
   const answer = (kind: string, seq: number, ballot: string) =>
     JSON.stringify({ peer: 'S2', kind, from: 'S2', to: 'S1', seq, ballot, value: 'a' });
   const votes = Array.from({ length: 90 }, (_, seq) => answer('accepted', seq, '1.S1'));
@@ -94,7 +94,7 @@ test('a right trace is pasted and breaks nothing; one with a bad line names it',
   await expect(page.getByText(/^line 100: "kind": expected one of/)).toBeVisible();
 });
 
-test('what only a whole log can show is a doubt, until a person says that it is whole', async ({
+test('what only a whole log can show is a doubt, until a person says that it is whole @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -114,7 +114,7 @@ test('what only a whole log can show is a doubt, until a person says that it is 
   await expect(verdict.getByRole('alert')).toContainText('nobody of the 2 it needs');
 });
 
-test('the logs of three servers are one run, and a person can say who votes', async ({ page }) => {
+test('the logs of three servers are one run, and a person can say who votes @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const lines = (await readFile('public/foreign/right.jsonl', 'utf8')).split('\n');
@@ -130,7 +130,7 @@ test('the logs of three servers are one run, and a person can say who votes', as
   await expect(page.getByText('2 acceptors of 3 peers', { exact: true })).toBeVisible();
 });
 
-test('opened from the stage, a trace has its legend and follows a clicker', async ({ page }) => {
+test('opened from the stage, a trace has its legend and follows a clicker @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await page.goto('/');
   await page.getByRole('button', { name: 'Start here' }).click();
@@ -146,7 +146,7 @@ test('opened from the stage, a trace has its legend and follows a clicker', asyn
   }
 });
 
-test('on a phone, the verdict is in sight and tells long commands apart', async ({ page }) => {
+test('on a phone, the verdict is in sight and tells long commands apart @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await page.setViewportSize({ width: 390, height: 500 });

@@ -41,7 +41,7 @@ test('put, append and get through different servers', async ({ page }) => {
   await expect(service.region.getByText('get(m) → onetwo')).toBeVisible();
 });
 
-test('a clerk whose reply is dropped by a click asks again, and the append happens once', async ({
+test('a clerk whose reply is dropped by a click asks again, and the append happens once @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -62,7 +62,7 @@ test('a clerk whose reply is dropped by a click asks again, and the append happe
   await expect(service.replica('S1')).toContainText('z=once');
 });
 
-test('a server in a minority does not answer a get until it is healed', async ({ page }) => {
+test('a server in a minority does not answer a get until it is healed @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('life-of-an-append');
   await scope.toEnd();
@@ -78,7 +78,7 @@ test('a server in a minority does not answer a get until it is healed', async ({
   await expect(service.region.getByText('get(k) → x')).toBeVisible();
 });
 
-test('a hole appears, application visibly waits, the no-op fills it, the map moves on', async ({
+test('a hole appears, application visibly waits, the no-op fills it, the map moves on @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -97,7 +97,7 @@ test('a hole appears, application visibly waits, the no-op fills it, the map mov
   await expect(scope.cell('S2, instance 0, decided: no-op')).toBeVisible();
 });
 
-test('what every replica has applied is forgotten on every peer', async ({ page }) => {
+test('what every replica has applied is forgotten on every peer @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('mit-kvpaxos/t-k01-basic');
   await scope.toEnd();

@@ -45,7 +45,7 @@ test('the keyboard alone: see an instance decided, step and step back to the sam
   expect(new Set(await scope.decidedValues(5)).size).toBe(1);
 });
 
-test('the keyboard alone: drop prepares, see the stub, the retry and the decision', async ({
+test('the keyboard alone: drop prepares, see the stub, the retry and the decision @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -65,7 +65,7 @@ test('the keyboard alone: drop prepares, see the stub, the retry and the decisio
   await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
 });
 
-test('the keyboard alone: a minority dead decides, a majority does not, undo brings them back', async ({
+test('the keyboard alone: a minority dead decides, a majority does not, undo brings them back @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -91,7 +91,7 @@ test('the keyboard alone: a minority dead decides, a majority does not, undo bri
   await expect(scope.region('Log').getByRole('gridcell', { name: /decided/ })).toHaveCount(0);
 });
 
-test('the keyboard alone: Start and Done by hand, cells forgotten and Min advanced', async ({
+test('the keyboard alone: Start and Done by hand, cells forgotten and Min advanced @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -119,7 +119,7 @@ test('the keyboard alone: Start and Done by hand, cells forgotten and Min advanc
     await expect(scope.cell(`${name}, instance 0, forgotten`)).toBeVisible();
 });
 
-test('the keyboard alone: partition from the form, and heal', async ({ page }) => {
+test('the keyboard alone: partition from the form, and heal @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await page.keyboard.press('p');
@@ -148,7 +148,7 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
     await expect(left).toHaveCount(3);
   });
 
-  test('a server that was killed: Space plays, and nobody is revived', async ({ page }) => {
+  test('a server that was killed: Space plays, and nobody is revived @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     await scope.server('S2, up').click();
@@ -161,7 +161,7 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
     await expect(scope.server('S2, crashed')).toBeVisible();
   });
 
-  test('a leader that was selected: letters leave the run alone, until Tab leads to it', async ({
+  test('a leader that was selected: letters leave the run alone, until Tab leads to it @slow', async ({
     page,
   }) => {
     const scope = new Paxoscope(page);
@@ -189,7 +189,7 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
     await expect(leader).toBeVisible();
   });
 
-  test('a button that was clicked: Space plays, and does not press it again', async ({ page }) => {
+  test('a button that was clicked: Space plays, and does not press it again @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     await scope.step();
@@ -198,7 +198,7 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
   });
 });
 
-test('the keys beside the words of the Inspector work where they are shown', async ({ page }) => {
+test('the keys beside the words of the Inspector work where they are shown @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const kill = scope.region('Inspector').getByRole('button', { name: 'Kill' });

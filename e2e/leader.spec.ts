@@ -67,7 +67,7 @@ test('the leader is killed by a click, and the next one fills the hole it left',
   }
 });
 
-test('a leader that was cut off steps down and catches up when it hears of the new one', async ({
+test('a leader that was cut off steps down and catches up when it hears of the new one @slow', async ({
   page,
 }) => {
   test.slow();

@@ -122,7 +122,7 @@ test('the speaker window follows the stage and drives it; each finds the other a
   await expect(page.getByRole('button', { name: /^Blank screen/ })).toBeHidden();
 });
 
-test('the speaker window may be a tab, opened by its address', async ({ page, context }) => {
+test('the speaker window may be a tab, opened by its address @slow', async ({ page, context }) => {
   await openStory(page);
   const speaker = await openSpeaker(page);
   const tab = await context.newPage();
@@ -133,7 +133,7 @@ test('the speaker window may be a tab, opened by its address', async ({ page, co
   await expect(at(page, 2, 8)).toBeVisible();
 });
 
-test('where pages share no channel, the windows know each other by who opened whom', async ({
+test('where pages share no channel, the windows know each other by who opened whom @slow', async ({
   page,
   context,
 }) => {
@@ -158,7 +158,7 @@ test('where pages share no channel, the windows know each other by who opened wh
   }
 });
 
-test('two lectures in one browser do not mix, nor does a copy of a tab', async ({
+test('two lectures in one browser do not mix, nor does a copy of a tab @slow', async ({
   page,
   context,
 }) => {
@@ -187,7 +187,7 @@ test('two lectures in one browser do not mix, nor does a copy of a tab', async (
 test.describe('a covered stage', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('shows what the speaker window asks for, without a frame to move in', async ({ page }) => {
+  test('shows what the speaker window asks for, without a frame to move in @slow', async ({ page }) => {
     await openStory(page);
     const speaker = await openSpeaker(page);
     await page.evaluate(() => {
@@ -200,7 +200,7 @@ test.describe('a covered stage', () => {
   });
 });
 
-test('the overview leads to a beat, and makes a running order for a file and a link', async ({
+test('the overview leads to a beat, and makes a running order for a file and a link @slow', async ({
   page,
   context,
 }) => {
@@ -246,7 +246,7 @@ test('the overview leads to a beat, and makes a running order for a file and a l
   await expect(caption(elsewhere)).toContainText('S1 crashes before it hears of that');
 });
 
-test('axe finds nothing in the overview, where it is arranged, or in the speaker window', async ({
+test('axe finds nothing in the overview, where it is arranged, or in the speaker window @slow', async ({
   page,
 }) => {
   async function faults(of: Page): Promise<string[]> {
@@ -263,7 +263,7 @@ test('axe finds nothing in the overview, where it is arranged, or in the speaker
   expect(await faults(page)).toEqual([]);
 });
 
-test('a hand-out has each beat with its picture, and the answers at the end', async ({ page }) => {
+test('a hand-out has each beat with its picture, and the answers at the end @slow', async ({ page }) => {
   await page.addInitScript(() => {
     window.print = () => {};
   });

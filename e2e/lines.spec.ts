@@ -39,7 +39,7 @@ test('a student’s own patterns are typed, seen, judged and kept', async ({ pag
   await expect(patterns).toHaveValue(/^promise .*\naccepted /);
 });
 
-test('fields of %v that are named take an accusation back, and stay with their file', async ({
+test('fields of %v that are named take an accusation back, and stay with their file @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -82,7 +82,7 @@ test('a link brings patterns along, and a log of DSLabs needs none', async ({ pa
   await expect(page.getByText('although it has promised 2.server3 (line 2)')).toBeVisible();
 });
 
-test('a history in EDN is drawn with the call that has no place', async ({ page }) => {
+test('a history in EDN is drawn with the call that has no place @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const history = `{:type :invoke, :process 0, :f :write, :value 1}
@@ -97,7 +97,7 @@ test('a history in EDN is drawn with the call that has no place', async ({ page 
   await expect(page.getByRole('button', { name: /no order has a place for it/ })).toBeVisible();
 });
 
-test('a verdict says what it leaves out, and such a log cannot be called complete', async ({
+test('a verdict says what it leaves out, and such a log cannot be called complete @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

@@ -28,7 +28,7 @@ test('a run of one’s own begins with as many servers as are chosen, and is the
   await expect(scope.position).not.toHaveValue('0');
 });
 
-test('a run with a leader and clients can be begun', async ({ page }) => {
+test('a run with a leader and clients can be begun @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.button('New run…').click();

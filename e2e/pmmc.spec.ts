@@ -67,7 +67,7 @@ test('one server unfolds on one key into its roles, and folds again; a server of
   await expect(roles).toHaveCount(0);
 });
 
-test('a server is taken in by hand: the window moves on, and passes the line from which it votes', async ({
+test('a server is taken in by hand: the window moves on, and passes the line from which it votes @slow', async ({
   page,
 }) => {
   test.slow();
@@ -135,7 +135,7 @@ for (const [story, beat, server, says] of [
   // A crash makes no acceptor of it.
   ['duel-pings', 3, 'S2, crashed', /^S2crashed✓ decided/],
 ] as const) {
-  test(`${story}, beat ${beat}: the card of ${server} shows what is told of it`, async ({
+  test(`${story}, beat ${beat}: the card of ${server} shows what is told of it @slow`, async ({
     page,
   }) => {
     await page.goto(`./#scenario=pmmc/${story}&view=stage`);
@@ -144,7 +144,7 @@ for (const [story, beat, server, says] of [
   });
 }
 
-test('on a phone no role is cut off its card', async ({ page }) => {
+test('on a phone no role is cut off its card @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#scenario=pmmc/reconfiguration&view=stage');
   await expect(page.getByRole('group', { name: 'S2, up' }).getByText('acceptor')).toBeInViewport({
@@ -152,7 +152,7 @@ test('on a phone no role is cut off its card', async ({ page }) => {
   });
 });
 
-test('what is asked at an acceptor goes to a replica', async ({ page }) => {
+test('what is asked at an acceptor goes to a replica @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('pmmc/roles');
   const form = page.getByRole('dialog');
@@ -168,7 +168,7 @@ test('what is asked at an acceptor goes to a replica', async ({ page }) => {
   await expect(scope.region('Events')).toContainText('S1’s replica proposes z');
 });
 
-test('clearing is a switch of a new run, and the unfolded acceptor counts what it saves', async ({
+test('clearing is a switch of a new run, and the unfolded acceptor counts what it saves @slow', async ({
   page,
 }) => {
   test.slow();
@@ -180,7 +180,7 @@ test('clearing is a switch of a new run, and the unfolded acceptor counts what i
   await stepTo(page, apart(page, 'S2').getByText('keeps 0 votes in all'));
 });
 
-test('the comparison says why a leader did nothing, and when this PMMC elects', async ({
+test('the comparison says why a leader did nothing, and when this PMMC elects @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -191,7 +191,7 @@ test('the comparison says why a leader did nothing, and when this PMMC elects', 
   await expect(page.getByRole('row', { name: /^An election begins/ })).toContainText('preempted');
 });
 
-test('a search for PMMC finds its wrong rules, too', async ({ page }) => {
+test('a search for PMMC finds its wrong rules, too @slow', async ({ page }) => {
   await page.goto('./#scenario=pmmc/roles&view=stage');
   await page.getByRole('button', { name: 'Every role a process of its own' }).click();
   await page.getByRole('combobox', { name: 'Search' }).fill('pmmc');

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { expect, type Misdeeds, test } from './test';
 
 // These attacks must run into the policy; otherwise its silence elsewhere would prove nothing.
@@ -42,15 +44,26 @@ test('text is not evaluated as a program', async ({ page, misdeeds }) => {
   await expectRefusal(misdeeds, 'script-src');
 });
 
-test('another host cannot be reached', async ({ page, misdeeds }) => {
-  misdeeds.provoked.push('connect-src');
-  await page.goto('./');
-  const outcome = await page.evaluate(() =>
-    fetch('https://elsewhere.invalid/').then(
-      () => 'answered',
-      () => 'refused',
-    ),
-  );
-  expect(outcome).toBe('refused');
-  await expectRefusal(misdeeds, 'connect-src');
+test('another origin cannot be reached', async ({ page, misdeeds }) => {
+  // It would answer anybody, so only the policy can be the reason for a refusal.
+  const other = createServer((_request, response) => {
+    response.writeHead(200, { 'Access-Control-Allow-Origin': '*', Connection: 'close' }).end();
+  });
+  await once(other.listen(0, '127.0.0.1'), 'listening');
+  try {
+    misdeeds.provoked.push('connect-src');
+    await page.goto('./');
+    const outcome = await page.evaluate(
+      (url) =>
+        fetch(url).then(
+          () => 'answered',
+          () => 'refused',
+        ),
+      `http://127.0.0.1:${other.address().port}/`,
+    );
+    expect(outcome).toBe('refused');
+    await expectRefusal(misdeeds, 'connect-src');
+  } finally {
+    other.close();
+  }
 });

@@ -50,7 +50,8 @@ const CASES: Readonly<Record<string, Case>> = {
 };
 
 for (const [name, { size, theme = 'light', scenario, translated, read }] of Object.entries(CASES)) {
-  test(`everything can be seen and reached: ${name}, ${size}`, async ({ page }) => {
+  const tag = name === 'a phone' ? '' : ' @slow';
+  test(`everything can be seen and reached: ${name}, ${size}${tag}`, async ({ page }) => {
     const [width = 0, height = 0] = size.split('x').map(Number);
     await page.setViewportSize({ width, height });
     await page.goto(`./#paused&theme=${theme}`);
@@ -96,7 +97,7 @@ for (const [name, { size, theme = 'light', scenario, translated, read }] of Obje
 
 for (const scenario of ['try-it', 'dslabs/d02-single-client'])
   for (const width of [1280, 1440])
-    test(`on a laptop the sentence of every event is whole: ${scenario}, ${width}`, async ({
+    test(`on a laptop the sentence of every event is whole: ${scenario}, ${width} @slow`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height: 720 });
@@ -109,7 +110,7 @@ for (const scenario of ['try-it', 'dslabs/d02-single-client'])
       }
     });
 
-test('a sheet of paper shows the moment, held upright or not', async ({ page }) => {
+test('a sheet of paper shows the moment, held upright or not @slow', async ({ page }) => {
   await page.goto('./#paused&theme=dark');
   const scope = new Paxoscope(page);
   await scope.step(16);
@@ -130,7 +131,7 @@ test('a sheet of paper shows the moment, held upright or not', async ({ page }) 
   await expect(scope.button('Play')).toBeVisible();
 });
 
-test('the tab that is open can be told where the system chooses the colours', async ({ page }) => {
+test('the tab that is open can be told where the system chooses the colours @slow', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await new Paxoscope(page).openPaused();
   const ground = (name: string) =>

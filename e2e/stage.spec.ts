@@ -105,7 +105,7 @@ test('the introduction is told by one key, and what it says is seen', async ({ p
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the introduction is told by tapping', async ({ page }) => {
+  test('the introduction is told by tapping @slow', async ({ page }) => {
     const stage = new Stage(page);
     await stage.open();
     await follow(stage, () => stage.button('Next').tap());
@@ -194,7 +194,7 @@ test('stage and bench show the same moment, also after a reload', async ({ page 
 });
 
 for (const theme of ['light', 'dark'])
-  test(`axe finds nothing at a question, an answer and a detour: ${theme}`, async ({ page }) => {
+  test(`axe finds nothing at a question, an answer and a detour: ${theme} @slow`, async ({ page }) => {
     test.slow();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const stage = new Stage(page);

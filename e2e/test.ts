@@ -21,15 +21,39 @@ export const test = base.extend<{ misdeeds: Misdeeds }>({
     async ({ page, baseURL }, use) => {
       const misdeeds = await watch(page, new URL(baseURL ?? '').origin);
       await use(misdeeds);
-      const { violations, foreignRequests, errors, provoked } = misdeeds;
-      const unprovoked = violations.filter((text) => !provoked.some((it) => text.startsWith(it)));
-      expect(unprovoked, 'security policy violations').toEqual([]);
-      expect(foreignRequests, 'requests to other hosts').toEqual([]);
-      expect(errors, 'uncaught errors').toEqual([]);
+      expectNone(misdeeds);
     },
     { auto: true },
   ],
 });
+
+/**
+ * Like `test`, but consecutive tests share one `page`, which saves loading the application for each. For sweeps that
+ * open their scenario by the address and do not depend on storage.
+ */
+export const sharedPageTest = base.extend<object, { shared: { page: Page; misdeeds: Misdeeds } }>({
+  shared: [
+    async ({ browser }, use, { project }) => {
+      const { baseURL = '', viewport = null } = project.use;
+      const page = await browser.newPage({ baseURL, viewport, reducedMotion: 'reduce' });
+      await use({ page, misdeeds: await watch(page, new URL(baseURL).origin) });
+      await page.close();
+    },
+    { scope: 'worker' },
+  ],
+  // After a failure Playwright starts a new worker, and with it a new page.
+  page: async ({ shared }, use) => {
+    await use(shared.page);
+    expectNone(shared.misdeeds);
+  },
+});
+
+function expectNone({ violations, foreignRequests, errors, provoked }: Misdeeds): void {
+  const unprovoked = violations.filter((text) => !provoked.some((it) => text.startsWith(it)));
+  expect(unprovoked, 'security policy violations').toEqual([]);
+  expect(foreignRequests, 'requests to other hosts').toEqual([]);
+  expect(errors, 'uncaught errors').toEqual([]);
+}
 
 async function watch(page: Page, origin: string): Promise<Misdeeds> {
   const misdeeds: Misdeeds = { violations: [], foreignRequests: [], errors: [], provoked: [] };

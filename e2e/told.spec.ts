@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from './test';
+import { expect, sharedPageTest, test } from './test';
 
 // What is told is what is seen: on the stage, in a lecture hall's size, everything that a beat points at is in view, lit,
 // not covered and not cut.
@@ -27,6 +27,7 @@ interface Pointed {
 }
 
 interface Story {
+  readonly title: string;
   readonly playback?: { readonly step?: string };
   readonly script: readonly { readonly say?: Beat }[];
 }
@@ -50,15 +51,19 @@ const SHORTENED: Readonly<Record<string, string>> = {
   'bugs/answers-kept-for-ever': 'big=',
 };
 
+/** One story of each folder runs in the fast tier. */
+const FAST = ['introduction', 'multi/stable-leader', 'pmmc/roles', 'bugs/local-read'];
+
 for (const [id, beats] of STORIES) {
   const counts = (fault: string) => !(id in SHORTENED && fault.startsWith(`cut: ${SHORTENED[id]}`));
-  test(`${id}: what it points at is seen`, { tag: '@slow' }, async ({ page }) => {
-    test.slow();
-    await page.goto(`./#view=stage&scenario=${id}`);
+  const tag = FAST.includes(id) ? [] : '@slow';
+  sharedPageTest(`${id}: what it points at is seen`, { tag }, async ({ page }) => {
+    await openStory(page, id);
     await page.evaluate(() => document.fonts.ready);
     const pictures = new Set<string>();
     for (const [i, { text, show, point }] of beats.entries()) {
-      await page.getByRole('button', { name: `Beat ${i + 1}`, exact: true }).click();
+      // A real click waits for several frames; the tests at the end of this file use one.
+      await page.getByRole('button', { name: `Beat ${i + 1}`, exact: true }).dispatchEvent('click');
       const caption = page.getByRole('status').filter({ hasText: text.replaceAll(/[*`]/g, '') });
       await expect(caption).toBeVisible();
       for (const thing of point)
@@ -75,9 +80,29 @@ for (const [id, beats] of STORIES) {
         await expect(
           page.getByRole('columnheader', { name: new RegExp(`^\\w+ ${position}\\b`) }),
         ).toBeInViewport({ ratio: 1 });
-      pictures.add((await page.getByRole('main').screenshot()).toString('base64'));
+      pictures.add(await drawnIn(page.getByRole('main')));
     }
     expect(pictures.size, 'each beat has a picture of its own').toBe(beats.length);
+  });
+}
+
+/** Waits for the title, because the shared page still shows the previous story. */
+async function openStory(page: Page, id: string): Promise<void> {
+  const { title }: Story = JSON.parse(readFileSync(`${FOLDER}/${id}.json`, 'utf8'));
+  await page.goto(`./#view=stage&scenario=${id}`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
+}
+
+/** The visible content: its text, and the position and highlighting of each element. */
+function drawnIn(region: Locator): Promise<string> {
+  return region.evaluate((root: HTMLElement) => {
+    const parts = [...root.querySelectorAll('*')]
+      .filter((one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
+      .map((one) => {
+        const { x, y, width, height } = one.getBoundingClientRect();
+        return [one.getAttribute('data-light'), ...[x, y, width, height].map(Math.round)].join();
+      });
+    return [root.innerText, ...parts].join('\n');
   });
 }
 
@@ -163,8 +188,8 @@ for (const [id, seen] of [
   ['max-from-own-starts', ['S1: 3', 'S2: -1']],
   ['done-not-monotone', ['S1: 0', 'S1: 1']],
 ] as const)
-  test(`${id}: what its last beat tells of stands under the log`, async ({ page }) => {
-    await page.goto(`./#view=stage&scenario=bugs/${id}`);
+  sharedPageTest(`${id}: what its last beat tells of stands under the log`, async ({ page }) => {
+    await openStory(page, `bugs/${id}`);
     await page
       .getByRole('button', { name: /^Beat \d+$/ })
       .last()

@@ -56,7 +56,7 @@ async function expectTold(page: Page, words: string, lit: RegExp): Promise<void>
   await expect(page.locator('[data-light="lit"]')).toHaveAttribute('aria-label', lit);
 }
 
-test('a story written in the page stands at its beat with its words: as a file, changed by hand, as a link, after a reload', async ({
+test('a story written in the page stands at its beat with its words: as a file, changed by hand, as a link, after a reload @slow', async ({
   page,
   browser,
 }) => {
@@ -112,7 +112,7 @@ test('what is being written is there after a reload, and on the stage', async ({
   await expectTold(page, 'S1 begins.', /^S1/);
 });
 
-test('a beat is moved, deleted and put back', async ({ page }) => {
+test('a beat is moved, deleted and put back @slow', async ({ page }) => {
   // Axe reads the whole page.
   test.slow();
   const writing = new Writing(page);
