@@ -19,6 +19,7 @@ export default defineConfig({
   worker: { format: 'es' },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
+    tags: [{ name: 'slow', description: 'Runs in npm run test:slow instead of npm test.' }],
     environment: 'node',
     setupFiles: ['scripts/test/fixedSeed.ts', 'src/scenarios/all.ts'],
     // Modules hold no state that a test could leave behind, and loading them anew for every file takes longer than most tests.

@@ -13,19 +13,29 @@ import { formatTally, playwrightTally, sum, tally, vitestTally } from './test/ta
 /** Matches the tag `@slow` and files named `*.slow.spec.ts`. */
 const SLOW_SPEC = '@slow|\\.slow\\.spec\\.';
 
-/** @type {Record<string, { checks: boolean, vitest: string[], playwright: string[] }>} */
+const NO_SLOW_FILES = ['--exclude', '**/*.slow.test.*'];
+
+/**
+ * A run of Vitest. With `slow` it has only the tests that have the tag `slow`, or only the others.
+ * @typedef {{ title: string, files: string[], slow?: boolean }} UnitRun
+ */
+
+/** @type {Record<string, { checks: boolean, vitest: UnitRun[], playwright: string[] }>} */
 const TIERS = {
   fast: {
     checks: true,
-    vitest: ['--exclude', '**/*.slow.test.*'],
+    vitest: [{ title: 'Unit tests', files: NO_SLOW_FILES, slow: false }],
     playwright: ['--grep-invert', SLOW_SPEC],
   },
   slow: {
     checks: false,
-    vitest: ['.slow.test.', '--passWithNoTests'],
+    vitest: [
+      { title: 'Slow unit test files', files: ['.slow.test.'] },
+      { title: 'Unit tests tagged slow', files: NO_SLOW_FILES, slow: true },
+    ],
     playwright: ['--grep', SLOW_SPEC],
   },
-  all: { checks: true, vitest: [], playwright: [] },
+  all: { checks: true, vitest: [{ title: 'Unit tests', files: [] }], playwright: [] },
 };
 
 const [tierName = 'fast', ...extra] = process.argv.slice(2);
@@ -43,11 +53,11 @@ process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 const hasBrowser = runNode(['scripts/ensure-browser.mjs'], { buffered: !isInteractive() });
 if (isInteractive()) await hasBrowser;
 
-const total = sum([
-  ...(tier.checks ? await staticChecks() : []),
-  await unitTests(tier.vitest),
-  await browserTests(tier.playwright),
-]);
+const results = tier.checks ? await staticChecks() : [];
+for (const run of tier.vitest) results.push(await unitTests(run));
+results.push(await browserTests(tier.playwright));
+
+const total = sum(results);
 process.exitCode = total.failed === 0 ? 0 : 1;
 console.log(`\n${formatTally(total)}`);
 
@@ -68,12 +78,13 @@ function staticChecks() {
   );
 }
 
-/** @param {string[]} filter */
-function unitTests(filter) {
+/** @param {UnitRun} run */
+function unitTests({ title, files, slow }) {
   const report = freshReport('vitest');
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const args = [toolScript('vitest', 'vitest'), 'run', ...filter, ...reporters];
-  return step('Unit tests', async () => vitestTally(report, await runNode(args)));
+  const tags = slow === undefined ? [] : [`--tagsFilter=${slow ? 'slow' : '!slow'}`];
+  const args = [toolScript('vitest', 'vitest'), 'run', ...files, ...tags, ...reporters];
+  return step(title, async () => vitestTally(report, await runNode(args), slow));
 }
 
 /** @param {string[]} filter */

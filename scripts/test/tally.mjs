@@ -44,17 +44,21 @@ export function formatTally({ passed, failed, skipped, flaky }) {
 /**
  * @param {string} reportFile
  * @param {boolean} succeeded
+ * @param {boolean} [slow] the filter on the tag `slow`. Vitest reports the other tier as skipped.
  */
-export function vitestTally(reportFile, succeeded) {
+export function vitestTally(reportFile, succeeded, slow) {
   return readTally(reportFile, succeeded, (report) => {
     // A file that cannot be loaded fails without having any tests.
     const brokenFiles = report.testResults.filter(
       (/** @type {any} */ file) => file.status === 'failed' && file.assertionResults.length === 0,
     );
+    const otherTier = report.testResults
+      .flatMap((/** @type {any} */ file) => file.assertionResults)
+      .filter((/** @type {any} */ test) => test.status === 'skipped' && slow !== undefined && test.tags.includes('slow') !== slow);
     return tally({
       passed: report.numPassedTests,
       failed: report.numFailedTests + brokenFiles.length,
-      skipped: report.numPendingTests + report.numTodoTests,
+      skipped: report.numPendingTests + report.numTodoTests - otherTier.length,
     });
   });
 }

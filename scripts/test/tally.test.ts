@@ -28,6 +28,12 @@ test('the total mentions skipped tests only if there are any', () => {
   expect(formatTally(tally({ passed: 2 }))).toBe('2 passed, 0 failed');
 });
 
+test('tests of the other tier do not count as skipped', () => {
+  const report = vitestReport('passed', 'skipped', 'skipped');
+  expect(vitestTally(report, true, true).skipped).toBe(0);
+  expect(vitestTally(report, true, false).skipped).toBe(2);
+});
+
 test('a runner that fails without a failed test counts as one failure', () => {
   expect(formatTally(vitestTally(vitestReport('passed'), false))).toBe('1 passed, 1 failed');
 });

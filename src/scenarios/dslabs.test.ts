@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { lastKey } from '../base/intMap';
 import { executedIn } from '../cluster/reading';
 import type { Moment } from './run';
+import { testSeeds } from './seeds.testkit';
 import { shippedIn } from './shipped.testkit';
 
 // DSLabs' run tests but for the one about Java threads. Every property is judged at every event,
@@ -40,13 +41,14 @@ describe.each(files)('%s', (name) => {
   const { cluster, script } = load(name);
   const seeds = SEEDS[name] ?? MOST_SEEDS;
 
-  test(`passes with ${seeds} seeds`, () => {
-    for (let i = 0; i < seeds; i++) {
+  // The runs of half a minute are soak tests even with one seed.
+  const fast = seeds <= 2 ? 0 : undefined;
+
+  testSeeds('passes', seeds, (i) => {
       const end = play(name, cluster.seed + i);
       expect(end.violations).toEqual([]);
       if (name !== 'd05-minority.json') expect(agreedOn(end)).toBeGreaterThan(0);
-    }
-  });
+  }, fast);
 
   test('ends with its own verdict', () => {
     expect(script.at(-1)).toMatchObject({

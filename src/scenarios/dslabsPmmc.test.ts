@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { executedIn } from '../cluster/reading';
 import type { Moment } from './run';
+import { testSeeds } from './seeds.testkit';
 import { shippedIn } from './shipped.testkit';
 import { runToVerdict } from './verdict';
 
@@ -29,9 +30,11 @@ const SEEDS: Readonly<Record<string, number>> = {
   'd27-singleton.json': 20,
 };
 
-test.each(Object.entries(SEEDS))('%s under PMMC, %i seeds', (name, seeds) => {
+describe.each(Object.entries(SEEDS))('%s under PMMC', (name, seeds) => {
   const { cluster, ...story } = load(name);
-  for (let i = 0; i < seeds; i++) {
+  // The long runs are soak tests even with one seed.
+  const fast = seeds <= 2 ? 0 : undefined;
+  testSeeds('passes', seeds, (i) => {
     let end: Moment | null = null;
     const seeded = { ...cluster, protocol: 'pmmc', seed: cluster.seed + i } as const;
     const verdict = runToVerdict({ ...story, cluster: seeded }, (moment) => {
@@ -42,5 +45,5 @@ test.each(Object.entries(SEEDS))('%s under PMMC, %i seeds', (name, seeds) => {
     expect(violations).toEqual([]);
     const performed = world.nodes.map(({ state }) => (state ? (executedIn(state) ?? 0) : 0));
     if (name !== 'd05-minority.json') expect(Math.max(...performed)).toBeGreaterThan(0);
-  }
+  }, fast);
 });

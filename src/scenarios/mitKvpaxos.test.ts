@@ -5,6 +5,7 @@ import { checkHistory } from '../check/linearizability/check';
 import { serviceOf } from '../cluster/reading';
 import { lookUp, NO_OP } from '../kv';
 import type { Moment } from './run';
+import { testSeeds } from './seeds.testkit';
 import { shippedIn } from './shipped.testkit';
 
 // The lab's key/value tests, each under several seeds; and what the files cannot say.
@@ -96,15 +97,13 @@ describe.each(files)('%s', (name) => {
   const { cluster } = load(name);
   const seeds = SEEDS[name] as number;
 
-  test(`passes with ${seeds} seeds, and what its clerks saw has one order`, () => {
-    for (let i = 0; i < seeds; i++) {
+  testSeeds('passes, and what its clerks saw has one order', seeds, (i) => {
       const end = play(name, cluster.seed + i);
       const { calls } = end.facts;
       expect(end.violations).toEqual([]);
       expect(calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
       expect(checkHistory(historyOf(calls)).verdict).toBe('linearizable');
       MEANT[name]?.(end);
-    }
   });
 });
 

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { firstKept, lastHeard, statusIn } from '../cluster/reading';
 import { decodeScenario, type Scenario } from './format';
 import type { Moment } from './run';
+import { testSeeds } from './seeds.testkit';
 import { runToVerdict } from './verdict';
 
 // The lab's library tests, each under twenty seeds, and agreement watched at every moment without the
@@ -48,10 +49,9 @@ test('all twelve are here', () => {
 
 describe.each(files)('%s', (name) => {
   const scenario = load(name);
-  const seeds = Array.from({ length: SEEDS }, (_, i) => scenario.cluster.seed + i);
 
-  test(`passes with ${SEEDS} seeds, and nobody ever disagrees`, () => {
-    for (const seed of seeds) {
+  testSeeds('passes, and nobody ever disagrees', SEEDS, (i) => {
+ const seed = scenario.cluster.seed + i;
       const watch = createWatch(1000);
       const verdict = runToVerdict(
         { ...scenario, cluster: { ...scenario.cluster, seed } },
@@ -59,6 +59,5 @@ describe.each(files)('%s', (name) => {
       );
       expect({ seed, ...verdict }).toMatchObject({ verdict: 'pass' });
       expect(watch.decisions()).toBeGreaterThan(0);
-    }
   });
 });

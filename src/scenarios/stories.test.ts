@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Moment } from './run';
+import { testSeeds } from './seeds.testkit';
 import { shippedIn } from './shipped.testkit';
 import { runToVerdict } from './verdict';
 
@@ -53,12 +54,10 @@ const STORIES = [
 describe.each(STORIES)('%s/%s', (_folder, name, { load, play }) => {
   const { cluster, script, playback } = load(name);
 
-  test(`passes with ${SEEDS} seeds`, () => {
-    for (let i = 0; i < SEEDS; i++) {
+  testSeeds('passes', SEEDS, (i) => {
       const broken = idsOf(play(name, cluster.seed + i));
       expect(broken).toEqual(expect.arrayContaining([...(BROKEN[name] ?? [])]));
       if (!BROKEN[name]) expect(broken).toEqual([]);
-    }
   });
 
   test('is told beat by beat, or is to be played with', () => {

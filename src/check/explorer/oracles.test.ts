@@ -49,18 +49,17 @@ describe('abstract Paxos with a growing set of messages', () => {
       [6_801, 41_311, 17],
     ],
     [
-      [3, 3, 1],
-      [68_921, 497_494, 25],
-    ],
-    [
-      [3, 3, 2],
-      [185_369, 1_361_380, 25],
-    ],
-    [
       [5, 1, 1],
       [545, 3_626, 13],
     ],
   ])('acceptors, ballots, values %j', (size, expected) => {
+    expectExhausted(searchedModel(sized(size)), expected);
+  });
+
+  test.each<[size: Size, expected: number[]]>([
+    [[3, 3, 1], [68_921, 497_494, 25]],
+    [[3, 3, 2], [185_369, 1_361_380, 25]],
+  ])('acceptors, ballots, values %j', { tags: ['slow'] }, (size, expected) => {
     expectExhausted(searchedModel(sized(size)), expected);
   });
 
@@ -123,11 +122,15 @@ describe('the Paxos register', () => {
 describe('the Paxos register without messages that nobody will ever listen to', () => {
   test.each([
     [3, 2, 6_038],
-    [3, 3, 280_499],
     [5, 1, 9_961],
   ])('%d servers, %d clients', (servers, clients, states) => {
     const result = searchedSystem(forgetfulPaxosRegister(servers, clients));
     expect(result).toMatchObject({ verdict: 'exhausted', states });
+  });
+
+  test('3 servers, 3 clients', { tags: ['slow'] }, () => {
+    const result = searchedSystem(forgetfulPaxosRegister(3, 3));
+    expect(result).toMatchObject({ verdict: 'exhausted', states: 280_499 });
   });
 });
 

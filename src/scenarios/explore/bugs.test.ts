@@ -207,7 +207,7 @@ describe.each(Object.entries(HUNTS))('the %s', (_name, { protocol, rules, hunts 
     expect(Object.keys(hunts).sort()).toEqual(unsafe.map(({ id }) => id).sort());
   });
 
-  test.each(unsafe.map(({ id }) => id))('%s is found out', (id) => {
+  test.each(unsafe.map(({ id }) => id))('%s is found out', { tags: ['slow'] }, (id) => {
     const finding = findingOf(request(protocol, id, hunts[id] as Hunt), WALKS);
     expect(finding.verdict).toBe('violation');
     expect(finding.asIfRight ?? false).toBe(HARM_IS_DONE.includes(`${protocol} ${id}`));
@@ -224,7 +224,7 @@ describe('the right rules survive', () => {
   );
   const different = [...new Map(searches.map((search) => [search[0], search])).values()];
 
-  test.each(different)('%s', (_name, protocol, rule, searched) => {
+  test.each(different)('%s', { tags: ['slow'] }, (_name, protocol, rule, searched) => {
     const { bounds, ...asked } = request(protocol, rule, searched, []);
     const finding = findingOf({ ...asked, bounds: { ...bounds, states: 8_000 } }, FEW_WALKS);
     expect(finding.violated).toBeUndefined();
@@ -244,7 +244,7 @@ describe('the right rules survive', () => {
     expect(found).toEqual([undefined, 'SD-agreement']);
   });
 
-  test('also where more may go wrong at once, and many states are looked at', () => {
+  test('also where more may go wrong at once, and many states are looked at', { tags: ['slow'] }, () => {
     const faults = { timeouts: 3, crashes: 1, duplications: 1, losses: 1 };
     const asked = [
       request('basic', 'keep-own-value', hunt('proposers', { ...faults, dones: 1 }), []),

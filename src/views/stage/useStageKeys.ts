@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { type OnStage, pressOnStage } from '../../store/commands/ofStage';
 import { isPointed, watchPointer } from '../common/pointedFocus';
 import { useWholeSession } from '../common/useSession';
@@ -10,7 +10,8 @@ const ELSEWHERE = 'dialog, [role="dialog"], [role="menu"], input, textarea, sele
 export function useStageKeys(stage: OnStage): void {
   const session = useWholeSession();
   useEffect(watchPointer, []);
-  useEffect(() => {
+  // Before the first paint, so that no key is lost once the stage is visible.
+  useLayoutEffect(() => {
     /** The space bar is down, and was the stage's. */
     let isTaken = false;
     function onKeyDown(event: KeyboardEvent): void {

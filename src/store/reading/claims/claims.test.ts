@@ -132,7 +132,16 @@ function stories() {
     });
 }
 
-test('every sentence is true, and every phrase was said', () => {
+// Whether every phrase was said can only be judged together with the random runs, so the stories are judged there again.
+test('every sentence in the stories and the rare cases is true', () => {
+  const judge = new SentenceJudge();
+  for (const scenario of [...stories(), ...RARE])
+    for (const told of storyOf(scenario)) judge.judge(told);
+  expect(judge.falsehoods).toEqual([]);
+  expect(judge.sentences).toBeGreaterThan(1_000);
+});
+
+test('every sentence is true, and every phrase was said', { tags: ['slow'] }, () => {
   const judge = new SentenceJudge();
   for (const scenario of [...stories(), ...RARE])
     for (const told of storyOf(scenario)) judge.judge(told);

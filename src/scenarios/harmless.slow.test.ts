@@ -72,9 +72,9 @@ function inRuns(cluster: object): number {
   return steps;
 }
 
-const EDITIONS = { basic: [1, 2], multi: [1] } as const;
+const EDITIONS = { basic: [1, 2], multi: [1, 2, 3], pmmc: [1, 3] } as const;
 
-const HARMLESS = (['basic', 'multi'] as const).flatMap((protocol) =>
+const HARMLESS = (['basic', 'multi', 'pmmc'] as const).flatMap((protocol) =>
   wrongRulesOf({ protocol, clerks: 1 }).flatMap(({ id, breaks }) =>
     breaks === null ? EDITIONS[protocol].map((edition) => [protocol, id, edition] as const) : [],
   ),
@@ -83,7 +83,7 @@ const HARMLESS = (['basic', 'multi'] as const).flatMap((protocol) =>
 describe('breaks nothing:', () => {
   test.each(HARMLESS)('%s %s, edition %i', (protocol, id, edition) => {
     const isOfService = !wrongRulesOf({ protocol, clerks: 0 }).some((rule) => rule.id === id);
-    const clerks = protocol === 'multi' || isOfService ? 2 : 0;
+    const clerks = protocol !== 'basic' || isOfService ? 2 : 0;
     expect(inRuns({ protocol, clerks, edition, broken: [id] })).toBeGreaterThan(RUNS * 30);
   });
 });
