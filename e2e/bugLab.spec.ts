@@ -67,7 +67,9 @@ test('the lab is filtered, tells what breaks, and plays the story', async ({ pag
   await expect(lab.badge).toContainText(LATE);
 });
 
-test('the badge is seen on a phone, whatever is open, and leads to the lab @slow', async ({ page }) => {
+test('the badge is seen on a phone, whatever is open, and leads to the lab @slow', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new Lab(page);
   await lab.scope.openPaused('bugs/late-rejections');

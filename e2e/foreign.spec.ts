@@ -114,7 +114,9 @@ test('what only a whole log can show is a doubt, until a person says that it is 
   await expect(verdict.getByRole('alert')).toContainText('nobody of the 2 it needs');
 });
 
-test('the logs of three servers are one run, and a person can say who votes @slow', async ({ page }) => {
+test('the logs of three servers are one run, and a person can say who votes @slow', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const lines = (await readFile('public/foreign/right.jsonl', 'utf8')).split('\n');
@@ -130,7 +132,9 @@ test('the logs of three servers are one run, and a person can say who votes @slo
   await expect(page.getByText('2 acceptors of 3 peers', { exact: true })).toBeVisible();
 });
 
-test('opened from the stage, a trace has its legend and follows a clicker @slow', async ({ page }) => {
+test('opened from the stage, a trace has its legend and follows a clicker @slow', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await page.goto('/');
   await page.getByRole('button', { name: 'Start here' }).click();
@@ -146,7 +150,9 @@ test('opened from the stage, a trace has its legend and follows a clicker @slow'
   }
 });
 
-test('on a phone, the verdict is in sight and tells long commands apart @slow', async ({ page }) => {
+test('on a phone, the verdict is in sight and tells long commands apart @slow', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await page.setViewportSize({ width: 390, height: 500 });

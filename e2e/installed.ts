@@ -30,7 +30,9 @@ export class Installed {
     mkdirSync(user);
     writeFileSync(join(user, 'package.json'), '{}\n');
     const source =
-      origin === 'a git address' ? `git+${pathToFileURL(repository)}` : await pack(repository, place);
+      origin === 'a git address'
+        ? `git+${pathToFileURL(repository)}`
+        : await pack(repository, place);
     await npm(['install', source], user);
     return new Installed(user);
   }
@@ -38,9 +40,13 @@ export class Installed {
   /** Runs the command to its end. */
   paxoscope(args: readonly string[], env: Record<string, string> = {}): Promise<Ended> {
     return new Promise((resolve) => {
-      const child = execFile(...this.#command(args), this.#options(env), (_error, output, errors) => {
-        resolve({ status: child.exitCode, output, errors });
-      });
+      const child = execFile(
+        ...this.#command(args),
+        this.#options(env),
+        (_error, output, errors) => {
+          resolve({ status: child.exitCode, output, errors });
+        },
+      );
     });
   }
 

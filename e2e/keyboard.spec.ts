@@ -189,7 +189,9 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
     await expect(leader).toBeVisible();
   });
 
-  test('a button that was clicked: Space plays, and does not press it again @slow', async ({ page }) => {
+  test('a button that was clicked: Space plays, and does not press it again @slow', async ({
+    page,
+  }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     await scope.step();
@@ -198,7 +200,9 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
   });
 });
 
-test('the keys beside the words of the Inspector work where they are shown @slow', async ({ page }) => {
+test('the keys beside the words of the Inspector work where they are shown @slow', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const kill = scope.region('Inspector').getByRole('button', { name: 'Kill' });

@@ -187,7 +187,9 @@ test('two lectures in one browser do not mix, nor does a copy of a tab @slow', a
 test.describe('a covered stage', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('shows what the speaker window asks for, without a frame to move in @slow', async ({ page }) => {
+  test('shows what the speaker window asks for, without a frame to move in @slow', async ({
+    page,
+  }) => {
     await openStory(page);
     const speaker = await openSpeaker(page);
     await page.evaluate(() => {
@@ -263,7 +265,9 @@ test('axe finds nothing in the overview, where it is arranged, or in the speaker
   expect(await faults(page)).toEqual([]);
 });
 
-test('a hand-out has each beat with its picture, and the answers at the end @slow', async ({ page }) => {
+test('a hand-out has each beat with its picture, and the answers at the end @slow', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     window.print = () => {};
   });

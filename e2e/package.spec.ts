@@ -35,7 +35,9 @@ const OPENING = join(CHECKOUT, 'public/scenarios/opening.json');
 const TWO_PROPOSALS = join(CHECKOUT, 'public/scenarios/two-proposals.json');
 
 for (const origin of ['a packed file', 'a git address'] as const) {
-  test.describe(`installed from ${origin}`, { tag: origin === 'a git address' ? '@slow' : [] }, () => {
+  test.describe(`installed from ${origin}`, {
+    tag: origin === 'a git address' ? '@slow' : [],
+  }, () => {
     test.use({ origin });
 
     test('paxoscope serves the page and judges files', async ({ page, installed }) => {

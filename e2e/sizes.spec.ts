@@ -131,7 +131,9 @@ test('a sheet of paper shows the moment, held upright or not @slow', async ({ pa
   await expect(scope.button('Play')).toBeVisible();
 });
 
-test('the tab that is open can be told where the system chooses the colours @slow', async ({ page }) => {
+test('the tab that is open can be told where the system chooses the colours @slow', async ({
+  page,
+}) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await new Paxoscope(page).openPaused();
   const ground = (name: string) =>

@@ -194,7 +194,9 @@ test('stage and bench show the same moment, also after a reload', async ({ page 
 });
 
 for (const theme of ['light', 'dark'])
-  test(`axe finds nothing at a question, an answer and a detour: ${theme} @slow`, async ({ page }) => {
+  test(`axe finds nothing at a question, an answer and a detour: ${theme} @slow`, async ({
+    page,
+  }) => {
     test.slow();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const stage = new Stage(page);

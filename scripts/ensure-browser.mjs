@@ -20,7 +20,10 @@ const WAYS = [
   { way: 'the browser found last time', candidates: () => listOf(recordedBrowser()) },
   { way: "Playwright's own", candidates: () => [PLAYWRIGHT_CHROMIUM] },
   { way: 'a browser of this system', candidates: systemBrowsers },
-  { way: 'Playwright download', candidates: () => (downloadWithPlaywright() ? [PLAYWRIGHT_CHROMIUM] : []) },
+  {
+    way: 'Playwright download',
+    candidates: () => (downloadWithPlaywright() ? [PLAYWRIGHT_CHROMIUM] : []),
+  },
   { way: 'apt', candidates: async () => ((await installWithApt()) ? systemBrowsers() : []) },
 ];
 

@@ -9,7 +9,13 @@ async function install(machine, succeeds = (_line, _earlier) => true) {
     commands.push(line);
     return succeeded;
   };
-  const installed = await installWithApt({ hasApt: true, isRoot: false, ask: null, run, ...machine });
+  const installed = await installWithApt({
+    hasApt: true,
+    isRoot: false,
+    ask: null,
+    run,
+    ...machine,
+  });
   return { installed, commands };
 }
 

@@ -54,7 +54,10 @@ export function vitestTally(reportFile, succeeded, slow) {
     );
     const otherTier = report.testResults
       .flatMap((/** @type {any} */ file) => file.assertionResults)
-      .filter((/** @type {any} */ test) => test.status === 'skipped' && slow !== undefined && test.tags.includes('slow') !== slow);
+      .filter(
+        (/** @type {any} */ test) =>
+          test.status === 'skipped' && slow !== undefined && test.tags.includes('slow') !== slow,
+      );
     return tally({
       passed: report.numPassedTests,
       failed: report.numFailedTests + brokenFiles.length,

@@ -42,7 +42,9 @@ test('a test that passed only on retry is named, and neither passed nor failed',
   const spec = (title, status) => ({ title, file: 'a.spec.ts', line: 7, tests: [{ status }] });
   const report = reportFile({
     stats: { expected: 1, unexpected: 0, skipped: 0, flaky: 1 },
-    suites: [{ specs: [spec('steady', 'expected')], suites: [{ specs: [spec('shaky', 'flaky')] }] }],
+    suites: [
+      { specs: [spec('steady', 'expected')], suites: [{ specs: [spec('shaky', 'flaky')] }] },
+    ],
   });
   expect(formatTally(playwrightTally(report, true)).split('\n')).toEqual([
     expect.stringMatching(/^FLAKY .*a\.spec\.ts:7 shaky$/),

@@ -44,11 +44,16 @@ describe.each(files)('%s', (name) => {
   // The runs of half a minute are soak tests even with one seed.
   const fast = seeds <= 2 ? 0 : undefined;
 
-  testSeeds('passes', seeds, (i) => {
+  testSeeds(
+    'passes',
+    seeds,
+    (i) => {
       const end = play(name, cluster.seed + i);
       expect(end.violations).toEqual([]);
       if (name !== 'd05-minority.json') expect(agreedOn(end)).toBeGreaterThan(0);
-  }, fast);
+    },
+    fast,
+  );
 
   test('ends with its own verdict', () => {
     expect(script.at(-1)).toMatchObject({

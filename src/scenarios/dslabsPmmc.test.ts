@@ -34,16 +34,21 @@ describe.each(Object.entries(SEEDS))('%s under PMMC', (name, seeds) => {
   const { cluster, ...story } = load(name);
   // The long runs are soak tests even with one seed.
   const fast = seeds <= 2 ? 0 : undefined;
-  testSeeds('passes', seeds, (i) => {
-    let end: Moment | null = null;
-    const seeded = { ...cluster, protocol: 'pmmc', seed: cluster.seed + i } as const;
-    const verdict = runToVerdict({ ...story, cluster: seeded }, (moment) => {
-      end = moment;
-    });
-    expect(verdict).toMatchObject({ verdict: 'pass' });
-    const { world, violations } = end as unknown as Moment;
-    expect(violations).toEqual([]);
-    const performed = world.nodes.map(({ state }) => (state ? (executedIn(state) ?? 0) : 0));
-    if (name !== 'd05-minority.json') expect(Math.max(...performed)).toBeGreaterThan(0);
-  }, fast);
+  testSeeds(
+    'passes',
+    seeds,
+    (i) => {
+      let end: Moment | null = null;
+      const seeded = { ...cluster, protocol: 'pmmc', seed: cluster.seed + i } as const;
+      const verdict = runToVerdict({ ...story, cluster: seeded }, (moment) => {
+        end = moment;
+      });
+      expect(verdict).toMatchObject({ verdict: 'pass' });
+      const { world, violations } = end as unknown as Moment;
+      expect(violations).toEqual([]);
+      const performed = world.nodes.map(({ state }) => (state ? (executedIn(state) ?? 0) : 0));
+      if (name !== 'd05-minority.json') expect(Math.max(...performed)).toBeGreaterThan(0);
+    },
+    fast,
+  );
 });

@@ -98,12 +98,12 @@ describe.each(files)('%s', (name) => {
   const seeds = SEEDS[name] as number;
 
   testSeeds('passes, and what its clerks saw has one order', seeds, (i) => {
-      const end = play(name, cluster.seed + i);
-      const { calls } = end.facts;
-      expect(end.violations).toEqual([]);
-      expect(calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
-      expect(checkHistory(historyOf(calls)).verdict).toBe('linearizable');
-      MEANT[name]?.(end);
+    const end = play(name, cluster.seed + i);
+    const { calls } = end.facts;
+    expect(end.violations).toEqual([]);
+    expect(calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
+    expect(checkHistory(historyOf(calls)).verdict).toBe('linearizable');
+    MEANT[name]?.(end);
   });
 });
 

@@ -51,13 +51,13 @@ describe.each(files)('%s', (name) => {
   const scenario = load(name);
 
   testSeeds('passes, and nobody ever disagrees', SEEDS, (i) => {
- const seed = scenario.cluster.seed + i;
-      const watch = createWatch(1000);
-      const verdict = runToVerdict(
-        { ...scenario, cluster: { ...scenario.cluster, seed } },
-        watch.see,
-      );
-      expect({ seed, ...verdict }).toMatchObject({ verdict: 'pass' });
-      expect(watch.decisions()).toBeGreaterThan(0);
+    const seed = scenario.cluster.seed + i;
+    const watch = createWatch(1000);
+    const verdict = runToVerdict(
+      { ...scenario, cluster: { ...scenario.cluster, seed } },
+      watch.see,
+    );
+    expect({ seed, ...verdict }).toMatchObject({ verdict: 'pass' });
+    expect(watch.decisions()).toBeGreaterThan(0);
   });
 });

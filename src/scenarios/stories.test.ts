@@ -55,9 +55,9 @@ describe.each(STORIES)('%s/%s', (_folder, name, { load, play }) => {
   const { cluster, script, playback } = load(name);
 
   testSeeds('passes', SEEDS, (i) => {
-      const broken = idsOf(play(name, cluster.seed + i));
-      expect(broken).toEqual(expect.arrayContaining([...(BROKEN[name] ?? [])]));
-      if (!BROKEN[name]) expect(broken).toEqual([]);
+    const broken = idsOf(play(name, cluster.seed + i));
+    expect(broken).toEqual(expect.arrayContaining([...(BROKEN[name] ?? [])]));
+    if (!BROKEN[name]) expect(broken).toEqual([]);
   });
 
   test('is told beat by beat, or is to be played with', () => {

@@ -57,8 +57,14 @@ describe('abstract Paxos with a growing set of messages', () => {
   });
 
   test.each<[size: Size, expected: number[]]>([
-    [[3, 3, 1], [68_921, 497_494, 25]],
-    [[3, 3, 2], [185_369, 1_361_380, 25]],
+    [
+      [3, 3, 1],
+      [68_921, 497_494, 25],
+    ],
+    [
+      [3, 3, 2],
+      [185_369, 1_361_380, 25],
+    ],
   ])('acceptors, ballots, values %j', { tags: ['slow'] }, (size, expected) => {
     expectExhausted(searchedModel(sized(size)), expected);
   });

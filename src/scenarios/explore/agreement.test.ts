@@ -68,14 +68,7 @@ describe.each(Object.entries(CASES))('%s', (_name, { request, limits, states }) 
   });
 });
 
-test('a small PMMC is exhausted from its very beginning', () => {
-  const request = requestOf(STARTS.pmmc, SMALL_PMMC, { bounds: { rounds: 0 } });
-  const limits = { timeouts: 0, calls: 0 };
-  const { states, isComplete } = searchedSystem(unwatched(clusterSystem(request)), { limits });
-  expect([states, isComplete]).toEqual([234_092, true]);
-});
-
-test('all of that small PMMC is safe', () => {
+test('a small PMMC is exhausted from its very beginning, and is safe', { tags: ['slow'] }, () => {
   const request = requestOf(STARTS.pmmc, SMALL_PMMC, { bounds: { rounds: 0 } });
   const searched = searchedSystem(clusterSystem(request), { limits: { timeouts: 0, calls: 0 } });
   expect(searched).toMatchObject({ states: 301_640, isComplete: true, property: null });

@@ -244,7 +244,9 @@ describe('the right rules survive', () => {
     expect(found).toEqual([undefined, 'SD-agreement']);
   });
 
-  test('also where more may go wrong at once, and many states are looked at', { tags: ['slow'] }, () => {
+  test('also where more may go wrong at once, and many states are looked at', {
+    tags: ['slow'],
+  }, () => {
     const faults = { timeouts: 3, crashes: 1, duplications: 1, losses: 1 };
     const asked = [
       request('basic', 'keep-own-value', hunt('proposers', { ...faults, dones: 1 }), []),

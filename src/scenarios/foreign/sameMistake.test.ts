@@ -20,16 +20,24 @@ function foundInTrace(played: Scenario): readonly string[] {
 
 /** What the simulator finds, which also sees the servers' state. */
 function foundInSimulator(played: Scenario): readonly string[] {
-  return recordRun(played).steps.at(-1)?.after.violations.map(({ property }) => property) ?? [];
+  return (
+    recordRun(played)
+      .steps.at(-1)
+      ?.after.violations.map(({ property }) => property) ?? []
+  );
 }
 
 const linksOf = (protocol) =>
-  FOREIGN_PROPERTIES.flatMap(({ id }) => sameMistakes(protocol, id).map(({ story }) => [id, story]));
+  FOREIGN_PROPERTIES.flatMap(({ id }) =>
+    sameMistakes(protocol, id).map(({ story }) => [id, story]),
+  );
 
 const isAmnesia = ([id, story]) => id === 'SD-promise-monotone' && story === 'bugs/amnesia-np';
 
 test.each(['basic', 'multi'] as const)('%s: every property links to a story', (protocol) => {
-  expect(FOREIGN_PROPERTIES.filter(({ id }) => sameMistakes(protocol, id).length === 0)).toEqual([]);
+  expect(FOREIGN_PROPERTIES.filter(({ id }) => sameMistakes(protocol, id).length === 0)).toEqual(
+    [],
+  );
 });
 
 test.each([...linksOf('basic'), ...linksOf('multi')].filter((link) => !isAmnesia(link)))(
@@ -40,7 +48,11 @@ test.each([...linksOf('basic'), ...linksOf('multi')].filter((link) => !isAmnesia
 );
 
 /** The simulator's names for these properties in protocols with a leader. */
-const WITH_LEADER = { 'SD-accept-guard': 'MP-accept-guard', 'SD-quorum-distinct': 'MP-quorum', 'SD-P2c': 'MP-merge' };
+const WITH_LEADER = {
+  'SD-accept-guard': 'MP-accept-guard',
+  'SD-quorum-distinct': 'MP-quorum',
+  'SD-P2c': 'MP-safe-command',
+};
 
 // The test kit cannot write traces of PMMC.
 test.each(linksOf('pmmc'))('%s is violated in %s', (id, story) => {
