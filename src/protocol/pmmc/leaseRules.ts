@@ -123,8 +123,9 @@ export function askLater(least: number, most: number): Effect<Letter> {
   return { type: 'setTimer', name: LEASE, after: [least, most] };
 }
 
-export function isTooLate(tenant: TenantContext, { granted, attempt }: GrantEvent): boolean {
-  return tenant.term !== undefined && granted && hasExpired(tenant, attempt);
+/** A late refusal shows the length of a round trip as well as a late grant does. */
+export function isTooLate(tenant: TenantContext, { attempt }: GrantEvent): boolean {
+  return tenant.term !== undefined && hasExpired(tenant, attempt);
 }
 
 export function reportTooShort(tenant: TenantContext, { from }: GrantEvent): Asked {

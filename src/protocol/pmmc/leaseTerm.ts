@@ -16,7 +16,7 @@ export interface Term {
   readonly lastRound: number;
   /** The first round that it began while holding the lease. */
   readonly heldFrom: number;
-  /** A grant has arrived after its lease ended, and it has not held the lease since. */
+  /** An answer has arrived after its lease ended, and it has not held the lease since. */
   readonly isTooShort: boolean;
 }
 

@@ -119,7 +119,7 @@ export const PMMC_PSEUDOCODE: readonly PseudoGroup[] = [
       line(0, 'replica: ask all acceptors', 'lease.ask', 'lease.count'),
       line(1, 'a majority grants it: I hold it', 'lease.hold', 'lease.prolong'),
       line(1, 'for its length since I asked', 'lease.hold', 'lease.prolong', 'lease.lapse'),
-      line(1, 'a grant after that: lease too short', 'lease.tooShort'),
+      line(1, 'an answer after that: lease too short', 'lease.tooShort'),
       line(1, 'new configuration: wait one lease', 'lease.move'),
       line(0, 'acceptor: if no other one holds it,', 'lease.grant', 'lease.refuse'),
       line(1, 'grant it for its length from now', 'lease.grant', 'lease.expire'),

@@ -357,7 +357,7 @@ export const PMMC_RULES: Readonly<Record<PmmcRuleId, RuleWording>> = {
   'lease.tooShort': {
     title: 'Lease too short',
     sentence: ({ from, length }, me) =>
-      say`${me}’s replica gets ${whose(from, me)} grant after the ${count(length)} ms lease has already ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
+      say`${me}’s replica gets ${whose(from, me)} answer only after the ${count(length)} ms lease that it asked for would have ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
   },
   'lease.grant': {
     title: 'Grant the lease',

@@ -6,6 +6,7 @@ const NOTHING_NEW: ReadonlySet<string> = new Set([
   'leader.beat',
   'learner.report',
   'leader.noteExecuted',
+  'replica.report',
 ]);
 
 const TIMERS: ReadonlySet<string> = new Set(['heartbeat', 'heartbeatCheck']);

@@ -28,6 +28,8 @@ export interface ReplicaRole {
   /** Who decides the slot in focus. */
   readonly acceptors: readonly Address[];
   readonly holdsLease: boolean | null;
+  /** Answers to its lease requests have come too late to count. */
+  readonly isLeaseTooShort: boolean;
 }
 
 interface LeaderRole {
@@ -90,6 +92,7 @@ function replicaOf({ replica, tenant }: RolesServer, slot: number): ReplicaRole 
     proposals: entriesOf(proposals ?? NONE),
     acceptors: configurationAt(configurations, slot).acceptors,
     holdsLease: tenant && tenant.value === 'holding',
+    isLeaseTooShort: tenant?.context.term?.isTooShort ?? false,
   };
 }
 

@@ -45,6 +45,7 @@ export function RolesPanel({
 
 function Replica({ replica, focus }: { replica: ReplicaRole; focus: number }) {
   const { slotIn, slotOut, window, requests, proposals, acceptors, holdsLease } = replica;
+  const notHeld = replica.isLeaseTooShort ? 'too short' : 'not held';
   return (
     <dl className="facts">
       <Fact name="slot_out">{slotOut}</Fact>
@@ -55,7 +56,7 @@ function Replica({ replica, focus }: { replica: ReplicaRole; focus: number }) {
       </Fact>
       <Fact name="proposals">{slideMap(proposals, focus, slideValue)}</Fact>
       <Fact name={`slot ${focus} is decided by`}>{acceptors.map(nameOf).join(', ')}</Fact>
-      {holdsLease !== null && <Fact name="lease">{holdsLease ? 'held' : 'not held'}</Fact>}
+      {holdsLease !== null && <Fact name="lease">{holdsLease ? 'held' : notHeld}</Fact>}
     </dl>
   );
 }

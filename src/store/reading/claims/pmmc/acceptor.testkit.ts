@@ -181,9 +181,8 @@ export const ACCEPTOR_CLAIMS: ClaimsOf<'acceptor' | 'lease'> = {
   'lease.tooShort': [
     [['{me}’s replica gets ', (seen) => seen.received?.kind === 'grant']],
     whose(
-      'grant after the {ms} ms lease has already ended. ',
-      (seen, who, { ms }) =>
-        hears(seen, who, 'grant', { granted: true }) && now(seen).pace?.lease === ms,
+      'answer only after the {ms} ms lease that it asked for would have ended. ',
+      (seen, who, { ms }) => hears(seen, who, 'grant') && now(seen).pace?.lease === ms,
     ),
     [
       [
