@@ -45,7 +45,6 @@ const CLUSTERS = [
   { protocol: 'basic', edition: 2, announce: 'until-answered', tellDone: 'all' },
   { protocol: 'multi', edition: 2 },
   { protocol: 'multi', edition: 2, preemption: 'pre-vote' },
-  { protocol: 'multi', edition: 3, preemption: 'pre-vote' },
 ];
 
 const PMMC_CLUSTERS = [
@@ -54,9 +53,14 @@ const PMMC_CLUSTERS = [
   { preemption: 'backoff', improvements: ['one-value', 'clearing'] },
   { preemption: 'wait', improvements: ['clearing'] },
   { preemption: 'wait', improvements: ['lease'] },
-  { edition: 3, window: 1, improvements: ['clearing'] },
-  { edition: 3, window: 1, improvements: ['lease'] },
 ].map((settings) => ({ protocol: 'pmmc', ...settings }));
+
+const EDITION_3_CLUSTERS = [['clearing'], ['lease']].map((improvements) => ({
+  protocol: 'pmmc',
+  edition: 3,
+  window: 1,
+  improvements,
+}));
 
 /** What the hand does at this moment, or null when there is nothing it could be done to. */
 function actFor(moment: Moment, turn: Turn<Verb>): Act | null {
@@ -147,6 +151,8 @@ test('every sentence is true, and every phrase was said', { tags: ['slow'] }, ()
     for (const told of storyOf(scenario)) judge.judge(told);
   playRandomRuns(judge, 250, VERBS, CLUSTERS);
   playRandomRuns(judge, 200, PMMC_VERBS, PMMC_CLUSTERS);
+  playRandomRuns(judge, 50, PMMC_VERBS, EDITION_3_CLUSTERS);
+  playRandomRuns(judge, 15, VERBS, [{ protocol: 'multi', edition: 3, preemption: 'pre-vote' }]);
   expect(judge.falsehoods).toEqual([]);
   expect(judge.unsaid).toEqual([]);
   expect(judge.sentences).toBeGreaterThan(90_000);

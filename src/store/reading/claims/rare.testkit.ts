@@ -190,6 +190,15 @@ const adopted = (leader: string, by: readonly string[]) =>
   by.flatMap((acceptor) => [from(leader, 'p1a', acceptor), from(acceptor, 'p1b', leader)]);
 
 const OF_PMMC = [
+  // Even the answer of its own acceptor comes too late for the lease.
+  scenario([{ run: 600 }], {
+    protocol: 'pmmc',
+    edition: 3,
+    peers: 1,
+    toSelf: 'message',
+    improvements: ['lease'],
+    network: { delay: [120, 120] },
+  }),
   // S5 is asked for its vote before its promise; S3 accepts A and then B.
   scenario(
     [

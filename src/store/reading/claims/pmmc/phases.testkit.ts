@@ -92,11 +92,12 @@ export const PHASE_CLAIMS: ClaimsOf<'scout' | 'commander'> = {
         ),
       ),
   ),
-  'scout.late': says(
-    '{me} has no use for {from}’s P1B for {ballot}: no scout waits for it any more.',
-    (seen, { ballot, from }) =>
-      hears(seen, from, 'p1b', { ballot }) && isSame(before(seen).scouts, now(seen).scouts),
-  ),
+  'scout.late': [
+    [['{me} has no use for ', (seen) => isSame(before(seen).scouts, now(seen).scouts)]],
+    whose('P1B for {ballot}: no scout waits for it any more.', (seen, who, { ballot }) =>
+      hears(seen, who, 'p1b', { ballot }),
+    ),
+  ],
   'commander.begin': says(
     '{me}’s commander of slot {slot} asks {servers} to accept {value} at {ballot}.',
     (seen, { ballot, value, servers, slot }) =>
