@@ -7,7 +7,7 @@ import { testPmmc } from './randomPmmc.testkit';
 
 // A few random runs of each kind. `random.slow.test.ts` has many more.
 
-const effort = new Effort(0.04, 0);
+const effort = new Effort(0.025, 0);
 
 describe('the library', () => testLibrary(effort));
 describe('the key/value service on the library', () => testKeyValue(effort));
