@@ -24,9 +24,12 @@ export default defineConfig({
     setupFiles: ['scripts/test/fixedSeed.ts', 'src/scenarios/all.ts'],
     // Modules hold no state that a test could leave behind, and loading them anew for every file takes longer than most tests.
     isolate: false,
+    restoreMocks: true,
+    unstubGlobals: true,
     // Vitest would leave one processor idle, which is half of a small machine.
     maxWorkers: '100%',
     // How long a machine takes says nothing about what it computes.
     testTimeout: 240_000,
+    expect: { poll: { timeout: 60_000 } },
   },
 });

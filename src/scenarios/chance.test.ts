@@ -129,6 +129,7 @@ function errandsFor(peers: number): Record<Protocol, fc.Arbitrary<Errand[]>> {
 describe('chance is keyed, not consumed:', () => {
   test.each<Protocol>(['basic', 'multi'])(
     '%s: dropping one message changes nothing outside of its future',
+    { tags: ['slow'] },
     (protocol) => {
       let compared = 0;
       const cluster = fc.integer({ min: 2, max: 6 }).chain((peers) =>

@@ -41,8 +41,8 @@ describe.each(files)('%s', (name) => {
   const { cluster, script } = load(name);
   const seeds = SEEDS[name] ?? MOST_SEEDS;
 
-  // The runs of half a minute are soak tests even with one seed.
-  const fast = seeds <= 2 ? 0 : undefined;
+  // The fast tier plays the long runs once already, to compare their hashes with the release.
+  const fast = seeds < MOST_SEEDS ? 0 : 1;
 
   testSeeds(
     'passes',

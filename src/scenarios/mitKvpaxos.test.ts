@@ -97,14 +97,22 @@ describe.each(files)('%s', (name) => {
   const { cluster } = load(name);
   const seeds = SEEDS[name] as number;
 
-  testSeeds('passes, and what its clerks saw has one order', seeds, (i) => {
-    const end = play(name, cluster.seed + i);
-    const { calls } = end.facts;
-    expect(end.violations).toEqual([]);
-    expect(calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
-    expect(checkHistory(historyOf(calls)).verdict).toBe('linearizable');
-    MEANT[name]?.(end);
-  });
+  // The fast tier plays each file once already, to compare its hash with the release.
+  const fast = 0;
+
+  testSeeds(
+    'passes, and what its clerks saw has one order',
+    seeds,
+    (i) => {
+      const end = play(name, cluster.seed + i);
+      const { calls } = end.facts;
+      expect(end.violations).toEqual([]);
+      expect(calls.filter(({ returnedAt }) => returnedAt === null)).toEqual([]);
+      expect(checkHistory(historyOf(calls)).verdict).toBe('linearizable');
+      MEANT[name]?.(end);
+    },
+    fast,
+  );
 });
 
 test('every file ends with its own verdict on the history', () => {

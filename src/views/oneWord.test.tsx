@@ -71,19 +71,23 @@ const RUNS = {
 };
 
 describe.each(OTHERS)('%s', (_, region) => {
-  test.each(['basic', 'multi'] as const)('changes its language at once: %s', async (protocol) => {
-    const cluster = { protocol, delivery: 'auto' };
-    const { session, page, act } = await show(region, cluster, RUNS[protocol]);
-    const missed: string[] = [];
-    for (let i = 0; i < 30; i++) {
-      await act(() => steps(session, 1));
-      await act(() => session.prefer({ words: 'dslabs' }));
-      missed.push(
-        ...found(spoken(page).replace(FILE_NAME, ''), /\bdecid|\bdecision|\bappl(?:y|ied|ies)\b/),
-      );
-      await act(() => session.prefer({ words: 'papers' }));
-      expect(found(spoken(page), /majority-accepted/)).toEqual([]);
-    }
-    expect([...new Set(missed)]).toEqual([]);
-  });
+  test.each(['basic', 'multi'] as const)(
+    'changes its language at once: %s',
+    { tags: ['slow'] },
+    async (protocol) => {
+      const cluster = { protocol, delivery: 'auto' };
+      const { session, page, act } = await show(region, cluster, RUNS[protocol]);
+      const missed: string[] = [];
+      for (let i = 0; i < 30; i++) {
+        await act(() => steps(session, 1));
+        await act(() => session.prefer({ words: 'dslabs' }));
+        missed.push(
+          ...found(spoken(page).replace(FILE_NAME, ''), /\bdecid|\bdecision|\bappl(?:y|ied|ies)\b/),
+        );
+        await act(() => session.prefer({ words: 'papers' }));
+        expect(found(spoken(page), /majority-accepted/)).toEqual([]);
+      }
+      expect([...new Set(missed)]).toEqual([]);
+    },
+  );
 });

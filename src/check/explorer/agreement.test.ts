@@ -86,7 +86,7 @@ function endOf<N, M, G>(
   return { world, broken };
 }
 
-describe('random systems', () => {
+describe('random systems', { tags: ['slow'] }, () => {
   test('have the same worlds and the same shortest violation for everybody', () => {
     const seen = { violated: 0, exhausted: 0, bounded: 0 };
     fc.assert(

@@ -116,7 +116,9 @@ function asToldBefore(history: readonly Operation[], last: Operation): Operation
 }
 
 describe('the checker and the definition', () => {
-  test(`agree on ${HISTORIES} small histories, with a true reason each time`, () => {
+  test(`agree on ${HISTORIES} small histories, with a true reason each time`, {
+    tags: ['slow'],
+  }, () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
     const faults: unknown[] = [];
     for (let seed = 0; seed < HISTORIES && faults.length < 3; seed++) {

@@ -38,7 +38,7 @@ beforeAll(() => {
   write('bad', history([...two, get('C2', 'x', '1', [4, 5])]));
   const appends = [append('C1', 'x', 'a', [0, 1], 'a'), append('C2', 'x', 'b', [2, 3], 'b')];
   write('told', history(appends));
-  // A walk over every edge of a graph once; see load.test.ts.
+  // A walk over every edge of a graph once; see load.slow.test.ts.
   const nodes = [...'abcdefg'];
   const edges = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => [from, to]));
   const walk = [...edges, ['a', 'b'], ['a', 'c']] as [string, string][];

@@ -75,7 +75,9 @@ const places = fc
   .map((all) => all.sort((a, b) => a - b));
 const log = fc.tuple(places, places, places);
 
-test('it breaks at the very return at which the whole history has no order any more, whatever the log says', () => {
+test('it breaks at the very return at which the whole history has no order any more, whatever the log says', {
+  tags: ['slow'],
+}, () => {
   let [broken, whole, cut] = [0, 0, 0];
   fc.assert(
     fc.property(fc.array(move, { minLength: 4, maxLength: 40 }), log, (moves, firstInstances) => {

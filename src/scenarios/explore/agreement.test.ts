@@ -57,7 +57,9 @@ const CASES = {
 describe.each(Object.entries(CASES))('%s', (_name, { request, limits, states }) => {
   const system = unwatched(clusterSystem(request));
 
-  test('the explorer, breadth first and depth first, and the plain reference count the same', () => {
+  test('the explorer, breadth first and depth first, and the plain reference count the same', {
+    tags: ['slow'],
+  }, () => {
     const breadth = searchedSystem(system, { limits });
     const depth = searchedSystem(system, { limits, order: 'depth' });
     const naive = naiveSearch(system, limits);
@@ -74,7 +76,9 @@ test('a small PMMC is exhausted from its very beginning, and is safe', { tags: [
   expect(searched).toMatchObject({ states: 301_640, isComplete: true, property: null });
 });
 
-describe('with the facts that no server sees, and every property judged', () => {
+describe('with the facts that no server sees, and every property judged', {
+  tags: ['slow'],
+}, () => {
   test.each([
     ['basic, one proposer', requestOf(STARTS.basic.slice(0, 1)), { timeouts: 0, calls: 0 }],
     ['multi', requestOf(STARTS.multi, { protocol: 'multi' }), { timeouts: 0, calls: 0 }],

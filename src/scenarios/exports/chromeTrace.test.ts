@@ -49,7 +49,9 @@ function objections(events: readonly TraceEvent[]): string[] {
   return found;
 }
 
-test('the trace of any run keeps the rules: slices nest, pairs are whole, arrows have ends', () => {
+test('the trace of any run keeps the rules: slices nest, pairs are whole, arrows have ends', {
+  tags: ['slow'],
+}, () => {
   let [slices, flows, away] = [0, 0, 0];
   fc.assert(
     fc.property(anyRun, (run) => {
@@ -96,7 +98,7 @@ describe('any text passes:', () => {
   });
 });
 
-test('wherever a run under hands is cut off, the rest keeps the rules', () => {
+test('wherever a run under hands is cut off, the rest keeps the rules', { tags: ['slow'] }, () => {
   let cut = 0;
   fc.assert(
     fc.property(anyRun, fc.integer({ min: 4_000, max: 30_000 }), (run, most) => {

@@ -134,7 +134,7 @@ describe('a trace of abstract Paxos', () => {
   });
 });
 
-describe('random walks of the model, judged:', () => {
+describe('random walks of the model, judged:', { tags: ['slow'] }, () => {
   test('the right algorithm breaks nothing', () => {
     let chosen = 0;
     for (let seed = 0; seed < 120; seed++) {

@@ -72,7 +72,9 @@ function expectReplays(run: Run, history: Tree, asked: readonly MomentId[]) {
 }
 
 describe('a run is its scenario and its deviations:', () => {
-  test('thousands of moments of trees of forks are what a replay from the start makes of them', () => {
+  test('thousands of moments of trees of forks are what a replay from the start makes of them', {
+    tags: ['slow'],
+  }, () => {
     const total = { positions: 0, forks: 0, deviations: 0 };
     const picks = fc.array(fc.nat({ max: 1_000_000 }), { minLength: 80, maxLength: 80 });
     fc.assert(

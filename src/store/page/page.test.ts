@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { CONTENDERS, type Compared } from '../session/comparison';
 import { readLink } from './link';
 import { pageAt } from './page.testkit';
@@ -164,7 +164,7 @@ describe('comparing', () => {
     session.playback.goToEnd();
     const told: Compared[] = [];
     session.scenarios.compare((compared) => told.push(compared));
-    await vi.waitFor(() => expect(told).toHaveLength(1));
+    await expect.poll(() => told).toHaveLength(1);
     expect(told.map(({ contender }) => contender.preemption)).toEqual(['retry']);
     expect(told[0]?.counters.phaseOneRuns).toBeGreaterThan(50);
     let count = 1;
@@ -179,7 +179,7 @@ describe('comparing', () => {
     session.playback.goToEnd();
     const told: Compared[] = [];
     const stop = session.scenarios.compare((compared) => told.push(compared));
-    await vi.waitFor(() => expect(told).toHaveLength(1));
+    await expect.poll(() => told).toHaveLength(1);
     stop();
     expect(frames(5)).toBe(false);
     expect(told).toHaveLength(1);
@@ -192,7 +192,7 @@ describe('comparing', () => {
     const before = state();
     const told: Compared[] = [];
     session.scenarios.compare((compared) => told.push(compared));
-    await vi.waitFor(() => expect(told).toHaveLength(1));
+    await expect.poll(() => told).toHaveLength(1);
     while (frames(1));
     expect(told).toHaveLength(CONTENDERS.length);
     for (const { until } of told) expect(until).toBe(before.moment.world.now);

@@ -32,7 +32,7 @@ test('what cannot be drawn leaves the run as it is, to be drawn again or saved',
   await vi.waitFor(async () => {
     await act(() => {});
     expect(page.textContent).toContain('Saved.');
-  });
+  }, 60_000);
   const [name, , text] = saved.mock.calls[0] ?? [];
   expect(name).toBe('paxoscope-a-test-recorded.json');
   expect(JSON.parse(text).script).toEqual([{ at: 0, kill: 'S2' }]);

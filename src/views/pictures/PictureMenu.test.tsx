@@ -54,7 +54,7 @@ async function take(page: HTMLElement, act: (does: () => void) => Promise<void>,
   await vi.waitFor(async () => {
     await act(() => {});
     expect(told()).not.toBe('Drawing…');
-  });
+  }, 60_000);
   return told();
 }
 

@@ -236,7 +236,7 @@ describe('a file of anybody is read or refused, and never thrown:', () => {
     if (!read.ok && pointer !== '/vars/0') expect(read.pointer).toBe(pointer);
   });
 
-  test('3 000 files with something wrong in them', () => {
+  test('3 000 files with something wrong in them', { tags: ['slow'] }, () => {
     const { text } = writeItf(startOf('apple'));
     const mutation = fc.tuple(
       fc.nat({ max: text.length }),
