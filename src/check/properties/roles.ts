@@ -203,7 +203,7 @@ const beginsToRead = (was: RolesServer | null, is: RolesServer): boolean =>
 const oneLease = perRoles(
   {
     id: 'PM-one-lease',
-    says: 'At most one replica that is up holds the lease. A lease of an ended configuration counts only while its holder can read locally.',
+    says: 'At most one replica that is up holds the lease; a lease of an ended configuration counts only while its holder can read locally.',
     scope: 'cluster',
   },
   {
