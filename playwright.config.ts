@@ -1,7 +1,7 @@
 import { defineConfig, devices } from '@playwright/test';
 import { launchOptions, recordedBrowser } from './scripts/browser/record.mjs';
 
-// The tests run against the built page, as it is served to people, security policy and all.
+// Tests run against the production build, including its Content-Security-Policy.
 const port = Number(process.env.E2E_PORT ?? 4317);
 const baseURL = `http://127.0.0.1:${port}/`;
 
@@ -9,18 +9,18 @@ export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results/e2e',
   fullyParallel: true,
-  // How long a machine takes says nothing about the page: nothing here measures time.
+  // Generous timeouts, since no test here measures speed.
   timeout: 120_000,
   expect: { timeout: 20_000 },
   forbidOnly: Boolean(process.env.CI),
-  // A test that needs its second chance is named at the end: it is to be repaired.
+  // Tests that pass only on retry are listed at the end and should be fixed.
   retries: 1,
   workers: 2,
   reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
   use: {
     baseURL,
     viewport: { width: 1280, height: 720 },
-    // Recording costs every test much of its time.
+    // Tracing slows every test considerably.
     trace: 'on-first-retry',
     launchOptions: launchOptions(recordedBrowser()),
   },

@@ -3,32 +3,33 @@ import { defineConfig } from 'vitest/config';
 import { contentSecurityPolicy } from './scripts/build/contentSecurityPolicy.mjs';
 
 export default defineConfig({
-  // Relative addresses: the built page works from any folder of any host.
+  // Relative URLs let the build work from any folder on any host.
   base: './',
   plugins: [react({ jsxImportSource: '#jsx' }), contentSecurityPolicy()],
   build: {
     outDir: 'dist',
-    // The policy allows fonts and workers from files only, never from data: addresses.
+    // The Content-Security-Policy forbids fonts and workers from data: URLs.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // What every visit needs comes as one file: it is packed better than twenty, and nothing waits for a second answer.
+    // Startup code goes into one chunk, which compresses better and avoids a second round trip.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } },
     },
   },
   worker: { format: 'es' },
   test: {
-    include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
+    include: ['src/**/*.test.{ts,tsx}', '{benchmarks,scripts}/**/*.test.ts'],
     tags: [{ name: 'slow', description: 'Runs in npm run test:slow instead of npm test.' }],
     environment: 'node',
-    setupFiles: ['scripts/test/fixedSeed.ts', 'src/scenarios/all.ts'],
-    // Modules hold no state that a test could leave behind, and loading them anew for every file takes longer than most tests.
+    setupFiles: ['scripts/test/fixedSeed.ts', 'src/scenario/preloadAll.ts'],
+    // Modules hold no state that could leak between tests, and reloading them for every file takes
+    // longer than most tests.
     isolate: false,
     restoreMocks: true,
     unstubGlobals: true,
-    // Vitest would leave one processor idle, which is half of a small machine.
+    // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: '100%',
-    // How long a machine takes says nothing about what it computes.
+    // Generous, since no test measures speed.
     testTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
   },

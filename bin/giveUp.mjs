@@ -2,7 +2,7 @@ const CONTROLS = /[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
 
 /**
  * Makes an argument safe to print: control, line-break and text-direction characters become `\uXXXX`.
- * The same as `src/scenarios/cli/escapeControls.ts`, which the installed package does not contain.
+ * The same as `src/cli/escapeControls.ts`, which the installed package does not contain.
  * @param {string} text
  */
 export function escapeControls(text) {

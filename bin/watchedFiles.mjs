@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { SECURITY_HEADERS } from './securityHeaders.mjs';
 
 /** The page reads no more of a trace, in all its files together. */
-const MOST_BYTES = 5 * 1024 * 1024;
+const MAX_BYTES = 5 * 1024 * 1024;
 const LOOK_EVERY_MS = 200;
 
 /**
@@ -40,7 +40,7 @@ export function beginningOf(paths, index) {
   return buffer(createReadStream(paths[index] ?? '', { end: shareOf(paths) - 1 }));
 }
 
-const shareOf = (/** @type {readonly string[]} */ { length }) => Math.floor(MOST_BYTES / length);
+const shareOf = (/** @type {readonly string[]} */ { length }) => Math.floor(MAX_BYTES / length);
 
 /**
  * Answers for files that grow: `/watch` tells of every change, and `/watch/0` is the first of them.

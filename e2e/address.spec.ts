@@ -46,10 +46,10 @@ test('a caption is marked once the run has moved past it', async ({ page }) => {
 test('a link entered in the same tab sets the view and the full-size panel', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.open();
-  await expect(scope.region('Cluster')).toBeVisible();
+  await expect(scope.panel('Cluster')).toBeVisible();
   await page.goto('./#view=stage&scenario=multi/kill-the-leader');
   await expect(slide(page, 1, 3)).toBeVisible();
   await page.goto('./#view=bench&full=timeline&scenario=multi/late-rejections');
-  await expect(scope.region('Timeline')).toBeVisible();
-  await expect(scope.region('Cluster')).toBeHidden();
+  await expect(scope.panel('Timeline')).toBeVisible();
+  await expect(scope.panel('Cluster')).toBeHidden();
 });

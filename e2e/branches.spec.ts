@@ -5,11 +5,11 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** The decision for instance 0 on its way to S1 arrives at this event of the opening. */
+/** The event in the opening scenario at which S1 receives the decision for instance 0. */
 const ARRIVES = 39;
 const DECISION = /^decided \S+, S5 to S1, instance 0/;
 
-/** The branches, by the words that they say. */
+/** Page object for the branch list. */
 class Branches {
   readonly page: Page;
   readonly scope: Paxoscope;
@@ -36,7 +36,7 @@ class Branches {
     await expect(this.list).toBeVisible();
   }
 
-  /** Drops the decision just before it arrives, which the run knows as arrived. */
+  /** Drops the decision just before the event in which it originally arrived. */
   async forkByDropping(): Promise<void> {
     await this.scope.openPaused();
     await this.scope.step(ARRIVES);
@@ -76,7 +76,7 @@ test('dropping in the past makes a branch, and both are listed, named and shown'
   await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: S1 is not told');
   await expect(list.getByRole('button', { name: 'Rename S1 is not told' })).toBeFocused();
 
-  // Escape gives up a name first, and the list only then.
+  // The first Escape cancels renaming; the second closes the list.
   await page.keyboard.press('Enter');
   await list.getByRole('textbox').fill('something else');
   await page.keyboard.press('Escape');
@@ -108,7 +108,7 @@ test('comparing marks the position that differs @slow', async ({ page }) => {
   await expect(comparison.getByRole('img', { name: / messages, / })).toHaveCount(2);
   expect(await branches.violations()).toEqual([]);
 
-  // At the fork nothing has happened yet that could differ.
+  // The branches cannot differ yet at the fork.
   await comparison.getByRole('slider').press('Home');
   await expect(comparison).toContainText('Nothing differs');
   await page.keyboard.press('Escape');
@@ -124,13 +124,13 @@ test('what if: a message of the past is dropped instead, and an event finds its 
   await scope.openPaused();
   await scope.step(ARRIVES);
   await scope.onTimeline(DECISION).click();
-  const inspector = scope.region('Inspector');
+  const inspector = scope.panel('Inspector');
   await expect(inspector.getByRole('heading', { name: 'What if' })).toBeVisible();
   await inspector.getByRole('button', { name: 'Drop it instead' }).click();
   await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: what if 1');
   await expect(scope.cell('S1, instance 0, accepted')).toBeVisible();
 
-  // Doing again what was done follows the branch that there is.
+  // Repeating an action follows the existing branch.
   await branches.open();
   await branches.list.getByRole('button', { name: 'Show main' }).click();
   await page.keyboard.press('Escape');

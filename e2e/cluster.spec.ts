@@ -3,7 +3,7 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('on opening something is happening, and an instance gets decided by itself', async ({
+test('the page opens on a running cluster, and an instance is decided without input', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -41,7 +41,7 @@ test('a prepare dropped with one click leaves a stub, and the proposer tries aga
   await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
 });
 
-test('an act is undone with one key, and the message is under way again', async ({ page }) => {
+test('one key undoes an action, and the message is in flight again', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step();
@@ -71,13 +71,13 @@ test('with a majority dead nothing is decided, until one comes back', async ({ p
   for (const name of ['S2', 'S3', 'S4']) await scope.server(`${name}, up`).click();
   await scope.toEnd();
   await scope.firstInstances();
-  await expect(scope.region('Log').getByRole('gridcell', { name: /decided/ })).toHaveCount(0);
+  await expect(scope.panel('Log').getByRole('gridcell', { name: /decided/ })).toHaveCount(0);
   await scope.server('S3, crashed').click();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('5');
   await scope.button('Play').click();
   await expect(
     scope
-      .region('Log')
+      .panel('Log')
       .getByRole('gridcell', { name: /decided/ })
       .first(),
   ).toBeVisible();
@@ -128,7 +128,7 @@ test('a partition is made from the menu, seen, and healed', async ({ page }) => 
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope
-    .region('Cluster')
+    .panel('Cluster')
     .getByRole('button', { name: /Partition/ })
     .click();
   const dialog = page.getByRole('dialog');
@@ -136,11 +136,11 @@ test('a partition is made from the menu, seen, and healed', async ({ page }) => 
     await dialog.getByRole('group', { name }).getByLabel('side B').check();
   await dialog.getByRole('button', { name: 'Partition' }).click();
   await expect(page.getByText('Partition: S1 S2 S3 | S4 S5.')).toBeVisible();
-  await scope.region('Cluster').getByRole('button', { name: /Heal/ }).click();
+  await scope.panel('Cluster').getByRole('button', { name: /Heal/ }).click();
   await expect(scope.narration).toContainText('The network is whole again');
 });
 
-test('a bad scenario is refused with its place and reason, and nothing on screen is lost', async ({
+test('an invalid scenario is rejected with its location and reason, and the current run is kept', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

@@ -6,9 +6,9 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const STORY = 'multi/stable-leader';
+const LESSON = 'multi/stable-leader';
 
-/** The counters and the comparison, by the words that they say. */
+/** Page object for the counters and the protocol comparison. */
 class Costs {
   readonly page: Page;
   readonly scope: Paxoscope;
@@ -31,7 +31,7 @@ class Costs {
     await expect(this.kinds).toBeVisible();
   }
 
-  /** What the counters say, number by number. */
+  /** The text of each counter. */
   async said(): Promise<string[]> {
     return this.counters.locator('.visually-hidden').allTextContents();
   }
@@ -48,7 +48,7 @@ class Costs {
     return this.page.getByRole('region', { name: 'Comparison' }).getByRole('table');
   }
 
-  /** The texts of a row, once all rows are there. */
+  /** A row's cell texts, once all rows have loaded. */
   async row(name: string): Promise<string[]> {
     await expect(this.page.getByText('The comparison is complete.')).toBeAttached();
     return this.table.getByRole('row').filter({ hasText: name }).locator('td').allTextContents();
@@ -63,18 +63,18 @@ const WAYS = [
   'PMMC',
 ];
 
-/** What the script itself expects to have been sent, kind by kind, where it stands with its fifth beat. */
+/** The message counts by kind that the script expects at its fifth slide. */
 function expectedByScript(): readonly (readonly [kind: string, count: number])[] {
-  const file = JSON.parse(readFileSync(`public/scenarios/${STORY}.json`, 'utf8'));
+  const file = JSON.parse(readFileSync(`public/scenarios/${LESSON}.json`, 'utf8'));
   const conditions = file.script.flatMap((step: { expect?: { all?: unknown[] } }) => {
     return step.expect?.all ?? [];
   }) as { sent?: { kind: string; is: number } }[];
   return conditions.flatMap(({ sent }) => (sent ? [[sent.kind, sent.is] as const] : []));
 }
 
-test('the counters say what the script’s own expectation says', async ({ page }) => {
+test('the counters match the script’s own expectation', async ({ page }) => {
   const costs = new Costs(page);
-  await costs.scope.openPaused(STORY);
+  await costs.scope.openPaused(LESSON);
   expect(await costs.said()).toEqual([
     'messages between servers: 0',
     'messages per decided command: –',
@@ -82,13 +82,13 @@ test('the counters say what the script’s own expectation says', async ({ page 
     'the last takeover lasted: none so far',
   ]);
   await costs.openKinds();
-  const beats = page.getByRole('group', { name: 'Beats' });
-  for (let beat = 2; beat <= 5; beat++) {
+  const slides = page.getByRole('group', { name: 'Beats' });
+  for (let slide = 2; slide <= 5; slide++) {
     await costs.scope.button('Next beat').click();
-    await expect(beats).toContainText(`Beat ${beat} of`);
+    await expect(slides).toContainText(`Beat ${slide} of`);
   }
 
-  // They stay open while one steps.
+  // The counters stay open while stepping.
   const expected = expectedByScript();
   expect(expected.map(([kind]) => kind)).toEqual(['p1a', 'p2a', 'p2b']);
   for (const [kind, count] of [...expected, ['p1b', 2] as const])
@@ -105,7 +105,7 @@ test('the counters say what the script’s own expectation says', async ({ page 
 
 test('they follow the cursor and keep their places @slow', async ({ page }) => {
   const costs = new Costs(page);
-  await costs.scope.openPaused(STORY);
+  await costs.scope.openPaused(LESSON);
   const compare = costs.counters.getByRole('button', { name: 'Compare…' });
   const places = async () => [
     await compare.boundingBox(),
@@ -136,7 +136,7 @@ test('the same run in five ways: without a leader a command needs more messages 
   page,
 }) => {
   const costs = new Costs(page);
-  await costs.scope.openPaused(STORY);
+  await costs.scope.openPaused(LESSON);
   await costs.scope.toEnd();
   const said = await costs.said();
   await costs.compare();
@@ -150,7 +150,7 @@ test('the same run in five ways: without a leader a command needs more messages 
   const perCommand = (way: string) => Number(rows.get(way)?.[0]);
   expect(perCommand('One Paxos per instance')).toBeGreaterThan(1.5 * perCommand('Stable leader'));
 
-  // The run on screen is among them, with the very numbers that the counters say.
+  // The current run is one of the rows, with the same numbers as the counters.
   const present = costs.table.getByRole('row').filter({ hasText: 'this run' });
   await expect(present).toContainText('Stable leader');
   expect(said[0]).toBe(`messages between servers: ${rows.get('Stable leader')?.[1]}`);
@@ -165,7 +165,7 @@ test('the same run in five ways: without a leader a command needs more messages 
 
 test('another way runs here from its row @slow', async ({ page }) => {
   const costs = new Costs(page);
-  await costs.scope.openPaused(STORY);
+  await costs.scope.openPaused(LESSON);
   await costs.scope.toEnd();
   await costs.compare();
   await costs.row('Stable leader');
@@ -174,7 +174,7 @@ test('another way runs here from its row @slow', async ({ page }) => {
   await run('Leader without patience').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('combobox', { name: 'When preempted' })).toHaveValue('retry');
-  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(STORY);
+  await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(LESSON);
   expect(await costs.messages()).toBe(0);
 });
 
@@ -204,7 +204,7 @@ test('a link runs a scenario under another protocol, as the control does', async
 test('on a phone the counters and the comparison can be reached @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const costs = new Costs(page);
-  await costs.scope.openPaused(STORY);
+  await costs.scope.openPaused(LESSON);
   await costs.scope.toEnd();
   await costs.scope.button('More about the run').click();
   for (const figure of await costs.counters.locator('.figure').all())

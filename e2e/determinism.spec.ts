@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-/** The command line's verdict on a scenario that comes with the page. */
+/** The hash the CLI reports for a bundled scenario. */
 function hashInNode(id: string): string {
-  const cli = ['--import', 'tsx', 'src/scenarios/cli/scenario.ts'];
+  const cli = ['--import', 'tsx', 'src/cli/scenario.ts'];
   const line = execFileSync(process.execPath, [...cli, `public/scenarios/${id}.json`, '--json']);
   return (JSON.parse(line.toString()) as { hash: string }).hash;
 }

@@ -1,27 +1,27 @@
 import type { Page } from '@playwright/test';
-import { LATE, Lab } from './lab';
+import { BugLab, LATE_REJECTIONS_TITLE } from './bugLab';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Where the cursor stands and on which branch, and what is seen there. */
-async function standing(lab: Lab): Promise<string[]> {
+/** The cursor position, the current branch and what is displayed there. */
+async function standing(lab: BugLab): Promise<string[]> {
   const { scope } = lab;
   const branches = await lab.branches.evaluateAll((all) => all.map((one) => one.ariaLabel));
   const said = await scope.narration.textContent();
   return [String(branches), await scope.position.inputValue(), said ?? '', await scope.picture()];
 }
 
-test('late rejections: the counterexample opens as a branch, and its link on the same moment', async ({
+test('late rejections: the counterexample opens as a branch, and its link restores the same snapshot', async ({
   page,
   browser,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await lab.whereARejectionIsLate();
   await lab.open('Bugs');
-  await lab.rule(LATE).click();
-  await expect(lab.badge).toContainText(LATE);
+  await lab.rule(LATE_REJECTIONS_TITLE).click();
+  await expect(lab.badge).toContainText(LATE_REJECTIONS_TITLE);
   const start = await scope.position.inputValue();
 
   await lab.open('Explore');
@@ -52,18 +52,18 @@ test('late rejections: the counterexample opens as a branch, and its link on the
     reducedMotion: 'reduce',
     viewport: { width: 1280, height: 720 },
   });
-  const other = new Lab(await elsewhere.newPage());
+  const other = new BugLab(await elsewhere.newPage());
   await other.page.goto(address);
   await expect(other.scope.position).toHaveValue(position);
   await expect(other.scope.narration).toHaveText(sentence);
-  await expect(other.badge).toContainText(LATE);
+  await expect(other.badge).toContainText(LATE_REJECTIONS_TITLE);
   await elsewhere.close();
 });
 
-test('where nothing was sent yet nothing is proved, and one click leads to where the rule breaks', async ({
+test('nothing is proved before any message is sent, and one click leads to where the bug shows', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused('two-proposals');
   await lab.open('Bugs');
@@ -79,7 +79,7 @@ test('where nothing was sent yet nothing is proved, and one click leads to where
 test('a wrong rule that makes no difference is not proved safe: its story shows what it does @slow', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused();
   await lab.open('Bugs');
@@ -93,8 +93,10 @@ test('a wrong rule that makes no difference is not proved safe: its story shows 
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('bugs/keep-own-value');
 });
 
-/** A search that nobody waits for: five servers, from the beginning, without a bound on states or seconds. */
-async function searchForLong(page: Page, lab: Lab): Promise<void> {
+/**
+ * Starts a practically endless search: five servers from the start, with no state or time limit.
+ */
+async function searchForLong(page: Page, lab: BugLab): Promise<void> {
   await lab.open('Explore');
   await page.getByText('What may happen').click();
   await page.getByRole('textbox', { name: 'Timers that fire' }).fill('8');
@@ -108,7 +110,7 @@ async function searchForLong(page: Page, lab: Lab): Promise<void> {
 test('the worker dies in mid-search: it is said, nothing else is lost, and exploring works again @slow', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused('multi/late-rejections');
   await scope.step(4);
@@ -121,7 +123,7 @@ test('the worker dies in mid-search: it is said, nothing else is lost, and explo
   await expect(lab.verdict('Nothing else is lost')).toContainText('no longer answers');
   expect(await standing(lab)).toEqual(before);
 
-  // A new worker takes the place of the dead one, and hears when it is to stop.
+  // A new worker replaces the crashed one and responds to Stop.
   await scope.button('Explore').click();
   await expect(lab.verdict('The search ended early')).toHaveCount(0);
   await expect(page.locator('.explore-figures dd').first()).not.toHaveText('0');
@@ -133,7 +135,7 @@ test('the worker dies in mid-search: it is said, nothing else is lost, and explo
 test('a run in which … : a ready-made condition, one that is written, and one that makes no sense @slow', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused();
   await scope.step(3);
@@ -161,7 +163,7 @@ test('a run in which … : a ready-made condition, one that is written, and one 
 test('prove it: all that can happen in a small cluster, and what breaks it with a wrong rule @slow', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused();
   await lab.open('Explore');
@@ -189,7 +191,7 @@ test('prove it: all that can happen in a small cluster, and what breaks it with 
 test('a break that a story shows: the shortest way to it is looked for from its proof @slow', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused('bugs/no-promise-check');
   await scope.toEnd();
@@ -203,7 +205,7 @@ test('a break that a story shows: the shortest way to it is looked for from its 
 test('a run that is already broken is not called safe, and one click searches from before the break', async ({
   page,
 }) => {
-  const lab = new Lab(page);
+  const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused('bugs/same-ballots');
   await scope.toEnd();

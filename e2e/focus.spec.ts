@@ -4,7 +4,7 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test.describe('a control that was clicked gives the keys back', () => {
+test.describe('shortcuts still work after clicking a control', () => {
   async function spacePlaysAndArrowsStep(scope: Paxoscope): Promise<void> {
     const { page, position } = scope;
     await page.keyboard.press('Space');
@@ -84,11 +84,11 @@ test('whoever comes to a control by keyboard has its own keys there @slow', asyn
   await expect(scope.button('Play')).toBeVisible();
 });
 
-/** What opens something above the page, and what opens by it. */
+/** A control and the overlay it opens. */
 interface Opener {
   readonly scenario?: string;
   button(scope: Paxoscope): Locator;
-  /** From a menu that the button opens. */
+  /** An item of the menu that the button opens. */
   readonly item?: string;
   readonly opens?: 'menu' | 'dialog';
 }
@@ -101,12 +101,12 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   Share: { button: named('Share') },
   'Go to event': { button: named(/go to event$/) },
   Partition: { button: named('Partition…') },
-  Weather: { button: named('Weather…') },
-  Start: { button: (scope) => scope.region('Inspector').getByRole('button', { name: 'Start…' }) },
-  Done: { button: (scope) => scope.region('Inspector').getByRole('button', { name: 'Done…' }) },
+  NetworkConditions: { button: named('Weather…') },
+  Start: { button: (scope) => scope.panel('Inspector').getByRole('button', { name: 'Start…' }) },
+  Done: { button: (scope) => scope.panel('Inspector').getByRole('button', { name: 'Done…' }) },
   Propose: {
     scenario: 'multi/stable-leader',
-    button: (scope) => scope.region('Inspector').getByRole('button', { name: 'Propose…' }),
+    button: (scope) => scope.panel('Inspector').getByRole('button', { name: 'Propose…' }),
   },
   Workload: { scenario: 'life-of-an-append', button: named('Workload…') },
   Compare: { button: named('Compare…') },
@@ -116,7 +116,7 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'the messages by kind': { button: (scope) => scope.page.locator('.figure-button') },
 };
 
-test.describe('when it closes, the focus is back where it was', () => {
+test.describe('closing an overlay restores the focus', () => {
   const above = (page: Page, { opens = 'dialog' }: Opener) => page.getByRole(opens);
 
   for (const [name, opener] of Object.entries(OPENERS)) {
@@ -128,7 +128,7 @@ test.describe('when it closes, the focus is back where it was', () => {
         if (opener.item) await page.getByRole('menuitem', { name: opener.item }).press('Enter');
       };
 
-      // By keyboard, and then the button has its keys.
+      // Opened by keyboard: the button then handles its own keys.
       await button.focus();
       for (const key of ['Enter', 'Space']) {
         await page.keyboard.press(key);
@@ -141,7 +141,7 @@ test.describe('when it closes, the focus is back where it was', () => {
         await expect(button).toBeFocused();
       }
 
-      // By pointer, and then Space plays.
+      // Opened by pointer: Space then plays.
       await button.click();
       await choose();
       await expect(above(page, opener)).toBeVisible();
@@ -189,7 +189,9 @@ test.describe('when it closes, the focus is back where it was', () => {
     await expect(server).toBeVisible();
   });
 
-  test('nowhere, when a key opened it there: the page has its keys', async ({ page }) => {
+  test('a form opened by a shortcut with nothing focused: page shortcuts keep working', async ({
+    page,
+  }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     for (const key of ['?', 'g', 'p', 'w']) {
@@ -208,8 +210,8 @@ test('a region fills the page by its name, by key and by pointer, and goes back 
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  const name = scope.region('Log').getByRole('button', { name: 'Log', exact: true });
-  const others = scope.region('Cluster');
+  const name = scope.panel('Log').getByRole('button', { name: 'Log', exact: true });
+  const others = scope.panel('Cluster');
   await name.focus();
   await page.keyboard.press('Enter');
   await expect(others).toHaveCount(0);

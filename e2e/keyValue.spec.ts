@@ -4,25 +4,25 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** The Key/value region: rows of replicas, and a form to call by hand. */
+/** Page object for the Key/value panel: replica rows and the call form. */
 class KeyValue {
-  readonly region: Locator;
+  readonly panel: Locator;
 
   constructor(scope: Paxoscope) {
-    this.region = scope.region('Key/value');
+    this.panel = scope.panel('Key/value');
   }
 
   replica(name: string): Locator {
-    return this.region.getByRole('row', { name });
+    return this.panel.getByRole('row', { name });
   }
 
   async call(clerk: string, op: string, key: string, value: string, first: string): Promise<void> {
-    await this.region.getByLabel('Clerk', { exact: true }).selectOption(clerk);
-    await this.region.getByLabel('Operation').selectOption(op);
-    await this.region.getByLabel('Key', { exact: true }).fill(key);
-    if (op !== 'get') await this.region.getByLabel('Value', { exact: true }).fill(value);
-    await this.region.getByLabel('Asks').selectOption(first);
-    await this.region.getByRole('button', { name: 'Call' }).click();
+    await this.panel.getByLabel('Clerk', { exact: true }).selectOption(clerk);
+    await this.panel.getByLabel('Operation').selectOption(op);
+    await this.panel.getByLabel('Key', { exact: true }).fill(key);
+    if (op !== 'get') await this.panel.getByLabel('Value', { exact: true }).fill(value);
+    await this.panel.getByLabel('Asks').selectOption(first);
+    await this.panel.getByRole('button', { name: 'Call' }).click();
   }
 }
 
@@ -34,11 +34,11 @@ test('put, append and get through different servers', async ({ page }) => {
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
   await service.call('C1', 'put', 'm', 'one', 'S1 first');
   await scope.button('Play').click();
-  await expect(service.region.getByText('put(m, one) → done')).toBeVisible();
+  await expect(service.panel.getByText('put(m, one) → done')).toBeVisible();
   await service.call('C2', 'append', 'm', 'two', 'S2 first');
-  await expect(service.region.getByText('append(m, two) → done')).toBeVisible();
+  await expect(service.panel.getByText('append(m, two) → done')).toBeVisible();
   await service.call('C1', 'get', 'm', '', 'S3 first');
-  await expect(service.region.getByText('get(m) → onetwo')).toBeVisible();
+  await expect(service.panel.getByText('get(m) → onetwo')).toBeVisible();
 });
 
 test('a clerk whose reply is dropped by a click asks again, and the append happens once @slow', async ({
@@ -49,7 +49,7 @@ test('a clerk whose reply is dropped by a click asks again, and the append happe
   await scope.toEnd();
   const service = new KeyValue(scope);
   await service.call('C2', 'append', 'z', 'once', 'S1 first');
-  const reply = scope.region('Cluster').getByRole('button', { name: /^reply C2\.\d+, S1 to C2$/ });
+  const reply = scope.panel('Cluster').getByRole('button', { name: /^reply C2\.\d+, S1 to C2$/ });
   for (let i = 0; i < 120 && (await reply.count()) === 0; i++) await scope.step();
   await reply.click();
   await expect(reply).toHaveCount(0);
@@ -71,11 +71,11 @@ test('a server in a minority does not answer a get until it is healed @slow', as
   await page.keyboard.press('i');
   await service.call('C2', 'get', 'k', '', 'only S3');
   await scope.step(40);
-  await expect(service.region.getByText('get(k) → x')).toHaveCount(0);
-  await scope.region('Cluster').getByRole('button', { name: /Heal/ }).click();
+  await expect(service.panel.getByText('get(k) → x')).toHaveCount(0);
+  await scope.panel('Cluster').getByRole('button', { name: /Heal/ }).click();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
   await scope.button('Play').click();
-  await expect(service.region.getByText('get(k) → x')).toBeVisible();
+  await expect(service.panel.getByText('get(k) → x')).toBeVisible();
 });
 
 test('a hole appears, application visibly waits, the no-op fills it, the map moves on @slow', async ({

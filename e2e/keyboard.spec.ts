@@ -4,29 +4,29 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Presses Tab until the element has the focus, as somebody without a mouse does. */
-async function tabTo(page: Page, target: Locator, most = 150): Promise<void> {
-  for (let i = 0; i < most; i++) {
+/** Presses Tab until the element has the focus. */
+async function tabTo(page: Page, target: Locator, max = 150): Promise<void> {
+  for (let i = 0; i < max; i++) {
     if (await target.evaluate((element) => element === document.activeElement)) return;
     await page.keyboard.press('Tab');
   }
-  throw new Error(`not reached with ${most} tabs: ${target}`);
+  throw new Error(`not reached with ${max} tabs: ${target}`);
 }
 
 async function pressTimes(page: Page, key: string, times: number): Promise<void> {
   for (let i = 0; i < times; i++) await page.keyboard.press(key);
 }
 
-/** Presses → until the sentence in the header matches. */
-async function arrowUntil(scope: Paxoscope, sentence: RegExp, most = 120): Promise<void> {
-  for (let i = 0; i < most; i++) {
+/** Presses → until the narration matches. */
+async function arrowUntil(scope: Paxoscope, sentence: RegExp, max = 120): Promise<void> {
+  for (let i = 0; i < max; i++) {
     if (sentence.test((await scope.narration.textContent()) ?? '')) return;
     await scope.page.keyboard.press('ArrowRight');
   }
-  throw new Error(`no sentence like ${sentence} within ${most} events`);
+  throw new Error(`no sentence like ${sentence} within ${max} events`);
 }
 
-test('the keyboard alone: see an instance decided, step and step back to the same picture', async ({
+test('the keyboard alone: see an instance decided, then step and step back to the same diagram', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -88,7 +88,7 @@ test('the keyboard alone: a minority dead decides, a majority does not, undo bri
   await page.keyboard.press('End');
   await scope.arrived();
   await scope.firstInstances();
-  await expect(scope.region('Log').getByRole('gridcell', { name: /decided/ })).toHaveCount(0);
+  await expect(scope.panel('Log').getByRole('gridcell', { name: /decided/ })).toHaveCount(0);
 });
 
 test('the keyboard alone: Start and Done by hand, cells forgotten and Min advanced @slow', async ({
@@ -132,15 +132,15 @@ test('the keyboard alone: partition from the form, and heal @slow', async ({ pag
   await expect(page.getByText('Healed the network.')).toBeVisible();
 });
 
-test.describe('after a click, where nobody sees a focus, a key does nothing to what was clicked', () => {
+test.describe('after a click, keys do not act on the invisibly focused element', () => {
   const playing = (scope: Paxoscope) => scope.button('Pause');
 
-  test('a message that was dropped: Space plays, and drops no other', async ({ page }) => {
+  test('after dropping a message, Space plays and drops no other', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused('two-proposals');
     await scope.step(2);
     await scope.message('prepare 1.S1, S1 to S3, instance 0').click();
-    const left = scope.region('Cluster').getByRole('button', { name: /^prepare/ });
+    const left = scope.panel('Cluster').getByRole('button', { name: /^prepare/ });
     await expect(left).toHaveCount(3);
     for (const key of ['Space', 'd', 'Enter', 'Delete', 'r', 'Space', 'd']) {
       await page.keyboard.press(key);
@@ -170,7 +170,7 @@ test.describe('after a click, where nobody sees a focus, a key does nothing to w
     const standing = await scope.position.inputValue();
     const leader = scope.server('S1, up');
     await leader.click({ modifiers: ['Shift'] });
-    await expect(scope.region('Inspector').getByRole('heading', { name: /^S1/ })).toBeVisible();
+    await expect(scope.panel('Inspector').getByRole('heading', { name: /^S1/ })).toBeVisible();
     for (const key of ['b', 'x', 'i', 'z', 'e']) await page.keyboard.press(key);
     await expect(scope.position).toHaveValue(standing);
     await page.keyboard.press('Space');
@@ -205,7 +205,7 @@ test('the keys beside the words of the Inspector work where they are shown @slow
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  const kill = scope.region('Inspector').getByRole('button', { name: 'Kill' });
+  const kill = scope.panel('Inspector').getByRole('button', { name: 'Kill' });
   await expect(kill.locator('kbd')).toBeHidden();
   await tabTo(page, kill);
   await expect(kill.locator('kbd')).toBeVisible();

@@ -4,23 +4,23 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** A message of the leader that is on its way in the cluster: dropped by a click. */
+/** Clicks an in-flight message from the leader to drop it. */
 async function drop(scope: Paxoscope, name: string): Promise<void> {
   const message = scope.message(name);
   await message.click();
   await expect(message).toHaveCount(0);
 }
 
-/** Steps until this is on the page. */
-async function stepUntilSeen(scope: Paxoscope, what: Locator, most = 150): Promise<void> {
-  for (let i = 0; i < most; i++) {
+/** Steps until the element appears. */
+async function stepUntilSeen(scope: Paxoscope, what: Locator, max = 150): Promise<void> {
+  for (let i = 0; i < max; i++) {
     if ((await what.count()) > 0) return;
     await scope.step();
   }
   await expect(what.first()).toBeVisible();
 }
 
-/** A slot that this server knows all about: it may have cleared it since. */
+/** A slot that this server has decided, and may since have garbage-collected. */
 const settled = (scope: Paxoscope, server: string, slot: number): Locator =>
   scope.cell(new RegExp(`^${server}, slot ${slot}, (decided|cleared)`));
 
@@ -44,21 +44,22 @@ test('the leader is killed by a click, and the next one fills the hole it left',
   const scope = await leaveAHole(page);
   await scope.stepUntil(/^S[23] leads with/, 400);
   const leader = (await scope.narration.textContent())?.slice(0, 2) ?? '';
-  // Nobody of its majority voted in slot 2, so a no-op goes there; slot 3 must be finished.
+  // No server in the new majority voted in slot 2, so it gets a no-op; slot 3 must be completed.
   await stepUntilSeen(scope, scope.cell(`${leader}, slot 2, decided: no-op`));
   await stepUntilSeen(scope, scope.cell(`${leader}, slot 3, decided`));
-  // The log goes on: the client whose command was lost asks again and gets a slot of its own.
+  // The client whose command was lost retries and gets a new slot.
   await stepUntilSeen(scope, scope.cell(`${leader}, slot 4, decided`), 400);
-  const service = scope.region('Key/value');
+  const service = scope.panel('Key/value');
   await stepUntilSeen(scope, service.getByText('append(a, 2) → 12'), 400);
   await stepUntilSeen(scope, service.getByText('put(b, x) → done'), 400);
 
-  // Nothing may be cleared while S1 has not executed it.
+  // Nothing may be garbage-collected until S1 has executed it.
   await scope.step(40);
   await scope.firstInstances();
   await expect(scope.cell(`${leader}, slot 2, decided: no-op`)).toBeVisible();
 
-  // The old leader comes back with its disk, follows, catches up; then everybody clears.
+  // The old leader restarts with its disk, follows and catches up; then all servers
+  // garbage-collect.
   await scope.server('S1, crashed').click();
   await expect(scope.server('S1, up')).toBeVisible();
   await stepUntilSeen(scope, settled(scope, 'S1', 4), 400);
@@ -77,10 +78,10 @@ test('a leader that was cut off steps down and catches up when it hears of the n
   await scope.server('S1, up').focus();
   await page.keyboard.press('i');
   await scope.stepUntil(/^S[23] leads with/, 400);
-  const service = scope.region('Key/value');
+  const service = scope.panel('Key/value');
   await stepUntilSeen(scope, service.getByText('append(a, 2) → 12'), 400);
   await expect(scope.cell('S1, slot 3, decided')).toHaveCount(0);
-  await scope.region('Cluster').getByRole('button', { name: /Heal/ }).click();
+  await scope.panel('Cluster').getByRole('button', { name: /Heal/ }).click();
   await scope.stepUntil(/^S1 gives up 1\.S1/, 400);
   for (const slot of [2, 3]) {
     await stepUntilSeen(scope, settled(scope, 'S1', slot), 400);

@@ -6,7 +6,7 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Beats of two stories, two of which follow from each other. */
+/** Slides from two lessons; two of the slides are consecutive. */
 const LECTURE = JSON.stringify({
   format: 'paxoscope-order/1',
   title: 'Lecture 5',
@@ -17,13 +17,13 @@ const LECTURE = JSON.stringify({
   ],
 });
 
-async function openStory(page: Page, story = 'introduction'): Promise<void> {
-  await page.goto(`./#view=stage&scenario=${story}`);
+async function openLesson(page: Page, lesson = 'introduction'): Promise<void> {
+  await page.goto(`./#view=stage&scenario=${lesson}`);
   await expect(page.getByRole('list', { name: /^Beat 1 of/ })).toBeVisible();
 }
 
 async function openLecture(page: Page): Promise<void> {
-  await openStory(page);
+  await openLesson(page);
   await page.getByRole('button', { name: 'Start here: how three servers agree' }).click();
   await page.locator('input[type="file"]').setInputFiles({
     name: 'lecture.json',
@@ -33,8 +33,8 @@ async function openLecture(page: Page): Promise<void> {
   await expect(at(page, 1, 3)).toBeVisible();
 }
 
-const at = (page: Page, beat: number, of: number) =>
-  page.getByRole('list', { name: `Beat ${beat} of ${of}`, exact: true });
+const at = (page: Page, slide: number, of: number) =>
+  page.getByRole('list', { name: `Beat ${slide} of ${of}`, exact: true });
 const caption = (page: Page) => page.locator('.st-caption');
 
 async function openSpeaker(page: Page): Promise<Page> {
@@ -45,17 +45,17 @@ async function openSpeaker(page: Page): Promise<Page> {
 
 const now = (speaker: Page) => speaker.getByRole('region', { name: 'Now' });
 
-/** After a reload they look for each other. */
+/** Waits for the windows to reconnect after a reload. */
 async function found(speaker: Page): Promise<void> {
   await expect(now(speaker)).toBeVisible();
   await expect(speaker.getByText('Looking for the stage')).toBeHidden();
 }
 
-test('a running order is told across its stories, also after a reload', async ({ page }) => {
+test('a playlist is presented across its lessons, also after a reload', async ({ page }) => {
   await openLecture(page);
   await expect(page.getByRole('button', { name: 'Lecture 5' })).toBeVisible();
   await expect(caption(page)).toContainText('asks for a promise');
-  // What is asked between two beats that follow from each other is asked here too.
+  // A question between two consecutive slides is included.
   await page.keyboard.press('PageDown');
   await expect(caption(page)).toContainText('What can S1 do?');
   await page.keyboard.press('PageDown');
@@ -75,7 +75,7 @@ test('a running order is told across its stories, also after a reload', async ({
   await expect(at(page, 3, 3)).toBeVisible();
 });
 
-test('a bad running order is refused with the place and the reason', async ({ page }) => {
+test('an invalid playlist is rejected with the location and reason', async ({ page }) => {
   await openLecture(page);
   await page.getByRole('button', { name: 'Lecture 5' }).click();
   await page.locator('input[type="file"]').setInputFiles({
@@ -87,7 +87,7 @@ test('a bad running order is refused with the place and the reason', async ({ pa
   await expect(at(page, 1, 3)).toBeVisible();
 });
 
-test('the speaker window follows the stage and drives it; each finds the other after a reload', async ({
+test('the speaker window follows and controls the presentation, and they reconnect after a reload', async ({
   page,
 }) => {
   await openLecture(page);
@@ -123,7 +123,7 @@ test('the speaker window follows the stage and drives it; each finds the other a
 });
 
 test('the speaker window may be a tab, opened by its address @slow', async ({ page, context }) => {
-  await openStory(page);
+  await openLesson(page);
   const speaker = await openSpeaker(page);
   const tab = await context.newPage();
   await tab.goto(speaker.url());
@@ -140,7 +140,7 @@ test('where pages share no channel, the windows know each other by who opened wh
   await context.addInitScript(() => {
     Reflect.deleteProperty(window, 'BroadcastChannel');
   });
-  await openStory(page);
+  await openLesson(page);
   const speaker = await openSpeaker(page);
   await speaker.keyboard.press('PageDown');
   await expect(at(page, 2, 8)).toBeVisible();
@@ -162,10 +162,10 @@ test('two lectures in one browser do not mix, nor does a copy of a tab @slow', a
   page,
   context,
 }) => {
-  await openStory(page);
+  await openLesson(page);
   const speaker = await openSpeaker(page);
   const other = await context.newPage();
-  await openStory(other, 'multi/hole-takeover');
+  await openLesson(other, 'multi/hole-takeover');
   const otherSpeaker = await openSpeaker(other);
   await speaker.keyboard.press('PageDown');
   await expect(at(page, 2, 8)).toBeVisible();
@@ -177,20 +177,20 @@ test('two lectures in one browser do not mix, nor does a copy of a tab @slow', a
   await copy.addInitScript((kept) => {
     sessionStorage.setItem('paxoscope.speaker', String(kept));
   }, pair);
-  await openStory(copy, 'lost-decision');
+  await openLesson(copy, 'lost-decision');
   await copy.waitForFunction(() => sessionStorage.getItem('paxoscope.speaker') === null);
   await speaker.keyboard.press('Home');
   await expect(at(page, 1, 8)).toBeVisible();
   await expect(now(speaker)).toContainText('beat 1 of 8');
 });
 
-test.describe('a covered stage', () => {
+test.describe('a hidden presentation window', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
   test('shows what the speaker window asks for, without a frame to move in @slow', async ({
     page,
   }) => {
-    await openStory(page);
+    await openLesson(page);
     const speaker = await openSpeaker(page);
     await page.evaluate(() => {
       window.requestAnimationFrame = () => 0;
@@ -206,7 +206,7 @@ test('the overview leads to a beat, and makes a running order for a file and a l
   page,
   context,
 }) => {
-  await openStory(page);
+  await openLesson(page);
   await page.keyboard.press('t');
   const overview = page.getByRole('dialog');
   await expect(overview.getByRole('list', { name: 'Beats' }).getByRole('button')).toHaveCount(8);
@@ -282,6 +282,6 @@ test('a hand-out has each beat with its picture, and the answers at the end @slo
   await expect(sheet.locator('section').last()).toContainText('1. B: Go on, once S2 has promised');
   await expect(page.getByRole('button', { name: 'Overview' })).toBeHidden();
   const pdf = await page.pdf({ preferCSSPageSize: true });
-  // The beats, and a page for the answers.
+  // The slides, plus a page of answers.
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(3);
 });

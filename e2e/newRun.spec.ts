@@ -1,7 +1,7 @@
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-test('a run of one’s own begins with as many servers as are chosen, and is there after a reload', async ({
+test('a new run starts with the chosen number of servers and survives a reload', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -14,7 +14,7 @@ test('a run of one’s own begins with as many servers as are chosen, and is the
   await expect(form).toBeHidden();
   await expect(scope.server('S5, up')).toBeVisible();
   await expect(scope.button('Play')).toBeVisible();
-  await expect(scope.region('Cluster')).toContainText('Choose Start… at a server.');
+  await expect(scope.panel('Cluster')).toContainText('Choose Start… at a server.');
 
   await scope.server('S5, up').hover();
   await scope.button('Start… at S5').click();
@@ -43,5 +43,5 @@ test('a run with a leader and clients can be begun @slow', async ({ page }) => {
   await form.getByRole('button', { name: 'Begin' }).click();
 
   await expect(page.getByRole('combobox', { name: 'When preempted' })).toHaveValue('retry');
-  await expect(scope.region('Key/value')).toContainText('C2');
+  await expect(scope.panel('Key/value')).toContainText('C2');
 });

@@ -4,23 +4,26 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { CHECKOUT, Installed, IS_WINDOWS } from './installed';
+import { CHECKOUT_DIR, InstalledPackage, IS_WINDOWS } from './installedPackage';
 import { test as base, expect } from './test';
 
-/** The page of these tests is the one that the installed command serves. */
-const test = base.extend<{ origin: 'a packed file' | 'a git address'; installed: Installed }>({
+/** These tests use the page served by the installed command. */
+const test = base.extend<{
+  origin: 'a packed file' | 'a git address';
+  installed: InstalledPackage;
+}>({
   origin: ['a packed file', { option: true }],
   installed: [
     async ({ origin }, use) => {
       // Building and running must work in a path with a space.
       const place = mkdtempSync(join(tmpdir(), 'paxoscope package '));
       try {
-        await use(await Installed.from(origin, place));
+        await use(await InstalledPackage.from(origin, place));
       } finally {
         rmSync(place, { recursive: true });
       }
     },
-    // For a git address, npm installs all that the build needs.
+    // For a git address, npm installs all build dependencies.
     { timeout: 600_000 },
   ],
   baseURL: async ({ installed }, use) => {
@@ -31,8 +34,8 @@ const test = base.extend<{ origin: 'a packed file' | 'a git address'; installed:
   },
 });
 
-const OPENING = join(CHECKOUT, 'public/scenarios/opening.json');
-const TWO_PROPOSALS = join(CHECKOUT, 'public/scenarios/two-proposals.json');
+const OPENING = join(CHECKOUT_DIR, 'public/scenarios/opening.json');
+const TWO_PROPOSALS = join(CHECKOUT_DIR, 'public/scenarios/two-proposals.json');
 
 for (const origin of ['a packed file', 'a git address'] as const) {
   test.describe(`installed from ${origin}`, {
@@ -40,17 +43,17 @@ for (const origin of ['a packed file', 'a git address'] as const) {
   }, () => {
     test.use({ origin });
 
-    test('paxoscope serves the page and judges files', async ({ page, installed }) => {
+    test('paxoscope serves the page and checks files', async ({ page, installed }) => {
       const response = await page.goto('./');
       expect(response?.headers()['content-security-policy']).toContain("frame-ancestors 'self'");
       await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
-      // The second is there, but beside the page.
+      // The second file exists, but outside the served folder.
       for (const path of ['none.json', '..%2fpackage.json'])
         expect((await page.request.get(path)).status()).toBe(404);
 
       await test.step('a scenario, as the checkout does', async () => {
-        const command = ['--import', 'tsx', 'src/scenarios/cli/scenario.ts', OPENING];
-        const output = execFileSync(process.execPath, command, { cwd: CHECKOUT }).toString();
+        const command = ['--import', 'tsx', 'src/cli/scenario.ts', OPENING];
+        const output = execFileSync(process.execPath, command, { cwd: CHECKOUT_DIR }).toString();
         expect(output).toMatch(/^pass /);
         const told = { status: 0, output, errors: '' };
         expect(await installed.paxoscope(['scenario', OPENING])).toEqual(told);
@@ -70,7 +73,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
       });
 
       await test.step('its reference says what it says', async () => {
-        const reference = readFileSync(join(CHECKOUT, 'docs/commands.md'), 'utf8');
+        const reference = readFileSync(join(CHECKOUT_DIR, 'docs/commands.md'), 'utf8');
         for (const command of [[], ['watch'], ['scenario'], ['explore'], ['linearizable']]) {
           const { status, output } = await installed.paxoscope([...command, '--help']);
           expect(status).toBe(0);
@@ -83,7 +86,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
   });
 }
 
-async function plainLines(installed: Installed): Promise<void> {
+async function plainLines(installed: InstalledPackage): Promise<void> {
   const senseless = 'PORT is "http". Expected a whole number up to 65535.\n';
   const told = await installed.paxoscope([], { PORT: 'http' });
   expect(told).toEqual({ status: 2, output: '', errors: senseless });

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** The page as a person uses it: names, not selectors. */
+/** The main page object. It locates elements by accessible name rather than by selector. */
 export class Paxoscope {
   readonly page: Page;
 
@@ -8,20 +8,23 @@ export class Paxoscope {
     this.page = page;
   }
 
-  /** Opens the bench as it is without a scenario asked for; who comes by the bare address may stand on the stage. */
+  /**
+   * Opens the sandbox with its default scenario. The bare address might open the presentation
+   * instead.
+   */
   async open(): Promise<void> {
     await this.page.goto('./#view=bench');
   }
 
-  /** Opens a scenario at its beginning, standing still. */
+  /** Opens a scenario paused at its start. */
   async openPaused(scenario = 'opening'): Promise<void> {
     await this.page.goto(`./#paused&scenario=${scenario}`);
-    await expect(this.region('Cluster')).toBeVisible();
+    await expect(this.panel('Cluster')).toBeVisible();
     await this.page.evaluate(() => document.fonts.ready);
     await expect(this.button('Play')).toBeVisible();
   }
 
-  region(name: string): Locator {
+  panel(name: string): Locator {
     return this.page.getByRole('region', { name, exact: true });
   }
 
@@ -33,38 +36,38 @@ export class Paxoscope {
     return this.page.getByRole('slider', { name: 'Position' });
   }
 
-  /** The one sentence in the header. */
+  /** The narration in the header. */
   get narration(): Locator {
     return this.page.locator('.narration');
   }
 
   server(name: string): Locator {
-    return this.region('Cluster').getByRole('button', { name });
+    return this.panel('Cluster').getByRole('button', { name });
   }
 
-  /** A message under way, in the cluster. */
+  /** A message in flight in the cluster diagram. */
   message(name: string): Locator {
-    return this.region('Cluster').getByRole('button', { name, exact: true });
+    return this.panel('Cluster').getByRole('button', { name, exact: true });
   }
 
   onTimeline(name: string | RegExp): Locator {
-    return this.region('Timeline').getByRole('button', { name });
+    return this.panel('Timeline').getByRole('button', { name });
   }
 
-  /** A cell of the log by the beginning of its name, "S1, instance 0, decided". */
+  /** A log cell by the start of its name, such as "S1, instance 0, decided". */
   cell(name: string | RegExp): Locator {
-    return this.region('Log').getByRole('gridcell', { name });
+    return this.panel('Log').getByRole('gridcell', { name });
   }
 
   decidedCells(instance: number): Locator {
-    return this.region('Log').getByRole('gridcell', {
+    return this.panel('Log').getByRole('gridcell', {
       name: new RegExp(`^S\\d, instance ${instance}, decided`),
     });
   }
 
   /** Scrolls the log back to its first instances, as Ctrl+Home in the grid does. */
   async firstInstances(): Promise<void> {
-    await this.region('Log').locator('[tabindex="0"]').first().focus();
+    await this.panel('Log').locator('[tabindex="0"]').first().focus();
     await this.page.keyboard.press('Control+Home');
   }
 
@@ -73,7 +76,7 @@ export class Paxoscope {
     await this.arrived();
   }
 
-  /** A long way is gone a portion a frame, and can be stopped until the cursor is there. */
+  /** Waits for a long seek, which advances one chunk per frame and can be stopped until it ends. */
   async arrived(): Promise<void> {
     await expect(this.button('Stop')).toHaveCount(0);
   }
@@ -86,18 +89,18 @@ export class Paxoscope {
     for (let i = 0; i < times; i++) await this.button('Step back').click();
   }
 
-  /** Steps until the sentence in the header matches. */
-  async stepUntil(sentence: RegExp, most = 120): Promise<void> {
-    for (let i = 0; i < most; i++) {
+  /** Steps until the narration matches. */
+  async stepUntil(sentence: RegExp, max = 120): Promise<void> {
+    for (let i = 0; i < max; i++) {
       if (sentence.test((await this.narration.textContent()) ?? '')) return;
       await this.step();
     }
-    throw new Error(`no sentence like ${sentence} within ${most} events`);
+    throw new Error(`no sentence like ${sentence} within ${max} events`);
   }
 
   /**
-   * What is seen in the regions that draw the cluster, as text that two equal pictures share. Some parts are placed a
-   * frame after others: it is looked at once it stays as it is.
+   * Serializes the panels that draw the cluster, for comparison. Some parts are laid out a frame
+   * late, so this waits until the result is stable.
    */
   async picture(): Promise<string> {
     for (let before = await this.drawn(); ; ) {
@@ -112,8 +115,8 @@ export class Paxoscope {
 
   private async drawn(): Promise<string> {
     const parts = ['Cluster', 'Timeline', 'Log'].map((name) => {
-      return this.region(name).evaluate((element) => {
-        // As `outerHTML` has it, but for the order in which an element got its attributes: nobody sees that.
+      return this.panel(name).evaluate((element) => {
+        // Like `outerHTML`, but ignoring attribute order.
         const written = (node: Node): string => {
           if (!(node instanceof Element)) return node.textContent ?? '';
           const attributes = [...node.attributes].map((one) => `${one.name}="${one.value}"`);
@@ -126,7 +129,7 @@ export class Paxoscope {
     return (await Promise.all(parts)).join('\n');
   }
 
-  /** Waits until what is on the screen is kept for the next visit: nothing else is written for a while. */
+  /** Waits until the session has been saved and writes have stopped. */
   async sessionKept(): Promise<void> {
     await this.page.waitForFunction(
       () => {
@@ -140,7 +143,7 @@ export class Paxoscope {
     );
   }
 
-  /** The values that the cells of an instance show as decided, one each. */
+  /** The distinct decided values shown in an instance's cells. */
   async decidedValues(instance: number): Promise<string[]> {
     const names = await this.decidedCells(instance).evaluateAll((cells) => {
       return cells.map((cell) => cell.getAttribute('aria-label') ?? cell.textContent ?? '');
@@ -149,8 +152,8 @@ export class Paxoscope {
   }
 }
 
-/** Where two pictures begin to differ, in few words; a picture is long. Empty when they are the same. */
-export function difference(a: string, b: string): string {
+/** A short excerpt where two long serializations first differ; empty if they are equal. */
+export function describeFirstDifference(a: string, b: string): string {
   if (a === b) return '';
   let at = 0;
   while (a[at] === b[at]) at++;

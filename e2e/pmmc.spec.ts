@@ -1,12 +1,12 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
-import { Lab } from './lab';
+import { BugLab } from './bugLab';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** A run under PMMC in which S4 learns the log, and neither votes nor leads. */
+/** A PMMC run in which S4 is only a replica. */
 async function beginWithSpare(page: Page, improvement?: string): Promise<Paxoscope> {
   const scope = new Paxoscope(page);
   await scope.openPaused();
@@ -23,9 +23,9 @@ async function beginWithSpare(page: Page, improvement?: string): Promise<Paxosco
   return scope;
 }
 
-/** Goes on, event by event, until this is there. */
-async function stepTo(page: Page, wanted: Locator, most = 400): Promise<void> {
-  for (let i = 0; i < most && (await wanted.count()) === 0; i += 10)
+/** Steps until the element appears. */
+async function stepTo(page: Page, wanted: Locator, max = 400): Promise<void> {
+  for (let i = 0; i < max && (await wanted.count()) === 0; i += 10)
     for (let step = 0; step < 10; step++) await page.keyboard.press('Shift+ArrowRight');
   await expect(wanted.first()).toBeVisible();
 }
@@ -47,7 +47,7 @@ async function expectAccessible(page: Page): Promise<void> {
 const apart = (page: Page, server: string) =>
   page.getByRole('region', { name: `${server} with its roles apart` });
 
-test('one server unfolds on one key into its roles, and folds again; a server of the lab, too', async ({
+test('one key expands a server into its roles and collapses it again, also for Multi-Paxos', async ({
   page,
 }) => {
   const scope = await beginWithSpare(page);
@@ -75,9 +75,9 @@ test('a server is taken in by hand: the window moves on, and passes the line fro
   await expect(scope.server('S4, up')).toContainText('replica');
   await scope.server('S1, up').focus();
   await page.keyboard.press('v');
-  await stepTo(page, scope.region('Cluster').getByText('leads'));
+  await stepTo(page, scope.panel('Cluster').getByText('leads'));
 
-  await scope.region('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
+  await scope.panel('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
   const form = page.getByRole('dialog', { name: 'Reconfigure at S1' });
   const newcomer = form.getByRole('group', { name: 'S4' }).getByRole('checkbox', { name: 'votes' });
   await expect(newcomer).not.toBeChecked();
@@ -85,8 +85,8 @@ test('a server is taken in by hand: the window moves on, and passes the line fro
   await form.getByRole('button', { name: 'Reconfigure' }).click();
   await expect(form).toBeHidden();
 
-  // Decided in slot 1, in force five slots later.
-  const log = scope.region('Log');
+  // Decided in slot 1, effective five slots later.
+  const log = scope.panel('Log');
   const change = log.getByRole('columnheader', {
     name: /^Slot 6, from here on S1, S2, S3 and S4 vote/,
   });
@@ -101,11 +101,11 @@ test('a server is taken in by hand: the window moves on, and passes the line fro
   await stepTo(page, scope.cell(/^S1, slot 6, decided/));
   await stepTo(page, scope.cell(/^S1, applied [67]$/));
   expect(await left(bracket)).toBeGreaterThan(await left(line));
-  // Whoever was spare has voted there.
+  // The former spare has voted in this slot.
   await stepTo(page, scope.cell(/^S4, slot 7, (accepted|decided)/));
 });
 
-test('on the stage the roles stand beside the servers', async ({ page }) => {
+test('the presentation shows roles beside the servers', async ({ page }) => {
   await page.goto('./#scenario=pmmc/roles&view=stage');
   const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
   await expect(cluster.getByRole('group', { name: 'S5, up' })).toContainText('acceptor');
@@ -117,29 +117,29 @@ test('on the stage the roles stand beside the servers', async ({ page }) => {
   await expect(apart(page, 'S1')).toHaveCount(0);
 });
 
-test('the bug lab opens in a page that has seen no other protocol', async ({ page }) => {
-  const lab = new Lab(page);
+test('the bug list opens in a page that has loaded no other protocol', async ({ page }) => {
+  const lab = new BugLab(page);
   await lab.scope.openPaused('pmmc/same-slot');
   await lab.open('Bugs');
-  await lab.scope.region('Safety').getByRole('switch').first().click();
+  await lab.scope.panel('Safety').getByRole('switch').first().click();
   await expect(lab.badge).toBeVisible();
 });
 
-for (const [story, beat, server, says] of [
+for (const [lesson, slide, server, says] of [
   ['roles', 1, 'S2, up', /leader$/],
   ['same-slot', 1, 'S2, up', /^S2replica/],
   ['reconfiguration', 1, 'S5, up', /spare/],
   ['duel-backoff', 3, 'S1, up', /pauses/],
   ['lease', 3, 'S1, up', /has the lease/],
   ['lease', 4, 'S1, up', /replica, acceptor/],
-  // A crash makes no acceptor of it.
+  // Crashing does not make it look like an acceptor.
   ['duel-pings', 3, 'S2, crashed', /^S2crashed✓ decided/],
 ] as const) {
-  test(`${story}, beat ${beat}: the card of ${server} shows what is told of it @slow`, async ({
+  test(`${lesson}, beat ${slide}: the card of ${server} shows what is told of it @slow`, async ({
     page,
   }) => {
-    await page.goto(`./#scenario=pmmc/${story}&view=stage`);
-    await page.getByRole('button', { name: `Beat ${beat}` }).click();
+    await page.goto(`./#scenario=pmmc/${lesson}&view=stage`);
+    await page.getByRole('button', { name: `Beat ${slide}` }).click();
     await expect(page.getByRole('group', { name: server })).toHaveText(says);
   });
 }
@@ -157,15 +157,15 @@ test('what is asked at an acceptor goes to a replica @slow', async ({ page }) =>
   await scope.openPaused('pmmc/roles');
   const form = page.getByRole('dialog');
   await scope.cell(/^S3, slot 1,/).click();
-  await scope.region('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
+  await scope.panel('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
   await form.getByRole('button', { name: 'Reconfigure' }).click();
-  await expect(scope.region('Events')).toContainText('S1’s replica proposes reconfigure');
+  await expect(scope.panel('Events')).toContainText('S1’s replica proposes reconfigure');
 
   await scope.button('Propose… at S3').press('Enter');
   await expect(form.getByRole('option')).toHaveText(['S1']);
   await form.getByRole('textbox', { name: 'Value' }).fill('z');
   await form.getByRole('button', { name: 'Propose' }).click();
-  await expect(scope.region('Events')).toContainText('S1’s replica proposes z');
+  await expect(scope.panel('Events')).toContainText('S1’s replica proposes z');
 });
 
 test('clearing is a switch of a new run, and the unfolded acceptor counts what it saves @slow', async ({

@@ -1,10 +1,11 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { expect, type Misdeeds, test } from './test';
+import { expect, type PageProblems, test } from './test';
 
-// These attacks must run into the policy; otherwise its silence elsewhere would prove nothing.
+// The policy must block these attempts; otherwise the absence of violations elsewhere would prove
+// nothing.
 
-async function expectRefusal(misdeeds: Misdeeds, directive: string) {
+async function expectRefusal(misdeeds: PageProblems, directive: string) {
   const refusal = expect.stringContaining(directive);
   await expect.poll(() => misdeeds.violations).toContainEqual(refusal);
 }
@@ -25,7 +26,7 @@ test('an injected inline script does not run', async ({ page, misdeeds }) => {
 test('text is not evaluated as a program', async ({ page, misdeeds }) => {
   misdeeds.provoked.push('script-src');
   await page.goto('./');
-  // From a timer, because what a debugger evaluates directly is exempt from the policy.
+  // Run from a timer, because code evaluated directly by the debugger is exempt from the policy.
   const outcome = await page.evaluate(
     () =>
       new Promise<string>((resolve) => {

@@ -6,7 +6,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const THEMES = ['light', 'dark', 'projector'];
 
-/** Two clients, a server that reads from its own map, and a read that comes too late. */
+/** Two clients, a server that reads from its own map, and a stale read. */
 const OLD_ANSWER = {
   format: 'paxoscope/1',
   title: 'An old answer',
@@ -25,14 +25,14 @@ const OLD_ANSWER = {
 
 class Safety extends Paxoscope {
   get safety() {
-    return this.region('Safety');
+    return this.panel('Safety');
   }
 
   tab(name: string | RegExp) {
     return this.safety.getByRole('tab', { name });
   }
 
-  /** With clients about, events and safety share one place. */
+  /** With clients, Events and Safety are tabs of one panel. */
   async openBesideEvents(): Promise<void> {
     await this.page.getByRole('tab', { name: /^Safety/ }).click();
     await expect(this.safety).toBeVisible();
@@ -47,7 +47,7 @@ class Safety extends Paxoscope {
   }
 }
 
-test('properties say how they stand, and lead to the event that last put them to the test', async ({
+test('properties show their status and link to the event that last exercised them', async ({
   page,
 }) => {
   const scope = new Safety(page);
@@ -113,7 +113,7 @@ test('a property that breaks stops the run; its proof is shown, lit, and left ag
   await expect(scope.position).toHaveValue(String(broken - 1));
   await expect(scope.safety).toContainText(`Later on this branch: broken at event ${broken}`);
 
-  // The read comes back with what is no longer there.
+  // The read returns a stale value.
   await scope.toEnd();
   await scope.tab('History').click();
   await expect(scope.safety.getByRole('status')).toHaveText('Not linearizable');

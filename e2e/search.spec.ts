@@ -8,7 +8,7 @@ test('run until a hole, search, go from match to match, filter, jump @slow', asy
   test.slow();
   const scope = new Paxoscope(page);
   await scope.openPaused('hole-and-no-op');
-  const events = scope.region('Events');
+  const events = scope.panel('Events');
   const lines = events.getByRole('option');
 
   await scope.button('Run until').click();
@@ -18,7 +18,7 @@ test('run until a hole, search, go from match to match, filter, jump @slow', asy
   ).toBeVisible();
   await scope.firstInstances();
   await expect(
-    scope.region('Log').getByRole('gridcell', { name: /^S2, instance 0, .*hole/ }),
+    scope.panel('Log').getByRole('gridcell', { name: /^S2, instance 0, .*hole/ }),
   ).toBeVisible();
   await expect(scope.button('Play')).toBeVisible();
 
@@ -51,7 +51,7 @@ test('run until a hole, search, go from match to match, filter, jump @slow', asy
   await page.keyboard.type('5');
   await page.keyboard.press('Enter');
   await expect(scope.position).toHaveValue('5');
-  await scope.region('Timeline').focus();
+  await scope.panel('Timeline').focus();
   await page.keyboard.press('g');
   await page.keyboard.type('1500 ms');
   await page.keyboard.press('Enter');
@@ -59,7 +59,7 @@ test('run until a hole, search, go from match to match, filter, jump @slow', asy
   await expect(scope.position).not.toHaveValue('5');
 });
 
-test('a breakpoint stops playing at its event; its chip takes it away', async ({ page }) => {
+test('a breakpoint stops playback at its event, and its chip removes it', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('multi/kill-the-leader');
   await scope.button('Run until').click();

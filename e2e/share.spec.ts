@@ -5,13 +5,15 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Some events of the opening, a dropped message, and some more: a run that no script plays. */
+/**
+ * Plays part of the opening, drops a message and continues, giving a run that no script produces.
+ */
 async function interfere(page: Page): Promise<Paxoscope> {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(3);
   await scope
-    .region('Cluster')
+    .panel('Cluster')
     .getByRole('button', { name: /^prepare 1\.S1/ })
     .first()
     .click();
@@ -19,7 +21,7 @@ async function interfere(page: Page): Promise<Paxoscope> {
   return scope;
 }
 
-/** Every server, message and cell by its name, which says all that is known of it. */
+/** The accessible names of all servers, messages and cells, which describe their full state. */
 async function named({ page }: Paxoscope): Promise<string[]> {
   const things = page.locator(
     '[data-region="Cluster"] [aria-label], [data-region="Log"] [aria-label]',
@@ -37,7 +39,7 @@ async function linkOf(page: Page, scope: Paxoscope): Promise<string> {
   return link.inputValue();
 }
 
-test('a link opens in another browser on exactly the same moment', async ({ page, browser }) => {
+test('a link opens the same snapshot in another browser', async ({ page, browser }) => {
   const scope = await interfere(page);
   const link = await linkOf(page, scope);
   expect(link.length).toBeLessThan(2000);
@@ -62,18 +64,16 @@ test('a link opens in another browser on exactly the same moment', async ({ page
   await elsewhere.close();
 });
 
-test('a damaged link is refused with its reason, and the page is there', async ({ page }) => {
+test('a damaged link is rejected with a reason, and the page still works', async ({ page }) => {
   const scope = await interfere(page);
   const link = await linkOf(page, scope);
   await page.goto('about:blank');
   await page.goto(`${link.slice(0, -12)}AAAAAAAAAAAA`);
   await expect(page.getByText('This link cannot be opened')).toBeVisible();
-  await expect(scope.region('Cluster')).toBeVisible();
+  await expect(scope.panel('Cluster')).toBeVisible();
 });
 
-test('what was done by hand is saved as a scenario, and the file plays it again', async ({
-  page,
-}) => {
+test('manual actions are saved as a scenario file that replays them', async ({ page }) => {
   const scope = await interfere(page);
   const [sentence, position] = [
     await scope.narration.textContent(),
@@ -102,7 +102,7 @@ test('what was done by hand is saved as a scenario, and the file plays it again'
   await expect(page.getByText('<b>Look</b> here.')).toBeVisible();
 });
 
-test('the session is back after a reload, and can be thrown away', async ({ page }) => {
+test('the session is restored after a reload, and can be discarded', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.open();
   await scope.button('Pause').click();
@@ -117,7 +117,9 @@ test('the session is back after a reload, and can be thrown away', async ({ page
   await expect(scope.position).toHaveValue('0');
 });
 
-test('a QR code fills the screen on one key, dark on white in a dark page', async ({ page }) => {
+test('one key shows a full-screen QR code, dark on white even in the dark theme', async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('./#view=stage&scenario=multi/hole-takeover');
   await expect(page.locator('.st-caption')).toContainText('Three servers');

@@ -1,49 +1,52 @@
-import { difference } from './paxoscope';
-import { Story } from './story';
+import { Lesson } from './lesson';
+import { describeFirstDifference } from './paxoscope';
 import { expect, test } from './test';
 
-// The walk-throughs of Multi-Paxos, given with a clicker alone: PageDown and PageUp, and nothing else.
+// The Multi-Paxos lessons, presented with only PageDown and PageUp.
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const STORIES: readonly (readonly [id: string, beats: number, last: RegExp])[] = [
+const LESSONS: readonly (readonly [id: string, beats: number, last: RegExp])[] = [
   ['multi/hole-takeover', 12, /^And A\?/],
   ['multi/hole-slides', 15, /^13 of 13/],
   ['multi/late-rejections', 10, /what is chosen stays/],
 ];
 
-for (const [id, beats, last] of STORIES) {
-  test(`${id} is told forwards and backwards`, async ({ page }) => {
+for (const [id, slides, last] of LESSONS) {
+  test(`${id} steps forwards and backwards`, async ({ page }) => {
     test.slow();
-    const story = new Story(page);
-    await story.scope.openPaused(id);
-    await expect(story.place).toContainText(`Beat 1 of ${beats}`);
-    const forth = [await story.seen()];
-    for (let beat = 2; beat <= beats; beat++) {
-      await story.press('PageDown', beat, beats);
-      forth.push(await story.seen());
+    const lesson = new Lesson(page);
+    await lesson.scope.openPaused(id);
+    await expect(lesson.place).toContainText(`Beat 1 of ${slides}`);
+    const forth = [await lesson.seen()];
+    for (let slide = 2; slide <= slides; slide++) {
+      await lesson.press('PageDown', slide, slides);
+      forth.push(await lesson.seen());
     }
     expect(forth.at(-1)?.said).toMatch(last);
-    expect(new Set(forth.map(({ said }) => said)).size).toBe(beats);
-    for (let beat = beats - 1; beat >= 1; beat--) {
-      await story.press('PageUp', beat, beats);
-      const { said, picture } = await story.seen();
-      expect(said).toBe(forth[beat - 1]?.said);
-      expect(difference(picture, forth[beat - 1]?.picture ?? ''), `beat ${beat}`).toBe('');
+    expect(new Set(forth.map(({ said }) => said)).size).toBe(slides);
+    for (let slide = slides - 1; slide >= 1; slide--) {
+      await lesson.press('PageUp', slide, slides);
+      const { said, picture } = await lesson.seen();
+      expect(said).toBe(forth[slide - 1]?.said);
+      expect(
+        describeFirstDifference(picture, forth[slide - 1]?.picture ?? ''),
+        `beat ${slide}`,
+      ).toBe('');
     }
   });
 }
 
-test('the story with a wrong rule: one slot, two decisions', async ({ page }) => {
+test('the lesson with a bug: one slot, two decisions', async ({ page }) => {
   test.slow();
-  const story = new Story(page);
-  const { scope } = story;
+  const lesson = new Lesson(page);
+  const { scope } = lesson;
   await scope.openPaused('multi/late-rejections-wrong');
-  for (let beat = 2; beat <= 8; beat++) await story.press('PageDown', beat, 10);
-  await expect(story.caption).toContainText('not chosen');
+  for (let slide = 2; slide <= 8; slide++) await lesson.press('PageDown', slide, 10);
+  await expect(lesson.caption).toContainText('not chosen');
   await expect(scope.cell('S4, slot 1, decided: A')).toBeVisible();
   await expect(scope.cell('S2, slot 1, empty')).toBeVisible();
-  for (let beat = 9; beat <= 10; beat++) await story.press('PageDown', beat, 10);
+  for (let slide = 9; slide <= 10; slide++) await lesson.press('PageDown', slide, 10);
   await expect(scope.cell('S3, slot 1, decided: B')).toBeVisible();
   await expect(scope.cell('S4, slot 1, decided: A')).toBeVisible();
 });

@@ -1,22 +1,22 @@
 import { test as base, expect, type Page } from '@playwright/test';
 
-/** What the page did that it must never do. */
-export interface Misdeeds {
+/** Things the page must never do. */
+export interface PageProblems {
   /** Security policy violations, as "directive: what was blocked". */
   violations: string[];
-  /** Addresses outside the page's own origin that it asked for. */
-  foreignRequests: string[];
+  /** Requests to other origins. */
+  externalRequests: string[];
   /** Uncaught errors. */
   errors: string[];
-  /** Directives that a test runs into on purpose; it adds them here beforehand. */
+  /** Directives that a test violates on purpose. It must add them here first. */
   provoked: string[];
 }
 
 /**
- * The `test` that every specification here uses: it watches the page, and fails when the page broke
- * the security policy, spoke to another host, or threw an error, whatever the test was about.
+ * The `test` used by all specs. It also fails if the page violates the security policy, contacts
+ * another host or throws an error.
  */
-export const test = base.extend<{ misdeeds: Misdeeds }>({
+export const test = base.extend<{ misdeeds: PageProblems }>({
   misdeeds: [
     async ({ page, baseURL }, use) => {
       const misdeeds = await watch(page, new URL(baseURL ?? '').origin);
@@ -31,7 +31,10 @@ export const test = base.extend<{ misdeeds: Misdeeds }>({
  * Like `test`, but consecutive tests share one `page`, which saves loading the application for each. For sweeps that
  * open their scenario by the address and do not depend on storage.
  */
-export const sharedPageTest = base.extend<object, { shared: { page: Page; misdeeds: Misdeeds } }>({
+export const sharedPageTest = base.extend<
+  object,
+  { shared: { page: Page; misdeeds: PageProblems } }
+>({
   shared: [
     async ({ browser }, use, { project }) => {
       const { baseURL = '', viewport = null } = project.use;
@@ -48,20 +51,20 @@ export const sharedPageTest = base.extend<object, { shared: { page: Page; misdee
   },
 });
 
-function expectNone({ violations, foreignRequests, errors, provoked }: Misdeeds): void {
+function expectNone({ violations, externalRequests, errors, provoked }: PageProblems): void {
   const unprovoked = violations.filter((text) => !provoked.some((it) => text.startsWith(it)));
   expect(unprovoked, 'security policy violations').toEqual([]);
-  expect(foreignRequests, 'requests to other hosts').toEqual([]);
+  expect(externalRequests, 'requests to other hosts').toEqual([]);
   expect(errors, 'uncaught errors').toEqual([]);
 }
 
-async function watch(page: Page, origin: string): Promise<Misdeeds> {
-  const misdeeds: Misdeeds = { violations: [], foreignRequests: [], errors: [], provoked: [] };
+async function watch(page: Page, origin: string): Promise<PageProblems> {
+  const misdeeds: PageProblems = { violations: [], externalRequests: [], errors: [], provoked: [] };
   page.on('pageerror', (error) => misdeeds.errors.push(error.message));
   page.on('request', (request) => {
     const url = new URL(request.url());
     const stays = url.origin === origin || url.protocol === 'data:';
-    if (!stays) misdeeds.foreignRequests.push(request.url());
+    if (!stays) misdeeds.externalRequests.push(request.url());
   });
   await page.exposeFunction('reportViolation', (text: string) => {
     misdeeds.violations.push(text);

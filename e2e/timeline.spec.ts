@@ -1,9 +1,7 @@
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-test('a drag of the timeline counts although what reads it is still on its way', async ({
-  page,
-}) => {
+test('dragging the timeline works while its drag handler is still loading', async ({ page }) => {
   let arrive = () => {};
   const arrived = new Promise<void>((resolve) => {
     arrive = resolve;
@@ -15,7 +13,7 @@ test('a drag of the timeline counts although what reads it is still on its way',
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(25);
-  const timeline = scope.region('Timeline');
+  const timeline = scope.panel('Timeline');
   for (let i = 0; i < 3; i++) await timeline.getByRole('button', { name: 'Zoom in' }).click();
   const number = timeline.locator('.tl-axis text').first();
   const diagram = timeline.getByRole('group', { name: /^Space-time diagram/ });

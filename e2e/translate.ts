@@ -1,7 +1,10 @@
 import type { Page } from '@playwright/test';
 
-/** Does what a browser's translation does, now and whenever a text comes: it makes way for an element with other words. */
-export async function translate(page: Page): Promise<void> {
+/**
+ * Replaces current and future text nodes with elements containing other text, as browser
+ * translation does.
+ */
+export async function simulateBrowserTranslation(page: Page): Promise<void> {
   await page.evaluate(() => {
     function visit(root: Node): void {
       const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);

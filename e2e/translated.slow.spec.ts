@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
-import { translate } from './translate';
+import { simulateBrowserTranslation } from './translate';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const STORIES = [
+const LESSONS = [
   'hole-and-no-op',
   'life-of-an-append',
   'multi/clearing-3',
@@ -24,7 +24,7 @@ const STORIES = [
   'bugs/multi-small-quorum',
 ];
 
-/** What a story says, beat by beat, as it is read. */
+/** A lesson's captions as displayed, slide by slide. */
 function saidIn(id: string): readonly string[] {
   const { script } = JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8')) as {
     script: readonly { readonly say?: string | { readonly text: string } }[];
@@ -35,20 +35,20 @@ function saidIn(id: string): readonly string[] {
   });
 }
 
-test('every story is told to its end while a browser translates the page', async ({ page }) => {
+test('every lesson plays to its end while the browser translates the page', async ({ page }) => {
   test.slow();
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  await translate(page);
+  await simulateBrowserTranslation(page);
   const place = page.getByRole('group', { name: 'Beats' });
-  for (const id of STORIES) {
-    const beats = saidIn(id);
+  for (const id of LESSONS) {
+    const slides = saidIn(id);
     await page.evaluate((next) => {
       location.hash = `#scenario=${next}`;
     }, id);
     await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(id);
     await page.keyboard.press('Home');
-    for (const [i, said] of beats.entries()) {
+    for (const [i, said] of slides.entries()) {
       const isThere = new RegExp(`^Beat\\s+${i + 1} of`);
       if (!isThere.test((await place.textContent()) ?? '')) await page.keyboard.press('PageDown');
       await expect(place, id).toHaveText(isThere);

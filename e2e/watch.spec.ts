@@ -2,15 +2,15 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../scripts/test/freePort.mjs';
-import { CHECKOUT, type Served, serve } from './installed';
+import { CHECKOUT_DIR, type RunningServer, serve } from './installedPackage';
 import { Paxoscope } from './paxoscope';
 import { test as base, expect } from './test';
 
-/** `paxoscope watch` on a file that is not there yet. */
+/** `paxoscope watch` on a file that does not exist yet. */
 class Watching {
   readonly file: string;
   readonly #port: number;
-  #served: Served | null = null;
+  #served: RunningServer | null = null;
 
   constructor(file: string, port: number) {
     this.file = file;
@@ -19,7 +19,7 @@ class Watching {
 
   async start(): Promise<string> {
     const env = { ...process.env, PORT: String(this.#port), BROWSER: 'none' };
-    const args = [join(CHECKOUT, 'bin/paxoscope.mjs'), 'watch', this.file];
+    const args = [join(CHECKOUT_DIR, 'bin/paxoscope.mjs'), 'watch', this.file];
     this.#served = await serve(process.execPath, args, { env });
     return this.#served.address;
   }
@@ -42,17 +42,17 @@ const test = base.extend<{ watching: Watching }>({
 });
 
 const linesOf = (name: string, from: number, to?: number) =>
-  readFileSync(join(CHECKOUT, `public/foreign/${name}.jsonl`), 'utf8')
+  readFileSync(join(CHECKOUT_DIR, `public/foreign/${name}.jsonl`), 'utf8')
     .split(/(?<=\n)/)
     .slice(from, to)
     .join('');
 
-test('a trace appears while it is written, and the picture stops at the first break', async ({
+test('a trace appears as it is written, and the view stops at the first violation', async ({
   page,
   baseURL,
   watching,
 }) => {
-  const current = new Paxoscope(page).region('Lines').locator('[aria-current]');
+  const current = new Paxoscope(page).panel('Lines').locator('[aria-current]');
   await page.goto(baseURL ?? '');
   await expect(page.getByText('Waiting for')).toBeVisible();
 

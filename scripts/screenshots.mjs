@@ -16,7 +16,7 @@ const address = await serve(await buildPage());
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
 try {
-  await stage();
+  await presentation();
   await opening();
   await takeover();
   await bugLab();
@@ -35,7 +35,7 @@ async function open(hash, viewport = { width: 1280, height: 720 }) {
 }
 
 /** A majority has accepted, and only who looks at the picture knows it. */
-async function stage() {
+async function presentation() {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
     reducedMotion: 'reduce',
@@ -65,7 +65,7 @@ async function opening() {
 /** A new leader has decided a later slot before an earlier one: the hole that it must fill. */
 async function takeover() {
   const page = await open('scenario=multi/hole-takeover');
-  for (let beat = 1; beat < 8; beat++)
+  for (let slide = 1; slide < 8; slide++)
     await page.getByRole('button', { name: 'Next beat' }).click();
   await page.getByText('Beat 8 of').waitFor();
   await page.screenshot({ path: join(docs, 'hole-takeover.png') });

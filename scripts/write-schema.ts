@@ -2,10 +2,13 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import '../src/scenarios/all';
-import { catalogueOf } from '../src/scenarios/format/catalogue';
-import { publishedOrderSchema, publishedSchema } from '../src/scenarios/format/publishedSchema';
-import { lengthOf } from '../src/scenarios/length';
+import '../src/scenario/preloadAll';
+import { estimateEventCount } from '../src/scenario/estimateLength';
+import { buildCatalogue } from '../src/scenario/format/catalogue';
+import {
+  buildPlaylistJsonSchema,
+  buildScenarioJsonSchema,
+} from '../src/scenario/format/jsonSchema';
 
 const root = fileURLToPath(new URL('../public', import.meta.url));
 const folder = join(root, 'scenarios');
@@ -17,9 +20,9 @@ const ids = readdirSync(folder, { recursive: true, encoding: 'utf8' })
 
 const files = new Map(ids.map((id) => [id, readFileSync(join(folder, `${id}.json`), 'utf8')]));
 
-write(join(root, 'scenario.schema.json'), publishedSchema());
-write(join(root, 'order.schema.json'), publishedOrderSchema());
-write(join(folder, 'index.json'), { scenarios: catalogueOf(files, lengthOf) });
+write(join(root, 'scenario.schema.json'), buildScenarioJsonSchema());
+write(join(root, 'order.schema.json'), buildPlaylistJsonSchema());
+write(join(folder, 'index.json'), { scenarios: buildCatalogue(files, estimateEventCount) });
 
 function write(path: string, content: object): void {
   writeFileSync(path, `${laidOut(JSON.parse(JSON.stringify(content)), '')}\n`);

@@ -2,18 +2,17 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { ROOMS, type Room } from '../scripts/architecture/rooms';
-import { PROPERTIES } from './check/properties/all';
-import { KV_RULES } from './kv/wording';
-import { RULES } from './protocol/basic/wording';
-import { MULTI_RULES } from './protocol/multi/wording';
-import { PMMC_RULES } from './protocol/pmmc/wording';
-import { wrongRulesOf } from './scenarios/bugLab';
-import { decodeScenario } from './scenarios/format';
-import { VERBS } from './scenarios/format/steps';
-import { runToVerdict } from './scenarios/verdict';
+import { SAFETY_PROPERTIES } from './check/properties/all';
+import { KV_RULE_DESCRIPTIONS } from './paxos/kv/ruleDescriptions';
+import { BASIC_RULE_DESCRIPTIONS } from './protocols/basic/ruleDescriptions';
+import { MULTI_RULE_DESCRIPTIONS } from './protocols/multi/ruleDescriptions';
+import { PMMC_RULE_DESCRIPTIONS } from './protocols/pmmc/ruleDescriptions';
+import { getAvailableBugs } from './scenario/bugCatalogue';
+import { decodeScenario } from './scenario/format';
+import { SCRIPT_VERBS } from './scenario/format/stepSchemas';
+import { runToVerdict } from './scenario/verdict';
 
-// The manual is written by hand. What it lists is held against the code here.
+// Checks the lists in the hand-written docs against the code.
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const FIGURES = /\.(png|svg|gif)$/;
@@ -26,27 +25,29 @@ describe('docs/rules.md', () => {
   const page = read('docs/rules.md');
 
   test.each<[heading: string, rules: object]>([
-    ['The library: one Paxos an instance', RULES],
-    ['Multi-Paxos: a stable leader', MULTI_RULES],
-    ['PMMC: every role by itself', PMMC_RULES],
-    ['The key/value service', KV_RULES],
-  ])('has the right rules of: %s', (heading, rules) => {
+    ['The library: one Paxos an instance', BASIC_RULE_DESCRIPTIONS],
+    ['Multi-Paxos: a stable leader', MULTI_RULE_DESCRIPTIONS],
+    ['PMMC: every role by itself', PMMC_RULE_DESCRIPTIONS],
+    ['The key/value service', KV_RULE_DESCRIPTIONS],
+  ])('lists the correct rules of: %s', (heading, rules) => {
     const listed = tableUnder(page, heading).map(([id]) => id);
     expect(listed.sort()).toEqual(Object.keys(rules).sort());
   });
 
-  test('has the safety properties, with their other names', () => {
+  test('lists the safety properties with their aliases', () => {
     const listed = tableUnder(page, 'Safety properties').map(([id, , , names]) => [id, names]);
-    expect(listed).toEqual(PROPERTIES.map((it) => [it.id, (it.alsoKnownAs ?? []).join(', ')]));
+    expect(listed).toEqual(
+      SAFETY_PROPERTIES.map((it) => [it.id, (it.alsoKnownAs ?? []).join(', ')]),
+    );
   });
 
   test.each([
     ['In the library and its key/value service', 'basic'],
     ['In Multi-Paxos and its key/value service', 'multi'],
     ['In PMMC', 'pmmc'],
-  ] as const)('has the wrong rules, what they break and their other names: %s', (heading, of) => {
+  ] as const)('lists the bugs with what they violate and their aliases: %s', (heading, of) => {
     const listed = tableUnder(page, heading).map(([id, , breaks, names]) => [id, breaks, names]);
-    const known = wrongRulesOf({ protocol: of, clerks: 1 });
+    const known = getAvailableBugs({ protocol: of, clerks: 1 });
     expect(listed).toEqual(known.map((it) => [it.id, it.breaks ?? '', it.alsoKnownAs.join(', ')]));
   });
 });
@@ -64,24 +65,17 @@ describe('docs/scenarios.md', () => {
     const listed = tableUnder(page, 'Writing a scenario').flatMap(([, steps = '']) =>
       steps.split(/\W+/),
     );
-    expect(listed).toEqual(expect.arrayContaining([...VERBS]));
+    expect(listed).toEqual(expect.arrayContaining([...SCRIPT_VERBS]));
   });
 });
 
-test('ARCHITECTURE.md has the rooms, and what each may import', () => {
-  const listed = tableUnder(read('ARCHITECTURE.md'), 'Rooms').map(([room, , may]) => [room, may]);
-  expect(listed).toEqual(
-    Object.entries(ROOMS).map(([name, room]) => [name, mayImport(name, room)]),
-  );
-});
-
 describe('the manual', () => {
-  test.each(pages)('%s links only to what is there', (page) => {
+  test.each(pages)('%s has no broken links', (page) => {
     const gone = linksOf(page).filter((path) => !existsSync(join(ROOT, path)));
     expect(gone).toEqual([]);
   });
 
-  test('uses every picture, and its table in README.md has every page', () => {
+  test('uses every image, and the table in README.md lists every page', () => {
     expect(pages.flatMap(linksOf)).toEqual(expect.arrayContaining(figures.map(inDocs)));
     expect(linksOf('README.md')).toEqual(expect.arrayContaining(chapters.map(inDocs)));
   });
@@ -95,7 +89,7 @@ function read(page: string): string {
   return readFileSync(join(ROOT, page), 'utf8');
 }
 
-/** The cells of the first table under a heading, without its head and without the marks of code. */
+/** The cells of the first table under a heading, without the header row or backticks. */
 function tableUnder(page: string, heading: string): string[][] {
   const [, below = ''] = page.split(new RegExp(`^#+ ${heading}$`, 'm'));
   const table = /(^\|.*\n)+/m.exec(below)?.[0] ?? '';
@@ -108,13 +102,7 @@ function tableUnder(page: string, heading: string): string[][] {
   );
 }
 
-function mayImport(name: string, { imports, types = [], neighbours }: Room): string {
-  if (neighbours) return neighbours.join(', ');
-  const shapes = types.filter((it) => it in ROOMS && it !== name && !imports.includes(it));
-  return [...imports, ...shapes.map((it) => `${it} (types)`)].join(', ');
-}
-
-/** Paths from the root of the repository; addresses elsewhere and places in the same page are left out. */
+/** Paths from the repository root, excluding external links and same-page anchors. */
 function linksOf(page: string): string[] {
   const targets = [...read(page).matchAll(/\]\(([^)\s]+)\)/g)].map(([, target = '']) => target);
   const files = targets.filter((target) => !/^(https?:|#)/.test(target));

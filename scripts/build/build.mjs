@@ -25,7 +25,7 @@ export async function buildCommands() {
     build: {
       ssr: true,
       outDir: 'dist-commands',
-      rolldownOptions: { input: commands.map((name) => `src/scenarios/cli/${name}.ts`) },
+      rolldownOptions: { input: commands.map((name) => `src/cli/${name}.ts`) },
     },
   });
 }

@@ -1,58 +1,61 @@
-import { emptyIntMap, forEachAt, setAt } from '../base/intMap';
-import { type Ballot, compareBallots } from '../protocol/ballot';
-import type { Vote } from '../protocol/vote';
+import { emptyIntMap, forEachEntry, setAt } from '../lib/intMap';
+import { type Ballot, compareBallots } from '../paxos/ballot';
+import type { Vote } from '../paxos/vote';
 import type { Micros } from '../sim/time';
-import type { CallFact } from './calls';
-import type { Campaign, Facts, InstanceFacts } from './facts';
+import type { ClerkCall } from './clerkCalls';
+import type { CampaignFacts, GhostFacts, SlotFacts } from './recordFacts';
 
 /**
- * The same facts, equal as JSON for any two runs that did the same things in another order: what is a set is sorted, and
- * of times only the order of the clerks' calls and returns is left, as 0, 1, 2, … No property can tell them from the
- * facts that they stand for, and what is noted in them later is the same as what would have been noted there.
+ * Normalizes facts so that runs that did the same things in a different order give equal JSON. Sets
+ * are sorted, and times are reduced to the order of the clerks' calls and returns (0, 1, 2, …).
+ * This changes neither the result of any property nor what later steps record.
  */
-export function canonicalFacts(facts: Facts): Facts {
+export function canonicalizeFacts(facts: GhostFacts): GhostFacts {
   const { done, executed, followed, firstInstances } = facts;
-  let instances = emptyIntMap<InstanceFacts>();
-  forEachAt(facts.instances, (known, position) => {
-    instances = setAt(instances, position, canonicalInstance(known));
+  let instances = emptyIntMap<SlotFacts>();
+  forEachEntry(facts.instances, (known, slot) => {
+    instances = setAt(instances, slot, canonicalInstance(known));
   });
   return {
     instances,
     done,
     executed,
     campaigns: facts.campaigns.map(canonicalCampaign),
-    followed: followed.map((ballot) => ballot && plain(ballot)),
+    followed: followed.map((ballot) => ballot && canonicalBallot(ballot)),
     commands: [...facts.commands].sort(),
     calls: canonicalCalls(facts.calls),
     firstInstances,
   };
 }
 
-/** A time after everything in these facts: a step that is noted in canonical ones must not happen before it. */
-export function timeAfter({ calls }: Facts): Micros {
+/**
+ * A time later than any in these facts. Steps recorded in canonical facts must not be earlier than
+ * this.
+ */
+export function getTimeAfterFacts({ calls }: GhostFacts): Micros {
   return calls.reduce(
     (latest, { calledAt, returnedAt }) => Math.max(latest, calledAt + 1, (returnedAt ?? 0) + 1),
     0,
   );
 }
 
-function canonicalInstance(known: InstanceFacts): InstanceFacts {
+function canonicalInstance(known: SlotFacts): SlotFacts {
   const promises = known.promises.map(({ ballot, acceptor, vote }) => {
-    return { ballot: plain(ballot), acceptor, vote: vote && plainVote(vote) };
+    return { ballot: canonicalBallot(ballot), acceptor, vote: vote && canonicalVote(vote) };
   });
   const votes = known.ballots.map(({ ballot, value, acceptors }) => {
-    return { ballot: plain(ballot), value, acceptors: rising(acceptors) };
+    return { ballot: canonicalBallot(ballot), value, acceptors: sortAscending(acceptors) };
   });
   const chosen = known.chosen.map(({ ballot, value, acceptors }) => {
-    return { ballot: plain(ballot), value, acceptors: rising(acceptors), at: 0 };
+    return { ballot: canonicalBallot(ballot), value, acceptors: sortAscending(acceptors), at: 0 };
   });
   const begun = known.begun.map(({ proposer, ballot, again }) => {
-    return { proposer, ballot: plain(ballot), again };
+    return { proposer, ballot: canonicalBallot(ballot), again };
   });
   const learned = known.learned.map(({ server, value }) => ({ server, value }));
   return {
     proposed: [...known.proposed].sort(),
-    asked: known.asked.map(plainVote).sort(byVote),
+    asked: known.asked.map(canonicalVote).sort(byVote),
     promises: promises.sort(
       (a, b) => compareBallots(a.ballot, b.ballot) || a.acceptor - b.acceptor,
     ),
@@ -67,25 +70,25 @@ function canonicalInstance(known: InstanceFacts): InstanceFacts {
   };
 }
 
-function canonicalCampaign({ ballot, before, promisers }: Campaign): Campaign {
+function canonicalCampaign({ ballot, before, promisers }: CampaignFacts): CampaignFacts {
   return {
-    ballot: ballot && plain(ballot),
-    before: before && plain(before),
-    promisers: rising(promisers),
+    ballot: ballot && canonicalBallot(ballot),
+    before: before && canonicalBallot(before),
+    promisers: sortAscending(promisers),
   };
 }
 
-function canonicalCalls(calls: readonly CallFact[]): CallFact[] {
+function canonicalCalls(calls: readonly ClerkCall[]): ClerkCall[] {
   const times = new Set(calls.flatMap(({ calledAt, returnedAt }) => [calledAt, returnedAt ?? -1]));
   const ranks = new Map(
     [...times]
       .filter((at) => at >= 0)
-      .sort(upwards)
+      .sort(ascending)
       .map((at, i) => [at, i]),
   );
   const rank = (at: Micros) => ranks.get(at) as number;
   return calls
-    .map((call): CallFact => {
+    .map((call): ClerkCall => {
       const { op, key, value, clerk, id, calledAt, returnedAt, result, tries, answeredBy } = call;
       return {
         op,
@@ -103,11 +106,14 @@ function canonicalCalls(calls: readonly CallFact[]): CallFact[] {
     .sort((a, b) => a.clerk - b.clerk || a.id - b.id);
 }
 
-/** Keys in one order: ballots come from messages, too. */
-const plain = ({ round, server }: Ballot): Ballot => ({ round, server });
-const plainVote = ({ ballot, value }: Vote): Vote => ({ ballot: plain(ballot), value });
+/** Fixes the key order, which can differ for ballots taken from messages. */
+const canonicalBallot = ({ round, server }: Ballot): Ballot => ({ round, server });
+const canonicalVote = ({ ballot, value }: Vote): Vote => ({
+  ballot: canonicalBallot(ballot),
+  value,
+});
 
-const upwards = (a: number, b: number) => a - b;
-const rising = (addresses: readonly number[]) => [...addresses].sort(upwards);
+const ascending = (a: number, b: number) => a - b;
+const sortAscending = (addresses: readonly number[]) => [...addresses].sort(ascending);
 const byText = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 const byVote = (a: Vote, b: Vote) => compareBallots(a.ballot, b.ballot) || byText(a.value, b.value);

@@ -1,39 +1,44 @@
-import type { Actor } from '../base/actor';
-import { type ClerkState, SERVICE } from '../kv';
+import { type ClerkState, LAZY_KV_SERVICE } from '../paxos/kv';
+import { getProtocol } from '../protocols/registry';
+import type { Actor } from '../sim/actor';
 import { createKernel, type Kernel } from '../sim/kernel';
-import { POST } from './messages';
-import { protocolNamed } from './protocols';
-import type { Cluster } from './settings';
+import { CLUSTER_MESSAGE_TRAITS } from './messages';
+import type { ClusterSettings } from './settings';
 import type { ClusterCall, ClusterMessage, ServerState } from './world';
 
 export type ClusterKernel = Kernel<ServerState, ClusterMessage, ClusterCall, ClerkState>;
 
 type ClerkActor = Actor<ClerkState, ClusterMessage, ClusterCall>;
 
-const made = new Map<string, ClusterKernel>();
+const kernelCache = new Map<string, ClusterKernel>();
 
-/** The kernel that brings a cluster to life: its protocol, and the service above it when it has clerks. */
-export function kernelFor(cluster: Cluster): ClusterKernel {
+/**
+ * The cached kernel for a cluster's protocol and settings, including the key/value service if it
+ * has clerks.
+ */
+export function getClusterKernel(cluster: ClusterSettings): ClusterKernel {
   const { protocol, preemption, toSelf, edition, announce, tellDone } = cluster;
   const settings = [protocol, preemption, toSelf, edition, announce, tellDone, cluster.clerks > 0];
   const { window, roles, improvements } = cluster;
   const key = JSON.stringify([...settings, window, roles, improvements]);
-  return remembered(made, key, () => kernelOf(cluster));
+  return getOrCreate(kernelCache, key, () => createClusterKernel(cluster));
 }
 
-function kernelOf(cluster: Cluster): ClusterKernel {
-  const { server, hasLeader } = protocolNamed(cluster.protocol);
-  // Only a leader answers, so its clerks ask everybody.
+function createClusterKernel(cluster: ClusterSettings): ClusterKernel {
+  const { server, hasLeader } = getProtocol(cluster.protocol);
+  // Only the leader replies, so clerks send to every server.
   const clerk =
-    cluster.clerks > 0 ? (SERVICE.get().clerkActor(hasLeader) as unknown as ClerkActor) : undefined;
-  const wrong = new Map<string, { readonly server: ReturnType<typeof server> }>();
-  return createKernel(server(cluster), POST, clerk, (broken) =>
-    remembered(wrong, broken.join(' '), () => ({ server: server(cluster, broken) })),
+    cluster.clerks > 0
+      ? (LAZY_KV_SERVICE.get().createClerkActor(hasLeader) as unknown as ClerkActor)
+      : undefined;
+  const buggyServers = new Map<string, { readonly server: ReturnType<typeof server> }>();
+  return createKernel(server(cluster), CLUSTER_MESSAGE_TRAITS, clerk, (bugIds) =>
+    getOrCreate(buggyServers, bugIds.join(' '), () => ({ server: server(cluster, bugIds) })),
   );
 }
 
-function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
-  const found = known.get(key) ?? make();
-  known.set(key, found);
+function getOrCreate<T>(cache: Map<string, T>, key: string, make: () => T): T {
+  const found = cache.get(key) ?? make();
+  cache.set(key, found);
   return found;
 }

@@ -1,31 +1,30 @@
-import type { Address } from '../base/address';
-import { majorityOf } from '../protocol/quorum';
-import type { Configuration } from './protocol';
-import { protocolOf } from './protocols';
-import { remainsOf } from './reading';
+import { majoritySize } from '../paxos/quorum';
+import { getProtocolOf } from '../protocols/registry';
+import type { Address } from '../sim/address';
+import type { MembershipConfiguration } from './protocol';
+import { getServerData } from './serverQueries';
 import type { ClusterWorld } from './world';
 
-/** The servers whose votes count at a position of the log. */
-export function membersAt(world: ClusterWorld, position: number): readonly Address[] {
-  const known = protocolIn(world)?.membersAt?.(world, position);
+/** The servers whose votes count for a slot. */
+export function getAcceptorsAt(world: ClusterWorld, slot: number): readonly Address[] {
+  const known = protocolIn(world)?.getAcceptorsAt?.(world, slot);
   return known ?? world.nodes.map(({ address }) => address);
 }
 
-/** Who votes from which position on, the oldest first; none where that never changes. */
-export function configurationsIn(world: ClusterWorld): readonly Configuration[] {
-  return protocolIn(world)?.configurationsIn?.(world) ?? [];
+/** Oldest first. Empty if membership never changes. */
+export function getConfigurations(world: ClusterWorld): readonly MembershipConfiguration[] {
+  return protocolIn(world)?.getConfigurations?.(world) ?? [];
 }
 
-/** How many of them make a majority. */
-export function quorumAt(world: ClusterWorld, position: number): number {
-  return majorityOf(membersAt(world, position).length);
+export function getQuorumSizeAt(world: ClusterWorld, slot: number): number {
+  return majoritySize(getAcceptorsAt(world, slot).length);
 }
 
-/** Undefined where nothing is left of any server. */
+/** Undefined if no server has any state left. */
 function protocolIn({ nodes }: ClusterWorld) {
   for (const node of nodes) {
-    const remains = remainsOf(node);
-    if (remains) return protocolOf(remains);
+    const serverData = getServerData(node);
+    if (serverData) return getProtocolOf(serverData);
   }
   return undefined;
 }

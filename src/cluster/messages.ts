@@ -1,60 +1,65 @@
-import { identityOfKv } from '../kv';
-import type { Ballot } from '../protocol/ballot';
-import { range } from '../protocol/sentences';
-import type { Post } from '../sim/network';
-import type { Sign } from './protocol';
-import { protocolOf } from './protocols';
-import type { AgreementMessage, ClusterMessage } from './world';
+import type { Ballot } from '../paxos/ballot';
+import { getKvMessageIdentity } from '../paxos/kv';
+import { formatSlotRange } from '../paxos/ruleText';
+import { getProtocolOf } from '../protocols/registry';
+import type { MessageTraits } from '../sim/network';
+import type { MessageCategory } from './protocol';
+import type { ClusterMessage, PaxosMessage } from './world';
 
-/** An agreement message; requests and replies of clerks belong to no position of the log. */
-export function isAgreement(message: ClusterMessage): message is AgreementMessage {
+/** False for clerk requests and replies, which belong to no slot. */
+export function isPaxosMessage(message: ClusterMessage): message is PaxosMessage {
   return message.kind !== 'request' && message.kind !== 'reply';
 }
 
-/** The positions of the log that a message is about, both ends included; null for one about none, or about all. */
-export function positionsOf(
+/** The inclusive slot range of a message; null if it concerns no slot or all slots. */
+export function getMessageSlots(
   message: ClusterMessage,
 ): readonly [first: number, last: number] | null {
-  return isAgreement(message) ? protocolOf(message).positionsOf(message) : null;
+  return isPaxosMessage(message) ? getProtocolOf(message).getMessageSlots(message) : null;
 }
 
-/** Whether a message is about this position, and not about all of them or about none. */
-export function isAbout(message: ClusterMessage, position: number): boolean {
-  const positions = positionsOf(message);
-  return positions !== null && positions[0] <= position && position <= positions[1];
+/** False for messages that concern no slot or all slots. */
+export function isMessageAboutSlot(message: ClusterMessage, slot: number): boolean {
+  const slots = getMessageSlots(message);
+  return slots !== null && slots[0] <= slot && slot <= slots[1];
 }
 
-export function ballotOf(message: ClusterMessage): Ballot | null {
+export function getMessageBallot(message: ClusterMessage): Ballot | null {
   return 'ballot' in message ? message.ballot : null;
 }
 
-/** It travels back on what asked for it. */
-export function isReply(message: ClusterMessage): boolean {
-  return isAgreement(message) ? protocolOf(message).isReply(message) : message.kind === 'reply';
+/** A reply travels back on the connection of its request. */
+export function isReplyMessage(message: ClusterMessage): boolean {
+  return isPaxosMessage(message)
+    ? getProtocolOf(message).isReply(message)
+    : message.kind === 'reply';
 }
 
-export function signOf(message: ClusterMessage): Sign {
-  return isAgreement(message) ? protocolOf(message).signOf(message) : message.kind;
+export function getMessageCategory(message: ClusterMessage): MessageCategory {
+  return isPaxosMessage(message)
+    ? getProtocolOf(message).getMessageCategory(message)
+    : message.kind;
 }
 
-/** An answer that says no. */
-export const isRefusal = (message: ClusterMessage): boolean => signOf(message) === 'reject';
+export const isRejection = (message: ClusterMessage): boolean =>
+  getMessageCategory(message) === 'reject';
 
-/** "refused", of an answer whose kind does not say so. */
-export const refusalOf = (message: ClusterMessage): string | null =>
-  isRefusal(message) && message.kind !== 'reject' ? 'refused' : null;
+/** "refused" for a rejection whose kind does not already say so; otherwise null. */
+export const getRejectionLabel = (message: ClusterMessage): string | null =>
+  isRejection(message) && message.kind !== 'reject' ? 'refused' : null;
 
-/** "instance 3", "slot 3", "slots 3 to 5"; null for a message about none, or about all. */
-export function placeOf(message: ClusterMessage): string | null {
-  if (!isAgreement(message)) return null;
-  const { positionsOf: positions, isPerInstance } = protocolOf(message);
-  const about = positions(message);
-  return about && (isPerInstance ? `instance ${about[0]}` : range(...about));
+/** "instance 3", "slot 3" or "slots 3 to 5"; null if the message concerns no slot or all slots. */
+export function formatMessageSlots(message: ClusterMessage): string | null {
+  if (!isPaxosMessage(message)) return null;
+  const { getMessageSlots: slots, isPerInstance } = getProtocolOf(message);
+  const about = slots(message);
+  return about && (isPerInstance ? `instance ${about[0]}` : formatSlotRange(...about));
 }
 
-/** How the network tells messages apart. */
-export const POST: Post<ClusterMessage> = {
+export const CLUSTER_MESSAGE_TRAITS: MessageTraits<ClusterMessage> = {
   identityOf: (message) =>
-    isAgreement(message) ? protocolOf(message).identityOf(message) : identityOfKv(message),
-  isReply,
+    isPaxosMessage(message)
+      ? getProtocolOf(message).identityOf(message)
+      : getKvMessageIdentity(message),
+  isReply: isReplyMessage,
 };

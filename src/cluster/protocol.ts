@@ -1,35 +1,41 @@
-import type { Actor } from '../base/actor';
-import type { Address } from '../base/address';
-import type { AppendAnswer, KvState, Operation } from '../kv';
-import type { Ballot } from '../protocol/ballot';
-import type { RuleWording } from '../protocol/sentences';
-import type { Value } from '../protocol/value';
-import type { Vote } from '../protocol/vote';
-import type { WrongRuleTold } from '../protocol/wrongRule';
-import type { Inside } from './inside';
-import type { Cluster, ProtocolName } from './settings';
+import type { Ballot } from '../paxos/ballot';
+import type { BugInfo } from '../paxos/bug';
+import type { AppendAnswer, KvOperation, KvState } from '../paxos/kv';
+import type { RuleDescription } from '../paxos/ruleText';
+import type { Value } from '../paxos/value';
+import type { Vote } from '../paxos/vote';
+import type { Actor } from '../sim/actor';
+import type { Address } from '../sim/address';
+import type { ProtocolInternals } from './internals';
+import type { ClusterSettings, ProtocolName } from './settings';
 import type {
-  AgreementMessage,
   ClusterCall,
   ClusterMessage,
   ClusterWorld,
-  Observed,
-  Remains,
+  ObservedStep,
+  PaxosMessage,
+  ServerData,
   ServerState,
 } from './world';
 
-/** What a server holds about one position of the log, be it an instance of its own or a slot under one ballot for all. */
-export interface Position {
+/** A server's state for one slot (or instance). */
+export interface SlotState {
   readonly promised: Ballot | null;
   readonly vote: Vote | null;
   readonly decided: Value | null;
 }
 
-/** What the service above a server has made of the log. `applied`: the last position executed; below the first one for none. */
-export type ServiceReading = KvState & { readonly applied: number };
+/**
+ * The key/value state built from the log. `applied` is the last executed slot, or less than the
+ * first slot if there is none.
+ */
+export type AppliedKvState = KvState & { readonly applied: number };
 
-/** What a message is drawn as, the same everywhere: its part in the protocol. A refusal looks like one, whatever brings it. */
-export type Sign =
+/**
+ * A message's protocol-independent role, which determines how it is drawn. All rejections share one
+ * category, whatever their kind.
+ */
+export type MessageCategory =
   | 'prepare'
   | 'promise'
   | 'accept'
@@ -44,145 +50,170 @@ export type Sign =
   | 'request'
   | 'reply';
 
-/** What an application, a script or a person can call at a server. */
+/** Calls that an application, script or user can make on a server. */
 export type ServerCall = 'start' | 'done' | 'propose' | 'reconfigure';
 
-type Asking = readonly [question: AgreementMessage['kind'], answer: AgreementMessage['kind']];
+type RequestReplyKinds = readonly [question: PaxosMessage['kind'], answer: PaxosMessage['kind']];
 
-/** What a protocol is, for whoever asks before any cluster of it runs. */
-export interface Traits {
+/** Static facts about a protocol, available without running a cluster. */
+export interface ProtocolTraits {
   readonly name: ProtocolName;
-  /** As a control offers it. */
+  /** Display name. */
   readonly label: string;
-  /** Every position is an agreement of its own, with roles and ballots of its own; else one ballot is for the whole log. */
+  /**
+   * Each slot is an independent instance with its own roles and ballots. Otherwise one ballot
+   * covers the whole log.
+   */
   readonly isPerInstance: boolean;
-  /** Somebody leads, and can be missed, preempted and followed. Clients find it by asking everybody. */
+  /**
+   * Has a leader that can time out, be preempted and be followed. Clients find it by sending to
+   * every server.
+   */
   readonly hasLeader: boolean;
-  /** Roles are machines that may live on different servers, and who plays them can change. */
-  readonly rolesApart: boolean;
-  /** What a leader can do that sees a higher ballot; nothing without leaders. */
-  readonly preemptions: readonly Cluster['preemption'][];
-  /** The number of the first position of the log. */
+  /** Roles can run on different servers, and their assignment can change. */
+  readonly hasSeparateRoles: boolean;
+  /** The supported reactions of a leader to a higher ballot; empty without leaders. */
+  readonly preemptions: readonly ClusterSettings['preemption'][];
   readonly first: 0 | 1;
   readonly calls: readonly ServerCall[];
-  /** The kinds of the messages between its servers, and those that ask for promises and votes, with their answers. */
-  readonly messageKinds: readonly AgreementMessage['kind'][];
-  readonly asking: Readonly<Record<'promised' | 'voted', Asking>>;
-  /** What its service answers to an append. */
+  /** Kinds of server-to-server messages, and the request and reply kinds of each phase. */
+  readonly messageKinds: readonly PaxosMessage['kind'][];
+  readonly phaseMessageKinds: Readonly<Record<'promised' | 'voted', RequestReplyKinds>>;
+  /** What the key/value service returns for an append. */
   readonly appendAnswer: AppendAnswer;
-  /** The story that stands for it where a scenario is written for another protocol only. */
-  readonly firstStory: string;
-  /** What a new run is set up with, where that is not what a file means that says nothing. */
-  readonly newest: Partial<Pick<Cluster, 'announce' | 'tellDone'>>;
+  /**
+   * The lesson to open when switching to this protocol from a scenario that does not support it.
+   */
+  readonly firstLesson: string;
+  /** Settings for new runs that differ from the defaults assumed for files. */
+  readonly newRunSettings: Partial<Pick<ClusterSettings, 'announce' | 'tellDone'>>;
 }
 
 /**
- * A protocol, as everything above it sees it. `S` is the state of a server, `R` what is left of one (its state, or what its
- * disk kept), `M` a message between servers. Nobody else looks into them.
+ * The interface that the rest of the application uses to work with a protocol. `S` is a running
+ * server's state, `R` its data from memory or disk, and `M` a message between servers. Other code
+ * treats these types as opaque.
  */
-export interface Protocol<S = ServerState, R = Remains, M = AgreementMessage> extends Traits {
-  // ---- what runs ----------------------------------------------------------------------------------------------------
+export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
+  extends ProtocolTraits {
+  // ---- running ----
 
-  /** A server of such a cluster, with the service above it if there are clerks. @param wrong ids of the rules that are */
-  server(cluster: Cluster, wrong?: readonly string[]): Actor<S, ClusterMessage, ClusterCall>;
-  /** The bug lab, by roles, without the service. */
-  readonly wrongRules: readonly {
+  /** Includes the key/value service if the cluster has clerks. @param bugIds the enabled bugs */
+  server(
+    cluster: ClusterSettings,
+    bugIds?: readonly string[],
+  ): Actor<S, ClusterMessage, ClusterCall>;
+  /** The protocol's bugs grouped by role, excluding those of the key/value service. */
+  readonly bugs: readonly {
     readonly role: string;
-    readonly rules: readonly WrongRuleTold[];
+    readonly rules: readonly BugInfo[];
   }[];
-  /** The wrong rules of the service above it. */
-  wrongService(): readonly WrongRuleTold[];
+  getServiceBugs(): readonly BugInfo[];
 
-  // ---- its messages -------------------------------------------------------------------------------------------------
+  // ---- messages ----
 
-  /** It travels back on what asked for it. */
+  /** A reply travels back on the connection of its request. */
   isReply(message: M): boolean;
-  /** Equal for two sendings of the same thing and for nothing else: the key of a message's luck. */
+  /** Equal only for two sends of the same message. Keys the message's random delay and loss. */
   identityOf(message: M): number;
-  /** The same as text, as the hash of a run knows it. */
-  nameOf(message: M): string;
-  /** The positions that a message is about, both ends included; null for one about none, or about all. */
-  positionsOf(message: M): readonly [first: number, last: number] | null;
-  signOf(message: M): Sign;
+  /** The same identity as text. It feeds the run's hash. */
+  formatMessageKey(message: M): string;
+  /** The inclusive slot range; null if the message concerns no slot or all slots. */
+  getMessageSlots(message: M): readonly [first: number, last: number] | null;
+  getMessageCategory(message: M): MessageCategory;
 
-  // ---- a server, up or down -----------------------------------------------------------------------------------------
+  // ---- running or crashed servers ----
 
-  /** Undefined where nothing is held: never heard of, or forgotten. */
-  positionIn(remains: R, position: number): Position | undefined;
-  /** The lowest position that is not forgotten, the highest one heard of, and the last one known decided (-1 for none). */
-  firstKept(remains: R): number;
-  /** The lowest position whose vote is not forgotten, where decisions are kept longer than votes. */
-  firstVoteKept?(remains: R): number;
-  lastHeard(remains: R): number;
-  lastDecided(remains: R): number;
-  /** The last position that the server itself executed in order; null where that is left to the service above. */
-  executedIn(remains: R): number | null;
-  /** The positions in which it may propose at present, where these are bounded; null where it proposes nowhere. */
-  windowIn?(remains: R): readonly [first: number, last: number] | null;
-  /** What its acceptor follows: one ballot for the whole log (position null), or one for each position. */
-  promisesIn(remains: R): readonly (readonly [position: number | null, ballot: Ballot])[];
-  /** The positions of which it holds a vote or a decision, rising. */
-  positionsIn(remains: R): readonly number[];
-  /** The machines that play the roles, by the names of the roles; those of one position where each has its own. */
-  rolesIn(remains: R, position: number | null): Roles | undefined;
+  /** Undefined if the slot is unknown or garbage-collected. */
+  getSlotState(serverData: R, slot: number): SlotState | undefined;
+  /**
+   * The lowest slot not garbage-collected. See also the highest slot heard of, and the last decided
+   * one (-1 for none), below.
+   */
+  getFirstRetainedSlot(serverData: R): number;
+  /** For protocols that keep decisions longer than votes. */
+  getFirstRetainedVote?(serverData: R): number;
+  getLastKnownSlot(serverData: R): number;
+  getLastDecidedSlot(serverData: R): number;
+  /**
+   * The last slot the server executed in order; null if execution is left to the key/value service.
+   */
+  getLastExecutedSlot(serverData: R): number | null;
+  /** The slots in which the server may currently propose, if bounded; null if it cannot propose. */
+  getProposalWindow?(serverData: R): readonly [first: number, last: number] | null;
+  /**
+   * The acceptor's promised ballots: one per slot, or a single one for the whole log with a null
+   * slot.
+   */
+  getPromises(serverData: R): readonly (readonly [position: number | null, ballot: Ballot])[];
+  /** The slots with a vote or decision, ascending. */
+  getStoredSlots(serverData: R): readonly number[];
+  /** By role name. Per-instance protocols return the roles of the given slot. */
+  getRoleStates(serverData: R, slot: number | null): RoleStates | undefined;
 
-  /** What the service above it has made of the log; null where there is none. */
-  serviceIn(state: S): ServiceReading | null;
+  /** Null if the server runs no key/value service. */
+  getKvState(state: S): AppliedKvState | null;
 
-  // ---- a server that is up ------------------------------------------------------------------------------------------
+  // ---- running servers ----
 
-  /** What it is busy with would end with a crash: anything at all, or this position. */
-  isProposing(state: S, position?: number): boolean;
-  /** The ballot with which it last ran for leader, and whether it leads with it; null for one that never did. */
-  campaignOf(state: S): { readonly ballot: Ballot; readonly leads: boolean } | null;
-  /** What it asks for there, as proposer or leader. */
-  askedIn(
+  /** Whether a crash would interrupt a proposal, for the given slot or for any. */
+  isProposing(state: S, slot?: number): boolean;
+  /** The server's latest campaign ballot and whether it leads; null if it never campaigned. */
+  getCampaign(state: S): { readonly ballot: Ballot; readonly leads: boolean } | null;
+  /** The value the server has issued for the slot, as proposer or leader. */
+  getProposal(
     state: S,
-    position: number,
+    slot: number,
   ): (Pick<Vote, 'value'> & { readonly ballot: Ballot | null }) | null;
-  /** The highest round that it has run with; 0 for none. */
-  highestRound(state: S): number;
-  /** The values that its records hold in memory, by position; one held twice in a record stands there once. */
-  recordsIn(state: S): ReadonlyMap<number, ReadonlySet<Value>>;
-  /** Whether the service above it waits for the log, and the requests that it owes an answer. */
-  requestsAt(state: S): { readonly isWaiting: boolean; readonly requests: readonly Request[] };
+  /** The highest round the server has used; 0 for none. */
+  getHighestRound(state: S): number;
+  /** The distinct values held in memory, by slot. */
+  getStoredValues(state: S): ReadonlyMap<number, ReadonlySet<Value>>;
+  /** Whether the key/value service is waiting for the log, and its unanswered requests. */
+  getPendingRequests(state: S): {
+    readonly isWaiting: boolean;
+    readonly requests: readonly Request[];
+  };
 
-  // ---- the cluster --------------------------------------------------------------------------------------------------
+  // ---- cluster ----
 
-  /** The servers whose votes count at a position, where those are not all. */
-  membersAt?(world: ClusterWorld, position: number): readonly Address[];
-  /** Who votes and who leads, from which position on, as far as anybody knows; the oldest first. Where that can change. */
-  configurationsIn?(world: ClusterWorld): readonly Configuration[];
+  /** The servers whose votes count for a slot. Omit if all servers always vote. */
+  getAcceptorsAt?(world: ClusterWorld, slot: number): readonly Address[];
+  /** The known membership configurations, oldest first. Omit if membership is fixed. */
+  getConfigurations?(world: ClusterWorld): readonly MembershipConfiguration[];
 
-  // ---- a step -------------------------------------------------------------------------------------------------------
+  // ---- steps ----
 
-  /** The positions of which a step may have changed what a server holds, rising. */
-  positionsTouched(step: Observed, server: Address): readonly number[];
-  /** The positions in which its leader asks for something, or counts votes, as it did not before, rising. */
-  positionsAsked(step: Observed, server: Address): readonly number[];
+  /** The slots that a step may have changed at this server, ascending. */
+  getTouchedSlots(step: ObservedStep, server: Address): readonly number[];
+  /** The slots whose leader proposal or vote count changed, ascending. */
+  getChangedProposalSlots(step: ObservedStep, server: Address): readonly number[];
 
-  // ---- its roles ----------------------------------------------------------------------------------------------------
+  // ---- internals ----
 
-  /** Absent for the library: the page begins with it, and the stage needs none of this. */
-  readonly inside?: Inside;
+  /**
+   * Absent for basic Paxos, which is in the initial bundle, because the presentation does not need
+   * it.
+   */
+  readonly internals?: ProtocolInternals;
 
-  // ---- its words ----------------------------------------------------------------------------------------------------
+  // ---- descriptions ----
 
-  /** The sentence of each rule; no two protocols share an id. */
-  readonly rules: Readonly<Record<string, RuleWording>>;
-  /** Rules from the most telling to the least, those of the service among them. */
-  readonly telling: readonly string[];
-  /** What a timer is said to do that fires without a rule; null for nothing in particular. */
-  silentTimer(state: S, timer: string): string | null;
+  /** Descriptions by rule id. Ids are unique across protocols. */
+  readonly rules: Readonly<Record<string, RuleDescription>>;
+  /** Rule ids, most significant first, including those of the key/value service. */
+  readonly headlinePriority: readonly string[];
+  /** Describes a timer that fired without triggering a rule; null for no specific text. */
+  describeIdleTimer(state: S, timer: string): string | null;
 }
 
-/** The servers whose votes count, and those that may lead, from a position of the log on. */
-export interface Configuration {
+/** The acceptors and possible leaders from slot `since` on. */
+export interface MembershipConfiguration {
   readonly since: number;
   readonly acceptors: readonly Address[];
   readonly leaders: readonly Address[];
 }
 
-export type Roles = Readonly<Record<string, { readonly value: string }>>;
+export type RoleStates = Readonly<Record<string, { readonly value: string }>>;
 
-type Request = Pick<Operation, 'clerk' | 'id'>;
+type Request = Pick<KvOperation, 'clerk' | 'id'>;

@@ -1,72 +1,67 @@
-import type { Address } from '../base/address';
-import type { IntMap } from '../base/intMap';
+import type { IntMap } from '../lib/intMap';
 import type {
-  ClerkCall,
+  AnyMessage,
+  ClerkCommand,
   ClerkState,
-  PmmcService,
+  MultiKvState,
+  PmmcKvState,
   ReplicaState,
-  ServerMessage,
-  ServiceState,
-} from '../kv';
+} from '../paxos/kv';
 import type {
-  Instance,
-  Call as LibraryCall,
-  Message as LibraryMessage,
+  BasicCall as LibraryCall,
+  BasicMessage as LibraryMessage,
+  PaxosInstance,
   Peer,
-} from '../protocol/basic';
+} from '../protocols/basic';
 import type {
-  Call as LeaderCall,
-  Message as LeaderMessage,
+  MultiCall as LeaderCall,
+  MultiMessage as LeaderMessage,
   MultiRecords,
   MultiServer,
-} from '../protocol/multi';
-import type {
-  Call as PmmcCall,
-  Message as PmmcMessage,
-  PmmcRecords,
-  PmmcServer,
-} from '../protocol/pmmc';
-import type { Outcome, SimEvent } from '../sim/events';
-import { serverAt, type World } from '../sim/world';
+} from '../protocols/multi';
+import type { PmmcCall, PmmcMessage, PmmcRecords, PmmcServer } from '../protocols/pmmc';
+import type { Address } from '../sim/address';
+import type { SimEvent, StepOutcome } from '../sim/events';
+import { findServer, type World } from '../sim/world';
 
-/** A peer of the MIT library; with a replica above it when the cluster serves clerks. */
-export type LibraryServer = Peer & { readonly replica?: ReplicaState };
-/** A server of Multi-Paxos; with the service above it when the cluster serves clerks. */
-export type LeaderServer = MultiServer & { readonly service?: ServiceState };
-/** A server of PMMC; with the service above its replica when the cluster serves clerks. */
-export type RolesServer = PmmcServer & { readonly service?: PmmcService };
-/** All servers of a cluster are of one kind. */
-export type ServerState = LibraryServer | LeaderServer | RolesServer;
+/** Has a replica if the cluster has clerks. */
+export type BasicServerState = Peer & { readonly replica?: ReplicaState };
+/** Has a key/value service if the cluster has clerks. */
+export type MultiServerState = MultiServer & { readonly service?: MultiKvState };
+/** Has a key/value service if the cluster has clerks. */
+export type PmmcServerState = PmmcServer & { readonly service?: PmmcKvState };
+/** All servers in a cluster run the same protocol. */
+export type ServerState = BasicServerState | MultiServerState | PmmcServerState;
 
-/** What of a library's peer is on its disk. */
-export interface LibraryRemains {
-  readonly instances: IntMap<Pick<Instance, 'acceptor' | 'learner'>>;
+/** The durable part of a basic Paxos peer. */
+export interface BasicServerData {
+  readonly instances: IntMap<Pick<PaxosInstance, 'acceptor' | 'learner'>>;
   readonly min: number;
   readonly max: number;
   readonly done: readonly number[];
 }
-export type LeaderRemains = MultiRecords;
+export type MultiServerData = MultiRecords;
 
-/** What is left of a server: its state, or what its disk kept. */
-export type Remains = LibraryRemains | LeaderRemains | PmmcRecords;
+/** The data available from both a running server and a crashed server's disk. */
+export type ServerData = BasicServerData | MultiServerData | PmmcRecords;
 
-/** Whatever travels: agreement messages between servers, requests and replies of clerks. */
-export type ClusterMessage = ServerMessage;
-export type AgreementMessage = LibraryMessage | LeaderMessage | PmmcMessage;
-export type ClusterCall = LibraryCall | LeaderCall | PmmcCall | ClerkCall;
+/** Paxos messages between servers, plus clerk requests and replies. */
+export type ClusterMessage = AnyMessage;
+export type PaxosMessage = LibraryMessage | LeaderMessage | PmmcMessage;
+export type ClusterCall = LibraryCall | LeaderCall | PmmcCall | ClerkCommand;
 export type ClusterWorld = World<ServerState, ClusterMessage, ClerkState>;
 export type ClusterEvent = SimEvent<ClusterCall>;
-export type ClusterOutcome = Outcome<ClusterMessage>;
+export type ClusterOutcome = StepOutcome<ClusterMessage>;
 
-/** One step, as a property sees it. */
-export interface Observed {
+/** One step, as passed to properties. */
+export interface ObservedStep {
   readonly before: ClusterWorld;
   readonly event: ClusterEvent;
   readonly outcome: ClusterOutcome;
   readonly after: ClusterWorld;
 }
 
-/** What runs at a server; null for one that is down. */
-export function stateIn(world: ClusterWorld, server: Address): ServerState | null {
-  return serverAt(world, server)?.state ?? null;
+/** Null if the server is down. */
+export function getServerState(world: ClusterWorld, server: Address): ServerState | null {
+  return findServer(world, server)?.state ?? null;
 }

@@ -1,62 +1,67 @@
-import type { Explanation } from '../base/actor';
-import type { Address } from '../base/address';
+import type { Explanation } from './actor';
+import type { Address } from './address';
 import type { Micros } from './time';
-import type { Cut, Storage, Weather, Wire } from './world';
+import type { CrashStorage, CutLink, Envelope, NetworkConditions } from './world';
 
-/** What happens: by itself (deliver, fire), by the application (call), by the environment, or by a person's hand. */
-export type Happening<C> =
+/**
+ * Events come from the schedule (deliver, fire), the application (call), the environment or the
+ * user.
+ */
+export type UntimedEvent<C> =
   | { readonly type: 'deliver' | 'drop' | 'hold' | 'release' | 'duplicate'; readonly wire: number }
   | { readonly type: 'fire'; readonly node: Address; readonly timer: string }
   | { readonly type: 'call'; readonly node: Address; readonly request: C }
-  | { readonly type: 'crash' | 'restart'; readonly node: Address; readonly storage?: Storage }
+  | { readonly type: 'crash' | 'restart'; readonly node: Address; readonly storage?: CrashStorage }
   | { readonly type: 'pause' | 'resume'; readonly node: Address }
   | { readonly type: 'partition'; readonly groups: readonly (readonly Address[])[] }
   | { readonly type: 'heal' }
   | { readonly type: 'deaf' | 'hear'; readonly nodes: readonly Address[] }
-  | { readonly type: 'cut' | 'mend'; readonly link: Cut }
-  | { readonly type: 'weather'; readonly weather: Weather }
-  /** From here on exactly these rules are wrong. */
+  | { readonly type: 'cut' | 'mend'; readonly link: CutLink }
+  | { readonly type: 'weather'; readonly weather: NetworkConditions }
+  /** Sets exactly which bugs are enabled from now on. */
   | { readonly type: 'rules'; readonly broken: readonly string[] }
-  /** Nothing but the passing of time. */
+  /** Only advances time. */
   | { readonly type: 'wait' };
 
-/** Something that happens at a moment not before the world's present. */
-export type SimEvent<C> = Happening<C> & { readonly at: Micros };
+/** `at` must not be earlier than the world's current time. */
+export type SimEvent<C> = UntimedEvent<C> & { readonly at: Micros };
 
-/** Why a message that was sent is not under way: luck, a cut link, or a deaf receiver. */
-export type Loss = 'lost' | 'cut' | 'deaf';
+/** Why a sent message is not in flight: random loss, a cut link or a deaf receiver. */
+export type LossReason = 'lost' | 'cut' | 'deaf';
 
-/** A message that left its sender, and what became of it at once. */
-export interface Posted<M> {
-  readonly wire: Wire<M>;
-  readonly fate: 'underWay' | Loss;
+/** A sent message and its immediate fate. */
+export interface PostedMessage<M> {
+  readonly wire: Envelope<M>;
+  readonly fate: 'underWay' | LossReason;
 }
 
-/** How a message that was under way ended. `crashed`: its receiver was down. */
-export type Ending = 'received' | 'dropped' | 'crashed';
+/** How an in-flight message ended. `crashed` means that its receiver was down. */
+export type DeliveryResult = 'received' | 'dropped' | 'crashed';
 
-/** What one event did, told once: the raw material of the trace, the narrator and the exporters. */
-export interface Outcome<M> {
-  /** The server whose handler ran; null for events of the environment. */
+/** What one event did. Traces, narration and exports are built from this. */
+export interface StepOutcome<M> {
+  /** The node whose handler ran; null for environment events. */
   readonly node: Address | null;
-  readonly posted: readonly Posted<M>[];
-  readonly ended: { readonly wire: Wire<M>; readonly how: Ending } | null;
+  readonly posted: readonly PostedMessage<M>[];
+  readonly ended: { readonly wire: Envelope<M>; readonly how: DeliveryResult } | null;
   readonly explanations: readonly Explanation[];
 }
 
 /**
- * What somebody sent. A copy, by the weather or by a hand, is the very message it copies: nobody sent that again. And
- * what a node says to itself counts for nothing, even where it travels.
+ * The messages a node sent to other nodes. Excludes duplicates made by the network or the user, and
+ * messages to itself.
  */
-export function sentIn<M>({ node, posted }: Outcome<M>): readonly Wire<M>[] {
+export function getSentEnvelopes<M>({ node, posted }: StepOutcome<M>): readonly Envelope<M>[] {
   if (node === null) return [];
-  const wires = posted.map(({ wire }) => wire);
-  const isFirst = ({ to, message }: Wire<M>, i: number) =>
-    wires.findIndex((wire) => wire.message === message && wire.to === to) === i;
-  return wires.filter((wire, i) => wire.from !== wire.to && isFirst(wire, i));
+  const envelopes = posted.map(({ wire: envelope }) => envelope);
+  const isFirst = ({ to, message }: Envelope<M>, i: number) =>
+    envelopes.findIndex((envelope) => envelope.message === message && envelope.to === to) === i;
+  return envelopes.filter((envelope, i) => envelope.from !== envelope.to && isFirst(envelope, i));
 }
 
-/** Thrown by the kernel for an event that cannot happen in this world; the world is unharmed. */
+/**
+ * Thrown by the kernel for an event that cannot happen in this world. The world is left unchanged.
+ */
 export class ImpossibleEvent extends Error {
   override readonly name = 'ImpossibleEvent';
 }

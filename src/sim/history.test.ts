@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { BEGINNING, createHistory, type History, type MomentId } from './history';
+import { createHistory, type History, ROOT_SNAPSHOT_ID, type SnapshotId } from './history';
 
-/** The simplest world with a memory: a text to which events append; it counts the steps taken. */
+/** A minimal world: a string that events append to. Counts the steps taken. */
 function texts(initial = '') {
   let steps = 0;
   const history = createHistory<string, string, number>(initial, {
@@ -15,51 +15,51 @@ function texts(initial = '') {
   return { history, stepsTaken: () => steps };
 }
 
-const extendAll = (history: History<string, string, number>, from: MomentId, events: string) =>
-  [...events].reduce((moment, event) => history.extend(moment, event), from);
+const extendAll = (history: History<string, string, number>, from: SnapshotId, events: string) =>
+  [...events].reduce((snapshot, event) => history.extend(snapshot, event), from);
 
 describe('a history', () => {
   test('begins with its first state', () => {
     const { history } = texts('once');
     expect(history.size).toBe(1);
-    expect(history.stateAt(BEGINNING)).toBe('once');
-    expect(history.parentOf(BEGINNING)).toBeNull();
-    expect(history.depthOf(BEGINNING)).toBe(0);
-    expect(history.eventOf(BEGINNING)).toBeUndefined();
-    expect(history.recordOf(BEGINNING)).toBeUndefined();
-    expect(history.childrenOf(BEGINNING)).toEqual([]);
+    expect(history.stateAt(ROOT_SNAPSHOT_ID)).toBe('once');
+    expect(history.parentOf(ROOT_SNAPSHOT_ID)).toBeNull();
+    expect(history.eventIndexOf(ROOT_SNAPSHOT_ID)).toBe(0);
+    expect(history.eventOf(ROOT_SNAPSHOT_ID)).toBeUndefined();
+    expect(history.recordOf(ROOT_SNAPSHOT_ID)).toBeUndefined();
+    expect(history.childrenOf(ROOT_SNAPSHOT_ID)).toEqual([]);
   });
 
-  test('knows of every moment its parent, its event, what was told, and its depth', () => {
+  test('knows each snapshot’s parent, event, outcome and event index', () => {
     const { history } = texts();
-    const b = extendAll(history, BEGINNING, 'ab');
+    const b = extendAll(history, ROOT_SNAPSHOT_ID, 'ab');
     expect(history.stateAt(b)).toBe('ab');
     expect(history.eventOf(b)).toBe('b');
     expect(history.recordOf(b)).toBe(1);
-    expect(history.depthOf(b)).toBe(2);
-    expect(history.eventOf(history.parentOf(b) as MomentId)).toBe('a');
+    expect(history.eventIndexOf(b)).toBe(2);
+    expect(history.eventOf(history.parentOf(b) as SnapshotId)).toBe('a');
   });
 
-  test('forks where something else is done, and keeps both branches', () => {
+  test('forks at a different event, and keeps both branches', () => {
     const { history } = texts();
-    const a = history.extend(BEGINNING, 'a');
+    const a = history.extend(ROOT_SNAPSHOT_ID, 'a');
     const [b, c] = [history.extend(a, 'b'), history.extend(a, 'c')];
     expect(history.childrenOf(a)).toEqual([b, c]);
     expect([history.stateAt(b), history.stateAt(c)]).toEqual(['ab', 'ac']);
   });
 
-  test('doing again what was done follows the same branch, without a step', () => {
+  test('repeating an event follows the existing branch without stepping', () => {
     const { history, stepsTaken } = texts();
-    const tip = extendAll(history, BEGINNING, 'abc');
-    extendAll(history, BEGINNING, 'axy');
+    const tip = extendAll(history, ROOT_SNAPSHOT_ID, 'abc');
+    extendAll(history, ROOT_SNAPSHOT_ID, 'axy');
     const [size, steps] = [history.size, stepsTaken()];
-    expect(extendAll(history, BEGINNING, 'abc')).toBe(tip);
+    expect(extendAll(history, ROOT_SNAPSHOT_ID, 'abc')).toBe(tip);
     expect([history.size, stepsTaken()]).toEqual([size, steps]);
   });
 
-  test('the same event at different moments is different moments', () => {
+  test('the same event at different snapshots gives different snapshots', () => {
     const { history } = texts();
-    expect(extendAll(history, BEGINNING, 'aa')).toBe(2);
+    expect(extendAll(history, ROOT_SNAPSHOT_ID, 'aa')).toBe(2);
     expect(history.size).toBe(3);
   });
 
@@ -71,12 +71,12 @@ describe('a history', () => {
       },
       sameEvent: (a, b) => a === b,
     });
-    expect(() => history.extend(BEGINNING, -1)).toThrow('impossible');
+    expect(() => history.extend(ROOT_SNAPSHOT_ID, -1)).toThrow('impossible');
     expect(history.size).toBe(1);
-    expect(history.childrenOf(BEGINNING)).toEqual([]);
+    expect(history.childrenOf(ROOT_SNAPSHOT_ID)).toEqual([]);
   });
 
-  test.each([-1, 1, 7])('there is no moment %i', (moment) => {
+  test.each([-1, 1, 7])('there is no snapshot %i', (snapshot) => {
     const { history } = texts();
     for (const ask of [
       'stateAt',
@@ -86,14 +86,14 @@ describe('a history', () => {
       'recordOf',
       'childrenOf',
     ] as const)
-      expect(() => history[ask](moment)).toThrow(RangeError);
-    expect(() => history.extend(moment, 'a')).toThrow(RangeError);
+      expect(() => history[ask](snapshot)).toThrow(RangeError);
+    expect(() => history.extend(snapshot, 'a')).toThrow(RangeError);
   });
 });
 
 describe('a long history', () => {
-  /** The state of a counter is its depth, so that a wrong replay shows. */
-  function counted(depth: number) {
+  /** The counter equals its event index, which exposes an incorrect replay. */
+  function counted(eventIndex: number) {
     let steps = 0;
     const history = createHistory<number, 1, null>(0, {
       step(state) {
@@ -102,34 +102,34 @@ describe('a long history', () => {
       },
       sameEvent: () => true,
     });
-    let tip = BEGINNING;
-    for (let i = 0; i < depth; i++) tip = history.extend(tip, 1);
-    return { history, cost: (moment: MomentId) => cost(moment) };
+    let tip = ROOT_SNAPSHOT_ID;
+    for (let i = 0; i < eventIndex; i++) tip = history.extend(tip, 1);
+    return { history, cost: (snapshot: SnapshotId) => cost(snapshot) };
 
-    function cost(moment: MomentId): number {
+    function cost(snapshot: SnapshotId): number {
       const before = steps;
-      expect(history.stateAt(moment)).toBe(history.depthOf(moment));
+      expect(history.stateAt(snapshot)).toBe(history.eventIndexOf(snapshot));
       return steps - before;
     }
   }
 
   test('replays no more than from the nearest keyframe', () => {
     const { cost } = counted(2000);
-    for (const moment of [1, 199, 200, 201, 999, 1000, 1249, 1601, 3]) {
-      expect(cost(moment)).toBeLessThan(200);
+    for (const snapshot of [1, 199, 200, 201, 999, 1000, 1249, 1601, 3]) {
+      expect(cost(snapshot)).toBeLessThan(200);
     }
     expect(cost(1400)).toBe(0);
   });
 
-  test('stepping back replays each stretch once, and stepping forth again nothing', () => {
+  test('stepping back replays each stretch once, and stepping forward again replays nothing', () => {
     const { cost } = counted(2000);
     cost(1130);
     const back = Array.from({ length: 120 }, (_, i) => 1130 - i);
     expect(back.map(cost).filter((steps) => steps > 0)).toEqual([49, 49]);
-    for (const moment of back.reverse()) expect(cost(moment)).toBe(0);
+    for (const snapshot of back.reverse()) expect(cost(snapshot)).toBe(0);
   });
 
-  test('is replayed in portions where that takes long, each step once', () => {
+  test('is replayed in chunks if that takes long, each step once', () => {
     const { history, cost } = counted(2000);
     let steps = 0;
     const tenSteps = () => {
@@ -137,21 +137,21 @@ describe('a long history', () => {
       return () => ++steps < end;
     };
     let portions = 1;
-    while (!history.approach(1333, tenSteps())) portions++;
+    while (!history.replayTowards(1333, tenSteps())) portions++;
     expect(portions).toBe(4);
     expect(steps).toBe(32);
     expect(cost(1333)).toBe(0);
   });
 
-  test('what was told is told again, wherever it is asked for', () => {
+  test('returns the same outcome wherever it is requested', () => {
     const { history } = texts();
     const events = 'abcdefghij'.repeat(120);
-    extendAll(history, BEGINNING, events);
-    for (const moment of [1200, 1, 400, 401, 700, 699, 698, 2])
-      expect(history.recordOf(moment)).toBe(moment - 1);
+    extendAll(history, ROOT_SNAPSHOT_ID, events);
+    for (const snapshot of [1200, 1, 400, 401, 700, 699, 698, 2])
+      expect(history.recordOf(snapshot)).toBe(snapshot - 1);
   });
 
-  test('what a step found is not looked for again', () => {
+  test('does not recompute a step’s findings', () => {
     let searches = 0;
     const history = createHistory<readonly string[], number, null, string>([], {
       step(state, event, known) {
@@ -161,9 +161,9 @@ describe('a long history', () => {
       },
       sameEvent: (a, b) => a === b,
     });
-    let tip = BEGINNING;
+    let tip = ROOT_SNAPSHOT_ID;
     for (let i = 1; i < 500; i++) tip = history.extend(tip, i);
-    expect([6, 7, 199].map((moment) => history.stateAt(moment))).toEqual([
+    expect([6, 7, 199].map((snapshot) => history.stateAt(snapshot))).toEqual([
       [],
       ['a seven'],
       ['a seven'],
@@ -171,9 +171,9 @@ describe('a long history', () => {
     expect(searches).toBe(499);
   });
 
-  test('the tip and what led there are at hand', () => {
+  test('keeps the tip and the step before it cached', () => {
     const { cost } = counted(777);
-    for (let moment = 777; moment > 750; moment--) expect(cost(moment)).toBe(0);
+    for (let snapshot = 777; snapshot > 750; snapshot--) expect(cost(snapshot)).toBe(0);
   });
 
   test('has fewer keyframes for its length the longer it is', () => {
@@ -184,34 +184,34 @@ describe('a long history', () => {
   });
 });
 
-test('any moment of any tree has the state of a fresh replay', () => {
-  // Each pair is: extend from which of the moments so far, and by how many events.
+test('any snapshot of any tree has the state of a fresh replay', () => {
+  // Each pair gives the snapshot to extend and the number of events to add.
   const plan = fc.array(fc.tuple(fc.nat(), fc.integer({ min: 1, max: 300 }), fc.nat({ max: 2 })), {
     minLength: 1,
     maxLength: 12,
   });
-  const moments = fc.array(fc.nat(), { minLength: 1, maxLength: 30 });
+  const snapshots = fc.array(fc.nat(), { minLength: 1, maxLength: 30 });
   fc.assert(
-    fc.property(plan, moments, (runs, asked) => {
+    fc.property(plan, snapshots, (runs, asked) => {
       const step = (state: number, event: number) => (Math.imul(state, 31) + event) | 0;
       const history = createHistory<number, number, number>(1, {
         step: (state, event) => ({ state: step(state, event), record: event }),
         sameEvent: (a, b) => a === b,
       });
-      const replay = (moment: MomentId): number => {
+      const replay = (snapshot: SnapshotId): number => {
         const events: number[] = [];
-        for (let m: MomentId | null = moment; m !== null; m = history.parentOf(m)) {
-          if (m !== BEGINNING) events.push(history.eventOf(m) as number);
+        for (let m: SnapshotId | null = snapshot; m !== null; m = history.parentOf(m)) {
+          if (m !== ROOT_SNAPSHOT_ID) events.push(history.eventOf(m) as number);
         }
         return events.reverse().reduce(step, 1);
       };
       for (const [from, length, flavour] of runs) {
-        let moment = from % history.size;
-        for (let i = 0; i < length; i++) moment = history.extend(moment, (i % 7) + flavour);
+        let snapshot = from % history.size;
+        for (let i = 0; i < length; i++) snapshot = history.extend(snapshot, (i % 7) + flavour);
       }
       for (const pick of asked) {
-        const moment = pick % history.size;
-        expect(history.stateAt(moment)).toBe(replay(moment));
+        const snapshot = pick % history.size;
+        expect(history.stateAt(snapshot)).toBe(replay(snapshot));
       }
     }),
   );

@@ -1,149 +1,161 @@
-import { BEGINNING, createMomentTree, type MomentId } from './momentTree';
+import { createSnapshotTree, ROOT_SNAPSHOT_ID, type SnapshotId } from './snapshotTree';
 
-export { BEGINNING, type MomentId } from './momentTree';
+export { ROOT_SNAPSHOT_ID, type SnapshotId } from './snapshotTree';
 
-/** What a step leads to, and what is told about it. */
-export interface Stepped<State, Record, Finding = unknown> {
+/** The state after a step, and a record of what the step did. */
+export interface HistoryStep<State, Record, Finding = unknown> {
   readonly state: State;
   readonly record: Record;
-  /** What took long to find out; absent for nothing, as at nearly every step. */
+  /** Expensive results that are saved for replays; absent for nearly all steps. */
   readonly findings?: readonly Finding[];
 }
 
-/** A world of whatever kind, and the pure function that moves it. */
-export interface Stepper<State, Event, Record, Finding = unknown> {
-  /** @param known the findings of this very step, if it was done before: they need not be looked for again */
-  step(state: State, event: Event, known?: readonly Finding[]): Stepped<State, Record, Finding>;
+/** A pure step function over any state type. */
+export interface HistoryStepper<State, Event, Record, Finding = unknown> {
+  /** @param known this step's saved findings when it is replayed, so they need not be recomputed */
+  step(
+    state: State,
+    event: Event,
+    getKnownState?: readonly Finding[],
+  ): HistoryStep<State, Record, Finding>;
   sameEvent(a: Event, b: Event): boolean;
 }
 
 /**
- * A tree of moments. A moment is its parent and an event: states, and what was told about them, are rebuilt by replaying
- * from the nearest keyframe, so the log of events is the run. Nothing is ever changed or removed; doing again what was done follows the same branch.
+ * An append-only tree of snapshots. A snapshot is stored as its parent plus an event; states and
+ * records are rebuilt by replaying from the nearest keyframe. Repeating an earlier event follows
+ * the existing branch.
  */
 export interface History<State, Event, Record> {
-  /** Number of moments, the beginning included. */
+  /** Number of snapshots, including the root. */
   readonly size: number;
-  /** The moment after `event` at `moment`: an existing child if the same was done here before, else a new one. */
-  extend(moment: MomentId, event: Event): MomentId;
-  stateAt(moment: MomentId): State;
-  /** Replays towards a moment while there is time; true when it is reached, and {@link stateAt} has it at once. */
-  approach(moment: MomentId, hasTime: () => boolean): boolean;
-  parentOf(moment: MomentId): MomentId | null;
-  /** Number of events between the beginning and this moment. */
-  depthOf(moment: MomentId): number;
-  /** The event that led to this moment, and what it did; undefined only for the beginning. */
-  eventOf(moment: MomentId): Event | undefined;
-  recordOf(moment: MomentId): Record | undefined;
-  /** Children in the order in which they were first made. */
-  childrenOf(moment: MomentId): readonly MomentId[];
+  /** Returns the child reached by `event`, creating it unless it already exists. */
+  extend(snapshot: SnapshotId, event: Event): SnapshotId;
+  stateAt(snapshot: SnapshotId): State;
+  /**
+   * Replays towards a snapshot while there is time. Returns true once it is reached, after which
+   * {@link stateAt} is immediate.
+   */
+  replayTowards(snapshot: SnapshotId, hasTime: () => boolean): boolean;
+  parentOf(snapshot: SnapshotId): SnapshotId | null;
+  /** Number of events between the root and this snapshot. */
+  eventIndexOf(snapshot: SnapshotId): number;
+  /** The event that led to this snapshot, and its record. Undefined only for the root. */
+  eventOf(snapshot: SnapshotId): Event | undefined;
+  recordOf(snapshot: SnapshotId): Record | undefined;
+  /** In creation order. */
+  childrenOf(snapshot: SnapshotId): readonly SnapshotId[];
 }
 
-/** Steps between keyframes: most seeks replay half as many. */
-const KEYFRAME_EVERY = 50;
-/** With more, every other one is dropped: a run of a million events has no more than one of some hundred thousand. */
-const MOST_KEYFRAMES = 1000;
-/** States remembered for scrubbing. */
-const REMEMBERED = 300;
-/** Of the moments made last, so many are at hand: whoever draws them asks for what led there. More would burden the garbage collector. */
-const LATEST = 32;
+/** Initial steps between keyframes. A typical seek replays half as many. */
+const KEYFRAME_INTERVAL = 50;
+/** Beyond this, every second keyframe is dropped, which bounds memory in long runs. */
+const MAX_KEYFRAMES = 1000;
+/** For scrubbing. */
+const MAX_CACHED_STEPS = 300;
+/**
+ * The newest steps are kept because views ask for their records. Keeping more would burden the
+ * garbage collector.
+ */
+const RECENT_STEPS = 32;
 
-const NOTHING: readonly never[] = [];
+const NO_FINDINGS: readonly never[] = [];
 
 export function createHistory<State, Event, Record, Finding = unknown>(
   initial: State,
-  stepper: Stepper<State, Event, Record, Finding>,
+  stepper: HistoryStepper<State, Event, Record, Finding>,
 ): History<State, Event, Record> {
-  type Step = Stepped<State, Record>;
-  const tree = createMomentTree();
+  type Step = HistoryStep<State, Record>;
+  const tree = createSnapshotTree();
   const events: Event[] = [undefined as Event];
-  const findings = new Map<MomentId, readonly Finding[]>();
-  const keyframes = new Map<MomentId, State>([[BEGINNING, initial]]);
-  let keyframeEvery = KEYFRAME_EVERY;
-  // Insertion order is age: what is used again is moved to the young end.
-  const remembered = new Map<MomentId, Step>();
-  /** Each in the place that its number has among so many. */
-  const latest: { readonly moment: MomentId; readonly stepped: Step }[] = [];
+  const findings = new Map<SnapshotId, readonly Finding[]>();
+  const keyframes = new Map<SnapshotId, State>([[ROOT_SNAPSHOT_ID, initial]]);
+  let keyframeEvery = KEYFRAME_INTERVAL;
+  // An LRU cache: insertion order is age, and reused entries move to the end.
+  const cache = new Map<SnapshotId, Step>();
+  /** A ring buffer indexed by snapshot id. */
+  const latest: { readonly snapshot: SnapshotId; readonly stepped: Step }[] = [];
 
-  function remember(moment: MomentId, stepped: Step): void {
-    remembered.delete(moment);
-    remembered.set(moment, stepped);
-    if (remembered.size <= REMEMBERED) return;
-    for (const oldest of remembered.keys()) {
-      remembered.delete(oldest);
+  function addToCache(snapshot: SnapshotId, stepped: Step): void {
+    cache.delete(snapshot);
+    cache.set(snapshot, stepped);
+    if (cache.size <= MAX_CACHED_STEPS) return;
+    for (const oldest of cache.keys()) {
+      cache.delete(oldest);
       return;
     }
   }
 
-  function recall(moment: MomentId): Step | undefined {
-    const held = latest[moment % LATEST];
-    return held?.moment === moment ? held.stepped : remembered.get(moment);
+  function getCached(snapshot: SnapshotId): Step | undefined {
+    const held = latest[snapshot % RECENT_STEPS];
+    return held?.snapshot === snapshot ? held.stepped : cache.get(snapshot);
   }
 
-  const known = (moment: MomentId) => recall(moment)?.state ?? keyframes.get(moment);
+  const getKnownState = (snapshot: SnapshotId) =>
+    getCached(snapshot)?.state ?? keyframes.get(snapshot);
 
-  const again = (before: State, moment: MomentId) =>
-    stepper.step(before, events[moment] as Event, findings.get(moment) ?? NOTHING);
+  const replayStep = (before: State, snapshot: SnapshotId) =>
+    stepper.step(before, events[snapshot] as Event, findings.get(snapshot) ?? NO_FINDINGS);
 
-  const stateAt = (moment: MomentId) => rebuild(moment, () => true) as State;
+  const stateAt = (snapshot: SnapshotId) => rebuild(snapshot, () => true) as State;
 
-  /** The state of a moment; undefined when the time was up on the way there, of which the last is remembered. */
-  function rebuild(moment: MomentId, hasTime: () => boolean): State | undefined {
-    const path: MomentId[] = [];
-    let ancestor = check(moment);
-    let state = known(ancestor);
+  /** Returns undefined if time runs out, and caches the last state reached. */
+  function rebuild(snapshot: SnapshotId, hasTime: () => boolean): State | undefined {
+    const path: SnapshotId[] = [];
+    let ancestor = assertValid(snapshot);
+    let state = getKnownState(ancestor);
     while (state === undefined) {
       path.push(ancestor);
-      ancestor = tree.parentOf(ancestor) as MomentId;
-      state = known(ancestor);
+      ancestor = tree.parentOf(ancestor) as SnapshotId;
+      state = getKnownState(ancestor);
     }
     while (path.length > 0) {
-      ancestor = path.pop() as MomentId;
-      const stepped = again(state, ancestor);
+      ancestor = path.pop() as SnapshotId;
+      const stepped = replayStep(state, ancestor);
       state = stepped.state;
       const mustWait = path.length > 0 && !hasTime();
-      // The last stretch is what scrubbing and stepping back ask for next.
-      if (mustWait || path.length < REMEMBERED / 2) remember(ancestor, stepped);
+      // Scrubbing and stepping back will need the final stretch next.
+      if (mustWait || path.length < MAX_CACHED_STEPS / 2) addToCache(ancestor, stepped);
       if (mustWait) return undefined;
     }
     return state;
   }
 
-  function recordOf(moment: MomentId): Record | undefined {
-    const parent = tree.parentOf(check(moment));
+  function recordOf(snapshot: SnapshotId): Record | undefined {
+    const parent = tree.parentOf(assertValid(snapshot));
     if (parent === null) return undefined;
-    const held = recall(moment);
+    const held = getCached(snapshot);
     if (held) return held.record;
-    const stepped = again(stateAt(parent), moment);
-    remember(moment, stepped);
+    const stepped = replayStep(stateAt(parent), snapshot);
+    addToCache(snapshot, stepped);
     return stepped.record;
   }
 
-  function check(moment: MomentId): MomentId {
-    if (moment >= 0 && moment < tree.size) return moment;
-    throw new RangeError(`no moment ${moment} in a history of ${tree.size}`);
+  function assertValid(snapshot: SnapshotId): SnapshotId {
+    if (snapshot >= 0 && snapshot < tree.size) return snapshot;
+    throw new RangeError(`no moment ${snapshot} in a history of ${tree.size}`);
   }
 
-  function extend(moment: MomentId, event: Event): MomentId {
+  function extend(snapshot: SnapshotId, event: Event): SnapshotId {
     const same = tree
-      .childrenOf(check(moment))
+      .childrenOf(assertValid(snapshot))
       .find((child) => stepper.sameEvent(events[child] as Event, event));
     if (same !== undefined) return same;
-    const stepped = stepper.step(stateAt(moment), event);
-    const id = tree.add(moment);
+    const stepped = stepper.step(stateAt(snapshot), event);
+    const id = tree.add(snapshot);
     events.push(event);
-    latest[id % LATEST] = { moment: id, stepped };
+    latest[id % RECENT_STEPS] = { snapshot: id, stepped };
     if (stepped.findings) findings.set(id, stepped.findings);
-    if (tree.depthOf(id) % keyframeEvery === 0) keep(id, stepped.state);
+    if (tree.eventIndexOf(id) % keyframeEvery === 0) addKeyframe(id, stepped.state);
     return id;
   }
 
-  function keep(moment: MomentId, state: State): void {
-    keyframes.set(moment, state);
-    if (keyframes.size <= MOST_KEYFRAMES) return;
+  function addKeyframe(snapshot: SnapshotId, state: State): void {
+    keyframes.set(snapshot, state);
+    if (keyframes.size <= MAX_KEYFRAMES) return;
     keyframeEvery *= 2;
     for (const held of keyframes.keys())
-      if (tree.depthOf(held) % keyframeEvery > 0) keyframes.delete(held);
+      if (tree.eventIndexOf(held) % keyframeEvery > 0) keyframes.delete(held);
   }
 
   return {
@@ -152,11 +164,11 @@ export function createHistory<State, Event, Record, Finding = unknown>(
     },
     extend,
     stateAt,
-    approach: (moment, hasTime) => rebuild(moment, hasTime) !== undefined,
-    parentOf: (moment) => tree.parentOf(check(moment)),
-    depthOf: (moment) => tree.depthOf(check(moment)),
-    eventOf: (moment) => events[check(moment)],
+    replayTowards: (snapshot, hasTime) => rebuild(snapshot, hasTime) !== undefined,
+    parentOf: (snapshot) => tree.parentOf(assertValid(snapshot)),
+    eventIndexOf: (snapshot) => tree.eventIndexOf(assertValid(snapshot)),
+    eventOf: (snapshot) => events[assertValid(snapshot)],
     recordOf,
-    childrenOf: (moment) => tree.childrenOf(check(moment)),
+    childrenOf: (snapshot) => tree.childrenOf(assertValid(snapshot)),
   };
 }

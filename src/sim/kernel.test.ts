@@ -1,38 +1,38 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ImpossibleEvent } from './events';
-import { toMs } from './time';
+import { microsToMs } from './time';
 import {
-  type Act,
-  add,
-  arm,
-  brokenToyKernel,
-  CALM,
-  counts,
-  disarm,
-  having,
-  heardAt,
-  play,
-  quiet,
+  addAction,
+  applyActions,
+  buggyToyKernel,
+  cancelTimerAction,
+  createToyWorld,
+  getCounts,
+  getHeardAt,
+  getIdleWorld,
+  playUntilIdle,
+  RELIABLE_NETWORK,
+  setTimerAction,
+  type ToyAction,
   type ToyEvent,
   type ToyWorld,
   toyKernel,
-  toyWorld,
 } from './toy.testkit';
 
-const step = (world: ToyWorld, act: Act) =>
+const step = (world: ToyWorld, act: ToyAction) =>
   toyKernel.step(world, { ...act, at: world.now } as ToyEvent);
 
-/** "1>2 gossip 3" of everything under way, in the order of arrival. */
-const underWay = (world: ToyWorld) =>
+/** "1>2 gossip 3" for each message in flight, in order of arrival. */
+const inFlight = (world: ToyWorld) =>
   world.wires.map(({ from, to, message }) => `${from}>${to} ${message.kind} ${message.count}`);
 
-const wireTo = (world: ToyWorld, to: number) =>
-  [...world.wires, ...world.held].find((wire) => wire.to === to)?.id ?? 0;
+const envelopeTo = (world: ToyWorld, to: number) =>
+  [...world.wires, ...world.held].find((envelope) => envelope.to === to)?.id ?? 0;
 
 describe('a new world', () => {
-  test('has its servers up and is quiet', () => {
-    const world = toyWorld();
+  test('has its servers up and is idle', () => {
+    const world = createToyWorld();
     expect(world.nodes.map(({ address, status }) => `${address} ${status}`)).toEqual([
       '1 up',
       '2 up',
@@ -45,26 +45,30 @@ describe('a new world', () => {
 });
 
 describe('delivery', () => {
-  test('happens when it is due, within the delay of the weather, earliest first', () => {
-    const steps = play(having(toyWorld({ servers: 9 }), add(1)));
+  test('happens when it is due, within the network’s delay, earliest first', () => {
+    const steps = playUntilIdle(applyActions(createToyWorld({ servers: 9 }), addAction(1)));
     const gossips = steps.slice(0, 8);
     for (const { event } of gossips) {
-      expect(toMs(event.at)).toBeGreaterThanOrEqual(5);
+      expect(microsToMs(event.at)).toBeGreaterThanOrEqual(5);
     }
-    for (const { event } of steps) expect(toMs(event.at)).toBeLessThanOrEqual(30);
+    for (const { event } of steps) expect(microsToMs(event.at)).toBeLessThanOrEqual(30);
     const times = steps.map(({ event }) => event.at);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
-    expect(counts(steps.at(-1)?.world as ToyWorld)).toEqual(new Array(9).fill(1));
+    expect(getCounts(steps.at(-1)?.world as ToyWorld)).toEqual(new Array(9).fill(1));
   });
 
-  test('moves the clock to that moment', () => {
-    for (const { event, world } of play(having(toyWorld(), add(1))))
+  test('moves the clock to that time', () => {
+    for (const { event, world } of playUntilIdle(applyActions(createToyWorld(), addAction(1))))
       expect(world.now).toBe(event.at);
   });
 
-  test('a fixed delay is exact, and who was sent first arrives first', () => {
-    const world = having(toyWorld({ weather: { ...CALM, delay: [7, 7] } }), add(1), add(2, 5));
-    const steps = play(world).slice(0, 4);
+  test('a fixed delay is exact, and messages arrive in the order sent', () => {
+    const world = applyActions(
+      createToyWorld({ weather: { ...RELIABLE_NETWORK, delay: [7, 7] } }),
+      addAction(1),
+      addAction(2, 5),
+    );
+    const steps = playUntilIdle(world).slice(0, 4);
     expect(steps.map(({ event }) => [event.at, event.type === 'deliver' && event.wire])).toEqual([
       [7000, 1],
       [7000, 2],
@@ -74,7 +78,12 @@ describe('delivery', () => {
   });
 
   test('enabled lists deliveries in order of arrival, then timers in order of firing', () => {
-    const world = having(toyWorld(), arm(2, 'a', [1, 1]), add(1), arm(1, 'b', [0, 0]));
+    const world = applyActions(
+      createToyWorld(),
+      setTimerAction(2, 'a', [1, 1]),
+      addAction(1),
+      setTimerAction(1, 'b', [0, 0]),
+    );
     const enabled = toyKernel.enabled(world);
     expect(enabled.map(({ type }) => type)).toEqual(['deliver', 'deliver', 'fire', 'fire']);
     expect(enabled.slice(2)).toMatchObject([{ timer: 'b' }, { timer: 'a' }]);
@@ -82,14 +91,18 @@ describe('delivery', () => {
     expect(times[0]).toBeLessThanOrEqual(times[1] as number);
   });
 
-  test('next is the earliest of all that is enabled; a delivery goes before a timer of the same moment', () => {
-    const start = toyWorld({ weather: { ...CALM, delay: [7, 7] } });
-    expect(toyKernel.next(having(start, add(1), arm(3, 'same', [7, 7])))?.type).toBe('deliver');
-    expect(toyKernel.next(having(start, add(1), arm(3, 'soon', [6, 6])))?.type).toBe('fire');
+  test('next is the earliest enabled event; a delivery precedes a timer at the same time', () => {
+    const start = createToyWorld({ weather: { ...RELIABLE_NETWORK, delay: [7, 7] } });
+    expect(
+      toyKernel.next(applyActions(start, addAction(1), setTimerAction(3, 'same', [7, 7])))?.type,
+    ).toBe('deliver');
+    expect(
+      toyKernel.next(applyActions(start, addAction(1), setTimerAction(3, 'soon', [6, 6])))?.type,
+    ).toBe('fire');
   });
 
-  test('tells what it did: who ran, what was posted, what ended, which rules fired', () => {
-    const world = having(toyWorld(), add(1));
+  test('reports which node ran, what was posted, what ended and which rules fired', () => {
+    const world = applyActions(createToyWorld(), addAction(1));
     const { outcome } = step(world, { type: 'deliver', wire: 1 });
     expect(outcome).toMatchObject({
       node: 2,
@@ -100,59 +113,63 @@ describe('delivery', () => {
   });
 });
 
-describe('hands on a message', () => {
-  const world = having(toyWorld(), add(1));
+describe('manual actions on a message', () => {
+  const world = applyActions(createToyWorld(), addAction(1));
 
   test('drop: it never arrives', () => {
     const { world: dropped, outcome } = step(world, { type: 'drop', wire: 1 });
     expect(outcome).toMatchObject({ node: null, ended: { how: 'dropped', wire: { id: 1 } } });
-    expect(counts(quiet(dropped))).toEqual([1, 0, 1]);
+    expect(getCounts(getIdleWorld(dropped))).toEqual([1, 0, 1]);
   });
 
   test('hold: it waits for ever; release: it arrives at its time', () => {
-    const held = having(world, { type: 'hold', wire: 1 });
+    const held = applyActions(world, { type: 'hold', wire: 1 });
     expect(held.held.map(({ id }) => id)).toEqual([1]);
-    expect(counts(quiet(held))).toEqual([1, 0, 1]);
-    const released = having(held, { type: 'release', wire: 1 });
+    expect(getCounts(getIdleWorld(held))).toEqual([1, 0, 1]);
+    const released = applyActions(held, { type: 'release', wire: 1 });
     expect(released).toEqual(world);
   });
 
   test('release after its time: it arrives at once', () => {
-    const late = quiet(having(world, { type: 'hold', wire: 1 }));
-    const released = having(late, { type: 'release', wire: 1 });
+    const late = getIdleWorld(applyActions(world, { type: 'hold', wire: 1 }));
+    const released = applyActions(late, { type: 'release', wire: 1 });
     expect(toyKernel.next(released)).toEqual({ type: 'deliver', wire: 1, at: late.now });
-    expect(counts(quiet(released))).toEqual([1, 1, 1]);
+    expect(getCounts(getIdleWorld(released))).toEqual([1, 1, 1]);
   });
 
   test.each([
     ['under way', world],
-    ['held', having(world, { type: 'hold', wire: 1 })],
+    ['held', applyActions(world, { type: 'hold', wire: 1 })],
   ])('deliver now, when %s', (_where, before) => {
     const { world: delivered } = step(before, { type: 'deliver', wire: 1 });
     expect(delivered.now).toBe(before.now);
-    expect(counts(delivered)).toEqual([1, 1, 0]);
+    expect(getCounts(delivered)).toEqual([1, 1, 0]);
     expect([...delivered.wires, ...delivered.held].some(({ id }) => id === 1)).toBe(false);
   });
 
   test('drop of a held one', () => {
-    const dropped = having(world, { type: 'hold', wire: 1 }, { type: 'drop', wire: 1 });
+    const dropped = applyActions(world, { type: 'hold', wire: 1 }, { type: 'drop', wire: 1 });
     expect(dropped.held).toEqual([]);
-    expect(counts(quiet(dropped))).toEqual([1, 0, 1]);
+    expect(getCounts(getIdleWorld(dropped))).toEqual([1, 0, 1]);
   });
 
   test('duplicate: the same message once more, with an identity and a delay of its own', () => {
     const { world: doubled, outcome } = step(world, { type: 'duplicate', wire: 1 });
-    const [original, copy] = [1, 3].map((id) => doubled.wires.find((wire) => wire.id === id));
+    const [original, copy] = [1, 3].map((id) =>
+      doubled.wires.find((envelope) => envelope.id === id),
+    );
     expect(copy).toMatchObject({ from: 1, to: 2, message: original?.message });
     expect(copy?.copy).not.toBe(original?.copy);
     expect(outcome.posted).toMatchObject([{ fate: 'underWay', wire: { id: 3 } }]);
-    expect(play(doubled).filter(({ event }) => event.type === 'deliver')).toHaveLength(3 + 2);
+    expect(playUntilIdle(doubled).filter(({ event }) => event.type === 'deliver')).toHaveLength(
+      3 + 2,
+    );
   });
 
   test('duplicates made one after the other each have a delay of their own', () => {
-    const many = having(
+    const many = applyActions(
       world,
-      ...Array.from({ length: 20 }, (): Act => ({ type: 'duplicate', wire: 1 })),
+      ...Array.from({ length: 20 }, (): ToyAction => ({ type: 'duplicate', wire: 1 })),
     );
     const arrivals = many.wires.filter(({ to }) => to === 2).map(({ at }) => at);
     expect(new Set(arrivals).size).toBeGreaterThan(15);
@@ -171,78 +188,92 @@ describe('crash and restart', () => {
   ] as const)(
     'in a %s world, crash %s, restart %s: the count is %i',
     (storage, crash, restart, count) => {
-      const world = having(
-        quiet(having(toyWorld({ storage }), add(1, 7))),
+      const world = applyActions(
+        getIdleWorld(applyActions(createToyWorld({ storage }), addAction(1, 7))),
         { type: 'crash', node: 1, ...(crash && { storage: crash }) },
         { type: 'restart', node: 1, ...(restart && { storage: restart }) },
       );
-      expect(counts(world)).toEqual([count, 7, 7]);
+      expect(getCounts(world)).toEqual([count, 7, 7]);
       expect(world.nodes[0]).toMatchObject({ status: 'up', disk: null });
-      expect(heardAt(world, 1)).toEqual([]);
+      expect(getHeardAt(world, 1)).toEqual([]);
     },
   );
 
   test('its timers are gone, those of others stay', () => {
-    const world = having(toyWorld(), arm(1, 'a'), arm(2, 'b'), arm(1, 'c'), {
-      type: 'crash',
-      node: 1,
-    });
+    const world = applyActions(
+      createToyWorld(),
+      setTimerAction(1, 'a'),
+      setTimerAction(2, 'b'),
+      setTimerAction(1, 'c'),
+      {
+        type: 'crash',
+        node: 1,
+      },
+    );
     expect(world.timers.map(({ name }) => name)).toEqual(['b']);
   });
 
-  test('what it sent before stays under way; what arrives meanwhile ends there', () => {
-    const world = having(toyWorld(), add(1), add(2, 2), { type: 'crash', node: 1 });
-    const ends = play(world).map(({ event, world: now }) => ({ event, now }));
-    expect(counts(ends.at(-1)?.now as ToyWorld)).toEqual([null, 2, 2]);
-    const { outcome } = step(world, { type: 'deliver', wire: wireTo(world, 1) });
+  test('what it sent stays in flight; what arrives meanwhile is dropped', () => {
+    const world = applyActions(createToyWorld(), addAction(1), addAction(2, 2), {
+      type: 'crash',
+      node: 1,
+    });
+    const ends = playUntilIdle(world).map(({ event, world: now }) => ({ event, now }));
+    expect(getCounts(ends.at(-1)?.now as ToyWorld)).toEqual([null, 2, 2]);
+    const { outcome } = step(world, { type: 'deliver', wire: envelopeTo(world, 1) });
     expect(outcome).toMatchObject({ node: null, ended: { how: 'crashed' }, posted: [] });
   });
 
-  test('what is still under way when it is back is handled', () => {
-    const world = having(
-      toyWorld(),
-      add(2),
+  test('messages still in flight when it restarts are handled', () => {
+    const world = applyActions(
+      createToyWorld(),
+      addAction(2),
       { type: 'crash', node: 1 },
       { type: 'restart', node: 1 },
     );
-    expect(counts(quiet(world))).toEqual([1, 1, 1]);
+    expect(getCounts(getIdleWorld(world))).toEqual([1, 1, 1]);
   });
 });
 
 describe('pause and resume', () => {
-  const paused = having(toyWorld(), add(1), arm(2, 'a', [1, 1]), { type: 'pause', node: 2 });
+  const paused = applyActions(createToyWorld(), addAction(1), setTimerAction(2, 'a', [1, 1]), {
+    type: 'pause',
+    node: 2,
+  });
 
   test('nothing is handled meanwhile, everything else goes on', () => {
     expect(toyKernel.enabled(paused).map(({ type }) => type)).toEqual(['deliver']);
-    const still = quiet(paused);
-    expect(counts(still)).toEqual([1, 0, 1]);
+    const still = getIdleWorld(paused);
+    expect(getCounts(still)).toEqual([1, 0, 1]);
     expect(still.wires.map(({ to }) => to)).toEqual([2]);
     expect(still.timers.map(({ name }) => name)).toEqual(['a']);
   });
 
   test('nothing is lost: what is overdue happens at once, in its order', () => {
-    const resumed = having(quiet(paused), { type: 'resume', node: 2 });
-    const steps = play(resumed);
+    const resumed = applyActions(getIdleWorld(paused), { type: 'resume', node: 2 });
+    const steps = playUntilIdle(resumed);
     expect(steps.slice(0, 2).map(({ event }) => [event.type, event.at])).toEqual([
       ['fire', resumed.now],
       ['deliver', resumed.now],
     ]);
-    expect(counts(quiet(resumed))).toEqual([1, 1, 1]);
-    expect(heardAt(quiet(resumed), 2)).toEqual(['a']);
+    expect(getCounts(getIdleWorld(resumed))).toEqual([1, 1, 1]);
+    expect(getHeardAt(getIdleWorld(resumed), 2)).toEqual(['a']);
   });
 
   test('a paused one can crash', () => {
-    const world = having(paused, { type: 'crash', node: 2 }, { type: 'restart', node: 2 });
-    expect(counts(quiet(world))).toEqual([1, 1, 1]);
+    const world = applyActions(paused, { type: 'crash', node: 2 }, { type: 'restart', node: 2 });
+    expect(getCounts(getIdleWorld(world))).toEqual([1, 1, 1]);
   });
 });
 
 describe('links', () => {
   const fates = (world: ToyWorld, node = 1) =>
-    step(world, add(node, 9)).outcome.posted.map(({ wire, fate }) => `${wire.to} ${fate}`);
+    step(world, addAction(node, 9)).outcome.posted.map(
+      ({ wire: envelope, fate }) => `${envelope.to} ${fate}`,
+    );
 
-  test('partition: only inside each group; who is in none is alone', () => {
-    const world = having(toyWorld({ servers: 5 }), {
+  test('partition: only inside each group; a node in no group is isolated', () => {
+    const world = applyActions(createToyWorld({ servers: 5 }), {
       type: 'partition',
       groups: [
         [1, 2],
@@ -255,46 +286,49 @@ describe('links', () => {
   });
 
   test('a second partition replaces the first', () => {
-    const world = having(
-      toyWorld(),
+    const world = applyActions(
+      createToyWorld(),
       { type: 'partition', groups: [[1, 2]] },
       { type: 'partition', groups: [[1, 3], [2]] },
     );
     expect(fates(world)).toEqual(['2 cut', '3 underWay']);
   });
 
-  test('what is under way when a link breaks still arrives', () => {
-    const world = having(toyWorld(), add(1), { type: 'partition', groups: [[1], [2], [3]] });
-    expect(counts(quiet(world))).toEqual([1, 1, 1]);
+  test('a message in flight when its link is cut still arrives', () => {
+    const world = applyActions(createToyWorld(), addAction(1), {
+      type: 'partition',
+      groups: [[1], [2], [3]],
+    });
+    expect(getCounts(getIdleWorld(world))).toEqual([1, 1, 1]);
   });
 
   test('cut and mend: one direction only', () => {
-    const cut = having(toyWorld(), { type: 'cut', link: { from: 1, to: 2 } });
+    const cut = applyActions(createToyWorld(), { type: 'cut', link: { from: 1, to: 2 } });
     expect(fates(cut, 1)).toEqual(['2 cut', '3 underWay']);
     expect(fates(cut, 2)).toEqual(['1 underWay', '3 underWay']);
-    expect(having(cut, { type: 'cut', link: { from: 1, to: 2 } })).toEqual(cut);
-    expect(fates(having(cut, { type: 'mend', link: { from: 1, to: 2 } }))).toEqual([
+    expect(applyActions(cut, { type: 'cut', link: { from: 1, to: 2 } })).toEqual(cut);
+    expect(fates(applyActions(cut, { type: 'mend', link: { from: 1, to: 2 } }))).toEqual([
       '2 underWay',
       '3 underWay',
     ]);
   });
 
   test('deaf: requests to it are lost, its own go out and the replies arrive (T-P02)', () => {
-    const world = having(toyWorld(), { type: 'deaf', nodes: [2] });
+    const world = applyActions(createToyWorld(), { type: 'deaf', nodes: [2] });
     expect(fates(world)).toEqual(['2 deaf', '3 underWay']);
-    const spoken = quiet(having(world, add(2, 5)));
-    expect(counts(spoken)).toEqual([5, 5, 5]);
-    expect(heardAt(spoken, 2).toSorted()).toEqual(['ack of S1', 'ack of S3']);
-    expect(fates(having(world, { type: 'hear', nodes: [2] }))).toEqual([
+    const spoken = getIdleWorld(applyActions(world, addAction(2, 5)));
+    expect(getCounts(spoken)).toEqual([5, 5, 5]);
+    expect(getHeardAt(spoken, 2).toSorted()).toEqual(['ack of S1', 'ack of S3']);
+    expect(fates(applyActions(world, { type: 'hear', nodes: [2] }))).toEqual([
       '2 underWay',
       '3 underWay',
     ]);
   });
 
-  test('heal: every link is back and nobody deaf, the weather unchanged', () => {
-    const weather = { ...CALM, loss: 0.5 };
-    const before = toyWorld({ weather });
-    const world = having(
+  test('heal: every link is back and nobody is deaf, with network conditions unchanged', () => {
+    const networkConditions = { ...RELIABLE_NETWORK, loss: 0.5 };
+    const before = createToyWorld({ weather: networkConditions });
+    const world = applyActions(
       before,
       { type: 'partition', groups: [[1]] },
       { type: 'cut', link: { from: 1, to: 2 } },
@@ -305,20 +339,25 @@ describe('links', () => {
   });
 });
 
-describe('weather', () => {
-  const many = (weather: Partial<ToyWorld['weather']>) => {
-    const world = toyWorld({ servers: 9, weather: { ...CALM, ...weather } });
+describe('network conditions', () => {
+  const many = (networkConditions: Partial<ToyWorld['weather']>) => {
+    const world = createToyWorld({
+      servers: 9,
+      weather: { ...RELIABLE_NETWORK, ...networkConditions },
+    });
     const all: string[] = [];
     let present = world;
     for (let n = 1; n <= 50; n++) {
-      const { world: next, outcome } = step(present, add(1));
+      const { world: next, outcome } = step(present, addAction(1));
       present = next;
-      all.push(...outcome.posted.map(({ fate, wire }) => (wire.copy === 0 ? fate : 'again')));
+      all.push(
+        ...outcome.posted.map(({ fate, wire: envelope }) => (envelope.copy === 0 ? fate : 'again')),
+      );
     }
     return (fate: string) => all.filter((it) => it === fate).length;
   };
 
-  test('calm: nothing is lost or doubled', () => {
+  test('reliable: nothing is lost or duplicated', () => {
     expect(many({})('underWay')).toBe(400);
   });
 
@@ -333,14 +372,24 @@ describe('weather', () => {
   });
 
   test('replies are lost by replyLoss, requests are not', () => {
-    const world = quiet(having(toyWorld({ weather: { ...CALM, replyLoss: 1 } }), add(1)));
-    expect(counts(world)).toEqual([1, 1, 1]);
-    expect(heardAt(world, 1)).toEqual([]);
+    const world = getIdleWorld(
+      applyActions(
+        createToyWorld({ weather: { ...RELIABLE_NETWORK, replyLoss: 1 } }),
+        addAction(1),
+      ),
+    );
+    expect(getCounts(world)).toEqual([1, 1, 1]);
+    expect(getHeardAt(world, 1)).toEqual([]);
   });
 
   test('a change holds for what is sent from then on', () => {
-    const weather = { ...CALM, delay: [100, 100] as const };
-    const world = having(toyWorld(), add(1), { type: 'weather', weather }, add(2, 5));
+    const networkConditions = { ...RELIABLE_NETWORK, delay: [100, 100] as const };
+    const world = applyActions(
+      createToyWorld(),
+      addAction(1),
+      { type: 'weather', weather: networkConditions },
+      addAction(2, 5),
+    );
     const arrivals = world.wires.map(({ from, at }) => [from, at >= 100_000]);
     expect(arrivals).toEqual([
       [1, false],
@@ -350,30 +399,35 @@ describe('weather', () => {
     ]);
   });
 
-  test('luck is keyed: another seed, other luck; the same seed, the same', () => {
-    const arrivals = (seed: number) => having(toyWorld({ seed }), add(1)).wires.map(({ at }) => at);
+  test('randomness is keyed: the same seed gives the same result, another seed a different one', () => {
+    const arrivals = (seed: number) =>
+      applyActions(createToyWorld({ seed }), addAction(1)).wires.map(({ at }) => at);
     expect(arrivals(1)).toEqual(arrivals(1));
     expect(arrivals(1)).not.toEqual(arrivals(2));
   });
 });
 
 describe('manual delivery', () => {
-  const world = having(toyWorld({ delivery: 'manual' }), add(1), arm(1, 'a', [1, 1]));
+  const world = applyActions(
+    createToyWorld({ delivery: 'manual' }),
+    addAction(1),
+    setTimerAction(1, 'a', [1, 1]),
+  );
 
-  test('nothing happens by itself, all is enabled', () => {
+  test('nothing happens by itself, and everything is enabled', () => {
     expect(toyKernel.next(world)).toBeNull();
     expect(toyKernel.enabled(world)).toHaveLength(3);
   });
 
-  test('what a hand does happens now', () => {
-    const acted = having(
+  test('a manual action happens now', () => {
+    const acted = applyActions(
       world,
       { type: 'deliver', wire: 2 },
       { type: 'fire', node: 1, timer: 'a' },
     );
     expect(acted.now).toBe(0);
-    expect(counts(acted)).toEqual([1, 0, 1]);
-    expect(heardAt(acted, 1)).toEqual(['a']);
+    expect(getCounts(acted)).toEqual([1, 0, 1]);
+    expect(getHeardAt(acted, 1)).toEqual(['a']);
   });
 
   test('time passes only by waiting', () => {
@@ -384,18 +438,26 @@ describe('manual delivery', () => {
 });
 
 describe('timers', () => {
-  test('fire between the least and the most of what was asked', () => {
+  test('fire within the requested range', () => {
     const names = Array.from({ length: 100 }, (_, i) => `t${i}`);
-    const world = having(toyWorld(), ...names.map((name) => arm(1, name, [10, 20])));
-    const times = world.timers.map(({ at }) => toMs(at));
+    const world = applyActions(
+      createToyWorld(),
+      ...names.map((name) => setTimerAction(1, name, [10, 20])),
+    );
+    const times = world.timers.map(({ at }) => microsToMs(at));
     expect(Math.min(...times)).toBeGreaterThanOrEqual(10);
     expect(Math.max(...times)).toBeLessThanOrEqual(20);
     expect(new Set(times).size).toBeGreaterThan(90);
   });
 
   test('one that is set again replaces itself; those of other servers and names stay', () => {
-    const world = having(toyWorld(), arm(1, 'a', [5, 5]), arm(2, 'a', [6, 6]), arm(1, 'b', [7, 7]));
-    const again = having(world, arm(1, 'a', [9, 9]));
+    const world = applyActions(
+      createToyWorld(),
+      setTimerAction(1, 'a', [5, 5]),
+      setTimerAction(2, 'a', [6, 6]),
+      setTimerAction(1, 'b', [7, 7]),
+    );
+    const again = applyActions(world, setTimerAction(1, 'a', [9, 9]));
     expect(again.timers.map(({ node, name, at }) => `${node} ${name} ${at}`)).toEqual([
       '2 a 6000',
       '1 b 7000',
@@ -403,24 +465,37 @@ describe('timers', () => {
     ]);
   });
 
-  test('one that is cancelled never fires; cancelling nothing is nothing', () => {
-    const world = having(toyWorld(), arm(1, 'a'), arm(2, 'a'), disarm(1, 'a'), disarm(1, 'a'));
+  test('one that is cancelled never fires; cancelling an unset one does nothing', () => {
+    const world = applyActions(
+      createToyWorld(),
+      setTimerAction(1, 'a'),
+      setTimerAction(2, 'a'),
+      cancelTimerAction(1, 'a'),
+      cancelTimerAction(1, 'a'),
+    );
     expect(world.timers.map(({ node }) => node)).toEqual([2]);
-    expect(heardAt(quiet(world), 1)).toEqual([]);
-    expect(heardAt(quiet(world), 2)).toEqual(['a']);
+    expect(getHeardAt(getIdleWorld(world), 1)).toEqual([]);
+    expect(getHeardAt(getIdleWorld(world), 2)).toEqual(['a']);
   });
 
   test('fired by hand: now, and not again', () => {
-    const fired = having(toyWorld(), arm(1, 'a'), { type: 'fire', node: 1, timer: 'a' });
+    const fired = applyActions(createToyWorld(), setTimerAction(1, 'a'), {
+      type: 'fire',
+      node: 1,
+      timer: 'a',
+    });
     expect(fired.timers).toEqual([]);
-    expect(heardAt(quiet(fired), 1)).toEqual(['a']);
+    expect(getHeardAt(getIdleWorld(fired), 1)).toEqual(['a']);
   });
 });
 
-describe('what cannot happen is refused, and harms nothing:', () => {
-  const start = having(toyWorld(), add(1), arm(1, 'a'), { type: 'hold', wire: 1 });
-  const crashed = having(start, { type: 'crash', node: 2 });
-  const paused = having(start, { type: 'pause', node: 3 });
+describe('an impossible event is rejected and changes nothing:', () => {
+  const start = applyActions(createToyWorld(), addAction(1), setTimerAction(1, 'a'), {
+    type: 'hold',
+    wire: 1,
+  });
+  const crashed = applyActions(start, { type: 'crash', node: 2 });
+  const paused = applyActions(start, { type: 'pause', node: 3 });
   const later = toyKernel.step(start, { type: 'wait', at: 1000 }).world;
 
   test.each<[string, ToyWorld, ToyEvent]>([
@@ -434,8 +509,8 @@ describe('what cannot happen is refused, and harms nothing:', () => {
     ['delivering to a paused server', paused, { type: 'deliver', wire: 2, at: 0 }],
     ['a timer that is not set', start, { type: 'fire', node: 1, timer: 'b', at: 0 }],
     ['a timer of another server', start, { type: 'fire', node: 2, timer: 'a', at: 0 }],
-    ['calling a crashed server', crashed, { ...add(2), at: 0 } as ToyEvent],
-    ['calling a paused server', paused, { ...add(3), at: 0 } as ToyEvent],
+    ['calling a crashed server', crashed, { ...addAction(2), at: 0 } as ToyEvent],
+    ['calling a paused server', paused, { ...addAction(3), at: 0 } as ToyEvent],
     ['crashing a crashed server', crashed, { type: 'crash', node: 2, at: 0 }],
     ['restarting one that is up', start, { type: 'restart', node: 2, at: 0 }],
     ['restarting a paused server', paused, { type: 'restart', node: 3, at: 0 }],
@@ -450,7 +525,7 @@ describe('what cannot happen is refused, and harms nothing:', () => {
 
   test.each<[string, ToyEvent]>([
     ['crash', { type: 'crash', node: 4, at: 0 }],
-    ['call', { ...add(0), at: 0 } as ToyEvent],
+    ['call', { ...addAction(0), at: 0 } as ToyEvent],
     ['deaf', { type: 'deaf', nodes: [9], at: 0 }],
   ])('%s of a server that does not exist', (_what, event) => {
     const copy = structuredClone(start);
@@ -459,30 +534,30 @@ describe('what cannot happen is refused, and harms nothing:', () => {
   });
 });
 
-// ---- properties ---------------------------------------------------------------------------------------------------
+// Property-based tests
 
 const share = fc.constantFrom(0, 0.1, 0.5);
-const weather = fc.record({
+const networkConditions = fc.record({
   delay: fc.constantFrom([1, 1] as const, [5, 15] as const, [0, 100] as const),
   loss: share,
   replyLoss: share,
   duplicate: share,
 });
 
-/** What to do at each turn: a number picks the act, a second one what or whom it is done to. */
+/** In each turn, one number picks the action and another its target. */
 const turns = fc.array(fc.tuple(fc.nat({ max: 11 }), fc.nat({ max: 1000 })), { maxLength: 60 });
 
 function actFor(world: ToyWorld, [verb, pick]: readonly [number, number]): ToyEvent | null {
   const node = (pick % world.nodes.length) + 1;
   const any = [...world.wires, ...world.held][pick % (world.wires.length + world.held.length || 1)];
-  const wire = any?.id ?? 0;
-  const acts: Act[] = [
-    add(node),
-    arm(node, `t${pick % 3}`),
-    { type: 'drop', wire },
-    { type: 'hold', wire },
-    { type: 'release', wire },
-    { type: 'duplicate', wire },
+  const envelope = any?.id ?? 0;
+  const acts: ToyAction[] = [
+    addAction(node),
+    setTimerAction(node, `t${pick % 3}`),
+    { type: 'drop', wire: envelope },
+    { type: 'hold', wire: envelope },
+    { type: 'release', wire: envelope },
+    { type: 'duplicate', wire: envelope },
     { type: 'crash', node },
     { type: 'restart', node },
     { type: 'pause', node },
@@ -492,7 +567,9 @@ function actFor(world: ToyWorld, [verb, pick]: readonly [number, number]): ToyEv
   return act ? ({ ...act, at: world.now } as ToyEvent) : toyKernel.next(world);
 }
 
-/** Plays the turns, skipping what cannot happen; every event with the worlds around it. */
+/**
+ * Plays the turns, skipping impossible ones. Returns each event with the worlds before and after.
+ */
 function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[]) {
   const steps: { before: ToyWorld; event: ToyEvent; after: ToyWorld }[] = [];
   let world = start;
@@ -513,8 +590,8 @@ function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[])
 describe('whatever happens,', () => {
   test('a world that went through JSON has the same future', () => {
     fc.assert(
-      fc.property(fc.nat(), weather, turns, turns, (seed, sky, past, future) => {
-        const { world } = worldsOf(toyWorld({ seed, weather: sky }), past);
+      fc.property(fc.nat(), networkConditions, turns, turns, (seed, sky, past, future) => {
+        const { world } = worldsOf(createToyWorld({ seed, weather: sky }), past);
         const copy = JSON.parse(JSON.stringify(world)) as ToyWorld;
         expect(copy).toEqual(world);
         expect(worldsOf(copy, future)).toEqual(worldsOf(world, future));
@@ -524,8 +601,8 @@ describe('whatever happens,', () => {
 
   test('time never runs backwards, queues stay sorted, message ids are never used twice', () => {
     fc.assert(
-      fc.property(fc.nat(), weather, turns, (seed, sky, plan) => {
-        for (const { before, after: now } of worldsOf(toyWorld({ seed, weather: sky }), plan)
+      fc.property(fc.nat(), networkConditions, turns, (seed, sky, plan) => {
+        for (const { before, after: now } of worldsOf(createToyWorld({ seed, weather: sky }), plan)
           .steps) {
           expect(now.now).toBeGreaterThanOrEqual(before.now);
           const times = now.wires.map(({ at }) => at);
@@ -542,8 +619,8 @@ describe('whatever happens,', () => {
 
   test('what is enabled is possible, and next is the earliest of it', () => {
     fc.assert(
-      fc.property(fc.nat(), weather, turns, (seed, sky, plan) => {
-        const { world } = worldsOf(toyWorld({ seed, weather: sky }), plan);
+      fc.property(fc.nat(), networkConditions, turns, (seed, sky, plan) => {
+        const { world } = worldsOf(createToyWorld({ seed, weather: sky }), plan);
         const enabled = toyKernel.enabled(world);
         for (const event of enabled) expect(() => toyKernel.step(world, event)).not.toThrow();
         const next = toyKernel.next(world);
@@ -557,21 +634,26 @@ describe('whatever happens,', () => {
   });
 });
 
-test('messages under way are listed as they will arrive', () => {
-  const world = having(toyWorld({ weather: { ...CALM, delay: [3, 3] } }), add(1), add(3, 2));
-  expect(underWay(world)).toEqual(['1>2 gossip 1', '1>3 gossip 1', '3>1 gossip 2', '3>2 gossip 2']);
+test('messages in flight are listed in order of arrival', () => {
+  const world = applyActions(
+    createToyWorld({ weather: { ...RELIABLE_NETWORK, delay: [3, 3] } }),
+    addAction(1),
+    addAction(3, 2),
+  );
+  expect(inFlight(world)).toEqual(['1>2 gossip 1', '1>3 gossip 1', '3>1 gossip 2', '3>2 gossip 2']);
 });
 
-test('rules that are wrong are part of the world, say what its actors are, and can be set right', () => {
+test('enabled bugs are part of the world, select its actors, and can be disabled', () => {
   const rules = (...broken: string[]) => ({ type: 'rules', broken, at: 0 }) as const;
-  const sentBy = (world: ToyWorld) => brokenToyKernel.step(world, { at: 0, ...add(1) }).world.sent;
-  const right = toyWorld();
-  const wrong = brokenToyKernel.step(right, rules('silent')).world;
+  const sentBy = (world: ToyWorld) =>
+    buggyToyKernel.step(world, { at: 0, ...addAction(1) }).world.sent;
+  const right = createToyWorld();
+  const wrong = buggyToyKernel.step(right, rules('silent')).world;
   expect([right.broken, wrong.broken]).toEqual([undefined, ['silent']]);
   expect([sentBy(right), sentBy(wrong)]).toEqual([2, 0]);
-  expect(brokenToyKernel.step(wrong, rules()).world).toEqual(right);
-  expect([toyWorld({ broken: ['silent'] }).broken, 'broken' in toyWorld({ broken: [] })]).toEqual([
-    ['silent'],
-    false,
-  ]);
+  expect(buggyToyKernel.step(wrong, rules()).world).toEqual(right);
+  expect([
+    createToyWorld({ broken: ['silent'] }).broken,
+    'broken' in createToyWorld({ broken: [] }),
+  ]).toEqual([['silent'], false]);
 });

@@ -1,24 +1,23 @@
-import type { Actor, Effect, Explanation, Step } from '../base/actor';
-import { type Address, CLERK_BASE } from '../base/address';
-import { ImpossibleEvent, type Outcome, type Posted, type SimEvent } from './events';
-import { cutsOfPartition, withCut, withoutCut } from './links';
-import { drawTimer, type Post, resend, send } from './network';
-import { enqueue, removeAt, without } from './queue';
+import type { Actor, ActorStep, Effect, Explanation } from './actor';
+import { type Address, CLERK_ADDRESS_BASE } from './address';
+import { ImpossibleEvent, type PostedMessage, type SimEvent, type StepOutcome } from './events';
+import { getPartitionCuts, withCut, withoutCut } from './links';
+import { duplicateMessage, type MessageTraits, pickTimerDeadline, sendMessage } from './network';
+import { enqueue, removeAt, removeWhere } from './queue';
 import type { Micros } from './time';
 import {
-  type Draft,
-  findWire,
+  type CrashStorage,
+  type Envelope,
+  findEnvelope,
+  getNode,
   isHeld,
-  type Node,
-  nodeAt,
-  type Storage,
+  type NetworkConditions,
+  type SimNode,
   setNode,
-  type Weather,
-  type Wire,
   type World,
+  type WorldDraft,
 } from './world';
 
-/** What a world is made of. */
 export interface WorldConfig {
   readonly servers: number;
   readonly clerks?: number;
@@ -26,68 +25,76 @@ export interface WorldConfig {
   readonly delivery: 'auto' | 'manual';
   readonly keepsTime?: boolean;
   readonly storage: 'durable' | 'volatile';
-  readonly weather: Weather;
+  readonly weather: NetworkConditions;
   readonly timerMs: Readonly<Record<string, number>>;
   readonly broken?: readonly string[];
 }
 
-/** What servers and clerks are while some rules are wrong on purpose. */
-export interface WrongActors<S, M, C, K = never> {
+/** The actors to use while bugs are enabled. */
+export interface BuggyActors<S, M, C, K = never> {
   readonly server: Actor<S, M, C>;
-  /** Absent when the rules of clerks are right. */
+  /** Absent if no bug affects clerks. */
   readonly clerk?: Actor<K, M, C>;
 }
 
-export interface Transition<S, M, K = never> {
+export interface WorldTransition<S, M, K = never> {
   readonly world: World<S, M, K>;
-  readonly outcome: Outcome<M>;
+  readonly outcome: StepOutcome<M>;
 }
 
-/** The only place where time, chance and the network exist. It knows actors, and no protocol. */
+/** Owns time, randomness and the network. It works on actors and knows no protocol. */
 export interface Kernel<S, M, C, K = never> {
   initial(config: WorldConfig): World<S, M, K>;
-  /** All that could happen now without anybody's hand, in a fixed order: deliveries, then timers. */
+  /** All deliveries, then all timers, that could happen now, in a fixed order. */
   enabled(world: World<S, M, K>): readonly SimEvent<C>[];
-  /** What happens next by itself; null when everything is quiet, or the delivery is manual. */
+  /** The next scheduled event; null if there is none or delivery is manual. */
   next(world: World<S, M, K>): SimEvent<C> | null;
   /** The only way a world changes. @throws ImpossibleEvent when the event cannot happen in this world. */
-  step(world: World<S, M, K>, event: SimEvent<C>): Transition<S, M, K>;
+  step(world: World<S, M, K>, event: SimEvent<C>): WorldTransition<S, M, K>;
 }
 
 /**
- * @param actor what every server is
- * @param clerkActor what every clerk is; a world without clerks needs none
- * @param wrongActors what they are while these rules are wrong; asked at every step, so it remembers its answers
+ * @param actor the behaviour of every server
+ * @param clerkActor the behaviour of every clerk; not needed without clerks
+ * @param getBuggyActors the actors for a set of bug ids; called on every step, so it should cache
  */
 export function createKernel<S, M, C, K = never>(
   actor: Actor<S, M, C>,
-  post: Post<M>,
+  messageTraits: MessageTraits<M>,
   clerkActor?: Actor<K, M, C>,
-  wrongActors?: (broken: readonly string[]) => WrongActors<S, M, C, K>,
+  getBuggyActors?: (broken: readonly string[]) => BuggyActors<S, M, C, K>,
 ): Kernel<S, M, C, K> {
   type W = World<S, M, K>;
-  type D = Draft<S, M, K>;
-  type T = Transition<S, M, K>;
-  type N = Node<S | K>;
+  type D = WorldDraft<S, M, K>;
+  type T = WorldTransition<S, M, K>;
+  type N = SimNode<S | K>;
 
-  /** Whoever lives at an address; a node's state always belongs to its actor. */
+  /** A node's state always belongs to the actor returned here. */
   function actorOf({ broken }: W, { address }: N): Actor<S | K, M, C> {
-    const wrong = broken && wrongActors?.(broken);
-    const clerk = address > CLERK_BASE;
-    return (clerk ? (wrong?.clerk ?? clerkActor) : (wrong?.server ?? actor)) as Actor<S | K, M, C>;
+    const buggy = broken && getBuggyActors?.(broken);
+    const clerk = address > CLERK_ADDRESS_BASE;
+    return (clerk ? (buggy?.clerk ?? clerkActor) : (buggy?.server ?? actor)) as Actor<S | K, M, C>;
   }
 
   function initial({ servers, clerks = 0, ...config }: WorldConfig): W {
     const nodes = blankNodes<S>(servers, 0);
-    const blankClerks = blankNodes<K>(clerks, CLERK_BASE);
-    const { seed, delivery, keepsTime, storage, weather, timerMs, broken = [] } = config;
+    const blankClerks = blankNodes<K>(clerks, CLERK_ADDRESS_BASE);
+    const {
+      seed,
+      delivery,
+      keepsTime,
+      storage,
+      weather: networkConditions,
+      timerMs,
+      broken = [],
+    } = config;
     const empty = { now: 0, sent: 0, wires: [], held: [], timers: [], cuts: [] };
     const draft: D = {
       ...empty,
       seed,
       delivery,
       storage,
-      weather,
+      weather: networkConditions,
       timerMs,
       ...(keepsTime && { keepsTime }),
       ...(broken.length > 0 && { broken }),
@@ -98,19 +105,19 @@ export function createKernel<S, M, C, K = never>(
     return draft;
   }
 
-  /** One copy of the world serves the whole step; whoever fails on the way leaves the world as it was. */
+  /** Works on one copy of the world, so a step that throws leaves the original unchanged. */
   function step(world: W, event: SimEvent<C>): T {
     if (event.at < world.now)
       impossible(`time would run backwards, from ${world.now} to ${event.at} µs`);
     const draft: D = { ...world };
     draft.now = event.at;
-    return { world: draft, outcome: happen(draft, event) };
+    return { world: draft, outcome: applyEvent(draft, event) };
   }
 
-  function happen(draft: D, event: SimEvent<C>): Outcome<M> {
+  function applyEvent(draft: D, event: SimEvent<C>): StepOutcome<M> {
     switch (event.type) {
       case 'deliver':
-        return deliver(draft, wireOf(draft, event.wire));
+        return deliver(draft, envelopeOf(draft, event.wire));
       case 'fire':
         return fire(draft, event.node, event.timer);
       case 'call': {
@@ -118,34 +125,34 @@ export function createKernel<S, M, C, K = never>(
         return apply(draft, node, actorOf(draft, node).call(node.state as S, event.request), 0);
       }
       case 'drop': {
-        const wire = wireOf(draft, event.wire);
-        unwire(draft, wire);
-        return { ...QUIET, ended: { wire, how: 'dropped' } };
+        const envelope = envelopeOf(draft, event.wire);
+        removeEnvelope(draft, envelope);
+        return { ...EMPTY_OUTCOME, ended: { wire: envelope, how: 'dropped' } };
       }
       case 'duplicate': {
-        const posted: Posted<M>[] = [];
-        resend(draft, post, wireOf(draft, event.wire), posted);
-        return { ...QUIET, posted };
+        const posted: PostedMessage<M>[] = [];
+        duplicateMessage(draft, messageTraits, envelopeOf(draft, event.wire), posted);
+        return { ...EMPTY_OUTCOME, posted };
       }
       case 'restart':
-        return restart(draft, nodeAt(draft, event.node), event.storage);
+        return restart(draft, getNode(draft, event.node), event.storage);
       default:
-        change(draft, event);
-        return QUIET;
+        applyEnvironmentEvent(draft, event);
+        return EMPTY_OUTCOME;
     }
   }
 
-  /** What nobody handles and nothing is sent for. */
-  function change(draft: D, event: SimEvent<C>): void {
+  /** Events that run no handler and send nothing. */
+  function applyEnvironmentEvent(draft: D, event: SimEvent<C>): void {
     switch (event.type) {
       case 'hold':
-        hold(draft, wireOf(draft, event.wire));
+        hold(draft, envelopeOf(draft, event.wire));
         break;
       case 'release':
-        release(draft, wireOf(draft, event.wire));
+        release(draft, envelopeOf(draft, event.wire));
         break;
       case 'crash':
-        crash(draft, nodeAt(draft, event.node), event.storage);
+        crash(draft, getNode(draft, event.node), event.storage);
         break;
       case 'pause':
         setNode(draft, { ...expectStatus(draft, event.node, 'up'), status: 'paused' });
@@ -154,7 +161,7 @@ export function createKernel<S, M, C, K = never>(
         setNode(draft, { ...expectStatus(draft, event.node, 'paused'), status: 'up' });
         break;
       case 'partition':
-        draft.cuts = cutsOfPartition(draft, event.groups);
+        draft.cuts = getPartitionCuts(draft, event.groups);
         break;
       case 'heal':
         draft.cuts = [];
@@ -163,7 +170,7 @@ export function createKernel<S, M, C, K = never>(
       case 'deaf':
       case 'hear':
         for (const address of event.nodes)
-          setNode(draft, { ...nodeAt(draft, address), deaf: event.type === 'deaf' });
+          setNode(draft, { ...getNode(draft, address), deaf: event.type === 'deaf' });
         break;
       case 'cut':
         draft.cuts = withCut(draft.cuts, event.link);
@@ -175,7 +182,7 @@ export function createKernel<S, M, C, K = never>(
         draft.weather = event.weather;
         break;
       case 'rules':
-        // A world in which every rule is right does not speak of rules.
+        // The field is absent when no bugs are enabled.
         if (event.broken.length > 0) draft.broken = event.broken;
         else delete draft.broken;
     }
@@ -183,38 +190,39 @@ export function createKernel<S, M, C, K = never>(
 
   // ---- messages and timers ----------------------------------------------------------------------------------------
 
-  function wireOf(world: W, id: number): Wire<M> {
-    return findWire(world, id) ?? impossible(`message ${id} is not under way`);
+  function envelopeOf(world: W, id: number): Envelope<M> {
+    return findEnvelope(world, id) ?? impossible(`message ${id} is not under way`);
   }
 
-  function unwire(draft: D, wire: Wire<M>): void {
-    const index = draft.wires.indexOf(wire);
+  function removeEnvelope(draft: D, envelope: Envelope<M>): void {
+    const index = draft.wires.indexOf(envelope);
     if (index >= 0) draft.wires = removeAt(draft.wires, index);
-    else draft.held = draft.held.filter((other) => other !== wire);
+    else draft.held = draft.held.filter((other) => other !== envelope);
   }
 
-  function hold(draft: D, wire: Wire<M>): void {
-    if (isHeld(draft, wire.id)) impossible(`message ${wire.id} is held already`);
-    unwire(draft, wire);
-    draft.held = [...draft.held, wire];
+  function hold(draft: D, envelope: Envelope<M>): void {
+    if (isHeld(draft, envelope.id)) impossible(`message ${envelope.id} is held already`);
+    removeEnvelope(draft, envelope);
+    draft.held = [...draft.held, envelope];
   }
 
-  function release(draft: D, wire: Wire<M>): void {
-    if (!isHeld(draft, wire.id)) impossible(`message ${wire.id} is not held`);
-    unwire(draft, wire);
-    draft.wires = enqueue(draft.wires, { ...wire, at: Math.max(draft.now, wire.at) });
+  function release(draft: D, envelope: Envelope<M>): void {
+    if (!isHeld(draft, envelope.id)) impossible(`message ${envelope.id} is not held`);
+    removeEnvelope(draft, envelope);
+    draft.wires = enqueue(draft.wires, { ...envelope, at: Math.max(draft.now, envelope.at) });
   }
 
-  function deliver(draft: D, wire: Wire<M>): Outcome<M> {
-    unwire(draft, wire);
-    const node = nodeAt(draft, wire.to);
+  function deliver(draft: D, envelope: Envelope<M>): StepOutcome<M> {
+    removeEnvelope(draft, envelope);
+    const node = getNode(draft, envelope.to);
     if (node.status === 'paused') impossible(`node ${node.address} is paused`);
-    if (node.status === 'crashed') return { ...QUIET, ended: { wire, how: 'crashed' } };
-    const received = actorOf(draft, node).receive(node.state as S, wire.from, wire.message);
-    return apply(draft, node, received, wire.copy, { wire, how: 'received' });
+    if (node.status === 'crashed')
+      return { ...EMPTY_OUTCOME, ended: { wire: envelope, how: 'crashed' } };
+    const received = actorOf(draft, node).receive(node.state as S, envelope.from, envelope.message);
+    return apply(draft, node, received, envelope.copy, { wire: envelope, how: 'received' });
   }
 
-  function fire(draft: D, address: Address, name: string): Outcome<M> {
+  function fire(draft: D, address: Address, name: string): StepOutcome<M> {
     const index = draft.timers.findIndex((timer) => timer.node === address && timer.name === name);
     if (index < 0) impossible(`node ${address} has no timer "${name}"`);
     const node = running(draft, address);
@@ -229,28 +237,28 @@ export function createKernel<S, M, C, K = never>(
   }
 
   function expectStatus(world: W, address: Address, status: N['status']): N {
-    const node = nodeAt(world, address);
+    const node = getNode(world, address);
     return node.status === status
       ? node
       : impossible(`node ${address} is ${node.status}, not ${status}`);
   }
 
-  /** Messages under way stay under way; timers and everything not on the disk are gone. */
-  function crash(draft: D, node: N, storage?: Storage): void {
+  /** Messages in flight are unaffected. Timers and all state not on disk are lost. */
+  function crash(draft: D, node: N, storage?: CrashStorage): void {
     if (node.status === 'crashed') impossible(`node ${node.address} is crashed already`);
     const kept = storage ? storage === 'kept' : draft.storage === 'durable';
     const disk = kept ? actorOf(draft, node).durable(node.state as S) : null;
-    draft.timers = without(draft.timers, (timer) => timer.node === node.address);
+    draft.timers = removeWhere(draft.timers, (timer) => timer.node === node.address);
     setNode(draft, { ...node, status: 'crashed', state: null, disk });
   }
 
-  function restart(draft: D, node: N, storage?: Storage): Outcome<M> {
+  function restart(draft: D, node: N, storage?: CrashStorage): StepOutcome<M> {
     if (node.status !== 'crashed')
       impossible(`node ${node.address} is ${node.status}, not crashed`);
     return boot(draft, storage === 'lost' ? { ...node, disk: null } : node);
   }
 
-  function boot(draft: D, node: N): Outcome<M> {
+  function boot(draft: D, node: N): StepOutcome<M> {
     const servers = draft.nodes.map(({ address }) => address);
     const self = { address: node.address, servers, timers: draft.timerMs };
     const started = actorOf(draft, node).start(self, node.disk ?? undefined);
@@ -259,15 +267,15 @@ export function createKernel<S, M, C, K = never>(
 
   // ---- effects ----------------------------------------------------------------------------------------------------
 
-  /** Gives a handler's effects their meaning. `copy`: the copy of the message that caused them, 0 for anything else. */
+  /** Applies a handler's effects. `copy` is that of the envelope that caused them, or 0. */
   function apply(
     draft: D,
     node: N,
-    { state, effects }: Step<S | K, M>,
+    { state, effects }: ActorStep<S | K, M>,
     copy: number,
-    ended: Outcome<M>['ended'] = null,
-  ): Outcome<M> {
-    const posted: Posted<M>[] = [];
+    ended: StepOutcome<M>['ended'] = null,
+  ): StepOutcome<M> {
+    const posted: PostedMessage<M>[] = [];
     const explanations: Explanation[] = [];
     if (state !== node.state) setNode(draft, { ...node, state });
     for (const effect of effects) {
@@ -282,15 +290,15 @@ export function createKernel<S, M, C, K = never>(
     address: Address,
     effect: Exclude<Effect<M>, Explanation>,
     copy: number,
-    posted: Posted<M>[],
+    posted: PostedMessage<M>[],
   ): void {
     switch (effect.type) {
       case 'send':
-        send(draft, post, address, effect.to, effect.message, copy, posted);
+        sendMessage(draft, messageTraits, address, effect.to, effect.message, copy, posted);
         break;
       case 'setTimer': {
         const { name, after } = effect;
-        const timer = { node: address, name, at: drawTimer(draft, address, name, after) };
+        const timer = { node: address, name, at: pickTimerDeadline(draft, address, name, after) };
         draft.timers = enqueue(withoutTimer(draft, address, name), timer);
         break;
       }
@@ -304,11 +312,11 @@ export function createKernel<S, M, C, K = never>(
     return index < 0 ? world.timers : removeAt(world.timers, index);
   }
 
-  // ---- what may happen --------------------------------------------------------------------------------------------
+  // ---- enabled events ----
 
   function enabled(world: W): readonly SimEvent<C>[] {
-    const up = (address: Address) => nodeAt(world, address).status === 'up';
-    const reachable = world.wires.filter(({ to }) => nodeAt(world, to).status !== 'paused');
+    const up = (address: Address) => getNode(world, address).status === 'up';
+    const reachable = world.wires.filter(({ to }) => getNode(world, to).status !== 'paused');
     const deliveries = reachable.map(
       ({ id, at }): SimEvent<C> => ({ type: 'deliver', wire: id, at: due(world, at) }),
     );
@@ -327,24 +335,24 @@ export function createKernel<S, M, C, K = never>(
 
   function next(world: W): SimEvent<C> | null {
     if (world.delivery === 'manual') return null;
-    const wire = firstOf(world.wires, ({ to }) => nodeAt(world, to).status !== 'paused');
-    const timer = firstOf(world.timers, ({ node }) => nodeAt(world, node).status === 'up');
-    if (timer && (!wire || timer.at < wire.at)) {
+    const envelope = firstOf(world.wires, ({ to }) => getNode(world, to).status !== 'paused');
+    const timer = firstOf(world.timers, ({ node }) => getNode(world, node).status === 'up');
+    if (timer && (!envelope || timer.at < envelope.at)) {
       return { type: 'fire', node: timer.node, timer: timer.name, at: due(world, timer.at) };
     }
-    return wire ? { type: 'deliver', wire: wire.id, at: due(world, wire.at) } : null;
+    return envelope ? { type: 'deliver', wire: envelope.id, at: due(world, envelope.at) } : null;
   }
 
   return { initial, enabled, next, step };
 }
 
-/** What fell due while its node was paused, or the clock was stopped by hand, happens at once. */
+/** Overdue events, from a paused node or a manually stopped clock, happen immediately. */
 function due<S, M, K>(world: World<S, M, K>, at: Micros): Micros {
   return Math.max(world.now, at);
 }
 
-/** Nodes that have not started yet, with the addresses after `base`. */
-function blankNodes<T>(count: number, base: Address): Node<T>[] {
+/** Nodes that have not started yet, with addresses after `base`. */
+function blankNodes<T>(count: number, base: Address): SimNode<T>[] {
   return Array.from({ length: count }, (_, i) => {
     return { address: base + i + 1, status: 'crashed', deaf: false, state: null, disk: null };
   });
@@ -355,8 +363,8 @@ function firstOf<T>(queue: readonly T[], matches: (item: T) => boolean): T | und
   return head === undefined || matches(head) ? head : queue.find(matches);
 }
 
-/** Nobody's handler ran. */
-const QUIET: Outcome<never> = { node: null, posted: [], ended: null, explanations: [] };
+/** For events in which no handler ran. */
+const EMPTY_OUTCOME: StepOutcome<never> = { node: null, posted: [], ended: null, explanations: [] };
 
 function impossible(reason: string): never {
   throw new ImpossibleEvent(reason);

@@ -1,26 +1,26 @@
-import type { Address } from '../base/address';
-import type { Cut, World } from './world';
+import type { Address } from './address';
+import type { CutLink, World } from './world';
 
-export function isCut(cuts: readonly Cut[], from: Address, to: Address): boolean {
+export function isLinkCut(cuts: readonly CutLink[], from: Address, to: Address): boolean {
   return cuts.some((cut) => cut.from === from && cut.to === to);
 }
 
-export function withCut(cuts: readonly Cut[], link: Cut): readonly Cut[] {
-  return isCut(cuts, link.from, link.to) ? cuts : [...cuts, link];
+export function withCut(cuts: readonly CutLink[], link: CutLink): readonly CutLink[] {
+  return isLinkCut(cuts, link.from, link.to) ? cuts : [...cuts, link];
 }
 
-export function withoutCut(cuts: readonly Cut[], link: Cut): readonly Cut[] {
+export function withoutCut(cuts: readonly CutLink[], link: CutLink): readonly CutLink[] {
   return cuts.filter((cut) => cut.from !== link.from || cut.to !== link.to);
 }
 
 /**
- * Every direction between processes of different groups. A server in no group is alone; a clerk in no group reaches
- * every server. Clerks never talk to each other.
+ * Cuts both directions between nodes in different groups. A server in no group is isolated; a clerk
+ * in no group reaches every server. Clerks never talk to each other.
  */
-export function cutsOfPartition<S, M, K>(
+export function getPartitionCuts<S, M, K>(
   world: World<S, M, K>,
   groups: readonly (readonly Address[])[],
-): readonly Cut[] {
+): readonly CutLink[] {
   const groupOf = (address: Address) => groups.findIndex((group) => group.includes(address));
   const together = (a: Address, b: Address) => groupOf(a) === groupOf(b) && groupOf(a) >= 0;
   const servers = world.nodes.map(({ address }) => address);

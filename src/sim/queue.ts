@@ -4,7 +4,10 @@ interface Due {
   readonly at: Micros;
 }
 
-/** The queue with `item` put behind everything due no later; queues stay sorted by `at`, then by arrival. */
+/**
+ * Inserts `item` after everything due no later, so queues stay sorted by `at`, then by insertion
+ * order.
+ */
 export function enqueue<T extends Due>(queue: readonly T[], item: T): readonly T[] {
   let low = 0;
   let high = queue.length;
@@ -16,12 +19,11 @@ export function enqueue<T extends Due>(queue: readonly T[], item: T): readonly T
   return queue.toSpliced(low, 0, item);
 }
 
-/** The queue without the item at `index`. */
 export function removeAt<T>(queue: readonly T[], index: number): readonly T[] {
   return queue.toSpliced(index, 1);
 }
 
-/** The queue without the items that match; the same array when none does. */
-export function without<T>(queue: readonly T[], matches: (item: T) => boolean): readonly T[] {
+/** Returns the same array if nothing matches. */
+export function removeWhere<T>(queue: readonly T[], matches: (item: T) => boolean): readonly T[] {
   return queue.some(matches) ? queue.filter((item) => !matches(item)) : queue;
 }

@@ -3,5 +3,5 @@ export type Micros = number;
 
 const MICROS_PER_MS = 1000;
 
-export const fromMs = (ms: number): Micros => Math.round(ms * MICROS_PER_MS);
-export const toMs = (time: Micros): number => time / MICROS_PER_MS;
+export const msToMicros = (ms: number): Micros => Math.round(ms * MICROS_PER_MS);
+export const microsToMs = (time: Micros): number => time / MICROS_PER_MS;

@@ -1,12 +1,14 @@
-import { type Actor, type Effect, explain, type Self } from '../base/actor';
-import type { Address } from '../base/address';
+import { type Actor, type ActorConfig, type Effect, explain } from './actor';
+import type { Address } from './address';
 import type { SimEvent } from './events';
 import { createKernel, type Kernel, type WorldConfig } from './kernel';
-import type { Post } from './network';
+import type { MessageTraits } from './network';
 import type { World } from './world';
 
-/** A counter that gossips: the highest count wins, and whoever learns one says so. It knows nothing of Paxos. */
-export interface Toy {
+/**
+ * A gossiping counter, unrelated to Paxos: the highest count wins, and receivers acknowledge it.
+ */
+export interface ToyState {
   readonly self: Address;
   readonly others: readonly Address[];
   readonly count: number;
@@ -14,21 +16,21 @@ export interface Toy {
   readonly heard: readonly string[];
 }
 
-export type Rumour = { readonly kind: 'gossip' | 'ack'; readonly count: number };
+export type ToyMessage = { readonly kind: 'gossip' | 'ack'; readonly count: number };
 
-export type Request =
+export type ToyRequest =
   | { readonly type: 'add'; readonly n: number }
   | { readonly type: 'arm'; readonly name: string; readonly after: readonly [number, number] }
   | { readonly type: 'disarm'; readonly name: string };
 
-export type ToyWorld = World<Toy, Rumour>;
-export type ToyEvent = SimEvent<Request>;
+export type ToyWorld = World<ToyState, ToyMessage>;
+export type ToyEvent = SimEvent<ToyRequest>;
 
-const gossip = ({ others, count }: Toy): Effect<Rumour>[] =>
+const gossip = ({ others, count }: ToyState): Effect<ToyMessage>[] =>
   others.map((to) => ({ type: 'send', to, message: { kind: 'gossip', count } }));
 
-export const toy: Actor<Toy, Rumour, Request> = {
-  start({ address, servers }: Self, durable) {
+export const toyActor: Actor<ToyState, ToyMessage, ToyRequest> = {
+  start({ address, servers }: ActorConfig, durable) {
     const others = servers.filter((server) => server !== address);
     const count = typeof durable === 'number' ? durable : 0;
     return { state: { self: address, others, count, heard: [] }, effects: [] };
@@ -38,7 +40,7 @@ export const toy: Actor<Toy, Rumour, Request> = {
       return { state: { ...state, heard: [...state.heard, `ack of S${from}`] }, effects: [] };
     }
     if (count <= state.count) return { state, effects: [explain('toy.old', { from, count })] };
-    const ack: Effect<Rumour> = { type: 'send', to: from, message: { kind: 'ack', count } };
+    const ack: Effect<ToyMessage> = { type: 'send', to: from, message: { kind: 'ack', count } };
     return { state: { ...state, count }, effects: [explain('toy.adopt', { from, count }), ack] };
   },
   timeout(state, name) {
@@ -59,78 +61,84 @@ export const toy: Actor<Toy, Rumour, Request> = {
   durable: ({ count }) => count,
 };
 
-const post: Post<Rumour> = {
+const post: MessageTraits<ToyMessage> = {
   identityOf: ({ kind, count }) => 2 * count + (kind === 'ack' ? 1 : 0),
   isReply: ({ kind }) => kind === 'ack',
 };
 
-export const toyKernel: Kernel<Toy, Rumour, Request> = createKernel(toy, post);
+export const toyKernel: Kernel<ToyState, ToyMessage, ToyRequest> = createKernel(toyActor, post);
 
-/** While any rule is wrong, a toy keeps what it counts to itself. */
-export const brokenToyKernel: Kernel<Toy, Rumour, Request> = createKernel(
-  toy,
+/** While any bug is enabled, a node does not gossip its count. */
+export const buggyToyKernel: Kernel<ToyState, ToyMessage, ToyRequest> = createKernel(
+  toyActor,
   post,
   undefined,
-  () => ({ server: { ...toy, call: (state) => ({ state, effects: [] }) } }),
+  () => ({ server: { ...toyActor, call: (state) => ({ state, effects: [] }) } }),
 );
 
-export const CALM = { delay: [5, 15], loss: 0, replyLoss: 0, duplicate: 0 } as const;
+export const RELIABLE_NETWORK = { delay: [5, 15], loss: 0, replyLoss: 0, duplicate: 0 } as const;
 
-export function toyWorld(more: Partial<WorldConfig> = {}): ToyWorld {
+export function createToyWorld(more: Partial<WorldConfig> = {}): ToyWorld {
   return toyKernel.initial({
     servers: 3,
     seed: 1,
     delivery: 'auto',
     storage: 'durable',
-    weather: CALM,
+    weather: RELIABLE_NETWORK,
     timerMs: {},
     ...more,
   });
 }
 
-/** An event that happens now, whatever the time. */
-export type Act = ToyEvent extends infer E ? (E extends ToyEvent ? Omit<E, 'at'> : never) : never;
+/** An event without a time. */
+export type ToyAction = ToyEvent extends infer E
+  ? E extends ToyEvent
+    ? Omit<E, 'at'>
+    : never
+  : never;
 
-/** The world after these acts, one after the other, all in its present. */
-export function having(world: ToyWorld, ...acts: readonly Act[]): ToyWorld {
+/** Applies the actions in order, all at the current time. */
+export function applyActions(world: ToyWorld, ...acts: readonly ToyAction[]): ToyWorld {
   return acts.reduce((w, act) => toyKernel.step(w, { ...act, at: w.now } as ToyEvent).world, world);
 }
 
-/** What happens by itself from here, with the worlds after each event, until all is quiet. */
-export function play(world: ToyWorld, most = 10_000): { event: ToyEvent; world: ToyWorld }[] {
+/** Returns each automatic event with the world after it. */
+export function playUntilIdle(
+  world: ToyWorld,
+  max = 10_000,
+): { event: ToyEvent; world: ToyWorld }[] {
   const steps: { event: ToyEvent; world: ToyWorld }[] = [];
   let present = world;
   for (let event = toyKernel.next(present); event; event = toyKernel.next(present)) {
-    if (steps.length === most) throw new Error('this world never gets quiet');
+    if (steps.length === max) throw new Error('this world never gets quiet');
     present = toyKernel.step(present, event).world;
     steps.push({ event, world: present });
   }
   return steps;
 }
 
-/** The world when all is quiet. */
-export function quiet(world: ToyWorld): ToyWorld {
-  return play(world).at(-1)?.world ?? world;
+export function getIdleWorld(world: ToyWorld): ToyWorld {
+  return playUntilIdle(world).at(-1)?.world ?? world;
 }
 
-export const add = (node: Address, n = 1): Act => ({
+export const addAction = (node: Address, n = 1): ToyAction => ({
   type: 'call',
   node,
   request: { type: 'add', n },
 });
 
-export const arm = (
+export const setTimerAction = (
   node: Address,
   name: string,
   after: readonly [number, number] = [10, 20],
-): Act => ({ type: 'call', node, request: { type: 'arm', name, after } });
+): ToyAction => ({ type: 'call', node, request: { type: 'arm', name, after } });
 
-export const disarm = (node: Address, name: string): Act => ({
+export const cancelTimerAction = (node: Address, name: string): ToyAction => ({
   type: 'call',
   node,
   request: { type: 'disarm', name },
 });
 
-export const counts = (world: ToyWorld) => world.nodes.map(({ state }) => state?.count ?? null);
-export const heardAt = (world: ToyWorld, node: Address) =>
+export const getCounts = (world: ToyWorld) => world.nodes.map(({ state }) => state?.count ?? null);
+export const getHeardAt = (world: ToyWorld, node: Address) =>
   world.nodes[node - 1]?.state?.heard ?? [];

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { canonicalText } from '../../base/json';
+import { canonicalJson } from '../../lib/json';
+import type { ActorSystem, SystemAction } from './actorSystem';
 import { createExploration } from './explore';
-import type { Limits } from './limits';
-import type { RowModel } from './model';
+import type { SearchLimits } from './limits';
 import { abdRegister } from './models/abdRegister.testkit';
 import { abstractPaxos } from './models/abstractPaxos.testkit';
-import { forgetfulPaxosRegister, paxosRegister } from './models/paxosRegister.testkit';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
 import { randomSystem } from './models/randomSystem.testkit';
 import { singleCopyRegister } from './models/singleCopyRegister.testkit';
 import { twoPhaseCommit } from './models/twoPhaseCommit.testkit';
-import { voting } from './models/voting.testkit';
+import { votingModel } from './models/voting.testkit';
 import {
   type NaiveWorld,
   naiveModelSearch,
@@ -18,12 +18,12 @@ import {
   naiveSteps,
   naiveWorld,
 } from './naive.testkit';
-import { counts, searchedModel, searchedSystem } from './searches.testkit';
-import type { Action, ActorSystem } from './system';
+import type { RowModel } from './rowModel';
+import { getSearchCounts, runModelSearch, runSystemSearch } from './searches.testkit';
 
 const [BREADTH, DEPTH] = [{ order: 'breadth' }, { order: 'depth' }] as const;
 
-describe('breadth first, depth first and the plain reference count the same', () => {
+describe('breadth first, depth first and the naive reference give the same counts', () => {
   test.each<[name: string, model: RowModel]>([
     ['abstract Paxos, 1 acceptor', abstractPaxos({ acceptors: 1, ballots: 2, values: 1 })],
     ['abstract Paxos, 3 acceptors', abstractPaxos({ acceptors: 3, ballots: 2, values: 2 })],
@@ -31,24 +31,24 @@ describe('breadth first, depth first and the plain reference count the same', ()
       'abstract Paxos, but for names',
       abstractPaxos({ acceptors: 3, ballots: 2, values: 2, isSymmetric: true }),
     ],
-    ['voting', voting({ acceptors: 3, ballots: 2, values: 2, isSymmetric: true })],
+    ['voting', votingModel({ acceptors: 3, ballots: 2, values: 2, isSymmetric: true })],
     ['two-phase commit', twoPhaseCommit(4)],
   ])('of %s', (_name, model) => {
     const naive = naiveModelSearch(model);
     expect(naive.states).toBeGreaterThan(20);
     expect(naive).toMatchObject({ broken: null });
-    expect(counts(searchedModel(model, BREADTH))).toEqual(counts(naive));
-    for (const other of [searchedModel(model, DEPTH), naiveModelSearch(model, 'depth')]) {
+    expect(getSearchCounts(runModelSearch(model, BREADTH))).toEqual(getSearchCounts(naive));
+    for (const other of [runModelSearch(model, DEPTH), naiveModelSearch(model, 'depth')]) {
       expect(other).toMatchObject({ states: naive.states, generated: naive.generated });
     }
   });
 
   // biome-ignore lint/suspicious/noExplicitAny: systems of any kind
-  test.each<[name: string, system: ActorSystem<any, any, any>, limits: Limits]>([
+  test.each<[name: string, system: ActorSystem<any, any, any>, limits: SearchLimits]>([
     ['the Paxos register', paxosRegister(3, 1), {}],
     ['the Paxos register with a lost message', paxosRegister(3, 1), { losses: 1 }],
     ['the Paxos register with a message twice', paxosRegister(3, 1), { duplications: 1 }],
-    ['the forgetful Paxos register', forgetfulPaxosRegister(3, 1), { duplications: 1 }],
+    ['the forgetful Paxos register', paxosRegisterWithIgnores(3, 1), { duplications: 1 }],
     ['one copy', singleCopyRegister(1, 2), {}],
     ['one copy with lost messages', singleCopyRegister(1, 2), { losses: 2 }],
     ['two copies and majorities', abdRegister(2, 2), {}],
@@ -56,9 +56,11 @@ describe('breadth first, depth first and the plain reference count the same', ()
     const naive = naiveSearch(system, limits);
     expect(naive.states).toBeGreaterThan(20);
     expect(naive).toMatchObject({ broken: null });
-    expect(counts(searchedSystem(system, { ...BREADTH, limits }))).toEqual(counts(naive));
+    expect(getSearchCounts(runSystemSearch(system, { ...BREADTH, limits }))).toEqual(
+      getSearchCounts(naive),
+    );
     const others = [
-      searchedSystem(system, { ...DEPTH, limits }),
+      runSystemSearch(system, { ...DEPTH, limits }),
       naiveSearch(system, limits, 'depth'),
     ];
     for (const other of others) {
@@ -67,32 +69,35 @@ describe('breadth first, depth first and the plain reference count the same', ()
   });
 });
 
-/** Where a run ends by the plain reference, and what its last step breaks; it must be possible step by step. */
+/**
+ * Replays a path in the naive reference, returning its final state and what the last step violates.
+ * Every step must be enabled.
+ */
 function endOf<N, M, G>(
   system: ActorSystem<N, M, G>,
-  path: readonly Action<M>[],
-  limits: Limits,
+  path: readonly SystemAction<M>[],
+  limits: SearchLimits,
 ): { world: NaiveWorld<N, M, G>; broken: string | null } {
   let world = naiveWorld(system);
-  let broken = system.judge?.(world.nodes, world.ghost) ?? null;
+  let broken = system.check?.(world.nodes, world.ghost) ?? null;
   for (const action of path) {
     expect(broken).toBeNull();
-    const text = canonicalText(action);
-    const step = naiveSteps(system, world, limits).find((it) => canonicalText(it.action) === text);
+    const text = canonicalJson(action);
+    const step = naiveSteps(system, world, limits).find((it) => canonicalJson(it.action) === text);
     if (!step) throw new Error(`impossible: ${text}`);
     world = step.world;
-    broken = step.broken ?? system.judge?.(world.nodes, world.ghost) ?? null;
+    broken = step.broken ?? system.check?.(world.nodes, world.ghost) ?? null;
   }
   return { world, broken };
 }
 
 describe('random systems', { tags: ['slow'] }, () => {
-  test('have the same worlds and the same shortest violation for everybody', () => {
+  test('have the same states and shortest violation in every search', () => {
     const seen = { violated: 0, exhausted: 0, bounded: 0 };
     fc.assert(
       fc.property(randomSystem, ({ system, limits }) => {
         const naive = naiveSearch(system, limits);
-        const result = searchedSystem(system, { ...BREADTH, limits });
+        const result = runSystemSearch(system, { ...BREADTH, limits });
         if (naive.broken !== null) {
           seen.violated++;
           expect(result).toMatchObject({ verdict: 'violation', isShortest: true });
@@ -102,9 +107,9 @@ describe('random systems', { tags: ['slow'] }, () => {
         }
         seen[result.bounds.length > 0 ? 'bounded' : 'exhausted']++;
         expect(result).toMatchObject({ path: null, isComplete: true });
-        expect(counts(result)).toEqual(counts(naive));
+        expect(getSearchCounts(result)).toEqual(getSearchCounts(naive));
         const { states, generated } = naive;
-        const depthFirst = searchedSystem(system, { ...DEPTH, limits });
+        const depthFirst = runSystemSearch(system, { ...DEPTH, limits });
         expect(depthFirst).toMatchObject({ states, generated, coverage: result.coverage });
       }),
       { numRuns: 400 },
@@ -112,16 +117,16 @@ describe('random systems', { tags: ['slow'] }, () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(20);
   });
 
-  test('are violated by every run that anybody finds, and a walk finds nothing shorter', () => {
+  test('are violated by every path found, and walks find nothing shorter', () => {
     let found = 0;
     fc.assert(
       fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
-        const shortest = searchedSystem(system, { ...BREADTH, limits });
+        const shortest = runSystemSearch(system, { ...BREADTH, limits });
         const walks = { seed, count: 50 };
         const results = [
-          searchedSystem(system, { ...DEPTH, limits }),
-          searchedSystem(system, { walks, limits }),
-          searchedSystem(system, { walks, limits, shortest: true }),
+          runSystemSearch(system, { ...DEPTH, limits }),
+          runSystemSearch(system, { walks, limits }),
+          runSystemSearch(system, { walks, limits, shortest: true }),
         ];
         for (const result of results) {
           expect(result.verdict).toBe(shortest.verdict);
@@ -137,9 +142,9 @@ describe('random systems', { tags: ['slow'] }, () => {
     expect(found).toBeGreaterThan(50);
   });
 
-  test('end in the same world, once they are told in an order to be read', () => {
+  test('end in the same state after reordering for readability', () => {
     let compared = 0;
-    const sorted = (wires: readonly unknown[]) => wires.map(canonicalText).sort();
+    const sorted = (envelopes: readonly unknown[]) => envelopes.map(canonicalJson).sort();
     fc.assert(
       fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
         const walks = { seed, count: 50 };
@@ -150,7 +155,7 @@ describe('random systems', { tags: ['slow'] }, () => {
         compared++;
         const { world, broken } = endOf(system, path, limits);
         expect(broken).toBe(property);
-        const end = exploration.endOf(path);
+        const end = exploration.getFinalState(path);
         expect({ nodes: end?.nodes, ghost: end?.ghost, wires: sorted(end?.wires ?? []) }).toEqual({
           nodes: world.nodes,
           ghost: world.ghost,

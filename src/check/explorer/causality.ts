@@ -1,39 +1,42 @@
-import { canonicalText } from '../../base/json';
-import type { Action, ActorSystem, Reaction, Wire } from './system';
+import { canonicalJson } from '../../lib/json';
+import type { ActorSystem, NodeReaction, SystemAction, SystemEnvelope } from './actorSystem';
 
-/** For each step of a run the steps that must come before it: earlier ones of its place, and the sending of its message. */
-export function causesOf<N, M, G>(
+/**
+ * For each step, the steps that must precede it: the previous step at the same node, and the step
+ * that sent its message.
+ */
+export function getStepCauses<N, M, G>(
   system: ActorSystem<N, M, G>,
-  path: readonly Action<M>[],
+  path: readonly SystemAction<M>[],
 ): number[][] {
   const nodes = [...system.nodes];
   const lastAt = new Map<number, number>();
-  /** Who sent the copies under way of each message; -1: under way from the beginning. */
+  /** For each message, the steps that sent its in-flight copies; -1 means in flight initially. */
   const senders = new Map<string, number[]>();
-  for (const wire of system.wires) send(wire, -1);
+  for (const envelope of system.wires) send(envelope, -1);
 
-  function send({ from, to, message }: Wire<M>, step: number): void {
-    const key = canonicalText([from, to, message]);
+  function send({ from, to, message }: SystemEnvelope<M>, step: number): void {
+    const key = canonicalJson([from, to, message]);
     senders.set(key, [...(senders.get(key) ?? []), step]);
   }
 
-  /** The sender of the oldest copy, which is taken off the network. */
-  function senderOf({ from, to, message }: Wire<M>): number {
-    return senders.get(canonicalText([from, to, message]))?.shift() ?? -1;
+  /** Removes the oldest copy from the network and returns the step that sent it. */
+  function senderOf({ from, to, message }: SystemEnvelope<M>): number {
+    return senders.get(canonicalJson([from, to, message]))?.shift() ?? -1;
   }
 
-  function happens(place: number, reaction: Reaction<N, M> | null, step: number): void {
+  function applyReaction(place: number, reaction: NodeReaction<N, M> | null, step: number): void {
     lastAt.set(place, step);
     if (reaction === null) return;
     nodes[place] = reaction.node;
     for (const { to, message } of reaction.sent) send({ from: place, to, message }, step);
   }
 
-  function causes(action: Action<M>, step: number): number[] {
+  function causes(action: SystemAction<M>, step: number): number[] {
     if (action.type === 'move') {
       const { place, move } = action;
       const before = lastAt.get(place) ?? -1;
-      happens(place, system.move(place, nodes[place] as N, move), step);
+      applyReaction(place, system.move(place, nodes[place] as N, move), step);
       return [before];
     }
     const sender = senderOf(action);
@@ -45,7 +48,7 @@ export function causesOf<N, M, G>(
     }
     const { from, to, message } = action;
     const before = lastAt.get(to) ?? -1;
-    happens(to, system.receive(to, nodes[to] as N, from, message), step);
+    applyReaction(to, system.receive(to, nodes[to] as N, from, message), step);
     return [before, sender];
   }
 
@@ -53,15 +56,15 @@ export function causesOf<N, M, G>(
 }
 
 /**
- * The steps in another order in which each still comes after its causes, and as soon after the last of them as it can: one
- * thread of the story is told before the next begins.
+ * Sorts the steps topologically, placing each as soon as possible after its last cause, so that one
+ * causal chain finishes before the next begins.
  */
-export function readingOrder(causes: readonly (readonly number[])[]): number[] {
+export function getReadingOrder(causes: readonly (readonly number[])[]): number[] {
   const order: number[] = [];
   const placeInOrder = new Map<number, number>();
   const left = new Set(causes.keys());
 
-  /** When the last cause was told; -1 for a step without causes. */
+  /** Position of the step's latest cause; -1 if it has none. */
   function freshness(step: number): number {
     return Math.max(-1, ...(causes[step] ?? []).map((cause) => placeInOrder.get(cause) as number));
   }

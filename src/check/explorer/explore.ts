@@ -1,20 +1,20 @@
+import type { ActorSystem, SystemAction, SystemState } from './actorSystem';
 import { createActorSpace } from './actors/actorSpace';
-import { causesOf, readingOrder } from './causality';
-import { follow, replayLeniently } from './replay';
-import type { Result } from './result';
+import { getReadingOrder, getStepCauses } from './causality';
+import { replayLeniently, replayPath } from './replay';
+import type { SearchResult } from './result';
 import { createSearch, type Search, type SearchOptions } from './search';
-import { createRow, type Space } from './space';
-import type { Action, ActorSystem, World } from './system';
+import { createStateRow, type StateSpace } from './stateSpace';
 
-export interface Exploration<N, M, G> extends Search<Action<M>> {
+export interface Exploration<N, M, G> extends Search<SystemAction<M>> {
   /**
-   * Where a run ends, as the search remembers it, to be compared with a run of the real thing. Messages that are ignored are
-   * not among its wires. Null when the run is not possible.
+   * The state a path ends in, for comparison with a kernel run. It excludes ignored messages. Null
+   * if the path is not possible.
    */
-  endOf(path: readonly Action<M>[]): World<N, M, G> | null;
+  getFinalState(path: readonly SystemAction<M>[]): SystemState<N, M, G> | null;
 }
 
-/** The search of an actor system: what it finds is made small, and told in an order that can be read. */
+/** Searches an actor system, then shrinks the path found and reorders it for readability. */
 export function createExploration<N, M, G>(
   system: ActorSystem<N, M, G>,
   options: SearchOptions,
@@ -28,24 +28,29 @@ export function createExploration<N, M, G>(
       return search.progress;
     },
     get result() {
-      return readable(system, space, search.result);
+      return reorderForReading(system, space, search.result);
     },
-    endOf(path) {
-      const row = createRow();
-      return follow(space, path, row) ? space.world(row) : null;
+    getFinalState(path) {
+      const row = createStateRow();
+      return replayPath(space, path, row) ? space.world(row) : null;
     },
   };
 }
 
-/** Keeps the order that was found where the other does not show the same: properties may look at several places at once. */
-function readable<N, M, G>(
+/**
+ * Keeps the original order if the reordered path gives a different result, which can happen when a
+ * property spans several nodes.
+ */
+function reorderForReading<N, M, G>(
   system: ActorSystem<N, M, G>,
-  space: Space<Action<M>>,
-  result: Result<Action<M>>,
-): Result<Action<M>> {
+  space: StateSpace<SystemAction<M>>,
+  result: SearchResult<SystemAction<M>>,
+): SearchResult<SystemAction<M>> {
   const { path, property } = result;
   if (path === null) return result;
-  const reordered = readingOrder(causesOf(system, path)).map((step) => path[step] as Action<M>);
+  const reordered = getReadingOrder(getStepCauses(system, path)).map(
+    (step) => path[step] as SystemAction<M>,
+  );
   const codes = reordered.map((action) => space.code(action));
   const done = replayLeniently(space, { root: 0, codes }, property);
   return done?.length === path.length ? { ...result, path: reordered } : result;

@@ -1,28 +1,32 @@
-import { canonicalText, sameJson } from '../../base/json';
-import type { ActorSystem, Reaction, Wire } from './system';
+import { canonicalJson, isJsonEqual } from '../../lib/json';
+import type { ActorSystem, NodeReaction, SystemEnvelope } from './actorSystem';
 
 /**
- * The system without its `ignores`, but with what that promises checked: a message that is ignored does nothing, and is still
- * ignored after whatever the node does. Searches are as large as they are without it.
- * @throws Error, from within the search
+ * Removes the system's `ignores` and checks its contract instead: an ignored message has no effect
+ * and stays ignored after any step of the node. Searches are as large as without `ignores`.
+ * @throws Error during the search
  */
-export function checkedForIgnoring<N, M, G>(system: ActorSystem<N, M, G>): ActorSystem<N, M, G> {
+export function withIgnoresChecked<N, M, G>(system: ActorSystem<N, M, G>): ActorSystem<N, M, G> {
   const { ignores = () => false, ...rest } = system;
-  /** What each place was sent so far, and what its node did. */
+  /** The messages sent to each node so far, and its transitions. */
   const places = system.nodes.map(() => ({
-    met: new Map<string, Omit<Wire<M>, 'to'>>(),
+    met: new Map<string, Omit<SystemEnvelope<M>, 'to'>>(),
     changes: [] as [before: N, after: N][],
   }));
 
-  function check(place: number, [before, after]: [N, N], { from, message }: Omit<Wire<M>, 'to'>) {
+  function check(
+    place: number,
+    [before, after]: [N, N],
+    { from, message }: Omit<SystemEnvelope<M>, 'to'>,
+  ) {
     if (ignores(place, before, from, message) && !ignores(place, after, from, message)) {
-      throw new Error(`ignored no longer at ${place}: ${canonicalText(message)}`);
+      throw new Error(`ignored no longer at ${place}: ${canonicalJson(message)}`);
     }
   }
 
   function meet(place: number, from: number, message: M): void {
     const { met, changes } = places[place] as (typeof places)[number];
-    const key = canonicalText([from, message]);
+    const key = canonicalJson([from, message]);
     if (met.has(key)) return;
     met.set(key, { from, message });
     for (const change of changes) check(place, change, { from, message });
@@ -31,7 +35,7 @@ export function checkedForIgnoring<N, M, G>(system: ActorSystem<N, M, G>): Actor
   function change(place: number, before: N, after: N): void {
     const { met, changes } = places[place] as (typeof places)[number];
     changes.push([before, after]);
-    for (const wire of met.values()) check(place, [before, after], wire);
+    for (const envelope of met.values()) check(place, [before, after], envelope);
   }
 
   return {
@@ -42,7 +46,7 @@ export function checkedForIgnoring<N, M, G>(system: ActorSystem<N, M, G>): Actor
       if (reaction === null) return null;
       if (ignores(place, node, from, message) && !isNothing(reaction, node)) {
         throw new Error(
-          `ignored and yet not without effect at ${place}: ${canonicalText(message)}`,
+          `ignored and yet not without effect at ${place}: ${canonicalJson(message)}`,
         );
       }
       change(place, node, reaction.node);
@@ -56,6 +60,6 @@ export function checkedForIgnoring<N, M, G>(system: ActorSystem<N, M, G>): Actor
   };
 }
 
-function isNothing<N, M>({ node, sent }: Reaction<N, M>, before: N): boolean {
-  return sent.length === 0 && sameJson(node, before);
+function isNothing<N, M>({ node, sent }: NodeReaction<N, M>, before: N): boolean {
+  return sent.length === 0 && isJsonEqual(node, before);
 }

@@ -1,34 +1,34 @@
-import type { Budget } from './space';
+import type { BudgetKind } from './stateSpace';
 
 /**
- * What bounds a search. Faults are part of the model: each is counted in the state, so fewer faults mean fewer states. The
- * rest ends or trims the search.
+ * Fault limits are part of the model: each fault is counted in the state, so fewer faults mean
+ * fewer states. The other limits stop or trim the search.
  */
-export interface Limits {
-  /** BFS levels, the initial states being level 1; unlimited unless given. */
+export interface SearchLimits {
+  /** BFS levels, counting the initial states as level 1. Default: unlimited. */
   readonly depth?: number;
-  /** Distinct states, {@link DEFAULT_STATES} unless given. */
+  /** Distinct states. Default: {@link DEFAULT_MAX_STATES}. */
   readonly states?: number;
-  /** Seconds of searching; unlimited unless given. */
+  /** Default: unlimited. */
   readonly seconds?: number;
-  /** Memory of all tables, {@link DEFAULT_BYTES} unless given. */
+  /** Memory for all tables. Default: {@link DEFAULT_MAX_BYTES}. */
   readonly bytes?: number;
-  /** None unless given. */
+  /** Fault limits default to 0. */
   readonly crashes?: number;
   readonly losses?: number;
   readonly duplications?: number;
-  /** Unlimited unless given: the system itself bounds them, or `within` does. */
+  /** These default to unlimited, and are then bounded by the system itself or by `within`. */
   readonly timeouts?: number;
   readonly calls?: number;
 }
 
-export const DEFAULT_STATES = 2_000_000;
-export const DEFAULT_BYTES = 256 * 1024 * 1024;
+export const DEFAULT_MAX_STATES = 2_000_000;
+export const DEFAULT_MAX_BYTES = 256 * 1024 * 1024;
 
-export const BUDGETS = ['crashes', 'losses', 'duplications', 'timeouts', 'calls'] as const;
+export const BUDGET_KINDS = ['crashes', 'losses', 'duplications', 'timeouts', 'calls'] as const;
 
-/** How often something may happen in one run. */
-export function allowance(limits: Limits, budget: Budget): number {
+/** How many steps of this kind one run may take. */
+export function getBudgetLimit(limits: SearchLimits, budget: BudgetKind): number {
   const isFault = budget === 'crashes' || budget === 'losses' || budget === 'duplications';
   return limits[budget] ?? (isFault ? 0 : Number.POSITIVE_INFINITY);
 }

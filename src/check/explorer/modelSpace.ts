@@ -1,63 +1,63 @@
 import { rowFingerprint } from './fingerprint';
-import type { Ids, RowModel } from './model';
+import type { RowIds, RowModel } from './rowModel';
 import {
-  codeOf,
-  idOf,
-  NOTHING_TO_SAY,
-  type Row,
-  type Space,
-  setLength,
-  type Verdict,
-} from './space';
-import { addStep, createSteps } from './steps';
+  EMPTY_VERDICT,
+  encodeStep,
+  getStepId,
+  type StateRow,
+  type StateSpace,
+  type StateVerdict,
+  setRowLength,
+} from './stateSpace';
+import { addStep, createStepList } from './stepList';
 
-/** A row model as a space; a step is told by which of the successors it leads to, counting from 0. */
-export function createModelSpace(model: RowModel): Space<number> {
-  const canonical = (row: Ids) => model.canonical?.(row) ?? row;
+/** Adapts a row model to a state space. An action is the zero-based index of a successor. */
+export function createModelSpace(model: RowModel): StateSpace<number> {
+  const canonical = (row: RowIds) => model.canonical?.(row) ?? row;
   const roots = model.initial().map(canonical);
-  const steps = createSteps();
-  const successors: Ids[] = [];
-  const verdicts: Verdict[] = [NOTHING_TO_SAY];
+  const steps = createStepList();
+  const successors: RowIds[] = [];
+  const verdicts: StateVerdict[] = [EMPTY_VERDICT];
 
   function verdictOf(broken: string): number {
     const id = verdicts.findIndex((verdict) => verdict.broken === broken);
-    return id >= 0 ? id : verdicts.push({ ...NOTHING_TO_SAY, broken }) - 1;
+    return id >= 0 ? id : verdicts.push({ ...EMPTY_VERDICT, broken }) - 1;
   }
 
   return {
     roots: roots.length,
-    root: (index, out) => write(roots[index] as Ids, out),
+    root: (index, out) => write(roots[index] as RowIds, out),
     list(row) {
       steps.count = 0;
-      model.expand(idsOf(row), (next) => {
+      model.expand(getRowIds(row), (next) => {
         const ids = canonical(next);
         const { high, low } = rowFingerprint(ids);
         successors[steps.count] = ids;
-        addStep(steps, codeOf('step', steps.count), high, low, 0);
+        addStep(steps, encodeStep('step', steps.count), high, low, 0);
       });
       return steps;
     },
-    take: (_row, step, out) => write(successors[step] as Ids, out),
-    fingerprint: (row) => rowFingerprint(idsOf(row)),
-    judge(row) {
-      const broken = model.broken?.(idsOf(row)) ?? null;
+    take: (_row, step, out) => write(successors[step] as RowIds, out),
+    fingerprint: (row) => rowFingerprint(getRowIds(row)),
+    check(row) {
+      const broken = model.broken?.(getRowIds(row)) ?? null;
       return broken === null ? 0 : verdictOf(broken);
     },
-    verdict: (id) => verdicts[id] as Verdict,
+    verdict: (id) => verdicts[id] as StateVerdict,
     property: String,
-    action: idOf,
-    code: (ordinal) => codeOf('step', ordinal),
+    action: getStepId,
+    code: (ordinal) => encodeStep('step', ordinal),
     cuts: new Set(),
     bytes: 0,
     coverage: { handlerCalls: 0, nodes: 0, wires: 0, ghosts: 0 },
   };
 }
 
-export function idsOf(row: Row): Ids {
+export function getRowIds(row: StateRow): RowIds {
   return Array.from(row.ids.subarray(0, row.length));
 }
 
-function write(ids: Ids, out: Row): void {
-  setLength(out, ids.length);
+function write(ids: RowIds, out: StateRow): void {
+  setRowLength(out, ids.length);
   out.ids.set(ids);
 }

@@ -1,12 +1,19 @@
-import { canonicalText } from '../../base/json';
-import { allowance, type Limits } from './limits';
-import type { RowModel } from './model';
-import type { Budget } from './space';
-import type { Action, ActorSystem, Happening, MoveKind, Reaction, Wire } from './system';
+import { canonicalJson } from '../../lib/json';
+import type {
+  ActorSystem,
+  MoveKind,
+  NodeReaction,
+  NodeTransition,
+  SystemAction,
+  SystemEnvelope,
+} from './actorSystem';
+import { getBudgetLimit, type SearchLimits } from './limits';
+import type { RowModel } from './rowModel';
+import type { BudgetKind } from './stateSpace';
 
 /**
- * The reference: what a search means, written down as plainly as possible. Whole worlds, copied for every step, and a `Set`
- * of their texts. It shares nothing with the explorer but the definition of a system.
+ * The simplest possible reference search: it copies whole states and keeps a `Set` of their JSON.
+ * It shares only the definition of a system with the explorer.
  */
 export interface NaiveResult {
   readonly states: number;
@@ -14,28 +21,28 @@ export interface NaiveResult {
   /** BFS levels, the initial state being level 1. */
   readonly depth: number;
   readonly broken: string | null;
-  /** Steps to what is broken. */
+  /** Steps to the violation. */
   readonly steps: number;
 }
 
 export interface NaiveWorld<N, M, G> {
   nodes: N[];
-  wires: Wire<M>[];
+  wires: SystemEnvelope<M>[];
   ghost: G;
-  counts: Partial<Record<Budget, number>>;
+  counts: Partial<Record<BudgetKind, number>>;
 }
 
 interface Successor<N, M, G> {
   readonly world: NaiveWorld<N, M, G>;
-  readonly action: Action<M>;
+  readonly action: SystemAction<M>;
   readonly broken: string | null;
 }
 
 type Order = 'breadth' | 'depth';
 
 export function naiveWorld<N, M, G>(system: ActorSystem<N, M, G>): NaiveWorld<N, M, G> {
-  const { nodes, wires, ghost } = system;
-  const world = { nodes: [...nodes], wires: [...wires], ghost, counts: {} };
+  const { nodes, wires: envelopes, ghost } = system;
+  const world = { nodes: [...nodes], wires: [...envelopes], ghost, counts: {} };
   return withoutIgnored(system, structuredClone(world));
 }
 
@@ -43,22 +50,24 @@ function withoutIgnored<N, M, G>(
   { ignores = () => false }: ActorSystem<N, M, G>,
   world: NaiveWorld<N, M, G>,
 ): NaiveWorld<N, M, G> {
-  const { nodes, wires } = world;
-  const kept = wires.filter(({ from, to, message }) => !ignores(to, nodes[to] as N, from, message));
+  const { nodes, wires: envelopes } = world;
+  const kept = envelopes.filter(
+    ({ from, to, message }) => !ignores(to, nodes[to] as N, from, message),
+  );
   return { ...world, wires: kept };
 }
 
 export function naiveSearch<N, M, G>(
   system: ActorSystem<N, M, G>,
-  limits: Limits = {},
+  limits: SearchLimits = {},
   order: Order = 'breadth',
 ): NaiveResult {
   return visit(
     [naiveWorld(system)],
     (world) =>
       naiveSteps(system, world, limits).map(({ world, broken }) => ({ state: world, broken })),
-    ({ nodes, ghost }) => system.judge?.(nodes, ghost) ?? null,
-    ({ wires, ...rest }) => canonicalText([rest, wires.map(canonicalText).sort()]),
+    ({ nodes, ghost }) => system.check?.(nodes, ghost) ?? null,
+    ({ wires: envelopes, ...rest }) => canonicalJson([rest, envelopes.map(canonicalJson).sort()]),
     order,
   );
 }
@@ -118,68 +127,68 @@ function visit<S>(
   return told(null, 0);
 }
 
-const BUDGET_OF: Readonly<Partial<Record<MoveKind, Budget>>> = {
+const BUDGET_OF: Readonly<Partial<Record<MoveKind, BudgetKind>>> = {
   timeout: 'timeouts',
   crash: 'crashes',
   call: 'calls',
 };
 
-/** All that can happen in a world. */
+/** All enabled steps. */
 export function naiveSteps<N, M, G>(
   system: ActorSystem<N, M, G>,
   world: NaiveWorld<N, M, G>,
-  limits: Limits,
+  limits: SearchLimits,
 ): Successor<N, M, G>[] {
   const successors: Successor<N, M, G>[] = [];
 
-  /** A copy of the world in which one more of these has happened; null when there may be no more. */
-  function copyAfter(budget: Budget | undefined): NaiveWorld<N, M, G> | null {
+  /** A copy of the state with this budget's counter incremented; null if the budget is used up. */
+  function copyAfter(budget: BudgetKind | undefined): NaiveWorld<N, M, G> | null {
     if (budget === undefined) return structuredClone(world);
     const used = (world.counts[budget] ?? 0) + 1;
-    if (used > allowance(limits, budget)) return null;
+    if (used > getBudgetLimit(limits, budget)) return null;
     const next = structuredClone(world);
-    if (allowance(limits, budget) !== Number.POSITIVE_INFINITY) next.counts[budget] = used;
+    if (getBudgetLimit(limits, budget) !== Number.POSITIVE_INFINITY) next.counts[budget] = used;
     return next;
   }
 
   function react(
     next: NaiveWorld<N, M, G>,
     place: number,
-    reaction: Reaction<N, M>,
-    action: Action<M>,
+    reaction: NodeReaction<N, M>,
+    action: SystemAction<M>,
   ): void {
     const before = next.nodes[place] as N;
     const { node: after, sent, extra } = structuredClone(reaction);
     if (system.within?.(place, after) === false) return;
     next.nodes[place] = after;
     next.wires.push(...sent.map(({ to, message }) => ({ from: place, to, message })));
-    const happening: Happening<N, M> = { place, before, after, cause: action, sent, extra };
+    const happening: NodeTransition<N, M> = { place, before, after, cause: action, sent, extra };
     const watched = system.watch?.(next.ghost, happening);
     if (watched) next.ghost = structuredClone(watched.ghost);
     const broken = watched?.broken ?? null;
     successors.push({ world: withoutIgnored(system, next), action, broken });
   }
 
-  const texts = world.wires.map(canonicalText);
+  const texts = world.wires.map(canonicalJson);
   const different = world.wires.filter((_, i) => texts.indexOf(texts[i] as string) === i);
-  for (const wire of different) {
-    const index = texts.indexOf(canonicalText(wire));
-    const { from, to, message } = structuredClone(wire);
+  for (const envelope of different) {
+    const index = texts.indexOf(canonicalJson(envelope));
+    const { from, to, message } = structuredClone(envelope);
     const reaction = system.receive(to, structuredClone(world.nodes[to] as N), from, message);
     if (reaction !== null) {
       const delivered = structuredClone(world);
       delivered.wires.splice(index, 1);
-      react(delivered, to, reaction, { type: 'deliver', ...wire });
+      react(delivered, to, reaction, { type: 'deliver', ...envelope });
     }
     const lost = copyAfter('losses');
     if (lost !== null) {
       lost.wires.splice(index, 1);
-      successors.push({ world: lost, action: { type: 'lose', ...wire }, broken: null });
+      successors.push({ world: lost, action: { type: 'lose', ...envelope }, broken: null });
     }
     const doubled = copyAfter('duplications');
     if (doubled !== null) {
-      doubled.wires.push(structuredClone(wire));
-      successors.push({ world: doubled, action: { type: 'duplicate', ...wire }, broken: null });
+      doubled.wires.push(structuredClone(envelope));
+      successors.push({ world: doubled, action: { type: 'duplicate', ...envelope }, broken: null });
     }
   }
   world.nodes.forEach((node, place) => {

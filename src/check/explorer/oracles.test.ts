@@ -1,25 +1,30 @@
 import { describe, expect, test } from 'vitest';
 import { abdRegister } from './models/abdRegister.testkit';
-import { type AbstractPaxos, abstractPaxos, type Mutant } from './models/abstractPaxos.testkit';
-import { forgetfulPaxosRegister, paxosRegister } from './models/paxosRegister.testkit';
+import {
+  type AbstractPaxosConfig,
+  abstractPaxos,
+  type Mutant,
+} from './models/abstractPaxos.testkit';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
 import { isLinearizable } from './models/registerHistory.testkit';
 import { singleCopyRegister } from './models/singleCopyRegister.testkit';
 import { twoPhaseCommit } from './models/twoPhaseCommit.testkit';
-import { voting } from './models/voting.testkit';
-import type { Result } from './result';
-import { counts, searchedModel, searchedSystem } from './searches.testkit';
+import { votingModel } from './models/voting.testkit';
+import type { SearchResult } from './result';
+import { getSearchCounts, runModelSearch, runSystemSearch } from './searches.testkit';
 
-// Counts that the TLA⁺ examples and Stateright publish, or that independent programs agree on. They test the explorer.
+// Tests the explorer against state counts published by the TLA⁺ examples and Stateright, or agreed
+// on by independent programs.
 
-function expectExhausted(result: Result<unknown>, expected: readonly number[]): void {
+function expectExhausted(result: SearchResult<unknown>, expected: readonly number[]): void {
   expect(result).toMatchObject({ verdict: 'exhausted', bounds: [], isComplete: true, path: null });
-  expect(counts(result)).toEqual(expected);
+  expect(getSearchCounts(result)).toEqual(expected);
 }
 
 /** Acceptors, ballots, values. */
 type Size = readonly [number, number, number];
 
-const sized = ([acceptors, ballots, values]: Size, rest: Partial<AbstractPaxos> = {}) =>
+const sized = ([acceptors, ballots, values]: Size, rest: Partial<AbstractPaxosConfig> = {}) =>
   abstractPaxos({ acceptors, ballots, values, ...rest });
 
 describe('abstract Paxos with a growing set of messages', () => {
@@ -53,7 +58,7 @@ describe('abstract Paxos with a growing set of messages', () => {
       [545, 3_626, 13],
     ],
   ])('acceptors, ballots, values %j', (size, expected) => {
-    expectExhausted(searchedModel(sized(size)), expected);
+    expectExhausted(runModelSearch(sized(size)), expected);
   });
 
   test.each<[size: Size, expected: number[]]>([
@@ -66,14 +71,14 @@ describe('abstract Paxos with a growing set of messages', () => {
       [185_369, 1_361_380, 25],
     ],
   ])('acceptors, ballots, values %j', { tags: ['slow'] }, (size, expected) => {
-    expectExhausted(searchedModel(sized(size)), expected);
+    expectExhausted(runModelSearch(sized(size)), expected);
   });
 
   test.each<[size: Size, orbits: number]>([
     [[3, 2, 2], 443],
     [[3, 3, 2], 17_153],
-  ])('but for names, acceptors, ballots, values %j', (size, orbits) => {
-    const result = searchedModel(sized(size, { isSymmetric: true }));
+  ])('with symmetry, acceptors, ballots, values %j', (size, orbits) => {
+    const result = runModelSearch(sized(size, { isSymmetric: true }));
     expect(result).toMatchObject({ verdict: 'exhausted', states: orbits });
   });
 
@@ -86,7 +91,7 @@ describe('abstract Paxos with a growing set of messages', () => {
     ['one is a quorum', 2, 8],
     ['proposer adopts the lowest', 3, 17],
   ])('mutant "%s" (%d ballots) breaks agreement in %d steps', (mutant, ballots, steps) => {
-    const result = searchedModel(sized([3, ballots, 2], { mutant }));
+    const result = runModelSearch(sized([3, ballots, 2], { mutant }));
     expect(result).toMatchObject({
       verdict: 'violation',
       property: 'agreement',
@@ -97,20 +102,20 @@ describe('abstract Paxos with a growing set of messages', () => {
   });
 });
 
-test('Paxos with a decision, but for names', () => {
+test('Paxos with a decision, with symmetry', () => {
   const model = sized([4, 2, 3], { decides: true, isSymmetric: true });
-  expectExhausted(searchedModel(model), [1_207, 13_290, 22]);
+  expectExhausted(runModelSearch(model), [1_207, 13_290, 22]);
 });
 
 describe('voting', () => {
-  test('3 acceptors, 2 ballots, but for names', () => {
-    const model = voting({ acceptors: 3, ballots: 2, values: 2, isSymmetric: true });
-    expectExhausted(searchedModel(model), [77, 451, 11]);
+  test('3 acceptors, 2 ballots, with symmetry', () => {
+    const model = votingModel({ acceptors: 3, ballots: 2, values: 2, isSymmetric: true });
+    expectExhausted(runModelSearch(model), [77, 451, 11]);
   });
 
   test('3 acceptors, 3 ballots', () => {
-    const model = voting({ acceptors: 3, ballots: 3, values: 2 });
-    expectExhausted(searchedModel(model), [6_752, 41_017, 16]);
+    const model = votingModel({ acceptors: 3, ballots: 3, values: 2 });
+    expectExhausted(runModelSearch(model), [6_752, 41_017, 16]);
   });
 });
 
@@ -119,34 +124,34 @@ describe('the Paxos register', () => {
     [1, [265, 482, 14]],
     [2, [16_668, 32_971, 21]],
   ])('3 servers, %d clients', (clients, expected) => {
-    const result = searchedSystem(paxosRegister(3, clients));
+    const result = runSystemSearch(paxosRegister(3, clients));
     expectExhausted(result, expected);
     expect(result.coverage.facts.decided).toBeGreaterThan(0);
   });
 });
 
-describe('the Paxos register without messages that nobody will ever listen to', () => {
+describe('the Paxos register with ignored messages removed', () => {
   test.each([
     [3, 2, 6_038],
     [5, 1, 9_961],
   ])('%d servers, %d clients', (servers, clients, states) => {
-    const result = searchedSystem(forgetfulPaxosRegister(servers, clients));
+    const result = runSystemSearch(paxosRegisterWithIgnores(servers, clients));
     expect(result).toMatchObject({ verdict: 'exhausted', states });
   });
 
   test('3 servers, 3 clients', { tags: ['slow'] }, () => {
-    const result = searchedSystem(forgetfulPaxosRegister(3, 3));
+    const result = runSystemSearch(paxosRegisterWithIgnores(3, 3));
     expect(result).toMatchObject({ verdict: 'exhausted', states: 280_499 });
   });
 });
 
-describe('registers judged by their history', () => {
+describe('registers checked by their history', () => {
   test('one server', () => {
-    expectExhausted(searchedSystem(singleCopyRegister(1, 2)), [93, 121, 9]);
+    expectExhausted(runSystemSearch(singleCopyRegister(1, 2)), [93, 121, 9]);
   });
 
   test('two servers: not linearizable after four deliveries', () => {
-    const result = searchedSystem(singleCopyRegister(2, 2));
+    const result = runSystemSearch(singleCopyRegister(2, 2));
     expect(result).toMatchObject({ verdict: 'violation', property: 'linearizable' });
     expect(result.path?.map((it) => it.type === 'deliver' && it.message.type)).toEqual([
       'put',
@@ -158,7 +163,7 @@ describe('registers judged by their history', () => {
 
   test('two servers to the end: 20 of 62 states are not linearizable', () => {
     const system = singleCopyRegister(2, 2);
-    const result = searchedSystem({
+    const result = runSystemSearch({
       ...system,
       watch: (ghost, it) => ({ ghost: system.watch?.(ghost, it).ghost ?? ghost, broken: null }),
       facts: (_nodes, ghost) => (isLinearizable(ghost) ? [] : ['not linearizable']),
@@ -168,7 +173,7 @@ describe('registers judged by their history', () => {
   });
 
   test('two servers and majorities', () => {
-    expectExhausted(searchedSystem(abdRegister(2, 2)), [544, 875, 25]);
+    expectExhausted(runSystemSearch(abdRegister(2, 2)), [544, 875, 25]);
   });
 });
 
@@ -177,6 +182,6 @@ describe('two-phase commit', () => {
     [3, [288, 1_146, 11]],
     [5, [8_832, 58_146, 17]],
   ])('%d resource managers', (managers, expected) => {
-    expectExhausted(searchedModel(twoPhaseCommit(managers)), expected);
+    expectExhausted(runModelSearch(twoPhaseCommit(managers)), expected);
   });
 });

@@ -1,12 +1,12 @@
-import { sameJson } from '../../base/json';
-import type { ActorSystem } from './system';
+import { isJsonEqual } from '../../lib/json';
+import type { ActorSystem } from './actorSystem';
 
 /**
- * The system, with every answer asked for twice: first with frozen arguments, then with copies of them. A handler that changes
- * what it is given, remembers something, or draws lots is no handler for the explorer, which asks only once.
- * @throws Error, from within the search, that names the function
+ * Calls every function twice, with frozen arguments and then with copies. The explorer caches
+ * results, so handlers must not mutate, keep state or use randomness.
+ * @throws Error during the search, naming the function
  */
-export function checkedForPurity<N, M, G>(system: ActorSystem<N, M, G>): ActorSystem<N, M, G> {
+export function withPurityChecked<N, M, G>(system: ActorSystem<N, M, G>): ActorSystem<N, M, G> {
   const checked = {
     ...system,
     receive: twice('receive', system.receive),
@@ -25,7 +25,7 @@ function twice<A extends readonly unknown[], R>(name: string, ask: (...args: A) 
     const copies = structuredClone(args) as A;
     const answer = ask(...(frozen(args) as A));
     const again = ask(...(frozen(copies) as A));
-    if (!sameJson(answer, again))
+    if (!isJsonEqual(answer, again))
       throw new Error(`${name} is not pure: asked again it says something else`);
     return frozen(answer);
   };

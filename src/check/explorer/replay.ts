@@ -1,47 +1,50 @@
-import { createRow, type Row, type Space, type Steps } from './space';
-import type { Path } from './tables/trail';
+import { createStateRow, type StateRow, type StateSpace, type StepList } from './stateSpace';
+import type { EncodedPath } from './tables/parentTable';
 
 /**
- * Goes along a path as far as it is possible: a step that cannot happen is passed over. Returns the steps that happened
- * until what is looked for was there (`property`, or a goal for null); null when it never was.
+ * Replays a path, skipping steps that are not enabled. Returns the steps taken until `property` is
+ * violated (or, if it is null, until a goal is reached). Returns null if that never happens.
  */
 export function replayLeniently<A>(
-  space: Space<A>,
-  path: Path,
+  space: StateSpace<A>,
+  path: EncodedPath,
   property: string | null,
 ): number[] | null {
-  const row = createRow();
-  const next = createRow();
+  const row = createStateRow();
+  const next = createStateRow();
   const done: number[] = [];
   space.root(path.root, row);
-  if (isThere(space, row, property)) return done;
+  if (isTargetReached(space, row, property)) return done;
   for (const code of path.codes) {
-    if (space.verdict(space.judge(row)).isPruned) return null;
+    if (space.verdict(space.check(row)).isPruned) return null;
     const steps = space.list(row);
-    const step = find(steps, code);
+    const step = findStep(steps, code);
     if (step < 0) continue;
     done.push(code);
-    if (breaks(space, steps, step, property)) return done;
-    go(space, row, step, next);
-    if (isThere(space, row, property)) return done;
+    if (violates(space, steps, step, property)) return done;
+    advance(space, row, step, next);
+    if (isTargetReached(space, row, property)) return done;
   }
   return null;
 }
 
-/** Goes along the whole path from the first initial state; `row` is where it ends. False when a step is not possible. */
-export function follow<A>(space: Space<A>, path: readonly A[], row: Row): boolean {
-  const next = createRow();
+/**
+ * Replays a path from the first initial state, leaving the final state in `row`. Returns false if a
+ * step is not enabled.
+ */
+export function replayPath<A>(space: StateSpace<A>, path: readonly A[], row: StateRow): boolean {
+  const next = createStateRow();
   space.root(0, row);
   for (const action of path) {
-    const step = find(space.list(row), space.code(action));
+    const step = findStep(space.list(row), space.code(action));
     if (step < 0) return false;
-    go(space, row, step, next);
+    advance(space, row, step, next);
   }
   return true;
 }
 
-/** Carries out a step of the list just made for `row`, in place. */
-function go<A>(space: Space<A>, row: Row, step: number, spare: Row): void {
+/** Applies a step from the latest listing of `row`, in place. */
+function advance<A>(space: StateSpace<A>, row: StateRow, step: number, spare: StateRow): void {
   space.take(row, step, spare);
   const { ids, length } = row;
   row.ids = spare.ids;
@@ -50,17 +53,22 @@ function go<A>(space: Space<A>, row: Row, step: number, spare: Row): void {
   spare.length = length;
 }
 
-function find(steps: Steps, code: number): number {
+function findStep(steps: StepList, code: number): number {
   for (let i = 0; i < steps.count; i++) if (steps.codes[i] === code) return i;
   return -1;
 }
 
-function breaks<A>(space: Space<A>, steps: Steps, step: number, property: string | null): boolean {
+function violates<A>(
+  space: StateSpace<A>,
+  steps: StepList,
+  step: number,
+  property: string | null,
+): boolean {
   const broken = steps.broken[step] as number;
   return broken !== 0 && space.property(broken) === property;
 }
 
-function isThere<A>(space: Space<A>, row: Row, property: string | null): boolean {
-  const { broken, isGoal } = space.verdict(space.judge(row));
+function isTargetReached<A>(space: StateSpace<A>, row: StateRow, property: string | null): boolean {
+  const { broken, isGoal } = space.verdict(space.check(row));
   return property === null ? isGoal : broken === property;
 }

@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { ActorSystem, SystemAction } from './actorSystem';
 import { createActorSpace } from './actors/actorSpace';
-import { readingOrder } from './causality';
+import { getReadingOrder } from './causality';
 import { createExploration } from './explore';
 import { createModelSpace } from './modelSpace';
 import { abstractPaxos } from './models/abstractPaxos.testkit';
-import { forgetfulPaxosRegister, paxosRegister } from './models/paxosRegister.testkit';
+import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
 import { randomSystem } from './models/randomSystem.testkit';
 import { singleCopyRegister } from './models/singleCopyRegister.testkit';
+import { createRandomWalks } from './randomWalks';
 import { replayLeniently } from './replay';
 import { createSearch, type SearchOptions } from './search';
-import { searched, searchedModel, searchedSystem } from './searches.testkit';
-import { createShrink } from './shrink';
-import { createRow, type Space } from './space';
-import type { Hit } from './sweep';
-import type { Action, ActorSystem } from './system';
-import { createWalks } from './walks';
+import { runModelSearch, runSearch, runSystemSearch } from './searches.testkit';
+import { createShrinker } from './shrink';
+import { createStateRow, type StateSpace } from './stateSpace';
+import type { SearchHit } from './sweep';
 
 const now = () => 0;
 const e1 = () => paxosRegister(3, 2);
@@ -29,7 +29,7 @@ const mutant = abstractPaxos({
   mutant: 'two proposals in a ballot',
 });
 
-/** A number that is counted up, down to nothing, by calls and crashes; wrong when it is 3. */
+/** A counter that calls increment and crashes reset. Reaching 3 is a violation. */
 const counting: ActorSystem<number, string> = {
   nodes: [0],
   wires: [],
@@ -40,7 +40,7 @@ const counting: ActorSystem<number, string> = {
     ...(n > 0 ? [{ kind: 'crash', name: 'down' } as const] : []),
   ],
   move: (_place, n, { name }) => ({ node: name === 'up' ? n + 1 : 0, sent: [] }),
-  judge: ([n]) => (n === 3 ? 'below three' : null),
+  check: ([n]) => (n === 3 ? 'below three' : null),
 };
 
 describe('each pair of a node and a message', () => {
@@ -54,7 +54,7 @@ describe('each pair of a node and a message', () => {
         return system.receive(place, node, from, message);
       },
     });
-    const result = searched(space, { walks: { seed: 1, count: 20 } });
+    const result = runSearch(space, { walks: { seed: 1, count: 20 } });
     expect(result).toMatchObject({ verdict: 'exhausted', states: 16_668 });
     expect(new Set(asked).size).toBe(asked.length);
     expect(result.coverage.handlerCalls).toBe(asked.length);
@@ -67,8 +67,8 @@ describe('each pair of a node and a message', () => {
       calls++;
       return counting.move(...args);
     };
-    const result = searchedSystem(
-      { ...counting, move, judge: () => null },
+    const result = runSystemSearch(
+      { ...counting, move, check: () => null },
       { limits: { calls: 9 } },
     );
     expect(result.states).toBe(10);
@@ -76,26 +76,26 @@ describe('each pair of a node and a message', () => {
   });
 });
 
-test('forgetting what nobody will listen to hides no state of the nodes', () => {
-  const [all, fewer] = [e1(), forgetfulPaxosRegister(3, 2)].map((system) => {
+test('removing ignored messages hides no node state', () => {
+  const [all, fewer] = [e1(), paxosRegisterWithIgnores(3, 2)].map((system) => {
     const met = new Set<string>();
     const note = (nodes: readonly unknown[]) => {
       met.add(JSON.stringify(nodes));
       return null;
     };
-    const { states } = searchedSystem({ ...system, judge: note });
+    const { states } = runSystemSearch({ ...system, check: note });
     return { states, met: [...met].sort() };
   });
   expect(fewer?.states).toBeLessThan((all?.states ?? 0) / 2);
   expect(fewer?.met).toEqual(all?.met);
 });
 
-test('a fingerprint that was changed step by step is that of the row made anew', () => {
+test('an incrementally updated fingerprint equals a recomputed one', () => {
   let compared = 0;
   fc.assert(
     fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
       const space = createActorSpace(system, limits);
-      let [row, next] = [createRow(), createRow()];
+      let [row, next] = [createStateRow(), createStateRow()];
       space.root(0, row);
       for (let i = 0; i < 30; i++) {
         const steps = space.list(row);
@@ -112,9 +112,9 @@ test('a fingerprint that was changed step by step is that of the row made anew',
   expect(compared).toBeGreaterThan(200);
 });
 
-test('an action and its code are one', () => {
+test('actions and codes round-trip', () => {
   const space = createActorSpace(e1(), { losses: 1, duplications: 1 });
-  const row = createRow();
+  const row = createStateRow();
   space.root(0, row);
   const steps = space.list(row);
   expect(steps.count).toBe(6);
@@ -130,8 +130,8 @@ describe('a limit', () => {
     ['depth', { depth: 8 }, 'depth'],
     ['states', { states: 1_000 }, 'states'],
     ['memory', { bytes: 400_000 }, 'memory'],
-  ])('of %s is kept and told', (_name, limits, bound) => {
-    const result = searchedSystem(e1(), { limits: limits ?? {} });
+  ])('of %s is enforced and reported', (_name, limits, bound) => {
+    const result = runSystemSearch(e1(), { limits: limits ?? {} });
     expect(result).toMatchObject({ verdict: 'bounded', bounds: [bound], path: null });
     expect(result.isComplete).toBe(bound === 'depth');
     expect(result.states).toBeGreaterThan(100);
@@ -141,7 +141,7 @@ describe('a limit', () => {
     expect(result.bytes).toBeLessThanOrEqual(limits?.bytes ?? Number.POSITIVE_INFINITY);
   });
 
-  test('of seconds is kept and told', () => {
+  test('of seconds is enforced and reported', () => {
     let ms = 0;
     const search = createSearch(createActorSpace(e1()), {
       now: () => ms++,
@@ -152,14 +152,14 @@ describe('a limit', () => {
     expect(search.result.seconds).toBeCloseTo(0.1, 1);
   });
 
-  test('that is not met is not told', () => {
+  test('that is not reached is not reported', () => {
     const limits = { depth: 22, states: 16_668, bytes: 100_000_000, seconds: 1 };
-    expect(searchedSystem(e1(), { limits })).toMatchObject({ verdict: 'exhausted', bounds: [] });
+    expect(runSystemSearch(e1(), { limits })).toMatchObject({ verdict: 'exhausted', bounds: [] });
   });
 
-  test('of calls or crashes bounds the model: all within it is seen', () => {
+  test('of calls or crashes bounds the model, which is then fully searched', () => {
     const limits = { calls: 2, crashes: 1 };
-    expect(searchedSystem(counting, { limits })).toMatchObject({
+    expect(runSystemSearch(counting, { limits })).toMatchObject({
       verdict: 'bounded',
       bounds: ['calls', 'crashes'],
       isComplete: true,
@@ -168,35 +168,35 @@ describe('a limit', () => {
     });
   });
 
-  test('of the nodes themselves, too', () => {
-    const result = searchedSystem({ ...counting, within: (_place, n) => n <= 2 });
+  test('on node states also bounds the model', () => {
+    const result = runSystemSearch({ ...counting, within: (_place, n) => n <= 2 });
     expect(result).toMatchObject({ verdict: 'bounded', bounds: ['within'], states: 3 });
   });
 });
 
 describe('a violation', () => {
-  test('may be there at the beginning', () => {
-    const result = searchedSystem({ ...counting, nodes: [3] });
+  test('may be in the initial state', () => {
+    const result = runSystemSearch({ ...counting, nodes: [3] });
     expect(result).toMatchObject({ verdict: 'violation', property: 'below three', path: [] });
   });
 
-  test('is told in words', () => {
-    const result = searchedSystem(counting);
+  test('is reported with decoded steps', () => {
+    const result = runSystemSearch(counting);
     const up = { type: 'move', place: 0, move: { kind: 'call', name: 'up' } };
     expect(result).toMatchObject({ verdict: 'violation', path: [up, up, up], isShortest: true });
   });
 });
 
 describe('a goal', () => {
-  test('is found by the shortest way', () => {
-    const result = searchedSystem({ ...e1(), goal: decided });
+  test('is found by the shortest path', () => {
+    const result = runSystemSearch({ ...e1(), goal: decided });
     expect(result).toMatchObject({ verdict: 'goal', property: null, isShortest: true });
     // A put, a prepare and its answer, an accept and its answer.
     expect(result.path).toHaveLength(5);
   });
 
-  test('is not looked for beyond what is pruned', () => {
-    const result = searchedSystem({
+  test('is not searched for beyond pruned states', () => {
+    const result = runSystemSearch({
       ...e1(),
       goal: (nodes) => nodes.every((node) => node.type === 'server' || node.awaiting === null),
       prune: decided,
@@ -207,22 +207,22 @@ describe('a goal', () => {
 });
 
 describe('random walks', () => {
-  test('find what is wrong without a sweep, and the run is made small', () => {
-    const result = searchedModel(mutant, { walks: { seed: 3, count: 2_000 } });
+  test('find a violation without a sweep, and the path is shrunk', () => {
+    const result = runModelSearch(mutant, { walks: { seed: 3, count: 2_000 } });
     expect(result).toMatchObject({ verdict: 'violation', states: 1, isShortest: false });
     expect(result.walked).toBeGreaterThan(result.walks);
     expect(result.path?.length).toBeLessThan(20);
   });
 
-  test('are followed by a sweep when the shortest run is asked for', () => {
-    const result = searchedModel(mutant, { walks: { seed: 3, count: 2_000 }, shortest: true });
+  test('are followed by a sweep when the shortest path is requested', () => {
+    const result = runModelSearch(mutant, { walks: { seed: 3, count: 2_000 }, shortest: true });
     expect(result).toMatchObject({ verdict: 'violation', isShortest: true });
     expect(result.path).toHaveLength(9);
     expect(result.states).toBeGreaterThan(1);
   });
 
-  test('are the same for the same seed, and others for another', () => {
-    const runs = [1, 1, 2].map((seed) => searchedModel(mutant, { walks: { seed, count: 2_000 } }));
+  test('are the same for the same seed and differ for another', () => {
+    const runs = [1, 1, 2].map((seed) => runModelSearch(mutant, { walks: { seed, count: 2_000 } }));
     expect(runs[0]).toEqual(runs[1]);
     expect(runs[0]?.walked).not.toBe(runs[2]?.walked);
   });
@@ -242,14 +242,14 @@ describe('random walks', () => {
             },
       moves: () => [],
       move: (_place, node) => ({ node, sent: [] }),
-      judge: ([node]) => (node?.isLate ? 'never late' : null),
+      check: ([node]) => (node?.isLate ? 'never late' : null),
     };
-    const result = searchedSystem(system, { walks: { seed: 1, count: 500 } });
+    const result = runSystemSearch(system, { walks: { seed: 1, count: 500 } });
     expect(result).toMatchObject({ verdict: 'violation', states: 1 });
     expect(result.path).toHaveLength(31);
   });
 
-  test('end when their time is over', () => {
+  test('stop at their time limit', () => {
     let ms = 0;
     const space = createActorSpace(e1());
     const walks = { seed: 1, count: 1_000_000, seconds: 0.05 };
@@ -261,13 +261,13 @@ describe('random walks', () => {
 });
 
 describe('a slice', () => {
-  test('ends after so many expansions, and the next goes on from there', () => {
+  test('ends after the given expansions, and the next resumes there', () => {
     const search = createSearch(createActorSpace(e1()), { now });
     const depths: number[] = [];
     while (!search.run({ expansions: 1_000 })) depths.push(search.progress.depth);
     expect(depths.length).toBeGreaterThanOrEqual(16);
     expect(depths).toEqual([...depths].sort((a, b) => a - b));
-    expect(search.result).toEqual(searchedSystem(e1()));
+    expect(search.result).toEqual(runSystemSearch(e1()));
   });
 
   test('after the end does nothing', () => {
@@ -280,19 +280,19 @@ describe('a slice', () => {
   });
 });
 
-describe('what is found is told in an order to be read', () => {
-  test('one thread after the other', () => {
+describe('a path is reordered for readability', () => {
+  test('one causal chain after the other', () => {
     //   0 -> 2 -> 4 and 1 -> 3 -> 5, and both before 6
-    expect(readingOrder([[], [], [0], [1], [2], [3], [4, 5]])).toEqual([0, 2, 4, 1, 3, 5, 6]);
+    expect(getReadingOrder([[], [], [0], [1], [2], [3], [4, 5]])).toEqual([0, 2, 4, 1, 3, 5, 6]);
   });
 
-  test('and is still possible, and shows the same', () => {
+  test('and is still valid, with the same result', () => {
     let reordered = 0;
     fc.assert(
       fc.property(randomSystem, ({ system, limits }) => {
         const exploration = createExploration(system, { now, limits });
         exploration.run({});
-        const found = searchedSystem(system, { limits });
+        const found = runSystemSearch(system, { limits });
         const { path, property } = exploration.result;
         expect(property).toBe(found.property);
         expect(path?.length).toBe(found.path?.length);
@@ -317,11 +317,14 @@ describe('what is found is told in an order to be read', () => {
   });
 });
 
-/** What the last step of a run breaks; every step must be possible. */
-function endOf<M>(space: Space<Action<M>>, path: readonly Action<M>[]): string | null {
-  let [row, next] = [createRow(), createRow()];
+/** What the last step of a path violates. Every step must be enabled. */
+function endOf<M>(
+  space: StateSpace<SystemAction<M>>,
+  path: readonly SystemAction<M>[],
+): string | null {
+  let [row, next] = [createStateRow(), createStateRow()];
   space.root(0, row);
-  let broken = space.verdict(space.judge(row)).broken;
+  let broken = space.verdict(space.check(row)).broken;
   for (const action of path) {
     const steps = space.list(row);
     const step = steps.codes.subarray(0, steps.count).indexOf(space.code(action));
@@ -329,28 +332,28 @@ function endOf<M>(space: Space<Action<M>>, path: readonly Action<M>[]): string |
     const byStep = steps.broken[step] as number;
     space.take(row, step, next);
     [row, next] = [next, row];
-    broken = byStep !== 0 ? space.property(byStep) : space.verdict(space.judge(row)).broken;
+    broken = byStep !== 0 ? space.property(byStep) : space.verdict(space.check(row)).broken;
   }
   return broken;
 }
 
-test('a run that is not possible ends nowhere', () => {
+test('an impossible path has no final state', () => {
   const exploration = createExploration(counting, { now });
   const up = { type: 'move', place: 0, move: { kind: 'call', name: 'up' } } as const;
   const down = { type: 'move', place: 0, move: { kind: 'crash', name: 'down' } } as const;
-  expect(exploration.endOf([up, up])).toEqual({ nodes: [2], wires: [], ghost: null });
-  expect(exploration.endOf([down])).toBeNull();
+  expect(exploration.getFinalState([up, up])).toEqual({ nodes: [2], wires: [], ghost: null });
+  expect(exploration.getFinalState([down])).toBeNull();
 });
 
-describe('what random walks find is made small:', () => {
+describe('paths found by random walks are shrunk:', () => {
   test('no single step can be left out', () => {
     let checked = 0;
     for (let seed = 0; seed < 20; seed++) {
       const space = createModelSpace(mutant);
-      const walks = createWalks(space, { seed, count: 2_000 }, {});
+      const walks = createRandomWalks(space, { seed, count: 2_000 }, {});
       while (walks.advance());
-      const found = walks.hit as Hit;
-      const shrink = createShrink(space, found);
+      const found = walks.hit as SearchHit;
+      const shrink = createShrinker(space, found);
       while (shrink.advance());
       const { codes, root, property } = shrink.hit;
       expect(replayLeniently(space, shrink.hit, property)).toEqual(codes);
@@ -365,25 +368,25 @@ describe('what random walks find is made small:', () => {
   });
 });
 
-test('the estimate of collisions is that of TLC', () => {
-  const { states, generated, collision } = searchedSystem(e1());
+test('the collision estimate matches TLC’s', () => {
+  const { states, generated, collision } = runSystemSearch(e1());
   expect(collision).toBeCloseTo((states * (generated - states)) / 2 ** 64, 15);
   expect(collision).toBeGreaterThan(0);
 });
 
 test('a row model has no bounds of its own', () => {
   const space = createModelSpace(abstractPaxos({ acceptors: 1, ballots: 2, values: 1 }));
-  expect(searched(space, { limits: { depth: 3 } })).toMatchObject({
+  expect(runSearch(space, { limits: { depth: 3 } })).toMatchObject({
     verdict: 'bounded',
     bounds: ['depth'],
     depth: 3,
   });
 });
 
-test('a message to nobody is refused', () => {
+test('a message to an unknown node is rejected', () => {
   const system = {
     ...e1(),
     wires: [{ from: 0, to: 9, message: { type: 'get', request: 1 } as const }],
   };
-  expect(() => searchedSystem(system)).toThrow(RangeError);
+  expect(() => runSystemSearch(system)).toThrow(RangeError);
 });

@@ -1,58 +1,67 @@
-import type { Limits } from './limits';
-import type { Bound, Coverage, Progress, Result, SearchVerdict } from './result';
-import { createShrink, type Shrink } from './shrink';
-import { type Space, STEP_KINDS } from './space';
-import { createSweep, type Hit, type Order } from './sweep';
-import { createWalks, type WalkOptions } from './walks';
+import type { SearchLimits } from './limits';
+import { createRandomWalks, type WalkOptions } from './randomWalks';
+import type {
+  SearchBound,
+  SearchCoverage,
+  SearchProgress,
+  SearchResult,
+  SearchVerdict,
+} from './result';
+import { createShrinker, type Shrinker } from './shrink';
+import { STEP_KINDS, type StateSpace } from './stateSpace';
+import { createSweep, type SearchHit, type SearchOrder } from './sweep';
 
 export interface SearchOptions {
-  readonly limits?: Limits;
-  /** `breadth` unless given: shortest runs. `depth` visits the same states in another order. */
-  readonly order?: Order;
-  /** Random walks before the sweep; none unless given. */
+  readonly limits?: SearchLimits;
+  /**
+   * `breadth` (the default) finds shortest paths. `depth` visits the same states in a different
+   * order.
+   */
+  readonly order?: SearchOrder;
+  /** Random walks to run before the sweep. Default: none. */
   readonly walks?: WalkOptions;
-  /** What a walk has found is not enough: the sweep goes on for a shorter run. */
+  /** After a walk finds a path, keep sweeping for a shorter one. */
   readonly shortest?: boolean;
-  /** Milliseconds, from any beginning. */
+  /** A clock in milliseconds, with any origin. */
   readonly now: () => number;
 }
 
-/** A search that goes on in slices, so that its caller can do other things in between. */
+/** A search that runs in slices, so the caller can do other work in between. */
 export interface Search<A> {
   /**
-   * Goes on for about so many milliseconds, or so many states or steps of walks, whatever comes first. True when over.
-   * A slice may be late by the time of one expansion.
+   * Runs until the slice's time or its number of expansions (or walk steps) is used up. Returns
+   * true when the search has finished. May overrun by one expansion.
    */
-  run(slice: Slice): boolean;
-  /** Ends it where it is: the result is bounded by `stopped`. */
+  run(slice: SearchSlice): boolean;
+  /** Ends the search; the result lists `stopped` among its bounds. */
   stop(): void;
-  readonly progress: Progress;
-  /** As far as it has come; final when over. */
-  readonly result: Result<A>;
+  readonly progress: SearchProgress;
+  /** The result so far; final once the search has finished. */
+  readonly result: SearchResult<A>;
 }
 
-export interface Slice {
+export interface SearchSlice {
   readonly ms?: number;
   readonly expansions?: number;
 }
 
-/** How often the clock is looked at, in expansions. */
-const LOOK_EVERY = 8;
+/** Expansions between clock checks. */
+const CLOCK_CHECK_INTERVAL = 8;
 
-export function createSearch<A>(space: Space<A>, options: SearchOptions): Search<A> {
+export function createSearch<A>(space: StateSpace<A>, options: SearchOptions): Search<A> {
   const { limits = {}, order = 'breadth', now } = options;
-  const mostMs = 1000 * (limits.seconds ?? Number.POSITIVE_INFINITY);
+  const maxMs = 1000 * (limits.seconds ?? Number.POSITIVE_INFINITY);
   const walkMs = 1000 * (options.walks?.seconds ?? Number.POSITIVE_INFINITY);
-  const walks = createWalks(space, options.walks ?? { count: 0, seed: 0 }, limits);
-  const bounds = new Set<Bound>();
+  const walks = createRandomWalks(space, options.walks ?? { count: 0, seed: 0 }, limits);
+  const bounds = new Set<SearchBound>();
   let sweep = createSweep(space, limits, order);
-  let shrink: Shrink | null = null;
-  let phase: Progress['phase'] = 'walks';
+  let shrink: Shrinker | null = null;
+  let phase: SearchProgress['phase'] = 'walks';
   let spentMs = 0;
   let isOver = false;
-  let best: Hit | null = null;
+  let best: SearchHit | null = null;
 
-  /** One small piece of work. */
+  /** Does one unit of work. */
   function advance(): void {
     if (phase === 'walks') advanceWalks();
     else if (phase === 'sweep') advanceSweep();
@@ -69,50 +78,56 @@ export function createSearch<A>(space: Space<A>, options: SearchOptions): Search
   function advanceSweep(): void {
     if (sweep.advance()) return;
     best = sweep.hit ?? best;
-    // What a breadth-first sweep finds cannot be made smaller; what it did not improve on is small already.
+    // A breadth-first hit is already minimal, and a hit from a walk has already been shrunk.
     if (sweep.hit === null || order === 'breadth') isOver = true;
     else startShrink(sweep.hit);
   }
 
-  function startShrink(found: Hit): void {
-    shrink = createShrink(space, found);
+  function startShrink(found: SearchHit): void {
+    shrink = createShrinker(space, found);
     phase = 'shrink';
   }
 
   function advanceShrink(): void {
     if (shrink === null) return;
-    const goesOn = shrink.advance();
+    const hasMore = shrink.advance();
     best = shrink.hit;
-    if (goesOn) return;
-    if (sweep.hit === null && options.shortest) goOnForShorter(best);
+    if (hasMore) return;
+    if (sweep.hit === null && options.shortest) searchForShorter(best);
     else isOver = true;
   }
 
-  function goOnForShorter({ codes }: Hit): void {
-    // The states at this level are left by steps that make a run as long as the one found.
+  function searchForShorter({ codes }: SearchHit): void {
+    // Expanding states at this level would give paths as long as the one already found.
     const depth = Math.min(limits.depth ?? Number.POSITIVE_INFINITY, codes.length);
     sweep = createSweep(space, { ...limits, depth }, order);
     phase = 'sweep';
   }
 
-  /** A breadth-first sweep found it, or found nothing shorter. */
+  /** True if a breadth-first sweep found the path or found nothing shorter. */
   function isShortest(): boolean {
     if (best === null || order !== 'breadth') return false;
     return sweep.hit !== null || (options.shortest === true && sweep.isDone);
   }
 
-  /** Depth first, a state may be met far from the beginning and not be gone on from, though there is a short way to it. */
+  /**
+   * A depth-first sweep may first reach a state at the depth limit and never expand it, although a
+   * shorter path to it exists.
+   */
   function isComplete(): boolean {
     return sweep.isDone && (order === 'breadth' || !sweep.bounds.has('depth'));
   }
 
-  function run({ ms = Number.POSITIVE_INFINITY, expansions = Number.POSITIVE_INFINITY }: Slice) {
+  function run({
+    ms = Number.POSITIVE_INFINITY,
+    expansions = Number.POSITIVE_INFINITY,
+  }: SearchSlice) {
     const begun = now();
     for (let done = 1; !isOver && done <= expansions; done++) {
       advance();
-      if (done % LOOK_EVERY !== 0) continue;
+      if (done % CLOCK_CHECK_INTERVAL !== 0) continue;
       const passed = now() - begun;
-      if (spentMs + passed >= mostMs) end('seconds');
+      if (spentMs + passed >= maxMs) end('seconds');
       if (spentMs + passed >= walkMs) walks.end();
       if (passed >= ms) break;
     }
@@ -120,13 +135,13 @@ export function createSearch<A>(space: Space<A>, options: SearchOptions): Search
     return isOver;
   }
 
-  function end(bound: Bound): void {
+  function end(bound: SearchBound): void {
     if (isOver) return;
     bounds.add(bound);
     isOver = true;
   }
 
-  function progress(): Progress {
+  function progress(): SearchProgress {
     return {
       phase,
       states: sweep.states,
@@ -141,8 +156,8 @@ export function createSearch<A>(space: Space<A>, options: SearchOptions): Search
     };
   }
 
-  function result(): Result<A> {
-    // Looking for shorter runs only bounds the depth, too.
+  function result(): SearchResult<A> {
+    // Do not report the depth limit that the search for a shorter path added.
     const ofSweep = [...sweep.bounds].filter((it) => it !== 'depth' || limits.depth !== undefined);
     const all = [...ofSweep, ...space.cuts, ...bounds].sort();
     return {
@@ -160,7 +175,7 @@ export function createSearch<A>(space: Space<A>, options: SearchOptions): Search
     };
   }
 
-  function coverage(): Coverage {
+  function coverage(): SearchCoverage {
     const facts: Record<string, number> = {};
     sweep.verdicts.forEach((states, id) => {
       for (const fact of space.verdict(id).facts) facts[fact] = (facts[fact] ?? 0) + states;
@@ -185,7 +200,7 @@ export function createSearch<A>(space: Space<A>, options: SearchOptions): Search
   };
 }
 
-function verdictOf(found: Hit | null, bounds: readonly Bound[]): SearchVerdict {
+function verdictOf(found: SearchHit | null, bounds: readonly SearchBound[]): SearchVerdict {
   if (found !== null) return found.property === null ? 'goal' : 'violation';
   return bounds.length === 0 ? 'exhausted' : 'bounded';
 }

@@ -1,36 +1,36 @@
+import type { ActorSystem, SystemAction } from './actorSystem';
 import { createActorSpace } from './actors/actorSpace';
-import type { Limits } from './limits';
-import type { RowModel } from './model';
+import type { SearchLimits } from './limits';
 import { createModelSpace } from './modelSpace';
-import type { Result } from './result';
+import type { SearchResult } from './result';
+import type { RowModel } from './rowModel';
 import { createSearch, type SearchOptions } from './search';
-import type { Space } from './space';
-import type { Action, ActorSystem } from './system';
+import type { StateSpace } from './stateSpace';
 
 type Options = Partial<SearchOptions>;
 
-/** A search to its end, without a clock. */
-export function searched<A>(space: Space<A>, options: Options = {}): Result<A> {
+/** Runs a search to completion, without a clock. */
+export function runSearch<A>(space: StateSpace<A>, options: Options = {}): SearchResult<A> {
   const search = createSearch(space, { now: () => 0, ...options });
   search.run({});
   return search.result;
 }
 
-export function searchedSystem<N, M, G>(
+export function runSystemSearch<N, M, G>(
   system: ActorSystem<N, M, G>,
   options: Options = {},
-  limits: Limits = options.limits ?? {},
-): Result<Action<M>> {
-  return searched(createActorSpace(system, limits), { ...options, limits });
+  limits: SearchLimits = options.limits ?? {},
+): SearchResult<SystemAction<M>> {
+  return runSearch(createActorSpace(system, limits), { ...options, limits });
 }
 
-export function searchedModel(model: RowModel, options: Options = {}): Result<number> {
-  return searched(createModelSpace(model), options);
+export function runModelSearch(model: RowModel, options: Options = {}): SearchResult<number> {
+  return runSearch(createModelSpace(model), options);
 }
 
-/** What others publish of a search: distinct states, generated states, depth. */
-export function counts({ states, generated, depth }: Counted): number[] {
+/** The commonly published figures: distinct states, generated states, depth. */
+export function getSearchCounts({ states, generated, depth }: Counted): number[] {
   return [states, generated, depth];
 }
 
-type Counted = Pick<Result<unknown>, 'states' | 'generated' | 'depth'>;
+type Counted = Pick<SearchResult<unknown>, 'states' | 'generated' | 'depth'>;

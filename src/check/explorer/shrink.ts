@@ -1,21 +1,21 @@
 import { replayLeniently } from './replay';
-import type { Space } from './space';
-import type { Hit } from './sweep';
+import type { StateSpace } from './stateSpace';
+import type { SearchHit } from './sweep';
 
 /**
- * Makes a found run smaller: parts of it are left out as long as the rest still shows the same, first large parts, at last
- * single steps, until no single step can be left out.
+ * Shortens a path by removing chunks while it still reaches the same violation or goal. Chunks get
+ * smaller until no single step can be removed.
  */
-export interface Shrink {
-  /** Tries to leave one part out. False when there is nothing more to try. */
+export interface Shrinker {
+  /** Tries to remove one chunk. Returns false when there is nothing left to try. */
   advance(): boolean;
-  readonly hit: Hit;
+  readonly hit: SearchHit;
 }
 
-export function createShrink<A>(space: Space<A>, found: Hit): Shrink {
+export function createShrinker<A>(space: StateSpace<A>, found: SearchHit): Shrinker {
   let hit = found;
   let size = Math.max(1, found.codes.length >> 1);
-  /** Where the part to leave out ends: from the end of the run to its beginning. */
+  /** End of the chunk to remove; moves from the end of the path to its start. */
   let end = found.codes.length;
   let hasShrunk = false;
 

@@ -1,21 +1,24 @@
-import { DEFAULT_BYTES, DEFAULT_STATES, type Limits } from './limits';
-import type { Bound } from './result';
-import { createRow, KIND_MASK, type Space } from './space';
-import { createQueue, createStack } from './tables/frontier';
-import { createTrail, type Path } from './tables/trail';
-import { createVisited } from './tables/visited';
+import { DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, type SearchLimits } from './limits';
+import type { SearchBound } from './result';
+import { createStateRow, STEP_KIND_MASK, type StateSpace } from './stateSpace';
+import { createQueueFrontier, createStackFrontier } from './tables/frontier';
+import { createParentTable, type EncodedPath } from './tables/parentTable';
+import { createVisitedSet } from './tables/visitedSet';
 
-/** A run that ends in something searched for. `property` is null for a goal. */
-export interface Hit extends Path {
+/** A path that ends in a violation, or in a goal if `property` is null. */
+export interface SearchHit extends EncodedPath {
   readonly property: string | null;
 }
 
-/** Visits every state once, breadth first or depth first, until something is found or a limit is met. */
+/**
+ * Exhaustive search: visits each state once, breadth first or depth first, until there is a hit or
+ * a limit is reached.
+ */
 export interface Sweep {
-  /** Expands one state. False when there is nothing more to do. */
+  /** Expands one state. Returns false when finished. */
   advance(): boolean;
-  readonly hit: Hit | null;
-  readonly bounds: ReadonlySet<Bound>;
+  readonly hit: SearchHit | null;
+  readonly bounds: ReadonlySet<SearchBound>;
   /** Nothing is left to expand. */
   readonly isDone: boolean;
   readonly states: number;
@@ -23,37 +26,41 @@ export interface Sweep {
   readonly depth: number;
   readonly frontier: number;
   readonly bytes: number;
-  /** How many steps of each kind were made, by the kind's number. */
+  /** Steps taken, by numeric step kind. */
   readonly steps: readonly number[];
-  /** How many states have each verdict of the space, by the verdict's number. */
+  /** State counts, by verdict id. */
   readonly verdicts: readonly number[];
 }
 
-export type Order = 'breadth' | 'depth';
+export type SearchOrder = 'breadth' | 'depth';
 
-/** How often the memory of the space itself is looked at, in expansions. */
-const LOOK_EVERY = 256;
+/** Expansions between checks of the state space's memory use. */
+const MEMORY_CHECK_INTERVAL = 256;
 
-export function createSweep<A>(space: Space<A>, limits: Limits, order: Order): Sweep {
-  const mostStates = limits.states ?? DEFAULT_STATES;
-  const mostBytes = limits.bytes ?? DEFAULT_BYTES;
-  const mostLevels = limits.depth ?? Number.POSITIVE_INFINITY;
+export function createSweep<A>(
+  space: StateSpace<A>,
+  limits: SearchLimits,
+  order: SearchOrder,
+): Sweep {
+  const maxStates = limits.states ?? DEFAULT_MAX_STATES;
+  const maxBytes = limits.bytes ?? DEFAULT_MAX_BYTES;
+  const maxLevels = limits.depth ?? Number.POSITIVE_INFINITY;
 
-  const visited = createVisited();
-  const trail = createTrail();
-  const frontier = order === 'breadth' ? createQueue() : createStack();
-  const [row, next] = [createRow(), createRow()];
-  const bounds = new Set<Bound>();
+  const visited = createVisitedSet();
+  const trail = createParentTable();
+  const frontier = order === 'breadth' ? createQueueFrontier() : createStackFrontier();
+  const [row, next] = [createStateRow(), createStateRow()];
+  const bounds = new Set<SearchBound>();
   const verdicts: number[] = [0];
-  const steps = new Array<number>(KIND_MASK + 1).fill(0);
-  let hit: Hit | null = null;
+  const steps = new Array<number>(STEP_KIND_MASK + 1).fill(0);
+  let hit: SearchHit | null = null;
   let isStopped = false;
   let generated = 0;
   let depth = 0;
   let expansions = 0;
   let waiting = 0;
-  /** For how many more states room has been made. */
-  let room = 0;
+  /** Number of further states that capacity is reserved for. */
+  let reserved = 0;
 
   for (let root = 0; root < space.roots && hit === null; root++) begin(root);
 
@@ -62,10 +69,10 @@ export function createSweep<A>(space: Space<A>, limits: Limits, order: Order): S
     generated++;
     const { high, low } = space.fingerprint(next);
     visited.reserve(1);
-    if (visited.add(high, low)) meet(trail.addRoot(root), 1);
+    if (visited.add(high, low)) visit(trail.addRoot(root), 1);
   }
 
-  function stop(bound: Bound): void {
+  function stop(bound: SearchBound): void {
     bounds.add(bound);
     isStopped = true;
   }
@@ -74,21 +81,24 @@ export function createSweep<A>(space: Space<A>, limits: Limits, order: Order): S
     return visited.bytes + trail.bytes + frontier.bytes + space.bytes;
   }
 
-  /** Makes room for so many more states of about this length, and some; false when the memory does not allow it. */
-  function makeRoom(states: number, length: number): boolean {
-    const more = states + SPARE;
+  /**
+   * Reserves capacity for more states of about this length. Returns false if that would exceed the
+   * memory limit.
+   */
+  function reserve(states: number, length: number): boolean {
+    const more = states + SPARE_STATES;
     const growth =
       visited.growthFor(more) + trail.growthFor(more) + frontier.growthFor(more, length);
-    if (bytes() + growth > mostBytes) return false;
+    if (bytes() + growth > maxBytes) return false;
     visited.reserve(more);
-    room = more;
+    reserved = more;
     return true;
   }
 
-  /** Looks at the new state in `next`. */
-  function meet(state: number, level: number): void {
+  /** Checks the new state in `next` and queues it. */
+  function visit(state: number, level: number): void {
     depth = Math.max(depth, level);
-    const id = space.judge(next);
+    const id = space.check(next);
     if (id !== 0) {
       verdicts[id] = (verdicts[id] ?? 0) + 1;
       const { broken, isGoal, isPruned } = space.verdict(id);
@@ -101,26 +111,26 @@ export function createSweep<A>(space: Space<A>, limits: Limits, order: Order): S
 
   function expand(state: number, level: number): void {
     const list = space.list(row);
-    if (++expansions % LOOK_EVERY === 0 || room < list.count) {
-      if (!makeRoom(list.count, row.length + ROOM_FOR_SENT)) {
+    if (++expansions % MEMORY_CHECK_INTERVAL === 0 || reserved < list.count) {
+      if (!reserve(list.count, row.length + EXPECTED_MAX_SENT)) {
         stop('memory');
         return;
       }
     }
-    room -= list.count;
+    reserved -= list.count;
     for (let i = 0; i < list.count && hit === null; i++) {
       const code = list.codes[i] as number;
       const [high, low] = [list.highs[i] as number, list.lows[i] as number];
       generated++;
-      steps[code & KIND_MASK] = (steps[code & KIND_MASK] as number) + 1;
+      steps[code & STEP_KIND_MASK] = (steps[code & STEP_KIND_MASK] as number) + 1;
       const broken = list.broken[i] as number;
       if (broken !== 0) {
         const { root, codes } = trail.pathTo(state);
         hit = { root, codes: [...codes, code], property: space.property(broken) };
-      } else if (visited.size < mostStates) {
+      } else if (visited.size < maxStates) {
         if (!visited.add(high, low)) continue;
         space.take(row, i, next);
-        meet(trail.add(state, code), level + 1);
+        visit(trail.add(state, code), level + 1);
       } else if (!visited.has(high, low)) {
         stop('states');
         return;
@@ -133,7 +143,7 @@ export function createSweep<A>(space: Space<A>, limits: Limits, order: Order): S
       if (hit !== null || isStopped || waiting === 0) return false;
       const { state, level } = frontier.take(row);
       waiting--;
-      if (level >= mostLevels) bounds.add('depth');
+      if (level >= maxLevels) bounds.add('depth');
       else expand(state, level);
       return hit === null && !isStopped && waiting > 0;
     },
@@ -164,7 +174,7 @@ export function createSweep<A>(space: Space<A>, limits: Limits, order: Order): S
   };
 }
 
-/** A guess: most steps send no more than this many messages more than they consume. */
-const ROOM_FOR_SENT = 16;
-/** Room is made for this many states more than needed at once. */
-const SPARE = 256;
+/** Heuristic: most steps add at most this many messages to a state. */
+const EXPECTED_MAX_SENT = 16;
+/** Extra states to reserve each time. */
+const SPARE_STATES = 256;

@@ -1,25 +1,30 @@
 import { describe, expect, test } from 'vitest';
-import { faultOf, faultOfPart, hasOrder, realTimeOf } from './bruteForce.testkit';
-import { type Answer, checkHistory } from './check';
 import {
-  createDice,
-  type Dice,
-  executed,
+  findOrderError,
+  findPartialOrderError,
+  getRealTimeOrder,
+  isLinearizableByBruteForce,
+} from './bruteForce.testkit';
+import { checkLinearizability, type LinearizabilityResult } from './check';
+import {
+  createTestRandom,
+  generateHistory,
   get,
+  type HistoryShape,
   put,
-  type Shape,
-  tampered,
+  type TestRandom,
+  tamperWithHistory,
 } from './histories.testkit';
-import { failedToSwap, type Operation } from './history';
+import { type HistoryOperation, isFailedCas } from './history';
 
 const HISTORIES = 20_000;
 
-/** Some of them tell the key's new text. */
+/** Some of the appends return the key's new value. */
 const APPENDS = { kinds: ['append', 'append', 'append', 'put', 'cas', 'get'], told: 50 } as const;
 
-/** Operations of few clients on one or two keys, as they happened or with a few things changed. */
-function historyOf(dice: Dice, operations: number): Operation[] {
-  const shape: Shape = {
+/** Operations of a few clients on one or two keys, either genuine or slightly tampered with. */
+function historyOf(dice: TestRandom, operations: number): HistoryOperation[] {
+  const shape: HistoryShape = {
     operations,
     clients: dice.between(1, 6),
     keys: dice.between(1, 2),
@@ -27,19 +32,20 @@ function historyOf(dice: Dice, operations: number): Operation[] {
     values: dice.oneOf([['a'], ['a', 'b'], ['', 'a', 'b'], ['a', 'b', 'ab']]),
     ...dice.oneOf([{}, APPENDS, { ...APPENDS, told: 100 }]),
   };
-  let history = executed(dice, shape);
-  for (let times = dice.between(0, 3); times > 0; times--) history = tampered(dice, history);
+  let history = generateHistory(dice, shape);
+  for (let times = dice.between(0, 3); times > 0; times--)
+    history = tamperWithHistory(dice, history);
   return history;
 }
 
 /** Up to seven operations. */
-function smallHistory(seed: number): Operation[] {
-  const dice = createDice(seed);
+function smallHistory(seed: number): HistoryOperation[] {
+  const dice = createTestRandom(seed);
   return historyOf(dice, dice.between(1, 7));
 }
 
-/** Two or three clients that call without a pause, by a clock that hardly moves. */
-function crowded(dice: Dice): Operation[] {
+/** Two or three clients that call without pausing, with a very coarse clock. */
+function crowded(dice: TestRandom): HistoryOperation[] {
   const clients = dice.between(2, 3);
   return Array.from({ length: clients }, (_, i) => `C${i + 1}`).flatMap((client) => {
     let now = 0;
@@ -54,11 +60,17 @@ function crowded(dice: Dice): Operation[] {
   });
 }
 
-/** Whether an operation was still open when `last` returned; of one moment, who called again in it returned first. */
-function openAt(history: readonly Operation[], last: Operation): (it: Operation) => boolean {
+/**
+ * Whether an operation was still open when `last` returned. On ties, a client that immediately
+ * called again returned first.
+ */
+function openAt(
+  history: readonly HistoryOperation[],
+  last: HistoryOperation,
+): (it: HistoryOperation) => boolean {
   const end = last.return as number;
-  const precedes = realTimeOf(history);
-  const callsAgain = (it: Operation) =>
+  const precedes = getRealTimeOrder(history);
+  const callsAgain = (it: HistoryOperation) =>
     history.some((next) => next.key === it.key && next.call === end && precedes(it, next));
   return (it) => {
     if (it.return === null || it.return > end) return true;
@@ -70,45 +82,59 @@ function openAt(history: readonly Operation[], last: Operation): (it: Operation)
   };
 }
 
-/** Whether the key of `last` had an order as far as it was known when that returned, itself left open if so wished. */
-function hadOrder(history: readonly Operation[], last: Operation, isLeftOpen: boolean): boolean {
-  const precedes = realTimeOf(history);
+/**
+ * Whether the key of `last` was linearizable when it returned, optionally treating `last` as
+ * pending.
+ */
+function hadOrder(
+  history: readonly HistoryOperation[],
+  last: HistoryOperation,
+  isLeftOpen: boolean,
+): boolean {
+  const precedes = getRealTimeOrder(history);
   const isOpen = openAt(history, last);
   const part = history.filter((it) => it.key === last.key && it.call <= (last.return as number));
   const open = part.filter((it) => isOpen(it) || (isLeftOpen && it === last));
   const begun = part.filter((it) => !open.some((other) => precedes(other, it)));
   const known = new Map(
     begun
-      .filter((it) => !open.includes(it) || !failedToSwap(it))
+      .filter((it) => !open.includes(it) || !isFailedCas(it))
       .map((it) => [open.includes(it) ? { ...it, return: null } : it, it]),
   );
-  return hasOrder(
+  return isLinearizableByBruteForce(
     [...known.keys()],
-    (a, b) => a.return !== null && precedes(a, known.get(b) as Operation),
+    (a, b) => a.return !== null && precedes(a, known.get(b) as HistoryOperation),
   );
 }
 
-function faultOfAnswer(history: readonly Operation[], answer: Answer): string | null {
+function faultOfAnswer(
+  history: readonly HistoryOperation[],
+  answer: LinearizabilityResult,
+): string | null {
   if (answer.verdict === 'unknown') return 'a small history is no reason to give up';
-  if ((answer.verdict === 'linearizable') !== hasOrder(history)) return `not ${answer.verdict}`;
-  if (answer.verdict === 'linearizable') return faultOf(history, answer.order);
-  const last = history[answer.stuck] as Operation;
+  if ((answer.verdict === 'linearizable') !== isLinearizableByBruteForce(history))
+    return `not ${answer.verdict}`;
+  if (answer.verdict === 'linearizable') return findOrderError(history, answer.order);
+  const last = history[answer.stuck] as HistoryOperation;
   if (isSound(history, last.key)) return null;
   if (hadOrder(history, last, false)) return 'the history had an order then';
   if (!hadOrder(history, last, true)) return 'the history had no order before';
-  return faultOfPart(asToldBefore(history, last), answer.prefix);
+  return findPartialOrderError(asToldBefore(history, last), answer.prefix);
 }
 
-/** Whether a key has an order by itself. */
-function isSound(history: readonly Operation[], key: string): boolean {
-  return hasOrder(
+/** Whether a key is linearizable on its own. */
+function isSound(history: readonly HistoryOperation[], key: string): boolean {
+  return isLinearizableByBruteForce(
     history.filter((it) => it.key === key),
-    realTimeOf(history),
+    getRealTimeOrder(history),
   );
 }
 
-/** The history without what appends told at the return of `last` or later. */
-function asToldBefore(history: readonly Operation[], last: Operation): Operation[] {
+/** Removes the results of appends that returned with `last` or later. */
+function asToldBefore(
+  history: readonly HistoryOperation[],
+  last: HistoryOperation,
+): HistoryOperation[] {
   const isOpen = openAt(history, last);
   return history.map((it) =>
     it.op === 'append' && (it === last || isOpen(it)) ? { ...it, result: null } : it,
@@ -116,14 +142,14 @@ function asToldBefore(history: readonly Operation[], last: Operation): Operation
 }
 
 describe('the checker and the definition', () => {
-  test(`agree on ${HISTORIES} small histories, with a true reason each time`, {
+  test(`agree on ${HISTORIES} small histories, with a valid explanation each time`, {
     tags: ['slow'],
   }, () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
     const faults: unknown[] = [];
     for (let seed = 0; seed < HISTORIES && faults.length < 3; seed++) {
       const history = smallHistory(seed);
-      const answer = checkHistory(history);
+      const answer = checkLinearizability(history);
       counts[answer.verdict]++;
       const fault = faultOfAnswer(history, answer);
       if (fault !== null) faults.push({ seed, fault, history, answer });
@@ -133,13 +159,13 @@ describe('the checker and the definition', () => {
     expect(counts['not linearizable']).toBeGreaterThan(HISTORIES / 4);
   });
 
-  test('agree where all calls fall into a few moments, and keys are sound one by one', () => {
+  test('agree when calls share a few timestamps and each key is linearizable on its own', () => {
     const wrong: unknown[] = [];
     let [together, apart] = [0, 0];
     for (let seed = 0; seed < 4_000; seed++) {
-      const dice = createDice(seed);
+      const dice = createTestRandom(seed);
       const history = crowded(dice);
-      const answer = checkHistory(history);
+      const answer = checkLinearizability(history);
       const fault = faultOfAnswer(history, answer);
       if (fault !== null) wrong.push({ seed, fault });
       if (answer.verdict === 'linearizable') together++;
@@ -150,17 +176,17 @@ describe('the checker and the definition', () => {
     expect(apart).toBeGreaterThan(20);
   });
 
-  test('agree on what could do without its pending operations', () => {
+  test('agree on which pending operations can be omitted', () => {
     let needed = 0;
     for (let seed = 0; seed < 3000; seed++) {
       const history = smallHistory(seed);
-      const answer = checkHistory(history);
+      const answer = checkLinearizability(history);
       if (answer.verdict !== 'linearizable') continue;
       const pending = answer.order.filter((it) => history[it.operation]?.return === null);
       needed += pending.length;
       for (const place of pending) {
         expect(
-          faultOf(
+          findOrderError(
             history,
             answer.order.filter((it) => it !== place),
           ),
@@ -174,11 +200,14 @@ describe('the checker and the definition', () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
     const wrong: number[] = [];
     for (let seed = 0; seed < 600; seed++) {
-      const dice = createDice(seed);
+      const dice = createTestRandom(seed);
       const history = historyOf(dice, dice.between(8, 24));
-      const { verdict } = checkHistory(history);
+      const { verdict } = checkLinearizability(history);
       counts[verdict]++;
-      if ((verdict === 'linearizable') !== hasOrder(history, undefined, new Set()))
+      if (
+        (verdict === 'linearizable') !==
+        isLinearizableByBruteForce(history, undefined, new Set())
+      )
         wrong.push(seed);
     }
     expect(wrong).toEqual([]);

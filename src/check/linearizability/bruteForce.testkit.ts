@@ -1,15 +1,16 @@
-import type { Operation, Place } from './history';
+import type { HistoryOperation, LinearizationPoint } from './history';
 
-export type Precedes = (a: Operation, b: Operation) => boolean;
+export type Precedes = (a: HistoryOperation, b: HistoryOperation) => boolean;
 
 /**
- * The definition, taken at its word: every order of all completed and any pending operations that keeps to real time, all
- * keys at once. Shares nothing with the checker; it only stops where an answer is wrong already. With a `memory` it does
- * not go on twice from the same operations placed and the same registers, and copes with some more operations.
+ * Applies the definition directly: tries every real-time-respecting order of all completed and any
+ * pending operations, across all keys. It shares no code with the checker and prunes only on a
+ * wrong result. With `memory` it skips repeated configurations and handles slightly longer
+ * histories.
  */
-export function hasOrder(
-  history: readonly Operation[],
-  isBefore: Precedes = realTimeOf(history),
+export function isLinearizableByBruteForce(
+  history: readonly HistoryOperation[],
+  isBefore: Precedes = getRealTimeOrder(history),
   memory?: Set<string>,
 ): boolean {
   return canFinish({ history, memory, isBefore }, new Set(), new Map());
@@ -18,14 +19,14 @@ export function hasOrder(
 type Registers = ReadonlyMap<string, string>;
 
 interface Question {
-  readonly history: readonly Operation[];
+  readonly history: readonly HistoryOperation[];
   readonly memory: Set<string> | undefined;
   readonly isBefore: Precedes;
 }
 
 function canFinish(
   question: Question,
-  placed: ReadonlySet<Operation>,
+  placed: ReadonlySet<HistoryOperation>,
   registers: Registers,
 ): boolean {
   const { history, memory, isBefore } = question;
@@ -44,8 +45,11 @@ function canFinish(
   });
 }
 
-/** Whether an operation was over when another began: before it in time, or in the same moment and by the same client. */
-export function realTimeOf(history: readonly Operation[]): Precedes {
+/**
+ * One operation precedes another if it returned earlier, or at the same instant from the same
+ * client.
+ */
+export function getRealTimeOrder(history: readonly HistoryOperation[]): Precedes {
   const ofSeveral = new Set(
     history.flatMap((it) => (history.some((other) => isDuring(it, other)) ? [it.client] : [])),
   );
@@ -53,21 +57,24 @@ export function realTimeOf(history: readonly Operation[]): Precedes {
     if (a === b || a.return === null || a.return > b.call) return false;
     if (a.return < b.call) return true;
     if (a.client !== b.client || ofSeveral.has(a.client)) return false;
-    // Both may fill no more than that one moment: then the lines tell.
+    // If both are instantaneous, their order in the file decides.
     const isInstant = a.call === b.call && (b.return ?? b.call) === b.call;
     return !isInstant || history.indexOf(a) < history.indexOf(b);
   };
 }
 
-/** Whether a client calls while another call of the same name has yet to end: then it is several. */
-function isDuring(it: Operation, other: Operation): boolean {
+/** Overlapping calls under one client name mean that there are several callers. */
+function isDuring(it: HistoryOperation, other: HistoryOperation): boolean {
   if (it === other || it.client !== other.client || other.return === null) return false;
   if (it.call === other.call) return (it.return ?? 0) > it.call && other.return > it.call;
   return it.call > other.call && it.call < other.return;
 }
 
-/** The registers after an operation: none if its answer is wrong, several if it may have failed or succeeded. */
-function outcomes(registers: Registers, operation: Operation): Registers[] {
+/**
+ * The possible registers after an operation: none if its result is wrong, several if it may have
+ * failed or succeeded.
+ */
+function outcomes(registers: Registers, operation: HistoryOperation): Registers[] {
   const held = registers.get(operation.key);
   const write = (value: string) => new Map([...registers, [operation.key, value]]);
   const isPending = operation.return === null;
@@ -93,30 +100,36 @@ function outcomes(registers: Registers, operation: Operation): Registers[] {
   }
 }
 
-/** A key never written looks like null or like ''. */
+/** An unwritten key reads as null or ''. */
 function looksLike(held: string | undefined, seen: string | null): boolean {
   return held === undefined ? seen === null || seen === '' : held === seen;
 }
 
-/** What is wrong with an order that the checker gave as its reason; null if nothing is. */
-export function faultOf(history: readonly Operation[], order: readonly Place[]): string | null {
-  const placed = order.map((place) => history[place.operation] as Operation);
+/** Describes what is wrong with an order returned by the checker; null if it is valid. */
+export function findOrderError(
+  history: readonly HistoryOperation[],
+  order: readonly LinearizationPoint[],
+): string | null {
+  const placed = order.map((place) => history[place.operation] as HistoryOperation);
   if (new Set(placed).size !== placed.length) return 'an operation is placed twice';
   if (history.some((it) => it.return !== null && !placed.includes(it))) return 'one is left out';
-  return faultOfPart(history, order);
+  return findPartialOrderError(history, order);
 }
 
 /** The same for an order of some of the operations. */
-export function faultOfPart(history: readonly Operation[], order: readonly Place[]): string | null {
+export function findPartialOrderError(
+  history: readonly HistoryOperation[],
+  order: readonly LinearizationPoint[],
+): string | null {
   let registers: Registers = new Map();
   let now = Number.NEGATIVE_INFINITY;
-  const isBefore = realTimeOf(history);
-  let sameMoment: Operation[] = [];
+  const isBefore = getRealTimeOrder(history);
+  let sameSnapshot: HistoryOperation[] = [];
   for (const { operation: index, at } of order) {
-    const operation = history[index] as Operation;
-    if (at > now) sameMoment = [];
-    if (sameMoment.some((it) => isBefore(operation, it))) return `${index} comes too late`;
-    sameMoment.push(operation);
+    const operation = history[index] as HistoryOperation;
+    if (at > now) sameSnapshot = [];
+    if (sameSnapshot.some((it) => isBefore(operation, it))) return `${index} comes too late`;
+    sameSnapshot.push(operation);
     const end = operation.return ?? Number.POSITIVE_INFINITY;
     if (at < now || at < operation.call || at > end) return `${index} takes effect at ${at}`;
     // A pending operation is placed because it took effect.

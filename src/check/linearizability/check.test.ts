@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { faultOf } from './bruteForce.testkit';
-import { checkHistory } from './check';
+import { findOrderError } from './bruteForce.testkit';
+import { checkLinearizability } from './check';
 import { append, cas, get, put } from './histories.testkit';
-import type { Operation } from './history';
+import type { HistoryOperation } from './history';
 
-function verdict(...history: Operation[]): string {
-  const answer = checkHistory(history);
-  if (answer.verdict === 'linearizable') expect(faultOf(history, answer.order)).toBeNull();
+function verdict(...history: HistoryOperation[]): string {
+  const answer = checkLinearizability(history);
+  if (answer.verdict === 'linearizable') expect(findOrderError(history, answer.order)).toBeNull();
   return answer.verdict;
 }
 
-/** The operations in the order found, by index; of all that could be placed if not all could. */
-function order(...history: Operation[]): number[] {
-  const answer = checkHistory(history);
+/** The indices in the order found, or the valid prefix if the history is not linearizable. */
+function order(...history: HistoryOperation[]): number[] {
+  const answer = checkLinearizability(history);
   if (answer.verdict === 'unknown') throw new Error('gave up');
   const places = answer.verdict === 'linearizable' ? answer.order : answer.prefix;
   return places.map((place) => place.operation);
@@ -34,12 +34,12 @@ describe('a register', () => {
     expect(verdict(get('C1', 'x', 'a', [0, 1]))).toBe(NO);
   });
 
-  test('a key to which nothing was written is no key never written', () => {
+  test('a key holding the empty string differs from an unwritten key', () => {
     expect(verdict(put('C1', 'x', '', [0, 1]), get('C1', 'x', null, [2, 3]))).toBe(NO);
     expect(verdict(put('C1', 'x', '', [0, 1]), get('C1', 'x', '', [2, 3]))).toBe(YES);
   });
 
-  test('an append to a key never written begins it', () => {
+  test('an append to an unwritten key creates it', () => {
     expect(verdict(append('C1', 'x', 'a', [0, 1]), get('C1', 'x', 'a', [2, 3]))).toBe(YES);
   });
 
@@ -86,15 +86,18 @@ describe('a register', () => {
     expect(verdict(...history)).toBe(NO);
   });
 
-  test('keys are judged apart', () => {
+  test('keys are checked independently', () => {
     const good = [put('C1', 'x', '1', [0, 1]), get('C1', 'x', '1', [2, 3])];
     const bad = [put('C1', '__proto__', '1', [0, 1]), get('C1', '__proto__', null, [2, 3])];
     expect(verdict(...good)).toBe(YES);
-    expect(checkHistory([...good, ...bad])).toMatchObject({ verdict: NO, key: '__proto__' });
+    expect(checkLinearizability([...good, ...bad])).toMatchObject({
+      verdict: NO,
+      key: '__proto__',
+    });
   });
 });
 
-describe('a call that never came back', () => {
+describe('a call that never returned', () => {
   const pending = put('C1', 'x', '1', [0, null]);
 
   test('may take effect late, or never', () => {
@@ -123,7 +126,7 @@ describe('a call that never came back', () => {
     expect(verdict(...history, cas('C3', 'x', ['0', '2'], true, [0, null]))).toBe(NO);
   });
 
-  test('has a place only if it was needed', () => {
+  test('appears in the order only if needed', () => {
     const history = [
       put('C1', 'x', 'unseen', [0, null]),
       put('C2', 'x', 'seen', [0, null]),
@@ -134,17 +137,17 @@ describe('a call that never came back', () => {
   });
 });
 
-describe('an append that tells what the key holds after it', () => {
+describe('an append that returns the new value', () => {
   const a = (result: string | null) => append('C1', 'x', 'a', [0, 5], result);
   const b = (result: string | null) => append('C2', 'x', 'b', [0, 5], result);
 
-  test('settles the order of what overlaps it', () => {
+  test('fixes the order of overlapping calls', () => {
     expect(order(a('ba'), b('b'))).toEqual([1, 0]);
     expect(order(a('a'), b('ab'))).toEqual([0, 1]);
     expect(verdict(a('ba'), b(null), get('C3', 'x', 'ab', [6, 7]))).toBe(NO);
   });
 
-  test('is wrong if two tell of the same text, or each of the other', () => {
+  test('is wrong if two return the same value, or each includes the other', () => {
     expect(verdict(a('a'), b('b'))).toBe(NO);
     expect(verdict(a('ba'), b('ab'))).toBe(NO);
   });
@@ -155,20 +158,20 @@ describe('an append that tells what the key holds after it', () => {
     expect(verdict(a(''))).toBe(NO);
   });
 
-  test('cannot tell of a text that was replaced before it began', () => {
+  test('cannot return a value that was replaced before it began', () => {
     const puts = [put('C3', 'x', '1', [-4, -3]), put('C3', 'x', '2', [-2, -1])];
     expect(verdict(...puts, a('2a'))).toBe(YES);
     expect(verdict(...puts, a('1a'))).toBe(NO);
   });
 
-  test('shows a write that never came back', () => {
+  test('reveals a write that never returned', () => {
     const pending = put('C3', 'x', '1', [0, null]);
     expect(order(pending, a('1a'))).toEqual([0, 1]);
     expect(order(pending, a('a'))).toEqual([1]);
     expect(verdict(append('C3', 'x', '1', [0, null]), a('11a'))).toBe(NO);
   });
 
-  test('said nothing as long as it has not returned', () => {
+  test('has no result until it returns', () => {
     const open = append('C1', 'x', 'a', [0, null], 'never');
     expect(verdict(open, get('C2', 'x', 'a', [1, 2]))).toBe(YES);
   });
@@ -178,9 +181,9 @@ describe('an append that tells what the key holds after it', () => {
     expect(verdict(put('C3', 'x', '', [-2, -1]), a('a'))).toBe(YES);
   });
 
-  test('is what leaves no order', () => {
+  test('can be the operation that violates linearizability', () => {
     const history = [a('a'), append('C2', 'x', 'b', [6, 7], 'b'), get('C3', 'x', 'ab', [8, 9])];
-    expect(checkHistory(history)).toEqual({
+    expect(checkLinearizability(history)).toEqual({
       verdict: NO,
       key: 'x',
       prefix: [{ operation: 0, at: 0 }],
@@ -214,12 +217,12 @@ describe('a swap', () => {
 });
 
 describe('intervals are closed', () => {
-  test('a call at the moment of a return is concurrent with it', () => {
+  test('a call at the instant of a return is concurrent with it', () => {
     expect(verdict(put('C1', 'x', '1', [0, 5]), get('C2', 'x', null, [5, 9]))).toBe(YES);
     expect(verdict(put('C1', 'x', '1', [0, 5]), get('C2', 'x', null, [6, 9]))).toBe(NO);
   });
 
-  test('so are three that meet in one moment, whatever their order in the file', () => {
+  test('so are three that meet at one instant, whatever their order in the file', () => {
     const history = [
       get('C3', 'x', '1', [5, 5]),
       get('C2', 'x', null, [5, 9]),
@@ -231,14 +234,14 @@ describe('intervals are closed', () => {
 });
 
 describe('an order', () => {
-  test('joins all keys and never leaves an interval', () => {
+  test('merges all keys and stays within every interval', () => {
     const history = [
       put('C1', 'y', '1', [10, 20]),
       put('C2', 'x', '1', [0, 30]),
       get('C3', 'x', '1', [5, 6]),
       get('C4', 'y', '1', [12, 13]),
     ];
-    expect(checkHistory(history)).toEqual({
+    expect(checkLinearizability(history)).toEqual({
       verdict: 'linearizable',
       order: [
         { operation: 1, at: 0 },
@@ -251,7 +254,7 @@ describe('an order', () => {
 });
 
 describe('a counterexample', () => {
-  test('names the first return that left no order, and the order of all before it', () => {
+  test('names the first return that cannot be linearized, and the order before it', () => {
     const history = [
       put('C1', 'x', '1', [0, 1]),
       put('C1', 'x', '2', [2, 3]),
@@ -259,7 +262,7 @@ describe('a counterexample', () => {
       get('C2', 'x', '2', [6, 7]),
       get('C3', 'y', null, [0, 1]),
     ];
-    expect(checkHistory(history)).toEqual({
+    expect(checkLinearizability(history)).toEqual({
       verdict: 'not linearizable',
       key: 'x',
       prefix: [
@@ -277,12 +280,12 @@ describe('a counterexample', () => {
       get('C2', 'x', 'a', [1, 2]),
       get('C2', 'x', null, [3, 4]),
     ];
-    expect(checkHistory(history)).toMatchObject({ stuck: 2, holds: 'a' });
+    expect(checkLinearizability(history)).toMatchObject({ stuck: 2, holds: 'a' });
     expect(order(...history)).toEqual([0, 1]);
   });
 
   test('may be the very first return', () => {
-    expect(checkHistory([get('C1', 'x', 'a', [0, 1])])).toEqual({
+    expect(checkLinearizability([get('C1', 'x', 'a', [0, 1])])).toEqual({
       verdict: 'not linearizable',
       key: 'x',
       prefix: [],

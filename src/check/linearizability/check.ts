@@ -1,59 +1,67 @@
-import { type Explanation, explain } from './explain';
-import type { Operation, Place } from './history';
-import { joined, type Rule } from './join';
-import { placesOf, withoutIdle } from './order';
-import { type Numbered, problemOf } from './problem';
-import { type Limits, type Resource, search } from './search';
-import { NONE, turnsOf } from './turns';
+import { getClientOrder, NO_OPERATION } from './clientOrder';
+import { explainViolation, type ViolationExplanation } from './explain';
+import type { HistoryOperation, LinearizationPoint } from './history';
+import { mergeOrders, type OrderConstraint } from './mergeOrders';
+import { dropUnneededPending, getLinearizationPoints } from './order';
+import { createSearchProblem, type IndexedOperation } from './problem';
+import { type ExhaustedResource, findLinearization, type LinearizationLimits } from './search';
 
 /**
- * Is there one order of all calls that explains every result and in which no call comes after one that began only when
- * it had returned? For registers that are put, appended to, swapped and read; `model.ts` is their whole specification.
+ * A history is linearizable if some total order of its calls explains every result and respects
+ * real time. Keys are registers with put, append, compare-and-swap and get, as specified in
+ * `model.ts`.
  *
- * Herlihy and Wing, Linearizability (1990): the definition, and that each key may be judged alone. Wing and Gong,
- * Testing and verifying concurrent objects (1993): the search. Lowe, Testing for linearizability (2017): its memo. The
- * shape of the answer follows anishathalye/porcupine. Read `model.ts` first, then `search.ts`.
+ * Sources: Herlihy and Wing, Linearizability (1990), for the definition and per-key checking; Wing
+ * and Gong, Testing and verifying concurrent objects (1993), for the search; Lowe, Testing for
+ * linearizability (2017), for the cache. The result's shape follows anishathalye/porcupine. Read
+ * `model.ts` first, then `search.ts`.
  */
-export type Answer =
+export type LinearizabilityResult =
   /** Every completed operation, and those pending ones that must have taken effect. */
-  | { readonly verdict: 'linearizable'; readonly order: readonly Place[] }
-  | ({ readonly verdict: 'not linearizable'; readonly key: string } & Explanation)
-  | { readonly verdict: 'unknown'; readonly key: string; readonly ranOutOf: Resource };
+  | { readonly verdict: 'linearizable'; readonly order: readonly LinearizationPoint[] }
+  | ({ readonly verdict: 'not linearizable'; readonly key: string } & ViolationExplanation)
+  | { readonly verdict: 'unknown'; readonly key: string; readonly ranOutOf: ExhaustedResource };
 
-export interface Bounds {
-  /** Operations tried for each key. */
+export interface LinearizabilityLimits {
+  /** Maximum operations tried per key. */
   readonly steps?: number;
-  /** Memory for what was tried, about. */
+  /** Approximate memory limit for the cache. */
   readonly bytes?: number;
-  /** Asked now and then; this room has no clock. */
+  /** Polled periodically, since this module has no clock. */
   readonly isOutOfTime?: () => boolean;
 }
 
 const DEFAULT_STEPS = 5_000_000;
 const DEFAULT_BYTES = 256 * 1024 * 1024;
 
-/** Keys take turns, each turn ten times as long, so that a hard key does not hide an easy one's violation. */
-const FIRST_TURN = 10_000;
-const TURN_GROWTH = 10;
+/**
+ * Keys are searched in rounds, each ten times longer than the last, so a hard key cannot hide a
+ * violation on an easy one.
+ */
+const FIRST_ROUND_STEPS = 10_000;
+const ROUND_GROWTH = 10;
 
-export function checkHistory(history: readonly Operation[], bounds: Bounds = {}): Answer {
-  const limits: Limits = {
+export function checkLinearizability(
+  history: readonly HistoryOperation[],
+  bounds: LinearizabilityLimits = {},
+): LinearizabilityResult {
+  const limits: LinearizationLimits = {
     steps: bounds.steps ?? DEFAULT_STEPS,
     bytes: bounds.bytes ?? DEFAULT_BYTES,
     isOutOfTime: bounds.isOutOfTime ?? (() => false),
   };
-  const turns = turnsOf(history);
+  const turns = getClientOrder(history);
   const solved: Solved[] = [];
-  let open: readonly Part[] = partsOf(history, turns.onKey);
-  for (let steps = FIRST_TURN; ; steps *= TURN_GROWTH) {
-    const isLastTurn = steps >= limits.steps;
-    const turn = takeTurn(open, { ...limits, steps: Math.min(steps, limits.steps) }, solved);
-    if (turn.guilty !== null) return accusation(turn.guilty, limits);
-    const [first] = turn.open;
-    if (first === undefined) return together(solved, turns.ofClient, limits);
+  let open: readonly KeyHistory[] = splitByKey(history, turns.onKey);
+  for (let steps = FIRST_ROUND_STEPS; ; steps *= ROUND_GROWTH) {
+    const isLastRound = steps >= limits.steps;
+    const round = runRound(open, { ...limits, steps: Math.min(steps, limits.steps) }, solved);
+    if (round.violating !== null) return toViolation(round.violating, limits);
+    const [first] = round.open;
+    if (first === undefined) return combineKeys(solved, turns.ofClient, limits);
     if (
-      isLastTurn ||
-      turn.open.every((part) => part.ranOutOf !== 'steps') ||
+      isLastRound ||
+      round.open.every((part) => part.ranOutOf !== 'steps') ||
       limits.isOutOfTime()
     ) {
       return {
@@ -62,31 +70,31 @@ export function checkHistory(history: readonly Operation[], bounds: Bounds = {})
         ranOutOf: limits.isOutOfTime() ? 'time' : first.ranOutOf,
       };
     }
-    open = turn.open;
+    open = round.open;
   }
 }
 
 /** The operations on one key. */
-interface Part {
+interface KeyHistory {
   readonly key: string;
-  readonly operations: readonly Numbered[];
-  /** What the latest search of it lacked. */
-  readonly ranOutOf: Resource;
+  readonly operations: readonly IndexedOperation[];
+  /** The resource its latest search ran out of. */
+  readonly ranOutOf: ExhaustedResource;
 }
 
-/** A part that has an order by itself. */
+/** A key whose operations are linearizable on their own. */
 interface Solved {
-  readonly part: Part;
-  readonly order: readonly Place[];
+  readonly part: KeyHistory;
+  readonly order: readonly LinearizationPoint[];
 }
 
 const NOTHING: readonly number[] = [];
 
-function partsOf(history: readonly Operation[], turns: Int32Array): Part[] {
-  const byKey = new Map<string, Numbered[]>();
+function splitByKey(history: readonly HistoryOperation[], turns: Int32Array): KeyHistory[] {
+  const byKey = new Map<string, IndexedOperation[]>();
   for (const [index, operation] of history.entries()) {
     const before = turns[index] as number;
-    const numbered = { operation, index, follows: before === NONE ? NOTHING : [before] };
+    const numbered = { operation, index, follows: before === NO_OPERATION ? NOTHING : [before] };
     const known = byKey.get(operation.key);
     if (known === undefined) byKey.set(operation.key, [numbered]);
     else known.push(numbered);
@@ -94,44 +102,58 @@ function partsOf(history: readonly Operation[], turns: Int32Array): Part[] {
   return [...byKey].map(([key, operations]) => ({ key, operations, ranOutOf: 'steps' }));
 }
 
-interface Turn {
-  /** A part that has no order. */
-  readonly guilty: Part | null;
-  readonly open: readonly Part[];
+interface Round {
+  /** A key that is not linearizable. */
+  readonly violating: KeyHistory | null;
+  readonly open: readonly KeyHistory[];
 }
 
-/** Searches every open part within these limits; what has an order is added to `solved`. */
-function takeTurn(parts: readonly Part[], limits: Limits, solved: Solved[]): Turn {
-  const open: Part[] = [];
+/** Searches each unsolved key within the limits and adds the linearizable ones to `solved`. */
+function runRound(
+  parts: readonly KeyHistory[],
+  limits: LinearizationLimits,
+  solved: Solved[],
+): Round {
+  const open: KeyHistory[] = [];
   for (const part of parts) {
-    // More steps do not help where memory was short.
+    // More steps do not help a search that ran out of memory.
     if (part.ranOutOf !== 'steps') {
       open.push(part);
       continue;
     }
-    const found = orderOf(part, limits);
-    if (found === 'impossible') return { guilty: part, open };
+    const found = findOrder(part, limits);
+    if (found === 'impossible') return { violating: part, open };
     if (typeof found === 'string') open.push({ ...part, ranOutOf: found });
     else solved.push({ part, order: found });
   }
-  return { guilty: null, open };
+  return { violating: null, open };
 }
 
-function orderOf({ operations }: Part, limits: Limits): readonly Place[] | 'impossible' | Resource {
-  const problem = problemOf(operations);
-  const outcome = search(problem, limits);
+function findOrder(
+  { operations }: KeyHistory,
+  limits: LinearizationLimits,
+): readonly LinearizationPoint[] | 'impossible' | ExhaustedResource {
+  const problem = createSearchProblem(operations);
+  const outcome = findLinearization(problem, limits);
   if (outcome.kind === 'ran out') return outcome.of;
   if (outcome.kind === 'impossible') return 'impossible';
-  return placesOf(problem, withoutIdle(problem, outcome.order));
+  return getLinearizationPoints(problem, dropUnneededPending(problem, outcome.order));
 }
 
-/** Every key has an order: now one of all keys. Where theirs contradict each other, one gives way after the other. */
-function together(solved: readonly Solved[], before: Int32Array, limits: Limits): Answer {
+/**
+ * Merges the per-key orders into one. If they conflict, tries each constraint that could resolve
+ * the conflict.
+ */
+function combineKeys(
+  solved: readonly Solved[],
+  before: Int32Array,
+  limits: LinearizationLimits,
+): LinearizabilityResult {
   const open = [solved];
-  let guilty: Part | null = null;
+  let violating: KeyHistory | null = null;
   let steps = 0;
   for (let parts = open.pop(); parts !== undefined; parts = open.pop()) {
-    const result = joined(
+    const result = mergeOrders(
       parts.map(({ order }) => order),
       before,
     );
@@ -139,25 +161,28 @@ function together(solved: readonly Solved[], before: Int32Array, limits: Limits)
     for (const rule of result.ways) {
       steps += before.length;
       const at = parts.findIndex(({ order }) => order.some((it) => it.operation === rule.after));
-      const part = withRule((parts[at] as Solved).part, rule);
+      const part = withConstraint((parts[at] as Solved).part, rule);
       const ranOutOf = limits.isOutOfTime() ? 'time' : steps > limits.steps ? 'steps' : null;
-      const order = ranOutOf ?? orderOf(part, limits);
-      if (order === 'impossible') guilty = part;
+      const order = ranOutOf ?? findOrder(part, limits);
+      if (order === 'impossible') violating = part;
       else if (typeof order === 'string')
         return { verdict: 'unknown', key: part.key, ranOutOf: order };
       else open.push(parts.with(at, { part, order }));
     }
   }
-  return accusation(guilty as Part, limits);
+  return toViolation(violating as KeyHistory, limits);
 }
 
-function withRule(part: Part, { before, after }: Rule): Part {
+function withConstraint(part: KeyHistory, { before, after }: OrderConstraint): KeyHistory {
   const operations = part.operations.map((it) =>
     it.index === after ? { ...it, follows: [...it.follows, before] } : it,
   );
   return { ...part, operations };
 }
 
-function accusation({ key, operations }: Part, limits: Limits): Answer {
-  return { verdict: 'not linearizable', key, ...explain(operations, limits) };
+function toViolation(
+  { key, operations }: KeyHistory,
+  limits: LinearizationLimits,
+): LinearizabilityResult {
+  return { verdict: 'not linearizable', key, ...explainViolation(operations, limits) };
 }

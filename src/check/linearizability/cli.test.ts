@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { append, cas, get, put } from './histories.testkit';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-const COMMAND = 'src/scenarios/cli/linearizable.ts';
+const COMMAND = 'src/cli/linearizable.ts';
 
 interface Run {
   readonly status: number;
@@ -113,7 +113,7 @@ describe('npm run linearizable', () => {
     expect((await linearizable(...names.map(file))).status).toBe(status);
   });
 
-  test('a device without end is refused', async () => {
+  test('an endless device file is rejected', async () => {
     const { status, lines } = await linearizable('/dev/zero');
     expect(status).toBe(2);
     expect(lines).toEqual(['invalid  /dev/zero  expected at most 5 MiB']);

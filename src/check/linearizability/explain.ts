@@ -1,70 +1,85 @@
-import { failedToSwap, type Place } from './history';
-import { placesOf, textAfter, withoutIdle } from './order';
-import { inTurn, type Numbered, problemOf } from './problem';
-import { type Limits, search } from './search';
+import { isFailedCas, type LinearizationPoint } from './history';
+import { dropUnneededPending, getFinalValue, getLinearizationPoints } from './order';
+import { compareCallOrder, createSearchProblem, type IndexedOperation } from './problem';
+import { findLinearization, type LinearizationLimits } from './search';
 
-/** Why the history of a key has no order. */
-export interface Explanation {
-  /** Everything that had returned before, in an order that explains it. */
-  readonly prefix: readonly Place[];
-  /** The operation whose return left no order: its index in the history. */
+/** Why a key's history is not linearizable. */
+export interface ViolationExplanation {
+  /** A valid order of everything that returned earlier. */
+  readonly prefix: readonly LinearizationPoint[];
+  /** History index of the operation whose return made the history non-linearizable. */
   readonly stuck: number;
-  /** What the key holds at the end of the prefix; null if it was never written. */
+  /** The key's value after the prefix; null if it was never written. */
   readonly holds: string | null;
 }
 
-/** The verdict stands already; its explanation may not cost much more than it did. */
+/** The verdict is already known, so explaining it should not cost much more. */
 const STEPS_PER_PROBE = 200_000;
 
 /**
- * The first return at which the history stopped being linearizable. Until a moment, an operation that returns later is a
- * pending one; what has an order until some moment has one until every earlier moment, so halving finds the first
- * without. Unlike how far a search got, this does not depend on the ways the search took.
+ * Finds the first return at which the history stops being linearizable. In a prefix of the history,
+ * operations that return later count as pending. Every prefix of a linearizable history is
+ * linearizable, so binary search applies. Unlike the deepest point a search reached, this result
+ * does not depend on search order.
  */
-export function explain(operations: readonly Numbered[], limits: Limits): Explanation {
-  const returns = returnsOf(operations);
+export function explainViolation(
+  operations: readonly IndexedOperation[],
+  limits: LinearizationLimits,
+): ViolationExplanation {
+  const returns = sortByReturn(operations);
   const bounds = { ...limits, steps: Math.min(limits.steps, STEPS_PER_PROBE) };
-  let explained: Omit<Explanation, 'stuck'> = { prefix: [], holds: null };
+  let explained: Omit<ViolationExplanation, 'stuck'> = { prefix: [], holds: null };
   let low = -1;
   let high = returns.length - 1;
   while (high - low > 1) {
     const middle = (low + high) >> 1;
-    const problem = problemOf(known(returns.slice(0, middle + 1), operations));
-    const outcome = search(problem, bounds);
+    const problem = createSearchProblem(
+      historyAfterReturns(returns.slice(0, middle + 1), operations),
+    );
+    const outcome = findLinearization(problem, bounds);
     if (outcome.kind === 'ran out') break;
     if (outcome.kind === 'impossible') {
       high = middle;
       continue;
     }
     low = middle;
-    const order = withoutIdle(problem, outcome.order);
-    explained = { prefix: placesOf(problem, order), holds: textAfter(problem, order) };
+    const order = dropUnneededPending(problem, outcome.order);
+    explained = {
+      prefix: getLinearizationPoints(problem, order),
+      holds: getFinalValue(problem, order),
+    };
   }
-  return { ...explained, stuck: (returns[high] as Numbered).index };
-}
-
-/** Completed operations as they returned; of one moment first those after which their client called again. */
-function returnsOf(operations: readonly Numbered[]): readonly Numbered[] {
-  const followed = new Set(operations.flatMap(({ follows }) => follows));
-  const rank = ({ index }: Numbered) => (followed.has(index) ? 0 : 1);
-  const end = ({ operation }: Numbered) => operation.return as number;
-  return operations
-    .filter(({ operation }) => operation.return !== null)
-    .sort((a, b) => end(a) - end(b) || rank(a) - rank(b) || inTurn(a, b));
+  return { ...explained, stuck: (returns[high] as IndexedOperation).index };
 }
 
 /**
- * What was known after these returns. An operation that returned later may be left out; a swap takes effect only as it did
- * in the end, so one that failed has none. What follows an operation that is still open has not begun.
+ * Completed operations by return time. On ties, those whose client immediately called again come
+ * first.
  */
-function known(returns: readonly Numbered[], operations: readonly Numbered[]): Numbered[] {
+function sortByReturn(operations: readonly IndexedOperation[]): readonly IndexedOperation[] {
+  const followed = new Set(operations.flatMap(({ follows }) => follows));
+  const rank = ({ index }: IndexedOperation) => (followed.has(index) ? 0 : 1);
+  const end = ({ operation }: IndexedOperation) => operation.return as number;
+  return operations
+    .filter(({ operation }) => operation.return !== null)
+    .sort((a, b) => end(a) - end(b) || rank(a) - rank(b) || compareCallOrder(a, b));
+}
+
+/**
+ * The history as known after these returns. Later operations become pending, except for swaps that
+ * eventually failed, which have no effect. An operation that follows a pending one has not begun.
+ */
+function historyAfterReturns(
+  returns: readonly IndexedOperation[],
+  operations: readonly IndexedOperation[],
+): IndexedOperation[] {
   const end = returns.at(-1)?.operation.return as number;
-  const isOver = new Set(returns.map(({ index }) => index));
+  const returned = new Set(returns.map(({ index }) => index));
   return operations.flatMap((it) => {
     const { operation, index, follows } = it;
-    if (isOver.has(index)) return [it];
-    const hasBegun = operation.call <= end && follows.every((before) => isOver.has(before));
-    if (!hasBegun || failedToSwap(operation)) return [];
+    if (returned.has(index)) return [it];
+    const hasBegun = operation.call <= end && follows.every((before) => returned.has(before));
+    if (!hasBegun || isFailedCas(operation)) return [];
     return [{ ...it, operation: { ...operation, return: null } }];
   });
 }

@@ -1,16 +1,23 @@
-import { keyedHash, rollBetween } from '../../base/dice';
-import type { Append, CompareAndSwap, Get, Operation, Put } from './history';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import type {
+  AppendOperation,
+  CasOperation,
+  GetOperation,
+  HistoryOperation,
+  PutOperation,
+} from './history';
 
-/** Dice for tests: the same seed throws the same numbers. */
-export interface Dice {
+/** A seeded random generator for tests. */
+export interface TestRandom {
   between(low: number, high: number): number;
   oneOf<T>(things: readonly T[]): T;
   happens(percent: number): boolean;
 }
 
-export function createDice(seed: number): Dice {
+export function createTestRandom(seed: number): TestRandom {
   let count = 0;
-  const between = (low: number, high: number) => rollBetween(keyedHash(seed, count++), low, high);
+  const between = (low: number, high: number) =>
+    randomIntBetween(keyedHash(seed, count++), low, high);
   return {
     between,
     oneOf: <T>(things: readonly T[]) => things[between(0, things.length - 1)] as T,
@@ -20,8 +27,8 @@ export function createDice(seed: number): Dice {
 
 type Interval = readonly [call: number, end: number | null];
 
-/** Short words for hand-made histories: `put('C1', 'x', '1', [0, 2])`. */
-export function put(client: string, key: string, value: string, at: Interval): Put {
+/** Shorthands for hand-written histories: `put('C1', 'x', '1', [0, 2])`. */
+export function put(client: string, key: string, value: string, at: Interval): PutOperation {
   return { client, op: 'put', key, value, call: at[0], return: at[1] };
 }
 
@@ -31,11 +38,16 @@ export function append(
   value: string,
   at: Interval,
   result: string | null = null,
-): Append {
+): AppendOperation {
   return { client, op: 'append', key, value, result, call: at[0], return: at[1] };
 }
 
-export function get(client: string, key: string, result: string | null, at: Interval): Get {
+export function get(
+  client: string,
+  key: string,
+  result: string | null,
+  at: Interval,
+): GetOperation {
   return { client, op: 'get', key, result, call: at[0], return: at[1] };
 }
 
@@ -45,25 +57,25 @@ export function cas(
   value: readonly [string | null, string],
   result: boolean,
   at: Interval,
-): CompareAndSwap {
+): CasOperation {
   return { client, op: 'cas', key, value, result, call: at[0], return: at[1] };
 }
 
-export interface Shape {
+export interface HistoryShape {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
   /** Percent of the calls whose answer is lost. */
   readonly pending: number;
-  /** Values to draw from; null: each its own. */
+  /** Values to draw from; null gives each operation a unique value. */
   readonly values: readonly string[] | null;
   /** To draw from; by default some of each. */
-  readonly kinds?: readonly Operation['op'][];
-  /** Percent of the appends whose answer tells the key's new text; none by default. */
+  readonly kinds?: readonly HistoryOperation['op'][];
+  /** Percent of appends that return the key's new value; none by default. */
   readonly told?: number;
 }
 
-const SOME_OF_EACH: readonly Operation['op'][] = [
+const SOME_OF_EACH: readonly HistoryOperation['op'][] = [
   'put',
   'put',
   'append',
@@ -74,10 +86,11 @@ const SOME_OF_EACH: readonly Operation['op'][] = [
 ];
 
 /**
- * A history that really happened: every client calls in turn, often in the moment of its last answer, each call takes effect at one moment within its interval
- * (or, when its answer is lost, perhaps at none), and is answered from what the register held then.
+ * Generates a linearizable history. Each client calls sequentially, often at the instant of its
+ * last reply. Each call takes effect at one instant within its interval (or possibly never, if its
+ * reply is lost) and returns what the register held then.
  */
-export function executed(dice: Dice, shape: Shape): Operation[] {
+export function generateHistory(dice: TestRandom, shape: HistoryShape): HistoryOperation[] {
   const asked = Array.from({ length: shape.operations }, (_, index) => ask(dice, shape, index));
   const free = new Map<string, number>();
   const effects = asked.map((operation, index) => {
@@ -88,11 +101,13 @@ export function executed(dice: Dice, shape: Shape): Operation[] {
     const lost = dice.happens(shape.pending);
     const happened = !lost || dice.happens(50);
     asked[index] = { ...operation, call, return: lost ? null : end };
-    return { index, effect, happened };
+    return { index, effect, describeIfMet: happened };
   });
   const registers = new Map<string, string | null>();
-  for (const { index } of effects.filter((it) => it.happened).sort((a, b) => a.effect - b.effect)) {
-    const answer = answered(asked[index] as Operation, registers);
+  for (const { index } of effects
+    .filter((it) => it.describeIfMet)
+    .sort((a, b) => a.effect - b.effect)) {
+    const answer = answered(asked[index] as HistoryOperation, registers);
     const isTold = answer.op !== 'append' || dice.happens(shape.told ?? 0);
     asked[index] = isTold ? answer : { ...answer, result: null };
   }
@@ -100,12 +115,12 @@ export function executed(dice: Dice, shape: Shape): Operation[] {
 }
 
 function ask(
-  dice: Dice,
-  { clients, keys, values, kinds = SOME_OF_EACH }: Shape,
+  dice: TestRandom,
+  { clients, keys, values, kinds = SOME_OF_EACH }: HistoryShape,
   index: number,
-): Operation {
+): HistoryOperation {
   const value = () => (values === null ? `${index}.` : dice.oneOf(values));
-  // Of distinct values one that was put before, perhaps on this key.
+  // With unique values, guess one that was put earlier, perhaps on this key.
   const guess = () => (values === null ? `${dice.between(0, index)}.` : dice.oneOf(values));
   const call = {
     client: `C${dice.between(1, clients)}`,
@@ -118,7 +133,10 @@ function ask(
   return op === 'get' ? { ...call, op } : { ...call, op, value: value() };
 }
 
-function answered(operation: Operation, registers: Map<string, string | null>): Operation {
+function answered(
+  operation: HistoryOperation,
+  registers: Map<string, string | null>,
+): HistoryOperation {
   const { key } = operation;
   const held = registers.get(key) ?? null;
   if (operation.op === 'get') return { ...operation, result: held };
@@ -134,14 +152,17 @@ function answered(operation: Operation, registers: Map<string, string | null>): 
 }
 
 /** The same history with one answer or one interval changed. */
-export function tampered(dice: Dice, history: readonly Operation[]): Operation[] {
+export function tamperWithHistory(
+  dice: TestRandom,
+  history: readonly HistoryOperation[],
+): HistoryOperation[] {
   const index = dice.between(0, history.length - 1);
   const changed = [...history];
-  changed[index] = tamper(dice, history[index] as Operation);
+  changed[index] = tamper(dice, history[index] as HistoryOperation);
   return changed;
 }
 
-function tamper(dice: Dice, operation: Operation): Operation {
+function tamper(dice: TestRandom, operation: HistoryOperation): HistoryOperation {
   const isTold = operation.op === 'append' && typeof operation.result === 'string';
   if (operation.op === 'get' || (isTold && dice.happens(50))) {
     return { ...operation, result: dice.oneOf([null, '', 'a', 'b', 'ab', 'ba', 'aa']) };

@@ -1,18 +1,32 @@
 import { describe, expect, test } from 'vitest';
-import { faultOfPart } from './bruteForce.testkit';
-import { checkHistory } from './check';
-import { append, cas, createDice, executed, get, put, type Shape } from './histories.testkit';
-import type { Operation } from './history';
+import { findPartialOrderError } from './bruteForce.testkit';
+import { checkLinearizability } from './check';
+import {
+  append,
+  cas,
+  createTestRandom,
+  generateHistory,
+  get,
+  type HistoryShape,
+  put,
+} from './histories.testkit';
+import type { HistoryOperation } from './history';
 
-/** The verdict of a search that tries few operations in vain; of one that needs more, it is unknown. */
-function soonJudged(history: readonly Operation[]) {
-  return checkHistory(history, { steps: 30 * history.length });
+/** Checks with a small step budget, so a search that backtracks much gives "unknown". */
+function soonJudged(history: readonly HistoryOperation[]) {
+  return checkLinearizability(history, { steps: 30 * history.length });
 }
 
-const THOUSAND: Shape = { operations: 1000, clients: 30, keys: 10, pending: 5, values: null };
+const THOUSAND: HistoryShape = {
+  operations: 1000,
+  clients: 30,
+  keys: 10,
+  pending: 5,
+  values: null,
+};
 
 describe('a thousand calls over ten keys', () => {
-  test.each<[name: string, shape: Shape]>([
+  test.each<[name: string, shape: HistoryShape]>([
     ['distinct values', THOUSAND],
     ['few values', { ...THOUSAND, values: ['a', 'b', 'c'] }],
     ['many lost answers', { ...THOUSAND, pending: 15 }],
@@ -21,19 +35,19 @@ describe('a thousand calls over ten keys', () => {
     ['appends that tell the new text', { ...THOUSAND, kinds: ['append'], told: 100 }],
   ])('that happened: %s', (_name, shape) => {
     for (let seed = 1; seed <= 5; seed++) {
-      const history = executed(createDice(seed), shape);
+      const history = generateHistory(createTestRandom(seed), shape);
       const answer = soonJudged(history);
       expect(answer.verdict).toBe('linearizable');
       if (answer.verdict !== 'linearizable') continue;
-      expect(faultOfPart(history, answer.order)).toBeNull();
+      expect(findPartialOrderError(history, answer.order)).toBeNull();
     }
   });
 
   test('one of whose answers is wrong', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const history = executed(createDice(seed), THOUSAND);
+      const history = generateHistory(createTestRandom(seed), THOUSAND);
       const at = history.findLastIndex((it) => it.op === 'get' && it.return !== null);
-      history[at] = { ...(history[at] as Operation & { op: 'get' }), result: 'never put' };
+      history[at] = { ...(history[at] as HistoryOperation & { op: 'get' }), result: 'never put' };
       const answer = soonJudged(history);
       expect(answer).toMatchObject({ verdict: 'not linearizable', stuck: at });
     }
@@ -46,7 +60,7 @@ describe('a long history', () => {
 
   test('of one key', () => {
     const shape = { ...THOUSAND, operations: LENGTH, clients: 8, keys: 1, pending: 0 };
-    const answer = soonJudged(executed(createDice(1), shape));
+    const answer = soonJudged(generateHistory(createTestRandom(1), shape));
     expect(answer.verdict).toBe('linearizable');
   });
 
@@ -57,7 +71,7 @@ describe('a long history', () => {
     expect(answer.verdict).toBe('linearizable');
   });
 
-  describe('of appends that tell the new text, by ten clients at once', () => {
+  describe('of appends that return the new value, by ten clients at once', () => {
     const appends = indices.slice(0, 2000).map((i) => {
       const told = indices.slice(0, (i ^ 3) + 1).map((k) => `${k ^ 3} `);
       return append(`C${i % 10}`, 'x', `${i} `, [i, i + 9], told.join(''));
@@ -69,7 +83,10 @@ describe('a long history', () => {
     });
 
     test('and one of them does not', () => {
-      const lie = { ...(appends[1990] as Operation & { op: 'append' }), result: '0 1 1990 ' };
+      const lie = {
+        ...(appends[1990] as HistoryOperation & { op: 'append' }),
+        result: '0 1 1990 ',
+      };
       const answer = soonJudged(appends.with(1990, lie));
       expect(answer).toMatchObject({ verdict: 'not linearizable', stuck: 1990 });
     });
@@ -84,16 +101,16 @@ describe('a long history', () => {
   test('of calls that all overlap', () => {
     const puts = indices.slice(0, 300).map((i) => put(`C${i}`, 'x', `${i}`, [0, 10]));
     const history = [...puts, get('C0', 'x', '7', [11, 12])];
-    const answer = checkHistory(history, { steps: puts.length ** 2 });
+    const answer = checkLinearizability(history, { steps: puts.length ** 2 });
     expect(answer.verdict).toBe('linearizable');
   });
 });
 
 /**
- * Swaps that all overlap, one for each edge of a graph: an order of them is a walk over every edge once. There is none,
- * because two edges more lead out of a than into it, but that shows in no edge alone.
+ * Overlapping swaps, one per edge of a graph, so that a valid order is an Euler path. None exists,
+ * because node a has two more outgoing than incoming edges, but no single edge shows that.
  */
-function hardHistory(): Operation[] {
+function hardHistory(): HistoryOperation[] {
   const nodes = [...'abcdefg'];
   const edges = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => [from, to]));
   const all = [...edges, ['a', 'b'], ['a', 'c']] as [string, string][];
@@ -103,26 +120,29 @@ function hardHistory(): Operation[] {
 
 describe('a hard history', () => {
   test('is unknown when its steps are used up', () => {
-    const answer = checkHistory(hardHistory(), { steps: 50_000 });
+    const answer = checkLinearizability(hardHistory(), { steps: 50_000 });
     expect(answer).toEqual({ verdict: 'unknown', key: 'x', ranOutOf: 'steps' });
   });
 
   test('is unknown when its memory is used up', () => {
-    const answer = checkHistory(hardHistory(), { bytes: 2_000_000 });
+    const answer = checkLinearizability(hardHistory(), { bytes: 2_000_000 });
     expect(answer).toEqual({ verdict: 'unknown', key: 'x', ranOutOf: 'memory' });
   });
 
   test('is unknown soon after its time is used up', () => {
     let looks = 0;
     const isOutOfTime = () => ++looks > 100;
-    const answer = checkHistory(hardHistory(), { steps: Number.POSITIVE_INFINITY, isOutOfTime });
+    const answer = checkLinearizability(hardHistory(), {
+      steps: Number.POSITIVE_INFINITY,
+      isOutOfTime,
+    });
     expect(answer).toEqual({ verdict: 'unknown', key: 'x', ranOutOf: 'time' });
     expect(looks).toBeLessThan(110);
   });
 
   test('does not hide the violation of another key', () => {
     const history = [...hardHistory(), get('C9', 'y', 'never put', [0, 1])];
-    expect(checkHistory(history, { steps: 50_000 })).toMatchObject({
+    expect(checkLinearizability(history, { steps: 50_000 })).toMatchObject({
       verdict: 'not linearizable',
       key: 'y',
     });

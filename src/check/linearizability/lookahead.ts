@@ -1,48 +1,58 @@
-import { ABSENT, neededBy, REFUSED, replacementBy, type State } from './model';
-import type { Problem } from './problem';
-import { createRing } from './ring';
-import { beginnings, createSupply, endings } from './supply';
+import { createLinkedRing } from './linkedRing';
+import {
+  getReplacementValue,
+  getRequiredState,
+  INVALID_STATE,
+  type RegisterState,
+  UNWRITTEN_STATE,
+} from './model';
+import type { SearchProblem } from './problem';
+import { createWriteSupply, PREFIX_PART, SUFFIX_PART } from './writeSupply';
 
 /**
- * Sees dead ends before they are reached. Of the operations that still have to find a particular text, take the first to
- * return: either the key's text now is a beginning of that one, and appends will do the rest, or some write that is still
- * to come puts a beginning of it there. So a final get settles the order of all the appends before it without a search.
+ * Prunes dead ends early. It takes the earliest-returning operation that still has to observe a
+ * specific value. Either the current value is a prefix of that value, so appends can supply the
+ * rest, or some remaining write must store a prefix of it. A final get thus fixes the order of all
+ * earlier appends without any search.
  */
 export interface Lookahead {
   place(operation: number): void;
-  takeBack(operation: number): void;
-  /** False only if nothing can be reached from here. */
-  allows(state: State): boolean;
+  undo(operation: number): void;
+  /** False only if this state is certainly a dead end. */
+  allows(state: RegisterState): boolean;
 }
 
-/** Writes examined before hope is granted. */
-const PATIENCE = 64;
+/** After scanning this many writes, assume that a suitable one exists. */
+const MAX_WRITES_SCANNED = 64;
 
-export function createLookahead(problem: Problem): Lookahead {
+export function createLookahead(problem: SearchProblem): Lookahead {
   const { moves, calls, returns, completed, texts } = problem;
-  const needs = moves.map(neededBy);
-  const replacements = moves.map(replacementBy);
-  /** Completed operations that need a state, by return. */
+  const needs = moves.map(getRequiredState);
+  const replacements = moves.map(getReplacementValue);
+  /** Completed operations that require a specific state, by return time. */
   const observers = indicesOf(needs)
     .filter((operation) => operation < completed)
     .sort(byNumber(returns));
   const ranks = new Map(observers.map((operation, rank) => [operation, rank]));
-  /** Writes of a whole text that are not placed, by call. */
-  const replacers = createRing(indicesOf(replacements).sort(byNumber(calls)), moves.length);
+  /** Unplaced writes that replace the whole value, by call time. */
+  const replacers = createLinkedRing(indicesOf(replacements).sort(byNumber(calls)), moves.length);
   const placed = new Uint8Array(moves.length);
-  /** An answer that no state explains. */
-  const isHopeless = observers.some((operation) => needs[operation] === REFUSED);
+  /** Some result cannot be explained by any state. */
+  const isUnsatisfiable = observers.some((operation) => needs[operation] === INVALID_STATE);
   /** All observers of lower rank are placed. */
   let rank = 0;
-  const supplies = [createSupply(problem, beginnings), createSupply(problem, endings)];
+  const supplies = [
+    createWriteSupply(problem, PREFIX_PART),
+    createWriteSupply(problem, SUFFIX_PART),
+  ];
 
-  function canBeReplaced(observer: number, need: State): boolean {
-    let patience = PATIENCE;
+  function canBeReplaced(observer: number, need: RegisterState): boolean {
+    let remaining = MAX_WRITES_SCANNED;
     let it = replacers.after(replacers.head);
     for (; it !== replacers.head; it = replacers.after(it)) {
       if ((calls[it] as number) > (returns[observer] as number)) return false;
-      if (it !== observer && texts.mayStandAt(0, replacements[it] as number, need)) return true;
-      if (--patience === 0) return true;
+      if (it !== observer && texts.mayOccurAt(0, replacements[it] as number, need)) return true;
+      if (--remaining === 0) return true;
     }
     return false;
   }
@@ -54,25 +64,25 @@ export function createLookahead(problem: Problem): Lookahead {
       if (replacements[operation] !== null) replacers.unlink(operation);
       while (rank < observers.length && placed[observers[rank] as number] === 1) rank++;
     },
-    takeBack(operation) {
+    undo(operation) {
       placed[operation] = 0;
-      for (const supply of supplies) supply.takeBack(operation);
+      for (const supply of supplies) supply.undo(operation);
       if (replacements[operation] !== null) replacers.relink(operation);
       rank = Math.min(rank, ranks.get(operation) ?? rank);
     },
     allows(state) {
-      if (isHopeless) return false;
+      if (isUnsatisfiable) return false;
       const observer = observers[rank];
-      if (observer === undefined || state === ABSENT) return true;
-      const need = needs[observer] as State;
-      if (need === ABSENT) return false;
-      if (!texts.mayStandAt(0, state, need) && !canBeReplaced(observer, need)) return false;
+      if (observer === undefined || state === UNWRITTEN_STATE) return true;
+      const need = needs[observer] as RegisterState;
+      if (need === UNWRITTEN_STATE) return false;
+      if (!texts.mayOccurAt(0, state, need) && !canBeReplaced(observer, need)) return false;
       return supplies.every((supply) => supply.allows(state));
     },
   };
 }
 
-/** The indices at which there is something. */
+/** The indices of non-null values. */
 function indicesOf(values: readonly (number | null)[]): number[] {
   return [...values.keys()].filter((index) => values[index] !== null);
 }

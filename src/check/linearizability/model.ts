@@ -1,65 +1,76 @@
-import { EMPTY, type Text, type Texts } from './texts';
+import { EMPTY_TEXT_ID, type TextId, type TextTable } from './textTable';
 
-/** What one key holds. */
-export type State = Text | typeof ABSENT;
+/** The value of one key. */
+export type RegisterState = TextId | typeof UNWRITTEN_STATE;
 
-/** A key that was never written. */
-export const ABSENT = -1;
+export const UNWRITTEN_STATE = -1;
 
-/** No state: the register cannot have given that result, whatever it held. */
-export const REFUSED = -2;
+/** The register cannot have produced that result. */
+export const INVALID_STATE = -2;
 
-/** An operation as the register sees it: what was asked and what was answered. */
-export type Move =
-  | { readonly op: 'get'; readonly saw: State }
-  | { readonly op: 'put'; readonly value: Text }
-  /** `saw`: what its answer tells of the state before it; null if nothing. */
-  | { readonly op: 'append'; readonly value: Text; readonly saw: State | null }
-  | { readonly op: 'cas'; readonly saw: State; readonly value: Text; readonly swapped: boolean };
+/** An operation's arguments and result, with values interned. */
+export type RegisterOperation =
+  | { readonly op: 'get'; readonly saw: RegisterState }
+  | { readonly op: 'put'; readonly value: TextId }
+  /** `saw`: the previous state implied by the result, or null if there is no result. */
+  | { readonly op: 'append'; readonly value: TextId; readonly saw: RegisterState | null }
+  | {
+      readonly op: 'cas';
+      readonly saw: RegisterState;
+      readonly value: TextId;
+      readonly swapped: boolean;
+    };
 
-/** The whole specification: a register's state after a move, or REFUSED if the move's answer contradicts its state. */
-export function step(texts: Texts, state: State, move: Move): State {
+/**
+ * The sequential specification. Returns the next state, or INVALID_STATE if the operation's result
+ * contradicts the state.
+ */
+export function stepRegister(
+  texts: TextTable,
+  state: RegisterState,
+  move: RegisterOperation,
+): RegisterState {
   switch (move.op) {
     case 'get':
-      return fits(state, move.saw) ? state : REFUSED;
+      return fits(state, move.saw) ? state : INVALID_STATE;
     case 'put':
       return move.value;
     case 'append':
-      if (move.saw !== null && !fits(state, move.saw)) return REFUSED;
-      return state === ABSENT ? move.value : texts.concat(state, move.value);
+      if (move.saw !== null && !fits(state, move.saw)) return INVALID_STATE;
+      return state === UNWRITTEN_STATE ? move.value : texts.concat(state, move.value);
     case 'cas':
-      if (move.swapped) return fits(state, move.saw) ? move.value : REFUSED;
-      // Whether a key never written equals null or '' is left open, so there a swap may fail on either.
-      return state !== ABSENT && state === move.saw ? REFUSED : state;
+      if (move.swapped) return fits(state, move.saw) ? move.value : INVALID_STATE;
+      // Whether an unwritten key equals null or '' is unspecified, so a swap on it may fail for
+      // either.
+      return state !== UNWRITTEN_STATE && state === move.saw ? INVALID_STATE : state;
   }
 }
 
-function fits(state: State, seen: State): boolean {
-  return state === seen || (state === ABSENT && seen === EMPTY);
+function fits(state: RegisterState, seen: RegisterState): boolean {
+  return state === seen || (state === UNWRITTEN_STATE && seen === EMPTY_TEXT_ID);
 }
 
-/** A move that never changes the state, whatever the state is. */
-export function isSilent(move: Move): boolean {
+export function isReadOnly(move: RegisterOperation): boolean {
   return move.op === 'get' || (move.op === 'cas' && !move.swapped);
 }
 
-/** A move whose answer tells something about the state. */
-export function looks(move: Move): boolean {
+/** Whether the operation's result reveals anything about the state. */
+export function observesState(move: RegisterOperation): boolean {
   return move.op === 'get' || move.op === 'cas' || (move.op === 'append' && move.saw !== null);
 }
 
-/** The state that a move needs to find, for those that need a particular one. */
-export function neededBy(move: Move): State | null {
+/** The exact state the operation requires, if any. */
+export function getRequiredState(move: RegisterOperation): RegisterState | null {
   if (move.op === 'put') return null;
   return move.op === 'cas' && !move.swapped ? null : move.saw;
 }
 
-/** The text that a move puts in place of all that was there, if it does. */
-export function replacementBy(move: Move): Text | null {
+/** The value that replaces the key's whole contents, if any. */
+export function getReplacementValue(move: RegisterOperation): TextId | null {
   return move.op === 'put' || (move.op === 'cas' && move.swapped) ? move.value : null;
 }
 
-/** The text that is the end of what the key holds after a move, if the move writes one. */
-export function endingBy(move: Move): Text | null {
-  return move.op === 'append' ? move.value : replacementBy(move);
+/** The text that the key's value ends with after this write; null if nothing is written. */
+export function getWrittenSuffix(move: RegisterOperation): TextId | null {
+  return move.op === 'append' ? move.value : getReplacementValue(move);
 }

@@ -1,9 +1,17 @@
-import type { Place } from './history';
-import { ABSENT, type Move, REFUSED, type State, step } from './model';
-import type { Problem } from './problem';
+import type { LinearizationPoint } from './history';
+import {
+  INVALID_STATE,
+  type RegisterOperation,
+  type RegisterState,
+  stepRegister,
+  UNWRITTEN_STATE,
+} from './model';
+import type { SearchProblem } from './problem';
 
-/** The same order without the pending operations that it can do without. */
-export function withoutIdle(problem: Problem, order: readonly number[]): readonly number[] {
+export function dropUnneededPending(
+  problem: SearchProblem,
+  order: readonly number[],
+): readonly number[] {
   const kept = [...order];
   const states = statesOf(problem, kept);
   for (let at = kept.length - 1; at >= 0; at--) {
@@ -17,44 +25,52 @@ export function withoutIdle(problem: Problem, order: readonly number[]): readonl
   return kept;
 }
 
-/** The state before each operation, and the one at the end. */
-function statesOf({ texts, moves }: Problem, order: readonly number[]): State[] {
-  const states: State[] = [ABSENT];
+/** The state before each operation, followed by the final state. */
+function statesOf({ texts, moves }: SearchProblem, order: readonly number[]): RegisterState[] {
+  const states: RegisterState[] = [UNWRITTEN_STATE];
   for (const operation of order) {
-    states.push(step(texts, states.at(-1) as State, moves[operation] as Move));
+    states.push(
+      stepRegister(texts, states.at(-1) as RegisterState, moves[operation] as RegisterOperation),
+    );
   }
   return states;
 }
 
 /**
- * The states that take the place of those from `at` on if that operation is left out, as far as they differ; null if
- * some result contradicts them.
+ * Replays the order without the operation at `at`, returning the new states until they rejoin the
+ * old ones. Returns null if a result contradicts them.
  */
 function replayWithout(
-  { texts, moves }: Problem,
+  { texts, moves }: SearchProblem,
   order: readonly number[],
-  states: readonly State[],
+  states: readonly RegisterState[],
   at: number,
-): State[] | null {
-  const replayed: State[] = [];
-  let state = states[at] as State;
+): RegisterState[] | null {
+  const replayed: RegisterState[] = [];
+  let state = states[at] as RegisterState;
   for (let i = at + 1; state !== states[i]; i++) {
     replayed.push(state);
     if (i === order.length) break;
-    state = step(texts, state, moves[order[i] as number] as Move);
-    if (state === REFUSED) return null;
+    state = stepRegister(texts, state, moves[order[i] as number] as RegisterOperation);
+    if (state === INVALID_STATE) return null;
   }
   return replayed;
 }
 
-/** The text that a key holds at the end of an order; null if it was never written. */
-export function textAfter(problem: Problem, order: readonly number[]): string | null {
-  const state = statesOf(problem, order).at(-1) as State;
-  return state === ABSENT ? null : problem.texts.read(state);
+/** Null if the key was never written. */
+export function getFinalValue(problem: SearchProblem, order: readonly number[]): string | null {
+  const state = statesOf(problem, order).at(-1) as RegisterState;
+  return state === UNWRITTEN_STATE ? null : problem.texts.read(state);
 }
 
-/** Each as early as the order allows: at its own call, or when the one before it took effect. */
-export function placesOf({ calls, indices }: Problem, order: readonly number[]): Place[] {
+/**
+ * Assigns each operation the earliest possible time: its call, or the previous operation's time if
+ * that is later.
+ */
+export function getLinearizationPoints(
+  { calls, indices }: SearchProblem,
+  order: readonly number[],
+): LinearizationPoint[] {
   let at = Number.NEGATIVE_INFINITY;
   return order.map((operation) => {
     at = Math.max(at, calls[operation] as number);

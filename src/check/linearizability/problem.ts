@@ -1,39 +1,54 @@
-import { type Append, type Operation, toldByAppend } from './history';
-import { ABSENT, type Move, REFUSED, type State } from './model';
-import { usefulPending } from './pending';
-import { createTexts, type Texts } from './texts';
-import { byCall } from './turns';
+import { compareByCall } from './clientOrder';
+import { type AppendOperation, getAppendResult, type HistoryOperation } from './history';
+import {
+  INVALID_STATE,
+  type RegisterOperation,
+  type RegisterState,
+  UNWRITTEN_STATE,
+} from './model';
+import { getObservablePending } from './pending';
+import { createTextTable, type TextTable } from './textTable';
 
-/** An operation, and its index in the history that is judged. */
-export interface Numbered {
-  readonly operation: Operation;
+/** An operation and its index in the history. */
+export interface IndexedOperation {
+  readonly operation: HistoryOperation;
   readonly index: number;
-  /** Indices of those that returned when this one was called, and must take effect before it all the same. */
+  /**
+   * Indices of operations that returned at the instant this one was called and must still precede
+   * it.
+   */
   readonly follows: readonly number[];
 }
 
-/** The history of one key, made ready for the search: completed operations first, then the pending ones that can matter. */
-export interface Problem {
-  readonly texts: Texts;
-  readonly moves: readonly Move[];
+/**
+ * One key's history, prepared for the search: completed operations first, then the pending ones
+ * that can matter.
+ */
+export interface SearchProblem {
+  readonly texts: TextTable;
+  readonly moves: readonly RegisterOperation[];
   readonly calls: readonly number[];
-  /** Infinity for a pending one. */
+  /** Infinity for pending operations. */
   readonly returns: readonly number[];
-  /** How many are completed; both parts are sorted by call. */
+  /** Number of completed operations. Both groups are sorted by call time. */
   readonly completed: number;
   /** Index in the history. */
   readonly indices: readonly number[];
-  /** The completed operations that must be placed before, though their intervals touch. */
+  /**
+   * For each operation, the completed ones that must precede it even though their intervals touch.
+   */
   readonly follows: readonly (readonly number[])[];
-  /** Those that must be placed before one that stands earlier in these lists. */
+  /** Operations that must precede one with a lower index in these arrays. */
   readonly awaitedBefore: ReadonlySet<number>;
 }
 
-export function problemOf(operations: readonly Numbered[]): Problem {
-  const completed = operations.filter(({ operation }) => operation.return !== null).sort(inTurn);
-  const pending = usefulPending(operations).sort(inTurn);
+export function createSearchProblem(operations: readonly IndexedOperation[]): SearchProblem {
+  const completed = operations
+    .filter(({ operation }) => operation.return !== null)
+    .sort(compareCallOrder);
+  const pending = getObservablePending(operations).sort(compareCallOrder);
   const all = [...completed, ...pending];
-  const texts = createTexts();
+  const texts = createTextTable();
   const follows = followsOf(all);
   return {
     texts,
@@ -47,28 +62,33 @@ export function problemOf(operations: readonly Numbered[]): Problem {
   };
 }
 
-/** By number in the problem. What is still open, or was left out, holds nobody up. */
-function followsOf(all: readonly Numbered[]): readonly (readonly number[])[] {
+/** Translates `follows` to problem indices. Pending and omitted operations constrain nothing. */
+function followsOf(all: readonly IndexedOperation[]): readonly (readonly number[])[] {
   if (all.every((it) => it.follows.length === 0)) return all.map((it) => it.follows);
   const over = all.filter(({ operation }) => operation.return !== null);
   const numbers = new Map(over.map(({ index }, number) => [index, number]));
   return all.map((it) => it.follows.flatMap((index) => numbers.get(index) ?? []));
 }
 
-/** As they were called. */
-export function inTurn(a: Numbered, b: Numbered): number {
-  return byCall(a.operation, b.operation) || a.index - b.index;
+export function compareCallOrder(a: IndexedOperation, b: IndexedOperation): number {
+  return compareByCall(a.operation, b.operation) || a.index - b.index;
 }
 
-/** A pending swap is one that succeeded: had it failed, it would have had no effect and may as well be left out. */
-function moveOf(operation: Operation, texts: Texts): Move {
+/**
+ * A pending swap is treated as successful, since a failed one has no effect and could be omitted.
+ */
+function moveOf(operation: HistoryOperation, texts: TextTable): RegisterOperation {
   switch (operation.op) {
     case 'get':
       return { op: 'get', saw: stateOf(operation.result ?? null, texts) };
     case 'put':
       return { op: 'put', value: texts.intern(operation.value) };
     case 'append':
-      return { op: 'append', value: texts.intern(operation.value), saw: seenBy(operation, texts) };
+      return {
+        op: 'append',
+        value: texts.intern(operation.value),
+        saw: getStateBeforeAppend(operation, texts),
+      };
     case 'cas': {
       const [expected, wanted] = operation.value;
       const swapped = operation.return === null || operation.result === true;
@@ -77,14 +97,16 @@ function moveOf(operation: Operation, texts: Texts): Move {
   }
 }
 
-/** An append that tells what the key held after it has told what it held before. */
-function seenBy(operation: Append, texts: Texts): State | null {
-  const told = toldByAppend(operation);
-  if (told === null) return null;
+/** An append's result implies the key's previous value. */
+function getStateBeforeAppend(operation: AppendOperation, texts: TextTable): RegisterState | null {
+  const result = getAppendResult(operation);
+  if (result === null) return null;
   const { value } = operation;
-  return told.endsWith(value) ? texts.intern(told.slice(0, told.length - value.length)) : REFUSED;
+  return result.endsWith(value)
+    ? texts.intern(result.slice(0, result.length - value.length))
+    : INVALID_STATE;
 }
 
-function stateOf(text: string | null, texts: Texts): State {
-  return text === null ? ABSENT : texts.intern(text);
+function stateOf(text: string | null, texts: TextTable): RegisterState {
+  return text === null ? UNWRITTEN_STATE : texts.intern(text);
 }

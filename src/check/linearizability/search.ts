@@ -1,167 +1,181 @@
+import { type CandidateList, createCandidateList } from './candidateList';
+import { NO_OPERATION } from './clientOrder';
+import { type ConfigurationCache, createConfigurationCache } from './configurationCache';
 import { createLookahead, type Lookahead } from './lookahead';
-import { createMemo, type Memo } from './memo';
-import { ABSENT, isSilent, looks, type Move, REFUSED, type State, step } from './model';
-import type { Problem } from './problem';
-import { createTimeline, type Timeline } from './timeline';
-import { NONE } from './turns';
+import {
+  INVALID_STATE,
+  isReadOnly,
+  observesState,
+  type RegisterOperation,
+  type RegisterState,
+  stepRegister,
+  UNWRITTEN_STATE,
+} from './model';
+import type { SearchProblem } from './problem';
 
-/** What a search may use up. */
-export interface Limits {
-  /** Operations tried. */
+export interface LinearizationLimits {
+  /** Maximum operations tried. */
   readonly steps: number;
   readonly bytes: number;
   isOutOfTime(): boolean;
 }
 
-export type Resource = 'steps' | 'memory' | 'time';
+export type ExhaustedResource = 'steps' | 'memory' | 'time';
 
-export type Outcome =
+export type LinearizationOutcome =
   /** Operations of the problem in an order that explains every result. */
   | { readonly kind: 'placed'; readonly order: readonly number[] }
   | { readonly kind: 'impossible' }
-  | { readonly kind: 'ran out'; readonly of: Resource };
+  | { readonly kind: 'ran out'; readonly of: ExhaustedResource };
 
-/** Asking the time costs more than a step. */
-const STEPS_BETWEEN_LOOKS = 256;
+/** Reading the clock costs more than a step. */
+const CLOCK_CHECK_INTERVAL = 256;
 
-export function search(problem: Problem, limits: Limits): Outcome {
+export function findLinearization(
+  problem: SearchProblem,
+  limits: LinearizationLimits,
+): LinearizationOutcome {
   return new Search(problem, limits).run();
 }
 
 /**
- * Wing and Gong's search for a legal order: place an operation that may come next, go on from there, and take it back
- * when nothing can follow. Never recursive. Three things keep it short: the memo of configurations, the lookahead, and
- * that an operation without effect is placed as soon as the state fits. The last loses nothing: in an order in which it
- * comes later it can be moved up to here, since all that had to precede it is placed and the state does not notice.
+ * Wing and Gong's backtracking search, written iteratively: place an operation that may come next,
+ * continue, and undo it at a dead end. Three things prune it: the configuration cache, the
+ * lookahead, and placing read-only operations as soon as the state fits. The last is safe because
+ * such an operation can always be moved up to this point: its predecessors are placed and it leaves
+ * the state unchanged.
  */
 class Search {
-  private readonly problem: Problem;
-  private readonly limits: Limits;
-  private readonly timeline: Timeline;
-  private readonly memo: Memo;
+  private readonly problem: SearchProblem;
+  private readonly limits: LinearizationLimits;
+  private readonly timeline: CandidateList;
+  private readonly memo: ConfigurationCache;
   private readonly lookahead: Lookahead;
   private readonly order: number[] = [];
   /** The state before each operation of the order. */
-  private readonly states: State[] = [];
-  private state: State = ABSENT;
-  /** Whether nothing has looked at the key since a pending operation changed it. */
+  private readonly states: RegisterState[] = [];
+  private state: RegisterState = UNWRITTEN_STATE;
+  /** True if nothing has observed the key since a pending operation changed it. */
   private unseen = false;
   private readonly unseens: boolean[] = [];
-  /** The operation taken back last; the search goes on with the candidate after it. */
-  private tried = NONE;
+  /** The operation undone last; the search resumes with the next candidate. */
+  private tried = NO_OPERATION;
   private steps = 0;
-  private ranOutOf: Resource | null = null;
+  private ranOutOf: ExhaustedResource | null = null;
 
-  constructor(problem: Problem, limits: Limits) {
+  constructor(problem: SearchProblem, limits: LinearizationLimits) {
     this.problem = problem;
     this.limits = limits;
-    this.timeline = createTimeline(problem);
-    this.memo = createMemo(problem);
+    this.timeline = createCandidateList(problem);
+    this.memo = createConfigurationCache(problem);
     this.lookahead = createLookahead(problem);
   }
 
-  run(): Outcome {
+  run(): LinearizationOutcome {
     for (;;) {
-      this.placeSilent();
-      if (this.timeline.isDone()) return { kind: 'placed', order: this.order };
+      this.placeReadOnly();
+      if (this.timeline.isComplete()) return { kind: 'placed', order: this.order };
       while (!this.placeWriter()) {
         if (this.ranOutOf !== null) return { kind: 'ran out', of: this.ranOutOf };
-        if (!this.retreat()) return { kind: 'impossible' };
+        if (!this.backtrack()) return { kind: 'impossible' };
       }
     }
   }
 
-  /** Places whatever fits the state and does not change it. */
-  private placeSilent(): void {
+  /** Places all read-only operations that fit the current state. */
+  private placeReadOnly(): void {
     const { completed } = this.problem;
     let operation = this.timeline.first();
-    while (operation !== NONE && operation < completed) {
-      const fits = this.isSilent(operation) && this.after(operation) !== REFUSED;
+    while (operation !== NO_OPERATION && operation < completed) {
+      const fits = this.isReadOnly(operation) && this.after(operation) !== INVALID_STATE;
       if (fits) this.place(operation, this.state);
-      // One that stands before it may have waited for it.
+      // An earlier candidate may have been waiting for this one.
       const isAwaited = fits && this.problem.awaitedBefore.has(operation);
       operation = isAwaited ? this.timeline.first() : this.timeline.after(operation);
     }
   }
 
-  /** Places the next candidate that changes the state and leads somewhere new; false if there is none. */
+  /** Places the next write that leads to a new configuration. Returns false if there is none. */
   private placeWriter(): boolean {
     const { timeline, tried } = this;
-    let operation = tried === NONE ? timeline.first() : timeline.after(tried);
-    for (; operation !== NONE; operation = timeline.after(operation)) {
-      if (this.isOver()) return false;
-      if (!this.isSilent(operation) && this.tryWriter(operation)) return true;
+    let operation = tried === NO_OPERATION ? timeline.first() : timeline.after(tried);
+    for (; operation !== NO_OPERATION; operation = timeline.after(operation)) {
+      if (this.isOverLimit()) return false;
+      if (!this.isReadOnly(operation) && this.tryWriter(operation)) return true;
     }
     return false;
   }
 
   private tryWriter(operation: number): boolean {
     const state = this.after(operation);
-    if (state === REFUSED || this.wipesUnseen(operation)) return false;
+    if (state === INVALID_STATE || this.wipesUnseen(operation)) return false;
     this.place(operation, state);
     if (this.lookahead.allows(state) && this.memo.isNew(state, this.unseen)) {
-      this.tried = NONE;
+      this.tried = NO_OPERATION;
       return true;
     }
-    this.takeBack();
+    this.undo();
     return false;
   }
 
-  /** A pending operation that nobody sees before all is replaced can as well be left out: one such order is enough. */
+  /**
+   * Overwriting an unobserved pending operation is equivalent to omitting it, so that order need
+   * not be tried.
+   */
   private wipesUnseen(operation: number): boolean {
     return this.unseen && this.moveOf(operation).op === 'put';
   }
 
-  /** Back to before the latest choice; false if there was none. */
-  private retreat(): boolean {
+  /** Undoes operations through the latest write. Returns false if there is none. */
+  private backtrack(): boolean {
     while (this.order.length > 0) {
-      const operation = this.takeBack();
-      if (this.isSilent(operation)) continue;
+      const operation = this.undo();
+      if (this.isReadOnly(operation)) continue;
       this.tried = operation;
       return true;
     }
     return false;
   }
 
-  private place(operation: number, state: State): void {
+  private place(operation: number, state: RegisterState): void {
     this.order.push(operation);
     this.states.push(this.state);
     this.unseens.push(this.unseen);
     this.state = state;
     if (operation >= this.problem.completed) this.unseen = true;
-    else if (looks(this.moveOf(operation))) this.unseen = false;
+    else if (observesState(this.moveOf(operation))) this.unseen = false;
     this.timeline.place(operation);
     this.memo.place(operation);
     this.lookahead.place(operation);
   }
 
-  private takeBack(): number {
+  private undo(): number {
     const operation = this.order.pop() as number;
-    this.state = this.states.pop() as State;
+    this.state = this.states.pop() as RegisterState;
     this.unseen = this.unseens.pop() as boolean;
-    this.timeline.takeBack(operation);
-    this.memo.takeBack(operation);
-    this.lookahead.takeBack(operation);
+    this.timeline.undo(operation);
+    this.memo.undo(operation);
+    this.lookahead.undo(operation);
     return operation;
   }
 
-  private isSilent(operation: number): boolean {
-    return isSilent(this.moveOf(operation));
+  private isReadOnly(operation: number): boolean {
+    return isReadOnly(this.moveOf(operation));
   }
 
-  private after(operation: number): State {
-    return step(this.problem.texts, this.state, this.moveOf(operation));
+  private after(operation: number): RegisterState {
+    return stepRegister(this.problem.texts, this.state, this.moveOf(operation));
   }
 
-  private moveOf(operation: number): Move {
-    return this.problem.moves[operation] as Move;
+  private moveOf(operation: number): RegisterOperation {
+    return this.problem.moves[operation] as RegisterOperation;
   }
 
-  private isOver(): boolean {
+  private isOverLimit(): boolean {
     this.steps++;
     if (this.steps > this.limits.steps) this.ranOutOf = 'steps';
     else if (this.memo.bytes > this.limits.bytes) this.ranOutOf = 'memory';
-    else if (this.steps % STEPS_BETWEEN_LOOKS === 0 && this.limits.isOutOfTime()) {
+    else if (this.steps % CLOCK_CHECK_INTERVAL === 0 && this.limits.isOutOfTime()) {
       this.ranOutOf = 'time';
     }
     return this.ranOutOf !== null;

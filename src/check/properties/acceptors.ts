@@ -1,20 +1,20 @@
-import type { Because } from '../../base/actor';
-import type { Address } from '../../base/address';
-import { forEachAt } from '../../base/intMap';
-import type { Position } from '../../cluster/protocol';
-import { PROTOCOL_NAMES, protocolOf } from '../../cluster/protocols';
-import { firstVoteKept, positionIn } from '../../cluster/reading';
-import { type ClusterMessage, type Observed, stateIn } from '../../cluster/world';
-import { type Ballot, compareBallots, higherBallot, sameBallot } from '../../protocol/ballot';
-import type { Message } from '../../protocol/basic';
-import type { Vote } from '../../protocol/vote';
-import { serverAt } from '../../sim/world';
-import { type Facts, factsOf, type InstanceFacts } from '../facts';
-import { type Deed, promisersOf, votersOf } from './proof';
-import type { Property } from './property';
-import { perInstance, type Scene, sameVote } from './scenes';
+import type { SlotState } from '../../cluster/protocol';
+import { getFirstRetainedVote, getSlotState } from '../../cluster/serverQueries';
+import { type ClusterMessage, getServerState, type ObservedStep } from '../../cluster/world';
+import { forEachEntry } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../paxos/ballot';
+import type { Vote } from '../../paxos/vote';
+import type { BasicMessage } from '../../protocols/basic';
+import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
+import type { RuleFacts } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { findServer } from '../../sim/world';
+import { type GhostFacts, getSlotFacts, type SlotFacts } from '../recordFacts';
+import { getPromiseQuorum, getVoteQuorum, type ServerEvidence } from './proof';
+import type { SafetyProperty } from './property';
+import { isSameVote, type SlotStep, slotProperty } from './slotStep';
 
-const kept = perInstance(
+const promiseMonotonePerSlot = slotProperty(
   {
     id: 'SD-promise-monotone',
     alsoKnownAs: ['A3'],
@@ -23,49 +23,55 @@ const kept = perInstance(
   },
   {
     concerns: (scene) =>
-      scene.is !== undefined && (acts(scene) || (scene.was?.vote ?? null) !== scene.is.vote),
-    judge(scene) {
-      const { was, is, seq, server, step } = scene;
-      const state = stateIn(step.after, server);
-      if (!is || !state || seq < firstVoteKept(state)) return null;
-      const lowered = compareBallots(is.promised, was?.promised ?? null) < 0;
-      const overwritten = compareBallots(is.vote?.ballot ?? null, was?.vote?.ballot ?? null) < 0;
+      scene.is !== undefined &&
+      (votesOrPromises(scene) || (scene.previous?.vote ?? null) !== scene.is.vote),
+    check(scene) {
+      const { previous, is, seq, server, step } = scene;
+      const state = getServerState(step.after, server);
+      if (!is || !state || seq < getFirstRetainedVote(state)) return null;
+      const lowered = compareBallots(is.promised, previous?.promised ?? null) < 0;
+      const overwritten =
+        compareBallots(is.vote?.ballot ?? null, previous?.vote?.ballot ?? null) < 0;
       const ahead = compareBallots(is.vote?.ballot ?? null, is.promised) > 0;
       if (lowered || overwritten || ahead)
-        return { promised: is.promised, before: was?.promised ?? null };
-      return acts(scene) ? forgotten(scene.known, server, is, scene.roles !== undefined) : null;
+        return { promised: is.promised, before: previous?.promised ?? null };
+      return votesOrPromises(scene)
+        ? checkAgainstHistory(scene.known, server, is, scene.roles !== undefined)
+        : null;
     },
     prove: (step, facts, { seq, server, before }) => {
-      const [position, node] = [seq as number, server as Address];
-      const known = factsOf(facts, position);
-      const is = positionIn(stateIn(step.after, node), position) ?? NOTHING_HELD;
+      const [slot, node] = [seq as number, server as Address];
+      const known = getSlotFacts(facts, slot);
+      const is = getSlotState(getServerState(step.after, node), slot) ?? EMPTY_SLOT;
       const promised = highestPromise(known, node) ?? (before as Ballot | null);
       const vote = highestVote(known, node);
-      const deeds: Deed[] = [{ node, did: 'promised', ballot: promised, value: null }];
-      if (!sameBallot(promised, is.promised))
+      const deeds: ServerEvidence[] = [{ node, did: 'promised', ballot: promised, value: null }];
+      if (!isSameBallot(promised, is.promised))
         deeds.push({ node, did: 'promised', ballot: is.promised, value: null });
       if (vote) deeds.push({ node, did: 'voted', ...vote });
       const held = is.vote ?? { ballot: null, value: null };
-      if (!sameVote(vote, is.vote)) deeds.push({ node, did: 'voted', ...held });
-      const quorum = promised && promisersOf(facts, position, promised);
+      if (!isSameVote(vote, is.vote)) deeds.push({ node, did: 'voted', ...held });
+      const quorum = promised && getPromiseQuorum(facts, slot, promised);
       return { deeds, quorums: quorum && quorum.acceptors.length > 0 ? [quorum] : [] };
     },
   },
 );
 
-/**
- * It votes, or promises. The ballot that a server of Multi-Paxos follows is one for all slots, and MP-ballots-rise
- * speaks of it.
- */
-function acts({ voted, was, is, roles }: Scene): boolean {
-  return voted || (roles !== undefined && (is?.promised ?? null) !== (was?.promised ?? null));
+/** A Multi-Paxos promise covers all slots and is checked by MP-ballots-rise instead. */
+function votesOrPromises({ voted, previous, is, roles }: SlotStep): boolean {
+  return voted || (roles !== undefined && (is?.promised ?? null) !== (previous?.promised ?? null));
 }
 
 /**
- * A server that came back with nothing does not know what it promised, and goes back on it when it next promises or
- * votes: by the history of what it said, which a lost disk does not take away.
+ * Compares an acceptor with its recorded history. A server that lost its disk violates this when it
+ * next promises or votes below what it did before.
  */
-function forgotten(known: InstanceFacts, server: Address, is: Position, ofOneInstance: boolean) {
+function checkAgainstHistory(
+  known: SlotFacts,
+  server: Address,
+  is: SlotState,
+  ofOneInstance: boolean,
+) {
   const [promised, vote] = [highestPromise(known, server), highestVote(known, server)];
   const low = ofOneInstance && compareBallots(is.promised, promised) < 0;
   const lost = compareBallots(is.vote?.ballot ?? null, vote?.ballot ?? null) < 0;
@@ -74,15 +80,15 @@ function forgotten(known: InstanceFacts, server: Address, is: Position, ofOneIns
     : null;
 }
 
-/** The highest ballot that an acceptor ever promised, by a vote too. */
-function highestPromise(known: InstanceFacts, acceptor: Address): Ballot | null {
+/** The highest ballot an acceptor ever promised, counting votes as promises. */
+function highestPromise(known: SlotFacts, acceptor: Address): Ballot | null {
   let highest = highestVote(known, acceptor)?.ballot ?? null;
   for (const given of known.promises)
-    if (given.acceptor === acceptor) highest = higherBallot<Ballot | null>(highest, given.ballot);
+    if (given.acceptor === acceptor) highest = maxBallot<Ballot | null>(highest, given.ballot);
   return highest;
 }
 
-function highestVote(known: InstanceFacts, acceptor: Address): Vote | null {
+function highestVote(known: SlotFacts, acceptor: Address): Vote | null {
   let highest: Vote | null = null;
   for (const { ballot, value, acceptors } of known.ballots)
     if (acceptors.includes(acceptor) && compareBallots(ballot, highest?.ballot ?? null) > 0)
@@ -90,38 +96,48 @@ function highestVote(known: InstanceFacts, acceptor: Address): Vote | null {
   return highest;
 }
 
-/** When a server comes back, what its disk kept is held against the history, position by position. */
-export const promisesKept: Property = {
-  ...kept,
-  concerns: (step, facts) => cameBackWith(step) !== null || kept.concerns(step, facts),
-  judge(step, facts) {
-    const back = cameBackWith(step);
-    return back === null ? kept.judge(step, facts) : brokenByRestart(step, facts, back);
+/** On a restart, also compares every recovered slot with the history. */
+export const promiseMonotoneProperty: SafetyProperty = {
+  ...promiseMonotonePerSlot,
+  concerns: (step, facts) =>
+    getRestartedServer(step) !== null || promiseMonotonePerSlot.concerns(step, facts),
+  check(step, facts) {
+    const back = getRestartedServer(step);
+    return back === null
+      ? promiseMonotonePerSlot.check(step, facts)
+      : checkRestart(step, facts, back);
   },
 };
 
-/** The server that comes back in this step, if its disk is not lost; for then nobody expects it to know anything. */
-function cameBackWith({ before, event }: Observed): Address | null {
+/**
+ * The server that restarts in this step. Null if it lost its disk, since it is then not expected to
+ * remember anything.
+ */
+function getRestartedServer({ before, event }: ObservedStep): Address | null {
   if (event.type !== 'restart' || event.storage === 'lost') return null;
-  return serverAt(before, event.node)?.disk ? event.node : null;
+  return findServer(before, event.node)?.disk ? event.node : null;
 }
 
-function brokenByRestart({ after }: Observed, facts: Facts, server: Address): Because | null {
-  const state = stateIn(after, server);
+function checkRestart(
+  { after }: ObservedStep,
+  facts: GhostFacts,
+  server: Address,
+): RuleFacts | null {
+  const state = getServerState(after, server);
   if (!state) return null;
-  const broken: Because[] = [];
-  forEachAt(facts.instances, (known, seq) => {
-    if (broken.length > 0 || seq < firstVoteKept(state)) return;
-    const is = positionIn(state, seq) ?? NOTHING_HELD;
-    const because = forgotten(known, server, is, protocolOf(state).isPerInstance);
+  const broken: RuleFacts[] = [];
+  forEachEntry(facts.instances, (known, seq) => {
+    if (broken.length > 0 || seq < getFirstRetainedVote(state)) return;
+    const is = getSlotState(state, seq) ?? EMPTY_SLOT;
+    const because = checkAgainstHistory(known, server, is, getProtocolOf(state).isPerInstance);
     if (because) broken.push({ seq, server, ...because });
   });
   return broken[0] ?? null;
 }
 
-const NOTHING_HELD: Position = { promised: null, vote: null, decided: null };
+const EMPTY_SLOT: SlotState = { promised: null, vote: null, decided: null };
 
-export const acceptGuard = perInstance(
+export const acceptGuardProperty = slotProperty(
   {
     id: 'SD-accept-guard',
     says: 'A vote is only given at or above what was promised just before.',
@@ -129,18 +145,19 @@ export const acceptGuard = perInstance(
   },
   {
     concerns: ({ voted }) => voted,
-    judge({ was, is }) {
+    check({ previous, is }) {
       const vote = is?.vote ?? null;
-      if (!vote || vote === was?.vote) return null;
-      // A server may promise and vote within one step (its own proposal); its promise is then this very ballot.
-      const promised = was?.promised ?? null;
+      if (!vote || vote === previous?.vote) return null;
+      // A server may promise and vote for its own proposal in one step; its promise is then this
+      // same ballot.
+      const promised = previous?.promised ?? null;
       return compareBallots(vote.ballot, promised) < 0 ? { ballot: vote.ballot, promised } : null;
     },
     prove: (step, facts, { seq, server, ballot, promised }) => {
-      const [position, node] = [seq as number, server as number];
-      const vote = positionIn(stateIn(step.after, node), position)?.vote ?? null;
-      const quorums = vote ? [votersOf(facts, position, vote)] : [];
-      const deeds: Deed[] = [
+      const [slot, node] = [seq as number, server as number];
+      const vote = getSlotState(getServerState(step.after, node), slot)?.vote ?? null;
+      const quorums = vote ? [getVoteQuorum(facts, slot, vote)] : [];
+      const deeds: ServerEvidence[] = [
         { node, did: 'promised', ballot: promised as Ballot, value: null },
         { node, did: 'voted', ballot: ballot as Ballot, value: vote?.value ?? null },
       ];
@@ -149,22 +166,22 @@ export const acceptGuard = perInstance(
   },
 );
 
-export const nothingInvented = perInstance(
+export const noInventionProperty = slotProperty(
   {
     id: 'SD-no-invention',
     says: 'An acceptor votes only for what a proposer asked for, and says only what it did: with a promise the vote that it holds.',
     protocols: ['basic'],
   },
   {
-    concerns: (scene) => scene.voted || says(scene),
-    judge(scene) {
+    concerns: (scene) => scene.voted || sendsReply(scene),
+    check(scene) {
       const { is, voted, known } = scene;
       const vote = is?.vote ?? null;
-      if (voted && vote && !known.asked.some((asked) => sameVote(asked, vote))) return { vote };
-      for (const message of saysWhatItDid(scene)) {
+      if (voted && vote && !known.asked.some((asked) => isSameVote(asked, vote))) return { vote };
+      for (const message of getSentReplies(scene)) {
         const { kind, ballot } = message;
         if (message.kind === 'promise') {
-          if (!sameVote(message.vote, vote)) return { kind, ballot, said: message.vote, vote };
+          if (!isSameVote(message.vote, vote)) return { kind, ballot, said: message.vote, vote };
         } else if (compareBallots(vote?.ballot ?? null, ballot) < 0) return { kind, ballot, vote };
       }
       return null;
@@ -172,7 +189,7 @@ export const nothingInvented = perInstance(
     prove: (_step, _facts, { server, vote, ballot, said }) => {
       const node = server as number;
       const held = (vote ?? null) as Vote | null;
-      const deeds: Deed[] = [
+      const deeds: ServerEvidence[] = [
         { node, did: 'voted', ballot: held?.ballot ?? null, value: held?.value ?? null },
       ];
       if (ballot !== undefined)
@@ -184,23 +201,28 @@ export const nothingInvented = perInstance(
   },
 );
 
-/** What the acceptor tells others of its promises and votes there. */
-function saysWhatItDid({ step, seq }: Scene): readonly Answer[] {
-  const said: Answer[] = [];
-  for (const { wire } of step.outcome.posted)
-    if (isAnswer(wire.message, seq)) said.push(wire.message);
+/** The promise and accepted messages sent for this slot. */
+function getSentReplies({ step, seq }: SlotStep): readonly AcceptorReply[] {
+  const said: AcceptorReply[] = [];
+  for (const { wire: envelope } of step.outcome.posted)
+    if (isAcceptorReply(envelope.message, seq)) said.push(envelope.message);
   return said;
 }
 
-function says({ step, seq }: Scene): boolean {
-  for (const { wire } of step.outcome.posted) if (isAnswer(wire.message, seq)) return true;
+function sendsReply({ step, seq }: SlotStep): boolean {
+  for (const { wire: envelope } of step.outcome.posted)
+    if (isAcceptorReply(envelope.message, seq)) return true;
   return false;
 }
 
-type Answer = Extract<Message, { kind: 'promise' | 'accepted' }>;
+type AcceptorReply = Extract<BasicMessage, { kind: 'promise' | 'accepted' }>;
 
-function isAnswer(message: ClusterMessage, seq: number): message is Answer {
+function isAcceptorReply(message: ClusterMessage, seq: number): message is AcceptorReply {
   return (message.kind === 'promise' || message.kind === 'accepted') && message.seq === seq;
 }
 
-export const ACCEPTORS: readonly Property[] = [promisesKept, acceptGuard, nothingInvented];
+export const ACCEPTOR_PROPERTIES: readonly SafetyProperty[] = [
+  promiseMonotoneProperty,
+  acceptGuardProperty,
+  noInventionProperty,
+];

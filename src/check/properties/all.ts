@@ -1,21 +1,21 @@
-import { CLEARING } from './clearing';
-import { KEY_VALUE } from './keyValue';
-import { LIBRARY } from './library';
-import { LOGS } from './logs';
-import { MULTI } from './multi';
-import type { Property } from './property';
-import { ROLES } from './roles';
-import { SINGLE_DECREE } from './singleDecree';
+import { PEER_PROPERTIES } from '../../protocols/basic/invariants/peer';
+import { LOG_PROPERTIES } from '../../protocols/multi/invariants/logs';
+import { PMMC_PROPERTIES } from '../../protocols/pmmc/invariants/properties';
+import { GC_PROPERTIES } from './garbageCollection';
+import { KEY_VALUE_PROPERTIES } from './keyValue';
+import { LEADER_BASED_PROPERTIES } from './leaderBased';
+import type { SafetyProperty } from './property';
+import { SINGLE_DECREE_PROPERTIES } from './singleDecree';
 
-export { checkHistory } from '../linearizability/check';
+export { checkLinearizability } from '../linearizability/check';
 
-/** Every safety property, judged after every event; `docs/rules.md` lists them with their sources. */
-export const PROPERTIES: readonly Property[] = [
-  ...SINGLE_DECREE,
-  ...LIBRARY,
-  ...MULTI,
-  ...LOGS,
-  ...CLEARING,
-  ...ROLES,
-  ...KEY_VALUE,
+/** `docs/rules.md` lists these with their sources. */
+export const SAFETY_PROPERTIES: readonly SafetyProperty[] = [
+  ...SINGLE_DECREE_PROPERTIES,
+  ...PEER_PROPERTIES,
+  ...LEADER_BASED_PROPERTIES,
+  ...LOG_PROPERTIES,
+  ...GC_PROPERTIES,
+  ...PMMC_PROPERTIES,
+  ...KEY_VALUE_PROPERTIES,
 ];

@@ -1,33 +1,33 @@
-import type { Because } from '../../base/actor';
-import type { Address } from '../../base/address';
-import { changedKeys, getAt, lastKey } from '../../base/intMap';
-import { positionIn } from '../../cluster/reading';
-import { type LeaderServer, type Observed, stateIn } from '../../cluster/world';
-import { type Ballot, compareBallots, sameBallot } from '../../protocol/ballot';
-import type { LeaderContext } from '../../protocol/multi';
-import { majorityOf } from '../../protocol/quorum';
-import { NO_OP, type Value } from '../../protocol/value';
-import type { Vote } from '../../protocol/vote';
-import { type BallotVotes, type Facts, factsOf } from '../facts';
-import { inForms } from './forms';
-import { type LeaderScene, perLeaderServer, posts } from './leaderServer';
-import { type Deed, type ProofPart, votesFor } from './proof';
-import type { Property } from './property';
-import { majorityAdopted } from './roles';
+import { getSlotState } from '../../cluster/serverQueries';
+import { getServerState, type MultiServerState, type ObservedStep } from '../../cluster/world';
+import { changedKeys, getAt, lastKey } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { majoritySize } from '../../paxos/quorum';
+import { NO_OP, type Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import type { LeaderContext } from '../../protocols/multi';
+import { pmmcLeaderQuorumProperty } from '../../protocols/pmmc/invariants/properties';
+import type { RuleFacts } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { type BallotVotes, type GhostFacts, getSlotFacts } from '../recordFacts';
+import { combineByProtocol } from './combineProperties';
+import { type LeaderStep, leaderServerProperty, sendsMessageOfKind } from './leaderStep';
+import { type PartialProof, type ServerEvidence, toVoteQuorum } from './proof';
+import type { SafetyProperty } from './property';
 
-export const ballotsAreOwn = perLeaderServer(
+export const ownBallotProperty = leaderServerProperty(
   {
     id: 'MP-ballot-own',
     alsoKnownAs: ['SD-number-unique'],
     says: 'A server leads, or tries to, only with ballots of its own, each above all it used before, over restarts too.',
   },
   {
-    concerns: ({ was, is }) =>
+    concerns: ({ previous, is }) =>
       is.leader.context.ballot !== null &&
-      !sameBallot(is.leader.context.ballot, was?.leader.context.ballot ?? null),
-    judge({ was, is, server, facts }) {
+      !isSameBallot(is.leader.context.ballot, previous?.leader.context.ballot ?? null),
+    check({ previous, is, server, facts }) {
       const { ballot } = is.leader.context;
-      if (!ballot || sameBallot(ballot, was?.leader.context.ballot ?? null)) return null;
+      if (!ballot || isSameBallot(ballot, previous?.leader.context.ballot ?? null)) return null;
       const before = facts.campaigns[server - 1]?.before ?? null;
       const stale = ballot.server !== server || compareBallots(ballot, before) <= 0;
       return stale ? { ballot, before } : null;
@@ -35,28 +35,33 @@ export const ballotsAreOwn = perLeaderServer(
     prove: (_step, _facts, { server, ballot, before }) => {
       const node = server as Address;
       const all = [before, ballot] as (Ballot | null)[];
-      const began = (number: Ballot): Deed => ({ node, did: 'began', ballot: number, value: null });
+      const began = (number: Ballot): ServerEvidence => ({
+        node,
+        did: 'began',
+        ballot: number,
+        value: null,
+      });
       return { deeds: all.flatMap((number) => (number ? [began(number)] : [])) };
     },
   },
 );
 
-export const promisesReport = perLeaderServer(
+export const promiseReportProperty = leaderServerProperty(
   {
     id: 'MP-report',
     alsoKnownAs: ['SD-no-invention'],
     says: 'With its promise a server reports every vote it holds, every decision it knows, and how far it has cleared.',
   },
   {
-    concerns: (scene) => posts(scene, ['p1b']),
-    judge: ({ is, step }) => {
+    concerns: (scene) => sendsMessageOfKind(scene, ['p1b']),
+    check: ({ is, step }) => {
       const { acceptor, learner } = is;
-      for (const { wire } of step.outcome.posted) {
-        const { message } = wire;
+      for (const { wire: envelope } of step.outcome.posted) {
+        const { message } = envelope;
         if (
           message.kind !== 'p1b' ||
           'protocol' in message ||
-          !sameBallot(message.ballot, message.promised)
+          !isSameBallot(message.ballot, message.promised)
         )
           continue;
         const slots = [
@@ -65,7 +70,7 @@ export const promisesReport = perLeaderServer(
         ];
         const { ballot, cleared } = message;
         const untrue = slots.length > 0 || cleared !== learner.context.cleared;
-        if (untrue || !sameBallot(ballot, acceptor.context.ballot))
+        if (untrue || !isSameBallot(ballot, acceptor.context.ballot))
           return { ballot, follows: acceptor.context.ballot, slots, cleared };
       }
       return null;
@@ -73,52 +78,61 @@ export const promisesReport = perLeaderServer(
     prove: (step, _facts, { server, ballot, follows, slots }) => {
       const node = server as Address;
       const [slot] = slots as readonly number[];
-      const deeds: Deed[] = [
+      const deeds: ServerEvidence[] = [
         { node, did: 'promised', ballot: ballot as Ballot, value: null },
         { node, did: 'promised', ballot: follows as Ballot | null, value: null },
       ];
-      const vote = slot === undefined ? null : positionIn(stateIn(step.after, node), slot)?.vote;
+      const vote =
+        slot === undefined ? null : getSlotState(getServerState(step.after, node), slot)?.vote;
       if (vote) deeds.push({ node, did: 'voted', ...vote });
       return { position: slot ?? null, deeds };
     },
   },
 );
 
-/** The step in which a server begins to lead. */
-function beginsToLead({ was, is }: LeaderScene): LeaderContext | null {
+/** The leader's context if the server starts leading in this step. */
+function beginsToLead({ previous, is }: LeaderStep): LeaderContext | null {
   if (is.leader.value !== 'leading') return null;
   const { context } = is.leader;
   const led =
-    was?.leader.value === 'leading' && sameBallot(was.leader.context.ballot, context.ballot);
+    previous?.leader.value === 'leading' &&
+    isSameBallot(previous.leader.context.ballot, context.ballot);
   return led ? null : context;
 }
 
-const MAJORITY_FOLLOWS = {
+const LEADER_QUORUM_INFO = {
   id: 'MP-quorum',
   alsoKnownAs: ['SD-quorum-distinct'],
   says: 'Whoever leads has promises for its very ballot from a majority of different servers.',
 } as const;
 
-const promisedByMajority = perLeaderServer(MAJORITY_FOLLOWS, {
+const multiLeaderQuorumProperty = leaderServerProperty(LEADER_QUORUM_INFO, {
   concerns: (scene) => beginsToLead(scene) !== null,
-  judge: (scene) => {
+  check: (scene) => {
     const leader = beginsToLead(scene);
     if (!leader) return null;
     const promisers = scene.facts.campaigns[scene.server - 1]?.promisers ?? [];
     const counted = [...new Set(leader.reports.map(({ from }) => from))];
     const liars = counted.filter((from) => !promisers.includes(from));
-    return counted.length < majorityOf(scene.is.servers.length) || liars.length > 0
+    return counted.length < majoritySize(scene.is.servers.length) || liars.length > 0
       ? { ballot: leader.ballot, promisers: counted, liars }
       : null;
   },
-  prove: provedByPromises,
+  prove: proveByPromises,
 });
 
-export const majorityFollows = inForms(MAJORITY_FOLLOWS, [promisedByMajority, majorityAdopted]);
+export const leaderQuorumProperty = combineByProtocol(LEADER_QUORUM_INFO, [
+  multiLeaderQuorumProperty,
+  pmmcLeaderQuorumProperty,
+]);
 
-/** Who really follows the ballot with which the server leads, and whom it counted. */
-function provedByPromises({ after }: Observed, facts: Facts, { server }: Because): ProofPart {
-  const state = stateIn(after, server as Address) as LeaderServer;
+/** The acceptors that really promised the leader's ballot, and those it counted. */
+function proveByPromises(
+  { after }: ObservedStep,
+  facts: GhostFacts,
+  { server }: RuleFacts,
+): PartialProof {
+  const state = getServerState(after, server as Address) as MultiServerState;
   const { ballot, reports } = state.leader.context;
   const acceptors = facts.campaigns[(server as Address) - 1]?.promisers ?? [];
   const counted = reports.map(({ from }) => from);
@@ -128,10 +142,11 @@ function provedByPromises({ after }: Observed, facts: Facts, { server }: Because
 }
 
 /**
- * What was reported is worked out from the history of votes: after its promise an acceptor votes in no lower ballot, so
- * what it held then are its highest votes below the new one. Only what it knew to be chosen is read in the report itself.
+ * Reported votes are reconstructed from the vote history: an acceptor never votes below its
+ * promise, so it held its highest votes below the new ballot. Only known decisions are read from
+ * the report itself.
  */
-export const takesOverWhatWasReported = perLeaderServer(
+export const mergeReportsProperty = leaderServerProperty(
   {
     id: 'MP-merge',
     alsoKnownAs: ['SD-P2c'],
@@ -139,7 +154,7 @@ export const takesOverWhatWasReported = perLeaderServer(
   },
   {
     concerns: (scene) => beginsToLead(scene) !== null,
-    judge: (scene) => {
+    check: (scene) => {
       const leader = beginsToLead(scene);
       const ballot = leader?.ballot;
       if (!leader || !ballot) return null;
@@ -158,32 +173,37 @@ export const takesOverWhatWasReported = perLeaderServer(
       for (let slot = first; slot <= last; slot++) {
         const asked = getAt(proposals, slot)?.value ?? null;
         if (asked === null && getAt(is.learner.context.decided, slot) !== undefined) continue;
-        const expected = valueFor(facts, slot, promisers, ballot);
+        const expected = getRequiredValue(facts, slot, promisers, ballot);
         if (asked !== expected) return { slot, asked, expected };
       }
       return null;
     },
     prove(step, facts, because) {
-      const part = provedByPromises(step, facts, because);
+      const part = proveByPromises(step, facts, because);
       const { slot, asked, server } = because;
       const [promised] = part.quorums ?? [];
       if (typeof slot !== 'number' || !promised) return part;
-      const votes = votesBelow(facts, slot, promised.acceptors, promised.ballot).map(votesFor);
+      const votes = votesBelow(facts, slot, promised.acceptors, promised.ballot).map(toVoteQuorum);
       const value = (asked ?? null) as Value | null;
-      const deed: Deed = { node: server as Address, did: 'asked', ballot: promised.ballot, value };
+      const deed: ServerEvidence = {
+        node: server as Address,
+        did: 'asked',
+        ballot: promised.ballot,
+        value,
+      };
       return { ...part, quorums: [promised, ...votes], deeds: [deed] };
     },
   },
 );
 
-/** What a leader of this ballot must ask for there. */
-function valueFor(
-  facts: Facts,
+/** The value that a leader with this ballot must propose for the slot. */
+function getRequiredValue(
+  facts: GhostFacts,
   slot: number,
   promisers: readonly Address[],
   ballot: Ballot,
 ): Value {
-  const chosen = factsOf(facts, slot).chosen.find(
+  const chosen = getSlotFacts(facts, slot).chosen.find(
     (choice) => compareBallots(choice.ballot, ballot) < 0,
   );
   const highest = votesBelow(facts, slot, promisers, ballot).reduce<Vote | null>(
@@ -194,29 +214,29 @@ function valueFor(
 }
 
 function votesBelow(
-  facts: Facts,
+  facts: GhostFacts,
   slot: number,
   promisers: readonly Address[],
   ballot: Ballot,
 ): readonly BallotVotes[] {
-  return factsOf(facts, slot).ballots.filter(
+  return getSlotFacts(facts, slot).ballots.filter(
     (votes) =>
       compareBallots(votes.ballot, ballot) < 0 &&
       votes.acceptors.some((acceptor) => promisers.includes(acceptor)),
   );
 }
 
-/** The last slot in which one of them had voted; 0 for none. */
-function lastVoted(facts: Facts, promisers: readonly Address[], ballot: Ballot): number {
+/** The last slot in which any promiser had voted; 0 for none. */
+function lastVoted(facts: GhostFacts, promisers: readonly Address[], ballot: Ballot): number {
   let slot = lastKey(facts.instances);
   while (slot > 0 && votesBelow(facts, slot, promisers, ballot).length === 0) slot--;
   return Math.max(slot, 0);
 }
 
-/** Phase 1. */
-export const ELECTION: readonly Property[] = [
-  ballotsAreOwn,
-  promisesReport,
-  majorityFollows,
-  takesOverWhatWasReported,
+/** Properties of phase 1. */
+export const ELECTION_PROPERTIES: readonly SafetyProperty[] = [
+  ownBallotProperty,
+  promiseReportProperty,
+  leaderQuorumProperty,
+  mergeReportsProperty,
 ];

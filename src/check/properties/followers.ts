@@ -1,52 +1,51 @@
-import type { Address } from '../../base/address';
-import { changedKeys, emptyIntMap, getAt, type IntMap } from '../../base/intMap';
-import { type Observed, type Remains, stateIn } from '../../cluster/world';
-import { type Ballot, compareBallots, sameBallot } from '../../protocol/ballot';
-import type { Vote } from '../../protocol/vote';
-import { type Facts, isAsked } from '../facts';
+import { getServerState, type ObservedStep, type ServerData } from '../../cluster/world';
+import { changedKeys, emptyIntMap, getAt, type IntMap } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import type { Vote } from '../../paxos/vote';
+import type { Address } from '../../sim/address';
+import { type GhostFacts, wasIssued } from '../recordFacts';
 import { keptBefore } from './keptBefore';
-import { judgingScenes, type Rules } from './perScene';
-import { type Deed, votersOf } from './proof';
-import type { About, Property } from './property';
-import { sameVote } from './scenes';
+import { getVoteQuorum, type ServerEvidence } from './proof';
+import type { PropertyInfo, SafetyProperty } from './property';
+import { isSameVote } from './slotStep';
+import { checksFromStepView, type StepChecks } from './stepChecks';
 
-// What an acceptor with one ballot for all slots promises and votes for.
+// Properties of acceptors that have one promised ballot for all slots.
 
-/** Such an acceptor, up or on its disk. */
+/** Read from a running server or from its disk. */
 interface Acceptor {
   readonly ballot: Ballot | null;
   readonly accepted: IntMap<Vote>;
 }
 
-/** One step at its server. */
-interface AcceptorScene {
+interface AcceptorStep {
   readonly server: Address;
   readonly is: Acceptor;
-  /** What it held before; null for nothing. */
+  /** The acceptor before the step, or null if it had no state. */
   readonly kept: Acceptor | null;
-  readonly facts: Facts;
+  readonly facts: GhostFacts;
 }
 
-function acceptorIn(remains: Remains | null): Acceptor | null {
-  return remains && 'acceptor' in remains ? (remains.acceptor?.context ?? null) : null;
+function acceptorIn(serverData: ServerData | null): Acceptor | null {
+  return serverData && 'acceptor' in serverData ? (serverData.acceptor?.context ?? null) : null;
 }
 
-const judging = judgingScenes((step: Observed, facts): AcceptorScene | null => {
+const createChecks = checksFromStepView((step: ObservedStep, facts): AcceptorStep | null => {
   const server = step.outcome.node;
-  const is = server === null ? null : acceptorIn(stateIn(step.after, server));
+  const is = server === null ? null : acceptorIn(getServerState(step.after, server));
   if (server === null || !is) return null;
   return { server, is, kept: acceptorIn(keptBefore(step, server)), facts };
 });
 
-function perAcceptor(
-  about: Pick<About, 'id' | 'alsoKnownAs' | 'says'>,
-  rules: Rules<AcceptorScene>,
-): Property {
+function acceptorProperty(
+  about: Pick<PropertyInfo, 'id' | 'alsoKnownAs' | 'says'>,
+  rules: StepChecks<AcceptorStep>,
+): SafetyProperty {
   const protocols = ['multi', 'pmmc'] as const;
-  return { ...about, protocols, scope: 'server', of: 'server', ...judging(rules) };
+  return { ...about, protocols, scope: 'server', of: 'server', ...createChecks(rules) };
 }
 
-export const ballotsRise = perAcceptor(
+export const ballotMonotoneProperty = acceptorProperty(
   {
     id: 'MP-ballots-rise',
     alsoKnownAs: ['A1', 'SD-promise-monotone'],
@@ -54,18 +53,19 @@ export const ballotsRise = perAcceptor(
   },
   {
     concerns: ({ kept, is }) => is.ballot !== (kept?.ballot ?? null),
-    judge({ kept, is, server, facts }) {
+    check({ kept, is, server, facts }) {
       const { ballot } = is;
       const before = kept?.ballot ?? null;
       if (compareBallots(ballot, before) < 0) return { ballot, before };
-      // Whoever lost its disk does not know better; by the history it goes back on a promise all the same.
+      // An acceptor that lost its disk cannot know its earlier promise, but still violates it
+      // according to the history.
       const followed = facts.followed[server - 1] ?? null;
-      const anew = ballot !== null && !sameBallot(ballot, before);
-      return anew && compareBallots(ballot, followed) < 0 ? { ballot, before: followed } : null;
+      const isNew = ballot !== null && !isSameBallot(ballot, before);
+      return isNew && compareBallots(ballot, followed) < 0 ? { ballot, before: followed } : null;
     },
     prove: (_step, _facts, { server, ballot, before }) => {
       const node = server as Address;
-      const deed = (number: unknown): Deed => {
+      const deed = (number: unknown): ServerEvidence => {
         return { node, did: 'promised', ballot: number as Ballot | null, value: null };
       };
       return { deeds: [deed(before), deed(ballot)] };
@@ -73,21 +73,21 @@ export const ballotsRise = perAcceptor(
   },
 );
 
-/** The votes that the acceptor gave in this step. */
-function newVotes({ kept, is }: AcceptorScene): readonly (readonly [slot: number, vote: Vote])[] {
+/** The votes cast in this step. */
+function newVotes({ kept, is }: AcceptorStep): readonly (readonly [slot: number, vote: Vote])[] {
   const { accepted } = is;
   const before: IntMap<Vote> = kept?.accepted ?? emptyIntMap();
   return changedKeys(before, accepted).flatMap((slot) => {
     const vote = getAt(accepted, slot);
-    return vote && !sameVote(vote, getAt(before, slot) ?? null) ? [[slot, vote] as const] : [];
+    return vote && !isSameVote(vote, getAt(before, slot) ?? null) ? [[slot, vote] as const] : [];
   });
 }
 
-const votes = ({ kept, is }: AcceptorScene) =>
+const votes = ({ kept, is }: AcceptorStep) =>
   is.accepted !== kept?.accepted && is.accepted.size > 0;
 
-/** A2 in its strict form: a P2A alone makes nobody adopt its ballot. */
-export const votesInOwnBallot = perAcceptor(
+/** The strict form of A2: a P2A alone does not make an acceptor adopt its ballot. */
+export const strictAcceptGuardProperty = acceptorProperty(
   {
     id: 'MP-accept-guard',
     alsoKnownAs: ['A2'],
@@ -95,33 +95,33 @@ export const votesInOwnBallot = perAcceptor(
   },
   {
     concerns: votes,
-    judge(scene) {
-      const { kept, is, server } = scene;
+    check(view) {
+      const { kept, is, server } = view;
       const follows = is.ballot;
       const followed = kept?.ballot ?? null;
-      for (const [slot, vote] of newVotes(scene)) {
-        // A server alone runs both phases in one step.
+      for (const [slot, vote] of newVotes(view)) {
+        // A one-server cluster runs both phases in one step.
         const ballot = vote.ballot.server === server ? follows : followed;
-        if (!sameBallot(vote.ballot, ballot)) return { slot, vote, ballot };
+        if (!isSameBallot(vote.ballot, ballot)) return { slot, vote, ballot };
       }
       return null;
     },
     prove: (_step, facts, { server, slot, vote, ballot }) => {
       const node = server as Address;
       const given = vote as Vote;
-      const promised: Deed = {
+      const promised: ServerEvidence = {
         node,
         did: 'promised',
         ballot: ballot as Ballot | null,
         value: null,
       };
-      const quorums = [votersOf(facts, slot as number, given)];
+      const quorums = [getVoteQuorum(facts, slot as number, given)];
       return { quorums, deeds: [promised, { node, did: 'voted', ...given }] };
     },
   },
 );
 
-export const votesAreAskedFor = perAcceptor(
+export const voteRequestedProperty = acceptorProperty(
   {
     id: 'MP-no-invention',
     alsoKnownAs: ['SD-no-invention'],
@@ -129,9 +129,9 @@ export const votesAreAskedFor = perAcceptor(
   },
   {
     concerns: votes,
-    judge(scene) {
-      for (const [slot, vote] of newVotes(scene))
-        if (!isAsked(scene.facts, slot, vote.ballot, vote.value)) return { slot, vote };
+    check(view) {
+      for (const [slot, vote] of newVotes(view))
+        if (!wasIssued(view.facts, slot, vote.ballot, vote.value)) return { slot, vote };
       return null;
     },
     prove: (_step, _facts, { server, vote }) => {
@@ -140,4 +140,8 @@ export const votesAreAskedFor = perAcceptor(
   },
 );
 
-export const FOLLOWERS: readonly Property[] = [ballotsRise, votesInOwnBallot, votesAreAskedFor];
+export const FOLLOWER_PROPERTIES: readonly SafetyProperty[] = [
+  ballotMonotoneProperty,
+  strictAcceptGuardProperty,
+  voteRequestedProperty,
+];

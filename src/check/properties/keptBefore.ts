@@ -1,8 +1,10 @@
-import type { Address } from '../../base/address';
-import { remainsAt } from '../../cluster/reading';
-import type { Observed, Remains } from '../../cluster/world';
+import { getServerDataAt } from '../../cluster/serverQueries';
+import type { ObservedStep, ServerData } from '../../cluster/world';
+import type { Address } from '../../sim/address';
 
 /** What a server held before a step, in memory or on disk. A disk that the step's restart discards does not count. */
-export function keptBefore({ before, event }: Observed, server: Address): Remains | null {
-  return event.type === 'restart' && event.storage === 'lost' ? null : remainsAt(before, server);
+export function keptBefore({ before, event }: ObservedStep, server: Address): ServerData | null {
+  return event.type === 'restart' && event.storage === 'lost'
+    ? null
+    : getServerDataAt(before, server);
 }

@@ -1,44 +1,48 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor } from '../../base/actor';
-import type { Address } from '../../base/address';
-import { forEachAt, setAt } from '../../base/intMap';
-import { POST } from '../../cluster/messages';
-import { serviceOf } from '../../cluster/reading';
+import { CLUSTER_MESSAGE_TRAITS } from '../../cluster/messages';
+import { getKvState } from '../../cluster/serverQueries';
 import type {
+  BasicServerState,
   ClusterCall,
   ClusterMessage,
   ClusterWorld,
-  LibraryServer,
-  Observed,
+  ObservedStep,
   ServerState,
 } from '../../cluster/world';
-import type { ClerkState, ReplicaContext, Request } from '../../kv';
-import { clerkActor, kvServerOf } from '../../kv/service';
-import { DEFAULT_SETTINGS } from '../../protocol/basic';
+import { forEachEntry, setAt } from '../../lib/intMap';
+import type { ClerkState, KvRequest, ReplicaContext } from '../../paxos/kv';
+import { createBasicKvServer, createClerkActor } from '../../paxos/kv/service';
+import { DEFAULT_BASIC_SETTINGS } from '../../protocols/basic';
+import type { Actor } from '../../sim/actor';
+import type { Address } from '../../sim/address';
 import { createKernel } from '../../sim/kernel';
-import { type Facts, initialFacts, observe } from '../facts';
-import { judge } from '../judge.testkit';
-import { KEY_VALUE } from './keyValue';
+import { createInitialFacts, type GhostFacts, recordFacts } from '../recordFacts';
+import { checkStep } from '../safetyChecker.testkit';
+import { KEY_VALUE_PROPERTIES } from './keyValue';
 import type { Violation } from './property';
 
-// A real run, in which nothing is wrong; then one of its steps is told wrongly, and the property of that name says so.
+// Takes a correct run, falsifies one step, and expects the matching property to report it.
 
 const kernel = createKernel(
-  kvServerOf(DEFAULT_SETTINGS) as unknown as Actor<ServerState, ClusterMessage, ClusterCall>,
-  POST,
-  clerkActor(false) as unknown as Actor<ClerkState, ClusterMessage, ClusterCall>,
+  createBasicKvServer(DEFAULT_BASIC_SETTINGS) as unknown as Actor<
+    ServerState,
+    ClusterMessage,
+    ClusterCall
+  >,
+  CLUSTER_MESSAGE_TRAITS,
+  createClerkActor(false) as unknown as Actor<ClerkState, ClusterMessage, ClusterCall>,
 );
 
 interface Told {
-  readonly step: Observed;
+  readonly step: ObservedStep;
   /** After the step. */
-  readonly facts: Facts;
+  readonly facts: GhostFacts;
 }
 
-/** C1 calls S1 and C2 calls S2, by turns; everything that happened until all is quiet. */
-function play(requests: readonly Request[]): Told[] {
+/** C1 calls S1 and C2 calls S2, alternately. Returns all steps until the cluster is idle. */
+function play(requests: readonly KvRequest[]): Told[] {
   const told: Told[] = [];
-  let facts = initialFacts(3, 2);
+  let facts = createInitialFacts(3, 2);
   let world: ClusterWorld = kernel.initial({
     servers: 3,
     clerks: 2,
@@ -48,10 +52,10 @@ function play(requests: readonly Request[]): Told[] {
     weather: { delay: [5, 15], loss: 0, replyLoss: 0, duplicate: 0 },
     timerMs: {},
   });
-  const happen = (event: Observed['event']) => {
+  const happen = (event: ObservedStep['event']) => {
     const { world: after, outcome } = kernel.step(world, event);
     const step = { before: world, event, outcome, after };
-    facts = observe(facts, step);
+    facts = recordFacts(facts, step);
     told.push({ step, facts });
     world = after;
   };
@@ -74,7 +78,7 @@ const run = play([
 function applying(server: Address, seq: number): Told {
   const found = run.find(({ step: { before, after } }) => {
     const [was, is] = [before, after].map(
-      ({ nodes }) => serviceOf(nodes[server - 1]?.state)?.applied ?? -1,
+      ({ nodes }) => getKvState(nodes[server - 1]?.state)?.applied ?? -1,
     );
     return was !== is && is === seq;
   });
@@ -82,18 +86,21 @@ function applying(server: Address, seq: number): Told {
   return found;
 }
 
-/** The same step, but for what the server holds after it. */
-function withServer({ step, facts }: Told, change: (state: LibraryServer) => LibraryServer): Told {
+/** The same step with a modified resulting server state. */
+function withServer(
+  { step, facts }: Told,
+  change: (state: BasicServerState) => BasicServerState,
+): Told {
   const server = step.outcome.node as Address;
   const nodes = step.after.nodes.map((node) =>
     node.address === server && node.state
-      ? { ...node, state: change(node.state as LibraryServer) }
+      ? { ...node, state: change(node.state as BasicServerState) }
       : node,
   );
   return { step: { ...step, after: { ...step.after, nodes } }, facts };
 }
 
-/** The same step, but for what its replica holds after it. */
+/** The same step with a modified resulting replica state. */
 function withReplica(told: Told, change: (is: ReplicaContext) => Partial<ReplicaContext>): Told {
   return withServer(told, (state) => {
     const { replica } = state;
@@ -103,37 +110,37 @@ function withReplica(told: Told, change: (is: ReplicaContext) => Partial<Replica
   });
 }
 
-/** The same step, but for the answer that it gives. */
+/** The same step with a different reply. */
 function withAnswer({ step, facts }: Told, result: string | null): Told {
-  const posted = step.outcome.posted.map(({ wire, fate }) => {
-    const { message } = wire;
+  const posted = step.outcome.posted.map(({ wire: envelope, fate }) => {
+    const { message } = envelope;
     return message.kind === 'reply'
-      ? { fate, wire: { ...wire, message: { ...message, result } } }
-      : { fate, wire };
+      ? { fate, wire: { ...envelope, message: { ...message, result } } }
+      : { fate, wire: envelope };
   });
   return { step: { ...step, outcome: { ...step.outcome, posted } }, facts };
 }
 
-/** The same step, had the world been another before it. */
+/** The same step with a different preceding world. */
 function cameFrom({ step, facts }: Told, before: ClusterWorld): Told {
   return { step: { ...step, before }, facts };
 }
 
-/** The same step, had what it applies stood in the log before. */
+/** The same step, as if its operation had appeared earlier in the log. */
 function chosenBefore({ step, facts }: Told, seq: number): Told {
   const firstInstances = facts.firstInstances.map((all) => all.map(() => seq));
   return { step, facts: { ...facts, firstInstances } };
 }
 
-/** The same step, had nothing that clerks asked for been chosen. */
+/** The same step, as if no clerk operation had been chosen. */
 function notChosen({ step, facts }: Told): Told {
   return { step, facts: { ...facts, firstInstances: facts.firstInstances.map(() => []) } };
 }
 
-/** The same step, had nobody learned anything. */
+/** The same step, as if no server had learned anything. */
 function notLearned({ step, facts }: Told): Told {
   let { instances } = facts;
-  forEachAt(facts.instances, (known, seq) => {
+  forEachEntry(facts.instances, (known, seq) => {
     instances = setAt(instances, seq, { ...known, learned: [] });
   });
   return { step, facts: { ...facts, instances } };
@@ -148,7 +155,7 @@ function returning(clerk: number, id: number): Told {
   return found;
 }
 
-/** The same step, but for what the latest of all calls returned. */
+/** The same step with a different result for the latest call. */
 function withResult({ step, facts }: Told, result: string): Told {
   const calls = facts.calls.map((call, i) => {
     return i === facts.calls.length - 1 ? { ...call, result } : call;
@@ -156,14 +163,16 @@ function withResult({ step, facts }: Told, result: string): Told {
   return { step, facts: { ...facts, calls } };
 }
 
-/** What the judge of a run says of the step. */
+/** The violations that the safety checker reports for the step. */
 const judgedToo = ({ step, facts }: Told): string[] =>
-  judge([], step, facts)
+  checkStep([], step, facts)
     .map(({ property }) => property)
-    .filter((id) => KEY_VALUE.some((property) => property.id === id));
+    .filter((id) => KEY_VALUE_PROPERTIES.some((property) => property.id === id));
 
 const broken = ({ step, facts }: Told): string[] =>
-  KEY_VALUE.filter((property) => property.judge(step, facts) !== null).map(({ id }) => id);
+  KEY_VALUE_PROPERTIES.filter((property) => property.check(step, facts) !== null).map(
+    ({ id }) => id,
+  );
 
 const withDone = (told: Told, seq: number) =>
   withServer(told, (peer) => ({
@@ -171,15 +180,15 @@ const withDone = (told: Told, seq: number) =>
     done: peer.done.with(peer.servers.indexOf(peer.self), seq),
   }));
 
-test('nothing is wrong with the run as it was', () => {
+test('the unmodified run has no violations', () => {
   let violations: readonly Violation[] = [];
-  for (const { step, facts } of run) violations = judge(violations, step, facts);
+  for (const { step, facts } of run) violations = checkStep(violations, step, facts);
   expect(violations).toEqual([]);
   expect(run.length).toBeGreaterThan(50);
 });
 
-test('each says in one sentence what it wants', () => {
-  expect(KEY_VALUE.map(({ id }) => id)).toEqual([
+test('each has a one-sentence description', () => {
+  expect(KEY_VALUE_PROPERTIES.map(({ id }) => id)).toEqual([
     'KV-prefix',
     'KV-fold',
     'KV-at-most-once',
@@ -190,10 +199,10 @@ test('each says in one sentence what it wants', () => {
     'KV-memory',
     'KV-linearizable',
   ]);
-  for (const { says } of KEY_VALUE) expect(says).toMatch(/^[A-Z][^.]*\.$/);
+  for (const { says } of KEY_VALUE_PROPERTIES) expect(says).toMatch(/^[A-Z][^.]*\.$/);
 });
 
-describe('each fails for a wrong step of its own:', () => {
+describe('each detects its own faulty step:', () => {
   test.each<[property: string, wrong: string, told: Told, ...also: string[]]>([
     [
       'KV-prefix',
@@ -203,7 +212,7 @@ describe('each fails for a wrong step of its own:', () => {
     [
       'KV-prefix',
       'a replica applies what others have not chosen at all',
-      { ...applying(1, 0), facts: initialFacts(3, 2) },
+      { ...applying(1, 0), facts: createInitialFacts(3, 2) },
       'KV-majority',
       'LIB-done-sane',
     ],
@@ -283,7 +292,7 @@ describe('each fails for a wrong step of its own:', () => {
   });
 });
 
-describe('and is content with what only looks wrong:', () => {
+describe('and accepts steps that only look wrong:', () => {
   test('an answer that a later call of the same clerk has pushed out of the table', () => {
     const told = withReplica(applying(1, 0), ({ sessions }) => ({
       sessions: sessions.map((session) => ({ ...session, id: session.id + 1 })),
@@ -310,7 +319,7 @@ test('an operation chosen in two instances counts in the first one', () => {
   const { step, facts } = applying(2, 1);
   const first = facts.firstInstances.map((instances) => instances.slice());
   expect(first).toEqual([[0], [1]]);
-  // Had C2's append stood in instance 0 before, applying it again here would be wrong.
+  // If C2's append had appeared in instance 0, applying it again here would be wrong.
   const earlier = { ...facts, firstInstances: [[0], [0]] };
   expect(broken({ step, facts: earlier })).toEqual(['KV-fold', 'KV-at-most-once']);
 });

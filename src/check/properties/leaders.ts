@@ -1,38 +1,38 @@
-import type { Because } from '../../base/actor';
-import { getAt } from '../../base/intMap';
-import type { ClusterMessage, Observed } from '../../cluster/world';
-import { readOperation, sameOperation, writeOperation } from '../../kv';
-import { type Ballot, compareBallots, sameBallot } from '../../protocol/ballot';
-import { NO_OP, type Value } from '../../protocol/value';
-import type { Vote } from '../../protocol/vote';
-import { type Facts, factsOf, isAsked } from '../facts';
-import { type LeaderScene, perLeaderServer, posts } from './leaderServer';
-import { choicesOf, type Deed, type ProofPart, votersOf } from './proof';
-import type { Property } from './property';
+import type { ClusterMessage, ObservedStep } from '../../cluster/world';
+import { getAt } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { decodeOperation, encodeOperation, isSameOperation } from '../../paxos/kv';
+import { NO_OP, type Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import type { RuleFacts } from '../../sim/actor';
+import { type GhostFacts, getSlotFacts, wasIssued } from '../recordFacts';
+import { type LeaderStep, leaderServerProperty, sendsMessageOfKind } from './leaderStep';
+import { getChosenQuorums, getVoteQuorum, type PartialProof, type ServerEvidence } from './proof';
+import type { SafetyProperty } from './property';
 
-// What a leader of Multi-Paxos asks for, counts and tells.
+// Properties of what a leader proposes, counts and announces.
 
-const LEADERS = ['p1a', 'p2a', 'heartbeat', 'decision'] as const;
-type LeadersMessage = Exclude<
-  Extract<ClusterMessage, { kind: (typeof LEADERS)[number] }>,
+const LEADER_MESSAGE_KINDS = ['p1a', 'p2a', 'heartbeat', 'decision'] as const;
+type LeaderMessage = Exclude<
+  Extract<ClusterMessage, { kind: (typeof LEADER_MESSAGE_KINDS)[number] }>,
   { protocol: 'pmmc' }
 >;
 
-export const onlyTheLeaderAsks = perLeaderServer(
+export const uniqueLeaderProperty = leaderServerProperty(
   {
     id: 'MP-leader-unique-per-ballot',
     says: 'Only the owner of a ballot speaks in its name, and asks for votes only while it leads.',
   },
   {
-    concerns: (scene) => posts(scene, LEADERS),
-    judge({ is, server, step, facts }) {
+    concerns: (view) => sendsMessageOfKind(view, LEADER_MESSAGE_KINDS),
+    check({ is, server, step, facts }) {
       const leads = is.leader.value === 'leading';
-      for (const { wire } of step.outcome.posted) {
-        const { message } = wire;
-        if (!isLeaders(message)) continue;
+      for (const { wire: envelope } of step.outcome.posted) {
+        const { message } = envelope;
+        if (!isLeaderMessage(message)) continue;
         const { kind, ballot } = message;
-        const own = ballot.server === server && sameBallot(ballot, is.leader.context.ballot);
-        const asked = kind !== 'p2a' || isAsked(facts, message.slot, ballot, message.value);
+        const own = ballot.server === server && isSameBallot(ballot, is.leader.context.ballot);
+        const asked = kind !== 'p2a' || wasIssued(facts, message.slot, ballot, message.value);
         if (!own || !asked || !(leads || kind === 'p1a')) return { kind, ballot };
       }
       return null;
@@ -41,23 +41,24 @@ export const onlyTheLeaderAsks = perLeaderServer(
   },
 );
 
-function isLeaders(message: ClusterMessage): message is LeadersMessage {
-  return (LEADERS as readonly string[]).includes(message.kind);
+function isLeaderMessage(message: ClusterMessage): message is LeaderMessage {
+  return (LEADER_MESSAGE_KINDS as readonly string[]).includes(message.kind);
 }
 
-/** The slots in which this step changed what is asked for, what is voted for, or what is known. */
-function slotsOf({ changed, asks }: LeaderScene): readonly number[] {
-  return [...changed, ...asks];
+/** The slots whose proposal, vote or decision changed in this step. */
+function slotsOf({ changed, proposalSlots }: LeaderStep): readonly number[] {
+  return [...changed, ...proposalSlots];
 }
 
-const anySlot = ({ changed, asks }: LeaderScene) => changed.length > 0 || asks.length > 0;
+const anySlot = ({ changed, proposalSlots }: LeaderStep) =>
+  changed.length > 0 || proposalSlots.length > 0;
 
-const askedBy = ({ ballot, value }: Vote): Deed => {
+const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {
   return { node: ballot.server, did: 'asked', ballot, value };
 };
 
-/** C1. */
-export const oneCommandPerBallot = perLeaderServer(
+/** PMMC's invariant C1. */
+export const oneCommandPerBallotProperty = leaderServerProperty(
   {
     id: 'MP-one-command',
     alsoKnownAs: ['C1', 'L1'],
@@ -65,28 +66,32 @@ export const oneCommandPerBallot = perLeaderServer(
     protocols: ['multi', 'pmmc'],
   },
   {
-    concerns: ({ asks }) => asks.length > 0,
-    judge(scene) {
-      for (const slot of slotsOf(scene)) {
-        const { asked } = factsOf(scene.facts, slot);
+    concerns: ({ proposalSlots }) => proposalSlots.length > 0,
+    check(view) {
+      for (const slot of slotsOf(view)) {
+        const { asked } = getSlotFacts(view.facts, slot);
         const twice = asked.find(({ ballot }, i) =>
-          asked.some((other, j) => j < i && sameBallot(other.ballot, ballot)),
+          asked.some((other, j) => j < i && isSameBallot(other.ballot, ballot)),
         );
         if (twice) return { slot, ...twice };
       }
       return null;
     },
     prove: (_step, facts, { slot, ballot }) => {
-      const { asked } = factsOf(facts, slot as number);
+      const { asked } = getSlotFacts(facts, slot as number);
       return {
-        deeds: asked.filter((vote) => sameBallot(vote.ballot, ballot as Ballot)).map(askedBy),
+        deeds: asked
+          .filter((vote) => isSameBallot(vote.ballot, ballot as Ballot))
+          .map(proposalEvidence),
       };
     },
   },
 );
 
-/** C2, in both directions of time: the majority in the lower ballot may also complete later. */
-export const asksForTheChosen = perLeaderServer(
+/**
+ * PMMC's invariant C2, checked in both orders: the lower ballot may also reach its majority later.
+ */
+export const safeCommandProperty = leaderServerProperty(
   {
     id: 'MP-safe-command',
     alsoKnownAs: ['C2', 'L2', 'SD-P2c'],
@@ -95,9 +100,9 @@ export const asksForTheChosen = perLeaderServer(
   },
   {
     concerns: anySlot,
-    judge(scene) {
-      for (const slot of slotsOf(scene)) {
-        const { asked, chosen } = factsOf(scene.facts, slot);
+    check(view) {
+      for (const slot of slotsOf(view)) {
+        const { asked, chosen } = getSlotFacts(view.facts, slot);
         for (const choice of chosen) {
           const unsafe = asked.find((vote) => isUnsafe(vote, choice));
           if (unsafe) return { slot, ...unsafe, chosen: choice.value, at: choice.ballot };
@@ -107,8 +112,8 @@ export const asksForTheChosen = perLeaderServer(
     },
     prove: (_step, facts, { slot, ballot, value, chosen, at }) => {
       const choice = { ballot: at, value: chosen } as Vote;
-      const quorums = [votersOf(facts, slot as number, choice)];
-      return { quorums, deeds: [askedBy({ ballot, value } as Vote)] };
+      const quorums = [getVoteQuorum(facts, slot as number, choice)];
+      return { quorums, deeds: [proposalEvidence({ ballot, value } as Vote)] };
     },
   },
 );
@@ -116,22 +121,22 @@ export const asksForTheChosen = perLeaderServer(
 const isUnsafe = (asked: Vote, choice: Vote) =>
   compareBallots(asked.ballot, choice.ballot) > 0 && asked.value !== choice.value;
 
-export const votesAreReal = perLeaderServer(
+export const voteMatchProperty = leaderServerProperty(
   {
     id: 'MP-vote-match',
     alsoKnownAs: ['SD-quorum-distinct'],
     says: 'Every vote that a leader counts was given: in its ballot, in that slot, for that value.',
   },
   {
-    concerns: ({ asks }) => asks.length > 0,
-    judge({ is, asks, facts }) {
+    concerns: ({ proposalSlots }) => proposalSlots.length > 0,
+    check({ is, proposalSlots, facts }) {
       const { ballot, proposals } = is.leader.context;
-      for (const slot of asks) {
+      for (const slot of proposalSlots) {
         const proposal = getAt(proposals, slot);
         if (!proposal) continue;
         const { value, votes } = proposal;
-        const given = factsOf(facts, slot).ballots.find(
-          (cast) => cast.value === value && sameBallot(cast.ballot, ballot),
+        const given = getSlotFacts(facts, slot).ballots.find(
+          (cast) => cast.value === value && isSameBallot(cast.ballot, ballot),
         );
         const voters = votes.filter((voter, i) => {
           return !given?.acceptors.includes(voter) || votes.indexOf(voter) < i;
@@ -141,64 +146,72 @@ export const votesAreReal = perLeaderServer(
       return null;
     },
     prove: (_step, facts, { slot, ballot, value, voters }) => ({
-      quorums: [votersOf(facts, slot as number, { ballot, value } as Vote)],
+      quorums: [getVoteQuorum(facts, slot as number, { ballot, value } as Vote)],
       nodes: voters as readonly number[],
     }),
   },
 );
 
-export const commandsAreReal = perLeaderServer(
+export const commandValidityProperty = leaderServerProperty(
   {
     id: 'MP-validity',
     says: 'A leader asks only for commands that a client gave, and for no-ops.',
   },
   {
-    concerns: ({ asks }) => asks.length > 0,
-    judge({ is, asks, facts }) {
-      for (const slot of asks) {
+    concerns: ({ proposalSlots }) => proposalSlots.length > 0,
+    check({ is, proposalSlots, facts }) {
+      for (const slot of proposalSlots) {
         const value = getAt(is.leader.context.proposals, slot)?.value;
-        if (value !== undefined && !isGiven(value, facts)) return { slot, value };
+        if (value !== undefined && !wasSubmitted(value, facts)) return { slot, value };
       }
       return null;
     },
   },
 );
 
-function isGiven(value: Value, { commands, calls }: Facts): boolean {
+function wasSubmitted(value: Value, { commands, calls }: GhostFacts): boolean {
   if (value === NO_OP || commands.includes(value)) return true;
-  const operation = readOperation(value);
-  const call = calls.findLast((known) => sameOperation(operation, known));
-  return call !== undefined && writeOperation(call) === value;
+  const operation = decodeOperation(value);
+  const call = calls.findLast((known) => isSameOperation(operation, known));
+  return call !== undefined && encodeOperation(call) === value;
 }
 
-/** MP-learned-chosen for messages; for what a server believes itself it is SD-learned-chosen. */
-export const toldIsChosen = perLeaderServer(
+/** Covers messages. A server's own decisions are covered by SD-learned-chosen. */
+export const announcedIsChosenProperty = leaderServerProperty(
   {
     id: 'MP-learned-chosen',
     says: 'What a server tells others to be decided has been chosen.',
   },
   {
-    concerns: (scene) => posts(scene, ['p2a', 'heartbeat', 'decision']),
-    judge({ is, step, facts }) {
-      for (const { wire } of step.outcome.posted) {
-        const untrue = untruthIn(wire.message, is.learner.context.executed, facts);
-        if (untrue !== null) return { kind: wire.message.kind, slot: untrue };
+    concerns: (view) => sendsMessageOfKind(view, ['p2a', 'heartbeat', 'decision']),
+    check({ is, step, facts }) {
+      for (const { wire: envelope } of step.outcome.posted) {
+        const untrue = findFalselyAnnouncedSlot(
+          envelope.message,
+          is.learner.context.executed,
+          facts,
+        );
+        if (untrue !== null) return { kind: envelope.message.kind, slot: untrue };
       }
       return null;
     },
-    prove: provedByChoices,
+    prove: proveByChosen,
   },
 );
 
-function provedByChoices(_step: Observed, facts: Facts, { slot }: Because): ProofPart {
-  return { quorums: choicesOf(facts, slot as number) };
+function proveByChosen(_step: ObservedStep, facts: GhostFacts, { slot }: RuleFacts): PartialProof {
+  return { quorums: getChosenQuorums(facts, slot as number) };
 }
 
-/** The first slot about which this message says more than is true; null for none. */
-function untruthIn(message: ClusterMessage, executed: number, facts: Facts): number | null {
+/** The first slot that the message wrongly announces as decided, or null. */
+function findFalselyAnnouncedSlot(
+  message: ClusterMessage,
+  executed: number,
+  facts: GhostFacts,
+): number | null {
   if ('protocol' in message) return null;
   const isChosen = (slot: number, value: Value) =>
-    factsOf(facts, slot).chosen.some((choice) => choice.value === value);
+    getSlotFacts(facts, slot).chosen.some((choice) => choice.value === value);
   switch (message.kind) {
     case 'p2a':
     case 'heartbeat':
@@ -212,11 +225,11 @@ function untruthIn(message: ClusterMessage, executed: number, facts: Facts): num
   }
 }
 
-export const LEADERSHIP: readonly Property[] = [
-  onlyTheLeaderAsks,
-  oneCommandPerBallot,
-  asksForTheChosen,
-  votesAreReal,
-  commandsAreReal,
-  toldIsChosen,
+export const LEADER_PROPERTIES: readonly SafetyProperty[] = [
+  uniqueLeaderProperty,
+  oneCommandPerBallotProperty,
+  safeCommandProperty,
+  voteMatchProperty,
+  commandValidityProperty,
+  announcedIsChosenProperty,
 ];

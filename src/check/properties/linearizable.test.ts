@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Observed } from '../../cluster/world';
-import type { CallFact } from '../calls';
-import { historyOf } from '../calls';
-import { initialFacts } from '../facts';
-import { checkHistory } from '../linearizability/check';
-import { linearizable, tailOf } from './linearizable';
+import type { ObservedStep } from '../../cluster/world';
+import type { ClerkCall } from '../clerkCalls';
+import { toLinearizabilityHistory } from '../clerkCalls';
+import { checkLinearizability } from '../linearizability/check';
+import { createInitialFacts } from '../recordFacts';
+import { getHistoryTail, linearizableProperty } from './linearizable';
 
-// Histories of one key, told return after return as a run tells them; then judged whole.
+// Single-key histories, checked return by return as in a run, and then as a whole.
 
 const OPS = ['get', 'put', 'append', 'append'] as const;
 
-/** What a clerk does next: begins a call, or returns from it with what the key holds, or held a while ago. */
+/** A clerk's next move: start a call, or return the key's current or an earlier value. */
 const move = fc.record({
   clerk: fc.integer({ min: 101, max: 103 }),
   op: fc.constantFrom(...OPS),
@@ -21,14 +21,14 @@ const move = fc.record({
 });
 
 interface Played {
-  readonly calls: readonly CallFact[];
+  readonly calls: readonly ClerkCall[];
   /** The step of the latest return. */
-  readonly step: Observed;
+  readonly step: ObservedStep;
 }
 
-/** Every moment at which a call returned. */
+/** One entry for each return. */
 function play(moves: readonly (typeof move extends fc.Arbitrary<infer M> ? M : never)[]): Played[] {
-  let [calls, texts]: [CallFact[], string[]] = [[], ['']];
+  let [calls, texts]: [ClerkCall[], string[]] = [[], ['']];
   const done = new Set<string>();
   const told: Played[] = [];
   moves.forEach(({ clerk, op, isStale, takesEffect, isTold }, at) => {
@@ -57,7 +57,7 @@ function play(moves: readonly (typeof move extends fc.Arbitrary<infer M> ? M : n
 }
 
 /** The step of a clerk in which this call returns. */
-function returnOf({ clerk, id }: CallFact): Observed {
+function returnOf({ clerk, id }: ClerkCall): ObservedStep {
   const clerks = (operation: object | null) =>
     [101, 102, 103].map((address) => ({
       state: { context: { operation: address === clerk ? operation : null } },
@@ -66,28 +66,31 @@ function returnOf({ clerk, id }: CallFact): Observed {
     before: { clerks: clerks({ id }) },
     after: { clerks: clerks(null) },
     outcome: { node: clerk },
-  } as unknown as Observed;
+  } as unknown as ObservedStep;
 }
 
-/** A log in which the calls of each clerk follow each other: now and then the order in which they took effect. */
+/**
+ * A log that keeps each clerk's calls in order, and sometimes matches the order in which they took
+ * effect.
+ */
 const places = fc
   .uniqueArray(fc.nat({ max: 40 }), { minLength: 15, maxLength: 20 })
   .map((all) => all.sort((a, b) => a - b));
 const log = fc.tuple(places, places, places);
 
-test('it breaks at the very return at which the whole history has no order any more, whatever the log says', {
+test('is violated at exactly the return that makes the history non-linearizable, whatever the log says', {
   tags: ['slow'],
 }, () => {
   let [broken, whole, cut] = [0, 0, 0];
   fc.assert(
     fc.property(fc.array(move, { minLength: 4, maxLength: 40 }), log, (moves, firstInstances) => {
       for (const { calls, step } of play(moves)) {
-        const facts = { ...initialFacts(3, 3), calls, firstInstances };
-        const verdict = linearizable.judge(step, facts);
-        const expected = checkHistory(historyOf(calls)).verdict;
+        const facts = { ...createInitialFacts(3, 3), calls, firstInstances };
+        const verdict = linearizableProperty.check(step, facts);
+        const expected = checkLinearizability(toLinearizabilityHistory(calls)).verdict;
         expect(verdict === null).toBe(expected === 'linearizable');
-        if (tailOf(calls).calls.length < calls.length) cut++;
-        // It is judged once; what comes after the first break is not judged any more.
+        if (getHistoryTail(calls).calls.length < calls.length) cut++;
+        // Nothing is checked after the first violation.
         if (verdict) {
           broken++;
           return;

@@ -1,20 +1,21 @@
 import { describe } from 'vitest';
-import { NO_OP } from '../../protocol/value';
-import { ELECTION } from './election';
+import { NO_OP } from '../../paxos/value';
+import { ELECTION_PROPERTIES } from './election';
 import {
+  CAMPAIGNING,
   CHOSEN_X,
-  expectBroken,
   LEADING,
+  type MultiMutant,
   PROMISED,
   p1b,
-  type Row,
-  TRYING,
+  testMutants,
 } from './multiMutants.testkit';
 import { voted } from './mutants.testkit';
 
-// No property of Multi-Paxos is empty: for each there is a wrong step that breaks it, and where that can be, it alone.
+// No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
+// nothing else.
 
-const ELECTIONS: readonly Row[] = [
+const ELECTIONS: readonly MultiMutant[] = [
   {
     breaks: 'MP-ballot-own',
     by: "running with another server's ballot",
@@ -32,35 +33,35 @@ const ELECTIONS: readonly Row[] = [
     breaks: 'MP-ballot-own',
     by: 'running with the same ballot again after a restart',
     was: { follows: '2.S1' },
-    is: { ...TRYING },
+    is: { ...CAMPAIGNING },
     restart: true,
     campaign: { ballot: '2.S1' },
   },
   {
     breaks: 'MP-quorum',
     by: 'leading with one promise',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, promises: [[1]] },
     ...PROMISED,
   },
   {
     breaks: 'MP-quorum',
     by: 'counting one promise twice (SD-quorum-distinct)',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, promises: [[1], [1]] },
     ...PROMISED,
   },
   {
     breaks: 'MP-quorum',
     by: 'counting a promise that nobody gave',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, promises: [[1], [3]] },
     ...PROMISED,
   },
   {
     breaks: 'MP-quorum',
     by: 'counting a refusal: S2 follows a higher ballot',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: LEADING,
     others: { 2: { follows: '3.S3' } },
     campaign: { ballot: '2.S1', promisers: [1] },
@@ -68,7 +69,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'asking for a no-op where a vote was reported',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, asks: { 1: [NO_OP] }, next: 2 },
     known: { 1: { ballots: [voted('1.S2:x', 2)] } },
     ...PROMISED,
@@ -76,7 +77,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'asking for the value of a lower ballot',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, asks: { 1: ['y'] }, next: 2 },
     known: { 1: { ballots: [voted('1.S1:y', 1), voted('1.S2:x', 2)] } },
     ...PROMISED,
@@ -84,7 +85,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'asking for a value whose voter made no promise',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, asks: { 1: ['y'] }, next: 2 },
     known: { 1: { ballots: [voted('1.S2:x', 2), voted('1.S3:y', 3)] } },
     ...PROMISED,
@@ -92,7 +93,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'leaving a gap open',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, asks: { 2: ['x'] }, next: 3 },
     known: { 2: { ballots: [voted('1.S2:x', 2)] } },
     ...PROMISED,
@@ -100,7 +101,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'taking a slot for free in which it asks already',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, asks: { 1: ['x'] }, next: 1 },
     known: { 1: { ballots: [voted('1.S2:x', 2)] } },
     ...PROMISED,
@@ -108,7 +109,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'leaving a free slot out',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, asks: { 1: ['x'] }, next: 3 },
     known: { 1: { ballots: [voted('1.S2:x', 2)] } },
     ...PROMISED,
@@ -116,7 +117,7 @@ const ELECTIONS: readonly Row[] = [
   {
     breaks: 'MP-merge',
     by: 'passing over what was reported as chosen',
-    was: TRYING,
+    was: CAMPAIGNING,
     is: { ...LEADING, promises: [[1], [2, { knows: { 1: 'x' } }]], next: 2 },
     known: { 1: CHOSEN_X },
     ...PROMISED,
@@ -159,6 +160,6 @@ const ELECTIONS: readonly Row[] = [
   },
 ];
 
-describe('a wrong step breaks one property:', () => {
-  expectBroken(ELECTIONS, ELECTION);
+describe('a faulty step violates one property:', () => {
+  testMutants(ELECTIONS, ELECTION_PROPERTIES);
 });

@@ -1,11 +1,12 @@
 import { describe } from 'vitest';
-import { ballot } from '../../protocol/ballot.testkit';
-import { FOLLOWERS } from './followers';
-import { asked, expectBroken, type Row } from './multiMutants.testkit';
+import { ballot } from '../../paxos/ballot.testkit';
+import { FOLLOWER_PROPERTIES } from './followers';
+import { issued, type MultiMutant, testMutants } from './multiMutants.testkit';
 
-// No property of Multi-Paxos is empty: for each there is a wrong step that breaks it, and where that can be, it alone.
+// No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
+// nothing else.
 
-const ACCEPTORS: readonly Row[] = [
+const ACCEPTORS: readonly MultiMutant[] = [
   {
     breaks: 'MP-ballots-rise',
     by: 'following a lower ballot (A1)',
@@ -24,28 +25,28 @@ const ACCEPTORS: readonly Row[] = [
     by: 'voting in a lower ballot than it follows',
     was: { follows: '2.S2' },
     is: { follows: '2.S2', votes: { 1: '1.S3:x' } },
-    known: { 1: asked('1.S3:x') },
+    known: { 1: issued('1.S3:x') },
   },
   {
     breaks: 'MP-accept-guard',
     by: 'following a ballot at its first P2A, with nothing reported',
     was: { follows: '1.S2' },
     is: { follows: '1.S3', votes: { 1: '1.S3:x' } },
-    known: { 1: asked('1.S3:x') },
+    known: { 1: issued('1.S3:x') },
   },
   {
     breaks: 'MP-accept-guard',
     by: 'voting in its own ballot, while it follows a higher one',
     was: { follows: '2.S2' },
     is: { follows: '2.S2', votes: { 1: '1.S1:x' } },
-    known: { 1: asked('1.S1:x') },
+    known: { 1: issued('1.S1:x') },
   },
   {
     breaks: 'MP-no-invention',
     by: 'voting for what nobody asked for',
     was: { follows: '1.S2' },
     is: { follows: '1.S2', votes: { 1: '1.S2:x' } },
-    known: { 1: asked('1.S3:x', '1.S2:y') },
+    known: { 1: issued('1.S3:x', '1.S2:y') },
   },
   {
     breaks: 'MP-ballots-rise',
@@ -56,6 +57,6 @@ const ACCEPTORS: readonly Row[] = [
   },
 ];
 
-describe('a wrong step breaks one property:', () => {
-  expectBroken(ACCEPTORS, FOLLOWERS);
+describe('a faulty step violates one property:', () => {
+  testMutants(ACCEPTORS, FOLLOWER_PROPERTIES);
 });

@@ -1,35 +1,36 @@
 import { describe } from 'vitest';
-import { ballot } from '../../protocol/ballot.testkit';
-import { LEADERSHIP } from './leaders';
+import { ballot } from '../../paxos/ballot.testkit';
+import { LEADER_PROPERTIES } from './leaders';
 import {
-  asked,
+  CAMPAIGNING,
   CHOSEN_X,
-  expectBroken,
   heartbeat,
+  issued,
   LEADING,
+  type MultiMutant,
   PROMISED,
   p2a,
-  type Row,
-  TRYING,
+  testMutants,
 } from './multiMutants.testkit';
 import { voted } from './mutants.testkit';
 
-// No property of Multi-Paxos is empty: for each there is a wrong step that breaks it, and where that can be, it alone.
+// No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
+// nothing else.
 
-const LEADERS: readonly Row[] = [
+const LEADERS: readonly MultiMutant[] = [
   ...[
     { by: 'asking for votes while it follows', is: { runs: '2.S1' }, says: p2a('2.S1', 1, 'x') },
     { by: "asking in another server's ballot", is: LEADING, says: p2a('1.S2', 1, 'x') },
     { by: 'asking in its earlier ballot', is: LEADING, says: p2a('1.S1', 1, 'x') },
     { by: 'asking for what it does not propose', is: LEADING, says: p2a('2.S1', 1, 'y') },
-    { by: 'beating while it is not elected', is: TRYING, says: heartbeat('2.S1') },
+    { by: 'beating while it is not elected', is: CAMPAIGNING, says: heartbeat('2.S1') },
     {
       by: "asking for promises in another's name",
-      is: TRYING,
+      is: CAMPAIGNING,
       says: { kind: 'p1a', ballot: ballot('1.S3'), attempt: 0 } as const,
     },
   ].map(({ says, ...row }) => {
-    const known = { 1: asked('2.S1:x', '1.S2:x', '1.S1:x') };
+    const known = { 1: issued('2.S1:x', '1.S2:x', '1.S1:x') };
     const breaks = 'MP-leader-unique-per-ballot';
     return { ...row, breaks, was: row.is, says: [says], known, ...PROMISED };
   }),
@@ -38,7 +39,7 @@ const LEADERS: readonly Row[] = [
     by: 'asking for another command in the same ballot (C1)',
     was: { ...LEADING, asks: { 1: ['x'] }, next: 2 },
     is: { ...LEADING, asks: { 1: ['y'] }, next: 2 },
-    known: { 1: asked('2.S1:x') },
+    known: { 1: issued('2.S1:x') },
     ...PROMISED,
   },
   {
@@ -54,14 +55,14 @@ const LEADERS: readonly Row[] = [
     by: 'completing a choice below a ballot that asks for another command',
     was: { follows: '1.S2' },
     is: { follows: '1.S2', votes: { 1: '1.S2:x' } },
-    known: { 1: { ...asked('1.S2:x', '2.S3:y'), ballots: [voted('1.S2:x', 2)] } },
+    known: { 1: { ...issued('1.S2:x', '2.S3:y'), ballots: [voted('1.S2:x', 2)] } },
   },
   {
     breaks: 'MP-vote-match',
     by: 'counting a vote that nobody gave',
     was: { ...LEADING, asks: { 1: ['x', 1] }, next: 2 },
     is: { ...LEADING, asks: { 1: ['x', 1, 2] }, next: 2 },
-    known: { 1: { ...asked('2.S1:x'), ballots: [voted('2.S1:x', 1)] } },
+    known: { 1: { ...issued('2.S1:x'), ballots: [voted('2.S1:x', 1)] } },
     ...PROMISED,
   },
   {
@@ -69,7 +70,7 @@ const LEADERS: readonly Row[] = [
     by: 'counting a vote of an earlier ballot',
     was: { ...LEADING, asks: { 1: ['x', 1] }, next: 2 },
     is: { ...LEADING, asks: { 1: ['x', 1, 2] }, next: 2 },
-    known: { 1: { ...asked('2.S1:x'), ballots: [voted('1.S1:x', 2), voted('2.S1:x', 1)] } },
+    known: { 1: { ...issued('2.S1:x'), ballots: [voted('1.S1:x', 2), voted('2.S1:x', 1)] } },
     ...PROMISED,
   },
   {
@@ -77,7 +78,7 @@ const LEADERS: readonly Row[] = [
     by: 'counting a vote twice',
     was: { ...LEADING, asks: { 1: ['x', 1] }, next: 2 },
     is: { ...LEADING, asks: { 1: ['x', 1, 1] }, next: 2 },
-    known: { 1: { ...asked('2.S1:x'), ballots: [voted('2.S1:x', 1)] } },
+    known: { 1: { ...issued('2.S1:x'), ballots: [voted('2.S1:x', 1)] } },
     ...PROMISED,
   },
   {
@@ -129,6 +130,6 @@ const LEADERS: readonly Row[] = [
   },
 ];
 
-describe('a wrong step breaks one property:', () => {
-  expectBroken(LEADERS, LEADERSHIP);
+describe('a faulty step violates one property:', () => {
+  testMutants(LEADERS, LEADER_PROPERTIES);
 });

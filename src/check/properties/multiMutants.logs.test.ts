@@ -1,47 +1,48 @@
 import { describe, expect, test } from 'vitest';
-import { NO_OP } from '../../protocol/value';
-import { observe } from '../facts';
-import { judge } from '../judge.testkit';
-import { CLEARING } from './clearing';
-import { LOGS } from './logs';
-import { executedInOrder } from './multi';
+import { NO_OP } from '../../paxos/value';
+import { LOG_PROPERTIES } from '../../protocols/multi/invariants/logs';
+import { recordFacts } from '../recordFacts';
+import { checkStep } from '../safetyChecker.testkit';
+import { GC_PROPERTIES } from './garbageCollection';
+import { executionOrderProperty } from './leaderBased';
 import {
-  asked,
   CHOSEN_X,
+  createFactsBefore,
+  createMutantStep,
   DECIDED_X,
-  expectBroken,
-  factsBefore,
+  EXECUTED_SLOT_1,
   heartbeat,
+  issued,
   LEADING,
+  type MultiMutant,
   PROMISED,
-  type Row,
-  SLOT_1,
-  stepOf,
+  testMutants,
 } from './multiMutants.testkit';
 import { chosen } from './mutants.testkit';
 
-// No property of Multi-Paxos is empty: for each there is a wrong step that breaks it, and where that can be, it alone.
+// No Multi-Paxos property is vacuous: each has a faulty step that violates it and, where possible,
+// nothing else.
 
-const LOGGING: readonly Row[] = [
+const LOGGING: readonly MultiMutant[] = [
   {
     breaks: 'MP-exec-order',
     by: 'applying over a hole',
-    was: SLOT_1,
+    was: EXECUTED_SLOT_1,
     is: { knows: { 1: 'x', 3: 'y' }, executed: 3 },
-    others: { 2: { ...SLOT_1, votes: { 3: '1.S2:y' } } },
+    others: { 2: { ...EXECUTED_SLOT_1, votes: { 3: '1.S2:y' } } },
     known: { 1: CHOSEN_X, 3: { chosen: [chosen('1.S2:y')] } },
   },
   {
     breaks: 'MP-exec-order',
     by: 'going back in its log (R4)',
-    was: SLOT_1,
+    was: EXECUTED_SLOT_1,
     is: { knows: { 1: 'x' } },
     executed: [1, 0, 0],
   },
   {
     breaks: 'MP-exec-order',
     by: 'coming back with less applied than its disk says',
-    was: SLOT_1,
+    was: EXECUTED_SLOT_1,
     is: { knows: { 1: 'x' } },
     restart: true,
     others: DECIDED_X,
@@ -52,23 +53,23 @@ const LOGGING: readonly Row[] = [
     breaks: 'MP-exec-order',
     by: 'not applying what it has applied (R3)',
     was: { applied: 0 },
-    is: { ...SLOT_1, applied: 0 },
+    is: { ...EXECUTED_SLOT_1, applied: 0 },
     others: DECIDED_X,
     known: { 1: CHOSEN_X },
   },
   {
     breaks: 'GC-needed',
     by: 'clearing what a majority has applied, and one server has not',
-    was: SLOT_1,
+    was: EXECUTED_SLOT_1,
     is: { executed: 1, cleared: 1 },
-    others: { 2: SLOT_1 },
+    others: { 2: EXECUTED_SLOT_1 },
     executed: [1, 1, 0],
   },
   {
     breaks: 'GC-needed',
     by: 'announcing a bound that one server has not reached',
-    was: { ...LEADING, ...SLOT_1 },
-    is: { ...LEADING, ...SLOT_1 },
+    was: { ...LEADING, ...EXECUTED_SLOT_1 },
+    is: { ...LEADING, ...EXECUTED_SLOT_1 },
     executed: [1, 1, 0],
     says: [heartbeat('2.S1', 1, 1)],
     ...PROMISED,
@@ -111,28 +112,28 @@ const LOGGING: readonly Row[] = [
     was: { follows: '1.S2', executed: 1, cleared: 1 },
     is: { follows: '1.S2', executed: 1, cleared: 1, votes: { 1: '1.S2:x' } },
     others: DECIDED_X,
-    known: { 1: { ...asked('1.S2:x'), ...CHOSEN_X } },
+    known: { 1: { ...issued('1.S2:x'), ...CHOSEN_X } },
     executed: [1, 1, 1],
   },
   {
     breaks: 'LOGS_CONSISTENT',
     by: 'knowing what no majority stands behind any more',
     was: {},
-    is: SLOT_1,
+    is: EXECUTED_SLOT_1,
     known: { 1: CHOSEN_X },
   },
   {
     breaks: 'LOGS_CONSISTENT',
     by: 'knowing another command than another server',
     was: {},
-    is: SLOT_1,
+    is: EXECUTED_SLOT_1,
     others: { 2: { knows: { 1: 'y' } }, 3: { votes: { 1: '1.S2:x' } } },
     known: { 1: CHOSEN_X },
   },
   {
     breaks: 'LOGS_CONSISTENT',
     by: 'clearing what no majority holds',
-    was: SLOT_1,
+    was: EXECUTED_SLOT_1,
     is: { executed: 1, cleared: 1 },
     executed: [1, 1, 1],
   },
@@ -158,13 +159,13 @@ const LOGGING: readonly Row[] = [
   },
 ];
 
-describe('a wrong step breaks one property:', () => {
-  expectBroken(LOGGING, [executedInOrder, ...CLEARING, ...LOGS]);
+describe('a faulty step violates one property:', () => {
+  testMutants(LOGGING, [executionOrderProperty, ...GC_PROPERTIES, ...LOG_PROPERTIES]);
 });
 
-test('a step that changes nothing breaks nothing', () => {
-  const held = { ...LEADING, ...SLOT_1, asks: { 2: ['y', 1] }, next: 3 } as const;
+test('a step that changes nothing violates nothing', () => {
+  const held = { ...LEADING, ...EXECUTED_SLOT_1, asks: { 2: ['y', 1] }, next: 3 } as const;
   const row = { breaks: '', by: '', was: held, is: held, executed: [1, 0, 0], ...PROMISED };
-  const step = stepOf(row);
-  expect(judge([], step, observe(factsBefore(row), step))).toEqual([]);
+  const step = createMutantStep(row);
+  expect(checkStep([], step, recordFacts(createFactsBefore(row), step))).toEqual([]);
 });

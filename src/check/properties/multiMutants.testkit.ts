@@ -1,18 +1,36 @@
 import { expect, test } from 'vitest';
-import { emptyIntMap, type IntMap, setAt } from '../../base/intMap';
-import type { ClusterWorld, LeaderServer, Observed } from '../../cluster/world';
-import type { ServiceState } from '../../kv';
-import type { Ballot } from '../../protocol/ballot';
-import { ballot } from '../../protocol/ballot.testkit';
-import { identityOf, isReply, type Message, multiPeer } from '../../protocol/multi';
-import { type Facts, type InstanceFacts, initialFacts, NO_FACTS, observe } from '../facts';
-import { judge } from '../judge.testkit';
-import { chosen, idsOf, kernelOf, voted, voteOf, worldOf } from './mutants.testkit';
-import type { Property } from './property';
+import type { ClusterWorld, MultiServerState, ObservedStep } from '../../cluster/world';
+import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
+import type { Ballot } from '../../paxos/ballot';
+import { ballot } from '../../paxos/ballot.testkit';
+import type { MultiKvState } from '../../paxos/kv';
+import {
+  createMultiPeer,
+  getMultiMessageIdentity,
+  isMultiReply,
+  type MultiMessage,
+} from '../../protocols/multi';
+import {
+  createInitialFacts,
+  EMPTY_SLOT_FACTS,
+  type GhostFacts,
+  recordFacts,
+  type SlotFacts,
+} from '../recordFacts';
+import { checkStep } from '../safetyChecker.testkit';
+import {
+  chosen,
+  createLossyWorld,
+  createTestKernel,
+  getViolationIds,
+  parseVote,
+  voted,
+} from './mutants.testkit';
+import type { SafetyProperty } from './property';
 
-// Made-up steps of one server of Multi-Paxos, S1 of three.
+// Synthetic steps of a Multi-Paxos server, S1 of three.
 
-export const POST = { identityOf, isReply };
+export const MULTI_MESSAGE_TRAITS = { identityOf: getMultiMessageIdentity, isReply: isMultiReply };
 
 /** Texts by slot. */
 interface BySlot<T = string> {
@@ -27,49 +45,49 @@ interface Report {
   readonly cleared?: number;
 }
 
-/** A server, as far as a row says; what it leaves out is a newcomer's. */
-export interface Sketch extends Report {
+/** A partial server state; omitted fields have their initial values. */
+export interface ServerSketch extends Report {
   /** The ballot that its acceptor follows. */
   readonly follows?: string;
   readonly executed?: number;
-  /** What its acceptor has cleared, if that is not the same. */
+  /** The acceptor's garbage collection bound, if it differs. */
   readonly acceptorCleared?: number;
-  /** The last slot that the service above it has applied; there is none otherwise. */
+  /** The last slot applied by the key/value service; omit for no service. */
   readonly applied?: number;
   readonly role?: 'following' | 'electing' | 'leading';
   /** Its own ballot. */
   readonly runs?: string;
   /** Whose promises it has counted, and what they reported. */
   readonly promises?: readonly (readonly [from: number, report?: Report])[];
-  /** What it asks for, and whose votes it has counted. */
+  /** Its proposals and the votes counted for them. */
   readonly asks?: BySlot<readonly [value: string, ...voters: number[]]>;
   readonly next?: number;
 }
 
-/** What is true of one server's ballots before the step. */
+/** The facts about one server's ballots before the step. */
 interface CampaignSketch {
   readonly ballot: string;
   readonly promisers?: readonly number[];
 }
 
-export interface Row {
+export interface MultiMutant {
   readonly breaks: string;
-  /** What cannot be broken without breaking these, too. */
+  /** Other properties that this step unavoidably violates. */
   readonly also?: readonly string[];
   readonly by: string;
-  readonly was: Sketch;
-  readonly is: Sketch;
-  /** It was down before, and its disk held `was`. */
+  readonly was: ServerSketch;
+  readonly is: ServerSketch;
+  /** The step is a restart with `was` on disk. */
   readonly restart?: true;
-  readonly others?: { readonly [server: number]: Sketch };
+  readonly others?: { readonly [server: number]: ServerSketch };
   /** What it sends to S2 in the step. */
-  readonly says?: readonly Message[];
-  /** What is known to be true of a slot before the step. */
-  readonly known?: BySlot<Partial<InstanceFacts>>;
+  readonly says?: readonly MultiMessage[];
+  /** Each slot's facts before the step. */
+  readonly known?: BySlot<Partial<SlotFacts>>;
   readonly executed?: readonly number[];
   /** S1's ballots so far. */
   readonly campaign?: CampaignSketch;
-  readonly facts?: Partial<Facts>;
+  readonly facts?: Partial<GhostFacts>;
 }
 
 function mapOf<T, U>(texts: BySlot<T>, read: (item: T) => U): IntMap<U> {
@@ -79,7 +97,7 @@ function mapOf<T, U>(texts: BySlot<T>, read: (item: T) => U): IntMap<U> {
   );
 }
 
-/** What is read from equal texts is the same object, as what a step leaves alone is. */
+/** Equal texts parse to the same object, as real steps preserve the identity of unchanged data. */
 function once<T, U>(read: (item: T) => U): (item: T) => U {
   const known = new Map<string, U>();
   return (item) => {
@@ -90,7 +108,7 @@ function once<T, U>(read: (item: T) => U): (item: T) => U {
   };
 }
 
-const voteIn = once(voteOf);
+const voteIn = once(parseVote);
 const proposalIn = once(([value, ...votes]: readonly [string, ...number[]]) => {
   return { value, votes, reported: null, attempts: 1, sentAtBeat: 0 };
 });
@@ -100,8 +118,8 @@ function reportOf({ votes = {}, knows = {}, cleared = 0 }: Report) {
   return { accepted: mapOf(votes, voteIn), decided: mapOf(knows, (value) => value), cleared };
 }
 
-function serverOf(address: number, sketch: Sketch): LeaderServer {
-  const blank = multiPeer().start({ address, servers: [1, 2, 3], timers: {} }).state;
+function serverOf(address: number, sketch: ServerSketch): MultiServerState {
+  const blank = createMultiPeer().start({ address, servers: [1, 2, 3], timers: {} }).state;
   const { accepted, decided, cleared } = reportOf(sketch);
   const { role = 'following', promises = [], asks = {}, next = 1, applied } = sketch;
   const leader = {
@@ -116,7 +134,7 @@ function serverOf(address: number, sketch: Sketch): LeaderServer {
     accepted,
     cleared: sketch.acceptorCleared ?? cleared,
   };
-  const service: ServiceState = { database: [], sessions: [], pending: [], applied: applied ?? 0 };
+  const service: MultiKvState = { database: [], sessions: [], pending: [], applied: applied ?? 0 };
   return {
     ...blank,
     acceptor: { ...blank.acceptor, context: acceptor },
@@ -126,9 +144,15 @@ function serverOf(address: number, sketch: Sketch): LeaderServer {
   };
 }
 
-/** A made-up step: S1 received a message, or came back, and became what the row says. */
-export function stepOf({ was, is, restart, others = {}, says = [] }: Row): Observed {
-  const world = worldOf(kernelOf(multiPeer(), POST));
+/** A synthetic step in which S1 receives a message or restarts, and ends in the row's state. */
+export function createMutantStep({
+  was,
+  is,
+  restart,
+  others = {},
+  says = [],
+}: MultiMutant): ObservedStep {
+  const world = createLossyWorld(createTestKernel(createMultiPeer(), MULTI_MESSAGE_TRAITS));
   const before = serverOf(1, was);
   const holding = (held: object): ClusterWorld => ({
     ...world,
@@ -139,13 +163,13 @@ export function stepOf({ was, is, restart, others = {}, says = [] }: Row): Obser
     ),
   });
   const down = { status: 'crashed', state: null, disk: before };
-  const wire = { id: 1, from: 1, to: 2, sentAt: 0, at: 0, copy: 0 };
+  const envelope = { id: 1, from: 1, to: 2, sentAt: 0, at: 0, copy: 0 };
   return {
     before: holding(restart ? down : { state: before }),
     event: restart ? { type: 'restart', node: 1, at: 0 } : { type: 'deliver', wire: 1, at: 0 },
     outcome: {
       node: 1,
-      posted: says.map((message) => ({ wire: { ...wire, message }, fate: 'underWay' })),
+      posted: says.map((message) => ({ wire: { ...envelope, message }, fate: 'underWay' })),
       ended: null,
       explanations: [],
     },
@@ -153,10 +177,14 @@ export function stepOf({ was, is, restart, others = {}, says = [] }: Row): Obser
   };
 }
 
-/** What is true before the step. */
-export function factsBefore({ known = {}, executed = [0, 0, 0], campaign, facts }: Row): Facts {
-  const none = initialFacts(3);
-  const slot = { ...NO_FACTS, proposed: ['x', 'y'] };
+export function createFactsBefore({
+  known = {},
+  executed = [0, 0, 0],
+  campaign,
+  facts,
+}: MultiMutant): GhostFacts {
+  const none = createInitialFacts(3);
+  const slot = { ...EMPTY_SLOT_FACTS, proposed: ['x', 'y'] };
   const first = {
     ballot: ballotIn(campaign?.ballot),
     before: null,
@@ -174,21 +202,21 @@ export function factsBefore({ known = {}, executed = [0, 0, 0], campaign, facts 
 
 // ---- messages -----------------------------------------------------------------------------------------------------
 
-export const p2a = (number: string, slot: number, value: string, decidedUpTo = 0): Message => {
+export const p2a = (number: string, slot: number, value: string, decidedUpTo = 0): MultiMessage => {
   return { kind: 'p2a', ballot: ballot(number), slot, value, decidedUpTo, attempt: 0 };
 };
 
 /** A promise for this ballot. */
-export const p1b = (number: string, report: Report = {}): Message => {
+export const p1b = (number: string, report: Report = {}): MultiMessage => {
   const promised = ballot(number);
   return { kind: 'p1b', ballot: promised, promised, ...reportOf(report), attempt: 0 };
 };
 
-export const heartbeat = (number: string, decidedUpTo = 0, cleared = 0): Message => {
+export const heartbeat = (number: string, decidedUpTo = 0, cleared = 0): MultiMessage => {
   return { kind: 'heartbeat', ballot: ballot(number), decidedUpTo, cleared, beat: 1 };
 };
 
-// ---- what many rows share -----------------------------------------------------------------------------------------
+// ---- shared fixtures ----
 
 export const CHOSEN_X = { chosen: [chosen('1.S2:x')], ballots: [voted('1.S2:x', 2, 3)] };
 /** S2 and S3 have decided x in slot 1. */
@@ -196,35 +224,43 @@ export const DECIDED_X = {
   2: { knows: { 1: 'x' }, executed: 1 },
   3: { knows: { 1: 'x' }, executed: 1 },
 };
-export const asked = (...texts: string[]) => ({ asked: texts.map(voteOf) });
+export const issued = (...texts: string[]) => ({ asked: texts.map(parseVote) });
 
-/** S1 runs, and has its own promise. */
-export const TRYING = { follows: '2.S1', role: 'electing', runs: '2.S1', promises: [[1]] } as const;
+/** S1 is campaigning and has its own promise. */
+export const CAMPAIGNING = {
+  follows: '2.S1',
+  role: 'electing',
+  runs: '2.S1',
+  promises: [[1]],
+} as const;
 /** S1 leads, with promises of S1 and S2. */
-export const LEADING = { ...TRYING, role: 'leading', promises: [[1], [2]] } as const;
+export const LEADING = { ...CAMPAIGNING, role: 'leading', promises: [[1], [2]] } as const;
 export const PROMISED = { campaign: { ballot: '2.S1', promisers: [1, 2] } };
 
 /** It has executed x in slot 1. */
-export const SLOT_1 = { knows: { 1: 'x' }, executed: 1 };
+export const EXECUTED_SLOT_1 = { knows: { 1: 'x' }, executed: 1 };
 
-/** Each row breaks what it says and nothing else, and each of these properties has one. */
-export function expectBroken(rows: readonly Row[], properties: readonly Property[]): void {
+/** Each row must violate exactly what it lists, and each property must have a row. */
+export function testMutants(
+  rows: readonly MultiMutant[],
+  properties: readonly SafetyProperty[],
+): void {
   test.each(rows.map((row) => [row.breaks, row.by, row] as const))(
     '%s by %s',
     (breaks, _by, row) => {
-      const step = stepOf(row);
-      const violations = judge([], step, observe(factsBefore(row), step));
-      expect(idsOf(violations).sort()).toEqual([breaks, ...(row.also ?? [])].sort());
+      const step = createMutantStep(row);
+      const violations = checkStep([], step, recordFacts(createFactsBefore(row), step));
+      expect(getViolationIds(violations).sort()).toEqual([breaks, ...(row.also ?? [])].sort());
       expect(violations[0]).toMatchObject({ event: step.event, because: { server: 1 } });
     },
   );
 
-  test('each property has one', () => {
+  test('every property has a faulty step', () => {
     const ids = properties.filter(({ protocols }) => protocols.includes('multi'));
     expect(new Set(rows.map(({ breaks }) => breaks))).toEqual(new Set(ids.map(({ id }) => id)));
   });
 
-  test('each says in one sentence what it wants', () => {
+  test('each has a one-sentence description', () => {
     for (const { says } of properties) expect(says).toMatch(/^[A-Z][^.]*\.$/);
   });
 }

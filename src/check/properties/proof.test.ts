@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { ballot } from '../../protocol/ballot.testkit';
-import { observe } from '../facts';
-import { judge } from '../judge.testkit';
-import { factsBefore, type Row, stepOf } from './libraryMutants.testkit';
+import { ballot } from '../../paxos/ballot.testkit';
+import { recordFacts } from '../recordFacts';
+import { checkStep } from '../safetyChecker.testkit';
+import { type BasicMutant, createFactsBefore, createMutantStep } from './basicMutants.testkit';
 import { chosen, voted } from './mutants.testkit';
-import { describeProof, type Proof } from './proof';
+import { describeProof, type ViolationProof } from './proof';
 
 const NOTHING = { records: { 0: {} } };
 
-/** The proof of the first property that the step breaks. */
-function proofIn(row: Partial<Row>): Proof {
-  const whole: Row = { breaks: '', by: '', was: NOTHING, is: NOTHING, ...row };
-  const step = stepOf(whole);
-  const [violation] = judge([], step, observe(factsBefore(whole), step));
+/** The proof of the first property that the step violates. */
+function proofIn(row: Partial<BasicMutant>): ViolationProof {
+  const whole: BasicMutant = { breaks: '', by: '', was: NOTHING, is: NOTHING, ...row };
+  const step = createMutantStep(whole);
+  const [violation] = checkStep([], step, recordFacts(createFactsBefore(whole), step));
   if (!violation) throw new Error('nothing is broken');
   return violation.proof;
 }
@@ -27,7 +27,7 @@ const TWICE = {
   },
 };
 
-test('two choices are proved by both majorities and by whom they share', () => {
+test('two chosen values are proved by both majorities and their overlap', () => {
   const proof = proofIn(TWICE);
   expect(proof).toMatchObject({ position: 0, nodes: [1, 2, 3] });
   expect(proof.quorums.map(({ acceptors }) => acceptors)).toEqual([
@@ -40,7 +40,7 @@ test('two choices are proved by both majorities and by whom they share', () => {
   );
 });
 
-test('disjoint majorities share nobody', () => {
+test('disjoint majorities have no overlap', () => {
   const ballots = [voted('1.S1:x', 1), voted('2.S3:y', 3, 2)];
   const proof = proofIn({ ...TWICE, known: { ...TWICE.known, ballots } });
   expect(describeProof(proof)).toContain('nobody accepted both');
@@ -51,7 +51,7 @@ test('the messages that carried the votes are named, and the one that was receiv
   const sign = { position: 0, ballot: ballot('1.S1') };
   expect(messages[0]).toEqual({ kind: 'accepted', from: 2, to: 1, ...sign });
   expect(messages).toContainEqual({ kind: 'accept', from: 1, to: 2, ...sign });
-  // The received message is the very vote of S2: it stands here once.
+  // The received message is S2's vote, so it is listed only once.
   expect(messages.filter(({ ballot: number }) => number?.server === 1)).toHaveLength(2);
 });
 
@@ -64,7 +64,7 @@ test('a promise that was broken is proved by both ballots', () => {
   expect(proof).toMatchObject({ nodes: [1], quorums: [], calls: [] });
 });
 
-test('a long value is shown in part', () => {
+test('a long value is truncated', () => {
   const value = 'v'.repeat(100);
   const is = { records: { 0: { learned: value } } };
   const words = describeProof(proofIn({ is, known: { proposed: [value] } }));

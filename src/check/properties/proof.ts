@@ -1,49 +1,54 @@
-import type { Because } from '../../base/actor';
-import { type Address, nameOf } from '../../base/address';
-import { ballotOf, isAgreement, positionsOf } from '../../cluster/messages';
-import type { Traits } from '../../cluster/protocol';
-import { protocolOf } from '../../cluster/protocols';
-import { type ClusterMessage, type Observed, stateIn } from '../../cluster/world';
-import { type Ballot, compareBallots, formatBallot, sameBallot } from '../../protocol/ballot';
-import { type Said, say, textOf } from '../../protocol/saying';
-import type { Value } from '../../protocol/value';
-import type { Vote } from '../../protocol/vote';
-import { type BallotVotes, type Facts, factsOf } from '../facts';
+import { getMessageBallot, getMessageSlots, isPaxosMessage } from '../../cluster/messages';
+import type { ProtocolTraits } from '../../cluster/protocol';
+import { type ClusterMessage, getServerState, type ObservedStep } from '../../cluster/world';
+import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
+import { type PhraseOrString, renderPhrase, say } from '../../paxos/phrase';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import { getProtocolOf } from '../../protocols/registry';
+import type { RuleFacts } from '../../sim/actor';
+import { type Address, formatAddress } from '../../sim/address';
+import { type BallotVotes, type GhostFacts, getSlotFacts } from '../recordFacts';
 
-/** What shows that a property is broken: plain data, from which a view can light servers, messages and quorums. */
-export interface Proof {
-  /** Servers and clerks concerned, rising. */
+/**
+ * Evidence for a violation, as plain data from which a view can highlight servers, messages and
+ * quorums.
+ */
+export interface ViolationProof {
+  /** The servers and clerks involved, ascending. */
   readonly nodes: readonly Address[];
-  /** The instance or slot; null when it is not about one. */
+  /** The slot, or null if the violation is not about one. */
   readonly position: number | null;
   readonly quorums: readonly ProofQuorum[];
-  readonly deeds: readonly Deed[];
-  /** What carried it; which wires these were is for the trace to find. */
-  readonly messages: readonly MessageSign[];
-  /** Calls of clerks. */
+  readonly deeds: readonly ServerEvidence[];
+  /** Patterns for the messages involved, to be matched against the trace's envelopes. */
+  readonly messages: readonly MessagePattern[];
   readonly calls: readonly { readonly clerk: Address; readonly id: number }[];
 }
 
-/** Acceptors that did the same together; fewer than a majority where that is the point. */
+/**
+ * Acceptors that made the same promise or vote. May be fewer than a majority, if that is the
+ * violation.
+ */
 export interface ProofQuorum {
   readonly did: 'voted' | 'promised';
   readonly ballot: Ballot;
   /** Null for promises. */
   readonly value: Value | null;
-  /** Rising. */
+  /** Ascending. */
   readonly acceptors: readonly Address[];
 }
 
-/** What one server did or holds. */
-export interface Deed {
+/** Something one server did or holds. */
+export interface ServerEvidence {
   readonly node: Address;
   readonly did: 'voted' | 'promised' | 'asked' | 'learned' | 'began';
   readonly ballot: Ballot | null;
   readonly value: Value | null;
 }
 
-/** What identifies messages: their kind, and whichever of the rest is not null. */
-export interface MessageSign {
+/** Matches messages on every field that is not null. */
+export interface MessagePattern {
   readonly kind: ClusterMessage['kind'];
   readonly ballot: Ballot | null;
   readonly position: number | null;
@@ -51,32 +56,39 @@ export interface MessageSign {
   readonly to: Address;
 }
 
-/** What a property knows of its proof. */
-export type ProofPart = Partial<Omit<Proof, 'nodes' | 'messages'>> & {
-  /** Beyond those that the rest names. */
+/** The part of a proof that a property supplies. */
+export type PartialProof = Partial<Omit<ViolationProof, 'nodes' | 'messages'>> & {
+  /** Nodes not already named in the other fields. */
   readonly nodes?: readonly Address[];
 };
 
-/** The whole proof: the property's part, with the acting node, the message that it received, and what carried the rest. */
-export function proofOf(step: Observed, because: Because, part: ProofPart): Proof {
-  const { position = positionIn(because), quorums = [], deeds = [], calls = [] } = part;
+/**
+ * Completes a property's partial proof with the acting node, the message it received, and the
+ * messages behind each quorum.
+ */
+export function buildProof(
+  step: ObservedStep,
+  because: RuleFacts,
+  part: PartialProof,
+): ViolationProof {
+  const { position: slot = slotIn(because), quorums = [], deeds = [], calls = [] } = part;
   const node = step.outcome.node ?? 0;
-  const server = stateIn(step.after, node);
+  const server = getServerState(step.after, node);
   const carried = server
-    ? quorums.flatMap((quorum) => carriersOf(quorum, protocolOf(server), position))
+    ? quorums.flatMap((quorum) => getQuorumMessages(quorum, getProtocolOf(server), slot))
     : [];
   const received = step.outcome.ended?.how === 'received' ? step.outcome.ended.wire : null;
-  const messages = received ? [signOf(received.message, received), ...carried] : carried;
+  const messages = received ? [toMessagePattern(received.message, received), ...carried] : carried;
   const nodes = new Set([
     node,
     ...(part.nodes ?? []),
     ...quorums.flatMap(({ acceptors }) => acceptors),
-    ...deeds.map((deed) => deed.node),
+    ...deeds.map((evidence) => evidence.node),
     ...calls.map(({ clerk }) => clerk),
   ]);
   return {
-    nodes: rising([...nodes]),
-    position,
+    nodes: sortAscending([...nodes]),
+    position: slot,
     quorums,
     deeds,
     messages: distinct(messages),
@@ -84,20 +96,20 @@ export function proofOf(step: Observed, because: Because, part: ProofPart): Proo
   };
 }
 
-/** What a judge calls the position that it speaks of. */
-function positionIn({ seq, slot }: Because): number | null {
+/** The slot named in a check's facts, as `seq` or `slot`. */
+function slotIn({ seq, slot }: RuleFacts): number | null {
   const position = seq ?? slot;
   return typeof position === 'number' ? position : null;
 }
 
-/** The questions and answers behind a quorum; what a server tells itself does not travel. */
-function carriersOf(
+/** The requests and replies behind a quorum. A server sends no messages to itself. */
+function getQuorumMessages(
   { did, ballot, acceptors }: ProofQuorum,
-  { asking, isPerInstance }: Traits,
-  position: number | null,
-): MessageSign[] {
-  const [question, answer] = asking[did];
-  const at = did === 'promised' && !isPerInstance ? null : position;
+  { phaseMessageKinds, isPerInstance }: ProtocolTraits,
+  slot: number | null,
+): MessagePattern[] {
+  const [question, answer] = phaseMessageKinds[did];
+  const at = did === 'promised' && !isPerInstance ? null : slot;
   const owner = ballot.server;
   return acceptors
     .filter((acceptor) => acceptor !== owner)
@@ -107,116 +119,118 @@ function carriersOf(
     ]);
 }
 
-export function signOf(
+export function toMessagePattern(
   message: ClusterMessage,
   { from, to }: { readonly from: Address; readonly to: Address },
-): MessageSign {
-  const [first, last] = positionsOf(message) ?? [null, null];
-  const ballot = isAgreement(message) ? ballotOf(message) : null;
+): MessagePattern {
+  const [first, last] = getMessageSlots(message) ?? [null, null];
+  const ballot = isPaxosMessage(message) ? getMessageBallot(message) : null;
   return { kind: message.kind, ballot, position: first === last ? first : null, from, to };
 }
 
-function distinct(signs: readonly MessageSign[]): MessageSign[] {
-  const isSame = (a: MessageSign, b: MessageSign) =>
+function distinct(patterns: readonly MessagePattern[]): MessagePattern[] {
+  const isSame = (a: MessagePattern, b: MessagePattern) =>
     a.kind === b.kind &&
     a.from === b.from &&
     a.to === b.to &&
     a.position === b.position &&
-    sameBallot(a.ballot, b.ballot);
-  return signs.filter((sign, i) => signs.findIndex((other) => isSame(sign, other)) === i);
-}
-
-const rising = (addresses: readonly Address[]) => [...addresses].sort((a, b) => a - b);
-
-// ---- parts that properties share ----------------------------------------------------------------------------------
-
-/** Everybody who voted so. */
-export function votesFor({ ballot, value, acceptors }: BallotVotes): ProofQuorum {
-  return { did: 'voted', ballot, value, acceptors: rising(acceptors) };
-}
-
-/** Everybody who voted for this value in this ballot; nobody, if that is the point. */
-export function votersOf(facts: Facts, position: number, vote: Vote): ProofQuorum {
-  const cast = factsOf(facts, position).ballots.find(
-    ({ ballot, value }) => value === vote.value && sameBallot(ballot, vote.ballot),
+    isSameBallot(a.ballot, b.ballot);
+  return patterns.filter(
+    (pattern, i) => patterns.findIndex((other) => isSame(pattern, other)) === i,
   );
-  return votesFor({ ballot: vote.ballot, value: vote.value, acceptors: cast?.acceptors ?? [] });
 }
 
-/** Everybody who promised this ballot of the library. */
-export function promisersOf(facts: Facts, position: number, ballot: Ballot): ProofQuorum {
-  const given = factsOf(facts, position).promises.filter((one) => sameBallot(one.ballot, ballot));
-  const acceptors = rising(given.map(({ acceptor }) => acceptor));
+const sortAscending = (addresses: readonly Address[]) => [...addresses].sort((a, b) => a - b);
+
+// ---- helpers for properties ----
+
+export function toVoteQuorum({ ballot, value, acceptors }: BallotVotes): ProofQuorum {
+  return { did: 'voted', ballot, value, acceptors: sortAscending(acceptors) };
+}
+
+/** All acceptors that cast this vote; possibly none. */
+export function getVoteQuorum(facts: GhostFacts, slot: number, vote: Vote): ProofQuorum {
+  const cast = getSlotFacts(facts, slot).ballots.find(
+    ({ ballot, value }) => value === vote.value && isSameBallot(ballot, vote.ballot),
+  );
+  return toVoteQuorum({ ballot: vote.ballot, value: vote.value, acceptors: cast?.acceptors ?? [] });
+}
+
+/** All acceptors that promised this ballot (basic Paxos). */
+export function getPromiseQuorum(facts: GhostFacts, slot: number, ballot: Ballot): ProofQuorum {
+  const given = getSlotFacts(facts, slot).promises.filter((one) =>
+    isSameBallot(one.ballot, ballot),
+  );
+  const acceptors = sortAscending(given.map(({ acceptor }) => acceptor));
   return { did: 'promised', ballot, value: null, acceptors };
 }
 
-/** The quorums behind all that was chosen there, one for each ballot, lowest first. */
-export function choicesOf(facts: Facts, position: number): ProofQuorum[] {
-  return [...factsOf(facts, position).chosen]
+/** The quorum of each ballot that chose a value in this slot, lowest ballot first. */
+export function getChosenQuorums(facts: GhostFacts, slot: number): ProofQuorum[] {
+  return [...getSlotFacts(facts, slot).chosen]
     .sort((a, b) => compareBallots(a.ballot, b.ballot))
-    .map((choice) => votersOf(facts, position, choice));
+    .map((choice) => getVoteQuorum(facts, slot, choice));
 }
 
-// ---- words --------------------------------------------------------------------------------------------------------
+// ---- descriptions ----
 
-/** Servers that stand in both of two quorums. */
-export function sharedBy(a: ProofQuorum, b: ProofQuorum): readonly Address[] {
+export function intersectQuorums(a: ProofQuorum, b: ProofQuorum): readonly Address[] {
   return a.acceptors.filter((acceptor) => b.acceptors.includes(acceptor));
 }
 
 /**
- * A proof in plain words, without a full stop: "1.S1: A was accepted by S1, S2; 2.S3: B was accepted by S2, S3; S2
- * accepted both". Empty for a proof that names no quorum and no deed.
+ * For example: "1.S1: A was accepted by S1, S2; 2.S3: B was accepted by S2, S3; S2 accepted both".
+ * Has no final full stop, and is empty if the proof has no quorums or server evidence.
  */
-export function describeProof({ quorums, deeds }: Proof): string {
+export function describeProof({ quorums, deeds }: ViolationProof): string {
   return [
-    ...quorums.map(quorumWords),
-    ...deeds.map((deed) => textOf(deedWords(deed))),
-    ...sharedWords(quorums),
+    ...quorums.map(describeQuorum),
+    ...deeds.map((evidence) => renderPhrase(describeEvidence(evidence))),
+    ...describeQuorumOverlap(quorums),
   ].join('; ');
 }
 
-function quorumWords({ did, ballot, value, acceptors }: ProofQuorum): string {
+function describeQuorum({ did, ballot, value, acceptors }: ProofQuorum): string {
   const whom = acceptors.length === 0 ? 'nobody' : namesOf(acceptors);
   return did === 'promised'
     ? `${formatBallot(ballot)} was promised by ${whom}`
-    : `${formatBallot(ballot)}: ${shown(value)} was accepted by ${whom}`;
+    : `${formatBallot(ballot)}: ${formatValue(value)} was accepted by ${whom}`;
 }
 
 /** "S2 promised 2.S1" */
-export function deedWords({ node, did, ballot, value }: Deed): Said {
-  const [who, number] = [nameOf(node), formatBallot(ballot)];
+export function describeEvidence({ node, did, ballot, value }: ServerEvidence): PhraseOrString {
+  const [who, number] = [formatAddress(node), formatBallot(ballot)];
   switch (did) {
     case 'voted':
-      return ballot ? `${who} accepted ${number}: ${shown(value)}` : `${who} has no vote`;
+      return ballot ? `${who} accepted ${number}: ${formatValue(value)}` : `${who} has no vote`;
     case 'promised':
       return ballot ? `${who} promised ${number}` : `${who} has promised nothing`;
     case 'asked':
-      return `${who} asked for ${shown(value)} in ${number}`;
+      return `${who} asked for ${formatValue(value)} in ${number}`;
     case 'learned':
       return value === null
         ? say`${who} knows no decision`
-        : say`${who} took ${shown(value)} for decided`;
+        : say`${who} took ${formatValue(value)} for decided`;
     case 'began':
       return `${who} began ${number}`;
   }
 }
 
-/** What two quorums that chose different values have in common. */
-export function sharedWords(quorums: readonly ProofQuorum[]): string[] {
+/** Describes the overlap of two quorums that voted for different values. */
+export function describeQuorumOverlap(quorums: readonly ProofQuorum[]): string[] {
   const votes = quorums.filter(({ did }) => did === 'voted');
   const [first] = votes;
   const other = votes.find(({ value }) => value !== first?.value);
   if (!first || !other || first.acceptors.length === 0 || other.acceptors.length === 0) return [];
-  const both = sharedBy(first, other);
+  const both = intersectQuorums(first, other);
   return [both.length === 0 ? 'nobody accepted both' : `${namesOf(both)} accepted both`];
 }
 
-const namesOf = (addresses: readonly Address[]) => addresses.map(nameOf).join(', ');
+const namesOf = (addresses: readonly Address[]) => addresses.map(formatAddress).join(', ');
 
-const MOST_SHOWN = 40;
+const MAX_SHOWN = 40;
 
-function shown(value: Value | null): string {
+function formatValue(value: Value | null): string {
   if (value === null) return 'nothing';
-  return value.length > MOST_SHOWN ? `${value.slice(0, MOST_SHOWN)}…` : value;
+  return value.length > MAX_SHOWN ? `${value.slice(0, MAX_SHOWN)}…` : value;
 }

@@ -1,49 +1,50 @@
-import type { Because } from '../../base/actor';
 import type { ProtocolName } from '../../cluster/settings';
-import type { ClusterEvent, Observed } from '../../cluster/world';
-import type { Facts } from '../facts';
-import type { Proof, ProofPart } from './proof';
+import type { ClusterEvent, ObservedStep } from '../../cluster/world';
+import type { RuleFacts } from '../../sim/actor';
+import type { GhostFacts } from '../recordFacts';
+import type { PartialProof, ViolationProof } from './proof';
 
-/** What is said about a property beside how it is judged. */
-export interface About {
-  /** As `docs/rules.md` lists it: "SD-agreement". */
+export interface PropertyInfo {
+  /** As listed in `docs/rules.md`, for example "SD-agreement". */
   readonly id: string;
-  /** One plain sentence. */
+  /** A one-sentence description. */
   readonly says: string;
-  /** Other names of what it covers: those of PMMC's invariants, or of properties of the other protocol. */
+  /** Aliases: the names of PMMC's invariants, or of equivalent properties in other protocols. */
   readonly alsoKnownAs?: readonly string[];
-  /** Those whose servers it speaks of. */
+  /** The protocols it applies to. */
   readonly protocols: readonly ProtocolName[];
-  /** It speaks of the service that clerks call; without clerks it cannot be put to the test. */
+  /** Applies to the key/value service, so it can be exercised only with clerks. */
   readonly needsClerks?: true;
   /**
-   * `server`: its judge reads the acting node before and after, the event, the outcome, the facts, and how many servers
-   * there are. `cluster`: it reads what other servers hold, too. Neither reads messages under way, timers or the time.
+   * `server`: the check reads only the acting node before and after, the event, the outcome, the
+   * facts and the number of servers. `cluster`: it also reads other servers. Neither reads messages
+   * in flight, timers or the time.
    */
   readonly scope: 'server' | 'cluster';
-  /** Whose steps it judges. */
+  /** The kind of node whose steps it checks. */
   readonly of: 'server' | 'clerk';
 }
 
-/** A statement that must be true of every step. */
-export interface Property extends About {
+/** An invariant that must hold at every step. */
+export interface SafetyProperty extends PropertyInfo {
   /**
-   * Whether this step puts it to the test; only then is it judged. Whatever the scope, it reads no more than a property
-   * of scope `server` may. `facts` are those after the step, as in what follows.
+   * Whether this step exercises the property; it is checked only then. This may read only what
+   * scope `server` allows, whatever the property's scope. In all three methods, `facts` are those
+   * after the step.
    */
-  concerns(step: Observed, facts: Facts): boolean;
-  /** Null while it holds; otherwise the facts that break it. */
-  judge(step: Observed, facts: Facts): Because | null;
-  /** What shows that it is broken, beyond what is plain from the step. */
-  prove?(step: Observed, facts: Facts, because: Because): ProofPart;
+  concerns(step: ObservedStep, facts: GhostFacts): boolean;
+  /** Returns null if the property holds, or else facts describing the violation. */
+  check(step: ObservedStep, facts: GhostFacts): RuleFacts | null;
+  /** Supplies evidence beyond what the step itself shows. */
+  prove?(step: ObservedStep, facts: GhostFacts, because: RuleFacts): PartialProof;
 }
 
-/** The first step that broke a property. */
+/** The first step that violated a property. */
 export interface Violation {
   readonly property: string;
-  readonly because: Because;
+  readonly because: RuleFacts;
   readonly event: ClusterEvent;
-  /** How many steps of the run had been judged, this one included. */
+  /** The step's number in the run, starting at 1. */
   readonly step: number;
-  readonly proof: Proof;
+  readonly proof: ViolationProof;
 }

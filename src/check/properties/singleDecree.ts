@@ -1,32 +1,38 @@
-import type { Because } from '../../base/actor';
-import { PROTOCOL_NAMES } from '../../cluster/protocols';
-import { compareBallots, sameBallot } from '../../protocol/ballot';
-import type { Value } from '../../protocol/value';
-import type { Vote } from '../../protocol/vote';
-import { type Facts, factsOf, type InstanceFacts } from '../facts';
-import { ACCEPTORS } from './acceptors';
-import { choicesOf, type Deed, type ProofPart, votersOf, votesFor } from './proof';
-import type { Property } from './property';
-import { PROPOSERS } from './proposers';
-import { perInstance } from './scenes';
+import { compareBallots, isSameBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import { PROPOSER_PROPERTIES } from '../../protocols/basic/invariants/proposers';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import type { RuleFacts } from '../../sim/actor';
+import { type GhostFacts, getSlotFacts, type SlotFacts } from '../recordFacts';
+import { ACCEPTOR_PROPERTIES } from './acceptors';
+import {
+  getChosenQuorums,
+  getVoteQuorum,
+  type PartialProof,
+  type ServerEvidence,
+  toVoteQuorum,
+} from './proof';
+import type { SafetyProperty } from './property';
+import { slotProperty } from './slotStep';
 
-/** The first of all that was chosen or learned that `matches`. */
-function find(known: InstanceFacts, matches: (held: { value: Value }) => boolean) {
+/** The first chosen or learned value that matches. */
+function findOutcome(known: SlotFacts, matches: (held: { value: Value }) => boolean) {
   return known.chosen.find(matches) ?? known.learned.find(matches);
 }
 
-/** All that was chosen there, and who took what for decided. */
-function outcomes(facts: Facts, seq: number): ProofPart {
-  const deeds = factsOf(facts, seq).learned.map(({ server, value }): Deed => {
+/** Every value chosen in the slot, and what each server decided. */
+function outcomes(facts: GhostFacts, seq: number): PartialProof {
+  const deeds = getSlotFacts(facts, seq).learned.map(({ server, value }): ServerEvidence => {
     return { node: server, did: 'learned', ballot: null, value };
   });
-  return { quorums: choicesOf(facts, seq), deeds };
+  return { quorums: getChosenQuorums(facts, seq), deeds };
 }
 
-const provedByOutcomes = (_step: unknown, facts: Facts, { seq }: Because) =>
+const proveByOutcomes = (_step: unknown, facts: GhostFacts, { seq }: RuleFacts) =>
   outcomes(facts, seq as number);
 
-export const agreement = perInstance(
+export const agreementProperty = slotProperty(
   {
     id: 'SD-agreement',
     alsoKnownAs: ['R1'],
@@ -35,17 +41,17 @@ export const agreement = perInstance(
   },
   {
     concerns: ({ chose, learned }) => chose || learned,
-    judge({ known }) {
+    check({ known }) {
       const [first] = known.chosen.length > 0 ? known.chosen : known.learned;
       if (!first) return null;
-      const other = find(known, ({ value }) => value !== first.value);
+      const other = findOutcome(known, ({ value }) => value !== first.value);
       return other ? { values: [first.value, other.value] } : null;
     },
-    prove: provedByOutcomes,
+    prove: proveByOutcomes,
   },
 );
 
-export const validity = perInstance(
+export const validityProperty = slotProperty(
   {
     id: 'SD-validity',
     says: 'Only a value that somebody proposed is chosen or learned.',
@@ -53,15 +59,15 @@ export const validity = perInstance(
   },
   {
     concerns: ({ chose, learned }) => chose || learned,
-    judge({ known }) {
-      const strange = find(known, ({ value }) => !known.proposed.includes(value));
-      return strange ? { value: strange.value } : null;
+    check({ known }) {
+      const unproposed = findOutcome(known, ({ value }) => !known.proposed.includes(value));
+      return unproposed ? { value: unproposed.value } : null;
     },
-    prove: provedByOutcomes,
+    prove: proveByOutcomes,
   },
 );
 
-export const learnedIsChosen = perInstance(
+export const learnedIsChosenProperty = slotProperty(
   {
     id: 'SD-learned-chosen',
     says: 'What a server believes decided has been chosen by a majority.',
@@ -69,7 +75,7 @@ export const learnedIsChosen = perInstance(
   },
   {
     concerns: ({ learned }) => learned,
-    judge({ known }) {
+    check({ known }) {
       const early = known.learned.find(
         ({ value }) => !known.chosen.some((choice) => choice.value === value),
       );
@@ -77,27 +83,27 @@ export const learnedIsChosen = perInstance(
     },
     prove: (_step, facts, { seq, value }) => ({
       ...outcomes(facts, seq as number),
-      // Whoever did vote for it: too few in every ballot.
-      quorums: factsOf(facts, seq as number)
+      // The acceptors that voted for the value, too few in every ballot.
+      quorums: getSlotFacts(facts, seq as number)
         .ballots.filter((votes) => votes.value === value)
-        .map(votesFor),
+        .map(toVoteQuorum),
     }),
   },
 );
 
-export const decidedIsFinal = perInstance(
+export const stabilityProperty = slotProperty(
   { id: 'SD-stability', says: 'A decided value never changes.', protocols: PROTOCOL_NAMES },
   {
-    concerns: ({ was, is }) => (was?.decided ?? null) !== null && is !== undefined,
-    judge({ was, is }) {
-      const [old, now] = [was?.decided ?? null, is?.decided ?? null];
+    concerns: ({ previous, is }) => (previous?.decided ?? null) !== null && is !== undefined,
+    check({ previous, is }) {
+      const [old, now] = [previous?.decided ?? null, is?.decided ?? null];
       return is && old !== null && old !== now ? { before: old, after: now } : null;
     },
-    prove: provedByOutcomes,
+    prove: proveByOutcomes,
   },
 );
 
-export const oneValuePerBallot = perInstance(
+export const oneValuePerBallotProperty = slotProperty(
   {
     id: 'SD-one-value-per-n',
     alsoKnownAs: ['A4'],
@@ -106,34 +112,35 @@ export const oneValuePerBallot = perInstance(
   },
   {
     concerns: ({ voted, proposed }) => voted || proposed,
-    judge({ known, roles }) {
+    check({ known, roles }) {
       const twice =
         secondValue(known.ballots) ?? (roles === undefined ? null : secondValue(known.asked));
       return twice && { ballot: twice.ballot };
     },
     prove: (_step, facts, { seq, ballot }) => {
-      const { ballots, asked } = factsOf(facts, seq as number);
-      const isIt = (vote: Vote) => sameBallot(vote.ballot, ballot as Vote['ballot']);
-      const quorums = ballots.filter(isIt).map(votesFor);
-      return { quorums, deeds: asked.filter(isIt).map(askedBy) };
+      const { ballots, asked } = getSlotFacts(facts, seq as number);
+      const isIt = (vote: Vote) => isSameBallot(vote.ballot, ballot as Vote['ballot']);
+      const quorums = ballots.filter(isIt).map(toVoteQuorum);
+      return { quorums, deeds: asked.filter(isIt).map(proposalEvidence) };
     },
   },
 );
 
-const askedBy = ({ ballot, value }: Vote): Deed => {
+const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {
   return { node: ballot.server, did: 'asked', ballot, value };
 };
 
-/** A vote that stands beside another one of its ballot. */
+/** A vote whose ballot already appears earlier in the list. */
 function secondValue(votes: readonly Vote[]): Vote | null {
   for (let i = 1; i < votes.length; i++) {
     const vote = votes[i] as Vote;
-    for (let j = 0; j < i; j++) if (sameBallot((votes[j] as Vote).ballot, vote.ballot)) return vote;
+    for (let j = 0; j < i; j++)
+      if (isSameBallot((votes[j] as Vote).ballot, vote.ballot)) return vote;
   }
   return null;
 }
 
-export const chosenIsAdopted = perInstance(
+export const chosenIsAdoptedProperty = slotProperty(
   {
     id: 'SD-future',
     alsoKnownAs: ['A5'],
@@ -142,9 +149,9 @@ export const chosenIsAdopted = perInstance(
   },
   {
     concerns: ({ voted, proposed, known }) => (voted || proposed) && known.chosen.length > 0,
-    judge({ known, roles }) {
+    check({ known, roles }) {
       for (const choice of known.chosen) {
-        // What leaders of Multi-Paxos ask for is MP-safe-command's.
+        // Proposals of Multi-Paxos leaders are covered by MP-safe-command.
         const other =
           otherAbove(known.ballots, choice) ?? (roles && otherAbove(known.asked, choice));
         if (other)
@@ -158,10 +165,10 @@ export const chosenIsAdopted = perInstance(
       return null;
     },
     prove: (_step, facts, { seq, chosen, at, ballot, value }) => {
-      const position = seq as number;
+      const slot = seq as number;
       const [low, high] = [{ ballot: at, value: chosen } as Vote, { ballot, value } as Vote];
-      const quorums = [votersOf(facts, position, low), votersOf(facts, position, high)];
-      return { quorums, deeds: [askedBy(high)] };
+      const quorums = [getVoteQuorum(facts, slot, low), getVoteQuorum(facts, slot, high)];
+      return { quorums, deeds: [proposalEvidence(high)] };
     },
   },
 );
@@ -172,14 +179,14 @@ function otherAbove(votes: readonly Vote[], choice: Vote): Vote | undefined {
   return undefined;
 }
 
-/** What must be true of every position by itself. */
-export const SINGLE_DECREE: readonly Property[] = [
-  agreement,
-  validity,
-  learnedIsChosen,
-  decidedIsFinal,
-  ...ACCEPTORS,
-  oneValuePerBallot,
-  chosenIsAdopted,
-  ...PROPOSERS,
+/** Properties that hold for each slot independently. */
+export const SINGLE_DECREE_PROPERTIES: readonly SafetyProperty[] = [
+  agreementProperty,
+  validityProperty,
+  learnedIsChosenProperty,
+  stabilityProperty,
+  ...ACCEPTOR_PROPERTIES,
+  oneValuePerBallotProperty,
+  chosenIsAdoptedProperty,
+  ...PROPOSER_PROPERTIES,
 ];

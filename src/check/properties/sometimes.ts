@@ -1,50 +1,61 @@
-import type { Address } from '../../base/address';
-import { PROTOCOL_NAMES, PROTOCOLS, protocolOf } from '../../cluster/protocols';
-import { firstKept, isLeading, serviceOf } from '../../cluster/reading';
-import { type ClusterMessage, type Observed, type ServerState, stateIn } from '../../cluster/world';
-import { readOperation } from '../../kv';
-import { type Ballot, compareBallots, sameBallot } from '../../protocol/ballot';
-import { NO_OP } from '../../protocol/value';
-import type { Vote } from '../../protocol/vote';
-import { type Node, serverAt } from '../../sim/world';
-import { isClerk } from '../calls';
-import { type Facts, firstInstanceOf, type InstanceFacts } from '../facts';
-import type { About } from './property';
-import { valuesBetween } from './replica';
-import { type Scene, scenesAt } from './scenes';
+import { getFirstRetainedSlot, getKvState, isLeading } from '../../cluster/serverQueries';
+import {
+  type ClusterMessage,
+  getServerState,
+  type ObservedStep,
+  type ServerState,
+} from '../../cluster/world';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { decodeOperation } from '../../paxos/kv';
+import { NO_OP } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import { getProtocolOf, PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../../protocols/registry';
+import type { Address } from '../../sim/address';
+import { findServer, type SimNode } from '../../sim/world';
+import { isClerk } from '../clerkCalls';
+import { type GhostFacts, getFirstChosenSlot, type SlotFacts } from '../recordFacts';
+import type { PropertyInfo } from './property';
+import { getChosenValuesBetween } from './replicaStep';
+import { getSlotSteps, type SlotStep } from './slotStep';
 
 /**
- * Something that should come true now and then: of a run in which it never does, "no property is broken" says little.
- * Unlike a property it is not wrong for it to stay false.
+ * A coverage condition that should hold now and then. If it never does, the absence of violations
+ * means little. Unlike a safety property, it is not an error for it to stay false.
  */
-export interface Sometimes extends Pick<About, 'id' | 'says' | 'protocols' | 'needsClerks'> {
-  /** Whether it is true of this step, or of all that happened up to it; `facts` are those after the step. */
-  comesTrue(step: Observed, facts: Facts): boolean;
+export interface SometimesProperty
+  extends Pick<PropertyInfo, 'id' | 'says' | 'protocols' | 'needsClerks'> {
+  /** Whether it holds for this step, or for the run up to it. `facts` are those after the step. */
+  holds(step: ObservedStep, facts: GhostFacts): boolean;
 }
 
-/** True of one position in which something happens in a step. */
-function inAPosition(id: string, says: string, isSo: (scene: Scene) => boolean): Sometimes {
+/** Holds if the predicate is true of any slot that the step changes. */
+function inSomeSlot(
+  id: string,
+  says: string,
+  predicate: (view: SlotStep) => boolean,
+): SometimesProperty {
   return {
     id,
     says,
     protocols: PROTOCOL_NAMES,
-    comesTrue(step, facts) {
-      for (const scene of scenesAt(step, facts)) if (happens(scene) && isSo(scene)) return true;
+    holds(step, facts) {
+      for (const view of getSlotSteps(step, facts))
+        if (changesSlot(view) && predicate(view)) return true;
       return false;
     },
   };
 }
 
-const happens = ({ voted, promised, learned, proposed }: Scene) =>
+const changesSlot = ({ voted, promised, learned, proposed }: SlotStep) =>
   voted || promised || learned || proposed;
 
-const chosen = inAPosition(
+const chosen = inSomeSlot(
   'chosen',
   'Something was chosen.',
   ({ known }) => known.chosen.length > 0,
 );
 
-const competed = inAPosition(
+const competed = inSomeSlot(
   'competed',
   'Two ballots competed for one position.',
   ({ known }) => haveTwoBallots(known.asked) || haveTwoBallots(known.promises),
@@ -52,18 +63,19 @@ const competed = inAPosition(
 
 function haveTwoBallots(all: readonly { readonly ballot: Ballot }[]): boolean {
   for (let i = 1; i < all.length; i++)
-    if (!sameBallot(all[i]?.ballot ?? null, all[0]?.ballot ?? null)) return true;
+    if (!isSameBallot(all[i]?.ballot ?? null, all[0]?.ballot ?? null)) return true;
   return false;
 }
 
-const preempted: Sometimes = {
+const preempted: SometimesProperty = {
   id: 'preempted',
   says: 'A server refused a ballot, because it had promised a higher one.',
   protocols: PROTOCOL_NAMES,
-  comesTrue: ({ outcome: { posted } }) => posted.some(({ wire }) => isRefusal(wire.message)),
+  holds: ({ outcome: { posted } }) =>
+    posted.some(({ wire: envelope }) => isRejection(envelope.message)),
 };
 
-function isRefusal(message: ClusterMessage): boolean {
+function isRejection(message: ClusterMessage): boolean {
   switch (message.kind) {
     case 'reject':
     case 'p1b':
@@ -74,7 +86,7 @@ function isRefusal(message: ClusterMessage): boolean {
   }
 }
 
-const adopted = inAPosition(
+const adopted = inSomeSlot(
   'adopted',
   'A later ballot took over what an earlier one had a vote for.',
   ({ known }) =>
@@ -85,134 +97,136 @@ const adopted = inAPosition(
     ),
 );
 
-const overwritten = inAPosition(
+const overwritten = inSomeSlot(
   'overwritten',
   'An acceptor overwrote its vote with one of a higher ballot.',
-  ({ voted, was, is }) =>
+  ({ voted, previous, is }) =>
     voted &&
-    compareBallots(is?.vote?.ballot ?? null, was?.vote?.ballot ?? null) > 0 &&
-    hadVoted(was),
+    compareBallots(is?.vote?.ballot ?? null, previous?.vote?.ballot ?? null) > 0 &&
+    hadVoted(previous),
 );
 
-const hadVoted = (was: Scene['was']) => (was?.vote ?? null) !== null;
+const hadVoted = (was: SlotStep['previous']) => (was?.vote ?? null) !== null;
 
-const changedItsMind = inAPosition(
+const overruled = inSomeSlot(
   'overruled',
   'A value that a minority had accepted lost to another one.',
   ({ known: { chosen, ballots } }) =>
     chosen.some((choice) => ballots.some((votes) => votes.value !== choice.value)),
 );
 
-const unknown = inAPosition(
+const chosenUnknown = inSomeSlot(
   'unknown',
   'A value was chosen before anybody knew.',
   ({ chose, known }) => chose && known.learned.length === 0,
 );
 
-const again = inAPosition(
+const chosenAgain = inSomeSlot(
   'chosen again',
   'What was chosen was chosen once more, at a higher ballot.',
   ({ known }) => known.chosen.length > 1 && haveOneValue(known),
 );
 
-function haveOneValue({ chosen }: InstanceFacts): boolean {
+function haveOneValue({ chosen }: SlotFacts): boolean {
   return chosen.every(({ value }: Vote) => value === chosen[0]?.value);
 }
 
-const filled = inAPosition('hole filled', 'A hole was filled by a no-op.', ({ known }) =>
+const holeFilled = inSomeSlot('hole filled', 'A hole was filled by a no-op.', ({ known }) =>
   known.chosen.some(({ value }) => value === NO_OP),
 );
 
-const forgot: Sometimes = {
+const forgot: SometimesProperty = {
   id: 'forgotten',
   says: 'A server forgot what nobody needs any more.',
   protocols: PROTOCOL_NAMES,
-  comesTrue({ outcome: { node }, after }) {
-    const state = node === null ? null : stateIn(after, node);
-    return state !== null && firstKept(state) > protocolOf(state).first;
+  holds({ outcome: { node }, after }) {
+    const state = node === null ? null : getServerState(after, node);
+    return state !== null && getFirstRetainedSlot(state) > getProtocolOf(state).first;
   },
 };
 
-const cameBack: Sometimes = {
+const restarted: SometimesProperty = {
   id: 'came back',
   says: 'A server crashed and came back.',
   protocols: PROTOCOL_NAMES,
-  comesTrue: ({ event }) => event.type === 'restart',
+  holds: ({ event }) => event.type === 'restart',
 };
 
-const lost: Sometimes = {
+const lost: SometimesProperty = {
   id: 'lost',
   says: 'A message was lost.',
   protocols: PROTOCOL_NAMES,
-  comesTrue: ({ event, outcome: { posted, ended } }) =>
+  holds: ({ event, outcome: { posted, ended } }) =>
     event.type === 'drop' || ended?.how === 'crashed' || posted.some(isLost),
 };
 
 const isLost = ({ fate }: Posted[number]) => fate !== 'underWay';
 
-const cameTwice: Sometimes = {
+const duplicated: SometimesProperty = {
   id: 'came twice',
   says: 'A message came twice.',
   protocols: PROTOCOL_NAMES,
-  comesTrue: ({ event, outcome: { posted } }) =>
+  holds: ({ event, outcome: { posted } }) =>
     event.type === 'duplicate' || (posted.length > 1 && posted.some(isCopy)),
 };
 
-type Posted = Observed['outcome']['posted'];
+type Posted = ObservedStep['outcome']['posted'];
 
-/** The weather puts a copy right behind what it copies. */
+/** The network posts a duplicate directly after its original. */
 function isCopy({ wire: { message, to } }: Posted[number], i: number, posted: Posted): boolean {
   const before = posted[i - 1]?.wire;
   return before !== undefined && before.message === message && before.to === to;
 }
 
-const twoLeaders: Sometimes = {
+const twoLeaders: SometimesProperty = {
   id: 'two leaders',
   says: 'Two servers believed at once that they lead.',
-  protocols: PROTOCOL_NAMES.filter((name) => PROTOCOLS[name].hasLeader),
-  comesTrue({ outcome: { node }, after }) {
-    const acting = node === null ? undefined : serverAt(after, node);
+  protocols: PROTOCOL_NAMES.filter((name) => PROTOCOL_TRAITS[name].hasLeader),
+  holds({ outcome: { node }, after }) {
+    const acting = node === null ? undefined : findServer(after, node);
     return acting !== undefined && leads(acting) && after.nodes.filter(leads).length > 1;
   },
 };
 
-const leads = ({ state }: Node<ServerState>) => state !== null && isLeading(state);
+const leads = ({ state }: SimNode<ServerState>) => state !== null && isLeading(state);
 
-const countedOnce: Sometimes = {
+const countedOnce: SometimesProperty = {
   id: 'counted once',
   says: 'An operation stood in the log twice and counted once.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
-  comesTrue(step, facts) {
+  holds(step, facts) {
     const server = step.outcome.node as Address;
-    const [was, is] = [step.before, step.after].map((world) => serviceOf(stateIn(world, server)));
+    const [was, is] = [step.before, step.after].map((world) =>
+      getKvState(getServerState(world, server)),
+    );
     if (!was || !is || is.applied <= was.applied) return false;
-    return valuesBetween(was.applied, is.applied, facts).some((value, i) => {
-      const operation = value === null ? null : readOperation(value);
-      const first = operation ? firstInstanceOf(facts, operation) : -1;
+    return getChosenValuesBetween(was.applied, is.applied, facts).some((value, i) => {
+      const operation = value === null ? null : decodeOperation(value);
+      const first = operation ? getFirstChosenSlot(facts, operation) : -1;
       return first >= 0 && first <= was.applied + i;
     });
   },
 };
 
-const askedAgain: Sometimes = {
+const clerkRetried: SometimesProperty = {
   id: 'asked again',
   says: 'A clerk got no answer in time and asked again.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
-  comesTrue: ({ event, outcome: { node } }, { calls }) =>
+  holds: ({ event, outcome: { node } }, { calls }) =>
     event.type === 'fire' &&
     node !== null &&
     isClerk(node) &&
     calls.some(({ clerk, tries }) => clerk === node && tries.length > 1),
 };
 
-const overlapped: Sometimes = {
+const overlapped: SometimesProperty = {
   id: 'overlapped',
   says: 'Two calls on one key were under way at once.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
-  comesTrue({ outcome: { node } }, { calls }) {
+  holds({ outcome: { node } }, { calls }) {
     if (node === null || !isClerk(node)) return false;
     const own = calls.findLast(({ clerk, returnedAt }) => clerk === node && returnedAt === null);
     return (
@@ -224,23 +238,23 @@ const overlapped: Sometimes = {
   },
 };
 
-/** In the order in which a list shows them; each is noted once, at its first step. */
-export const SOMETIMES: readonly Sometimes[] = [
+/** In display order. Each is recorded once, at the first step where it holds. */
+export const SOMETIMES_PROPERTIES: readonly SometimesProperty[] = [
   chosen,
-  unknown,
+  chosenUnknown,
   competed,
   preempted,
   adopted,
   overwritten,
-  changedItsMind,
-  again,
-  filled,
+  overruled,
+  chosenAgain,
+  holeFilled,
   forgot,
-  cameBack,
+  restarted,
   lost,
-  cameTwice,
+  duplicated,
   twoLeaders,
-  askedAgain,
+  clerkRetried,
   overlapped,
   countedOnce,
 ];

@@ -1,55 +1,58 @@
-import { notEmpty } from '../fingerprint';
-import type { Limits } from '../limits';
-import { codeOf, idOf, kindOf, type Row, type Space } from '../space';
-import type { Action, ActorSystem, World } from '../system';
-import { createLister } from './lister';
-import { createRows, type Plan } from './rows';
-import { createSums } from './sums';
-import { createTables } from './tables';
-import { createVerdicts } from './verdicts';
+import type { ActorSystem, SystemAction, SystemState } from '../actorSystem';
+import { ensureNonZero } from '../fingerprint';
+import type { SearchLimits } from '../limits';
+import { encodeStep, getStepId, getStepKind, type StateRow, type StateSpace } from '../stateSpace';
+import { createActorTables } from './actorTables';
+import { createRowHasher } from './rowHasher';
+import { createRowWriter, type StepPlan } from './rowWriter';
+import { createStepLister } from './stepLister';
+import { createVerdictCache } from './verdictCache';
 
-export interface ActorSpace<N, M, G> extends Space<Action<M>> {
-  /** The state in values again. */
-  world(row: Row): World<N, M, G>;
+export interface ActorSpace<N, M, G> extends StateSpace<SystemAction<M>> {
+  /** Decodes a row back into values. */
+  world(row: StateRow): SystemState<N, M, G>;
 }
 
-/** An actor system as rows of integers. After the handlers have been asked once, a step is arithmetic. */
+/**
+ * Encodes an actor system's states as rows of integers. Handler results are cached, so repeated
+ * steps are only arithmetic.
+ */
 export function createActorSpace<N, M, G>(
   system: ActorSystem<N, M, G>,
-  limits: Limits = {},
+  limits: SearchLimits = {},
 ): ActorSpace<N, M, G> {
-  const tables = createTables(system, limits);
-  const { ghostAt, wiresAt, nodes, ghosts, wires, handlers } = tables;
-  const sums = createSums(tables);
-  const rows = createRows(system, tables);
-  const lister = createLister(tables, sums);
-  const verdicts = createVerdicts(system);
+  const tables = createActorTables(system, limits);
+  const { ghostAt, envelopesAt, nodes, ghosts, wires: envelopes, handlers } = tables;
+  const sums = createRowHasher(tables);
+  const rows = createRowWriter(system, tables);
+  const stepLister = createStepLister(tables, sums);
+  const verdicts = createVerdictCache(system);
 
-  const nodesOf = ({ ids }: Row) => nodes.map((its, place) => its.value(ids[place] as number));
-  const ghostOf = ({ ids }: Row) => ghosts.all.value(ids[ghostAt] as number);
+  const nodesOf = ({ ids }: StateRow) => nodes.map((its, place) => its.value(ids[place] as number));
+  const ghostOf = ({ ids }: StateRow) => ghosts.all.value(ids[ghostAt] as number);
 
-  function action(code: number): Action<M> {
-    const type = kindOf(code);
+  function action(code: number): SystemAction<M> {
+    const type = getStepKind(code);
     if (type === 'deliver' || type === 'lose' || type === 'duplicate') {
-      return { type, ...wires.value(idOf(code)) };
+      return { type, ...envelopes.value(getStepId(code)) };
     }
-    return { type: 'move', ...handlers.moveOf(idOf(code)) };
+    return { type: 'move', ...handlers.moveOf(getStepId(code)) };
   }
 
-  function code(it: Action<M>): number {
-    const id = it.type === 'move' ? handlers.moveId(it.place, it.move) : wires.find(it);
-    return id < 0 ? -1 : codeOf(it.type === 'move' ? it.move.kind : it.type, id);
+  function code(it: SystemAction<M>): number {
+    const id = it.type === 'move' ? handlers.moveId(it.place, it.move) : envelopes.find(it);
+    return id < 0 ? -1 : encodeStep(it.type === 'move' ? it.move.kind : it.type, id);
   }
 
   return {
     roots: 1,
     root: (_index, out) => rows.first(out),
-    list: lister.list,
-    take: (row, step, out) => rows.after(row, lister.plans[step] as Plan, out),
-    fingerprint: (row) => notEmpty(sums.all(row)),
-    judge(row) {
+    list: stepLister.list,
+    take: (row, step, out) => rows.after(row, stepLister.plans[step] as StepPlan, out),
+    fingerprint: (row) => ensureNonZero(sums.all(row)),
+    check(row) {
       const { high, low } = sums.head(row);
-      return verdicts.judge(
+      return verdicts.check(
         high,
         low,
         () => nodesOf(row),
@@ -62,8 +65,8 @@ export function createActorSpace<N, M, G>(
     code,
     cuts: tables.cuts,
     world(row) {
-      const ids = [...row.ids.subarray(wiresAt, row.length)];
-      return { nodes: nodesOf(row), wires: ids.map(wires.value), ghost: ghostOf(row) };
+      const ids = [...row.ids.subarray(envelopesAt, row.length)];
+      return { nodes: nodesOf(row), wires: ids.map(envelopes.value), ghost: ghostOf(row) };
     },
     get bytes() {
       return tables.bytes + verdicts.bytes;
@@ -72,7 +75,7 @@ export function createActorSpace<N, M, G>(
       return {
         handlerCalls: handlers.calls,
         nodes: nodes.reduce((sum, { size }) => sum + size, 0),
-        wires: wires.size,
+        wires: envelopes.size,
         ghosts: ghosts.all.size,
       };
     },

@@ -1,45 +1,50 @@
 import { partFingerprint } from '../fingerprint';
-import { allowance, BUDGETS, type Limits } from '../limits';
-import type { Budget, Fingerprint } from '../space';
+import { BUDGET_KINDS, getBudgetLimit, type SearchLimits } from '../limits';
+import type { BudgetKind, Fingerprint } from '../stateSpace';
 
-/** Counts in the row how often each bounded kind of step was taken. What is unlimited or forbidden takes no place in it. */
-export interface Budgets {
-  /** How many counts a row has. */
+/**
+ * Layout of the counters in a row that track each limited kind of step. Unlimited and forbidden
+ * kinds have no counter.
+ */
+export interface BudgetCounters {
+  /** Number of counters per row. */
   readonly slots: number;
-  /** Where the count of a budget stands; {@link UNLIMITED} or {@link FORBIDDEN} when it is not counted. */
-  slotOf(budget: Budget): number;
-  /** The allowance of a counted budget. */
-  most(slot: number): number;
-  /** The part of a row's fingerprint. */
+  /**
+   * Index of a budget's counter, or {@link BUDGET_UNLIMITED} or {@link BUDGET_FORBIDDEN} if it has
+   * none.
+   */
+  slotOf(budget: BudgetKind): number;
+  max(slot: number): number;
+  /** The counter's contribution to the row's fingerprint. */
   part(slot: number, count: number): Fingerprint;
 }
 
-export const UNLIMITED = -1;
-export const FORBIDDEN = -2;
+export const BUDGET_UNLIMITED = -1;
+export const BUDGET_FORBIDDEN = -2;
 
-export function createBudgets(limits: Limits): Budgets {
-  const counted = BUDGETS.filter((budget) => isCounted(allowance(limits, budget)));
+export function createBudgetCounters(limits: SearchLimits): BudgetCounters {
+  const counted = BUDGET_KINDS.filter((budget) => isCounted(getBudgetLimit(limits, budget)));
   const parts: Fingerprint[][] = counted.map(() => []);
-  const slots = new Map(BUDGETS.map((budget) => [budget, slotFor(budget)]));
+  const slots = new Map(BUDGET_KINDS.map((budget) => [budget, slotFor(budget)]));
 
-  function slotFor(budget: Budget): number {
-    const most = allowance(limits, budget);
-    if (isCounted(most)) return counted.indexOf(budget);
-    return most > 0 ? UNLIMITED : FORBIDDEN;
+  function slotFor(budget: BudgetKind): number {
+    const max = getBudgetLimit(limits, budget);
+    if (isCounted(max)) return counted.indexOf(budget);
+    return max > 0 ? BUDGET_UNLIMITED : BUDGET_FORBIDDEN;
   }
 
   return {
     slots: counted.length,
     slotOf: (budget) => slots.get(budget) as number,
-    most: (slot) => allowance(limits, counted[slot] as Budget),
+    max: (slot) => getBudgetLimit(limits, counted[slot] as BudgetKind),
     part(slot, count) {
       const its = parts[slot] as Fingerprint[];
-      its[count] ??= partFingerprint(counted[slot] as Budget, String(count));
+      its[count] ??= partFingerprint(counted[slot] as BudgetKind, String(count));
       return its[count];
     },
   };
 }
 
-function isCounted(most: number): boolean {
-  return most > 0 && most !== Number.POSITIVE_INFINITY;
+function isCounted(max: number): boolean {
+  return max > 0 && max !== Number.POSITIVE_INFINITY;
 }

@@ -1,18 +1,20 @@
-import { mixedWord, partFingerprint } from '../fingerprint';
-import type { Fingerprint } from '../space';
+import { mixWords, partFingerprint } from '../fingerprint';
+import type { Fingerprint } from '../stateSpace';
 import { createPairMap } from '../tables/pairMap';
-import type { Digester } from './digester';
+import type { Fingerprinter } from './fingerprinter';
 
-/** Numbers values: the same plain data gets the same number, counting from 0. */
+/** Assigns ids to values, starting at 0. Equal plain data gets the same id. */
 export interface Interner<T> {
   readonly size: number;
-  /** Without the values themselves. */
+  /** Memory use, excluding the values themselves. */
   readonly bytes: number;
   intern(value: T): number;
-  /** The number of a value if it has one; -1 if it was never interned. */
+  /** Returns -1 if the value was never interned. */
   find(value: T): number;
   value(id: number): T;
-  /** The lanes of its fingerprint. They depend on the value alone, not on when it was met. */
+  /**
+   * The halves of the value's fingerprint. They depend only on the value, not on insertion order.
+   */
   high(id: number): number;
   low(id: number): number;
 }
@@ -20,12 +22,12 @@ export interface Interner<T> {
 const ENTRY_BYTES = 64;
 
 /**
- * Two values are the same when their fingerprints are: if they ever were not, the states with them would be taken for one
+ * Values are compared by fingerprint only, since a collision would merge the states containing them
  * anyway.
- * @param what what is numbered; goes into the fingerprints, so that equal values in different roles differ
+ * @param kind mixed into the fingerprints, so that equal values of different kinds differ
  */
-export function createInterner<T>(what: string, digester: Digester): Interner<T> {
-  const role = partFingerprint('role', what);
+export function createInterner<T>(kind: string, fingerprinter: Fingerprinter): Interner<T> {
+  const role = partFingerprint('role', kind);
   const byIdentity = new WeakMap<object, number>();
   const byFingerprint = createPairMap();
   const values: T[] = [];
@@ -33,8 +35,8 @@ export function createInterner<T>(what: string, digester: Digester): Interner<T>
   const lows: number[] = [];
 
   function fingerprint(value: T): Fingerprint {
-    const { high, low } = digester.of(value);
-    return { high: mixedWord(role.high, high, low), low: mixedWord(role.low, low, high) };
+    const { high, low } = fingerprinter.of(value);
+    return { high: mixWords(role.high, high, low), low: mixWords(role.low, low, high) };
   }
 
   function add(value: T, { high, low }: Fingerprint): number {

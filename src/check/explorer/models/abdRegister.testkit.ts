@@ -1,20 +1,25 @@
-import type { ActorSystem, Reaction } from '../system';
+import type { ActorSystem, NodeReaction } from '../actorSystem';
 import {
-  type Client,
   clientReceives,
-  clientsFrom,
+  createClients,
   firstPuts,
+  type RegisterClient,
   type RegisterMessage,
 } from './registerClients.testkit';
-import { firstHistory, type History, NOTHING, watchClients } from './registerHistory.testkit';
+import {
+  createInitialHistory,
+  INITIAL_VALUE,
+  type RegisterHistory,
+  watchClients,
+} from './registerHistory.testkit';
 
-export type AbdNode = Server | Client;
+export type AbdNode = Server | RegisterClient;
 export type AbdMessage =
   | RegisterMessage
   | { readonly type: 'query' | 'ackRecord'; readonly request: number }
   | { readonly type: 'ackQuery' | 'record'; readonly request: number; readonly copy: Copy };
 
-/** A value and how new it is: a count, and who counted. */
+/** A value with its version: a counter and the writer. */
 type Copy = readonly [count: number, by: number, value: string];
 
 interface Server {
@@ -41,13 +46,16 @@ interface Recording {
   readonly acks: readonly number[];
 }
 
-type Done = Reaction<AbdNode, AbdMessage>;
+type Done = NodeReaction<AbdNode, AbdMessage>;
 
-/** A register by majorities (Attiya, Bar-Noy, Dolev), as in Stateright's `linearizable-register.rs`. */
+/**
+ * A majority-based register (Attiya, Bar-Noy, Dolev), as in Stateright's
+ * `linearizable-register.rs`.
+ */
 export function abdRegister(
   servers: number,
   clients: number,
-): ActorSystem<AbdNode, AbdMessage, History> {
+): ActorSystem<AbdNode, AbdMessage, RegisterHistory> {
   const majority = Math.floor(servers / 2) + 1;
   const others = (place: number, message: AbdMessage) =>
     Array.from({ length: servers }, (_, to) => ({ to, message })).filter(({ to }) => to !== place);
@@ -117,12 +125,12 @@ export function abdRegister(
     nodes: [
       ...Array.from(
         { length: servers },
-        (_, id): AbdNode => ({ type: 'server', copy: [0, id, NOTHING], phase: null }),
+        (_, id): AbdNode => ({ type: 'server', copy: [0, id, INITIAL_VALUE], phase: null }),
       ),
-      ...clientsFrom(servers, clients),
+      ...createClients(servers, clients),
     ],
     wires: firstPuts(servers, clients),
-    ghost: firstHistory(clients),
+    ghost: createInitialHistory(clients),
     receive: (place, node, from, message) =>
       node.type === 'client'
         ? clientReceives(servers, place, node, message)

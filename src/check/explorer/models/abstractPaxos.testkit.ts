@@ -1,7 +1,7 @@
-import type { Ids, RowModel } from '../model';
+import type { RowIds, RowModel } from '../rowModel';
 import { leastRow, permutations, sortedBlocks, subsets } from './permutations.testkit';
 
-/** Wrong on purpose, each in one place. */
+/** Each introduces one deliberate bug. */
 export type Mutant =
   | 'proposer ignores votes'
   | 'acceptor hides its vote'
@@ -11,12 +11,12 @@ export type Mutant =
   | 'one is a quorum'
   | 'proposer adopts the lowest';
 
-export interface AbstractPaxos {
+export interface AbstractPaxosConfig {
   readonly acceptors: number;
   readonly ballots: number;
   readonly values: number;
   readonly mutant?: Mutant;
-  /** Somebody may decide what a quorum voted for, again and again. */
+  /** Allows repeatedly deciding any value that a quorum voted for. */
   readonly decides?: boolean;
   /** Acceptors are interchangeable, and so are values. */
   readonly isSymmetric?: boolean;
@@ -28,7 +28,7 @@ export interface AbstractPaxos {
  * ballot, its vote, the votes it reported in each ballot's 1b (bits), its 2b (bits); then the 1a (bits), the values of each
  * ballot's 2a (bits), and the decision.
  */
-export function abstractPaxos(config: AbstractPaxos): RowModel {
+export function abstractPaxos(config: AbstractPaxosConfig): RowModel {
   const { acceptors, ballots, values, mutant } = config;
   const width = ballots + 3;
   const [reportsAt, votesAt] = [1, ballots + 2];
@@ -42,11 +42,11 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
   const voteOf = (ballot: number, value: number) => 1 + (ballot - 1) * values + value;
   const ballotOf = (vote: number) => (vote === 0 ? 0 : 1 + Math.floor((vote - 1) / values));
 
-  function prepare(row: Ids, emit: Emit): void {
+  function prepare(row: RowIds, emit: Emit): void {
     for (const b of eachBallot) emit(changed(row, [preparedAt, at(row, preparedAt) | bit(b)]));
   }
 
-  function promise(row: Ids, emit: Emit): void {
+  function promise(row: RowIds, emit: Emit): void {
     for (const a of eachAcceptor) {
       const own = a * width;
       for (const b of eachBallot) {
@@ -59,8 +59,11 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
     }
   }
 
-  /** The votes in the 1b of a quorum for a ballot, of each as many as there are; null when one is missing. */
-  function reportsOf(row: Ids, quorum: readonly number[], b: number): number[] | null {
+  /**
+   * The votes in a quorum's 1b messages for a ballot, including duplicates; null if a 1b is
+   * missing.
+   */
+  function reportsOf(row: RowIds, quorum: readonly number[], b: number): number[] | null {
     const reports: number[] = [];
     for (const a of quorum) {
       const its = at(row, a * width + reportsAt + b);
@@ -70,7 +73,7 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
     return reports;
   }
 
-  /** What may be proposed, as often as there is a reason for it. */
+  /** The values that may be proposed, once per justification. */
   function proposable(reports: readonly number[]): number[] {
     if (mutant === 'proposer ignores votes') return eachValue;
     const votes = reports.filter((vote) => vote > 0);
@@ -82,7 +85,7 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
     return reasons.map((vote) => (vote - 1) % values);
   }
 
-  function propose(row: Ids, emit: Emit): void {
+  function propose(row: RowIds, emit: Emit): void {
     for (const b of eachBallot) {
       const proposed = preparedAt + b;
       if (at(row, proposed) !== 0 && mutant !== 'two proposals in a ballot') continue;
@@ -96,7 +99,7 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
     }
   }
 
-  function vote(row: Ids, emit: Emit): void {
+  function vote(row: RowIds, emit: Emit): void {
     for (const a of eachAcceptor) {
       const own = a * width;
       for (const b of eachBallot) {
@@ -117,7 +120,7 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
     }
   }
 
-  function decide(row: Ids, emit: Emit): void {
+  function decide(row: RowIds, emit: Emit): void {
     for (const b of eachBallot) {
       for (const quorum of quorums) {
         const votes = quorum.map((a) => at(row, a * width + votesAt));
@@ -132,8 +135,8 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
     }
   }
 
-  /** The row as it would be with other names for the values. */
-  function renamed(row: Ids, names: readonly number[]): number[] {
+  /** The row with its values permuted. */
+  function renamed(row: RowIds, names: readonly number[]): number[] {
     const value = (v: number) => names[v] as number;
     const vote = (it: number) => (it === 0 ? 0 : voteOf(ballotOf(it), value((it - 1) % values)));
     const votes = (bits: number) => mapBits(bits, vote);
@@ -176,13 +179,13 @@ export function abstractPaxos(config: AbstractPaxos): RowModel {
   };
 }
 
-type Emit = (row: Ids) => void;
+type Emit = (row: RowIds) => void;
 
 function upTo(count: number): number[] {
   return Array.from({ length: count }, (_, i) => i);
 }
 
-function at(row: Ids, index: number): number {
+function at(row: RowIds, index: number): number {
   return row[index] as number;
 }
 
@@ -190,7 +193,7 @@ function bit(index: number): number {
   return 1 << index;
 }
 
-function changed(row: Ids, ...changes: (readonly [index: number, value: number])[]): number[] {
+function changed(row: RowIds, ...changes: (readonly [index: number, value: number])[]): number[] {
   const next = [...row];
   for (const [index, value] of changes) next[index] = value;
   return next;

@@ -1,14 +1,14 @@
-import type { ActorSystem, Reaction } from '../system';
+import type { ActorSystem, NodeReaction } from '../actorSystem';
 import {
-  type Client,
   clientReceives,
-  clientsFrom,
+  createClients,
   firstPuts,
+  type RegisterClient,
   type RegisterMessage,
 } from './registerClients.testkit';
 
-/** A register that can be written once, by single-decree Paxos message by message, as in Stateright's `paxos.rs`. */
-export type PaxosNode = Server | Client;
+/** A write-once register using message-level single-decree Paxos, as in Stateright's `paxos.rs`. */
+export type PaxosNode = Server | RegisterClient;
 export type PaxosMessage =
   | RegisterMessage
   | { readonly type: 'prepare'; readonly ballot: Ballot }
@@ -30,7 +30,7 @@ interface Server {
   readonly isDecided: boolean;
 }
 
-type Done = Reaction<PaxosNode, PaxosMessage>;
+type Done = NodeReaction<PaxosNode, PaxosMessage>;
 
 const IDLE: Server = {
   type: 'server',
@@ -158,7 +158,7 @@ export function paxosRegister(
   }
 
   return {
-    nodes: [...new Array<PaxosNode>(servers).fill(IDLE), ...clientsFrom(servers, clients)],
+    nodes: [...new Array<PaxosNode>(servers).fill(IDLE), ...createClients(servers, clients)],
     wires: firstPuts(servers, clients),
     ghost: null,
     receive: (place, node, from, message) =>
@@ -169,20 +169,23 @@ export function paxosRegister(
     move: () => {
       throw new Error('nobody moves without a message');
     },
-    judge: (nodes) => (decidedValues(nodes).length > 1 ? 'agreement' : null),
+    check: (nodes) => (decidedValues(nodes).length > 1 ? 'agreement' : null),
     facts: (nodes) => (decidedValues(nodes).length > 0 ? ['decided'] : []),
   };
 }
 
-/** The same register, and what nobody will ever listen to again. A `get` waits for the server to decide. */
-export function forgetfulPaxosRegister(
+/**
+ * The same register, declaring which messages are ignored for good. A `get` waits for the server to
+ * decide.
+ */
+export function paxosRegisterWithIgnores(
   servers: number,
   clients: number,
 ): ActorSystem<PaxosNode, PaxosMessage> {
   return {
     ...paxosRegister(servers, clients),
     ignores(_place, node, _from, message) {
-      // Two servers may tell a client of the same value.
+      // Two servers may send a client the same value.
       if (node.type === 'client')
         return message.type === 'putOk' && message.request !== node.awaiting;
       if (node.isDecided) return message.type !== 'get';

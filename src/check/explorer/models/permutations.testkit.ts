@@ -1,6 +1,6 @@
-import type { Ids } from '../model';
+import type { RowIds } from '../rowModel';
 
-/** All orders of the numbers below `count`. */
+/** All permutations of the numbers below `count`. */
 export function permutations(count: number): number[][] {
   if (count === 0) return [[]];
   return permutations(count - 1).flatMap((order) =>
@@ -13,10 +13,10 @@ export function permutations(count: number): number[][] {
 }
 
 /**
- * The row with its blocks in ascending order: the same for all orders of interchangeable nodes, when each of the first
- * `count` blocks of this width is all about one node.
+ * Sorts the first `count` blocks of a row. If each block describes one interchangeable node, the
+ * result is the same for every permutation of the nodes.
  */
-export function sortedBlocks(row: Ids, count: number, width: number): number[] {
+export function sortedBlocks(row: RowIds, count: number, width: number): number[] {
   const blocks = Array.from({ length: count }, (_, i) => row.slice(i * width, (i + 1) * width));
   return [...blocks.sort(compareRows).flat(), ...row.slice(count * width)];
 }
@@ -33,7 +33,7 @@ export function subsets(count: number, size: number): number[][] {
   return [...subsets(last, size), ...subsets(last, size - 1).map((members) => [...members, last])];
 }
 
-function compareRows(a: Ids, b: Ids): number {
+function compareRows(a: RowIds, b: RowIds): number {
   const at = a.findIndex((value, i) => value !== b[i]);
   return at < 0 ? 0 : (a[at] as number) - (b[at] as number);
 }

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
-import type { Limits } from '../limits';
-import type { ActorSystem, Move, MoveKind, Reaction } from '../system';
+import type { ActorSystem, MoveKind, NodeMove, NodeReaction } from '../actorSystem';
+import type { SearchLimits } from '../limits';
 
 /**
- * Small systems without any sense. A message sends only messages with higher numbers, and moves are bounded, so there are
- * finitely many worlds. Nodes and the ghost are numbers in a record, as whole values of their own are.
+ * Small random systems. A message triggers only higher-numbered messages and moves are bounded, so
+ * the state space is finite. Nodes and the ghost are numbers wrapped in objects, like real states.
  */
 export interface RandomSystem {
   readonly system: ActorSystem<Numbered, Numbered, Numbered>;
-  readonly limits: Limits;
+  readonly limits: SearchLimits;
 }
 
 interface Numbered {
@@ -47,10 +47,12 @@ export const randomSystem: fc.Arbitrary<RandomSystem> = fc
     handlers,
     moves,
     watched: fc.array(fc.nat({ max: 2 }), { minLength: NODES, maxLength: NODES }),
-    /** Which sums of nodes and ghost are wrong, if any; and which ghost must not come twice. */
+    /**
+     * Which sum of nodes and ghost is a violation, if any, and which ghost must not occur twice.
+     */
     wrong: fc.option(fc.nat({ max: 8 })),
     wrongGhost: fc.option(fc.nat({ max: 2 })),
-    /** A node that does not come back from its number, and does nothing any more, if any. */
+    /** A node state that is final and does nothing more, if any. */
     dead: fc.oneof({ weight: 4, arbitrary: fc.constant(null) }, { weight: 1, arbitrary: node }),
     highest: fc.option(fc.constant(NODES - 2)),
     limits: fc.record({ crashes: few, losses: few, duplications: few, timeouts: few, calls: few }),
@@ -78,7 +80,7 @@ function systemOf(tables: Tables): RandomSystem['system'] {
   const told = (
     { node, sent }: { node: number; sent: [number, number][] },
     above: number,
-  ): Reaction<Numbered, Numbered> => ({
+  ): NodeReaction<Numbered, Numbered> => ({
     node: { n: node },
     sent: sent.filter(([, m]) => m > above).map(([to, m]) => ({ to, message: { n: m } })),
   });
@@ -90,16 +92,16 @@ function systemOf(tables: Tables): RandomSystem['system'] {
     receive(place, { n }, from, message) {
       if (n === tables.dead) return null;
       const found = tables.handlers[(place * NODES + n) * MESSAGES + message.n];
-      // Some look at the sender, too.
+      // Some handlers also depend on the sender.
       return found && (from + message.n) % 4 !== 3 ? told(found, message.n) : null;
     },
     ignores: (_place, { n }) => n === tables.dead,
     moves: (place, node) =>
-      movesOf(place, node).map(({ kind }, i): Move => ({ kind, name: `move ${i}` })),
+      movesOf(place, node).map(({ kind }, i): NodeMove => ({ kind, name: `move ${i}` })),
     move(place, node, { kind, name }) {
       const found = movesOf(place, node)[Number(name.slice('move '.length))];
       if (!found) throw new RangeError(`node ${node.n} at ${place} has no ${name}`);
-      // What is not counted must not send.
+      // Unbounded moves must not send.
       return told(found.reaction, kind === 'restart' ? MESSAGES : MESSAGES - 2);
     },
     watch: (ghost, { place, after, sent }) => {
@@ -107,7 +109,7 @@ function systemOf(tables: Tables): RandomSystem['system'] {
       const isWrong = next === tables.wrongGhost && ghost.n === next && sent.length === 2;
       return { ghost: { n: next }, broken: isWrong ? 'ghost' : null };
     },
-    judge: (nodes, ghost) => {
+    check: (nodes, ghost) => {
       const weighed = nodes.reduce((sum, { n }, place) => sum + n * (place + 1), ghost.n);
       return weighed === tables.wrong ? 'sum' : null;
     },

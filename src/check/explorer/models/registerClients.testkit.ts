@@ -1,24 +1,24 @@
-import type { Reaction, Wire } from '../system';
+import type { NodeReaction, SystemEnvelope } from '../actorSystem';
 
-/** The clients of the registers, which write once and then read once: what they say and hear. */
+/** Messages of the register clients, which write once and then read once. */
 export type RegisterMessage =
   | { readonly type: 'put'; readonly request: number; readonly value: string }
   | { readonly type: 'get'; readonly request: number }
   | { readonly type: 'putOk'; readonly request: number }
   | { readonly type: 'getOk'; readonly request: number; readonly value: string };
 
-export interface Client {
+export interface RegisterClient {
   readonly type: 'client';
-  /** The request it waits for; null when it is through. */
+  /** The outstanding request; null when finished. */
   readonly awaiting: number | null;
 }
 
-/** Clients live behind the servers; the letter that each writes is its own. */
-export function clientsFrom(servers: number, count: number): Client[] {
+/** Clients are numbered after the servers, and each writes a different letter. */
+export function createClients(servers: number, count: number): RegisterClient[] {
   return Array.from({ length: count }, (_, i) => ({ type: 'client', awaiting: servers + i }));
 }
 
-export function firstPuts(servers: number, count: number): Wire<RegisterMessage>[] {
+export function firstPuts(servers: number, count: number): SystemEnvelope<RegisterMessage>[] {
   return Array.from({ length: count }, (_, i) => {
     const place = servers + i;
     return { from: place, to: place % servers, message: putOf(place, i) };
@@ -26,19 +26,19 @@ export function firstPuts(servers: number, count: number): Wire<RegisterMessage>
 }
 
 function putOf(request: number, client: number): RegisterMessage {
-  return { type: 'put', request, value: letterOf(client) };
+  return { type: 'put', request, value: getClientValue(client) };
 }
 
-export function letterOf(client: number): string {
+export function getClientValue(client: number): string {
   return String.fromCharCode(65 + client);
 }
 
 export function clientReceives(
   servers: number,
   place: number,
-  client: Client,
+  client: RegisterClient,
   message: { readonly type: string; readonly request?: number },
-): Reaction<Client, RegisterMessage> | null {
+): NodeReaction<RegisterClient, RegisterMessage> | null {
   if (message.request !== client.awaiting) return null;
   if (message.type === 'getOk') return { node: { ...client, awaiting: null }, sent: [] };
   if (message.type !== 'putOk') return null;

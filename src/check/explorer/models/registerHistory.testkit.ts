@@ -1,8 +1,8 @@
-import type { Happening, Watched } from '../system';
-import { letterOf, type RegisterMessage } from './registerClients.testkit';
+import type { GhostUpdate, NodeTransition } from '../actorSystem';
+import { getClientValue, type RegisterMessage } from './registerClients.testkit';
 
-/** What the clients of a register did: kept beside the protocol. */
-export interface History {
+/** The clients' operations, recorded as ghost state. */
+export interface RegisterHistory {
   readonly clients: readonly ClientHistory[];
 }
 
@@ -13,29 +13,31 @@ interface ClientHistory {
 
 interface Operation {
   readonly kind: 'write' | 'read';
-  /** What is written, or was read; null for a read that is still open. */
+  /** The value written or read; null for a pending read. */
   readonly value: string | null;
   /** How many operations of each client were completed when it was invoked. */
   readonly after: readonly number[];
 }
 
-/** What a register holds before anybody wrote. */
-export const NOTHING = '';
+export const INITIAL_VALUE = '';
 
-/** Every client has called its write, and none has an answer. */
-export function firstHistory(count: number): History {
+/** Every client has invoked its write, and none has returned. */
+export function createInitialHistory(count: number): RegisterHistory {
   const after = new Array<number>(count).fill(0);
   return {
     clients: Array.from({ length: count }, (_, i) => ({
       done: [],
-      open: { kind: 'write', value: letterOf(i), after },
+      open: { kind: 'write', value: getClientValue(i), after },
     })),
   };
 }
 
-/** Notes the answers that clients take, and the calls that they make then. */
+/** Records the replies that clients accept and the calls they make next. */
 export function watchClients(servers: number) {
-  return <N>(history: History, it: Happening<N, { type: string }>): Watched<History> => {
+  return <N>(
+    history: RegisterHistory,
+    it: NodeTransition<N, { type: string }>,
+  ): GhostUpdate<RegisterHistory> => {
     const { cause, place } = it;
     if (place < servers || cause.type !== 'deliver') return { ghost: history, broken: null };
     const answered = answer(history, place - servers, cause.message as RegisterMessage);
@@ -44,7 +46,11 @@ export function watchClients(servers: number) {
   };
 }
 
-function answer(history: History, client: number, message: RegisterMessage): History {
+function answer(
+  history: RegisterHistory,
+  client: number,
+  message: RegisterMessage,
+): RegisterHistory {
   const { done, open } = history.clients[client] as ClientHistory;
   const value = message.type === 'getOk' ? message.value : (open as Operation).value;
   return withClient(history, client, {
@@ -53,22 +59,22 @@ function answer(history: History, client: number, message: RegisterMessage): His
   });
 }
 
-function invokeRead(history: History, client: number): History {
+function invokeRead(history: RegisterHistory, client: number): RegisterHistory {
   const after = history.clients.map(({ done }) => done.length);
   const its = history.clients[client] as ClientHistory;
   return withClient(history, client, { ...its, open: { kind: 'read', value: null, after } });
 }
 
-function withClient(history: History, client: number, its: ClientHistory): History {
+function withClient(history: RegisterHistory, client: number, its: ClientHistory): RegisterHistory {
   return { clients: history.clients.with(client, its) };
 }
 
-/** By the definition: some order of all that is completed, and any of what is open. */
-export function isLinearizable({ clients }: History): boolean {
+/** By definition: tries every order of all completed and any pending operations. */
+export function isLinearizable({ clients }: RegisterHistory): boolean {
   return canPlace(
     clients,
     clients.map(() => 0),
-    NOTHING,
+    INITIAL_VALUE,
   );
 }
 

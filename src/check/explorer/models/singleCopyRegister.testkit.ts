@@ -1,14 +1,19 @@
-import type { ActorSystem } from '../system';
+import type { ActorSystem } from '../actorSystem';
 import {
-  type Client,
   clientReceives,
-  clientsFrom,
+  createClients,
   firstPuts,
+  type RegisterClient,
   type RegisterMessage,
 } from './registerClients.testkit';
-import { firstHistory, type History, NOTHING, watchClients } from './registerHistory.testkit';
+import {
+  createInitialHistory,
+  INITIAL_VALUE,
+  type RegisterHistory,
+  watchClients,
+} from './registerHistory.testkit';
 
-export type CopyNode = Copy | Client;
+export type CopyNode = Copy | RegisterClient;
 
 interface Copy {
   readonly type: 'server';
@@ -19,12 +24,12 @@ interface Copy {
 export function singleCopyRegister(
   servers: number,
   clients: number,
-): ActorSystem<CopyNode, RegisterMessage, History> {
-  const empty: Copy = { type: 'server', value: NOTHING };
+): ActorSystem<CopyNode, RegisterMessage, RegisterHistory> {
+  const empty: Copy = { type: 'server', value: INITIAL_VALUE };
   return {
-    nodes: [...new Array<CopyNode>(servers).fill(empty), ...clientsFrom(servers, clients)],
+    nodes: [...new Array<CopyNode>(servers).fill(empty), ...createClients(servers, clients)],
     wires: firstPuts(servers, clients),
-    ghost: firstHistory(clients),
+    ghost: createInitialHistory(clients),
     receive(place, node, from, message) {
       if (node.type === 'client') return clientReceives(servers, place, node, message);
       const { type, request } = message;

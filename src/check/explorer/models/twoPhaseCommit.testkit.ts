@@ -1,11 +1,12 @@
-import type { RowModel } from '../model';
+import type { RowModel } from '../rowModel';
 
 const [WORKING, PREPARED, COMMITTED, ABORTED] = [0, 1, 2, 3] as const;
 const [COMMIT_SENT, ABORT_SENT] = [1, 2] as const;
 
 /**
- * Two-phase commit (`TwoPhase.tla` in the TLA⁺ examples). A row is the resource managers' states, the manager's state, the
- * managers that it knows to be prepared (bits), who has said that it is prepared (bits), and the manager's own words (bits).
+ * Two-phase commit (`TwoPhase.tla` in the TLA⁺ examples). A row holds the resource managers'
+ * states, the transaction manager's state, and bit sets of the managers known to be prepared, the
+ * Prepared messages sent and the transaction manager's messages.
  */
 export function twoPhaseCommit(managers: number): RowModel {
   const [state, known, said, word] = [managers, managers + 1, managers + 2, managers + 3];

@@ -1,7 +1,7 @@
-import type { Ids, RowModel } from '../model';
+import type { RowIds, RowModel } from '../rowModel';
 import { leastRow, permutations, sortedBlocks, subsets } from './permutations.testkit';
 
-export interface Voting {
+export interface VotingConfig {
   readonly acceptors: number;
   readonly ballots: number;
   readonly values: number;
@@ -9,23 +9,28 @@ export interface Voting {
 }
 
 /**
- * The idea behind Paxos without any messages (`Voting.tla` in the TLA⁺ examples). A row has a block for each acceptor:
+ * The idea behind Paxos without any messages (`VotingConfig.tla` in the TLA⁺ examples). A row has a block for each acceptor:
  * the ballot it has reached, from 1, and its vote in each ballot, a value from 1; 0 is none.
  */
-export function voting({ acceptors, ballots, values, isSymmetric = false }: Voting): RowModel {
+export function votingModel({
+  acceptors,
+  ballots,
+  values,
+  isSymmetric = false,
+}: VotingConfig): RowModel {
   const width = ballots + 1;
   const quorums = subsets(acceptors, Math.floor(acceptors / 2) + 1);
   const eachAcceptor = Array.from({ length: acceptors }, (_, a) => a);
   const eachBallot = Array.from({ length: ballots }, (_, i) => i + 1);
   const eachValue = Array.from({ length: values }, (_, i) => i + 1);
-  const reached = (row: Ids, a: number) => row[a * width] as number;
-  const voteOf = (row: Ids, a: number, b: number) => row[a * width + b] as number;
+  const reached = (row: RowIds, a: number) => row[a * width] as number;
+  const voteOf = (row: RowIds, a: number, b: number) => row[a * width + b] as number;
 
   /**
-   * In how many ways the quorum shows that nothing but v was, or will be, chosen below b: by no votes at all, or by each
-   * vote for v in the last ballot in which any of them voted.
+   * Counts the ways the quorum shows that only v can be chosen below b: by having no votes, or by
+   * each vote for v in the last ballot in which any member voted.
    */
-  function showsSafe(row: Ids, quorum: readonly number[], b: number, v: number): number {
+  function showsSafe(row: RowIds, quorum: readonly number[], b: number, v: number): number {
     if (quorum.some((a) => reached(row, a) < b)) return 0;
     for (let c = b - 1; c > 0; c--) {
       const votes = quorum.map((a) => voteOf(row, a, c)).filter((vote) => vote !== 0);
@@ -34,7 +39,7 @@ export function voting({ acceptors, ballots, values, isSymmetric = false }: Voti
     return 1;
   }
 
-  function mayVote(row: Ids, a: number, b: number, v: number): boolean {
+  function mayVote(row: RowIds, a: number, b: number, v: number): boolean {
     if (reached(row, a) > b || voteOf(row, a, b) !== 0) return false;
     return eachAcceptor.every((other) => [0, v].includes(voteOf(row, other, b)));
   }

@@ -1,33 +1,36 @@
-import type { Row } from '../space';
-import { createNumbers } from './numbers';
+import type { StateRow } from '../stateSpace';
+import { createIntList } from './intList';
 import { createRowStore } from './rowStore';
 
-/** The states still to be expanded. Only here do rows exist; of an expanded state nothing but its fingerprint stays. */
+/**
+ * The states waiting to be expanded. Rows are stored only here; after expansion only a state's
+ * fingerprint is kept.
+ */
 export interface Frontier {
   readonly size: number;
   readonly bytes: number;
-  /** The bytes to allocate before so many more rows of at most this length have room; 0 mostly. */
+  /** Bytes that must be allocated to fit this many more rows of at most this length; usually 0. */
   growthFor(rows: number, length: number): number;
-  /** @param level how many steps from the beginning, plus one */
-  put(row: Row, state: number, level: number): void;
-  /** Takes the next state out: its row into `row`. There must be one. */
-  take(row: Row): Taken;
+  /** @param level steps from the initial state, plus one */
+  put(row: StateRow, state: number, level: number): void;
+  /** Removes the next state and writes it into `row`. The frontier must not be empty. */
+  take(row: StateRow): FrontierEntry;
 }
 
-/** Reused from state to state. */
-export interface Taken {
+/** The same object is reused for every state. */
+export interface FrontierEntry {
   state: number;
   level: number;
 }
 
-/** First in, first out. The levels put must never fall. */
-export function createQueue(): Frontier {
-  let [now, later] = [createShelf(), createShelf()];
+/** Levels must be added in non-decreasing order. */
+export function createQueueFrontier(): Frontier {
+  let [now, later] = [createRowBuffer(), createRowBuffer()];
   let next = 0;
   let from = 0;
-  const taken: Taken = { state: 0, level: 0 };
+  const taken: FrontierEntry = { state: 0, level: 0 };
 
-  function turnOver(): void {
+  function swapBuffers(): void {
     now.cut();
     [now, later] = [later, now];
     next = 0;
@@ -44,7 +47,7 @@ export function createQueue(): Frontier {
     growthFor: (rows, length) => later.growthFor(rows, length),
     put: (row, state, level) => later.add(row, state, level),
     take(row) {
-      if (next === now.size) turnOver();
+      if (next === now.size) swapBuffers();
       const to = now.end(next);
       now.read(from, to, row);
       taken.state = now.state(next);
@@ -56,35 +59,34 @@ export function createQueue(): Frontier {
   };
 }
 
-/** Last in, first out. */
-export function createStack(): Frontier {
-  const shelf = createShelf();
-  const taken: Taken = { state: 0, level: 0 };
+export function createStackFrontier(): Frontier {
+  const buffer = createRowBuffer();
+  const taken: FrontierEntry = { state: 0, level: 0 };
   return {
     get size() {
-      return shelf.size;
+      return buffer.size;
     },
     get bytes() {
-      return shelf.bytes;
+      return buffer.bytes;
     },
-    growthFor: (rows, length) => shelf.growthFor(rows, length),
-    put: (row, state, level) => shelf.add(row, state, level),
+    growthFor: (rows, length) => buffer.growthFor(rows, length),
+    put: (row, state, level) => buffer.add(row, state, level),
     take(row) {
-      const last = shelf.size - 1;
-      const from = last === 0 ? 0 : shelf.end(last - 1);
-      shelf.read(from, shelf.end(last), row);
-      taken.state = shelf.state(last);
-      taken.level = shelf.level(last);
-      shelf.dropLast(from);
+      const last = buffer.size - 1;
+      const from = last === 0 ? 0 : buffer.end(last - 1);
+      buffer.read(from, buffer.end(last), row);
+      taken.state = buffer.state(last);
+      taken.level = buffer.level(last);
+      buffer.dropLast(from);
       return taken;
     },
   };
 }
 
-/** Rows one behind the other, each with its state, its level, and where it ends. */
-function createShelf() {
+/** Stores rows contiguously, each with its state id, level and end offset. */
+function createRowBuffer() {
   const rows = createRowStore();
-  const [states, levels, ends] = [createNumbers(), createNumbers(), createNumbers()];
+  const [states, levels, ends] = [createIntList(), createIntList(), createIntList()];
   const columns = [states, levels, ends];
   return {
     get size() {
@@ -96,7 +98,7 @@ function createShelf() {
     growthFor(count: number, length: number): number {
       return rows.growthFor(count * length) + 3 * ends.growthFor(count);
     },
-    add(row: Row, state: number, level: number): void {
+    add(row: StateRow, state: number, level: number): void {
       rows.push(row);
       states.push(state);
       levels.push(level);
@@ -107,11 +109,11 @@ function createShelf() {
     level: levels.at,
     end: ends.at,
     dropLast(from: number): void {
-      rows.cut(from);
+      rows.truncate(from);
       for (const column of columns) column.pop();
     },
     cut(): void {
-      rows.cut(0);
+      rows.truncate(0);
       for (const column of columns) column.cut(0);
     },
   };

@@ -1,23 +1,25 @@
-/** From two 32-bit integers to a non-negative one: open addressing over one typed array. */
+/**
+ * Maps pairs of 32-bit integers to non-negative integers, using open addressing in one typed array.
+ */
 export interface PairMap {
   readonly bytes: number;
-  /** -1 when there is none. */
+  /** Returns -1 if absent. */
   get(a: number, b: number): number;
   /** The pair must be new. */
   add(a: number, b: number, value: number): void;
 }
 
-const SMALLEST = 1 << 10;
-const MOST_FULL = 0.6;
+const INITIAL_CAPACITY = 1 << 10;
+const MAX_LOAD_FACTOR = 0.6;
 const WIDTH = 3;
 
 export function createPairMap(): PairMap {
-  let mask = SMALLEST - 1;
-  // Triples (a, b, value + 1); the third is 0 where the place is empty.
-  let table = new Int32Array(SMALLEST * WIDTH);
+  let mask = INITIAL_CAPACITY - 1;
+  // Triples (a, b, value + 1). The third is 0 in empty entries.
+  let table = new Int32Array(INITIAL_CAPACITY * WIDTH);
   let size = 0;
 
-  function placeOf(a: number, b: number): number {
+  function findOffset(a: number, b: number): number {
     let hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b);
     hash ^= hash >>> 15;
     let slot = hash & mask;
@@ -30,7 +32,7 @@ export function createPairMap(): PairMap {
   }
 
   function put(a: number, b: number, mark: number): void {
-    const at = placeOf(a, b);
+    const at = findOffset(a, b);
     table[at] = a;
     table[at + 1] = b;
     table[at + 2] = mark;
@@ -50,9 +52,9 @@ export function createPairMap(): PairMap {
     get bytes() {
       return table.byteLength;
     },
-    get: (a, b) => (table[placeOf(a, b) + 2] as number) - 1,
+    get: (a, b) => (table[findOffset(a, b) + 2] as number) - 1,
     add(a, b, value) {
-      if (++size > (mask + 1) * MOST_FULL) grow();
+      if (++size > (mask + 1) * MAX_LOAD_FACTOR) grow();
       put(a, b, value + 1);
     },
   };

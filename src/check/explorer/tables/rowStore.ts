@@ -1,26 +1,24 @@
-import type { Row } from '../space';
+import type { StateRow } from '../stateSpace';
 
-/** Rows in one growing typed array, of 16-bit numbers as long as all fit. */
+/** Stores rows in one growable typed array, using 16-bit elements while all ids fit. */
 export interface RowStore {
-  /** The integers stored, of all rows together. */
+  /** Total number of integers stored. */
   readonly length: number;
   readonly bytes: number;
-  /** The bytes to allocate before so many more integers have room; 0 mostly. */
+  /** Bytes that must be allocated to fit this many more integers; usually 0. */
   growthFor(ids: number): number;
-  /** Adds a row at the end. */
-  push(row: Row): void;
-  /** Copies a part out. */
-  read(from: number, to: number, out: Row): void;
-  /** Forgets all from here on; the memory stays. */
-  cut(length: number): void;
+  push(row: StateRow): void;
+  read(from: number, to: number, out: StateRow): void;
+  /** Keeps the allocated memory. */
+  truncate(length: number): void;
 }
 
-const SMALLEST = 1 << 12;
+const INITIAL_CAPACITY = 1 << 12;
 const GROWTH = 1.5;
 const SHORT_LIMIT = 0x10000;
 
 export function createRowStore(): RowStore {
-  let ids: Uint16Array | Uint32Array = new Uint16Array(SMALLEST);
+  let ids: Uint16Array | Uint32Array = new Uint16Array(INITIAL_CAPACITY);
   let length = 0;
 
   function capacityFor(more: number): number {
@@ -28,7 +26,7 @@ export function createRowStore(): RowStore {
     return wanted <= ids.length ? ids.length : Math.ceil(Math.max(wanted, ids.length * GROWTH));
   }
 
-  function makeRoom(more: number): void {
+  function reserve(more: number): void {
     const capacity = capacityFor(more);
     if (capacity === ids.length) return;
     const old = ids;
@@ -36,7 +34,7 @@ export function createRowStore(): RowStore {
     ids.set(old.subarray(0, length));
   }
 
-  /** An id has outgrown 16 bits: everything is copied once, the begun row too. */
+  /** Switches to 32-bit elements, copying everything including the partly written row. */
   function widen(): void {
     ids = Uint32Array.from(ids);
   }
@@ -53,7 +51,7 @@ export function createRowStore(): RowStore {
       return capacity === ids.length ? 0 : capacity * ids.BYTES_PER_ELEMENT;
     },
     push(row) {
-      makeRoom(row.length);
+      reserve(row.length);
       for (let i = 0; i < row.length; i++) {
         const id = row.ids[i] as number;
         if (id >= SHORT_LIMIT && ids.BYTES_PER_ELEMENT === 2) widen();
@@ -66,7 +64,7 @@ export function createRowStore(): RowStore {
       for (let i = from; i < to; i++) out.ids[i - from] = ids[i] as number;
       out.length = to - from;
     },
-    cut(to) {
+    truncate(to) {
       length = to;
     },
   };

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { canonicalText } from '../../../base/json';
-import { createDigester } from '../actors/digester';
+import { canonicalJson } from '../../../lib/json';
+import { createFingerprinter } from '../actors/fingerprinter';
 import { createInterner } from '../actors/interner';
-import { createRow, type Row, setLength } from '../space';
-import { createQueue, createStack, type Frontier } from './frontier';
+import { createStateRow, type StateRow, setRowLength } from '../stateSpace';
+import { createQueueFrontier, createStackFrontier, type Frontier } from './frontier';
 import { createPairMap } from './pairMap';
-import { createVisited } from './visited';
+import { createVisitedSet } from './visitedSet';
 
 const lane = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer());
 
@@ -15,7 +15,7 @@ describe('the set of fingerprints', () => {
     const fingerprint = fc.tuple(lane, lane).filter(([high, low]) => (high | low) !== 0);
     fc.assert(
       fc.property(fc.array(fingerprint, { maxLength: 3_000, size: 'max' }), (all) => {
-        const visited = createVisited();
+        const visited = createVisitedSet();
         const model = new Set<string>();
         for (const [high, low] of all) {
           const isNew = !model.has(`${high} ${low}`);
@@ -31,8 +31,8 @@ describe('the set of fingerprints', () => {
     );
   });
 
-  test('says beforehand what it will need', () => {
-    const visited = createVisited();
+  test('predicts its memory growth', () => {
+    const visited = createVisitedSet();
     const growth = visited.growthFor(10_000);
     expect(growth).toBeGreaterThan(10_000 * 8);
     visited.reserve(10_000);
@@ -73,8 +73,8 @@ describe('the frontier', () => {
   );
 
   test.each<[name: string, make: () => Frontier, next: (all: unknown[]) => unknown]>([
-    ['queue', createQueue, (all) => all.shift()],
-    ['stack', createStack, (all) => all.pop()],
+    ['queue', createQueueFrontier, (all) => all.shift()],
+    ['stack', createStackFrontier, (all) => all.pop()],
   ])('as a %s gives back what was put in', (_name, make, next) => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 600, size: 'max' }), (acts) => {
@@ -97,23 +97,23 @@ describe('the frontier', () => {
   });
 });
 
-function rowOf(ids: readonly number[]): Row {
-  const row = createRow();
-  setLength(row, ids.length);
+function rowOf(ids: readonly number[]): StateRow {
+  const row = createStateRow();
+  setRowLength(row, ids.length);
   row.ids.set(ids);
   return row;
 }
 
 function taken(frontier: Frontier): unknown {
-  const row = createRow();
+  const row = createStateRow();
   const { state, level } = frontier.take(row);
   return [[...row.ids.subarray(0, row.length)], state, level];
 }
 
-describe('the digest of plain data', () => {
+describe('the fingerprint of plain data', () => {
   const data = fc.jsonValue({ maxDepth: 4 }).map((value) => JSON.parse(JSON.stringify(value)));
 
-  /** The same data in other objects, with the keys the other way round and some that have no value. */
+  /** A deep copy with keys reversed and some undefined keys added. */
   function remade(value: unknown): unknown {
     if (Array.isArray(value)) return value.map(remade);
     if (typeof value !== 'object' || value === null) return value;
@@ -127,8 +127,8 @@ describe('the digest of plain data', () => {
   test('is the same for the same data', () => {
     fc.assert(
       fc.property(data, (value) => {
-        const print = createDigester().of(value);
-        const digester = createDigester();
+        const print = createFingerprinter().of(value);
+        const digester = createFingerprinter();
         digester.of([value, [value]]);
         expect(digester.of(value)).toEqual(print);
         expect(digester.of(remade(value))).toEqual(print);
@@ -136,8 +136,8 @@ describe('the digest of plain data', () => {
     );
   });
 
-  test('is another for other data, however alike', () => {
-    const digester = createDigester();
+  test('differs for different data, however similar', () => {
+    const digester = createFingerprinter();
     const texts = new Map<string, string>();
     const nearlySame = fc.oneof(
       data,
@@ -148,7 +148,7 @@ describe('the digest of plain data', () => {
     fc.assert(
       fc.property(nearlySame, (value) => {
         const { high, low } = digester.of(value);
-        const text = canonicalText(value);
+        const text = canonicalJson(value);
         const seen = texts.get(`${high} ${low}`) ?? text;
         expect(seen).toBe(text);
         texts.set(`${high} ${low}`, text);
@@ -160,9 +160,9 @@ describe('the digest of plain data', () => {
   });
 });
 
-describe('numbers for values', () => {
+describe('interned ids', () => {
   test('are the same for the same data, whatever its identity and the order of its keys', () => {
-    const interner = createInterner<unknown>('value', createDigester());
+    const interner = createInterner<unknown>('value', createFingerprinter());
     const value = { a: 1, b: [null, { c: 'x', d: 2 }] };
     const id = interner.intern(value);
     expect(interner.intern(value)).toBe(id);
@@ -172,9 +172,9 @@ describe('numbers for values', () => {
     expect(interner.size).toBe(2);
   });
 
-  test('have fingerprints that depend on the value and its role alone', () => {
+  test('have fingerprints that depend only on the value and its kind', () => {
     const [one, other, role] = ['node', 'node', 'ghost'].map((it) =>
-      createInterner<string>(it, createDigester()),
+      createInterner<string>(it, createFingerprinter()),
     );
     one?.intern('first');
     const [a, b, c] = [one, other, role].map((interner) => {
@@ -185,8 +185,8 @@ describe('numbers for values', () => {
     expect(a).not.toEqual(c);
   });
 
-  test('are told only when there are some', () => {
-    const interner = createInterner<string>('value', createDigester());
+  test('are found only for interned values', () => {
+    const interner = createInterner<string>('value', createFingerprinter());
     expect(interner.find('x')).toBe(-1);
     expect(interner.find('x')).toBe(-1);
     interner.intern('x');

@@ -1,10 +1,13 @@
-/** What the page tells the worker. `id` numbers the searches, so that late reports of an earlier one are told apart. */
-export type Order<Q> =
+/**
+ * Sent from the page to the worker. `id` identifies the search, so late reports from an earlier one
+ * can be recognized.
+ */
+export type WorkerCommand<Q> =
   | { readonly type: 'start'; readonly id: number; readonly request: Q }
   | { readonly type: 'stop'; readonly id: number };
 
-/** What the worker tells the page of its progress `P` and its result `R`. The last two end a search. */
-export type Report<P, R> =
+/** Sent from the worker to the page. `result` and `failed` end a search. */
+export type WorkerReport<P, R> =
   | { readonly type: 'progress'; readonly id: number; readonly progress: P }
   | { readonly type: 'result'; readonly id: number; readonly result: R }
   | { readonly type: 'failed'; readonly id: number; readonly reason: string };

@@ -1,0 +1,48 @@
+export interface Measurement {
+  readonly what: string;
+  readonly reached: number;
+  readonly unit: string;
+  readonly target?: number;
+  readonly atMost?: true;
+}
+
+/**
+ * Prints a Markdown table.
+ * @param job CPU milliseconds of the calibration job. Times are also given as multiples of it,
+ * which is comparable across machines.
+ */
+export function printReport(lines: readonly Measurement[], job?: number): void {
+  const heads = ['', 'now', 'to reach', '', ...(job === undefined ? [] : ['in fixed jobs'])];
+  const rows = lines.map(({ what, reached, unit, target, atMost }) => [
+    what,
+    `${show(reached)} ${unit}`,
+    target === undefined ? '' : `${atMost ? '≤' : '≥'} ${show(target)}`,
+    verdict(reached, target, atMost),
+    ...(job === undefined ? [] : [inJobs(reached, unit, job)]),
+  ]);
+  const widths = heads.map((_, i) =>
+    Math.max(...[heads, ...rows].map((row) => row[i]?.length ?? 0)),
+  );
+  const print = (row: readonly string[], filler = ' ') =>
+    console.log(`| ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0, filler)).join(' | ')} |`);
+  print(heads);
+  print(
+    heads.map(() => '---'),
+    '-',
+  );
+  for (const row of rows) print(row);
+}
+
+function inJobs(reached: number, unit: string, job: number): string {
+  if (unit === 'ms') return show(reached / job);
+  return unit === 'a second' ? `${show((reached * job) / 1000)} a job` : '';
+}
+
+function verdict(reached: number, target: number | undefined, atMost = false): string {
+  if (target === undefined) return '';
+  return (atMost ? reached <= target : reached >= target) ? 'reached' : 'missed';
+}
+
+function show(n: number): string {
+  return n >= 100 ? Math.round(n).toLocaleString('en') : n.toPrecision(2);
+}

@@ -1,0 +1,147 @@
+import { chromium } from 'playwright-core';
+import { serve } from '../bin/servePage.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
+import { buildPage } from '../scripts/build/build.mjs';
+import { measureEventCostScaling, measureHeadlessThroughput } from './model';
+import { measureCalibrationJob } from './page/calibration';
+import type { CpuMs } from './page/meter';
+import { createPageBenchmarks } from './page/pageBenchmarks';
+import { type Measurement, printReport } from './report';
+
+// `npm run bench`: measures the rendering cost of the built page. `npm run bench -- FOLDER`
+// measures an existing build.
+
+/** Clerks and a stable leader under full load. */
+const BUSY_SCENARIO = 'dslabs/d19-full-throughput';
+const LONG = 20_000;
+const ROUNDS = 3;
+
+const median = (costs: readonly number[], part = 0.5): number =>
+  costs.toSorted((a, b) => a - b)[Math.floor(part * (costs.length - 1))] ?? Number.NaN;
+
+const mean = (costs: readonly CpuMs[]) => costs.reduce((all, one) => all + one, 0) / costs.length;
+
+/** Repeats a measurement, because other load on the machine disturbs each run differently. */
+async function repeat<T>(visit: () => Promise<T>): Promise<readonly T[]> {
+  const found: T[] = [];
+  while (found.length < ROUNDS) found.push(await visit());
+  return found;
+}
+
+async function stepping(
+  what: string,
+  target: number,
+  visit: () => Promise<CpuMs>,
+): Promise<Measurement> {
+  const cost = median(await repeat(visit));
+  return {
+    what: `events stepped and drawn, ${what}`,
+    reached: 1000 / cost,
+    unit: 'a second',
+    target,
+  };
+}
+
+async function frames(
+  what: string,
+  target: number,
+  visit: () => Promise<CpuMs[]>,
+): Promise<Measurement[]> {
+  const rounds = await repeat(visit);
+  const max = { unit: 'ms', atMost: true } as const;
+  return [
+    { what: `a frame, ${what}`, reached: median(rounds.map(mean)), target, ...max },
+    {
+      what: '  the worst of a hundred',
+      reached: median(rounds.map((costs) => Math.max(...costs))),
+      target: 25,
+      ...max,
+    },
+  ];
+}
+
+async function longRun(): Promise<Measurement[]> {
+  const short = await benchmarks.longRun(BUSY_SCENARIO, LONG / 20);
+  const rounds = await repeat(() => benchmarks.longRun(BUSY_SCENARIO, LONG));
+  const sought = rounds.flatMap((round) => round.seekCosts);
+  const max = { unit: 'ms', atMost: true } as const;
+  return [
+    { what: 'a step drawn after 1 000 events', reached: short.stepped, unit: 'ms' },
+    {
+      what: '  after 20 000',
+      reached: median(rounds.map((round) => round.stepped)),
+      unit: 'ms',
+    },
+    {
+      what: 'a single step, all 20 000 events in view',
+      reached: median(await benchmarks.zoomedOut(LONG)),
+      unit: 'ms',
+    },
+    { what: '  all 200 000', reached: median(await benchmarks.zoomedOut(10 * LONG)), unit: 'ms' },
+    { what: 'seek and draw among 20 000 events, p50', reached: median(sought), target: 4, ...max },
+    { what: '  p95', reached: median(sought, 0.95), target: 16, ...max },
+    {
+      what: 'the model in the page, events',
+      reached: 1000 / median(rounds.map(({ played }) => played)),
+      unit: 'a second',
+    },
+    {
+      what: 'the model alone, messages',
+      reached: measureHeadlessThroughput(),
+      unit: 'a second',
+      target: 175_000,
+    },
+    {
+      what: 'history of 1 000 events',
+      reached: median(rounds.map(({ bytes }) => bytes)) / 1000,
+      unit: 'MB',
+      target: 0.1,
+      atMost: true,
+    },
+  ];
+}
+
+async function firstView(): Promise<Measurement[]> {
+  const rounds = await repeat(() => benchmarks.firstView());
+  const max = { atMost: true } as const;
+  return [
+    {
+      what: 'script and style of the first view',
+      reached: median(rounds.map(({ bytes }) => bytes)) / 1000,
+      unit: 'kB',
+      target: 400,
+      ...max,
+    },
+    {
+      what: '  until something is seen',
+      reached: median(rounds.map(({ paint }) => paint)),
+      unit: 'ms',
+      target: 300,
+      ...max,
+    },
+  ];
+}
+
+const browser = await chromium.launch(launchOptions(recordedBrowser()));
+const address = await serve(process.argv[2] ?? (await buildPage()));
+const benchmarks = createPageBenchmarks(browser, address);
+const job = median(await repeat(() => measureCalibrationJob(browser)));
+printReport(
+  [
+    await stepping('bench', 350, benchmarks.stepInSandbox),
+    await stepping('stage', 500, benchmarks.stepInPresentation),
+    ...(await frames('bench at 1/10 speed', 5, () => benchmarks.playInSandbox('opening', 0.1))),
+    ...(await frames('bench at 20× speed', 7, () => benchmarks.playInSandbox(BUSY_SCENARIO, 20))),
+    ...(await frames('bench at rest', 0.4, () => benchmarks.playInSandbox('opening', 0))),
+    ...(await frames('stage, a story', 3, () => benchmarks.playLesson('introduction'))),
+    ...(await frames('stage, a busy story', 5, () => benchmarks.playLesson('multi/stable-leader'))),
+    ...(await longRun()),
+    ...(await firstView()),
+  ],
+  job,
+);
+console.log('');
+printReport(measureEventCostScaling());
+console.log(`\nThe fixed job takes ${job.toFixed(1)} ms here.`);
+await browser.close();
+process.exit();

@@ -1,0 +1,215 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { expect, sharedPageTest, test } from './test';
+
+// At lecture hall size, every highlight target of a slide must be in view, highlighted, uncovered
+// and unclipped.
+
+test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
+
+interface Slide {
+  readonly text: string;
+  readonly show: readonly string[];
+  readonly point: readonly Pointed[];
+}
+
+interface Pointed {
+  readonly server?: string;
+  readonly seq?: number;
+  readonly quorum?: readonly string[];
+  readonly message?: {
+    readonly kind?: string;
+    readonly from?: string;
+    readonly to?: string;
+    readonly seq?: number;
+    readonly ballot?: string;
+  };
+}
+
+interface Lesson {
+  readonly title: string;
+  readonly playback?: { readonly step?: string };
+  readonly script: readonly { readonly say?: Slide }[];
+}
+
+const FOLDER = 'public/scenarios';
+
+const LESSONS = ['', 'multi/', 'pmmc/', 'bugs/'].flatMap((folder) =>
+  readdirSync(`${FOLDER}/${folder}`)
+    .filter((file) => file.endsWith('.json') && file !== 'index.json')
+    .flatMap((file): [string, readonly Slide[]][] => {
+      const lesson: Lesson = JSON.parse(readFileSync(`${FOLDER}/${folder}${file}`, 'utf8'));
+      // The other scenarios are for the sandbox.
+      if (lesson.playback?.step !== 'beats') return [];
+      const slides = lesson.script.flatMap(({ say }) => (say ? [say] : []));
+      return [[`${folder}${file.replace('.json', '')}`, slides]];
+    }),
+);
+
+/** Values too long for a server card beside the log, which are shown with an ellipsis. */
+const SHORTENED: Readonly<Record<string, string>> = {
+  'bugs/answers-kept-for-ever': 'big=',
+};
+
+/** One story of each folder runs in the fast tier. */
+const FAST = ['introduction', 'multi/stable-leader', 'pmmc/roles', 'bugs/local-read'];
+
+for (const [id, slides] of LESSONS) {
+  const counts = (fault: string) => !(id in SHORTENED && fault.startsWith(`cut: ${SHORTENED[id]}`));
+  const tag = FAST.includes(id) ? [] : '@slow';
+  sharedPageTest(`${id}: what it points at is seen`, { tag }, async ({ page }) => {
+    await openLesson(page, id);
+    await page.evaluate(() => document.fonts.ready);
+    const pictures = new Set<string>();
+    for (const [i, { text, show, point }] of slides.entries()) {
+      // A real click waits for several frames; the tests at the end of this file use one.
+      await page.getByRole('button', { name: `Beat ${i + 1}`, exact: true }).dispatchEvent('click');
+      const caption = page.getByRole('status').filter({ hasText: text.replaceAll(/[*`]/g, '') });
+      await expect(caption).toBeVisible();
+      for (const thing of point)
+        for (const pointed of pointedIn(page, thing))
+          await expect
+            .soft(
+              async () => expect((await faultsOf(pointed)).filter(counts)).toEqual([]),
+              `${text} ${pointed}`,
+            )
+            .toPass({ timeout: 5000 });
+      await expect.poll(() => piledUp(page), text).toEqual([]);
+      const position = point.findLast(({ seq }) => seq !== undefined)?.seq;
+      if (show.includes('log') && position !== undefined)
+        await expect(
+          page.getByRole('columnheader', { name: new RegExp(`^\\w+ ${position}\\b`) }),
+        ).toBeInViewport({ ratio: 1 });
+      pictures.add(await drawnIn(page.getByRole('main')));
+    }
+    expect(pictures.size, 'each beat has a picture of its own').toBe(slides.length);
+  });
+}
+
+/** Waits for the title, because the shared page still shows the previous story. */
+async function openLesson(page: Page, id: string): Promise<void> {
+  const { title }: Lesson = JSON.parse(readFileSync(`${FOLDER}/${id}.json`, 'utf8'));
+  await page.goto(`./#view=stage&scenario=${id}`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
+}
+
+/** The visible content: its text, and the position and highlighting of each element. */
+function drawnIn(panel: Locator): Promise<string> {
+  return panel.evaluate((root: HTMLElement) => {
+    const parts = [...root.querySelectorAll('*')]
+      .filter((one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
+      .map((one) => {
+        const { x, y, width, height } = one.getBoundingClientRect();
+        return [one.getAttribute('data-light'), ...[x, y, width, height].map(Math.round)].join();
+      });
+    return [root.innerText, ...parts].join('\n');
+  });
+}
+
+/** The presentation's labels for message kinds. */
+const WORDS: Readonly<Record<string, string>> = {
+  p1a: 'prepare',
+  p1b: '(promise|refusal)',
+  p2a: 'accept',
+  p2b: '(accepted|refusal)',
+  decision: 'decided',
+  ack: 'known',
+  heartbeat: 'alive',
+  'heartbeat-reply': 'alive too',
+  'pre-vote': 'leader\\?',
+  'pre-vote-reply': '(has a leader|hears none)',
+  reject: 'refusal',
+  ping: 'alive\\?',
+  pong: 'alive',
+  lease: 'lease\\?',
+};
+
+/**
+ * Finds servers and messages by name. Of messages with the same name, takes the first highlighted
+ * one.
+ */
+function pointedIn(page: Page, { server, quorum, message }: Pointed): readonly Locator[] {
+  const cluster = page.getByRole('region', { name: 'Cluster' });
+  const names = message ? [] : (quorum ?? [server]);
+  const servers = names.map((name) =>
+    cluster.getByRole('group', { name: new RegExp(`^${name}, `) }),
+  );
+  if (!message) return servers;
+  const { kind = '\\S+', ballot, from = '\\w+', to = '\\w+', seq } = message;
+  const about = seq === undefined ? '' : `(, \\w+ ${seq}\\b|$)`;
+  const name = new RegExp(
+    `^${WORDS[kind] ?? kind}${ballot ? ` ${ballot}` : '( \\S+)?'}, ${from} to ${to}${about}`,
+  );
+  return [cluster.getByRole('img', { name }).and(page.locator('[data-light="lit"]')).first()];
+}
+
+/** Reasons why the element would not be visible from the back row. */
+function faultsOf(pointed: Locator): Promise<string[]> {
+  return pointed.evaluate((element) => {
+    const faults: string[] = [];
+    if (element.getAttribute('data-light') !== 'lit') faults.push('not lit');
+    const { left, top, right, bottom, width, height } = element.getBoundingClientRect();
+    if (left < 0 || top < 0 || right > innerWidth || bottom > innerHeight)
+      faults.push('not in view');
+    for (const across of [0.1, 0.5, 0.9])
+      for (const down of [0.1, 0.5, 0.9]) {
+        const top_ = document.elementsFromPoint(left + across * width, top + down * height);
+        const over = top_.slice(
+          0,
+          top_.findIndex((one) => element.contains(one)),
+        );
+        // The click hint appears only on hover.
+        const cover = over.find((one) => !one.contains(element) && !one.closest('.st-offer'));
+        if (cover) faults.push(`covered by ${cover.textContent}`);
+      }
+    for (const part of [element, ...element.querySelectorAll('*')]) {
+      const isCut =
+        getComputedStyle(part).overflow !== 'visible' &&
+        (part.scrollWidth > part.clientWidth + 1 || part.scrollHeight > part.clientHeight + 1);
+      if (isCut && part instanceof HTMLElement) faults.push(`cut: ${part.textContent}`);
+    }
+    return faults;
+  });
+}
+
+/** Messages that overlap another message or a server. */
+function piledUp(page: Page): Promise<(string | null)[]> {
+  return page.locator('.st-says, .st-server').evaluateAll((all) => {
+    const meet = (a: DOMRect, b: DOMRect) =>
+      a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const boxes = all.map((one) => one.getBoundingClientRect());
+    return all
+      .filter((one, i) => boxes.slice(0, i).some((box) => meet(box, one.getBoundingClientRect())))
+      .map(({ textContent }) => textContent);
+  });
+}
+
+for (const [id, seen] of [
+  ['apply-over-holes', ['S1: k=xy', 'S2: k=y', 'C1: got y']],
+  ['answers-kept-for-ever', ['S1: 6 kept']],
+  ['holes-never-filled', ['C2: waits']],
+  ['max-from-own-starts', ['S1: 3', 'S2: -1']],
+  ['done-not-monotone', ['S1: 0', 'S1: 1']],
+] as const)
+  sharedPageTest(`${id}: what its last beat tells of stands under the log`, async ({ page }) => {
+    await openLesson(page, `bugs/${id}`);
+    await page
+      .getByRole('button', { name: /^Beat \d+$/ })
+      .last()
+      .click();
+    await expect(page.getByRole('region', { name: 'Log' }).getByRole('definition')).toContainText([
+      ...seen,
+    ]);
+  });
+
+for (const [id, count] of [
+  ['bugs/local-read', 1],
+  ['multi/returning-server', 0],
+] as const)
+  test(`${id}: the help mentions maps only where they are drawn`, async ({ page }) => {
+    await page.goto(`./#view=stage&scenario=${id}`);
+    await page.getByRole('button', { name: 'Help' }).click();
+    const help = page.getByRole('dialog', { name: 'What you see' });
+    await expect(help).toBeVisible();
+    await expect(help.getByText('Under the log')).toHaveCount(count);
+  });

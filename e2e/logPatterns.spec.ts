@@ -1,0 +1,110 @@
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+const files = 'input[type=file]';
+const logOf = (...lines: string[]) => ({
+  name: 'out.log',
+  mimeType: 'text/plain',
+  buffer: Buffer.from(['=== RUN   TestBasic', ...lines, 'PASS', ''].join('\n')),
+});
+
+const OWN = logOf('peer 2 says yes to 3', 'peer 2 says yes to 5', 'peer 2 takes apple at 3');
+
+test('a student’s own patterns are entered, previewed, checked and saved', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await page.locator(files).setInputFiles(OWN);
+  const patterns = page.getByRole('textbox', { name: /One pattern a line/ });
+  await expect(scope.panel('Patterns')).toContainText('What happened is prepare, promise');
+  await expect(scope.panel('First lines').getByRole('listitem')).toHaveCount(5);
+  await patterns.fill(String.raw`promise ^peer (?<peer>\d+) says yes`);
+  await expect(page.getByText('Line 2: missing "ballot"')).toBeVisible();
+  await patterns.fill(String.raw`promise ^peer (?<peer>\d+) says yes to (?<ballot>\d+)`);
+  const first = page.getByRole('region', { name: 'First lines' });
+  await expect(first.locator('mark[data-part=ballot]')).toHaveText(['3', '5']);
+  await expect(page.getByText('2 of 5 lines are read.')).toBeVisible();
+  await patterns.press('End');
+  await patterns.press('Enter');
+  await patterns.pressSequentially(
+    String.raw`accepted ^peer (?<peer>\d+) takes (?<value>\w+) at (?<ballot>\d+)`,
+  );
+  await scope.button('Judge these lines').click();
+  const verdict = scope.panel('Verdict').getByRole('alert').first();
+  await expect(verdict).toContainText('although it has promised 5 (line 3)');
+
+  await page.reload();
+  await page.locator(files).setInputFiles(OWN);
+  await expect(verdict).toContainText('although it has promised 5 (line 3)');
+  await scope.button('Read my lines…').click();
+  await expect(patterns).toHaveValue(/^promise .*\naccepted /);
+});
+
+test('fields of %v that are named take an accusation back, and stay with their file @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const log = logOf('1 -> 0 PrepareReply {1 4 7 true}', '1 -> 2 AcceptReply {1 3 5 true}');
+  await page.locator(files).setInputFiles(log);
+  await expect(scope.panel('Verdict')).toContainText('although it has promised');
+  await expect(page.getByText('This verdict holds only if')).toBeVisible();
+  await scope.button('Name my fields…').click();
+  const patterns = page.getByRole('textbox', { name: /One pattern a line/ });
+  await patterns.fill(
+    (await patterns.inputValue()).replaceAll(/Reply \{.*\}/g, 'Reply {Me Seq N OK}'),
+  );
+  await expect(page.getByText('2 of 4 lines are read.')).toBeVisible();
+  await scope.button('Judge these lines').click();
+  await expect(scope.panel('Verdict')).not.toContainText('although');
+
+  await page.goto(`/#lines=${encodeURIComponent('promise other')}&view=bench`);
+  await page.reload();
+  await expect(scope.panel('Cluster')).toBeVisible();
+  await page.locator(files).setInputFiles(log);
+  await expect(scope.panel('Lines')).toContainText('promise 7, instance 4');
+});
+
+test('a link includes its patterns, and a DSLabs log needs none', async ({ page }) => {
+  const pattern = String.raw`promise ^peer (?<peer>\d+) says yes to (?<ballot>\d+)`;
+  await page.goto(`/#lines=${encodeURIComponent(pattern)}&view=bench`);
+  await expect(page.getByText('The patterns of this link are kept')).toBeVisible();
+  await page.locator(files).setInputFiles(OWN);
+  await expect(page.getByText('2 of 5 lines were read')).toBeVisible();
+
+  const send = (what: string) => `[FINEST ] [dslabs.framework.Node] MessageSend(server2 -> ${what}`;
+  const log = logOf(
+    send('server3, P1b(ballot=Ballot(num=2, address=server3)))'),
+    send('server1, P2b(ballot=Ballot(num=1, address=server1), slotNum=1))'),
+  );
+  const back = page.getByRole('button', { name: 'Back to the cluster' });
+  await back.click();
+  await page.locator(files).setInputFiles(log);
+  await expect(page.getByText('although it has promised 2.server3 (line 2)')).toBeVisible();
+});
+
+test('a history in EDN is drawn with the call that has no place @slow', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const history = `{:type :invoke, :process 0, :f :write, :value 1}
+{:type :ok, :process 0, :f :write, :value 1}
+{:type :invoke, :process 1, :f :read, :value nil}
+{:type :ok, :process 1, :f :read, :value 2}
+`;
+  await page
+    .locator(files)
+    .setInputFiles({ name: 'history.edn', mimeType: 'text/plain', buffer: Buffer.from(history) });
+  await expect(scope.panel('Verdict')).toContainText('This history is not linearizable.');
+  await expect(page.getByRole('button', { name: /no order has a place for it/ })).toBeVisible();
+});
+
+test('a verdict says what it leaves out, and such a log cannot be called complete @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await page
+    .locator(files)
+    .setInputFiles(logOf('0 -> 1 PrepareArgs {Seq:0 N:3}', '1 -> 0 PrepareReply {OK:true}'));
+  await expect(scope.panel('Verdict')).toContainText('leaves out 1 line');
+  await expect(page.getByRole('checkbox', { name: /^Every message/ })).toHaveCount(0);
+});

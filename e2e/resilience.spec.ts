@@ -1,0 +1,142 @@
+import { Lesson } from './lesson';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+// Minor failures must not break the page or lose the run.
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test('an outside change to the DOM breaks only the part it touched', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.step(5);
+  await scope.server('S4, up').click();
+  await page.locator('.toast').evaluate((toast) => toast.remove());
+  await page.keyboard.press('Escape');
+  await expect(page.getByText('A message could not be drawn. The run is kept.')).toBeVisible();
+  await expect(scope.server('S4, crashed')).toBeVisible();
+  await page.getByRole('button', { name: 'Draw it again' }).click();
+  await scope.step();
+  await expect(scope.position).toHaveValue('7');
+});
+
+test('invalid saved panel sizes are discarded', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  for (const damaged of ['{bad', '{}', '{"elsewhere":50}', '{"left":0,"middle":0,"right":0}']) {
+    await page.evaluate((text) => {
+      localStorage.setItem('paxoscope.react-resizable-panels:desk', text);
+    }, damaged);
+    await page.reload();
+    for (const name of ['Cluster', 'Log', 'Inspector'])
+      await expect(scope.panel(name), damaged).toBeVisible();
+  }
+});
+
+test('a failed load is retried, and reported if it fails again', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  let failures = 1;
+  await page.route('**/scenarios/opening.json', (route) =>
+    failures-- > 0 ? route.abort() : route.continue(),
+  );
+  await scope.open();
+  await expect(scope.panel('Cluster')).toBeVisible();
+  failures = 2;
+  await page.reload();
+  await expect(page.getByRole('heading', { name: 'Paxoscope has not started' })).toBeVisible();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(scope.panel('Cluster')).toBeVisible();
+});
+
+test('opened directly from disk, the page explains how to serve it', async ({ browser }) => {
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  await page.goto(new URL('../dist/index.html', import.meta.url).href);
+  await expect(page.getByRole('heading', { name: 'Paxoscope has not started' })).toBeVisible();
+  await expect(page.getByText('browsers need a web server for that')).toBeVisible();
+  await context.close();
+});
+
+test('a reload resumes each tab’s own run', async ({ page, context }) => {
+  const lesson = new Lesson(page);
+  const { scope } = lesson;
+  await page.goto('./#scenario=multi/hole-takeover');
+  await expect(lesson.place).toBeVisible();
+  for (let slide = 2; slide <= 4; slide++) await lesson.press('PageDown', slide, 12);
+  await scope.server('S2, up').click();
+  const position = await scope.position.inputValue();
+  await scope.sessionKept();
+
+  const other = new Paxoscope(await context.newPage());
+  await other.page.goto('./');
+  await expect(other.position).toHaveValue(position);
+  await other.page.goto('./#paused&scenario=two-proposals');
+  await other.page.reload();
+  await other.step(2);
+  await other.sessionKept();
+
+  await page.reload();
+  await expect(scope.position).toHaveValue(position);
+  await expect(scope.server('S2, crashed')).toBeVisible();
+  await expect(lesson.place).toContainText('Beat  4 of 12');
+});
+
+test('an update while the page is open is announced, and a reload resumes the run', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.step(7);
+  await page.route('**/assets/worker-*.js', (route) => route.fulfill({ status: 404 }));
+  await page.route(new URL(page.url()).origin, async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text()).replace(/index-[^".]+\.js/, 'index-later.js');
+    await route.fulfill({ response, body });
+  });
+  await scope.panel('Safety').getByRole('tab', { name: 'Explore' }).click();
+  await scope.panel('Safety').getByRole('button', { name: 'Explore', exact: true }).click();
+  await expect(page.getByText('Paxoscope has been updated')).toBeVisible();
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Reload and go on from here' }).click();
+  await expect(page.getByText('Your last session is back.')).toBeVisible();
+  await expect(scope.position).toHaveValue('7');
+});
+
+test('the run can still be saved after any failure', async ({ page, misdeeds }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.step(7);
+  await page.evaluate(() => {
+    setTimeout(() => {
+      throw new Error('a bad day');
+    });
+  });
+  const notice = page.getByRole('alert').filter({ hasText: 'a bad day' });
+  await expect(notice).toContainText('The run is kept.');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    notice.getByRole('button', { name: 'Save the run as a file' }).click(),
+  ]);
+  expect(download.suggestedFilename()).toMatch(/^paxoscope-.*\.json$/);
+  expect(misdeeds.errors.splice(0)).toEqual(['a bad day']);
+});
+
+test('shortcuts work on a Russian keyboard', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const press = (key: string, code: string, ctrlKey = false) =>
+    page.evaluate(
+      (pressed) => {
+        const event = new KeyboardEvent('keydown', { ...pressed, bubbles: true, cancelable: true });
+        document.activeElement?.dispatchEvent(event);
+      },
+      { key, code, ctrlKey },
+    );
+  await scope.server('S4, up').focus();
+  await press('ч', 'KeyX');
+  await expect(scope.server('S4, crashed')).toBeVisible();
+  await press('я', 'KeyZ', true);
+  await expect(scope.server('S4, up')).toBeVisible();
+  await press('н', 'KeyY', true);
+  await expect(scope.server('S4, crashed')).toBeVisible();
+});

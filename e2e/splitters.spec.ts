@@ -1,0 +1,45 @@
+import type { Locator } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+const widthOf = async (panel: Locator) => (await panel.boundingBox())?.width ?? 0;
+
+test('panel splitters move by pointer and keyboard, and keep their position', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const cluster = scope.panel('Cluster');
+  const edge = page.getByRole('separator', { name: 'Resize left and middle' });
+  const before = await widthOf(cluster);
+
+  await edge.press('ArrowRight');
+  await expect(edge).toHaveAttribute('aria-valuenow', '39');
+  await edge.press('ArrowLeft');
+  await expect(edge).toHaveAttribute('aria-valuenow', '34');
+
+  const { x = 0, y = 0 } = (await edge.boundingBox()) ?? {};
+  // Slightly off the line, as a real pointer would be.
+  await page.mouse.move(x + 3, y + 200);
+  await page.mouse.down();
+  await page.mouse.move(x + 103, y + 200, { steps: 4 });
+  await page.mouse.up();
+  await expect.poll(() => widthOf(cluster)).toBeCloseTo(before + 100, -1);
+
+  const after = await widthOf(cluster);
+  await page.reload();
+  await expect.poll(() => widthOf(cluster)).toBeCloseTo(after, 0);
+
+  await edge.dblclick({ force: true });
+  await expect.poll(() => widthOf(cluster)).toBeCloseTo(before, 0);
+});
+
+test('panel sizes saved by earlier releases are restored', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.addInitScript(() =>
+    localStorage.setItem(
+      'paxoscope.react-resizable-panels:desk',
+      '{"left":50,"middle":30,"right":20}',
+    ),
+  );
+  await scope.openPaused();
+  await expect.poll(() => widthOf(scope.panel('Cluster'))).toBeCloseTo(640, -1);
+});

@@ -1,0 +1,167 @@
+import { readFile } from 'node:fs/promises';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+const files = 'input[type=file]';
+
+test('a faulty trace opens at the line that violates a promise', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.step(3);
+  const position = await scope.position.inputValue();
+  await page.locator(files).setInputFiles('public/foreign/wrong.jsonl');
+
+  const verdict = scope.panel('Verdict').getByRole('alert').first();
+  await expect(verdict).toContainText('promised');
+  const line = scope.panel('Lines').locator('[aria-current]');
+  await expect(line).toContainText(/^50/);
+  await expect(line).toContainText('breaks');
+  await expect(line).toBeInViewport();
+  await expect(page.locator('.foreign-mark[data-broken] circle').first()).toBeInViewport();
+
+  const inspector = scope.panel('Inspector');
+  await expect(inspector).toContainText('"ballot":"1.S1"');
+  await page.keyboard.press('ArrowLeft');
+  await expect(line).toContainText(/^49/);
+  await page.keyboard.press('ArrowRight');
+  await inspector.getByRole('button', { name: 'line 41' }).click();
+  await expect(line).toContainText(/^41/);
+  await scope.button('Zoom in').click();
+  await expect(
+    page.locator('.foreign-mark[tabindex="0"] text', { hasText: '1.S3' }),
+  ).toBeInViewport();
+  const lesson = page.waitForEvent('popup');
+  await page.getByRole('link', { name: 'Accept without looking at the promise' }).click();
+  const title = (await lesson).getByRole('heading', { name: 'no comparison with the promise' });
+  await expect(title).toBeVisible();
+
+  await scope.panel('Lines').getByRole('button').first().click();
+  await expect(scope.panel('Log').getByText('After line 2')).toBeVisible();
+  await expect(scope.panel('Log').getByRole('cell', { name: 'decided' })).toHaveCount(0);
+  await verdict.getByRole('button', { name: 'Go to line 50' }).click();
+  await expect(line).toContainText(/^50/);
+  await expect(scope.panel('Log').getByRole('cell', { name: 'decided' }).first()).toBeVisible();
+
+  // The previous run is unchanged.
+  await scope.button('Back to the cluster').click();
+  await expect(scope.position).toHaveValue(position);
+});
+
+test('in a long log the instance of the chosen line is in sight @slow', async ({ page }) => {
+  const answer = (kind: string, seq: number, ballot: string) =>
+    JSON.stringify({ peer: 'S2', kind, from: 'S2', to: 'S1', seq, ballot, value: 'a' });
+  const votes = Array.from({ length: 90 }, (_, seq) => answer('accepted', seq, '1.S1'));
+  const lines = [...votes, answer('promise', 60, '5.S1'), answer('accepted', 60, '2.S1')];
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const file = {
+    name: 'long.jsonl',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(lines.join('\n')),
+  };
+  await page.locator(files).setInputFiles(file);
+  const instances = scope.panel('Log').getByRole('columnheader');
+  await expect(instances.filter({ hasText: /^60$/ })).toBeInViewport({ ratio: 1 });
+  await expect(instances.filter({ hasText: /^3$/ })).not.toBeInViewport();
+  await expect(scope.panel('Log').getByText('After line 92')).toBeInViewport({ ratio: 1 });
+});
+
+test('a pasted correct trace has no violations; a malformed one names the bad line', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const right = await readFile('public/foreign/right.jsonl', 'utf8');
+  const paste = (text: string) =>
+    page.evaluate((pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', pasted);
+      document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    }, text);
+  await paste(right);
+  await expect(scope.panel('Verdict').getByRole('status')).toContainText(
+    'No line breaks a safety property.',
+  );
+  const told = await scope.panel('Lines').getByRole('button').first().textContent();
+  await paste('hello');
+  await expect(page.getByText('This cannot be opened')).toBeVisible();
+  await paste('{"kind":"<img src=x onerror=alert(1)>"}');
+  await expect(page.getByText(/expected one of .*<img src=x/)).toBeVisible();
+  await expect(scope.panel('Lines').getByRole('button').first()).toHaveText(told ?? '');
+
+  await paste(`12:00:01 ${right.replaceAll('\n', '\n12:00:01 ')}{"kind":"vote"}\nPASS`);
+  await page.getByText('99 of 101 lines were read, 1 not understood').click();
+  await expect(page.getByText(/^line 100: "kind": expected one of/)).toBeVisible();
+});
+
+test('what only a whole log can show is a doubt, until a person says that it is whole @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const lines = [
+    { kind: 'prepare', peer: 'S1', to: 'S2', ballot: 1 },
+    { kind: 'promise', peer: 'S1', from: 'S1', to: 'S1', ballot: 1 },
+    { kind: 'promise', peer: 'S2', to: 'S1', ballot: 1 },
+    { kind: 'prepare', peer: 'S3', to: 'S2', ballot: 2 },
+    { kind: 'accept', peer: 'S3', to: 'S2', ballot: 2, value: 'x' },
+  ];
+  const buffer = Buffer.from(lines.map((line) => JSON.stringify(line)).join('\n'));
+  await page.locator(files).setInputFiles({ name: 'a.log', mimeType: 'text/plain', buffer });
+  const verdict = scope.panel('Verdict');
+  await expect(verdict).toContainText('If every message stands in this file, line 5 breaks');
+  await scope.button('Every message does').click();
+  await expect(verdict.getByRole('alert')).toContainText('nobody of the 2 it needs');
+});
+
+test('the logs of three servers are one run, and a person can say who votes @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const lines = (await readFile('public/foreign/right.jsonl', 'utf8')).split('\n');
+  const logs = ['S1', 'S2', 'S3'].map((peer) => ({
+    name: `${peer}.log`,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(lines.filter((line) => line.includes(`"peer":"${peer}"`)).join('\n')),
+  }));
+  await page.locator(files).setInputFiles(logs);
+  await expect(scope.panel('Verdict').getByRole('status')).toContainText('10 properties');
+  await page.getByText('3 acceptors of 3 peers, as it seems').click();
+  await page.getByRole('checkbox', { name: 'S3' }).uncheck();
+  await expect(page.getByText('2 acceptors of 3 peers', { exact: true })).toBeVisible();
+});
+
+test('opened from the stage, a trace has its legend and follows a clicker @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Start here' }).click();
+  await scope.button('See a trace with a mistake in it').click();
+  const mark = page.getByRole('list', { name: 'Legend' }).locator('svg').first();
+  await expect(mark).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Every message stands' }).check();
+  for (const [key, line] of Object.entries({ PageDown: 51, PageUp: 50, Home: 2, End: 103 })) {
+    await page.keyboard.press(key);
+    await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText(
+      `line ${line}`,
+    );
+  }
+});
+
+test('on a phone, the verdict is in sight and tells long commands apart @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await page.setViewportSize({ width: 390, height: 500 });
+  const lines = [0, 1].map(
+    (peer) => `${peer} -> 2 DecidedArgs {Seq:0 V:{Operation:Append Key:shopping Client:${peer}}}`,
+  );
+  const buffer = Buffer.from(lines.join('\n'));
+  await page.locator(files).setInputFiles({ name: 'a.log', mimeType: 'text/plain', buffer });
+  await expect(scope.panel('Verdict')).toContainText(/Client:1.*although.*Client:0/);
+  await expect(page.getByText('Your peer 0 is S1 here')).toBeInViewport();
+  await expect(page.getByText('Read as Go')).toBeInViewport();
+});

@@ -1,0 +1,18 @@
+import './startupError.css';
+
+/**
+ * Shown when the app fails to start. `index.html` has a similar message for when this component
+ * cannot be loaded either.
+ */
+export function StartupError({ reason, onRetry }: { reason: string; onRetry(): void }) {
+  return (
+    <main className="not-started" role="alert" data-told>
+      <h1>Paxoscope has not started</h1>
+      <p>A part of it could not be loaded. Is there a connection?</p>
+      <p className="mono">{reason}</p>
+      <button type="button" className="button button-primary" onClick={onRetry}>
+        Try again
+      </button>
+    </main>
+  );
+}

@@ -1,0 +1,84 @@
+// @vitest-environment happy-dom
+import { describe, expect, test, vi } from 'vitest';
+import { DEFAULT_PREFERENCES } from '../session/preferences';
+import { browserPreferenceStorage, fetchText, panelSizeStorage } from './browser';
+
+function kept(preferences: unknown) {
+  localStorage.setItem('paxoscope.preferences', JSON.stringify(preferences));
+  return browserPreferenceStorage.load();
+}
+
+test('preferences are restored', () => {
+  const liked = { ...DEFAULT_PREFERENCES, theme: 'dark', heartbeats: 'hidden' } as const;
+  browserPreferenceStorage.save(liked);
+  expect(browserPreferenceStorage.load()).toEqual(liked);
+});
+
+test('saved preferences may be incomplete', () => {
+  expect(kept({ legends: false })).toEqual({ legends: false });
+});
+
+test.each<object>([
+  { heartbeats: 'loud' },
+  { theme: 'pink' },
+  { legends: 'yes' },
+  { toString: true },
+])('%j is not a valid preference, and the others are kept', (wrong) => {
+  expect(kept({ ...wrong, polls: false })).toEqual({ polls: false });
+  expect(browserPreferenceStorage.getInvalidNames?.()).toEqual(Object.keys(wrong));
+});
+
+test.each([null, 7, [], 'dark'])('%j is ignored as preferences', (wrong) => {
+  expect(kept(wrong)).toEqual({});
+  expect(browserPreferenceStorage.getInvalidNames?.()).toEqual([]);
+});
+
+test.each(['{bad', 'null', '[7', '"50"', '{"left":"wide"}', '{"left":-5,"middle":105}'])(
+  'panel sizes ignore %s',
+  (damaged) => {
+    panelSizeStorage.setItem('desk', damaged);
+    expect(panelSizeStorage.getItem('desk')).toBeNull();
+  },
+);
+
+test('panel sizes are restored', () => {
+  const sizes = '{"left":34,"middle":42,"right":24}';
+  panelSizeStorage.setItem('desk', sizes);
+  expect(panelSizeStorage.getItem('desk')).toBe(sizes);
+});
+
+describe('a bundled file', () => {
+  const html = { headers: { 'content-type': 'text/html' } };
+  const answers = (...all: readonly (Response | Error)[]) => {
+    const left = [...all];
+    const fetched = vi.fn(async () => {
+      const next = left.shift();
+      if (next instanceof Response) return next;
+      throw next;
+    });
+    vi.stubGlobal('fetch', fetched);
+    return fetched;
+  };
+
+  test.each([new Error('cut off'), new Response('', { status: 503 })])(
+    'is fetched again after %o',
+    async (failure) => {
+      answers(failure, new Response('{}'));
+      expect(await fetchText('a.json')).toBe('{}');
+    },
+  );
+
+  test.each([new Response('', { status: 404 }), new Response('<!doctype html>', html)])(
+    'is reported missing after %o',
+    async (answer) => {
+      const fetched = answers(answer);
+      await expect(fetchText('a.json')).rejects.toThrow('a.json: is not there');
+      expect(fetched).toHaveBeenCalledTimes(1);
+    },
+  );
+
+  test('reports why it failed to load', async () => {
+    answers(new Error('cut off'), new Error('no connection'));
+    await expect(fetchText('a.json')).rejects.toThrow('a.json: no connection');
+  });
+});

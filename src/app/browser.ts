@@ -1,0 +1,154 @@
+import type { StartTimer } from '../features/explore/workerExplorer';
+import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from '../page/layout';
+import type { FrameScheduler } from '../session/clock';
+import { isValidPreferenceEntry, type PreferenceStorage } from '../session/preferences';
+import type { MemoryCheck } from '../session/runLimits';
+
+/** Adapters for browser APIs, which the state modules do not use directly. */
+
+/** A hidden window gets no animation frames, so a timer keeps ongoing work going. */
+export const browserFrameScheduler: FrameScheduler = {
+  request(callback) {
+    if (document.hidden) setTimeout(() => callback(performance.now()), 50);
+    else requestAnimationFrame(callback);
+  },
+  now: () => performance.now(),
+};
+
+export const startBrowserTimer: StartTimer = (ms, callback) => {
+  const timer = setTimeout(callback, ms);
+  return { cancel: () => clearTimeout(timer) };
+};
+
+/** Lets the browser render and handle input during long work. */
+export const yieldToBrowser = (ms = 0): Promise<void> =>
+  new Promise((wake) => setTimeout(wake, ms));
+
+/** An id that is unique in this browser. */
+export const randomId = (): string =>
+  [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
+
+/** Only Chromium reports heap usage. */
+export const isBrowserMemoryTight: MemoryCheck = () => {
+  const { memory } = performance as {
+    memory?: { usedJSHeapSize: number; jsHeapSizeLimit: number };
+  };
+  return memory && memory.usedJSHeapSize > 0.7 * memory.jsHeapSizeLimit;
+};
+
+const PREFERENCES_KEY = 'paxoscope.preferences';
+
+/** Storage may be missing, full or blocked. Then preferences are simply not saved. */
+export const browserPreferenceStorage: PreferenceStorage = {
+  load: () => Object.fromEntries(readSavedPreferences().filter(isValidPreferenceEntry)),
+  getInvalidNames: () =>
+    readSavedPreferences()
+      .filter((saved) => !isValidPreferenceEntry(saved))
+      .map(([name]) => name),
+  save(preferences) {
+    try {
+      localStorage.setItem(PREFERENCES_KEY, JSON.stringify(preferences));
+    } catch {
+      // Storage is unavailable; continue without saving.
+    }
+  },
+};
+
+function readSavedPreferences(): readonly [string, unknown][] {
+  try {
+    const saved: unknown = JSON.parse(localStorage.getItem(PREFERENCES_KEY) ?? '{}');
+    return typeof saved === 'object' && saved !== null ? Object.entries(saved) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Fetches a bundled file, relative to the page. Retries after network and server errors. */
+export async function fetchText(path: string, tries = 2): Promise<string> {
+  const answer = await fetch(path).catch((error: Error) => error);
+  if (answer instanceof Response && answer.ok && !isPage(answer)) return answer.text();
+  if (tries > 1 && !(answer instanceof Response && answer.status < 500))
+    return fetchText(path, tries - 1);
+  throw new Error(
+    `${path}: ${answer instanceof Response ? describeStatus(answer) : answer.message}`,
+  );
+}
+
+const describeStatus = ({ status }: Response) =>
+  status < 500 ? 'is not there' : `the server said ${status}`;
+
+/** Some servers answer with the page itself for a missing file. */
+const isPage = ({ headers }: Response) => headers.get('content-type')?.startsWith('text/html');
+
+/** Detects a new deployment by the changed name of the entry script. */
+export async function isNewVersionDeployed(): Promise<boolean> {
+  const own = document.querySelector('script[type="module"]')?.getAttribute('src');
+  const answer = await fetch(location.pathname, { cache: 'no-cache' });
+  return Boolean(own && answer.ok && !(await answer.text()).includes(own));
+}
+
+/** A localStorage wrapper that ignores storage errors. */
+export const layoutLocalStorage = {
+  getItem(key: string): string | null {
+    try {
+      return localStorage.getItem(`paxoscope.${key}`);
+    } catch {
+      return null;
+    }
+  },
+  setItem(key: string, value: string): void {
+    try {
+      localStorage.setItem(`paxoscope.${key}`, value);
+    } catch {
+      // Storage is unavailable; continue without saving.
+    }
+  },
+};
+
+/** Treats invalid saved sizes as missing. */
+export const panelSizeStorage = {
+  ...layoutLocalStorage,
+  getItem(key: string): string | null {
+    const saved = layoutLocalStorage.getItem(key);
+    return saved !== null && areSizes(saved) ? saved : null;
+  },
+};
+
+function areSizes(text: string): boolean {
+  try {
+    const sizes: unknown = JSON.parse(text);
+    return typeof sizes === 'object' && sizes !== null && Object.values(sizes).every(isPerCent);
+  } catch {
+    return false;
+  }
+}
+
+const isPerCent = (size: unknown) => typeof size === 'number' && size >= 0 && size <= 100;
+
+/** Saves which panels the user has hidden. */
+export const browserLayoutStorage: LayoutStorage = {
+  load: () => parseSavedLayout(layoutLocalStorage.getItem('regions')),
+  save: (layout) => layoutLocalStorage.setItem('regions', JSON.stringify(layout)),
+  loadView: () => PAGE_VIEWS.find((view) => view === tabViewStorage.read()) ?? null,
+  saveView: (view) => tabViewStorage.write(view),
+};
+
+const VIEW_KEY = 'paxoscope.view';
+
+/** Per tab, so that one tab can show the presentation and another the sandbox. */
+const tabViewStorage = {
+  read(): string | null {
+    try {
+      return sessionStorage.getItem(VIEW_KEY);
+    } catch {
+      return null;
+    }
+  },
+  write(view: string): void {
+    try {
+      sessionStorage.setItem(VIEW_KEY, view);
+    } catch {
+      // Storage is unavailable; continue without saving.
+    }
+  },
+};

@@ -1,0 +1,132 @@
+import type { SavedPlaylist } from '../features/lecture/playlistPlayer';
+import type { BrowserHistory, HistoryEntry } from '../page/navigation';
+import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
+import { randomId } from './browser';
+
+/** In local storage the latest session of all tabs, in session storage this tab's. What earlier releases kept here still opens. */
+const SESSION = 'paxoscope.session';
+/** The address at which this tab showed its session. */
+const TAB_HASH_KEY = 'paxoscope.session.address';
+/** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
+const MIGRATED = 'paxoscope.session.migrated';
+const STORAGES = [() => localStorage, () => sessionStorage];
+const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
+
+const DEBOUNCE_MS = 700;
+/** Playback never goes idle, so this is the most that a reload can lose. */
+const MAX_WAIT_MS = 5000;
+/** The pending debounced save, with its first and latest request times; null if there is none. */
+let waiting: { callback: () => void; readonly since: number; disturbed: number } | null = null;
+
+/** Reuses one timer, because resetting it on every event would cost more than many events do. */
+function callWhenQuiet(): void {
+  if (!waiting) return;
+  const { callback, since, disturbed } = waiting;
+  const left = Math.min(disturbed + DEBOUNCE_MS, since + MAX_WAIT_MS) - performance.now();
+  if (left > 0) {
+    setTimeout(callWhenQuiet, left);
+    return;
+  }
+  waiting = null;
+  callback();
+}
+
+/** Saves sessions as link text. If storage is missing, full or blocked, nothing is saved. */
+export const browserSessionStorage: SavedSessionStorage = {
+  load(isAsked) {
+    const tabSession = read(() => sessionStorage, SESSION);
+    const isSame = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
+    if (tabSession !== null && isSame && isReload()) return tabSession;
+    return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
+  },
+  save(text) {
+    for (const storage of STORAGES)
+      if (write(storage, SESSION, text)) write(storage, MIGRATED, endOf(text));
+    write(() => sessionStorage, TAB_HASH_KEY, location.hash);
+  },
+  fromEarlierRelease: () =>
+    STORAGES.flatMap((storage) => {
+      const text = read(storage, SESSION);
+      return text !== null && endOf(text) !== read(storage, MIGRATED) ? [text] : [];
+    }),
+  markMigrated() {
+    for (const storage of STORAGES) write(storage, MIGRATED, endOf(read(storage, SESSION)));
+  },
+  onIdle(callback) {
+    const now = performance.now();
+    if (waiting) Object.assign(waiting, { callback, disturbed: now });
+    else {
+      waiting = { callback, since: now, disturbed: now };
+      setTimeout(callWhenQuiet, DEBOUNCE_MS);
+    }
+  },
+  onPageHide(callback) {
+    addEventListener('pagehide', callback);
+    document.addEventListener('visibilitychange', () => document.hidden && callback());
+  },
+};
+
+export const browserHistory: BrowserHistory = {
+  hash: () => location.hash,
+  entry: () => (typeof history.state?.key === 'string' ? (history.state as HistoryEntry) : null),
+  newKey: randomId,
+  push: (hash, entry) => setAddress('pushState', hash, entry),
+  replace(hash, entry) {
+    const isOfSession = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
+    setAddress('replaceState', hash, entry);
+    // It is still the same run, so a reload still restores it.
+    if (isOfSession) write(() => sessionStorage, TAB_HASH_KEY, location.hash);
+  },
+  onNavigate: (callback) => addEventListener('popstate', callback),
+};
+
+function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: HistoryEntry): void {
+  try {
+    history[method](entry, '', location.href.replace(/#.*$/, '') + hash);
+  } catch {
+    // Safari and Firefox throw when the history changes too often. The address then lags behind.
+  }
+}
+
+const PLAYLIST_KEY = 'paxoscope.order';
+
+/** Per tab, so that two tabs can present different lectures. */
+export const browserPlaylistStorage: PlaylistStorage = {
+  load() {
+    try {
+      const { file, at } = JSON.parse(
+        read(() => sessionStorage, PLAYLIST_KEY) ?? '{}',
+      ) as SavedPlaylist;
+      return typeof file === 'string' && Number.isInteger(at) ? { file, at } : null;
+    } catch {
+      return null;
+    }
+  },
+  save: (playlist) =>
+    void write(() => sessionStorage, PLAYLIST_KEY, playlist && JSON.stringify(playlist)),
+};
+
+/** Also true when the browser restores a closed or discarded tab. */
+function isReload(): boolean {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return visit !== undefined && visit.type !== 'navigate';
+}
+
+/** Even accessing the storage object can throw. */
+function read(storage: () => Storage, key: string): string | null {
+  try {
+    return storage().getItem(key);
+  } catch {
+    return null;
+  }
+}
+
+function write(storage: () => Storage, key: string, text: string | null): boolean {
+  try {
+    if (text === null) storage().removeItem(key);
+    else storage().setItem(key, text);
+    return true;
+  } catch {
+    return false;
+  }
+}

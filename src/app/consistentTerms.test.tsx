@@ -1,0 +1,99 @@
+// @vitest-environment happy-dom
+import type { ReactElement } from 'react';
+import { describe, expect, test } from 'vitest';
+import { BugList } from '../features/bugs/BugList';
+import { ClusterPanel } from '../features/cluster/ClusterPanel';
+import { EventsPanel } from '../features/events/EventsPanel';
+import { ExploreTab } from '../features/explore/ExploreTab';
+import { InspectorPanel } from '../features/inspector/InspectorPanel';
+import { getAllPageText, renderWithSession, stepTimes } from '../page/renderPage.testkit';
+import type { VocabularyName } from '../paxos/vocabulary';
+// Normally loaded lazily with the first run that has a leader; imported here so that it is ready.
+import '../features/inspector/MultiServerInspector';
+import { KeyValuePanel } from '../features/key-value/KeyValuePanel';
+import { LogPanel } from '../features/log/LogPanel';
+import { PropertyList } from '../features/safety/PropertyList';
+import { TimelinePanel } from '../features/timeline/TimelinePanel';
+
+const PANELS: readonly (readonly [string, ReactElement])[] = [
+  ['Timeline', <TimelinePanel key="timeline" />],
+  ['Log', <LogPanel key="log" />],
+  ['Key/value', <KeyValuePanel key="kv" />],
+];
+
+/**
+ * All of a panel's text for a Multi-Paxos run in which a value is accepted, chosen, decided and
+ * applied.
+ */
+async function saidBy(panel: ReactElement, words: VocabularyName) {
+  const cluster = { protocol: 'multi', clerks: 1, delivery: 'auto' };
+  const call = { call: { clerk: 'C1', op: 'put', key: 'a', value: '1' } };
+  const { session, page, act } = await renderWithSession(panel, cluster, [call, { run: 2000 }]);
+  await act(() => session.updatePreferences({ words, heartbeats: 'full' }));
+  const said: string[] = [];
+  for (let i = 0; i < 60; i++) {
+    await act(() => stepTimes(session, 1));
+    said.push(getAllPageText(page));
+  }
+  return said.join('\n');
+}
+
+/** Each occurrence of a word, with the text before it. */
+const found = (said: string, word: RegExp) =>
+  [...new Set(said.match(new RegExp(`.{0,30}(?:${word.source})`, 'gi')))].slice(0, 5);
+
+describe.each(PANELS)('%s', (_, panel) => {
+  test('uses one term for each of the five concepts', async () => {
+    const said = await saidBy(panel, 'papers');
+    expect(found(said, /decided|applied|appl /)).not.toEqual([]);
+    expect(found(said, /execut|exec |learn|knows what|majority-accepted/)).toEqual([]);
+  });
+
+  test('uses the DSLabs vocabulary throughout', async () => {
+    const said = await saidBy(panel, 'dslabs');
+    expect(found(said, /chosen|executed|exec /)).not.toEqual([]);
+    expect(found(said, /decided|applied|appl /)).toEqual([]);
+  });
+});
+
+const OTHERS: readonly (readonly [string, ReactElement])[] = [
+  ['Cluster', <ClusterPanel key="cluster" />],
+  ['Events', <EventsPanel key="events" />],
+  ['Inspector', <InspectorPanel key="inspector" />],
+  ['Properties', <PropertyList key="properties" />],
+  ['Bug lab', <BugList key="bugs" />],
+  ['Explore', <ExploreTab key="explore" />],
+];
+
+/** Bug ids in scenario files do not follow the vocabulary. */
+const FILE_NAME = /Its name in a scenario file: \S+/g;
+
+const RUNS = {
+  basic: [{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }],
+  multi: [{ run: 1000 }, { propose: { peer: 'S1', value: 'x' } }, { run: 100 }],
+};
+
+describe.each(OTHERS)('%s', (_, panel) => {
+  test.each(['basic', 'multi'] as const)(
+    'switches vocabulary immediately: %s',
+    { tags: ['slow'] },
+    async (protocol) => {
+      const cluster = { protocol, delivery: 'auto' };
+      const { session, page, act } = await renderWithSession(panel, cluster, RUNS[protocol]);
+      const missed: string[] = [];
+      for (let i = 0; i < 30; i++) {
+        await act(() => stepTimes(session, 1));
+        await act(() => session.updatePreferences({ words: 'dslabs' }));
+        missed.push(
+          ...found(
+            getAllPageText(page).replace(FILE_NAME, ''),
+            /\bdecid|\bdecision|\bappl(?:y|ied|ies)\b/,
+          ),
+        );
+        await act(() => session.updatePreferences({ words: 'papers' }));
+        expect(found(getAllPageText(page), /majority-accepted/)).toEqual([]);
+      }
+      expect([...new Set(missed)]).toEqual([]);
+    },
+  );
+});

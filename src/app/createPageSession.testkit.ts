@@ -1,0 +1,40 @@
+import { readFile } from 'node:fs/promises';
+import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
+import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
+import type { PageOptions, PageSession } from '../page/pageSession';
+import { parseUrlOptions } from '../page/urlHash';
+import { fakeDrafts, fakeHistory } from './browser.testkit';
+import { createPageSession } from './createPageSession';
+
+/**
+ * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test
+ * asks.
+ */
+export async function openTestPage(address: string, outside: Partial<PageOptions> = {}) {
+  const explorer = createFakeExplorer();
+  let waiting: ((milliseconds: number) => void)[] = [];
+  const session: PageSession = await createPageSession({
+    frames: { request: (callback) => void waiting.push(callback), now: () => 0 },
+    storage: { load: () => ({}), save: () => {} },
+    link: parseUrlOptions(`#paused&${address}`),
+    loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
+    loadCatalogue: () => loadCatalogue(fetchShipped),
+    lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
+    explorer: explorer.explorer,
+    drafts: fakeDrafts(),
+    history: fakeHistory(`#paused&${address}`),
+    ...outside,
+  });
+  /** Runs `count` frames. Returns false if no further frame is requested. */
+  function frames(count: number): boolean {
+    for (let i = 0; i < count; i++) {
+      const due = waiting;
+      waiting = [];
+      for (const callback of due) callback(i * 50);
+    }
+    return waiting.length > 0;
+  }
+  return { session, explorer, frames, state: () => session.store.getState() };
+}
+
+const fetchShipped = (path: string) => readFile(`public/${path}`, 'utf8');

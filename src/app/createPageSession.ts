@@ -1,0 +1,306 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { presentDraft } from '../features/editor/draftLesson';
+import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
+import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
+import { whenLoaded } from '../lib/lazy';
+import { namesContent } from '../page/address';
+import { notifySessionRestored, startAutosave } from '../page/autosave';
+import { createDrafts } from '../page/drafts';
+import { createFailureReporter } from '../page/failureReporter';
+import { applyPreferences, followLink, startPresentation } from '../page/followLink';
+import {
+  getInitialView,
+  INTRODUCTION_LESSON_ID,
+  isFirstVisit,
+  type VisitInfo,
+} from '../page/initialView';
+import {
+  createLayoutStore,
+  type LayoutStorage,
+  type LayoutStore,
+  type PageView,
+  showPanel,
+  syncLayoutWithLesson,
+} from '../page/layout';
+import { createNavigation } from '../page/navigation';
+import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
+import { showLatestDraft } from '../page/place';
+import {
+  applyProtocolVariant,
+  getVariantFromUrl,
+  notifyIfSubstituted,
+} from '../page/protocolVariant';
+import { rescueDrafts } from '../page/rescueDrafts';
+import { createRunLinks } from '../page/runLinks';
+import { createScenarioOpener, withSeed } from '../page/scenarioOpener';
+import { withScenarioSuggestion } from '../page/suggestScenario';
+import type { UrlOptions } from '../page/urlHash';
+import type { ClusterSettings } from '../scenario/format';
+import type { LessonDraft } from '../session/lessonDraft';
+import { createSession, type Session } from '../session/session';
+
+export const DEFAULT_SCENARIO_ID = 'opening';
+
+export async function createPageSession(options: PageOptions): Promise<PageSession> {
+  const { link, lastSession, playlistStorage } = options;
+  const { loadScenario, originalCluster } = rememberingClusters(options.loadScenario);
+  const saved = lastSession.load(namesContent(link) || link.protocol !== null);
+  const visit: VisitInfo = {
+    link,
+    hasSavedSession: saved !== null,
+    lastView: options.layoutStorage?.loadView() ?? null,
+  };
+  const view = getInitialView(visit);
+  options.prepare?.(view);
+
+  const [{ session, catalogue, first }] = await Promise.all([
+    createInitialSession({ ...options, loadScenario }, visit),
+    rescueDrafts(lastSession, options.drafts),
+  ]);
+  // A restored run stands where it was left, and a lesson waits for its presenter.
+  if ((saved ?? link.run ?? link.order ?? link.draft) === null) {
+    startPresentation(session, view);
+    const isLesson = view === 'stage' || session.store.getState().lesson.stepping === 'beats';
+    if (!isLesson && !link.paused) session.playback.play();
+  }
+  applyPreferences(session, link);
+
+  const layout = createPageLayout(session, link, view, options.layoutStorage);
+  const draft = createStore<LessonDraft | null>(() => null);
+  const playlistStore = createStore<ActivePlaylist | null>(() => null);
+  const imported = createStore<ImportedContent | null>(() => null);
+  const failures = createFailureReporter(session, options.isUpdated ?? (async () => false));
+  const links = createRunLinks({ session, draft, first, loadScenario });
+  const drafts = createDrafts(session, draft, options.drafts);
+  const stores = { session, layout, order: playlistStore, imported, drafts };
+  const navigation = createNavigation({
+    page: stores,
+    history: options.history,
+    follow,
+    originalCluster,
+  });
+
+  /** What the user opens gets a history entry. A link has one already, and says in which view it opens. */
+  const openChosen: Session['open'] = (scenario, id) =>
+    navigation.visit(() => {
+      session.open(scenario, id);
+      imported.setState(null, true);
+      if (session.store.getState().lesson.stepping === 'events') layout.setState({ view: 'bench' });
+    });
+  const openForWriting: Session['openRunPath'] = (...course) =>
+    navigation.visit(() => {
+      imported.setState(null, true);
+      layout.setState({ view: 'write', full: null });
+      return session.openRunPath(...course);
+    });
+  const openingBy = (open: Session['open']) =>
+    createScenarioOpener({
+      session: { ...session, open },
+      catalogue,
+      imported,
+      loadScenario,
+      openPlaylist: async (text) =>
+        (await import('../features/lecture/playlists')).openPlaylistText(
+          page,
+          text,
+          navigation.visit,
+        ),
+    });
+  const { openById, applyUrlVariant: _, ...opening } = openingBy(openChosen);
+
+  async function openRun(text: string): Promise<void> {
+    const problem = await links.open(text);
+    if (problem) session.notices.report(problem);
+  }
+
+  async function followPlaylistLink(text: string): Promise<void> {
+    await (await import('../features/lecture/playlists')).openPlaylistLink(page, text);
+  }
+
+  function follow(urlOptions: UrlOptions): Promise<void> {
+    const openers = { ...openingBy(session.open), openRun, openOrder: followPlaylistLink };
+    return followLink(stores, openers, urlOptions);
+  }
+
+  const page: PageSession = {
+    ...session,
+    open: (scenario, id) => void whenLoaded(() => openChosen(scenario, id)),
+    lessonPlayer: createPlaylistPlayer(session, playlistStore),
+    order: playlistStore,
+    scenarios: {
+      ...opening,
+      catalogue,
+      load: loadScenario,
+      openById,
+      follow,
+      compare(value) {
+        let [isStopped, stop] = [false, () => {}];
+        void import('../features/compare/runComparison').then(({ compareProtocolVariants }) =>
+          whenLoaded(() => {
+            if (!isStopped) stop = compareProtocolVariants(session, options.frames, value);
+          }),
+        );
+        return () => {
+          isStopped = true;
+          stop();
+        };
+      },
+    },
+    sharing: {
+      share: links.share,
+      openRun,
+      saveNow: () => keep(),
+      async reset() {
+        lastSession.save(null);
+        await openById(DEFAULT_SCENARIO_ID);
+      },
+    },
+    reportError: failures.report,
+    imported,
+    draft,
+    drafts: { ...drafts, open: (id) => drafts.open(id, undefined, openForWriting) },
+    safety: createPageSafetyStore(layout),
+    layout,
+    explorer: failures.wrapExplorer(options.explorer),
+  };
+
+  async function restoreSession(): Promise<void> {
+    if (saved === null) {
+      if (link.run !== null) await openRun(link.run);
+      else if (link.draft !== null) await drafts.open(link.draft);
+      return;
+    }
+    const problem = await links.open(saved);
+    // A reload in the presentation needs no notice, since the lesson simply continues.
+    if (problem || layout.getState().view === 'bench') notifySessionRestored(session, problem);
+    // From now on the session belongs to this tab.
+    if (!problem) lastSession.save(saved);
+    await showLatestDraft(drafts, link.draft, session.store.getState().eventIndex);
+  }
+
+  async function restoreSavedPlaylist(): Promise<void> {
+    const last = saved === null ? null : (playlistStorage?.load() ?? null);
+    const isRestored =
+      last !== null &&
+      (await (await import('../features/lecture/playlists')).restorePlaylist(page, last));
+    if (isRestored) return;
+    playlistStorage?.save(null);
+    if (link.order !== null) await followPlaylistLink(link.order);
+  }
+
+  playlistStore.subscribe((value) =>
+    playlistStorage?.save(value && { file: value.file, at: value.at }),
+  );
+
+  // Render without waiting for a long run to be restored, so that its progress is visible.
+  await Promise.race([
+    navigation.start(() => restoreSession().then(restoreSavedPlaylist)),
+    whenBusy(session),
+  ]);
+  presentDraftOnViewChange(layout, session, draft);
+  const keep = startAutosave(session, links.encodeForAutosave, lastSession, draft);
+  notifyOfInvalidPreferences(session, options);
+  return page;
+}
+
+/** Opens the requested scenario, or the default one if it does not exist. */
+async function createInitialSession(options: PageOptions, visit: VisitInfo) {
+  const { link, loadScenario } = options;
+  const startsWithLesson = link.order !== null || isFirstVisit(visit);
+  const askedFor =
+    link.scenario ?? (startsWithLesson ? INTRODUCTION_LESSON_ID : DEFAULT_SCENARIO_ID);
+  const [catalogue, found] = await Promise.all([
+    options.loadCatalogue().catch(() => []),
+    loadScenario(askedFor),
+  ]);
+  const asked = withScenarioSuggestion(found, askedFor, catalogue);
+  const isThere = 'scenario' in asked || askedFor === DEFAULT_SCENARIO_ID;
+  const loaded = isThere ? asked : await loadScenario(DEFAULT_SCENARIO_ID);
+  if ('problem' in loaded) throw new Error(loaded.problem.reason);
+  const { scenario } = loaded;
+  const id = 'scenario' in asked ? askedFor : DEFAULT_SCENARIO_ID;
+  const chosen = await applyProtocolVariant(
+    { scenario: withSeed(scenario, link.seed), id },
+    getVariantFromUrl(link, scenario),
+    loadScenario,
+  );
+  const session = createSession(chosen.scenario, chosen.id, options);
+  notifyIfSubstituted(session, chosen, scenario);
+  if ('problem' in asked) session.notices.report(asked.problem);
+  return { session, catalogue, first: { id, scenario } };
+}
+
+function createPageLayout(
+  session: Session,
+  link: UrlOptions,
+  view: PageView,
+  storage: LayoutStorage | undefined,
+): LayoutStore {
+  const layout = createLayoutStore({
+    ...storage?.load(),
+    columns: link.regions,
+    full: link.full,
+    view,
+  });
+  syncLayoutWithLesson(layout, session);
+  layout.subscribe(({ hidden, front, view }) => {
+    storage?.save({ hidden, front });
+    storage?.saveView(view);
+  });
+  storage?.saveView(view);
+  return layout;
+}
+
+function createPageSafetyStore(layout: LayoutStore): SafetyPanelStore {
+  const safety = createSafetyPanelStore();
+  safety.subscribe(({ isRevealRequested }, before) => {
+    if (isRevealRequested && !before.isRevealRequested) showPanel(layout, 'Safety');
+  });
+  return safety;
+}
+
+/** Remembers the cluster of each built-in scenario that is loaded, so that an address names only what differs from it. */
+function rememberingClusters(load: PageOptions['loadScenario']) {
+  const clusters = new Map<string, ClusterSettings>();
+  return {
+    originalCluster: (id: string) => clusters.get(id),
+    async loadScenario(id: string, digest?: string) {
+      const loaded = await load(id, digest);
+      if ('scenario' in loaded) clusters.set(id, loaded.scenario.cluster);
+      return loaded;
+    },
+  };
+}
+
+/** On entering the presentation, the draft is played as a lesson of its own. */
+function presentDraftOnViewChange(
+  layout: LayoutStore,
+  session: Session,
+  draft: StoreApi<LessonDraft | null>,
+) {
+  layout.subscribe(({ view }, before) => {
+    if (view === 'stage' && before.view !== 'stage' && draft.getState())
+      void presentDraft(session, draft.getState());
+  });
+}
+
+function notifyOfInvalidPreferences(
+  { notices, updatePreferences }: Session,
+  { storage }: PageOptions,
+): void {
+  const [unread] = storage.getInvalidNames?.() ?? [];
+  if (unread === undefined) return;
+  notices.showToast(`A preference of yours, “${unread}”, means nothing here. The others are kept.`);
+  updatePreferences({});
+}
+
+/** Resolves when the session starts work that takes longer than a frame. */
+function whenBusy({ store }: Session): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = store.subscribe(({ work }) => {
+      if (!work) return;
+      stop();
+      resolve();
+    });
+  });
+}

@@ -1,0 +1,94 @@
+import { createLazyExplorer } from '../features/explore/lazyExplorer';
+import type { WorkerLike } from '../features/explore/workerExplorer';
+import { browserDrafts } from '../page/browserDrafts';
+import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
+import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/urlHash';
+import { DEFAULT_PREFERENCES } from '../session/preferences';
+import {
+  browserFrameScheduler,
+  browserLayoutStorage,
+  browserPreferenceStorage,
+  fetchText,
+  isBrowserMemoryTight,
+  isNewVersionDeployed,
+  startBrowserTimer,
+} from './browser';
+import {
+  browserHistory,
+  browserPlaylistStorage,
+  browserSessionStorage,
+} from './browserSessionStorage';
+import { createPageSession } from './createPageSession';
+import { mountApp, mountStartupError, preloadView } from './mount';
+
+/** Entry point: connects the page to the browser's clock, storage, network and URL. */
+async function main(root: HTMLElement): Promise<void> {
+  const pair = parseSpeakerPairId(location.hash);
+  if (pair !== null) {
+    const [{ mountSpeakerWindow }] = await Promise.all([
+      import('../features/lecture/speaker/mountSpeakerWindow'),
+      import('../scenario/preloadAll'),
+    ]);
+    mountSpeakerWindow(root, pair, { ...DEFAULT_PREFERENCES, ...browserPreferenceStorage.load() });
+    return;
+  }
+  const session = await createPageSession({
+    lastSession: browserSessionStorage,
+    drafts: browserDrafts(),
+    history: browserHistory,
+    frames: browserFrameScheduler,
+    explorer: createLazyExplorer(loadExplorer),
+    storage: browserPreferenceStorage,
+    // A hidden window gets no animation frames.
+    prefersReducedMotion: () =>
+      document.hidden || matchMedia('(prefers-reduced-motion: reduce)').matches,
+    isUpdated: isNewVersionDeployed,
+    isMemoryTight: isBrowserMemoryTight,
+    layoutStorage: browserLayoutStorage,
+    playlistStorage: browserPlaylistStorage,
+    link: parseUrlOptions(location.hash),
+    prepare: preloadView,
+    loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
+    loadCatalogue: () => loadCatalogue(fetchText),
+  });
+  mountApp(root, session);
+  // Events without an Error object are only browser warnings.
+  addEventListener(
+    'error',
+    ({ error }) => error instanceof Error && void session.reportError(error),
+  );
+  addEventListener('unhandledrejection', ({ reason }) => {
+    if (reason instanceof Error) void session.reportError(reason);
+  });
+  // Following files starts with the page.
+  addEventListener('hashchange', () => hasWatchOption(location.hash) && location.reload());
+  if (hasWatchOption(location.hash)) {
+    const [{ followFiles }, { watchServerFileSource }] = await Promise.all([
+      import('../features/trace-viewer/followFiles'),
+      import('./watchServer'),
+      import('../scenario/preloadAll'),
+    ]);
+    followFiles(session, watchServerFileSource);
+  }
+}
+
+async function loadExplorer() {
+  const [{ createWorkerExplorer }, { createPairedExplorer }] = await Promise.all([
+    import('../features/explore/workerExplorer'),
+    import('../features/explore/pairedExplorer'),
+  ]);
+  const one = () => createWorkerExplorer(createExplorerWorker, startBrowserTimer);
+  return navigator.hardwareConcurrency > 1 ? createPairedExplorer(one(), one()) : one();
+}
+
+/** The search runs in a worker so that the page stays responsive. */
+const createExplorerWorker = () =>
+  new Worker(new URL('../scenario/explore/worker.ts', import.meta.url), {
+    type: 'module',
+  }) as WorkerLike;
+
+const root = document.getElementById('root');
+if (root)
+  main(root).catch((error: Error) =>
+    mountStartupError(root, error.message, () => location.reload()),
+  );

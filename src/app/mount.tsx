@@ -1,0 +1,30 @@
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { ErrorBoundary } from '../page/components/ErrorBoundary';
+import { SessionProvider } from '../page/hooks/useSession';
+import type { PageSession } from '../page/pageSession';
+import { normalizeKeysToLatin } from '../ui/latinKeys';
+import { App } from './App';
+import { StartupError } from './StartupError';
+import '@fontsource-variable/inter/index.css';
+import '@fontsource-variable/jetbrains-mono/index.css';
+import '../ui/index.css';
+
+export { preloadView } from './App';
+
+export function mountApp(element: HTMLElement, session: PageSession): void {
+  normalizeKeysToLatin();
+  createRoot(element).render(
+    <StrictMode>
+      <SessionProvider value={session}>
+        <ErrorBoundary name="The page">
+          <App />
+        </ErrorBoundary>
+      </SessionProvider>
+    </StrictMode>,
+  );
+}
+
+export function mountStartupError(element: HTMLElement, reason: string, onRetry: () => void): void {
+  createRoot(element).render(<StartupError reason={reason} onRetry={onRetry} />);
+}

@@ -1,0 +1,104 @@
+import { type ClerkContext, type ClerkState, type KvOperation, LAZY_KV_SERVICE } from '../paxos/kv';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../sim/address';
+import type { Micros } from '../sim/time';
+import type { HistoryOperation } from './linearizability/history';
+
+/** A clerk's call as the client sees it. These calls form the history that must be linearizable. */
+export interface ClerkCall extends KvOperation {
+  readonly calledAt: Micros;
+  /** Null while the call is outstanding. */
+  readonly returnedAt: Micros | null;
+  readonly result: string | null;
+  /** The servers contacted in each attempt. */
+  readonly tries: readonly { readonly servers: readonly Address[]; readonly at: Micros }[];
+  readonly answeredBy: Address | null;
+}
+
+export interface ClerkStep {
+  readonly before: ClerkState;
+  readonly after: ClerkState;
+  readonly at: Micros;
+  /** The reply received in this step, if any. */
+  readonly reply: { readonly from: Address; readonly result: string | null } | null;
+}
+
+export const isClerk = (address: Address): boolean => address > CLERK_ADDRESS_BASE;
+
+/**
+ * Updates the calls after a clerk's step. One call may return and the next begin in the same step.
+ */
+export function recordClerkStep(
+  calls: readonly ClerkCall[],
+  step: ClerkStep,
+): readonly ClerkCall[] {
+  const [before, after] = [step.before.context, step.after.context];
+  if (before.operation?.id === after.operation?.id) {
+    return after.operation && before.attempt !== after.attempt
+      ? withAttempt(calls, after, step.at)
+      : calls;
+  }
+  const returned = before.operation ? withReturn(calls, before.operation, step) : calls;
+  return after.operation
+    ? withAttempt([...returned, createCall(after.operation, step.at)], after, step.at)
+    : returned;
+}
+
+function createCall(operation: KvOperation, at: Micros): ClerkCall {
+  return {
+    ...operation,
+    calledAt: at,
+    returnedAt: null,
+    result: null,
+    tries: [],
+    answeredBy: null,
+  };
+}
+
+function withAttempt(
+  calls: readonly ClerkCall[],
+  clerk: ClerkContext,
+  at: Micros,
+): readonly ClerkCall[] {
+  const servers = LAZY_KV_SERVICE.get().getTargetServers(clerk);
+  return updateCall(calls, clerk.operation as KvOperation, (call) => ({
+    ...call,
+    tries: [...call.tries, { servers, at }],
+  }));
+}
+
+function withReturn(
+  calls: readonly ClerkCall[],
+  operation: KvOperation,
+  { at, reply }: ClerkStep,
+): readonly ClerkCall[] {
+  return updateCall(calls, operation, (call) => {
+    return {
+      ...call,
+      returnedAt: at,
+      result: reply?.result ?? null,
+      answeredBy: reply?.from ?? null,
+    };
+  });
+}
+
+function updateCall(
+  calls: readonly ClerkCall[],
+  { clerk, id }: Pick<KvOperation, 'clerk' | 'id'>,
+  change: (call: ClerkCall) => ClerkCall,
+): readonly ClerkCall[] {
+  // Open calls are near the end.
+  const index = calls.findLastIndex((call) => call.clerk === clerk && call.id === id);
+  return index < 0 ? calls : calls.with(index, change(calls[index] as ClerkCall));
+}
+
+/** Times are virtual microseconds. */
+export function toLinearizabilityHistory(calls: readonly ClerkCall[]): readonly HistoryOperation[] {
+  return calls.map(({ clerk, op, key, value, calledAt, returnedAt, result }) => {
+    const call = { client: formatAddress(clerk), key, call: calledAt, return: returnedAt };
+    if (op === 'get') return { ...call, op, result };
+    // Multi-Paxos answers an append with the key's new value; basic Paxos returns nothing.
+    return op === 'append'
+      ? { ...call, op, value, result: result || null }
+      : { ...call, op, value };
+  });
+}

@@ -1,0 +1,99 @@
+/** A decoded state. On an actor system, these fields are the initial state. */
+export interface SystemState<N, M, G> {
+  /** A node is identified by its index here, called its `place`. */
+  readonly nodes: readonly N[];
+  /** Messages in flight: a multiset, delivered in any order. */
+  readonly wires: readonly SystemEnvelope<M>[];
+  /** History variables, recorded outside the protocol. */
+  readonly ghost: G;
+}
+
+/**
+ * The explorer's input: nodes that react to messages and make moves of their own. All data must be
+ * plain JSON and all functions pure, because results are cached.
+ */
+export interface ActorSystem<N, M, G = null> extends SystemState<N, M, G> {
+  /**
+   * Handles a delivery. Returns null if nothing would happen, in which case the message stays in
+   * flight.
+   */
+  receive(place: number, node: N, from: number, message: M): NodeReaction<N, M> | null;
+  /**
+   * Whether the message can never affect this node, in this or any later state. Such messages are
+   * removed at once, which cuts the state count severalfold. No other function may depend on their
+   * being in flight.
+   */
+  ignores?(place: number, node: N, from: number, message: M): boolean;
+  /** The moves a node can make without a message. Each must have a unique kind and name. */
+  moves(place: number, node: N): readonly NodeMove[];
+  move(place: number, node: N, move: NodeMove): NodeReaction<N, M>;
+  /**
+   * False if the node exceeds a bound of the model, such as a maximum ballot. Steps to such states
+   * are cut off, and the result reports it.
+   */
+  within?(place: number, node: N): boolean;
+  /** Updates the ghost state for a transition and reports any property it violates. */
+  watch?(ghost: G, transition: NodeTransition<N, M>): GhostUpdate<G>;
+  /** The property violated in this state, or null. */
+  check?(nodes: readonly N[], ghost: G): string | null;
+  goal?(nodes: readonly N[], ghost: G): boolean;
+  /** Whether to skip this state's successors. */
+  prune?(nodes: readonly N[], ghost: G): boolean;
+  /**
+   * The "sometimes" facts that hold in this state. Their absence reveals a search that passed only
+   * because nothing happened.
+   */
+  facts?(nodes: readonly N[], ghost: G): readonly string[];
+}
+
+/**
+ * A message in flight. `to` is a node index; `from` can be any number that `receive` understands.
+ */
+export interface SystemEnvelope<M> {
+  readonly from: number;
+  readonly to: number;
+  readonly message: M;
+}
+
+/** A node's new state and the messages it sends. */
+export interface NodeReaction<N, M> {
+  readonly node: N;
+  readonly sent: readonly { readonly to: number; readonly message: M }[];
+  /** Passed through to {@link ActorSystem.watch}; the explorer ignores it. */
+  readonly extra?: unknown;
+}
+
+/**
+ * Moves are limited per kind (see `SearchLimits`). Restarts are limited by the crashes that precede
+ * them.
+ */
+export type MoveKind = 'timeout' | 'crash' | 'restart' | 'call';
+
+export interface NodeMove {
+  readonly kind: MoveKind;
+  readonly name: string;
+}
+
+/**
+ * One step of a path. The network drops and duplicates messages; all other steps happen at a node.
+ */
+export type SystemAction<M> =
+  | ({ readonly type: 'deliver' | 'lose' | 'duplicate' } & SystemEnvelope<M>)
+  | { readonly type: 'move'; readonly place: number; readonly move: NodeMove };
+
+/** A node's step, as passed to {@link ActorSystem.watch}. */
+export interface NodeTransition<N, M> {
+  readonly place: number;
+  readonly before: N;
+  readonly after: N;
+  /** A delivery or a move. */
+  readonly cause: SystemAction<M>;
+  readonly sent: NodeReaction<N, M>['sent'];
+  readonly extra: unknown;
+}
+
+export interface GhostUpdate<G> {
+  readonly ghost: G;
+  /** The property this step violates, or null. */
+  readonly broken: string | null;
+}

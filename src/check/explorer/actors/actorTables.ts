@@ -1,0 +1,59 @@
+import type { ActorSystem } from '../actorSystem';
+import type { SearchLimits } from '../limits';
+import type { ModelBound } from '../stateSpace';
+import { type BudgetCounters, createBudgetCounters } from './budgets';
+import { createEnvelopeTable, type EnvelopeTable } from './envelopeTable';
+import { createFingerprinter } from './fingerprinter';
+import { createGhostTable, type GhostTable } from './ghostTable';
+import { createHandlerCache, type HandlerCache } from './handlerCache';
+import type { Interner } from './interner';
+
+/**
+ * The interning tables of an actor system and the layout of a row: one id per node, the ghost
+ * state, the budget counters, then the envelopes in ascending order.
+ */
+export interface ActorTables<N, M, G> {
+  readonly nodeCount: number;
+  readonly ghostAt: number;
+  readonly countsAt: number;
+  readonly envelopesAt: number;
+  /** By node index. */
+  readonly nodes: readonly Interner<N>[];
+  readonly ghosts: GhostTable<G>;
+  readonly budgets: BudgetCounters;
+  readonly wires: EnvelopeTable<M>;
+  readonly handlers: HandlerCache<N, M>;
+  /** The model bounds that have cut off steps so far. */
+  readonly cuts: Set<ModelBound>;
+  /** Whether permanently ignored messages are removed from states. */
+  readonly removesIgnored: boolean;
+  readonly bytes: number;
+}
+
+export function createActorTables<N, M, G>(
+  system: ActorSystem<N, M, G>,
+  limits: SearchLimits,
+): ActorTables<N, M, G> {
+  const places = system.nodes.length;
+  const budgets = createBudgetCounters(limits);
+  const fingerprinter = createFingerprinter();
+  const envelopes = createEnvelopeTable<M>(places, fingerprinter);
+  const handlers = createHandlerCache(system, envelopes, fingerprinter);
+  const ghosts = createGhostTable(system, handlers, fingerprinter);
+  return {
+    nodeCount: places,
+    ghostAt: places,
+    countsAt: places + 1,
+    envelopesAt: places + 1 + budgets.slots,
+    nodes: system.nodes.map((_, place) => handlers.nodesAt(place)),
+    ghosts,
+    budgets,
+    wires: envelopes,
+    handlers,
+    cuts: new Set(),
+    removesIgnored: system.ignores !== undefined,
+    get bytes() {
+      return fingerprinter.bytes + envelopes.bytes + handlers.bytes + ghosts.bytes;
+    },
+  };
+}

@@ -1,0 +1,46 @@
+import type { SystemEnvelope } from '../actorSystem';
+import type { Fingerprinter } from './fingerprinter';
+import { createInterner } from './interner';
+
+/** Interns messages together with their sender and receiver. */
+export interface EnvelopeTable<M> {
+  readonly size: number;
+  readonly bytes: number;
+  /** @throws RangeError if `to` is not a node index */
+  intern(from: number, to: number, message: M): number;
+  find(envelope: SystemEnvelope<M>): number;
+  value(id: number): SystemEnvelope<M>;
+  /** The receiver's node index. */
+  to(id: number): number;
+  high(id: number): number;
+  low(id: number): number;
+}
+
+export function createEnvelopeTable<M>(
+  nodeCount: number,
+  fingerprinter: Fingerprinter,
+): EnvelopeTable<M> {
+  const envelopes = createInterner<SystemEnvelope<M>>('wire', fingerprinter);
+  const receivers: number[] = [];
+  return {
+    get size() {
+      return envelopes.size;
+    },
+    get bytes() {
+      return envelopes.bytes;
+    },
+    intern(from, to, message) {
+      if (!Number.isInteger(to) || to < 0 || to >= nodeCount) {
+        throw new RangeError(`a message to place ${to}, where nobody lives`);
+      }
+      const id = envelopes.intern({ from, to, message });
+      receivers[id] = to;
+      return id;
+    },
+    find: ({ from, to, message }) => envelopes.find({ from, to, message }),
+    value: envelopes.value,
+    to: (id) => receivers[id] as number,
+    high: envelopes.high,
+    low: envelopes.low,
+  };
+}

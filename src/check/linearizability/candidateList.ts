@@ -1,0 +1,102 @@
+import { NO_OPERATION } from './clientOrder';
+import { createLinkedRing } from './linkedRing';
+import type { SearchProblem } from './problem';
+
+/**
+ * The calls and returns not yet placed, in time order. An operation may be placed next if it was
+ * called before the earliest unplaced return and everything it follows has been placed.
+ */
+export interface CandidateList {
+  /** Whether every completed operation is placed. */
+  isComplete(): boolean;
+  /** The first candidate. Completed operations come first, by call time, then pending ones. */
+  first(): number;
+  /** The candidate after `operation`, which must be a candidate or have just been placed. */
+  after(operation: number): number;
+  place(operation: number): void;
+  /** Undoes the most recent `place`. */
+  undo(operation: number): void;
+}
+
+/**
+ * The linked list of Wing and Gong's search, as described by Lowe. Pending operations have a
+ * separate list.
+ */
+export function createCandidateList(problem: SearchProblem): CandidateList {
+  const { calls, completed, follows } = problem;
+  const events = eventsOf(problem);
+  const ring = createLinkedRing([...events.keys()], events.length);
+  const pending = createLinkedRing([...calls.keys()].slice(completed), calls.length);
+  const callEvent = new Int32Array(completed);
+  const returnEvent = new Int32Array(completed);
+  const placed = new Uint8Array(completed);
+  for (const [node, event] of events.entries()) {
+    (event.isReturn ? returnEvent : callEvent)[event.operation] = node;
+  }
+
+  /** Whether an operation that this one follows is still unplaced. */
+  function waits(operation: number): boolean {
+    const before = follows[operation] as readonly number[];
+    return before.length > 0 && before.some((it) => placed[it] === 0);
+  }
+
+  function fromEvent(start: number): number {
+    for (let node = start; ; node = ring.after(node)) {
+      const event = events[node];
+      if (event === undefined || event.isReturn) return fromPending(pending.after(pending.head));
+      if (!waits(event.operation)) return event.operation;
+    }
+  }
+
+  function fromPending(start: number): number {
+    let node = start;
+    while (node !== pending.head && waits(node)) node = pending.after(node);
+    return node !== pending.head && (calls[node] as number) <= firstReturn() ? node : NO_OPERATION;
+  }
+
+  function firstReturn(): number {
+    for (let node = ring.after(ring.head); node !== ring.head; node = ring.after(node)) {
+      const event = events[node] as Event;
+      if (event.isReturn) return event.time;
+    }
+    return Number.POSITIVE_INFINITY;
+  }
+
+  return {
+    isComplete: () => ring.after(ring.head) === ring.head,
+    first: () => fromEvent(ring.after(ring.head)),
+    after: (operation) =>
+      operation < completed
+        ? fromEvent(ring.after(callEvent[operation] as number))
+        : fromPending(pending.after(operation)),
+    place(operation) {
+      if (operation >= completed) return pending.unlink(operation);
+      placed[operation] = 1;
+      // Unlink the return first, so that the unlinked call does not point to it.
+      ring.unlink(returnEvent[operation] as number);
+      ring.unlink(callEvent[operation] as number);
+    },
+    undo(operation) {
+      if (operation >= completed) return pending.relink(operation);
+      placed[operation] = 0;
+      ring.relink(callEvent[operation] as number);
+      ring.relink(returnEvent[operation] as number);
+    },
+  };
+}
+
+interface Event {
+  readonly operation: number;
+  readonly time: number;
+  readonly isReturn: boolean;
+}
+
+/** Intervals are closed, so at equal times calls come before returns. */
+function eventsOf({ calls, returns, completed }: SearchProblem): Event[] {
+  const events: Event[] = [];
+  for (let operation = 0; operation < completed; operation++) {
+    events.push({ operation, time: calls[operation] as number, isReturn: false });
+    events.push({ operation, time: returns[operation] as number, isReturn: true });
+  }
+  return events.sort((a, b) => a.time - b.time || Number(a.isReturn) - Number(b.isReturn));
+}

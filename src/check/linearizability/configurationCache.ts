@@ -1,0 +1,76 @@
+import { createBitSet, writeUint32 } from './bitSet';
+import type { RegisterState } from './model';
+import type { SearchProblem } from './problem';
+
+/**
+ * Lowe's cache of configurations already explored. A configuration is the set of placed operations,
+ * the state, and whether a pending write is still unobserved.
+ */
+export interface ConfigurationCache {
+  /** Estimated memory use. */
+  readonly bytes: number;
+  place(operation: number): void;
+  undo(operation: number): void;
+  /** Records the current configuration and returns whether it is new. */
+  isNew(state: RegisterState, unseen: boolean): boolean;
+}
+
+/** Estimated overhead per entry, excluding the characters. */
+const BYTES_PER_ENTRY = 48;
+const BYTES_PER_TEXT = 200;
+
+/**
+ * Encodes configurations as strings (16 bits per character), because strings are hashed and
+ * compared exactly and quickly.
+ */
+export function createConfigurationCache({
+  completed,
+  calls,
+  texts,
+}: SearchProblem): ConfigurationCache {
+  const seen = new Set<string>();
+  const finished = createBitSet(completed);
+  const pending = createBitSet(calls.length - completed);
+  const words = new Uint16Array(2 + finished.maxWrittenLength + pending.maxWrittenLength);
+  let bytes = 0;
+
+  function configuration(state: RegisterState, unseen: boolean): string {
+    let end = writeUint32(words, 0, 2 * (state + 1) + Number(unseen));
+    end = finished.write(words, end);
+    end = pending.write(words, end);
+    return wordsToString(words, end);
+  }
+
+  return {
+    get bytes() {
+      return bytes + texts.size * BYTES_PER_TEXT;
+    },
+    place(operation) {
+      if (operation < completed) finished.add(operation);
+      else pending.add(operation - completed);
+    },
+    undo(operation) {
+      if (operation < completed) finished.remove(operation);
+      else pending.remove(operation - completed);
+    },
+    isNew(state, unseen) {
+      const key = configuration(state, unseen);
+      const before = seen.size;
+      seen.add(key);
+      if (seen.size === before) return false;
+      bytes += BYTES_PER_ENTRY + 2 * key.length;
+      return true;
+    },
+  };
+}
+
+/** A safe number of arguments for one function call. */
+const CHUNK = 8192;
+
+function wordsToString(words: Uint16Array, length: number): string {
+  let text = '';
+  for (let at = 0; at < length; at += CHUNK) {
+    text += String.fromCharCode(...words.subarray(at, Math.min(length, at + CHUNK)));
+  }
+  return text;
+}

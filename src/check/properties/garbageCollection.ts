@@ -1,0 +1,105 @@
+import { firstKey, type IntMap } from '../../lib/intMap';
+import {
+  basicGcMonotoneProperty,
+  basicGcNeededProperty,
+} from '../../protocols/basic/invariants/peer';
+import { pmmcGcNeededProperty } from '../../protocols/pmmc/invariants/properties';
+import { combineByProtocol } from './combineProperties';
+import { type LeaderStep, leaderServerProperty } from './leaderStep';
+import type { SafetyProperty } from './property';
+
+const multiGcNeededProperty = leaderServerProperty(
+  { id: 'GC-needed', says: 'A slot is cleared only when every server has applied it.' },
+  {
+    concerns: (scene) => clears(scene) || announces(scene),
+    check({ is, facts, step }) {
+      const bound = Math.min(...facts.executed);
+      const { executed } = facts;
+      const { cleared } = is.learner.context;
+      if (cleared > bound) return { cleared, bound, executed };
+      for (const { wire: envelope } of step.outcome.posted) {
+        const { message } = envelope;
+        const isAnnounced = message.kind === 'heartbeat' || message.kind === 'p1b';
+        if (isAnnounced && message.cleared > bound)
+          return { announced: message.cleared, bound, executed };
+      }
+      return null;
+    },
+  },
+);
+
+const clears = ({ is, kept }: LeaderStep) =>
+  is.learner.context.cleared !== (kept?.learner.context.cleared ?? 0);
+
+const announces = ({ step }: LeaderStep) =>
+  step.outcome.posted.some(
+    ({ wire: { message } }) =>
+      (message.kind === 'heartbeat' || message.kind === 'p1b') && message.cleared > 0,
+  );
+
+export const gcNeededProperty = combineByProtocol(basicGcNeededProperty, [
+  basicGcNeededProperty,
+  multiGcNeededProperty,
+  pmmcGcNeededProperty,
+]);
+
+const multiGcMonotoneProperty = leaderServerProperty(
+  { id: 'GC-monotone', says: 'The slot up to which a log is cleared never goes down.' },
+  {
+    concerns: clears,
+    check({ is, kept }) {
+      const [cleared, before] = [is.learner.context.cleared, kept?.learner.context.cleared ?? 0];
+      return cleared < before ? { cleared, before } : null;
+    },
+  },
+);
+
+export const gcMonotoneProperty = combineByProtocol(basicGcMonotoneProperty, [
+  basicGcMonotoneProperty,
+  multiGcMonotoneProperty,
+]);
+
+export const gcNoReproposeProperty = leaderServerProperty(
+  {
+    id: 'GC-no-repropose',
+    says: 'Nothing of a cleared slot is kept, voted for or proposed, and no slot comes back.',
+  },
+  {
+    concerns: (scene) => {
+      const { is, changed, proposalSlots } = scene;
+      const { cleared } = is.learner.context;
+      if (clears(scene) || is.acceptor.context.cleared !== cleared) return true;
+      const hasChanges = changed.length > 0 || proposalSlots.length > 0;
+      return (
+        cleared > 0 &&
+        (hasChanges || is.leader.context.reports !== scene.previous?.leader.context.reports)
+      );
+    },
+    check({ kept, is }) {
+      const { acceptor, learner, leader } = is;
+      const { cleared } = learner.context;
+      const before = kept?.learner.context.cleared ?? 0;
+      if (cleared < before) return { cleared, before };
+      if (acceptor.context.cleared !== cleared)
+        return { cleared, acceptorCleared: acceptor.context.cleared };
+      const { proposals, reports } = leader.context;
+      const first = Math.min(
+        firstIn(learner.context.decided),
+        firstIn(acceptor.context.accepted),
+        firstIn(proposals),
+        ...reports.map(({ accepted, decided }) => Math.min(firstIn(accepted), firstIn(decided))),
+      );
+      return first <= cleared ? { cleared, slot: first } : null;
+    },
+  },
+);
+
+function firstIn<T>(map: IntMap<T>): number {
+  return map.size === 0 ? Number.POSITIVE_INFINITY : firstKey(map);
+}
+
+export const GC_PROPERTIES: readonly SafetyProperty[] = [
+  gcNeededProperty,
+  gcMonotoneProperty,
+  gcNoReproposeProperty,
+];

@@ -1,0 +1,16 @@
+import type { ObservedStep } from '../cluster/world';
+import { getProtocolOf } from '../protocols/registry';
+import type { Violation } from './properties/property';
+import type { GhostFacts } from './recordFacts';
+import { createSafetyChecker } from './safetyChecker';
+
+/** The violations so far, with those of this step added. */
+export function checkStep(
+  violations: readonly Violation[],
+  step: ObservedStep,
+  facts: GhostFacts,
+): readonly Violation[] {
+  const server = step.after.nodes.find(({ state }) => state)?.state;
+  const one = createSafetyChecker(server ? getProtocolOf(server).name : 'basic', true);
+  return one.step({ ...one.initial, violations }, step, facts).violations;
+}

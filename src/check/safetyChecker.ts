@@ -1,0 +1,130 @@
+import { getKvState } from '../cluster/serverQueries';
+import type { ProtocolName } from '../cluster/settings';
+import { getServerState, type ObservedStep } from '../cluster/world';
+import { isClerk } from './clerkCalls';
+import { getClusterProperties } from './properties/lookup';
+import { buildProof } from './properties/proof';
+import type { SafetyProperty, Violation } from './properties/property';
+import { SOMETIMES_PROPERTIES, type SometimesProperty } from './properties/sometimes';
+import type { GhostFacts } from './recordFacts';
+
+/** Tracks which properties the run has exercised. Steps are numbered from 1. */
+export interface CheckCoverage {
+  /** Total steps, including environment events. */
+  readonly steps: number;
+  /** For each property of the cluster, the last step that exercised it; 0 if none. */
+  readonly lastAt: readonly number[];
+  /** For each "sometimes" property, the step in which it first held; 0 if none. */
+  readonly reached: readonly number[];
+}
+
+/** The result of checking a run so far. */
+export interface CheckState {
+  /** The first violation of each property, in order of occurrence. */
+  readonly violations: readonly Violation[];
+  readonly judged: CheckCoverage;
+}
+
+/** Checks the steps of one kind of cluster. */
+export interface SafetyChecker {
+  readonly initial: CheckState;
+  /**
+   * Checks one more step. `facts` are those after the step.
+   * @param known the step's violations if it was checked before, in which case only coverage is
+   * updated
+   */
+  step(
+    before: CheckState,
+    step: ObservedStep,
+    facts: GhostFacts,
+    known?: readonly Violation[],
+  ): CheckState;
+}
+
+/**
+ * A property and its index in `lastAt`. All entries have the same object shape, because they are
+ * iterated on every step.
+ */
+interface IndexedProperty {
+  readonly place: number;
+  readonly property: SafetyProperty;
+  readonly concerns: SafetyProperty['concerns'];
+}
+
+const NO_PROPERTIES: readonly IndexedProperty[] = [];
+
+export function createSafetyChecker(protocol: ProtocolName, hasClerks: boolean): SafetyChecker {
+  const indexed = getClusterProperties(protocol, hasClerks).map(
+    (property, place): IndexedProperty => ({ place, property, concerns: property.concerns }),
+  );
+  const ofServers = indexed.filter(({ property }) => property.of === 'server');
+  const ofLoneServers = ofServers.filter(({ property }) => !property.needsClerks);
+  const ofClerks = indexed.filter(({ property }) => property.of === 'clerk');
+
+  function propertiesFor({ outcome: { node }, after }: ObservedStep): readonly IndexedProperty[] {
+    if (node === null) return NO_PROPERTIES;
+    if (isClerk(node)) return ofClerks;
+    const state = getServerState(after, node);
+    if (!state) return NO_PROPERTIES;
+    return hasClerks && getKvState(state) !== null ? ofServers : ofLoneServers;
+  }
+
+  return {
+    initial: {
+      violations: [],
+      judged: {
+        steps: 0,
+        lastAt: indexed.map(() => 0),
+        reached: SOMETIMES_PROPERTIES.map(() => 0),
+      },
+    },
+    step({ judged, violations }, step, facts, known) {
+      const steps = judged.steps + 1;
+      let lastAt = judged.lastAt as number[];
+      for (const { place, property, concerns } of propertiesFor(step)) {
+        if (!concerns(step, facts)) continue;
+        if (lastAt === judged.lastAt) lastAt = lastAt.slice();
+        lastAt[place] = steps;
+        if (known || isViolated(violations, property)) continue;
+        const violation = checkProperty(property, step, facts, steps);
+        if (violation) violations = [...violations, violation];
+      }
+      if (known && known.length > 0) violations = [...violations, ...known];
+      const reached = updateReached(judged.reached, step, facts, steps);
+      return { violations, judged: { steps, lastAt, reached } };
+    },
+  };
+}
+
+function isViolated(violations: readonly Violation[], { id }: SafetyProperty): boolean {
+  return violations.length > 0 && violations.some(({ property }) => property === id);
+}
+
+function checkProperty(
+  property: SafetyProperty,
+  step: ObservedStep,
+  facts: GhostFacts,
+  steps: number,
+): Violation | null {
+  const because = property.check(step, facts);
+  if (!because) return null;
+  const proof = buildProof(step, because, property.prove?.(step, facts, because) ?? {});
+  return { property: property.id, because, event: step.event, step: steps, proof };
+}
+
+function updateReached(
+  before: readonly number[],
+  step: ObservedStep,
+  facts: GhostFacts,
+  steps: number,
+): readonly number[] {
+  const isServed = step.after.clerks.length > 0;
+  let reached = before;
+  for (let i = 0; i < SOMETIMES_PROPERTIES.length; i++) {
+    if (before[i] !== 0) continue;
+    const sometimes = SOMETIMES_PROPERTIES[i] as SometimesProperty;
+    if (sometimes.needsClerks && !isServed) continue;
+    if (sometimes.holds(step, facts)) reached = reached.with(i, steps);
+  }
+  return reached;
+}

@@ -1,0 +1,121 @@
+import { basename } from 'node:path';
+import { parseArgs } from 'node:util';
+import { escapeControls } from './escapeControls';
+
+/** A numeric flag. By default it takes a non-negative integer. */
+interface NumberFlag {
+  readonly about: string;
+  readonly min?: number;
+  readonly fractions?: boolean;
+}
+
+/** Usage information, apart from the file arguments and `--json`, which all commands share. */
+interface CommandHelp {
+  readonly name: string;
+  readonly about: string;
+  readonly flags: Readonly<Record<string, NumberFlag>>;
+  /**
+   * Exit status for each verdict. The command exits with the highest status of all result lines.
+   */
+  readonly statuses: Readonly<Record<string, number>>;
+}
+
+export type FlagValues = Readonly<Record<string, number>>;
+
+/** A command that checks files one after another and prints result lines. */
+export interface CliCommand<Line extends { readonly verdict: string }> extends CommandHelp {
+  readonly statuses: Readonly<Record<Line['verdict'], number>>;
+  readonly checkFile: (file: string, numbers: FlagValues) => Iterable<Line>;
+  /** One line of text, or several. */
+  readonly formatLine: (line: Line) => string | readonly string[];
+}
+
+interface Arguments {
+  readonly files: readonly string[];
+  readonly json: boolean;
+  readonly numbers: FlagValues;
+}
+
+const USAGE_ERROR_STATUS = 2;
+
+export function runCommand<Line extends { readonly verdict: string }>(command: CliCommand<Line>) {
+  const read = readArguments(command.flags, process.argv.slice(2));
+  if (read === 'help') {
+    console.log(help(command));
+  } else if (typeof read === 'string') {
+    console.error(`${usage(command)}\n${escapeControls(read)}; --help says more`);
+    process.exitCode = USAGE_ERROR_STATUS;
+  } else {
+    process.exitCode = checkFiles(command, read);
+  }
+}
+
+function checkFiles<Line extends { readonly verdict: string }>(
+  { checkFile, formatLine, statuses }: CliCommand<Line>,
+  { files, json, numbers }: Arguments,
+): number {
+  let highest = 0;
+  for (const file of files) {
+    for (const line of checkFile(file, numbers)) {
+      const output = json ? [JSON.stringify(line)] : [formatLine(line)].flat();
+      console.log(output.map(escapeControls).join('\n'));
+      highest = Math.max(highest, statuses[line.verdict as Line['verdict']]);
+    }
+  }
+  return highest;
+}
+
+/** Returns the arguments, "help", or an error message. */
+function readArguments(flags: CommandHelp['flags'], args: string[]): Arguments | string {
+  const options = Object.keys(flags).map((flag) => [flag, { type: 'string' }] as const);
+  try {
+    const { values, positionals } = parseArgs({
+      args,
+      allowPositionals: true,
+      options: {
+        ...Object.fromEntries(options),
+        json: { type: 'boolean' },
+        help: { type: 'boolean', short: 'h' },
+      },
+    });
+    if (values.help) return 'help';
+    if (positionals.length === 0) return 'no file is named';
+    const given = Object.entries(flags).flatMap(([flag, kind]) => {
+      const text = (values as Record<string, unknown>)[flag];
+      return typeof text === 'string' ? [[flag, numberOf(text, flag, kind)] as const] : [];
+    });
+    const json = values.json === true;
+    return { files: positionals, json, numbers: Object.fromEntries(given) };
+  } catch (error) {
+    // Some messages of parseArgs have several lines.
+    return (error as Error).message.replaceAll('\n', ' ');
+  }
+}
+
+function numberOf(text: string, flag: string, { min = 0, fractions }: NumberFlag): number {
+  const number = text.trim() === '' ? Number.NaN : Number(text);
+  if (number >= min && (fractions || Number.isInteger(number))) return number;
+  throw new Error(`--${flag}: expected a ${fractions ? '' : 'whole '}number from ${min}`);
+}
+
+/**
+ * In a checkout, commands run through `npm run --silent`, which keeps npm's own output out of the
+ * results.
+ */
+function usage({ name }: CommandHelp): string {
+  const isPackage = basename(process.argv[1] ?? '').startsWith('paxoscope');
+  const called = isPackage ? `paxoscope ${name}` : `npm run --silent ${name} --`;
+  return `usage: ${called} FILE… [FLAG…]`;
+}
+
+function help(manual: CommandHelp): string {
+  const flags = Object.entries(manual.flags).map(([flag, { about }]) => [`--${flag} N`, about]);
+  const rows = [...flags, ['--json', 'one JSON object a line']];
+  const width = Math.max(...rows.map(([flag = '']) => flag.length));
+  const verdicts = Object.entries(manual.statuses).map(([verdict, it]) => `${it} ${verdict}`);
+  return [
+    ...[usage(manual), '', manual.about, ''],
+    ...rows.map(([flag = '', about]) => `  ${flag.padEnd(width)}  ${about}`),
+    ...['', `Exit status: ${verdicts.join(', ')}; the highest of all counts.`],
+  ].join('\n');
+}

@@ -1,0 +1,229 @@
+import { DEFAULT_MAX_STATES } from '../check/explorer/limits';
+import type { ClusterEvent } from '../cluster/world';
+import { renderPhrase } from '../paxos/phrase';
+import { createCounterexampleScenario } from '../scenario/explore/counterexample';
+import { startExploration } from '../scenario/explore/exploration';
+import { describeCaveats, describeScope, notReproducible } from '../scenario/explore/scope';
+import {
+  beforeViolation,
+  findOtherStartingPoints,
+  isInformativeResult,
+  isSearchableEvent,
+  PROBE_BOUNDS,
+  priorViolation,
+} from '../scenario/explore/startingPoints';
+import type { ExploreRequest, SearchBounds, SearchResult } from '../scenario/explore/types';
+import type { Scenario } from '../scenario/format';
+import { scenarioToJson } from '../scenario/format/encode';
+import { createRun, type Snapshot } from '../scenario/run';
+import { recordAsScenario } from '../scenario/sharing/record/recordAsScenario';
+import { runGeneratorToEnd } from '../scenario/sharing/replay';
+import { type FlagValues, runCommand } from './command';
+import { readScenarioFile } from './readScenarioFile';
+
+/**
+ * Losses are not separate steps by default: a message that is never delivered is equivalent to a
+ * dropped one.
+ */
+const DEFAULTS = { seconds: 60, timeouts: 2 } as const satisfies SearchBounds;
+/** Cuts off an endless script before the search starts. */
+const MAX_EVENTS = 1_000_000;
+const SLICE_MS = 200;
+
+interface ResultLine {
+  readonly file: string;
+  readonly verdict: 'exhausted' | 'bounded' | 'violation' | 'invalid';
+  readonly message?: string;
+  readonly states?: number;
+  readonly transitions?: number;
+  readonly depth?: number;
+  readonly seconds?: number;
+  readonly boundedBy?: string;
+  readonly asIfRight?: true;
+  readonly from?: number;
+  readonly tryFrom?: number;
+  /** The bounds that go with `tryFrom`, where they differ. */
+  readonly tryBounds?: SearchBounds;
+  readonly bounds?: SearchBounds;
+  /** The event of the script that already violates safety; no search was run. */
+  readonly violatedAt?: number;
+  readonly scope?: {
+    readonly start: string;
+    readonly bounds: string;
+    readonly assumptions: readonly string[];
+  };
+  readonly caveats?: readonly string[];
+  readonly violated?: string;
+  readonly counterexample?: Record<string, unknown>;
+}
+
+interface PlayedScript {
+  readonly snapshot: Snapshot;
+  readonly events: readonly ClusterEvent[];
+}
+
+/** Plays the script until it ends, violates a property or reaches `max` events. */
+function playScript(scenario: Scenario, max = MAX_EVENTS): PlayedScript {
+  const run = createRun(scenario);
+  const events: ClusterEvent[] = [];
+  let snapshot = run.initial;
+  while (events.length < max && !run.isFinished(snapshot)) {
+    const event = run.next(snapshot);
+    if (event === null || snapshot.violations.length > 0) break;
+    snapshot = run.step(snapshot, event).state;
+    events.push(event);
+  }
+  return { snapshot, events };
+}
+
+/** Plays the script, then explores every interleaving from there. */
+function explore(file: string, { from, ...given }: FlagValues): ResultLine {
+  const bounds: SearchBounds = { ...DEFAULTS, ...given };
+  const scenario = readScenarioFile(file);
+  if (typeof scenario === 'string') return { file, verdict: 'invalid', message: scenario };
+  const { snapshot, events } = playScript(scenario, from);
+  const { failure } = snapshot.cue;
+  if (failure) {
+    const message = `the script fails at step ${failure.step}: ${failure.message}`;
+    return { file, verdict: 'invalid', message };
+  }
+  const request: ExploreRequest = {
+    ...{ scenario, snapshot, bounds },
+    ...{ aim: { kind: 'violation' }, shortest: true },
+  };
+  const isAtEnd = createRun(scenario).isFinished(snapshot);
+  const start = `event ${events.length}${isAtEnd ? ', the end of the script' : ' of the script'}`;
+  const { assumptions, ...rest } = describeScope(request, start);
+  const scope = { ...rest, assumptions: assumptions.map((it) => renderPhrase(it)) };
+  const prior = priorViolation(request);
+  if (prior) {
+    const before = beforeViolation((index) => events[index - 1], prior.step);
+    return {
+      ...{ file, verdict: 'violation', states: 1, transitions: 0, depth: 0, seconds: 0 },
+      ...{ violatedAt: prior.step, tryFrom: before.from, tryBounds: before.bounds, scope },
+      ...(!isSearchableEvent(prior.event) && { caveats: [notReproducible(prior.step)] }),
+      ...{ violated: prior.property, counterexample: scenarioToJson(scenario) },
+    };
+  }
+  const finding = runSearch(request);
+  const better = isInformativeResult(finding) ? undefined : findBetterStart(request, events.length);
+  const caveats = describeCaveats(finding, bounds);
+  return {
+    ...{ file, ...summarize(finding), bounds, scope },
+    ...(caveats.length > 0 && { caveats }),
+    ...(from !== undefined && { from }),
+    ...(better !== undefined && { tryFrom: better }),
+    ...getCounterexampleFields(request, finding, isAtEnd ? null : events.length),
+  };
+}
+
+/**
+ * Finds an event of the script from which the same search, with the same bugs enabled, would be
+ * informative.
+ */
+function findBetterStart(request: ExploreRequest, from: number): number | undefined {
+  const { scenario, snapshot } = request;
+  const bounds = { ...request.bounds, ...PROBE_BOUNDS };
+  return findOtherStartingPoints(playScript(scenario).events, from).find((at) => {
+    const other = playScript(scenario, at).snapshot;
+    if (other.violations.length > 0) return false;
+    if (String(other.world.broken) !== String(snapshot.world.broken)) return false;
+    return isInformativeResult(runSearch({ ...request, snapshot: other, bounds, shortest: false }));
+  });
+}
+
+function runSearch(request: ExploreRequest): SearchResult {
+  const exploration = startExploration(request, () => performance.now());
+  while (!exploration.run({ ms: SLICE_MS }));
+  return exploration.result;
+}
+
+function summarize(finding: SearchResult) {
+  const { states, transitions, depth, seconds, boundedBy, asIfRight, run } = finding;
+  // A search for violations never ends with the verdict "goal".
+  const verdict = finding.verdict as Exclude<typeof finding.verdict, 'goal'>;
+  return {
+    ...{ verdict, states, transitions, depth, seconds: Math.round(seconds * 1000) / 1000 },
+    ...(boundedBy && { boundedBy }),
+    ...(asIfRight && !run && { asIfRight }),
+  };
+}
+
+/** @param length the number of events played, if the search started before the end of the script */
+function getCounterexampleFields(
+  { scenario, snapshot }: ExploreRequest,
+  { violated, run }: SearchResult,
+  length: number | null,
+) {
+  if (violated === undefined || !run) return {};
+  const end = { verb: 'expect', arg: { violated } } as const;
+  const { title } = scenario;
+  const leadUp =
+    length === null
+      ? scenario
+      : runGeneratorToEnd(
+          recordAsScenario(createRun(scenario), { deviations: [], length }, { title }),
+        ).scenario;
+  const shown = createCounterexampleScenario(
+    { ...createRun(scenario), scenario: leadUp },
+    snapshot,
+    run,
+    end,
+  );
+  return { violated, counterexample: scenarioToJson(shown) };
+}
+
+function formatLine(line: ResultLine): string | readonly string[] {
+  const { file, verdict, states, transitions, depth, seconds, scope, caveats = [] } = line;
+  if (!scope) return `invalid  ${file}  ${line.message}`;
+  const size = `${states} states, ${transitions} transitions, depth ${depth}, ${seconds} s`;
+  const why = line.boundedBy ? `  by ${line.boundedBy}: no proof` : '';
+  const violated = line.violated ? `  ${line.violated}` : '';
+  return [
+    `${verdict}  ${file}  ${size}${why}${formatInconclusiveNote(line)}${violated}`,
+    ...[...alreadyBroken(line), ...caveats].map((caveat) => `  Note: ${caveat}`),
+    `  Start: ${scope.start}`,
+    `  Bounds: ${scope.bounds}`,
+    ...scope.assumptions.map((assumption) => `  Assumes: ${assumption}`),
+    ...(line.counterexample ? [JSON.stringify(line.counterexample)] : []),
+  ];
+}
+
+function alreadyBroken({ violatedAt, tryFrom, tryBounds }: ResultLine): readonly string[] {
+  if (violatedAt === undefined) return [];
+  const flags = Object.entries({ from: tryFrom, ...tryBounds }).map(
+    ([flag, n]) => `--${flag} ${n}`,
+  );
+  return [
+    `Safety is already broken at event ${violatedAt}, so nothing was searched. To search from before the break: ${flags.join(' ')}`,
+  ];
+}
+
+function formatInconclusiveNote({ verdict, transitions, asIfRight, tryFrom }: ResultLine): string {
+  const isStill = verdict === 'exhausted' && transitions === 0;
+  if (!isStill && !asIfRight) return '';
+  const why = isStill ? 'nothing can happen from there' : 'what is wrong made no difference';
+  return `  ${why}: no proof${tryFrom === undefined ? '' : `; try --from ${tryFrom}`}`;
+}
+
+runCommand<ResultLine>({
+  name: 'explore',
+  about: 'Plays the script of each scenario, then tries every order of what can happen from there.',
+  flags: {
+    depth: { about: 'steps from the start' },
+    states: { about: `distinct states; ${DEFAULT_MAX_STATES} unless given` },
+    seconds: { about: `time for each file; ${DEFAULTS.seconds} unless given`, fractions: true },
+    crashes: { about: 'crashes of any server, each of which may come back; 0 unless given' },
+    losses: { about: 'messages that are lost; 0 unless given' },
+    duplications: { about: 'messages that arrive twice; 0 unless given' },
+    timeouts: {
+      about: `timers that fire, each at any moment; ${DEFAULTS.timeouts} unless given`,
+    },
+    dones: { about: 'calls of Done by the applications of a library; 0 unless given' },
+    rounds: { about: 'the highest round of a ballot; PMMC starts at round 0' },
+    from: { about: 'start after so many events of the script; at its end unless given' },
+  } satisfies Record<keyof SearchBounds | 'from', unknown>,
+  statuses: { exhausted: 0, bounded: 0, violation: 1, invalid: 2 },
+  checkFile: (file, numbers) => [explore(file, numbers)],
+  formatLine,
+});

@@ -1,0 +1,94 @@
+import { checkLinearizability, type LinearizabilityResult } from '../check/linearizability/check';
+import { formatHistoryOperation, quoteValue } from '../check/linearizability/format';
+import type { HistoryOperation } from '../check/linearizability/history';
+import { parseHistory } from '../trace-import/histories/parseHistory';
+import { type FlagValues, runCommand } from './command';
+import { readText } from './readText';
+
+interface ResultLine {
+  readonly file: string;
+  readonly verdict: LinearizabilityResult['verdict'] | 'invalid';
+  readonly operations: number;
+  readonly seconds: number;
+  readonly key?: string;
+  readonly message?: string;
+}
+
+const DEFAULT_SECONDS = 30;
+
+/** Uses a monotonic clock. */
+function secondsSince(start: bigint): number {
+  return Number(process.hrtime.bigint() - start) / 1e9;
+}
+
+function load(file: string): readonly HistoryOperation[] | string {
+  const decoded = readText(file);
+  if (!decoded.ok) return decoded.reason;
+  const read = parseHistory(decoded.text);
+  return read.ok ? read.operations : read.reason;
+}
+
+function checkFile(file: string, seconds: number): ResultLine {
+  const start = process.hrtime.bigint();
+  const history = load(file);
+  if (typeof history === 'string') {
+    const verdict = 'invalid';
+    return {
+      file,
+      verdict,
+      operations: 0,
+      seconds: rounded(secondsSince(start)),
+      message: history,
+    };
+  }
+  const isOutOfTime = () => secondsSince(start) >= seconds;
+  const answer = checkLinearizability(history, { steps: Number.POSITIVE_INFINITY, isOutOfTime });
+  const spent = rounded(secondsSince(start));
+  return {
+    file,
+    verdict: answer.verdict,
+    operations: history.length,
+    seconds: spent,
+    ...explainVerdict(answer, history),
+  };
+}
+
+function rounded(seconds: number): number {
+  return Math.round(seconds * 1000) / 1000;
+}
+
+function explainVerdict(
+  answer: LinearizabilityResult,
+  history: readonly HistoryOperation[],
+): { key?: string; message?: string } {
+  switch (answer.verdict) {
+    case 'linearizable':
+      return {};
+    case 'not linearizable': {
+      const stuck = formatHistoryOperation(history[answer.stuck] as HistoryOperation);
+      const rest = `before it ${answer.prefix.length} can be, which leave ${quoteValue(answer.holds)}`;
+      return { key: answer.key, message: `${stuck}: cannot be placed; ${rest}` };
+    }
+    case 'unknown':
+      return { key: answer.key, message: `ran out of ${answer.ranOutOf}` };
+  }
+}
+
+function formatLine({ verdict, file, operations, seconds, key, message }: ResultLine): string {
+  if (verdict === 'invalid') return `invalid  ${file}  ${message}`;
+  const reason = key === undefined ? '' : `  key ${quoteValue(key)}: ${message}`;
+  return `${verdict}  ${file}  ${operations} operations, ${seconds} s${reason}`;
+}
+
+runCommand<ResultLine>({
+  name: 'linearizable',
+  about: 'Judges whether the calls of each history can have happened one at a time.',
+  flags: {
+    seconds: { about: `time for each file; ${DEFAULT_SECONDS} unless given`, fractions: true },
+  },
+  statuses: { linearizable: 0, 'not linearizable': 1, invalid: 2, unknown: 3 },
+  checkFile: (file: string, { seconds = DEFAULT_SECONDS }: FlagValues) => [
+    checkFile(file, seconds),
+  ],
+  formatLine,
+});

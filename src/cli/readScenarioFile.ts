@@ -1,0 +1,15 @@
+import '../scenario/preloadAll';
+import { decodeScenario, type Scenario } from '../scenario/format';
+import { formatParseError } from '../scenario/format/parseError';
+import { findScenarioError } from '../scenario/run';
+import { readText } from './readText';
+
+/** Returns the scenario, or an error message with the location and reason. */
+export function readScenarioFile(file: string): Scenario | string {
+  const read = readText(file);
+  if (!read.ok) return read.reason;
+  const decoded = decodeScenario(read.text);
+  if (!decoded.ok) return formatParseError(decoded);
+  const error = findScenarioError(decoded.scenario);
+  return error ? formatParseError(error) : decoded.scenario;
+}

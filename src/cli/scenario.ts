@@ -1,0 +1,38 @@
+import { runToVerdict, type ScenarioVerdict } from '../scenario/verdict';
+import { type FlagValues, runCommand } from './command';
+import { readScenarioFile } from './readScenarioFile';
+
+type ResultLine =
+  | ({ file: string; seed?: number } & ScenarioVerdict)
+  | { file: string; verdict: 'invalid'; message: string };
+
+function* checkFile(file: string, { seeds = 1 }: FlagValues): Generator<ResultLine> {
+  const loaded = readScenarioFile(file);
+  if (typeof loaded === 'string') {
+    yield { file, verdict: 'invalid', message: loaded };
+    return;
+  }
+  for (let i = 0; i < seeds; i++) {
+    const seed = (loaded.cluster.seed + i) >>> 0;
+    const verdict = runToVerdict({ ...loaded, cluster: { ...loaded.cluster, seed } });
+    yield { file, ...(seeds > 1 && { seed }), ...verdict };
+  }
+}
+
+function formatLine(line: ResultLine): string {
+  if (line.verdict === 'invalid') return `invalid  ${line.file}  ${line.message}`;
+  const seed = line.seed === undefined ? '' : `  seed ${line.seed}`;
+  const where = line.verdict === 'fail' ? `  step ${line.step}: ${line.message}` : '';
+  return `${line.verdict}  ${line.file}${seed}  ${line.events} events, ${line.virtualMs} ms, ${line.hash}${where}`;
+}
+
+runCommand<ResultLine>({
+  name: 'scenario',
+  about: 'Plays each scenario to the end of its script and judges it.',
+  flags: {
+    seeds: { about: 'play it with N seeds: its own and the ones after it', min: 1 },
+  },
+  statuses: { pass: 0, fail: 1, invalid: 2 },
+  checkFile,
+  formatLine,
+});

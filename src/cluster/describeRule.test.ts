@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { renderPhrase } from '../paxos/phrase';
+import { getLoadedProtocols } from '../protocols/registry';
+import { describeRule } from './describeRule';
+
+test('a rule is described by its own protocol', () => {
+  expect(renderPhrase(describeRule('leader.lead', {}, 'S3'))).toMatch(/^S3 \w.*\.$/);
+});
+
+test('an unknown rule is described by its id', () => {
+  expect(renderPhrase(describeRule('scout.unheard', {}, 'S3'))).toBe('S3: scout.unheard.');
+  expect(renderPhrase(describeRule('toString', {}, 'S3'))).toBe('S3: toString.');
+});
+
+test('no two protocols share a rule', () => {
+  const ids = [...getLoadedProtocols()].flatMap(({ rules }) => Object.keys(rules));
+  expect(new Set(ids).size).toBe(ids.length);
+});

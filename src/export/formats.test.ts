@@ -1,0 +1,49 @@
+import { describe, expect, test } from 'vitest';
+import { toLinearizabilityHistory } from '../check/clerkCalls';
+import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
+import { parseHistory } from '../trace-import/histories/parseHistory';
+import { EXPORT_FORMATS } from './formats';
+import { snapshotToItfState } from './itf/projection';
+import { digestItfStates, parseItf } from './itf/read';
+import { writeItf } from './itf/write';
+import { digestHistory } from './jepsen/read';
+import { writeJepsenJson } from './jepsen/write';
+import { getFinalSnapshot, recordRun } from './recordedRun';
+import { describeByRuleIds, getByteSize } from './runs.testkit';
+
+test('no two formats share an id, a title or an extension', () => {
+  for (const key of ['id', 'title', 'extension'] as const)
+    expect(new Set(EXPORT_FORMATS.map((format) => format[key])).size).toBe(EXPORT_FORMATS.length);
+});
+
+describe.each(['.', 'multi'])('every scenario of %s', (folder) => {
+  const { files, load } = getBundledScenarios(folder);
+  const names = files.filter((name) => name !== 'index.json');
+
+  test.each(names)('%s is written in every format', (name) => {
+    const run = recordRun(load(name));
+    expect(run.steps.length).toBeGreaterThan(0);
+    for (const { write, needsClerks } of EXPORT_FORMATS) {
+      if (needsClerks && run.scenario.cluster.clerks === 0) continue;
+      const exported = write(run, describeByRuleIds);
+      expect(exported.told).toBeGreaterThan(0);
+      expect(getByteSize(exported)).toBeLessThanOrEqual(5 * 1024 * 1024);
+    }
+  });
+
+  test.each(names)('%s round-trips', (name) => {
+    const run = recordRun(load(name));
+    const { text, told } = writeItf(run);
+    const states = [run.initial, ...run.steps.map(({ after }) => after)].slice(0, told + 1);
+    const itf = parseItf(text);
+    expect(itf.ok && digestItfStates(itf.trace.states)).toBe(
+      digestItfStates(states.map(snapshotToItfState)),
+    );
+    const { calls } = getFinalSnapshot(run).facts;
+    const history = parseHistory(writeJepsenJson(run).text);
+    // A history without calls is not reported as valid.
+    expect(history.ok && digestHistory(history.operations)).toBe(
+      calls.length > 0 && digestHistory(toLinearizabilityHistory(calls)),
+    );
+  });
+});

@@ -1,0 +1,91 @@
+import { digestToHex, EMPTY_DIGEST, updateDigest } from '../../lib/digest';
+import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError';
+import { isObject } from '../../scenario/format/primitiveSchemas';
+import { parseUntrustedJson } from '../../scenario/format/safeJson';
+import type { ItfState } from './projection';
+import { decodeItf, toCanonicalItfString } from './values';
+import { ITF_SOURCE } from './write';
+
+/** A trace of states from Paxoscope or any other tool. */
+export interface ItfTrace {
+  readonly meta: Readonly<Record<string, unknown>>;
+  readonly vars: readonly string[];
+  readonly states: readonly ItfState[];
+}
+
+export type ItfParseResult =
+  | { readonly ok: true; readonly trace: ItfTrace }
+  | { readonly ok: false; readonly pointer: string; readonly reason: string };
+
+const MAX_VARS = 100;
+const MAX_STATES = 100_000;
+
+/** Parses an untrusted file. Limits its size, is strict about the format and never throws. */
+export function parseItf(text: string): ItfParseResult {
+  try {
+    return { ok: true, trace: traceOf(parseUntrustedJson(text)) };
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    return { ok: false, pointer: error.pointer, reason: error.reason };
+  }
+}
+
+function traceOf(json: unknown): ItfTrace {
+  if (!isObject(json))
+    throw new ParseError('', `expected a trace, an object, found ${describeJsonValue(json)}`);
+  const vars = varsOf(json.vars);
+  const states = listOf(json.states, '/states', MAX_STATES);
+  if (states.length === 0) throw new ParseError('/states', 'expected at least one state');
+  return {
+    meta: isObject(json['#meta']) ? json['#meta'] : {},
+    vars,
+    states: states.map((state, i) => stateOf(state, vars, appendPointer('/states', i))),
+  };
+}
+
+function varsOf(json: unknown): string[] {
+  const vars = listOf(json, '/vars', MAX_VARS);
+  return vars.map((name, i) => {
+    if (typeof name === 'string' && vars.indexOf(name) === i) return name;
+    throw new ParseError(
+      appendPointer('/vars', i),
+      `expected another variable, found ${describeJsonValue(name)}`,
+    );
+  });
+}
+
+function listOf(json: unknown, pointer: string, max: number): readonly unknown[] {
+  if (!Array.isArray(json))
+    throw new ParseError(pointer, `expected a list, found ${describeJsonValue(json)}`);
+  if (json.length > max)
+    throw new ParseError(pointer, `expected at most ${max}, found ${json.length}`);
+  return json;
+}
+
+/** Ignores keys that are not declared as variables, such as a state's `#meta` or a parameter. */
+function stateOf(json: unknown, vars: readonly string[], pointer: string): ItfState {
+  if (!isObject(json))
+    throw new ParseError(pointer, `expected a state, found ${describeJsonValue(json)}`);
+  const pairs = vars.map((name) => {
+    if (!Object.hasOwn(json, name))
+      throw new ParseError(pointer, `missing variable ${describeJsonValue(name)}`);
+    return [name, decodeItf(json[name], appendPointer(pointer, name))] as const;
+  });
+  return new Map(pairs);
+}
+
+export function isPaxoscopeItf({ meta }: ItfTrace): boolean {
+  return meta.source === ITF_SOURCE;
+}
+
+/** Used to compare traces: equal lists of states give equal digests. */
+export function digestItfStates(states: Iterable<ItfState>): string {
+  let digest = EMPTY_DIGEST;
+  for (const state of states) {
+    const parts = [...state].map(
+      ([name, value]) => `${JSON.stringify(name)}=${toCanonicalItfString(value)}`,
+    );
+    digest = updateDigest(digest, parts.sort().join('\n'));
+  }
+  return digestToHex(digest);
+}

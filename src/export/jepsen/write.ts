@@ -1,0 +1,59 @@
+import { createBoundedBuffer, type ExportResult, MAX_EXPORT_BYTES } from '../boundedBuffer';
+import { getFinalSnapshot, type RecordedRun } from '../recordedRun';
+import { type JepsenEvent, toJepsenEvents } from './events';
+
+/**
+ * Exports the client history as a list of maps. Values are written in full, because checkers
+ * compare them. An oversized history is truncated, which is safe: a prefix of a linearizable
+ * history is linearizable.
+ */
+export function writeJepsenJson(
+  run: RecordedRun,
+  maxBytes: number = MAX_EXPORT_BYTES,
+): ExportResult {
+  return write(run, maxBytes, {
+    open: '[\n',
+    between: ',\n',
+    close: '\n]\n',
+    entry: JSON.stringify,
+  });
+}
+
+/** The same in EDN, one map per line, like Jepsen's `history.edn`. */
+export function writeJepsenEdn(
+  run: RecordedRun,
+  maxBytes: number = MAX_EXPORT_BYTES,
+): ExportResult {
+  return write(run, maxBytes, { open: '', between: '\n', close: '\n', entry: ednOf });
+}
+
+interface Notation {
+  readonly open: string;
+  readonly between: string;
+  readonly close: string;
+  entry(event: JepsenEvent): string;
+}
+
+function write(run: RecordedRun, maxBytes: number, notation: Notation): ExportResult {
+  const { facts, world } = getFinalSnapshot(run);
+  const events = toJepsenEvents(facts.calls, world.now);
+  const { open, between, close, entry } = notation;
+  const buffer = createBoundedBuffer(maxBytes - open.length - close.length);
+  let told = 0;
+  for (const event of events) {
+    if (!buffer.add((told === 0 ? '' : between) + entry(event))) break;
+    told++;
+  }
+  return { text: open + buffer.text() + close, told, of: events.length };
+}
+
+function ednOf({ index, type, process, f, value, time, result }: JepsenEvent): string {
+  const told = result === undefined ? '' : `, :result ${ednText(result)}`;
+  const pair = `[${value.map(ednText).join(' ')}]`;
+  return `{:index ${index}, :type :${type}, :process ${process}, :f :${f}, :value ${pair}, :time ${time}${told}}`;
+}
+
+/** EDN readers accept every JSON escape. */
+function ednText(text: string | null): string {
+  return text === null ? 'nil' : JSON.stringify(text);
+}

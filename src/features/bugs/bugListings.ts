@@ -1,0 +1,104 @@
+import { SAFETY_PROPERTIES } from '../../check/properties/all';
+import { propertyHasName } from '../../check/properties/lookup';
+import type { CatalogueEntry } from '../../page/loadScenario';
+import type { BugDescription, BugDescriptions } from '../../paxos/bug';
+import {
+  BASIC_KV_BUG_DESCRIPTIONS,
+  MULTI_KV_BUG_DESCRIPTIONS,
+} from '../../paxos/kv/bugDescriptions';
+import { translateVocabulary } from '../../paxos/translateVocabulary';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import { BASIC_BUG_DESCRIPTIONS } from '../../protocols/basic/bugs/descriptions';
+import { MULTI_BUG_DESCRIPTIONS } from '../../protocols/multi/bugs/descriptions';
+import { PMMC_BUG_DESCRIPTIONS } from '../../protocols/pmmc/bugs/descriptions';
+import { type BugCard, getAvailableBugs } from '../../scenario/bugCatalogue';
+import { getBugLessonId } from '../../scenario/bugLesson';
+import type { ClusterSettings } from '../../scenario/format';
+
+type Protocol = ClusterSettings['protocol'];
+
+/** A bug as shown in the bug lab. */
+export interface BugListing extends BugCard, BugDescription {
+  /** The bug's "BL-" alias, or empty. */
+  readonly number: string;
+  /** The statement of the violated property; null if the bug violates none. */
+  readonly violatedDescription: string | null;
+  /** Id of the bug's lesson; null if it has none. */
+  readonly lesson: string | null;
+}
+
+const BUG_DESCRIPTIONS: Readonly<Record<Protocol, BugDescriptions>> = {
+  basic: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
+  multi: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
+  pmmc: PMMC_BUG_DESCRIPTIONS,
+};
+
+/** The bugs of one role. */
+export interface BugListingGroup {
+  readonly role: string;
+  readonly cards: readonly BugListing[];
+}
+
+/** The cluster's bugs that match `text`, grouped by role and worded in the given vocabulary. */
+export function getBugListingGroups(
+  cluster: Pick<ClusterSettings, 'protocol' | 'clerks'>,
+  catalogue: readonly CatalogueEntry[],
+  text = '',
+  vocabulary: VocabularyName = 'papers',
+): readonly BugListingGroup[] {
+  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const groups = new Map<string, BugListing[]>();
+  for (const rule of getAvailableBugs(cluster)) {
+    const card = inVocabulary(vocabulary, createListing(rule, cluster.protocol, catalogue));
+    const searchText = getSearchText(card);
+    if (!words.every((word) => searchText.includes(word))) continue;
+    groups.set(card.role, [...(groups.get(card.role) ?? []), card]);
+  }
+  return [...groups].map(([role, cards]) => ({ role, cards }));
+}
+
+function createListing(
+  rule: BugCard,
+  protocol: Protocol,
+  catalogue: readonly CatalogueEntry[],
+): BugListing {
+  const lesson = getBugLessonId(protocol, rule.id);
+  return {
+    ...rule,
+    ...(BUG_DESCRIPTIONS[protocol][rule.id] as BugDescription),
+    number: rule.alsoKnownAs.find((name) => name.startsWith('BL-')) ?? '',
+    violatedDescription: rule.breaks && describeProperty(rule.breaks),
+    lesson: catalogue.some(({ id }) => id === lesson) ? lesson : null,
+  };
+}
+
+function inVocabulary(vocabulary: VocabularyName, card: BugListing): BugListing {
+  const { title, wrong, hint, violatedDescription } = card;
+  return {
+    ...card,
+    title: translateVocabulary(title, vocabulary),
+    wrong: translateVocabulary(wrong, vocabulary),
+    hint: translateVocabulary(hint, vocabulary),
+    violatedDescription:
+      violatedDescription && translateVocabulary(violatedDescription, vocabulary),
+  };
+}
+
+function describeProperty(property: string): string {
+  return SAFETY_PROPERTIES.find((one) => propertyHasName(one, property))?.says ?? property;
+}
+
+function getSearchText({
+  role,
+  id,
+  alsoKnownAs,
+  title,
+  wrong,
+  breaks,
+  violatedDescription,
+  hint,
+}: BugListing): string {
+  return [role, id, ...alsoKnownAs, title, wrong, breaks ?? '', violatedDescription ?? '', hint]
+    .join(' ')
+    .toLowerCase();
+}

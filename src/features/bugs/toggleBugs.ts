@@ -1,0 +1,27 @@
+import { type PhraseOrString, say } from '../../paxos/phrase';
+import { formatQuotedBugTitles } from '../../session/selectors/bugLabels';
+import type { Session } from '../../session/session';
+
+type SessionActions = Pick<Session, 'store' | 'actions'>;
+
+/** Takes effect from the cursor on. Other bugs are unchanged. */
+export function setBugEnabled(session: SessionActions, id: string, enabled: boolean): void {
+  const { world, protocol } = session.store.getState().snapshot;
+  const others = (world.broken ?? []).filter((other) => other !== id);
+  const title = formatQuotedBugTitles(protocol, [id]);
+  if (enabled) setBugs(session, [...others, id], say`Wrong on purpose from here on: ${title}.`);
+  else setBugs(session, others, say`Right again from here on: ${title}.`);
+}
+
+/** Takes effect from the cursor on. */
+export function disableAllBugs(session: SessionActions): void {
+  setBugs(session, [], 'Every rule is right again from here on.');
+}
+
+function setBugs(
+  session: SessionActions,
+  broken: readonly string[],
+  description: PhraseOrString,
+): void {
+  session.actions.perform({ type: 'rules', broken }, description);
+}

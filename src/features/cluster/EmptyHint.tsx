@@ -1,0 +1,25 @@
+import { useSession } from '../../page/hooks/useSession';
+import { getFirstStepHints } from '../../session/newRun';
+import { getProposeCallLabel } from '../../session/selectors/protocolLabels';
+import type { Point } from './geometry/vectors';
+
+/** Suggests a first action before anything has happened. */
+export function EmptyHint({ at }: { at: Point }) {
+  const empty = useSession(
+    (state) => state.eventIndex === 0 && !state.playing && state.snapshot.world.wires.length === 0,
+  );
+  const call = useSession(({ snapshot }) => getProposeCallLabel(snapshot.protocol));
+  const scenario = useSession((state) => state.scenario);
+  if (!empty) return null;
+  const [first, second] =
+    scenario.script.length === 0
+      ? getFirstStepHints(scenario.cluster)
+      : ['Press Play or Step, or call', `${call}… at a server.`];
+  return (
+    <p className="empty-hint" style={{ left: at.x, top: at.y }}>
+      {first}
+      <br />
+      {second}
+    </p>
+  );
+}

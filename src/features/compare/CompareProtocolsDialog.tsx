@@ -1,0 +1,15 @@
+import { useSession } from '../../page/hooks/useSession';
+import { Dialog } from '../../ui/Dialog';
+import { NothingToCompare } from './NothingToCompare';
+import { ProtocolComparison } from './ProtocolComparison';
+import './protocolComparison.css';
+
+/** Compares the run up to the cursor with the same workload under other protocols. */
+export function CompareProtocolsDialog({ onClose }: { onClose(): void }) {
+  const hasCalls = useSession(({ snapshot }) => snapshot.facts.calls.length > 0);
+  return (
+    <Dialog title="The same run, agreed on in other ways" onClose={onClose}>
+      {hasCalls ? <ProtocolComparison onClose={onClose} /> : <NothingToCompare />}
+    </Dialog>
+  );
+}

@@ -1,0 +1,94 @@
+import { Popover } from 'radix-ui';
+import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import {
+  getMessagePurpose,
+  type MessageKind,
+  type MessagePurpose,
+  type RunCounters,
+} from '../../session/selectors/counters';
+import {
+  formatThousands,
+  type MessageCategory,
+  toPhrase,
+} from '../../session/selectors/viewHelpers';
+import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
+import { MessageCountsButton, type MessageCountsProps } from './MessageCountsButton';
+import '../../ui/menu.css';
+import './messageCountsPopover.css';
+
+const PURPOSES: readonly { readonly purpose: MessagePurpose; readonly title: string }[] = [
+  { purpose: 'agreement', title: 'To agree' },
+  { purpose: 'heartbeat', title: 'To say that the leader is alive' },
+  { purpose: 'client', title: 'With clients' },
+];
+
+/** Message counts by kind. Stays open and updates while the user steps. */
+export function MessageCountsPopover({ counters }: MessageCountsProps) {
+  return (
+    <Popover.Root defaultOpen>
+      <Popover.Trigger asChild>
+        <MessageCountsButton counters={counters} />
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content
+          className="menu kinds"
+          aria-label="Messages by kind"
+          side="top"
+          align="start"
+          sideOffset={32}
+          collisionPadding={8}
+          onInteractOutside={(event) => {
+            if (isInPlaybackBar(event.target)) event.preventDefault();
+          }}
+        >
+          {PURPOSES.map(({ purpose, title }) => (
+            <Group key={purpose} title={title} counts={countsOf(counters, purpose)} />
+          ))}
+          <p className="kinds-note">
+            Lost messages count; copies made on the way, and what a server says to itself, do not.
+          </p>
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+type Count = readonly [kind: MessageKind, count: number];
+
+const countsOf = ({ byKind }: RunCounters, purpose: MessagePurpose): readonly Count[] =>
+  [...byKind].filter(([kind]) => getMessagePurpose(kind) === purpose);
+
+function Group({ title, counts }: { title: string; counts: readonly Count[] }) {
+  const text = usePhraseFormatter();
+  if (counts.length === 0) return null;
+  return (
+    <table className="kinds-group">
+      <caption className="menu-title">{title}</caption>
+      <tbody>
+        {counts.map(([kind, count]) => (
+          <tr key={kind}>
+            <th scope="row">
+              <InlineMessageIcon sign={signOfKind(kind)} /> {text(toPhrase(kind))}
+            </th>
+            <td>{formatThousands(count)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const SIGNS: Partial<Readonly<Record<MessageKind, MessageCategory>>> = {
+  p1a: 'prepare',
+  p1b: 'promise',
+  p2a: 'accept',
+  p2b: 'accepted',
+  decision: 'decided',
+};
+
+/** Positive and negative replies are counted together, under the positive icon. */
+const signOfKind = (kind: MessageKind): MessageCategory => SIGNS[kind] ?? (kind as MessageCategory);
+
+function isInPlaybackBar(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('.playback') !== null;
+}

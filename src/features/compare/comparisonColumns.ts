@@ -1,0 +1,72 @@
+import { messagesPerCommand } from '../../session/selectors/counters';
+import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
+import { formatThousands } from '../../session/selectors/viewHelpers';
+import type { ComparisonResult } from './compareProtocols';
+import { formatDuration, formatOneDecimal } from './formatCounters';
+
+/** One metric of the comparison. All but the last are costs, so a shorter bar is better. */
+export interface ComparisonColumn {
+  readonly title: string;
+  readonly hint: string;
+  /** The bar's value; null for no bar. */
+  value(result: ComparisonResult): number | null;
+  text(result: ComparisonResult): string;
+}
+
+const sum = (times: readonly number[]): number => times.reduce((all, time) => all + time, 0);
+
+export const getComparisonColumns = ({ decided }: ProtocolLabels): readonly ComparisonColumn[] => [
+  {
+    title: 'Messages a command',
+    hint: `Messages between servers, divided by the commands that were ${decided}`,
+    value: ({ counters }) => messagesPerCommand(counters),
+    text: ({ counters }) =>
+      counters.commands === 0 ? `none ${decided}` : formatOneDecimal(messagesPerCommand(counters)),
+  },
+  {
+    title: 'Messages',
+    hint: 'What servers sent each other to agree, lost messages included',
+    value: ({ counters }) => counters.messages,
+    text: ({ counters }) => formatThousands(counters.messages),
+  },
+  {
+    title: 'Heartbeats',
+    hint: 'Heartbeats of leaders and the answers to them; they grow with time, not with commands',
+    value: ({ counters }) => counters.heartbeats,
+    text: ({ counters }) => formatThousands(counters.heartbeats),
+  },
+  {
+    title: 'Phase 1 runs',
+    hint: 'How often a server began phase 1',
+    value: ({ counters }) => counters.phaseOneRuns,
+    text: ({ counters }) => formatThousands(counters.phaseOneRuns),
+  },
+  {
+    title: 'Without a leader',
+    hint: 'How long the log stood without a leader after it had lost one, all takeovers together, and how many there were',
+    value: ({ counters }) => sum(counters.takeovers),
+    text({ counters: { takeovers } }) {
+      return takeovers.length === 0
+        ? '0'
+        : `${formatDuration(sum(takeovers))} (${takeovers.length})`;
+    },
+  },
+  {
+    title: 'Usual wait',
+    hint: 'How long a client waited for an answer that came, on the average',
+    value: ({ meanWait }) => meanWait,
+    text: ({ meanWait }) => formatDuration(meanWait),
+  },
+  {
+    title: 'Longest wait',
+    hint: 'The longest time that a client waited for one answer so far',
+    value: ({ longestWait }) => longestWait,
+    text: ({ longestWait }) => formatDuration(longestWait),
+  },
+  {
+    title: 'Answered',
+    hint: 'Calls of clients that were answered, of those that were made',
+    value: () => null,
+    text: ({ answered, calls }) => `${formatThousands(answered)} of ${formatThousands(calls)}`,
+  },
+];

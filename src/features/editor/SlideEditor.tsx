@@ -1,0 +1,197 @@
+import { ArrowDown, ArrowUp, Plus, Trash2 } from 'lucide-react';
+import { type KeyboardEvent, useMemo, useState } from 'react';
+import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
+import { hasQuorumHighlight, toggleQuorumHighlight } from '../../session/selectors/editHighlights';
+import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
+import { lessonShowsLog } from '../../session/slides';
+import { useMediaQuery } from '../../ui/useMediaQuery';
+import { ClusterPanel } from '../cluster/ClusterPanel';
+import {
+  ClickActionsContext,
+  PresentationCluster,
+  PresentationLog,
+} from '../presentation/Presentation';
+import { getCaptionSizeClass } from '../sandbox/header/captionSizing';
+import { useHighlightToggles } from './useHighlightToggles';
+
+/**
+ * Edits the slide at the cursor in place: its text is typed where it will appear, and clicking an
+ * item highlights it.
+ */
+export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+  const { beat: slide, write } = draft;
+  const { playback, store } = usePageSession();
+  // An empty run starts in action mode, because there is nothing to highlight yet.
+  const [isActing, setActing] = useState(() => {
+    const { length, scenario } = store.getState();
+    return length === 0 && scenario.script.length === 0;
+  });
+
+  /** PageDown and PageUp step through events without leaving the text field. */
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'PageDown') playback.step();
+    else if (event.key === 'PageUp') playback.stepBack();
+    else return;
+    event.preventDefault();
+  }
+
+  return (
+    <div className="write-slide stage">
+      <textarea
+        className="st-caption write-words"
+        aria-label="Words for this moment"
+        placeholder="What is seen here?"
+        rows={2}
+        maxLength={MAX_TEXT_LENGTH}
+        data-length={getCaptionSizeClass([slide.text])}
+        value={slide.text}
+        onChange={({ target }) => write({ ...slide, text: target.value })}
+        onKeyDown={onKeyDown}
+        title="**Stars** make words bold. PageDown: on to the next event"
+      />
+      <div className="write-tools">
+        {/* biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset */}
+        <div role="group" aria-label="What a click does">
+          <button
+            type="button"
+            className="button"
+            aria-pressed={!isActing}
+            onClick={() => setActing(false)}
+          >
+            Point at things
+          </button>
+          <button
+            type="button"
+            className="button"
+            aria-pressed={isActing}
+            onClick={() => setActing(true)}
+          >
+            Make things happen
+          </button>
+        </div>
+        <LogSwitch draft={draft} />
+        <SlideTools draft={draft} />
+      </div>
+      {isActing ? <ClusterPanel /> : <SlidePreview draft={draft} />}
+    </div>
+  );
+}
+
+function LogSwitch({
+  draft: { lesson, showLog },
+}: {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+}) {
+  const scenario = useSession((state) => state.scenario);
+  const isShown = lessonShowsLog(lesson, scenario);
+  return (
+    <label className="write-log">
+      <input
+        type="checkbox"
+        checked={isShown}
+        disabled={lesson.length === 0}
+        onChange={() => showLog(!isShown)}
+      />
+      With the log
+    </label>
+  );
+}
+
+/** Outlines the highlighted servers as a group, which makes a majority easy to see. */
+function QuorumButton({
+  draft: { beat: slide, write },
+}: {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+}) {
+  const { point = [] } = slide;
+  const isOutlined = hasQuorumHighlight(point);
+  if (!isOutlined && point.filter((one) => 'server' in one).length < 2) return null;
+  return (
+    <button
+      type="button"
+      className="button"
+      aria-pressed={isOutlined}
+      onClick={() => write({ ...slide, point: toggleQuorumHighlight(point) })}
+    >
+      Outline together
+    </button>
+  );
+}
+
+function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+  const { beat: slide, lesson, add, erase, move } = draft;
+  const isSaved = lesson.includes(slide);
+  return (
+    <div>
+      <QuorumButton draft={draft} />
+      <button
+        type="button"
+        className="button"
+        aria-label="Earlier"
+        title="This beat comes earlier"
+        disabled={!isSaved}
+        onClick={() => move(slide, -1)}
+      >
+        <ArrowUp size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-label="Later"
+        title="This beat comes later"
+        disabled={!isSaved}
+        onClick={() => move(slide, 1)}
+      >
+        <ArrowDown size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-label="Another beat"
+        title="Another beat at this moment"
+        disabled={!isSaved}
+        onClick={add}
+      >
+        <Plus size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="button"
+        aria-label="Delete beat"
+        title="Delete this beat"
+        disabled={!isSaved}
+        onClick={() => erase(slide)}
+      >
+        <Trash2 size={16} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+function SlidePreview({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+  const { beat: slide, lesson } = draft;
+  const snapshot = useSession((state) => state.snapshot);
+  const scenario = useSession((state) => state.scenario);
+  const focus = useSession((state) => state.focus);
+  const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
+  const spotlight = useMemo(
+    () => resolveSlideHighlight(snapshot, slide.point ?? null),
+    [snapshot, slide.point],
+  );
+  const hasLog = lessonShowsLog(lesson, scenario);
+  const seq = spotlight?.seq ?? focus;
+  return (
+    <ClickActionsContext value={useHighlightToggles(draft)}>
+      <div className="st-regions write-picture" data-log={hasLog}>
+        <PresentationCluster
+          shape={hasLog ? (isTall ? 'low' : 'half') : isTall ? 'tall' : 'wide'}
+          spotlight={spotlight}
+          seq={seq}
+        />
+        {hasLog && <PresentationLog seq={seq} spotlight={spotlight} maxColumns={3} />}
+      </div>
+    </ClickActionsContext>
+  );
+}

@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { getDraftSlides } from '../../session/lessonDraft';
+import { encodeDraftLessonLink, recordDraftAsLesson } from './draftLesson';
+import { createEmptySlide, setDraftSlide } from './editDraft';
+
+/** A custom lesson: S1 proposes, S3 crashes, and the second and last snapshots have captions. */
+async function written(address = 'scenario=multi/hole-takeover') {
+  const page = await openTestPage(address);
+  const { session } = page;
+  const say = (eventIndex: number, text: string, more: object = {}) =>
+    session.draft.setState((draft) => {
+      const told = session.record.getCaptionedBranch();
+      return setDraftSlide(draft, told, {
+        ...createEmptySlide(getDraftSlides(draft, told), eventIndex),
+        text,
+        ...more,
+      });
+    }, true);
+  return { ...page, say };
+}
+
+const slides = (session: Awaited<ReturnType<typeof written>>['session']) =>
+  session.record
+    .getCaptionedBranch()
+    .beats.map(({ eventIndex, text, point }) => ({ depth: eventIndex, text, point }));
+
+describe('a lesson written in the editor', () => {
+  test('is saved to a file with the same events, captions and highlights', async () => {
+    const { session, say } = await written('scenario=opening');
+    for (let i = 0; i < 5; i++) session.playback.step();
+    session.actions.perform({ type: 'crash', node: 3 }, 'S3 crashes');
+    say(4, 'Here', { point: [{ server: 'S2' }] });
+    say(6, 'S3 is gone');
+    const wanted = getDraftSlides(session.draft.getState(), session.record.getCaptionedBranch());
+    const { text, refused } = await recordDraftAsLesson(session, session.draft.getState());
+    expect(refused).toBeNull();
+
+    const other = await openTestPage('scenario=opening');
+    await other.session.scenarios.openText(text);
+    other.session.playback.goToEnd();
+    expect(slides(other.session)).toEqual(
+      wanted.map(({ eventIndex, text, point }) => ({ depth: eventIndex, text, point })),
+    );
+    expect(other.state().lesson.stepping).toBe('beats');
+    expect(other.session.record.eventAt(6)).toEqual(session.record.eventAt(6));
+  });
+
+  test('opens at its first slide, even if events precede it', async () => {
+    const { session, say, state } = await written('scenario=opening');
+    for (const slide of session.record.getCaptionedBranch().beats)
+      session.draft.setState((draft) =>
+        setDraftSlide(draft, session.record.getCaptionedBranch(), { ...slide, text: '' }),
+      );
+    for (let i = 0; i < 3; i++) session.playback.step();
+    for (const slide of session.record.getCaptionedBranch().beats)
+      session.draft.setState((draft) =>
+        setDraftSlide(draft, session.record.getCaptionedBranch(), { ...slide, text: '' }),
+      );
+    say(3, 'It begins');
+    const { text } = await recordDraftAsLesson(session, session.draft.getState());
+    await session.scenarios.openText(text);
+    expect(state()).toMatchObject({ depth: 3, lesson: { beat: 0, beats: 1, text: 'It begins' } });
+  });
+
+  test('is shared by link at the same snapshot', async () => {
+    const { session, say } = await written();
+    session.lesson.goToSlide(3);
+    const { eventIndex } = session.store.getState();
+    say(eventIndex, 'A word of mine');
+    const shared = await session.sharing.share();
+    expect(shared.ok).toBe(true);
+    const other = await openTestPage('scenario=opening');
+    await other.session.sharing.openRun(shared.ok ? shared.text : '');
+    expect(other.state().problem).toBeNull();
+    expect(other.state().eventIndex).toBe(eventIndex);
+    expect(slides(other.session).map(({ text }) => text)).toContain('A word of mine');
+  });
+
+  test('plays in the presentation', async () => {
+    const { session, say, state } = await written();
+    session.lesson.goToSlide(1);
+    const { eventIndex } = state();
+    say(eventIndex, 'A word of mine');
+    session.layout.setState({ view: 'stage' });
+    await expect.poll(() => state().scenarioId).toBeNull();
+    expect(state()).toMatchObject({
+      depth: eventIndex,
+      lesson: { stepping: 'beats', leftAt: null },
+    });
+    expect(slides(session).map(({ text }) => text)).toContain('A word of mine');
+  });
+
+  test('reports why no link can be created', async () => {
+    const { session, say } = await written();
+    say(0, 'x'.repeat(10_001));
+    expect(await encodeDraftLessonLink(session, session.draft.getState())).toMatchObject({
+      ok: false,
+    });
+  });
+});

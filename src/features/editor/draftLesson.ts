@@ -1,0 +1,92 @@
+import { yieldToBrowser } from '../../app/browser';
+import { startSessionRecording } from '../../page/sessionExport';
+import { selectionTargetSchema } from '../../page/sessionLink';
+import { createRun } from '../../scenario/run';
+import type { EncodedLink } from '../../scenario/sharing/link/codec';
+import { encodeSharedRun } from '../../scenario/sharing/link/sharedRun';
+import type { Recording } from '../../scenario/sharing/record/recordAsScenario';
+import { replayRunPath, runGeneratorSteps } from '../../scenario/sharing/replay';
+import {
+  getDraftForBranch,
+  getDraftSlides,
+  hasDraftEdits,
+  type LessonDraft,
+} from '../../session/lessonDraft';
+import type { Session } from '../../session/session';
+
+/** Long runs are recorded in chunks to keep the page responsive. */
+const EVENTS_PER_CHUNK = 10;
+
+async function runInChunks<R>(work: Generator<unknown, R, void>): Promise<R> {
+  for (;;) {
+    const done = runGeneratorSteps(work, EVENTS_PER_CHUNK);
+    if (done !== null) return done;
+    await yieldToBrowser();
+  }
+}
+
+/** Captures the shown branch and what is written about it, to be recorded as a lesson event by event. */
+export function lessonRecording(
+  session: Pick<Session, 'record' | 'store'>,
+  draft: LessonDraft | null,
+): ReturnType<typeof startSessionRecording> {
+  const { speed, scenario } = session.store.getState();
+  const { title, summary } = getDraftForBranch(draft, session.record.getCaptionedBranch());
+  return startSessionRecording(session, draft, {
+    title: title?.trim() || scenario.title,
+    ...(summary !== null && { summary: summary.trim() }),
+    playback: { speed, step: 'beats' },
+  });
+}
+
+/** Records the current branch and its captions as a standalone lesson. */
+export const recordDraftAsLesson = (
+  ...of: Parameters<typeof lessonRecording>
+): Promise<Recording> => runInChunks(lessonRecording(...of));
+
+/** @param cursor the event index at which the link opens */
+export async function encodeDraftLessonLink(
+  session: Session,
+  draft: LessonDraft | null,
+  cursor = session.store.getState().eventIndex,
+): Promise<EncodedLink> {
+  const { selection } = session.store.getState();
+  const { scenario, ending, refused } = await recordDraftAsLesson(session, draft);
+  if (refused) return { ok: false, ...refused };
+  const course = { deviations: [], length: ending.eventIndex };
+  const there = Math.min(cursor, course.length);
+  const played = replayRunPath(createRun(scenario, true), { ...course, length: there });
+  const { snapshot } = await runInChunks(played);
+  return encodeSharedRun(
+    { scenario, origin: null, course, cursor: there, snapshot, selection },
+    selectionTargetSchema,
+  );
+}
+
+/** Returns null if the user has written nothing for the current branch. */
+export async function encodeDraftLinkIfEdited(
+  session: Session,
+  draft: LessonDraft | null,
+): Promise<EncodedLink | null> {
+  return hasDraftEdits(draft, session.record.getCaptionedBranch())
+    ? encodeDraftLessonLink(session, draft)
+    : null;
+}
+
+/**
+ * Opens the current branch as a lesson at the same position. Does nothing if there are no edits.
+ */
+export async function presentDraft(session: Session, draft: LessonDraft | null): Promise<void> {
+  const captions = session.record.getCaptionedBranch();
+  if (!hasDraftEdits(draft, captions) || getDraftSlides(draft, captions).length === 0) return;
+  const { eventIndex } = session.store.getState();
+  const { scenario, ending, refused } = await recordDraftAsLesson(session, draft);
+  // Something else was opened meanwhile.
+  if (session.record.getCaptionedBranch().run !== captions.run) return;
+  const course = { deviations: [], length: ending.eventIndex };
+  const there = Math.min(eventIndex, ending.eventIndex);
+  const stopped = refused
+    ? refused.reason
+    : await session.openRunPath(scenario, null, course, there, null);
+  if (stopped) session.notices.showToast(`The story cannot be told whole: ${stopped}.`);
+}

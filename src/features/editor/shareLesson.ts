@@ -1,0 +1,30 @@
+import type { PageSession } from '../../page/pageSession';
+import { createRunHash } from '../../page/urlHash';
+import { getDraftSlides } from '../../session/lessonDraft';
+import { copyText } from '../../ui/copyText';
+import { downloadScenario } from '../share/saveRecording';
+import { encodeDraftLessonLink, recordDraftAsLesson } from './draftLesson';
+
+/** Returns a status message. */
+export const downloadLesson = async (session: PageSession): Promise<string> =>
+  downloadScenario(await recordDraftAsLesson(session, session.draft.getState()));
+
+/**
+ * Creates a link that opens the lesson's first slide in the presentation, and copies it if the
+ * browser allows.
+ */
+export async function copyLessonLink(
+  session: PageSession,
+): Promise<{ readonly link: string | null; readonly status: string }> {
+  const draft = session.draft.getState();
+  const [first] = getDraftSlides(draft, session.record.getCaptionedBranch());
+  const encoded = await encodeDraftLessonLink(session, draft, first?.eventIndex ?? 0);
+  if (!encoded.ok)
+    return { link: null, status: `There is no link to this story: ${encoded.reason}` };
+  const link = `${location.href.replace(/#.*$/, '')}${createRunHash(encoded.text, 'stage')}`;
+  const isCopied = await copyText(link, null);
+  return {
+    link,
+    status: isCopied ? 'Copied.' : 'This browser lets no page copy: copy it by hand.',
+  };
+}

@@ -1,0 +1,133 @@
+import { countMatchesUpTo } from '../../session/selectors/eventSearch';
+
+/**
+ * A row of the event list: one event, or a run of routine events. `first` and `last` are inclusive
+ * event indexes.
+ */
+export interface EventRowRange {
+  readonly first: number;
+  readonly last: number;
+  /** The row only shows how many routine events it contains. */
+  readonly folded: boolean;
+  readonly routine: boolean;
+}
+
+/** The rows of a branch up to the cursor. */
+export interface EventRows {
+  readonly count: number;
+  /** `rowIndex` is zero-based. */
+  at(rowIndex: number): EventRowRange;
+  /** The index of the row that contains an event. */
+  indexOf(eventIndex: number): number;
+  /** The event `by` selectable events away. The result may be out of range. */
+  moveBy(eventIndex: number, by: number): number;
+}
+
+const next = (eventIndex: number, by: number) => eventIndex + by;
+
+/** One row per event. */
+export const createPlainEventRows = (eventIndex: number): EventRows => ({
+  count: eventIndex,
+  at: (rowIndex) => ({ first: rowIndex + 1, last: rowIndex + 1, folded: false, routine: false }),
+  indexOf: (at) => at - 1,
+  moveBy: next,
+});
+
+/** One row per event in `matches`. */
+export function createMatchingEventRows(matches: readonly number[], eventIndex: number): EventRows {
+  const count = countMatchesUpTo(matches, eventIndex);
+  return {
+    count,
+    at(rowIndex) {
+      const match = matches[rowIndex] ?? 0;
+      return { first: match, last: match, folded: false, routine: false };
+    },
+    indexOf: (at) => Math.max(0, countMatchesUpTo(matches, at) - 1),
+    moveBy(at, by) {
+      const upTo = countMatchesUpTo(matches, at);
+      const from = matches[upTo - 1] === at || by > 0 ? upTo - 1 : upTo;
+      return matches[Math.max(0, Math.min(count - 1, from + by))] ?? at;
+    },
+  };
+}
+
+// Keyed by the branch's message array, which grows in place and is replaced on a fork.
+const foldsByBranch = new WeakMap<object, Folds>();
+
+/** The first event of each row and whether it is routine, for the events scanned so far. */
+interface Folds {
+  readonly starts: number[];
+  readonly routine: boolean[];
+  scannedCount: number;
+}
+
+/**
+ * Folds consecutive routine events into one row. The run that contains the event `open` stays
+ * expanded.
+ * @param minRunLength the number of consecutive routine events needed to fold
+ * @param branch a cache key whose identity changes on a fork
+ */
+export function createFoldedEventRows(
+  branch: object,
+  eventIndex: number,
+  open: number | null,
+  minRunLength: number,
+  isRoutineAt: (eventIndex: number) => boolean,
+): EventRows {
+  const { starts, routine: routines } = getFolds(branch, eventIndex, isRoutineAt);
+  const within = (at: number) => findRunIndex(starts, at);
+  function folded(rowIndex: number): EventRowRange {
+    const first = starts[rowIndex] ?? 1;
+    const last = Math.min(eventIndex, (starts[rowIndex + 1] ?? Number.POSITIVE_INFINITY) - 1);
+    const routine = routines[rowIndex] === true;
+    return { first, last, routine, folded: routine && last - first + 1 >= minRunLength };
+  }
+  const all = eventIndex === 0 ? 0 : within(eventIndex) + 1;
+  if (open === null) return { count: all, at: folded, indexOf: within, moveBy: next };
+
+  const opened = within(open);
+  const { first, last, routine } = folded(opened);
+  const more = last - first;
+  return {
+    count: all + more,
+    at(rowIndex) {
+      if (rowIndex < opened) return folded(rowIndex);
+      if (rowIndex > opened + more) return folded(rowIndex - more);
+      const single = first + rowIndex - opened;
+      return { first: single, last: single, routine, folded: false };
+    },
+    indexOf(at) {
+      const rowIndex = within(at);
+      if (rowIndex === opened) return opened + at - first;
+      return rowIndex < opened ? rowIndex : rowIndex + more;
+    },
+    moveBy: next,
+  };
+}
+
+function getFolds(
+  branch: object,
+  eventIndex: number,
+  isRoutineAt: (eventIndex: number) => boolean,
+): Folds {
+  const folds = foldsByBranch.get(branch) ?? { starts: [], routine: [], scannedCount: 0 };
+  foldsByBranch.set(branch, folds);
+  for (; folds.scannedCount < eventIndex; folds.scannedCount++) {
+    const routine = isRoutineAt(folds.scannedCount + 1);
+    if (routine && folds.routine.at(-1) === true) continue;
+    folds.starts.push(folds.scannedCount + 1);
+    folds.routine.push(routine);
+  }
+  return folds;
+}
+
+/** The index of the last of the ascending `starts` that is at most `eventIndex`. */
+function findRunIndex(starts: readonly number[], eventIndex: number): number {
+  let [low, high] = [0, starts.length - 1];
+  while (low < high) {
+    const middle = (low + high + 1) >>> 1;
+    if ((starts[middle] ?? 0) <= eventIndex) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}

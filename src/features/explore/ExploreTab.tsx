@@ -1,0 +1,48 @@
+import { useStore } from 'zustand';
+import { ExhaustiveCheckForm } from './ExhaustiveCheckForm';
+import { SearchBoundsFields } from './SearchBoundsFields';
+import { SearchButton } from './SearchButton';
+import { SearchGoalFields } from './SearchGoalFields';
+import { SearchOutcome } from './SearchOutcome';
+import { SearchStartFields } from './SearchStartFields';
+import './exploreTab.css';
+import { useExplorer } from './useExplorer';
+
+/** Searches the state space for a safety violation or a goal. */
+export function ExploreTab() {
+  const explorer = useExplorer();
+  const status = useStore(explorer.store, (state) => state.status);
+  const kind = useStore(explorer.store, (state) => state.question?.kind);
+  const shortest = useStore(explorer.store, (state) => state.choices.shortest);
+  const isRunning = status === 'searching' && kind === 'explore';
+  return (
+    <div className="safety-scroll explore">
+      <form
+        className="explore-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          explorer.explore();
+        }}
+      >
+        <p className="explore-intro">
+          Every order of deliveries and timers, tried by the machine: the run that you see stays as
+          it is.
+        </p>
+        <SearchStartFields />
+        <SearchGoalFields />
+        <SearchBoundsFields />
+        <label className="explore-check">
+          <input
+            type="checkbox"
+            checked={shortest}
+            onChange={(event) => explorer.choose({ shortest: event.target.checked })}
+          />
+          The shortest such run, not just the first
+        </label>
+        <SearchButton label="Explore" searching={isRunning} disabled={status === 'searching'} />
+      </form>
+      <SearchOutcome kind="explore" />
+      <ExhaustiveCheckForm />
+    </div>
+  );
+}

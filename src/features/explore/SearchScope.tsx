@@ -1,0 +1,19 @@
+import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import type { Scope } from '../../scenario/explore/scope';
+
+/** The starting point, bounds and assumptions of a verdict. */
+export function SearchScope({ scope }: { scope: Scope }) {
+  const text = usePhraseFormatter();
+  return (
+    <dl className="explore-scope">
+      <dt>Start</dt>
+      <dd>{scope.start}</dd>
+      <dt>Bounds</dt>
+      <dd>{scope.bounds}</dd>
+      <dt>Assumptions</dt>
+      {scope.assumptions.map(text).map((assumption) => (
+        <dd key={assumption}>{assumption}</dd>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,262 @@
+import { SAFETY_PROPERTIES } from '../../check/properties/all';
+import { propertyHasName } from '../../check/properties/lookup';
+import type { Violation } from '../../check/properties/property';
+import { type PhraseOrString, renderPhrase, say, toPhrase } from '../../paxos/phrase';
+import { formatThousands } from '../../paxos/ruleText';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { findBug } from '../../scenario/bugCatalogue';
+import { getProofSizeWarning, type ProofClusterSize } from '../../scenario/explore/proofs';
+import { describeCaveats, notReproducible, plural } from '../../scenario/explore/scope';
+import { foundNoTransitions, isSearchableEvent } from '../../scenario/explore/startingPoints';
+import type { SearchProgress, SearchResult } from '../../scenario/explore/types';
+import { formatQuotedBugTitles } from '../../session/selectors/bugLabels';
+import type { AlternativeSearch, SearchQuery } from './exploreController';
+
+/** A search result as shown to the user. */
+export interface SearchSummary {
+  /**
+   * `bad`: a violation was found. `proof`: the search was exhaustive. `open`: inconclusive. `met`:
+   * the goal was reached.
+   */
+  readonly tone: 'bad' | 'proof' | 'open' | 'met';
+  readonly headline: string;
+  /** The evidence for the headline. */
+  readonly detail: string;
+}
+
+/** The same before rendering in a vocabulary. */
+type SummaryPhrases = Pick<SearchSummary, 'tone'> & {
+  readonly [P in 'headline' | 'detail']: PhraseOrString;
+};
+
+/** Null while there is none yet. */
+export function summarizeSearchResult(
+  result: SearchResult | null,
+  query: SearchQuery,
+  vocabulary: VocabularyName = 'papers',
+): SearchSummary | null {
+  const { priorViolation, bounds } = query;
+  const said = priorViolation
+    ? alreadyBroken(priorViolation)
+    : result && getSummaryPhrases(result, query);
+  if (!said) return null;
+  const caveats = result ? describeCaveats(result, bounds) : [];
+  return {
+    tone: said.tone,
+    headline: renderPhrase(said.headline, vocabulary),
+    detail: [renderPhrase(said.detail, vocabulary), ...caveats].join(' '),
+  };
+}
+
+function alreadyBroken({ property, step }: Violation): SummaryPhrases {
+  return {
+    tone: 'bad',
+    headline: 'Safety is already broken.',
+    detail: say`Nothing was searched. Event ${step} violates ${property}: “${describeProperty(property)}”`,
+  };
+}
+
+function getSummaryPhrases(result: SearchResult, query: SearchQuery): SummaryPhrases {
+  if (foundNoTransitions(result))
+    return {
+      tone: 'open',
+      headline: `Nothing can happen from ${query.from}: nothing was tried.`,
+      detail:
+        'No message is under way there that would change anything, and these limits allow nothing else. This proves nothing.',
+    };
+  switch (result.verdict) {
+    case 'violation':
+      return {
+        tone: 'bad',
+        headline: `Broken in ${steps(result)}${result.earlyExpiry ? ', with a wrong clock' : ''}.`,
+        detail: say`${describeViolation(result)} ${describeRunLength(result)}`,
+      };
+    case 'goal':
+      return {
+        tone: 'met',
+        headline: `Found, in ${steps(result)}.`,
+        detail: describeRunLength(result),
+      };
+    case 'exhausted':
+      if (query.goal !== null) return summarizeUnreachable(result, query);
+      return result.asIfRight ? summarizeNoEffect(result, query) : summarizeSafe(result, query);
+    case 'bounded':
+      return summarizeInconclusive(result, query);
+  }
+}
+
+/** States exactly what was covered, so that the result is not overinterpreted. */
+function describeStateSpace(
+  { states }: SearchResult,
+  { kind, size, bounds, covers, from }: SearchQuery,
+): string {
+  const all = states === 1 ? 'the only state' : `all ${formatCount(states)} states`;
+  const { crashes = 0 } = bounds;
+  const faults =
+    crashes === 0
+      ? 'without crashes'
+      : `with at most ${formatCount(crashes)} ${crashes === 1 ? 'crash' : 'crashes'}`;
+  const reach =
+    kind === 'prove' && size
+      ? `that can be reached with ${size.acceptors} acceptors and ${plural(size.proposers, 'proposer')}`
+      : `that ${covers} can reach from ${from}`;
+  return `${all} ${reach}, ${faults} and within the bounds and assumptions below`;
+}
+
+function describeViolation({ violated = '' }: SearchResult): PhraseOrString {
+  return say`No longer true: “${describeProperty(violated)}” (${violated})`;
+}
+
+const steps = ({ run = [] }: Pick<SearchResult, 'run'>): string =>
+  run.length === 1 ? '1 step' : `${run.length} steps`;
+
+function describeRunLength({ phase }: SearchResult): string {
+  return phase === 'breadth'
+    ? 'No run within these bounds is shorter.'
+    : 'Found by random walks and shortened; there may be a shorter run.';
+}
+
+const quoted = ({ protocol, broken }: SearchQuery): PhraseOrString =>
+  formatQuotedBugTitles(protocol, broken);
+
+/** A bug may be enabled without ever being triggered. */
+function summarizeNoEffect(result: SearchResult, query: SearchQuery): SummaryPhrases {
+  return {
+    tone: 'open',
+    headline: say`${quoted(query)} made no difference from ${query.from} on.`,
+    detail: say`In ${describeStateSpace(result, query)}, every server did what the right rules say: no proof of what the wrong one does.`,
+  };
+}
+
+const noEffectNote = ({ asIfRight }: SearchResult, query: SearchQuery): PhraseOrString =>
+  asIfRight ? say` ${quoted(query)} made no difference.` : '';
+
+/** Triggering a bug may need more than the bounds allowed. */
+function describeUntriggeredBugs(query: SearchQuery): PhraseOrString {
+  const { broken, protocol } = query;
+  if (broken.length === 0) return '';
+  const rules = broken.length === 1 ? 'this rule is' : 'these rules are';
+  const isUnsafe = broken.some((id) => findBug(protocol, id)?.breaks !== null);
+  const why = isUnsafe
+    ? 'A violation needs another starting point or wider bounds.'
+    : 'That makes the cluster slow or stuck, and breaks no safety property.';
+  return say` This although ${rules} wrong on purpose: ${quoted(query)}. ${why}`;
+}
+
+function summarizeSafe(result: SearchResult, query: SearchQuery): SummaryPhrases {
+  const { property, isPruned } = query;
+  const reach = describeStateSpace(result, query);
+  const headline = property
+    ? `${property} holds in ${reach}.`
+    : `${reach[0]?.toUpperCase()}${reach.slice(1)}, ${result.states === 1 ? 'is' : 'are'} safe.`;
+  return {
+    tone: 'proof',
+    headline,
+    detail: say`${isPruned ? 'Nothing was left out but what lies beyond the states that it was not to go on from' : 'Nothing was left out'}: a proof for this starting point, these bounds and these assumptions only.${describeUntriggeredBugs(query)}`,
+  };
+}
+
+function summarizeUnreachable(result: SearchResult, query: SearchQuery): SummaryPhrases {
+  return {
+    tone: 'proof',
+    headline: say`It never comes to that in ${describeStateSpace(result, query)}.`,
+    detail: say`Another starting point or wider bounds may still lead there.${noEffectNote(result, query)}`,
+  };
+}
+
+function summarizeInconclusive(result: SearchResult, query: SearchQuery): SummaryPhrases {
+  const { goal, kind, isKnown } = query;
+  const nothing = isKnown ? 'No shorter way' : 'No violation';
+  const what = goal === null ? nothing : 'Not found';
+  const by = result.boundedBy ? `Stopped by ${result.boundedBy}` : 'Stopped before the end';
+  return {
+    tone: 'open',
+    headline: say`${what} in ${formatCount(result.states)} states, up to ${result.depth} steps deep.`,
+    detail: say`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may come to an end.${noEffectNote(result, query)}`,
+  };
+}
+
+/** "Searched from event 12: 12 345 states, 45 678 steps tried, 9 steps deep, 1.5 s." */
+export function formatSearchStats(
+  { states, transitions, depth, seconds }: SearchProgress,
+  from: string,
+): string {
+  const tried = `${plural(states, 'state')}, ${formatCount(transitions)} steps tried`;
+  return `Searched from ${from}: ${tried}, ${formatCount(depth)} steps deep, ${seconds.toFixed(1)}\u00a0s.`;
+}
+
+export function describeSearchPhase(progress: SearchProgress | null, from: string): string {
+  if (progress === null) return `Starting from ${from} …`;
+  return `From ${from}: ${progress.phase === 'walks' ? 'random walks …' : 'in all orders …'}`;
+}
+
+/** Describes what would be proved, and warns if the search is unlikely to finish. */
+export function describeProofSize(size: ProofClusterSize): {
+  readonly what: string;
+  readonly warning: string;
+} {
+  const { protocol, acceptors, proposers, rounds } = size;
+  const who = proposers === 1 ? 'One server' : `${proposers} of ${acceptors} servers`;
+  const { hasLeader, hasSeparateRoles } = PROTOCOL_TRAITS[protocol];
+  const does =
+    hasLeader && !hasSeparateRoles
+      ? `${proposers === 1 ? 'leads and has' : 'have led, one after the other, each with'} a command for slot 1`
+      : `${proposers === 1 ? 'proposes a value' : 'propose a value each'} for ${hasLeader ? 'slot 1' : 'one instance'}`;
+  const ballots =
+    hasSeparateRoles && proposers === 1
+      ? 'Nobody can preempt the only leader, so it uses one ballot.'
+      : `No server uses more than ${plural(rounds, 'ballot')}.`;
+  return {
+    what: `${who} ${does}. ${ballots} Messages come in any order, or never.`,
+    warning: getProofSizeWarning(size) ?? '',
+  };
+}
+
+/** The explanation and button label offered after an uninformative search. */
+export function describeAlternativeSearch(
+  alternative: AlternativeSearch,
+  { broken, protocol, priorViolation }: SearchQuery,
+): { readonly why: PhraseOrString; readonly verb: string } {
+  if (alternative.kind === 'story') {
+    return {
+      why: say`${formatQuotedBugTitles(protocol, [alternative.rule])} has a story that ends with what it breaks.`,
+      verb: 'Search in its story',
+    };
+  }
+  const { label } = alternative.start;
+  if (alternative.kind === 'beforeBreak') {
+    const caveat =
+      priorViolation && !isSearchableEvent(priorViolation.event)
+        ? ` ${notReproducible(priorViolation.step)}`
+        : '';
+    return {
+      why: `A search from ${label} looks for the shortest run that violates ${alternative.property}.${caveat}`,
+      verb: 'Search from before the break',
+    };
+  }
+  const does = broken.length > 0 ? 'what is wrong makes a difference' : 'something can happen';
+  return { why: `From ${label} on, ${does}.`, verb: `Search from ${label}` };
+}
+
+export function getFoundBranchName(
+  { verdict, violated = '' }: SearchResult,
+  { goal }: SearchQuery,
+): PhraseOrString {
+  if (verdict === 'violation') return say`Counterexample: ${describeProperty(violated)}`;
+  return say`Found: ${goal ?? ''}`;
+}
+
+/** The notice shown when a found run is opened. */
+export function describeOpenedRun(result: SearchResult): string {
+  const what = result.verdict === 'violation' ? 'A counterexample' : 'Such a run';
+  return `${what} in ${steps(result)}, on a branch of its own: step through it.`;
+}
+
+function describeProperty(property: string): PhraseOrString {
+  const known = SAFETY_PROPERTIES.find((one) => propertyHasName(one, property));
+  return known ? toPhrase(known.says) : property;
+}
+
+/** Separates thousands with thin spaces. */
+export const formatCount = (number: number): string => formatThousands(Math.round(number));

@@ -1,0 +1,21 @@
+import type { PageSession } from '../../page/pageSession';
+import { findBug } from '../../scenario/bugCatalogue';
+import { getBugLessonId } from '../../scenario/bugLesson';
+import { createExploreController, type ExploreController } from './exploreController';
+
+const controllers = new WeakMap<PageSession, ExploreController>();
+
+/** Creates the session's controller on first use, since lessons do not need it. */
+export function getExploreController(session: PageSession): ExploreController {
+  const known = controllers.get(session);
+  if (known) return known;
+  const { scenarios } = session;
+  const controller = createExploreController(session, session.explorer, {
+    hasLesson: (protocol, rule) =>
+      findBug(protocol, rule)?.breaks != null &&
+      scenarios.catalogue.some((entry) => entry.id === getBugLessonId(protocol, rule)),
+    open: (protocol, rule) => scenarios.openById(getBugLessonId(protocol, rule)),
+  });
+  controllers.set(session, controller);
+  return controller;
+}

@@ -1,0 +1,46 @@
+import { useState } from 'react';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { formatAddress } from '../../session/selectors/viewHelpers';
+import { ActionFormDialog } from './ActionFormDialog';
+import { ServerSelect } from './ServerSelect';
+import { callDone } from './serverCalls';
+
+/** Calls Done(instance) on one server, or on all running servers. */
+export function DoneForm({ server }: { server: number }) {
+  const session = usePageSession();
+  const focus = useSession((state) => state.focus);
+  const nodes = useSession((state) => state.snapshot.world.nodes);
+  const [error, setError] = useState<string | null>(null);
+  const up = nodes.filter(({ status }) => status === 'up').map(({ address }) => address);
+  return (
+    <ActionFormDialog
+      title={`Done at ${formatAddress(server)}`}
+      submitLabel="Done"
+      error={error}
+      setError={setError}
+      submit={(data) => {
+        const everywhere = data.get('everywhere') !== null;
+        const servers = everywhere ? up : [Number(data.get('server'))];
+        const errors = servers.map((address) =>
+          callDone(session, address, String(data.get('seq'))),
+        );
+        return errors.find((message) => message !== null) ?? null;
+      }}
+    >
+      <p>
+        The application needs no instance up to this one any more. Nothing is forgotten before every
+        server says so.
+      </p>
+      <ServerSelect server={server} />
+      <label>
+        Instance
+        <input name="seq" inputMode="numeric" defaultValue={focus} autoComplete="off" data-focus />
+      </label>
+      <div className="form-side-choice">
+        <label>
+          <input type="checkbox" name="everywhere" /> at every server that is up
+        </label>
+      </div>
+    </ActionFormDialog>
+  );
+}

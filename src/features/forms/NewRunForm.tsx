@@ -1,0 +1,122 @@
+import { useState } from 'react';
+import type { PmmcImprovement, ProtocolName } from '../../cluster/settings';
+import { useActions } from '../../page/hooks/useSession';
+import type { MultiPreemptionPolicy } from '../../protocols/multi';
+import { createEmptyScenario } from '../../session/newRun';
+import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/switchProtocol';
+import { ActionFormDialog } from './ActionFormDialog';
+
+const SERVER_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+const CLIENT_COUNTS = [0, 1, 2, 3];
+const SPARE_COUNTS = [0, 1, 2];
+
+/** Starts an empty run with no script. */
+export function NewRunForm() {
+  const openScenario = useActions('open');
+  const { pause } = useActions('playback');
+  const [protocol, setProtocol] = useState<ProtocolName>('basic');
+  return (
+    <ActionFormDialog
+      title="New run"
+      submitLabel="Begin"
+      error={null}
+      setError={() => {}}
+      submit={(data) => {
+        pause();
+        const run = createEmptyScenario({
+          protocol,
+          peers: Number(data.get('servers')),
+          clerks: Number(data.get('clients')),
+          preemption: (data.get('policy') ?? 'wait') as MultiPreemptionPolicy,
+          spare: Number(data.get('spare') ?? 0),
+        });
+        const improvements = data.getAll('improvements') as PmmcImprovement[];
+        openScenario({ ...run, cluster: { ...run.cluster, improvements } }, null);
+        return null;
+      }}
+    >
+      <label>
+        Servers
+        <select name="servers" defaultValue={3} data-focus>
+          {SERVER_COUNTS.map((count) => (
+            <option key={count}>{count}</option>
+          ))}
+        </select>
+      </label>
+      <label>
+        How they agree
+        <select
+          value={protocol}
+          onChange={(event) => setProtocol(event.target.value as ProtocolName)}
+        >
+          {PROTOCOL_OPTIONS.map(({ value, label }) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </label>
+      {PROTOCOL_TRAITS[protocol].hasLeader && (
+        <label>
+          A leader that is overtaken
+          <select name="policy" defaultValue="wait">
+            {getPreemptionOptions(protocol).map(({ value }) => (
+              <option key={value} value={value}>
+                {PREEMPTION_LABELS[value]}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {PROTOCOL_TRAITS[protocol].hasSeparateRoles && (
+        <label>
+          Spare servers
+          <select name="spare" defaultValue={0}>
+            {SPARE_COUNTS.map((count) => (
+              <option key={count} value={count}>
+                {count === 0 ? 'none: everybody votes' : `${count}: to be taken in later`}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {PROTOCOL_TRAITS[protocol].hasSeparateRoles && (
+        <fieldset>
+          <legend>The paper’s improvements</legend>
+          {Object.entries(IMPROVEMENT_LABELS).map(([value, label]) => (
+            <span key={value} className="form-side-choice">
+              <label>
+                <input type="checkbox" name="improvements" value={value} />
+                {label}
+              </label>
+            </span>
+          ))}
+        </fieldset>
+      )}
+      <label>
+        Clients
+        <select name="clients" defaultValue={0}>
+          {CLIENT_COUNTS.map((count) => (
+            <option key={count} value={count}>
+              {count === 0 ? 'none: you propose values yourself' : count}
+            </option>
+          ))}
+        </select>
+      </label>
+    </ActionFormDialog>
+  );
+}
+
+const PREEMPTION_LABELS: Readonly<Record<MultiPreemptionPolicy, string>> = {
+  wait: 'waits for the new leader',
+  backoff: 'pauses, then tries again',
+  retry: 'tries again at once',
+  'pre-vote': 'waits, and asks before it runs again',
+};
+
+const IMPROVEMENT_LABELS: Readonly<Record<PmmcImprovement, string>> = {
+  'one-value': 'An acceptor keeps one vote a slot',
+  clearing: 'Acceptors drop what replicas no longer need',
+  lease: 'Reads under a lease take no slot',
+};

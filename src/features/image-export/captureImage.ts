@@ -1,0 +1,147 @@
+import { copySvgElement } from './copySvgElement';
+import { getEmbeddedFontCss } from './fonts';
+import { type HtmlToSvgContext, htmlToSvg } from './htmlToSvg';
+import {
+  createSvgDocument,
+  type ImageCaptions,
+  type ImageTheme,
+  layoutImage,
+  type SvgFragment,
+} from './imageLayout';
+import { createStripePatterns, type StripePatterns } from './stripePatterns';
+import { type SvgNode, serializeSvg } from './svgNode';
+import { createTextMeasurer } from './textMeasurer';
+
+export type ExportablePanel = 'Timeline' | 'Log';
+
+/** A self-contained SVG file. */
+export interface SvgImage {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/**
+ * Captures the visible part of a panel in the current theme. Null if the panel is not on the page.
+ */
+export async function capturePanel(
+  panel: ExportablePanel,
+  captions: ImageCaptions,
+): Promise<SvgImage | null> {
+  const panelElement = document.querySelector(`[data-region="${panel}"]`);
+  const measure = createTextMeasurer();
+  const patterns = createStripePatterns();
+  const part = (element: Element, area: DOMRect): SvgFragment => {
+    const context: HtmlToSvgContext = { patterns, area, ascentOf: measure.ascentOf };
+    return createFragment(area, htmlToSvg(element, context));
+  };
+  const body =
+    panelElement &&
+    (panel === 'Timeline' ? captureTimeline(panelElement) : captureLog(panelElement, part));
+  if (!panelElement || !body) return null;
+  const legend = panelElement.querySelector(LEGEND_SELECTOR);
+  const pieces = legend ? [body, part(legend, legendArea(legend))] : [body];
+  const theme = readImageTheme(getComputedStyle(document.documentElement));
+  return toSvgImage(
+    layoutImage(captions, pieces, theme, measure.widthOf),
+    captions,
+    theme,
+    patterns,
+  );
+}
+
+/** Captures a whole element, without title or caption. */
+export async function captureElement(element: Element, captions: ImageCaptions): Promise<SvgImage> {
+  const patterns = createStripePatterns();
+  const area = element.getBoundingClientRect();
+  const drawn = htmlToSvg(element, { patterns, area, ascentOf: createTextMeasurer().ascentOf });
+  const theme = readImageTheme(getComputedStyle(document.documentElement));
+  return toSvgImage(createFragment(area, drawn), captions, theme, patterns);
+}
+
+async function toSvgImage(
+  sheet: SvgFragment,
+  captions: ImageCaptions,
+  theme: ImageTheme,
+  patterns: StripePatterns,
+): Promise<SvgImage> {
+  const { width, height } = sheet;
+  const style = await getEmbeddedFontCss(textIn(sheet.nodes), familiesIn(sheet.nodes) + theme.font);
+  const defs = patterns.getDefinitions();
+  return {
+    svg: serializeSvg(createSvgDocument(sheet, { words: captions, ink: theme, defs, style })),
+    width,
+    height,
+  };
+}
+
+const LEGEND_SELECTOR = '.tl-legend, .log-legend';
+
+const createFragment = (
+  { width, height }: { width: number; height: number },
+  all: SvgNode[],
+): SvgFragment => ({
+  width,
+  height,
+  nodes: all,
+});
+
+function captureTimeline(panel: Element): SvgFragment | null {
+  const diagram = panel.querySelector('svg.tl-svg');
+  if (!diagram) return null;
+  const area = diagram.getBoundingClientRect();
+  const copy = copySvgElement(diagram, area);
+  const width = Number(diagram.getAttribute('width'));
+  const height = Number(diagram.getAttribute('height'));
+  return copy && createFragment({ width, height }, [copy]);
+}
+
+/** Takes all rows but only fully visible columns, so that no text is cut off. */
+function captureLog(
+  panel: Element,
+  part: (element: Element, area: DOMRect) => SvgFragment,
+): SvgFragment | null {
+  const scroller = panel.querySelector('.log-scroller');
+  if (!scroller) return null;
+  const { left, top, right, bottom } = scroller.getBoundingClientRect();
+  const boxes = (selector: string) =>
+    [...scroller.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
+  const whole = boxes('.log-column').filter((column) => column.right <= right + 1);
+  const width = Math.max(...whole.map((column) => column.right), 0) || right;
+  const height = Math.max(...boxes('.log-row').map((row) => row.bottom), 0) || bottom;
+  return part(scroller, new DOMRect(left, top, width - left, height - top + 1));
+}
+
+/** The bounds of the legend's content, including the rings around its swatches. */
+function legendArea(legend: Element): DOMRect {
+  const boxes = [...legend.children].map((child) => child.getBoundingClientRect());
+  const left = Math.min(...boxes.map((box) => box.left)) - RING_WIDTH;
+  const right = Math.max(...boxes.map((box) => box.right)) + RING_WIDTH;
+  const { top, bottom } = legend.getBoundingClientRect();
+  return new DOMRect(left, top - RING_WIDTH, right - left, bottom - top + 2 * RING_WIDTH);
+}
+
+const RING_WIDTH = 3;
+
+function readImageTheme(theme: CSSStyleDeclaration): ImageTheme {
+  const read = (name: string) => theme.getPropertyValue(name).trim();
+  return {
+    background: read('--surface') || '#ffffff',
+    ink: read('--ink') || '#000000',
+    mutedColour: read('--ink-2') || '#4a4a4a',
+    font: read('--font') || 'sans-serif',
+    scale: Number(read('--scale')) || 1,
+  };
+}
+
+const textIn = (all: readonly (SvgNode | string)[]): string =>
+  all.map((one) => (typeof one === 'string' ? one : textIn(one.children))).join('');
+
+const familiesIn = (all: readonly (SvgNode | string)[]): string =>
+  all
+    .map((one) =>
+      typeof one === 'string'
+        ? ''
+        : `${one.attributes['font-family'] ?? ''}${familiesIn(one.children)}`,
+    )
+    .join('');

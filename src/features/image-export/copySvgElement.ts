@@ -1,0 +1,142 @@
+import { getPaintAttributes, parsePaint } from './paint';
+import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode';
+
+/** The attributes that are copied. All others (names, roles, handlers, URLs) are dropped. */
+const GEOMETRY_ATTRIBUTES: Readonly<Record<string, readonly string[]>> = {
+  svg: ['x', 'y', 'width', 'height', 'viewBox'],
+  g: [],
+  path: ['d'],
+  rect: ['x', 'y', 'width', 'height', 'rx', 'ry'],
+  circle: ['cx', 'cy', 'r'],
+  line: ['x1', 'y1', 'x2', 'y2'],
+  polyline: ['points'],
+  polygon: ['points'],
+  text: ['x', 'y', 'dx', 'dy'],
+};
+
+/** Omitted from the file when they have these initial values. */
+const STROKE_DEFAULTS = {
+  'stroke-dasharray': 'none',
+  'stroke-linecap': 'butt',
+  'stroke-linejoin': 'miter',
+} as const;
+
+/** How far a thick stroke may extend beyond its bounding box. */
+const STROKE_OVERHANG = 4;
+
+/**
+ * Copies an SVG element with its computed styles, omitting hit areas and anything out of view. Null
+ * if nothing is visible.
+ */
+export function copySvgElement(element: Element, area: DOMRect): SvgNode | null {
+  const { localName: tag } = element;
+  const geometry = GEOMETRY_ATTRIBUTES[tag];
+  if (!geometry) return null;
+  const style = getComputedStyle(element);
+  if (style.display === 'none' || style.opacity === '0') return null;
+  const placed = { ...geometryOf(element, geometry), ...getTransformAndOpacity(element, style) };
+  if (tag === 'svg' || tag === 'g')
+    return copyGroup(element, area, {
+      ...placed,
+      ...getMessageIdAttribute(element),
+      ...overflowOf(tag, style),
+    });
+  if (style.visibility === 'hidden' || !intersectsArea(element.getBoundingClientRect(), area))
+    return null;
+  const styleAttributes = getStyleAttributes(style, tag !== 'line');
+  if (!styleAttributes) return null;
+  if (tag !== 'text') return createSvgNode(tag, { ...placed, ...styleAttributes });
+  const text = element.textContent;
+  return text && !isCut(element.getBoundingClientRect(), area)
+    ? createSvgNode(tag, { ...placed, ...styleAttributes, ...getFontAttributes(style) }, [text])
+    : null;
+}
+
+function copyGroup(element: Element, area: DOMRect, attributes: SvgAttributes): SvgNode | null {
+  const inside = [...element.children]
+    .map((child) => copySvgElement(child, area))
+    .filter((child) => child !== null);
+  if (inside.length === 0) return null;
+  const [only] = inside;
+  // Unwrap a group that has no attributes.
+  const isPlain = element.localName === 'g' && Object.keys(attributes).length === 0;
+  return isPlain && only && inside.length === 1
+    ? only
+    : createSvgNode(element.localName, attributes, inside);
+}
+
+function geometryOf(element: Element, names: readonly string[]): SvgAttributes {
+  const given = names.map((name) => [name, element.getAttribute(name)] as const);
+  return Object.fromEntries(given.filter(([, value]) => value !== null)) as SvgAttributes;
+}
+
+function getTransformAndOpacity(element: Element, style: CSSStyleDeclaration): SvgAttributes {
+  const transform = element.getAttribute('transform') ?? style.transform;
+  const opacity = Number(style.opacity || 1);
+  return {
+    ...(transform && transform !== 'none' && { transform }),
+    ...(opacity !== 1 && { opacity }),
+  };
+}
+
+/** Preserves visible overflow. */
+const overflowOf = (tag: string, { overflow }: CSSStyleDeclaration): SvgAttributes =>
+  tag === 'svg' && overflow === 'visible' ? { overflow } : {};
+
+/** Keeps message ids, so that people editing the image can find messages. */
+function getMessageIdAttribute(element: Element): SvgAttributes {
+  const message = element.getAttribute('data-message');
+  return message === null ? {} : { 'data-message': message };
+}
+
+/** Null for an element with neither fill nor stroke, which is only a hit area. */
+function getStyleAttributes(style: CSSStyleDeclaration, hasFill: boolean): SvgAttributes | null {
+  const read = (name: string) => style.getPropertyValue(name);
+  const alpha = (name: string) => Number(read(name) || 1);
+  const width = Number.parseFloat(read('stroke-width') || '1');
+  const fill = hasFill ? parsePaint(read('fill'), alpha('fill-opacity')) : null;
+  const stroke = width > 0 ? parsePaint(read('stroke'), alpha('stroke-opacity')) : null;
+  if (!fill && !stroke) return null;
+  if (!stroke) return getPaintAttributes('fill', fill);
+  const lines = Object.entries(STROKE_DEFAULTS)
+    .map(([name, initial]) => [name, read(name).replaceAll('px', ''), initial] as const)
+    .filter(([, value, initial]) => value !== '' && value !== initial)
+    .map(([name, value]) => [name, value] as const);
+  const order = read('paint-order');
+  return {
+    ...(hasFill && getPaintAttributes('fill', fill)),
+    ...getPaintAttributes('stroke', stroke),
+    'stroke-width': width,
+    ...Object.fromEntries(lines),
+    ...(order !== '' && order !== 'normal' && { 'paint-order': order }),
+  };
+}
+
+export function getFontAttributes(style: CSSStyleDeclaration): SvgAttributes {
+  const read = (name: string) => style.getPropertyValue(name);
+  const anchor = read('text-anchor');
+  const spacing = Number.parseFloat(read('letter-spacing'));
+  return {
+    'font-family': read('font-family'),
+    'font-size': Number.parseFloat(read('font-size')) || 12,
+    ...(read('font-weight') !== '400' && { 'font-weight': read('font-weight') || 400 }),
+    ...(anchor !== '' && anchor !== 'start' && { 'text-anchor': anchor }),
+    ...(spacing && { 'letter-spacing': spacing }),
+  };
+}
+
+/** Without layout (an area of zero width), everything counts as visible. */
+function intersectsArea(box: DOMRect, area: DOMRect): boolean {
+  if (area.width === 0) return true;
+  return (
+    box.right > area.left - STROKE_OVERHANG &&
+    box.left < area.right + STROKE_OVERHANG &&
+    box.bottom > area.top - STROKE_OVERHANG &&
+    box.top < area.bottom + STROKE_OVERHANG
+  );
+}
+
+/** Clipped text is dropped, because a partial number would be misleading. */
+function isCut(box: DOMRect, area: DOMRect): boolean {
+  return area.width > 0 && (box.left < area.left - 1 || box.right > area.right + 1);
+}

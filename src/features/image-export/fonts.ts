@@ -1,0 +1,81 @@
+/** Above this size, the image falls back to system fonts. */
+const MAX_EMBEDDED_FONT_BYTES = 400_000;
+
+/** One `@font-face` of the page, which covers a subset of characters. */
+interface FontFaceInfo {
+  readonly family: string;
+  readonly weight: string;
+  readonly url: string;
+  has(codePoint: number): boolean;
+}
+
+/**
+ * `@font-face` rules with inline data for the page fonts that `text` needs. Empty if they are too
+ * large or cannot be read.
+ */
+export async function getEmbeddedFontCss(text: string, families: string): Promise<string> {
+  const codePoints = [...new Set(text)].map((codePoint) => codePoint.codePointAt(0) as number);
+  const faces = facesOf(document.styleSheets).filter(
+    ({ family, has }) => families.includes(family) && codePoints.some(has),
+  );
+  try {
+    const rules = await Promise.all(faces.map(ruleOf));
+    const style = rules.join('');
+    return style.length <= MAX_EMBEDDED_FONT_BYTES ? style : '';
+  } catch {
+    // A page opened from a file may not be allowed to fetch its fonts.
+    return '';
+  }
+}
+
+function facesOf(sheets: Iterable<CSSStyleSheet> | StyleSheetList): FontFaceInfo[] {
+  return [...sheets].flatMap((sheet) =>
+    [...sheet.cssRules]
+      .filter((rule) => rule instanceof CSSFontFaceRule)
+      .flatMap((rule) => faceOf(rule.style, sheet.href ?? document.baseURI)),
+  );
+}
+
+function faceOf(style: CSSStyleDeclaration, base: string): FontFaceInfo[] {
+  const read = (name: string) => style.getPropertyValue(name);
+  const address = /url\("?([^")]+)"?\)/.exec(read('src'))?.[1];
+  if (address === undefined) return [];
+  const ranges = parseUnicodeRanges(read('unicode-range'));
+  return [
+    {
+      family: read('font-family').replaceAll(/^["']|["']$/g, ''),
+      weight: read('font-weight') || '400',
+      url: new URL(address, base).href,
+      has: (codePoint) =>
+        ranges.length === 0 || ranges.some(([from, to]) => from <= codePoint && codePoint <= to),
+    },
+  ];
+}
+
+/** Parses a CSS unicode-range such as "U+0-FF, U+131, U+4??". */
+export function parseUnicodeRanges(text: string): (readonly [from: number, to: number])[] {
+  return [...text.matchAll(/U\+([0-9a-f]+)(\?*)(?:-([0-9a-f]+))?/gi)].map(
+    ([, from = '', open = '', to]) => [
+      Number.parseInt(from + open.replaceAll('?', '0'), 16),
+      Number.parseInt(to ?? from + open.replaceAll('?', 'f'), 16),
+    ],
+  );
+}
+
+async function ruleOf({ family, weight, url }: FontFaceInfo): Promise<string> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  const data = await toDataUrl(await response.blob());
+  return `@font-face{font-family:"${family}";font-weight:${weight};src:url(${data}) format("woff2")}`;
+}
+
+function toDataUrl(blob: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error ?? new Error('the font cannot be read'));
+    reader.readAsDataURL(
+      blob.type === 'font/woff2' ? blob : blob.slice(0, blob.size, 'font/woff2'),
+    );
+  });
+}

@@ -1,0 +1,51 @@
+import type { KeyboardEvent } from 'react';
+import type { Command } from '../../page/commands/command';
+import { dispatchKey } from '../../page/commands/keyDispatch';
+import { useCommandKeys } from '../../page/hooks/useCommand';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../session/selectors/viewHelpers';
+
+/**
+ * A button for each command that is currently possible. While one has keyboard focus, the commands'
+ * shortcuts are shown and active.
+ */
+export function ActionButtons<T>({
+  actions,
+  target,
+}: {
+  actions: readonly Command<T>[];
+  target: T;
+}) {
+  const session = usePageSession();
+  const snapshot = useSession((state) => state.snapshot);
+  const keysOf = useCommandKeys();
+  const text = usePhraseFormatter();
+  function onKeyDown(event: KeyboardEvent) {
+    if (dispatchKey(session, actions, target, event)) event.preventDefault();
+  }
+  return (
+    <div className="actions">
+      {actions
+        .filter((action) => action.isEnabled(snapshot, target))
+        .map((action) => {
+          const keys = keysOf(action);
+          return (
+            <button
+              key={action.id}
+              type="button"
+              className="button"
+              title={text(toPhrase(action.hint))}
+              aria-label={action.label}
+              aria-keyshortcuts={keys.join(' ') || undefined}
+              onClick={() => action.perform(session, target)}
+              onKeyDown={onKeyDown}
+            >
+              {action.label}
+              {keys[0] && <kbd>{keys[0]}</kbd>}
+            </button>
+          );
+        })}
+    </div>
+  );
+}

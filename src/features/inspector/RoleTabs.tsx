@@ -1,0 +1,103 @@
+import { type ReactNode, useId, useMemo, useState } from 'react';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { getRuleRole, type RoleScope } from '../../session/selectors/branchRecords';
+import { findLastActiveRole, getFiredRules } from '../../session/selectors/inspector';
+import { getPseudocode } from '../../session/selectors/pseudocode';
+import {
+  type Statechart as Chart,
+  getReachableTransitions,
+  getStatecharts,
+} from '../../session/selectors/statecharts';
+import { getRoleState, getTransitionsTaken } from '../../session/selectors/transitionsTaken';
+import { findServer } from '../../session/selectors/viewHelpers';
+import { getTabPanelProps, TabBar } from '../../ui/TabBar';
+import { Pseudocode } from './Pseudocode';
+import { Statechart } from './Statechart';
+
+export interface RoleTab {
+  readonly role: string;
+  /** The role's state, shown above its pseudocode. */
+  readonly facts?: ReactNode;
+}
+
+interface RoleTabsProps {
+  readonly seat: RoleScope;
+  readonly roles: readonly RoleTab[];
+  /** The user's choice of tab is discarded when this changes. */
+  readonly tabResetKey: string;
+}
+
+/**
+ * A tab for each of a server's roles, with pseudocode and statechart. The role that acted last is
+ * open unless the user picked another.
+ */
+export function RoleTabs({ seat, roles, tabResetKey }: RoleTabsProps) {
+  const record = useActions('record');
+  const eventIndex = useSession((state) => state.eventIndex);
+  const protocol = useSession(({ snapshot }) => snapshot.protocol);
+  const prefix = useId();
+  const [picked, setPicked] = useState<{ tabResetKey: string; role: string } | null>(null);
+  const rules = getFiredRules(seat, eventIndex, record);
+  const wanted =
+    picked?.tabResetKey === tabResetKey
+      ? picked.role
+      : findLastActiveRole(seat, eventIndex, record);
+  const open =
+    [wanted, 'acceptor'].find((one) => roles.some(({ role }) => role === one)) ?? roles[0]?.role;
+  if (!open) return null;
+  const tabs = roles.map(({ role }) => ({
+    id: role,
+    label: (
+      <>
+        {role}
+        <span
+          className="ran"
+          data-ran={rules.some((rule) => getRuleRole(rule) === role) || undefined}
+          title="acted in this event"
+        />
+      </>
+    ),
+  }));
+  const group = getPseudocode(protocol).find(({ role }) => role === open);
+  const chart = getStatecharts(protocol).find(({ role }) => role === open);
+  return (
+    <div className="roles">
+      <TabBar
+        name="Roles"
+        prefix={prefix}
+        tabs={tabs}
+        open={open}
+        onOpen={(role) => setPicked({ tabResetKey, role })}
+      />
+      <div className="roles-panel" {...getTabPanelProps(prefix, open)}>
+        {roles.find(({ role }) => role === open)?.facts}
+        {group && <Pseudocode group={group} rules={rules} />}
+        {chart && <RoleChart chart={chart} seat={seat} eventIndex={eventIndex} />}
+      </div>
+    </div>
+  );
+}
+
+function RoleChart({
+  chart,
+  seat,
+  eventIndex,
+}: {
+  chart: Chart;
+  seat: RoleScope;
+  eventIndex: number;
+}) {
+  const record = useActions('record');
+  const snapshot = useSession((state) => state.snapshot);
+  const preemption = useSession(({ scenario }) => scenario.cluster.preemption);
+  const announce = useSession(({ scenario }) => scenario.cluster.announce);
+  const edition = useSession(({ scenario }) => scenario.cluster.edition);
+  const used = useMemo(
+    () => getReachableTransitions(chart, preemption, announce, `edition ${edition}`),
+    [chart, preemption, announce, edition],
+  );
+  const down = findServer(snapshot.world, seat.server)?.status === 'crashed';
+  const state = down ? null : getRoleState(snapshot, chart, seat);
+  const taken = down ? [] : getTransitionsTaken(chart, seat, eventIndex, record);
+  return <Statechart chart={chart} state={state} taken={taken} used={used} />;
+}

@@ -1,0 +1,36 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest';
+import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
+import { KeyValuePanel } from './KeyValuePanel';
+
+const call = { call: { clerk: 'C1', op: 'put', key: 'a', value: 'x' } };
+
+const options = (page: HTMLElement) =>
+  [...page.querySelectorAll('select[name="first"] option')].map(({ textContent }) => textContent);
+
+test('with a leader, a clerk asks all servers at once', async () => {
+  const { session, page, act } = await renderWithSession(
+    <KeyValuePanel />,
+    { protocol: 'multi', clerks: 1 },
+    [call],
+  );
+  await act(() => stepTimes(session, 1));
+  expect(page.querySelector('.kv-clerks')?.textContent).toContain('asks all');
+  expect(options(page)).toEqual(['all servers', 'only S1', 'only S2', 'only S3']);
+});
+
+test('in basic Paxos, a clerk asks one server at a time', async () => {
+  const { session, page, act } = await renderWithSession(<KeyValuePanel />, { clerks: 1 }, [call]);
+  await act(() => stepTimes(session, 1));
+  expect(page.querySelector('.kv-clerks')?.textContent).toContain('asks S1');
+  expect(options(page)).toContain('S2 first');
+});
+
+test.each(['basic', 'multi'])(
+  'an empty applied prefix looks the same under %s',
+  async (protocol) => {
+    const { page } = await renderWithSession(<KeyValuePanel />, { protocol, clerks: 1 }, []);
+    const applied = [...page.querySelectorAll('.kv-applied')].map(({ textContent }) => textContent);
+    expect(applied).toEqual(['–', '–', '–']);
+  },
+);

@@ -1,0 +1,46 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { usePageSession } from '../../page/hooks/useSession';
+import { ScenarioOptions } from '../../ui/ScenarioOptions';
+import { getCatalogueSections } from '../library/catalogueSections';
+import type { LoadedPlaylist, LoadedSlide } from './playlistPlayer';
+import { loadLessonSlides } from './playlists';
+
+interface LessonSlidePickerProps {
+  readonly playlist: LoadedPlaylist;
+  children(slide: LoadedSlide): ReactNode;
+}
+
+/** Lists the slides of any built-in lesson, for adding to a playlist. */
+export function LessonSlidePicker({ playlist, children }: LessonSlidePickerProps) {
+  const session = usePageSession();
+  const { catalogue } = session.scenarios;
+  const shelves = useMemo(
+    () => getCatalogueSections(catalogue.filter(({ beats: slides }) => slides)),
+    [catalogue],
+  );
+  const [id, setId] = useState(() => playlist.beats.at(-1)?.id ?? shelves[0]?.entries[0]?.id ?? '');
+  const [slides, setSlides] = useState<readonly LoadedSlide[]>([]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the lesson does not depend on the playlist
+  useEffect(() => {
+    let isCurrent = true;
+    void loadLessonSlides(session, playlist, id).then((found) => isCurrent && setSlides(found));
+    return () => {
+      isCurrent = false;
+    };
+  }, [session, id]);
+  return (
+    <section className="ar-story" aria-label="Add beats">
+      <label className="ar-head">
+        Add beats of
+        <select className="select" value={id} onChange={({ target }) => setId(target.value)}>
+          <ScenarioOptions groups={shelves.map(({ title, entries }) => [title, entries])} />
+        </select>
+      </label>
+      <ol>
+        {slides.map((slide) => (
+          <li key={`${slide.id} ${slide.beat}`}>{children(slide)}</li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,73 @@
+import { Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import type { StoredDraft } from '../../page/draftStorage';
+import { DownloadDraft } from '../../ui/DownloadDraft';
+
+interface DraftListProps {
+  readonly drafts: readonly StoredDraft[];
+  onOpen(id: string): void;
+  onDelete(id: string): void;
+}
+
+/** The lessons that the user wrote, to open, download or delete. */
+export function DraftList({ drafts, onOpen, onDelete }: DraftListProps) {
+  if (drafts.length === 0) return null;
+  return (
+    <section aria-label="Your drafts">
+      <h3 className="sheet-shelf">Your drafts</h3>
+      <ul className="sheet-drafts">
+        {drafts.map((draft) => (
+          <DraftRow
+            key={draft.id}
+            draft={draft}
+            onOpen={() => onOpen(draft.id)}
+            onDelete={() => onDelete(draft.id)}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface DraftRowProps {
+  readonly draft: StoredDraft;
+  onOpen(): void;
+  onDelete(): void;
+}
+
+const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
+
+function DraftRow({ draft, onOpen, onDelete }: DraftRowProps) {
+  const { title, slides, editedAt, isSaved } = draft;
+  const [isConfirming, setConfirming] = useState(false);
+  return (
+    <li>
+      <button type="button" className="sheet-entry" onClick={onOpen}>
+        <b>{title}</b>
+        <span className="sheet-says">
+          {slides} {slides === 1 ? 'slide' : 'slides'}, edited {DATE.format(editedAt)}
+          {!isSaved && <strong> Not saved: lost when this tab closes.</strong>}
+        </span>
+      </button>
+      <div className="sheet-draft-actions">
+        {isConfirming ? (
+          <button type="button" className="button sheet-draft-delete" onClick={onDelete}>
+            Delete permanently
+          </button>
+        ) : (
+          <DownloadDraft draft={draft} />
+        )}
+        {/* One button for both, so that it keeps the focus and a double click deletes nothing. */}
+        <button
+          type="button"
+          className="button"
+          aria-label={`${isConfirming ? 'Keep' : 'Delete'} “${title}”`}
+          onClick={() => setConfirming(!isConfirming)}
+        >
+          {!isConfirming && <Trash2 size={16} aria-hidden="true" />}
+          {isConfirming ? 'Keep' : 'Delete'}
+        </button>
+      </div>
+    </li>
+  );
+}

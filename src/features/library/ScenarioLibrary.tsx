@@ -1,0 +1,13 @@
+import { useStore } from 'zustand';
+import { useActions } from '../../page/hooks/useSession';
+import { lazyComponent } from '../../ui/lazyComponent';
+
+const LibraryDialog = lazyComponent(async () => (await import('./LibraryDialog')).LibraryDialog);
+
+/** Loads and shows the library dialog when it is requested. */
+export function ScenarioLibrary() {
+  const layout = useActions('layout');
+  const choosing = useStore(layout, (present) => present.libraryMode);
+  if (!choosing) return null;
+  return <LibraryDialog from={choosing} onClose={() => layout.setState({ libraryMode: null })} />;
+}

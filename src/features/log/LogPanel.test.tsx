@@ -1,0 +1,278 @@
+// @vitest-environment happy-dom
+import { describe, expect, test } from 'vitest';
+import {
+  getAllPageText,
+  getByAccessibleName,
+  pressKey,
+  renderWithSession,
+  stepTimes,
+} from '../../page/renderPage.testkit';
+import { LogPanel } from './LogPanel';
+
+const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });
+const deliver = (from: string, to: string, kind: string) => ({ deliver: { from, to, kind } });
+
+const untilAccepted = [
+  start('S1', 'x', 1),
+  deliver('S1', 'S2', 'prepare'),
+  deliver('S2', 'S1', 'promise'),
+  deliver('S1', 'S2', 'accept'),
+];
+
+const active = () => document.activeElement?.getAttribute('aria-label');
+
+describe('the log', () => {
+  test('labels every cell, and distinguishes chosen from decided', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, {}, untilAccepted);
+    await act(() => stepTimes(session, 4));
+    getByAccessibleName(page, 'S1, instance 1, accepted 1.S1: x, chosen but not known here');
+    getByAccessibleName(page, 'S2, instance 1, accepted 1.S1: x, chosen but not known here');
+    getByAccessibleName(page, 'S3, instance 1, untouched, chosen but not known here');
+    getByAccessibleName(page, 'S3, instance 0, untouched');
+    expect(page.querySelector('[aria-label^="instance 1, chosen x at 1.S1"]')).not.toBeNull();
+  });
+
+  test('shows a star only on votes for the chosen value', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, {}, [
+      start('S1', 'apple'),
+      start('S3', 'pear'),
+      deliver('S1', 'S2', 'prepare'),
+      deliver('S2', 'S1', 'promise'),
+      deliver('S3', 'S2', 'prepare'),
+      deliver('S2', 'S3', 'promise'),
+      deliver('S3', 'S2', 'accept'),
+    ]);
+    await act(() => stepTimes(session, 7));
+    const held = getByAccessibleName(
+      page,
+      'S1, instance 0, accepted 1.S1: apple, another value is chosen',
+    );
+    expect(held.title).toBe(held.getAttribute('aria-label'));
+    expect(held.textContent).toBe('apple1.S1≠');
+    const chosen = getByAccessibleName(
+      page,
+      'S2, instance 0, accepted 1.S3: pear, chosen but not known here',
+    );
+    expect(chosen.textContent).toBe('pear1.S3★');
+  });
+
+  test('hides chosen values when the observer view is off', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, {}, untilAccepted);
+    await act(() => stepTimes(session, 4));
+    await act(() => session.updatePreferences({ observer: false }));
+    getByAccessibleName(page, 'S3, instance 1, untouched');
+    expect(page.textContent).not.toContain('★ chosen');
+    expect(page.querySelector('[aria-label*="not known here"]')).toBeNull();
+  });
+
+  test('is one tab stop, and the arrow keys move between cells', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, {}, untilAccepted);
+    await act(() => stepTimes(session, 1));
+    expect(page.querySelectorAll('[tabindex="0"]')).toHaveLength(1);
+    await act(() => getByAccessibleName(page, 'S1, instance 0, untouched').focus());
+    for (const [key, name] of [
+      ['ArrowRight', 'S1, instance 1, promised 1.S1'],
+      ['ArrowDown', 'S2, instance 1, untouched'],
+      ['Home', 'S2'],
+      ['ArrowRight', 'S2, Min 0'],
+      ['ArrowUp', 'S1, Min 0'],
+      ['ArrowUp', 'chosen'],
+      ['ArrowRight', 'instance 0, nothing chosen'],
+      ['ArrowUp', 'Instance 0'],
+    ] as const) {
+      await act(() => pressKey(key));
+      expect(active(), key).toBe(name);
+      expect(page.querySelectorAll('[tabindex="0"]')).toHaveLength(1);
+    }
+  });
+
+  test('selects with Enter, and opens the Start form with S', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, {}, untilAccepted);
+    await act(() => getByAccessibleName(page, 'S3, instance 2, untouched').focus());
+    await act(() => pressKey('Enter'));
+    expect(session.store.getState()).toMatchObject({
+      selection: { kind: 'cell', server: 3, seq: 2 },
+      focus: 2,
+    });
+    await act(() => pressKey('s'));
+    expect(session.store.getState().form).toMatchObject({ kind: 'start', server: 3 });
+  });
+
+  test('renders only the visible columns of ten thousand instances', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, {}, [
+      start('S1', 'x', 9999),
+    ]);
+    await act(() => stepTimes(session, 1));
+    getByAccessibleName(page, 'S1, instance 9999, promised 1.S1');
+    expect(page.querySelectorAll('[role="gridcell"]').length).toBeLessThan(80);
+    expect(page.querySelector('[role="grid"]')?.getAttribute('aria-colcount')).toBe('10006');
+  });
+
+  test('marks a hole, and a server that is down', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, { peers: 1 }, [
+      start('S1', 'x', 1),
+      { kill: 'S1' },
+    ]);
+    await act(() => stepTimes(session, 1));
+    getByAccessibleName(page, 'S1, instance 0, untouched, hole');
+    await act(() => stepTimes(session, 1));
+    getByAccessibleName(page, 'S1, instance 1, decided: x, server down');
+    getByAccessibleName(page, 'S1, crashed');
+  });
+});
+
+const fire = (peer: string, timer: string) => ({ fire: { peer, timer } });
+const propose = (value: string) => ({ propose: { peer: 'S1', value } });
+const about = (seq: number, from: string, to: string, kind: string) => ({
+  deliver: { from, to, kind, seq },
+});
+const slide = (to: string) => [
+  deliver('S1', to, 'heartbeat'),
+  deliver(to, 'S1', 'heartbeat-reply'),
+];
+
+/** S1 is elected with S2's promise, and S3 hears of it. */
+const elected = [
+  fire('S1', 'heartbeatCheck'),
+  fire('S1', 'heartbeatCheck'),
+  deliver('S1', 'S2', 'p1a'),
+  deliver('S1', 'S3', 'p1a'),
+  deliver('S2', 'S1', 'p1b'),
+];
+
+/** The accessible names of a server's three numbers and its first cells. */
+const rowOf = (page: HTMLElement, server: string, slots: number) =>
+  [...page.querySelectorAll('[role="gridcell"]')]
+    .map((cell) => cell.getAttribute('aria-label') ?? '')
+    .filter((name) => name.startsWith(`${server}, `))
+    .slice(0, 3 + slots);
+
+describe('the log of a stable leader', () => {
+  const leader = { protocol: 'multi' };
+
+  test('begins at slot 1', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
+    expect(getByAccessibleName(page, 'Slot 1').getAttribute('aria-colindex')).toBe('5');
+    expect(page.querySelector('[data-seq="0"], [aria-label*="lot 0"]')).toBeNull();
+    expect(page.querySelector('[aria-label*="nstance"]')).toBeNull();
+    getByAccessibleName(page, 'Log: server by slot');
+    getByAccessibleName(page, 'first non-cleared');
+    expect(session.store.getState().focus).toBe(1);
+    expect(getByAccessibleName(page, 'Slot 1').dataset.focus).toBe('true');
+    await act(() => getByAccessibleName(page, 'S2, slot 1, empty').focus());
+    await act(() => pressKey('ArrowLeft'));
+    expect(active()).toBe('S2, applied none');
+    await act(() => pressKey('End'));
+    expect(active()).toBe('S2, slot 6, empty');
+    expect(page.querySelector('[role="grid"]')?.getAttribute('aria-colcount')).toBe('10');
+  });
+
+  test('distinguishes accepted, chosen, decided and garbage-collected', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, leader, [
+      ...elected,
+      propose('x'),
+      deliver('S1', 'S2', 'p2a'),
+      deliver('S2', 'S1', 'p2b'),
+      deliver('S1', 'S3', 'p2a'),
+      fire('S1', 'heartbeat'),
+      ...slide('S2'),
+      ...slide('S3'),
+      { kill: 'S3' },
+    ]);
+    const row = (server: string) => rowOf(page, server, 1);
+    const go = (count: number) => act(() => stepTimes(session, count));
+    await go(elected.length + 1);
+    expect(row('S1')).toEqual([
+      'S1, first non-cleared 1',
+      'S1, last non-empty 1',
+      'S1, applied none',
+      'S1, slot 1, accepted 1.S1: x',
+    ]);
+    expect(page.querySelector('.log-applied')).toBeNull();
+    getByAccessibleName(page, 'slot 1, nothing chosen');
+    await go(1);
+    getByAccessibleName(page, 'S1, slot 1, accepted 1.S1: x, chosen but not known here');
+    getByAccessibleName(page, 'S3, slot 1, empty, chosen but not known here');
+    expect(page.querySelector('[aria-label^="slot 1, chosen x at 1.S1, "]')).not.toBeNull();
+    await go(1);
+    expect(row('S1').slice(2)).toEqual(['S1, applied 1', 'S1, slot 1, decided: x']);
+    expect(page.querySelectorAll('.log-applied')).toHaveLength(1);
+    await go(6);
+    expect(row('S1')).toEqual([
+      'S1, first non-cleared 2',
+      'S1, last non-empty 1',
+      'S1, applied 1',
+      'S1, slot 1, cleared',
+    ]);
+    expect(row('S2')[3]).toBe('S2, slot 1, decided: x');
+    await go(1);
+    expect(row('S3').slice(2)).toEqual(['S3, applied 1', 'S3, slot 1, decided: x, server down']);
+  });
+
+  test('marks a hole, beyond which nothing is applied', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, leader, [
+      ...elected,
+      propose('x'),
+      propose('y'),
+      about(2, 'S1', 'S2', 'p2a'),
+      about(2, 'S2', 'S1', 'p2b'),
+    ]);
+    await act(() => stepTimes(session, elected.length + 4));
+    expect(rowOf(page, 'S1', 2)).toEqual([
+      'S1, first non-cleared 1',
+      'S1, last non-empty 2',
+      'S1, applied none',
+      'S1, slot 1, accepted 1.S1: x, hole',
+      'S1, slot 2, decided: y',
+    ]);
+    getByAccessibleName(page, 'S2, slot 1, empty');
+  });
+
+  test('selects the slot under the pointer', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
+    await act(() => getByAccessibleName(page, 'S3, slot 2, empty').click());
+    expect(session.store.getState()).toMatchObject({
+      selection: { kind: 'cell', server: 3, seq: 2 },
+      focus: 2,
+    });
+    expect(getByAccessibleName(page, 'S3, slot 2, empty').dataset.lit).toBe('selection');
+    await act(() => getByAccessibleName(page, 'Slot 1').click());
+    expect(session.store.getState().selection).toEqual({ kind: 'instance', seq: 1 });
+  });
+
+  test('uses one term per concept, including in its legend', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
+    const legend = () =>
+      [...page.querySelectorAll('.log-legend li')].map(({ textContent }) => textContent);
+    const common = ['hole', '✕cleared'];
+    expect(legend()).toEqual([
+      '·empty',
+      'accepted',
+      '★chosen',
+      '≠another is chosen',
+      '✓decided',
+      ...common,
+      'applied',
+    ]);
+    await act(() => session.updatePreferences({ observer: false }));
+    expect(legend()).toEqual(['·empty', 'accepted', '✓decided', ...common, 'applied']);
+  });
+
+  test('uses the DSLabs vocabulary throughout, or not at all', async () => {
+    const { session, page, act } = await renderWithSession(<LogPanel />, leader, [
+      ...elected,
+      propose('x'),
+      deliver('S1', 'S2', 'p2a'),
+      deliver('S2', 'S1', 'p2b'),
+    ]);
+    await act(() => session.updatePreferences({ words: 'dslabs' }));
+    await act(() => stepTimes(session, elected.length + 3));
+    expect(rowOf(page, 'S1', 1).slice(2)).toEqual(['S1, executed 1', 'S1, slot 1, chosen: x']);
+    getByAccessibleName(page, 'S2, slot 1, accepted 1.S1: x, majority-accepted but not known here');
+    getByAccessibleName(page, 'majority-accepted');
+    expect(
+      page.querySelector('[aria-label^="slot 1, majority-accepted x at 1.S1"]'),
+    ).not.toBeNull();
+    expect(getAllPageText(page)).not.toMatch(/decided|applied/i);
+  });
+});

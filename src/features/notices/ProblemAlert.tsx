@@ -1,0 +1,111 @@
+import { X } from 'lucide-react';
+import { SaveRunButton } from '../../page/components/SaveRunButton';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { findViolation } from '../../session/selectors/safety';
+import type { Problem as Trouble } from '../../session/state';
+import { showViolationProof } from '../safety/safetyPanelStore';
+import './notices.css';
+
+/**
+ * Reports an error or a safety violation and offers next steps. The current run is left as it is.
+ */
+export function ProblemAlert() {
+  const { report } = useActions('notices');
+  const problem = useSession((state) => state.problem);
+  if (!problem) return null;
+  return (
+    <div className="problem" role="alert" data-broken={problem.broken !== undefined || undefined}>
+      <div>
+        <strong>{problem.title}</strong>
+        {problem.broken ? (
+          <>
+            <p className="problem-says">{problem.reason}</p>
+            <ViolationActions broken={problem.broken} />
+          </>
+        ) : (
+          <>
+            <p className={problem.recovery === 'reloading' ? 'problem-says' : 'mono'}>
+              {problem.reason}
+            </p>
+            <p>{problem.recovery ? 'The run is kept.' : 'What is on the screen was kept.'}</p>
+            {problem.suggestion && <OpenSuggestedScenario meant={problem.suggestion} />}
+            {problem.recovery && <RecoveryActions by={problem.recovery} />}
+          </>
+        )}
+      </div>
+      <button type="button" className="button" aria-label="Dismiss" onClick={() => report(null)}>
+        <X size={16} aria-hidden="true" />
+      </button>
+    </div>
+  );
+}
+
+/** Buttons that go to a violation's proof or to the event before it. */
+function ViolationActions({
+  broken: { property, at },
+}: {
+  broken: NonNullable<Trouble['broken']>;
+}) {
+  const notices = useActions('notices');
+  const playback = useActions('playback');
+  const safety = useActions('safety');
+  const isAtViolation = useSession(
+    ({ snapshot }) => findViolation(snapshot, property)?.step === at,
+  );
+
+  function showProof() {
+    notices.report(null);
+    if (!isAtViolation) playback.seek(at);
+    showViolationProof(safety, property);
+  }
+
+  function goBack() {
+    notices.report(null);
+    playback.seek(at - 1);
+  }
+
+  return (
+    <div className="problem-acts">
+      <button type="button" className="button button-primary" onClick={showProof}>
+        Show the proof
+      </button>
+      <button type="button" className="button" onClick={goBack}>
+        Go back before it
+      </button>
+    </div>
+  );
+}
+
+function OpenSuggestedScenario({
+  meant: { id, title },
+}: {
+  meant: NonNullable<Trouble['suggestion']>;
+}) {
+  const { openById } = useActions('scenarios');
+  return (
+    <div className="problem-acts">
+      <button type="button" className="button button-primary" onClick={() => void openById(id)}>
+        Open “{title}”
+      </button>
+    </div>
+  );
+}
+
+/** Shown after a failure of the app itself. */
+function RecoveryActions({ by }: { by: NonNullable<Trouble['recovery']> }) {
+  const { saveNow } = useActions('sharing');
+  return (
+    <div className="problem-acts">
+      {by === 'reloading' && (
+        <button
+          type="button"
+          className="button button-primary"
+          onClick={() => void saveNow().finally(() => location.reload())}
+        >
+          Reload and go on from here
+        </button>
+      )}
+      <SaveRunButton />
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+import { useActions, useSession } from '../../page/hooks/useSession';
+import './notices.css';
+
+/** Shows the progress of a long seek, with a Stop button. */
+export function ProgressToast() {
+  const { pause } = useActions('playback');
+  const work = useSession((state) => state.work);
+  if (!work) return null;
+  const { label, event, last } = work;
+  return (
+    <div className="toast-place">
+      <div className="toast toast-late">
+        <span role="status">{label}…</span>
+        <span className="toast-figure" aria-hidden="true">
+          event {event}
+          {last !== null && ` of ${last}`}
+        </span>
+        <button type="button" className="toast-undo" onClick={pause}>
+          Stop
+        </button>
+      </div>
+    </div>
+  );
+}

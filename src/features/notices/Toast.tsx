@@ -1,0 +1,31 @@
+import { useEffect } from 'react';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import './notices.css';
+
+const TOAST_DURATION_MS = 7000;
+
+/** Confirms an action and offers to undo it. */
+export function Toast() {
+  const { dismissToast } = useActions('notices');
+  const { undo } = useActions('actions');
+  const toast = useSession((state) => state.toast);
+  useEffect(() => {
+    if (!toast) return;
+    const timer = setTimeout(dismissToast, TOAST_DURATION_MS);
+    return () => clearTimeout(timer);
+  }, [toast, dismissToast]);
+  return (
+    <div className="toast-place" role="status">
+      {toast && (
+        <div className="toast">
+          <span>{toast.text}</span>
+          {toast.undo && (
+            <button type="button" className="toast-undo" onClick={undo}>
+              Take back
+            </button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+import { ChevronFirst, ChevronLast, Pause, Play, StepBack, StepForward } from 'lucide-react';
+import { useState } from 'react';
+import { useSession } from '../../page/hooks/useSession';
+import { lazyPopup } from '../../ui/lazyPopup';
+import { MoreButton } from '../../ui/MoreButton';
+import { BranchesButton } from '../branches/BranchesButton';
+import { CountersBar } from '../compare/CountersBar';
+import { PlaybackButton } from './PlaybackButton';
+import { PlaybackClock } from './PlaybackClock';
+import { PositionSlider } from './PositionSlider';
+import { RunUntilButton } from './RunUntilButton';
+import { SlideControls } from './SlideControls';
+import { SpeedSelect } from './SpeedSelect';
+import './playbackBar.css';
+
+const RunUntilMenu = lazyPopup(
+  RunUntilButton,
+  async () => (await import('./RunUntilMenu')).RunUntilMenu,
+);
+const BranchesPopover = lazyPopup(
+  BranchesButton,
+  async () => (await import('../branches/BranchesPopover')).BranchesPopover,
+);
+
+export function PlaybackBar() {
+  const playing = useSession((state) => state.playing);
+  const [more, setMore] = useState(false);
+  return (
+    <div className="playback" role="toolbar" aria-label="Playback" data-more={more || undefined}>
+      <PlaybackButton command="start" icon={<ChevronFirst />} />
+      <PlaybackButton command="step-back" icon={<StepBack />} />
+      <PlaybackButton
+        command={playing ? 'pause' : 'play'}
+        icon={playing ? <Pause /> : <Play />}
+        primary
+      />
+      <PlaybackButton command="step" icon={<StepForward />} />
+      <PlaybackButton command="end" icon={<ChevronLast />} />
+      <SpeedSelect />
+      <MoreButton name="More about the run" open={more} onOpenChange={setMore} />
+      <SlideControls />
+      <div className="playback-course">
+        <PositionSlider />
+        <PlaybackClock />
+        <RunUntilMenu />
+        <CountersBar>
+          <BranchesPopover />
+        </CountersBar>
+      </div>
+    </div>
+  );
+}

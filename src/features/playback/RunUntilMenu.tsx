@@ -1,0 +1,78 @@
+import { DropdownMenu } from 'radix-ui';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBreakpoint, STOP_CONDITIONS } from '../../session/stopConditions';
+import { focusFirstMenuItem } from '../../ui/focusFirstMenuItem';
+import { RunUntilButton } from './RunUntilButton';
+import '../../ui/menu.css';
+
+/**
+ * Runs until a chosen condition holds or the user pauses, and manages breakpoints. Starts open,
+ * because it is loaded on the first click.
+ */
+export function RunUntilMenu() {
+  const openForm = useActions('openForm');
+  const playback = useActions('playback');
+  const breakpoints = useSession((state) => state.breakpoints);
+  const snapshot = useSession((state) => state.snapshot);
+  const terms = useProtocolTerms();
+  const text = usePhraseFormatter();
+  return (
+    <DropdownMenu.Root defaultOpen modal={false}>
+      <DropdownMenu.Trigger asChild>
+        <RunUntilButton />
+      </DropdownMenu.Trigger>
+      <DropdownMenu.Portal>
+        <DropdownMenu.Content
+          className="menu"
+          side="top"
+          sideOffset={4}
+          collisionPadding={8}
+          onFocus={focusFirstMenuItem}
+        >
+          <DropdownMenu.Label className="menu-title">Run until</DropdownMenu.Label>
+          {STOP_CONDITIONS.filter(({ isAvailable }) => isAvailable(snapshot)).map(
+            ({ id, label }) => (
+              <DropdownMenu.Item
+                key={id}
+                className="menu-item"
+                onSelect={() => playback.runUntil({ condition: id })}
+              >
+                {label(terms)}
+              </DropdownMenu.Item>
+            ),
+          )}
+          {breakpoints.length > 0 && (
+            <DropdownMenu.Item
+              className="menu-item"
+              onSelect={() => playback.runUntil({ breakpoint: 'next' })}
+            >
+              The next breakpoint
+            </DropdownMenu.Item>
+          )}
+          <DropdownMenu.Label className="menu-title">
+            Breakpoints also stop playing
+          </DropdownMenu.Label>
+          {breakpoints.map((breakpoint) => {
+            const name = text(formatBreakpoint(breakpoint, terms));
+            return (
+              <DropdownMenu.Item
+                key={name}
+                className="menu-item"
+                onSelect={() => playback.removeBreakpoint(breakpoint)}
+              >
+                Remove “{name}”
+              </DropdownMenu.Item>
+            );
+          })}
+          <DropdownMenu.Item
+            className="menu-item"
+            onSelect={() => openForm({ kind: 'breakpoint' })}
+          >
+            Breakpoint…
+          </DropdownMenu.Item>
+        </DropdownMenu.Content>
+      </DropdownMenu.Portal>
+    </DropdownMenu.Root>
+  );
+}

@@ -1,0 +1,50 @@
+// @vitest-environment happy-dom
+import { describe, expect, test } from 'vitest';
+import { getByAccessibleName, renderWithSession } from '../../page/renderPage.testkit';
+import { SlideControls } from './SlideControls';
+
+const script = [{ run: 5 }, { say: 'A' }, { run: 5 }, { say: 'B' }, { run: 5 }];
+
+describe('the slide controls', () => {
+  test('show the current slide and step in both directions', async () => {
+    const { session, page, act } = await renderWithSession(<SlideControls />, {}, script);
+    expect(page.textContent).toBe('Beat – of 2');
+    expect(getByAccessibleName(page, 'Previous beat').getAttribute('aria-disabled')).toBe('true');
+    await act(() => getByAccessibleName(page, 'Next beat').click());
+    expect(page.textContent).toBe('Beat 1 of 2');
+    expect(session.store.getState().lesson.text).toBe('A');
+    await act(() => getByAccessibleName(page, 'Next beat').click());
+    expect(page.textContent).toBe('Beat 2 of 2');
+    await act(() => getByAccessibleName(page, 'Previous beat').click());
+    expect(page.textContent).toBe('Beat 1 of 2');
+    await act(() => getByAccessibleName(page, 'Previous beat').click());
+    expect(session.store.getState().eventIndex).toBe(0);
+  });
+
+  test('switch between stepping by slides and by events', async () => {
+    const { session, page, act } = await renderWithSession(<SlideControls />, {}, script);
+    const pressed = () => getByAccessibleName(page, 'Step by beats').getAttribute('aria-pressed');
+    expect(pressed()).toBe('false');
+    await act(() => getByAccessibleName(page, 'Step by beats').click());
+    expect(pressed()).toBe('true');
+    expect(session.store.getState().lesson.stepping).toBe('beats');
+    await act(() => getByAccessibleName(page, 'Step by beats').click());
+    expect(session.store.getState().lesson.stepping).toBe('events');
+  });
+
+  test('keep their width when the slide number gets a second digit', async () => {
+    const many = Array.from({ length: 12 }, (_, i) => [{ run: 5 }, { say: `Beat ${i}` }]).flat();
+    const { session, page, act } = await renderWithSession(<SlideControls />, {}, many);
+    const lengths = new Set<number>();
+    for (let slide = -1; slide < 12; slide++) {
+      await act(() => session.lesson.goToSlide(slide));
+      lengths.add(page.textContent?.length ?? 0);
+    }
+    expect([...lengths]).toEqual(['Beat  1 of 12'.length]);
+  });
+
+  test('are absent if the script has no slides', async () => {
+    const { page } = await renderWithSession(<SlideControls />, {}, [{ run: 5 }]);
+    expect(page.innerHTML).toBe('');
+  });
+});

@@ -1,0 +1,178 @@
+import { LayoutGrid } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { createStore, useStore } from 'zustand';
+import {
+  formatPresentationTooltip,
+  INITIAL_PRESENTATION_UI,
+  type PresentationContext,
+} from '../../page/commands/presentationCommands';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { getQuestionsToAsk } from '../../session/questions';
+import { getStatusRowTopics } from '../../session/selectors/lessonStatusRows';
+import { getUnfoldedServer } from '../../session/unfoldRoles';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { useMediaQuery } from '../../ui/useMediaQuery';
+import { ClickActionsContext } from './clickActionsContext';
+import { PresentationCaption } from './PresentationCaption';
+import { PresentationCluster } from './PresentationCluster';
+import { PresentationControls } from './PresentationControls';
+import { PresentationLog } from './PresentationLog';
+import { PresentationQuestion } from './PresentationQuestion';
+import { PresentationTitle } from './PresentationTitle';
+import { QuizSwitch } from './QuizSwitch';
+import { usePresentationKeys } from './usePresentationKeys';
+import { useSlideDisplay } from './useSlideDisplay';
+import { useSpeakerWindow } from './useSpeakerWindow';
+import './presentation.css';
+
+const ServerRolesView = lazyComponent(
+  async () => (await import('../roles/ServerRolesView')).ServerRolesView,
+);
+const LectureTools = lazyComponent(
+  async () => (await import('../lecture/LectureTools')).LectureTools,
+);
+const PresentationHelp = lazyComponent(
+  async () => (await import('./PresentationHelp')).PresentationHelp,
+);
+
+/**
+ * Re-exported for the editor and thumbnails. Importing them from here keeps the presentation in one
+ * chunk.
+ */
+export { ClickActionsContext, PresentationCluster, PresentationLog };
+
+/** The presentation screen: a caption, a diagram and the back and next controls. */
+export function Presentation() {
+  const layout = useActions('layout');
+  const openForm = useActions('openForm');
+  const scenario = useSession((state) => state.scenario);
+  const { spotlight, seq, hasLog: lessonShowsLog } = useSlideDisplay();
+  const expandedServer = useSession(getUnfoldedServer);
+  // The roles view takes the log's place in the layout.
+  const hasLog = lessonShowsLog || expandedServer !== null;
+  const quizMe = useSession((state) => state.preferences.quizMe);
+  const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
+  const [speaker, openSpeakerWindow] = useSpeakerWindow();
+  const uiStore = useMemo(() => createStore(() => INITIAL_PRESENTATION_UI), []);
+  const presentation = useMemo<PresentationContext>(
+    () => ({ ui: uiStore, layout, openSpeakerWindow }),
+    [uiStore, layout, openSpeakerWindow],
+  );
+  const isHelpOpen = useSession(({ form }) => form?.kind === 'help');
+  const hasPointerLeft = useHasPointerLeft();
+  const needsLectureTools =
+    useStore(uiStore, ({ sheet }) => sheet !== null) || speaker !== null || hasPointerLeft;
+  usePresentationKeys(presentation);
+  useClearHoverOnStep();
+  const hasQuestions = getQuestionsToAsk(scenario, quizMe).length > 0;
+  // Three servers leave a corner free for questions. The space is reserved from the first slide, so
+  // that the layout does not shift.
+  const isAside = hasQuestions && !hasLog && (isTall || scenario.cluster.peers > 3);
+  return (
+    <div
+      className="stage"
+      data-log={hasLog}
+      data-asks={hasQuestions ? (isAside ? 'aside' : hasLog ? 'by-log' : 'in-corner') : undefined}
+    >
+      <header className="st-top">
+        <PresentationTitle />
+        <QuizSwitch />
+        <button
+          type="button"
+          className="st-bench st-overview"
+          aria-label="Overview"
+          title={formatPresentationTooltip('overview')}
+          onClick={() => uiStore.setState({ sheet: 'overview' })}
+        >
+          <LayoutGrid aria-hidden="true" />
+          <span>Overview</span>
+        </button>
+        <button
+          type="button"
+          className="st-bench"
+          title={formatPresentationTooltip('bench')}
+          onClick={() => layout.setState({ view: 'bench' })}
+        >
+          Bench
+        </button>
+        <button
+          type="button"
+          className="st-bench st-help"
+          aria-label="Help"
+          title={formatPresentationTooltip('help')}
+          onClick={() => openForm({ kind: 'help' })}
+        >
+          ?
+        </button>
+      </header>
+      <PresentationCaption />
+      <main className="st-regions">
+        <PresentationCluster
+          shape={hasLog || isAside ? (isTall ? 'low' : 'half') : isTall ? 'tall' : 'wide'}
+          spotlight={spotlight}
+          seq={seq}
+        />
+        {expandedServer !== null ? (
+          <ServerRolesView server={expandedServer} />
+        ) : (
+          hasLog && (
+            <PresentationLog
+              seq={seq}
+              spotlight={spotlight}
+              maxColumns={isTall || hasQuestions ? 3 : 4}
+            />
+          )
+        )}
+        <div className="st-questions">
+          <PresentationQuestion />
+        </div>
+      </main>
+      <PresentationControls presentation={presentation} />
+      <BlankScreen presentation={presentation} />
+      {isHelpOpen && (
+        <PresentationHelp
+          showsMaps={lessonShowsLog && getStatusRowTopics(scenario).includes('map')}
+        />
+      )}
+      {needsLectureTools && <LectureTools presentation={presentation} speaker={speaker} />}
+    </div>
+  );
+}
+
+/** A black screen that any key or tap dismisses. */
+function BlankScreen({ presentation: { ui } }: { readonly presentation: PresentationContext }) {
+  const isBlank = useStore(ui, (state) => state.isBlank);
+  if (!isBlank) return null;
+  return (
+    <button
+      type="button"
+      className="st-blank"
+      aria-label="Blank screen: show the picture again"
+      onClick={() => ui.setState({ isBlank: false })}
+    />
+  );
+}
+
+/**
+ * True once the pointer has left the page. The user may be heading for the browser's Print command,
+ * so the handout must be loaded.
+ */
+function useHasPointerLeft(): boolean {
+  const [hasPointerLeft, setPointerLeft] = useState(false);
+  useEffect(() => {
+    const leave = () => setPointerLeft(true);
+    document.documentElement.addEventListener('mouseleave', leave, { once: true });
+    return () => document.documentElement.removeEventListener('mouseleave', leave);
+  }, []);
+  return hasPointerLeft;
+}
+
+/**
+ * Clears the hover after each step, because a different item may now be under a resting pointer.
+ */
+function useClearHoverOnStep(): void {
+  const hover = useActions('hover');
+  const snapshot = useSession((state) => state.snapshot);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the snapshot changes
+  useEffect(() => hover(null), [hover, snapshot]);
+}

@@ -1,0 +1,52 @@
+import { useMemo } from 'react';
+import { RichText } from '../../page/components/RichText';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { simplifyForPresentation } from '../../session/selectors/presentationViews';
+import { obstacleToProgress } from '../../session/selectors/progress';
+import { formatList } from '../../session/selectors/viewHelpers';
+import { findFirstBallotMention } from './firstBallot';
+
+/**
+ * The slide's text, the current question or, after the user deviates from the lesson, the what-if.
+ */
+export function PresentationCaption() {
+  const scenario = useSession((state) => state.scenario);
+  const ballot = useMemo(() => findFirstBallotMention(scenario), [scenario]);
+  const { text, question, leftAtSlide } = useSession((state) => state.lesson);
+  if (leftAtSlide !== null) return <WhatIfCaption />;
+  const caption = question?.question ?? text;
+  const length =
+    caption && caption.length > 230 ? 'long' : caption && caption.length > 130 ? 'medium' : 'short';
+  return (
+    <p className="st-caption" role="status" aria-live="polite" data-length={length}>
+      {caption === null ? scenario.summary || scenario.title : <RichText text={caption} />}
+      {ballot && caption === ballot.text && (
+        <small>
+          {ballot.name} is a ballot: round {ballot.round}, by {ballot.server}. The higher one wins.
+        </small>
+      )}
+    </p>
+  );
+}
+
+/** With more, the latest action would be cut off. */
+const MAX_WHAT_IF_ACTIONS = 2;
+
+/** What the user changed, what now blocks progress, and the last event. */
+function WhatIfCaption() {
+  const { describeActions } = useActions('lessonPlayer');
+  const snapshot = useSession((state) => state.snapshot);
+  const headline = useSession(({ narration }) => narration?.headline ?? '');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `whatIfs` reads the branch up to the current snapshot
+  const done = useMemo(
+    () => describeActions().slice(-MAX_WHAT_IF_ACTIONS),
+    [describeActions, snapshot],
+  );
+  return (
+    <p className="st-caption st-what-if" role="status" aria-live="polite">
+      <strong>What if</strong> {done.length > 0 ? formatList(done) : 'it goes another way'}?{' '}
+      {obstacleToProgress(snapshot)}
+      <small>{simplifyForPresentation(snapshot, headline)}</small>
+    </p>
+  );
+}

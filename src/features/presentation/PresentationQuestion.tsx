@@ -1,0 +1,106 @@
+import { Check } from 'lucide-react';
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { RichText } from '../../page/components/RichText';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import {
+  getAnsweredQuestionsAtSlide,
+  type QuizAnswer,
+  type QuizQuestion,
+} from '../../session/questions';
+import './presentationQuestion.css';
+
+/**
+ * The options of the current question and, on the next slide, the user's answer, the correct one
+ * and the explanation.
+ */
+export function PresentationQuestion() {
+  const { answers } = useActions('lessonPlayer');
+  const given = useStore(answers);
+  const scenario = useSession((state) => state.scenario);
+  const { question, slide, isAtSlideStart, leftAtSlide } = useSession((state) => state.lesson);
+  const answered = useMemo(
+    () => (isAtSlideStart ? getAnsweredQuestionsAtSlide(scenario, given, slide) : []),
+    [scenario, given, slide, isAtSlideStart],
+  );
+  if (leftAtSlide !== null) return null;
+  if (question) return <Options question={question} chosen={given.get(question)?.option ?? null} />;
+  return answered.map((one) => (
+    <Answered key={one.step} question={one} answer={given.get(one) as QuizAnswer} />
+  ));
+}
+
+const letterOf = (option: number) => 'ABCDEFGHI'[option];
+
+function Options({
+  question: { question, options },
+  chosen,
+}: {
+  readonly question: QuizQuestion;
+  readonly chosen: number | null;
+}) {
+  const { selectAnswer } = useActions('lessonPlayer');
+  return (
+    <section className="st-question" aria-label={`Options: ${question}`}>
+      <ol className="st-options" data-many={options.length > 4}>
+        {options.map((option, i) => (
+          <li key={letterOf(i)}>
+            <button
+              type="button"
+              className="st-option"
+              aria-pressed={i === chosen}
+              onClick={() => selectAnswer(i)}
+            >
+              <b>{letterOf(i)}</b>
+              <span>
+                <RichText text={option} />
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+      <p className="st-why">Next shows the answer, and why.</p>
+    </section>
+  );
+}
+
+/**
+ * More options leave no room for the explanation, so only the user's answer and the correct one are
+ * then shown.
+ */
+const MAX_OPTIONS_WITH_ANSWER = 3;
+
+function Answered({
+  question: { options, answer: correct, because },
+  answer: { option: chosen },
+}: {
+  readonly question: QuizQuestion;
+  readonly answer: QuizAnswer;
+}) {
+  return (
+    <section className="st-question" aria-label="Answer">
+      <ol className="st-options">
+        {options.map(
+          (option, i) =>
+            (options.length <= MAX_OPTIONS_WITH_ANSWER || i === correct || i === chosen) && (
+              <li key={letterOf(i)}>
+                <div
+                  className="st-option"
+                  data-is={i === correct ? 'right' : i === chosen ? 'chosen' : 'other'}
+                >
+                  <b>{i === correct ? <Check aria-label="Right:" /> : letterOf(i)}</b>
+                  <span>
+                    <RichText text={option} />
+                    {i === chosen && <small> (your answer)</small>}
+                  </span>
+                </div>
+              </li>
+            ),
+        )}
+      </ol>
+      <p className="st-why">
+        <RichText text={because} />
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,25 @@
+import { ChevronDown } from 'lucide-react';
+import { useStore } from 'zustand';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import './presentationNext.css';
+
+/** The lesson or playlist title, as a button that opens the library. */
+export function PresentationTitle() {
+  const layout = useActions('layout');
+  const playlist = useStore(useActions('order'));
+  const lesson = useSession((state) => state.scenario.title);
+  const title = playlist?.title ?? lesson;
+  return (
+    <h1>
+      <button
+        type="button"
+        className="st-title"
+        aria-haspopup="dialog"
+        title="Choose another story (O)"
+        onClick={() => layout.setState({ libraryMode: 'all' })}
+      >
+        {title} <ChevronDown aria-hidden="true" />
+      </button>
+    </h1>
+  );
+}

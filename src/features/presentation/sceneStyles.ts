@@ -1,0 +1,12 @@
+import type { CSSProperties } from 'react';
+import type { SceneBox } from './sceneLayout';
+
+/** Converts scene units to a CSS length. */
+export const toSceneLength = (length: number): string => `calc(${length.toFixed(1)} * var(--u))`;
+
+export const getBoxStyle = ({ x, y, width, height }: SceneBox): CSSProperties => ({
+  left: toSceneLength(x - width / 2),
+  top: toSceneLength(y - height / 2),
+  width: toSceneLength(width),
+  height: toSceneLength(height),
+});

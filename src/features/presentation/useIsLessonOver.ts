@@ -1,0 +1,17 @@
+import { useStore } from 'zustand';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { isLessonOver } from '../../session/isLessonOver';
+
+/** Whether the lesson or playlist has ended, including its questions and its last animation. */
+export function useIsLessonOver(): boolean {
+  const session = usePageSession();
+  const isAnimationDone = useStore(
+    session.lessonPlayer.eventProgress,
+    (progress) => progress === 1,
+  );
+  const hasPlaylist = useStore(session.order) !== null;
+  const isOver = useSession(
+    () => session.lessonPlayer.isOver() && (hasPlaylist || isLessonOver(session)),
+  );
+  return isAnimationDone && isOver;
+}

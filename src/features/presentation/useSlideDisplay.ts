@@ -1,0 +1,25 @@
+import { useMemo } from 'react';
+import { useSession } from '../../page/hooks/useSession';
+import { resolveSlideHighlight, type SlideHighlight } from '../../session/selectors/slideHighlight';
+import { getSlides, lessonShowsLog } from '../../session/slides';
+
+/** The settings for drawing the current slide's diagrams. */
+export interface SlideDisplay {
+  readonly spotlight: SlideHighlight | null;
+  /** The slot that the slide is about. */
+  readonly seq: number;
+  /** Whether the log is shown beside the cluster. */
+  readonly hasLog: boolean;
+}
+
+export function useSlideDisplay(): SlideDisplay {
+  const scenario = useSession((state) => state.scenario);
+  const snapshot = useSession((state) => state.snapshot);
+  const focus = useSession((state) => state.focus);
+  const point = useSession(({ lesson }) => (lesson.isAtSlideStart ? lesson.point : null));
+  const isWhatIf = useSession(({ lesson }) => lesson.leftAtSlide !== null);
+  const spotlight = useMemo(() => resolveSlideHighlight(snapshot, point), [snapshot, point]);
+  const hasLog = useMemo(() => lessonShowsLog(getSlides(scenario), scenario), [scenario]);
+  // During a what-if the slide's highlights no longer apply, but its slot stays.
+  return { spotlight: isWhatIf ? null : spotlight, seq: spotlight?.seq ?? focus, hasLog };
+}

@@ -1,0 +1,28 @@
+import { useActions, useSession } from '../../../page/hooks/useSession';
+
+const EXAMPLE_SCENARIO_ID = 'life-of-an-append';
+
+export function EmptyHistory() {
+  const { catalogue, openById } = useActions('scenarios');
+  const hasClerks = useSession((state) => state.snapshot.world.clerks.length > 0);
+  const example = catalogue.find(({ id }) => id === EXAMPLE_SCENARIO_ID);
+  if (hasClerks)
+    return (
+      <p className="hist-empty">
+        No client has called yet: press Play, or let one call in the Key/value region.
+      </p>
+    );
+  return (
+    <div className="hist-empty">
+      <p>
+        Here stand the calls of clients, and one order that explains every answer. This scenario has
+        no clients: open one with a key/value service.
+      </p>
+      {example && (
+        <button type="button" className="button" onClick={() => void openById(EXAMPLE_SCENARIO_ID)}>
+          Open “{example.title}”
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+interface LinearizationMarkerProps {
+  /** The call's position in the linearization. */
+  readonly number: number;
+  readonly x: number;
+  readonly y: number;
+  readonly scale: number;
+  readonly highlighted: boolean;
+}
+
+const CHAR_WIDTH = 7.6;
+
+/** A numbered marker at the point where a call took effect. */
+export function LinearizationMarker({
+  number,
+  x,
+  y,
+  scale,
+  highlighted,
+}: LinearizationMarkerProps) {
+  const width = Math.max(17, String(number).length * CHAR_WIDTH + 9);
+  return (
+    <g
+      className="hist-point"
+      data-lit={highlighted || undefined}
+      transform={`translate(${x} ${y}) scale(${scale})`}
+    >
+      <rect x={-width / 2} y={-8.5} width={width} height={17} rx={8.5} />
+      <text y={4.2}>{number}</text>
+    </g>
+  );
+}

@@ -1,0 +1,35 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+
+export interface SafetyPanelState {
+  readonly tab: string;
+  /**
+   * The property whose proof is expanded. It is visible only while that property is violated at the
+   * cursor.
+   */
+  readonly open: string | null;
+  /** Another part of the page wants the panel shown. Reset once it is visible. */
+  readonly isRevealRequested: boolean;
+  /** Searches for the shortest counterexample; null if search is unavailable. */
+  readonly findShortest: ((property: string) => void) | null;
+}
+
+export type SafetyPanelStore = StoreApi<SafetyPanelState>;
+
+export function createSafetyPanelStore(): SafetyPanelStore {
+  return createStore<SafetyPanelState>(() => ({
+    tab: 'properties',
+    open: null,
+    isRevealRequested: false,
+    findShortest: null,
+  }));
+}
+
+/** Also reveals the panel. */
+export function showSafetyTab(store: SafetyPanelStore, tab: 'bugs' | 'explore'): void {
+  store.setState({ tab, isRevealRequested: true });
+}
+
+/** Also reveals the panel. */
+export function showViolationProof(store: SafetyPanelStore, property: string): void {
+  store.setState({ tab: 'properties', open: property, isRevealRequested: true });
+}

@@ -1,0 +1,25 @@
+import type { ComponentType } from 'react';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { PropertyList } from './PropertyList';
+import { SafetyTabLabel } from './SafetyTabLabel';
+
+const CallHistoryTab = lazyComponent(
+  async () => (await import('./history/CallHistoryTab')).CallHistoryTab,
+);
+const BugList = lazyComponent(async () => (await import('../bugs/BugList')).BugList);
+const ExploreTab = lazyComponent(async () => (await import('../explore/ExploreTab')).ExploreTab);
+
+export interface SafetyTab {
+  readonly id: string;
+  readonly name: string;
+  readonly View: ComponentType;
+  /** Renders the tab's name with a status that matters while another tab is open. */
+  readonly Label?: ComponentType<{ name: string }>;
+}
+
+export const SAFETY_TABS: readonly [SafetyTab, ...SafetyTab[]] = [
+  { id: 'properties', name: 'Properties', View: PropertyList, Label: SafetyTabLabel },
+  { id: 'history', name: 'History', View: CallHistoryTab },
+  { id: 'bugs', name: 'Bugs', View: BugList },
+  { id: 'explore', name: 'Explore', View: ExploreTab },
+];

@@ -1,0 +1,83 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { ErrorBoundary } from '../../page/components/ErrorBoundary';
+import { ThrottledRender } from '../../page/components/ThrottledRender';
+import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
+import { useActions, usePageSession } from '../../page/hooks/useSession';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { useMediaQuery } from '../../ui/useMediaQuery';
+import { ActiveBugsBanner } from '../bugs/ActiveBugsBanner';
+import { enableShortestCounterexampleSearch } from '../explore/enableShortestSearch';
+import { ActiveDialog } from '../forms/ActiveDialog';
+import { PlaybackBar } from '../playback/PlaybackBar';
+import { ColumnLayout } from './ColumnLayout';
+import { SandboxCaption } from './header/SandboxCaption';
+import { SandboxHeader } from './header/SandboxHeader';
+import { PhoneLayout } from './PhoneLayout';
+import { PrintLayout } from './PrintLayout';
+import { PANEL_COMPONENTS } from './panelComponents';
+
+const LessonEditor = lazyComponent(
+  async () => (await import('../editor/LessonEditor')).LessonEditor,
+);
+
+/** The sandbox screen: header, caption, panels and playback bar. */
+export function Sandbox() {
+  const session = usePageSession();
+  useEffect(() => enableShortestCounterexampleSearch(session), [session]);
+  const narrow = useMediaQuery('(max-width: 560px)');
+  const printed = useMediaQuery('print');
+  const full = useStore(useActions('layout'), (present) => present.full);
+  const isEditing = useStore(useActions('layout'), ({ view }) => view === 'write');
+  useKeyboardShortcuts();
+  const MaximizedPanel = full && PANEL_COMPONENTS[full];
+  return (
+    <>
+      <div className="app-page">
+        <div className="app-head">
+          <ErrorBoundary name="The header">
+            <ThrottledRender pace="legible">
+              <SandboxHeader />
+            </ThrottledRender>
+          </ErrorBoundary>
+        </div>
+        <main className="app-main">
+          <div className="app-says">
+            <ErrorBoundary name="The caption">
+              <ActiveBugsBanner />
+              {!isEditing && (
+                <ThrottledRender pace="legible">
+                  <SandboxCaption />
+                </ThrottledRender>
+              )}
+            </ErrorBoundary>
+          </div>
+          <div className="app-regions">
+            <ErrorBoundary key={isEditing ? 'Story' : full} name={full ?? 'The layout'}>
+              {isEditing ? (
+                <LessonEditor />
+              ) : MaximizedPanel ? (
+                <MaximizedPanel />
+              ) : narrow ? (
+                <PhoneLayout />
+              ) : (
+                <ColumnLayout />
+              )}
+            </ErrorBoundary>
+          </div>
+          {printed && <PrintLayout />}
+        </main>
+      </div>
+      <footer>
+        <ErrorBoundary name="The playback bar">
+          <ThrottledRender pace="close">
+            <PlaybackBar />
+          </ThrottledRender>
+        </ErrorBoundary>
+      </footer>
+      <ErrorBoundary name="A dialog">
+        <ActiveDialog />
+      </ErrorBoundary>
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+import { getAllShortcutGroups } from '../../../page/commands/shortcutHelp';
+import { useSession } from '../../../page/hooks/useSession';
+import { Dialog } from '../../../ui/Dialog';
+import { PaxosGlossary } from './PaxosGlossary';
+import { RunHash } from './RunHash';
+import { ShortcutTable } from './ShortcutTable';
+import './helpDialog.css';
+
+/** A short introduction and the keyboard shortcuts. */
+export function HelpDialog({ onClose }: { onClose(): void }) {
+  const preferences = useSession((state) => state.preferences);
+  return (
+    <Dialog title="Paxos you can hold" onClose={onClose}>
+      <p>
+        Every server is proposer, acceptor and learner. Click a message under way to drop it, click
+        a server to kill or restart it; hold Shift to select instead. Whatever you do can be undone,
+        and time runs both ways.
+      </p>
+      <PaxosGlossary />
+      <p>Tab leads to servers, messages and regions; Enter and Space do there what a click does.</p>
+      <div className="help-tables">
+        {getAllShortcutGroups(preferences).map((group) => (
+          <ShortcutTable key={group.title} {...group} />
+        ))}
+      </div>
+      <RunHash />
+    </Dialog>
+  );
+}

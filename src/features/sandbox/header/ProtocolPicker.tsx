@@ -1,0 +1,49 @@
+import type { ProtocolName } from '../../../cluster/settings';
+import { useActions, useSession } from '../../../page/hooks/useSession';
+import type { MultiPreemptionPolicy } from '../../../protocols/multi';
+import { PROTOCOL_TRAITS } from '../../../session/selectors/protocolLabels';
+import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../../session/switchProtocol';
+
+const PROTOCOL_HINT =
+  'The same clients, faults and seed under another protocol; a script that is written for one protocol makes way for a story of the other';
+const POLICY_HINT = 'What a leader or a candidate does when it sees a higher ballot than its own';
+
+/** Selects the protocol and what its leaders do when preempted. */
+export function ProtocolPicker() {
+  const { switchProtocol } = useActions('scenarios');
+  const { protocol, preemption } = useSession((state) => state.scenario.cluster);
+  return (
+    <>
+      <select
+        className="select header-protocol"
+        aria-label="Protocol"
+        title={PROTOCOL_HINT}
+        value={protocol}
+        onChange={(event) => void switchProtocol(event.target.value as ProtocolName)}
+      >
+        {PROTOCOL_OPTIONS.map(({ value, label }) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+      {PROTOCOL_TRAITS[protocol].hasLeader && (
+        <select
+          className="select header-policy"
+          aria-label="When preempted"
+          title={POLICY_HINT}
+          value={preemption}
+          onChange={(event) =>
+            void switchProtocol(protocol, event.target.value as MultiPreemptionPolicy)
+          }
+        >
+          {getPreemptionOptions(protocol).map(({ value, label }) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      )}
+    </>
+  );
+}

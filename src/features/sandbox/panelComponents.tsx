@@ -1,0 +1,33 @@
+import type { ComponentType } from 'react';
+import { ThrottledRender } from '../../page/components/ThrottledRender';
+import type { PanelName } from '../../page/layout';
+import type { RenderPace } from '../../session/renderScheduler';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { ClusterPanel } from '../cluster/ClusterPanel';
+import { EventsPanel } from '../events/EventsPanel';
+import { InspectorPanel } from '../inspector/InspectorPanel';
+import { LogPanel } from '../log/LogPanel';
+import { SafetyPanel } from '../safety/SafetyPanel';
+import { TimelinePanel } from '../timeline/TimelinePanel';
+
+/** Loaded lazily, because only some clusters have clerks. */
+const KeyValuePanel = lazyComponent(
+  async () => (await import('../key-value/KeyValuePanel')).KeyValuePanel,
+);
+
+const throttled = (pace: RenderPace, View: ComponentType) => () => (
+  <ThrottledRender pace={pace}>
+    <View />
+  </ThrottledRender>
+);
+
+/** Each panel's component, with its update rate during fast playback. */
+export const PANEL_COMPONENTS: Readonly<Record<PanelName, ComponentType>> = {
+  Cluster: throttled('close', ClusterPanel),
+  Timeline: throttled('close', TimelinePanel),
+  Log: throttled('close', LogPanel),
+  'Key/value': throttled('legible', KeyValuePanel),
+  Inspector: throttled('legible', InspectorPanel),
+  Events: throttled('legible', EventsPanel),
+  Safety: throttled('legible', SafetyPanel),
+};

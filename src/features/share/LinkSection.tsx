@@ -1,0 +1,74 @@
+import { Check, Copy, QrCode as QrSign } from 'lucide-react';
+import { useMemo, useRef, useState } from 'react';
+import { useCommand } from '../../page/hooks/useCommand';
+import { formatThousands } from '../../session/selectors/viewHelpers';
+import { copyText } from '../../ui/copyText';
+import { encodeQrCode } from './encodeQrCode';
+import { LinkTooLongNote } from './LinkTooLongNote';
+import { QrCode } from './QrCode';
+
+/** The link to the current event, as text and as a QR code. */
+export function LinkSection({ link }: { link: string }) {
+  const field = useRef<HTMLInputElement>(null);
+  const code = useMemo(() => encodeQrCode(link), [link]);
+  const fill = useCommand('code');
+  const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
+
+  async function copy() {
+    const done = await copyText(link, field.current);
+    setCopied(done ? 'yes' : 'no');
+  }
+
+  return (
+    <section className="share-part" aria-label="Link">
+      <p className="said">
+        Opens this run on exactly this moment, in any browser: the scenario, what was done by hand,
+        the cursor and what is selected.
+      </p>
+      <div className="share-row">
+        <input
+          ref={field}
+          className="share-link mono"
+          aria-label="Link to this moment"
+          readOnly
+          value={link}
+          onFocus={(event) => event.target.select()}
+        />
+        <button
+          type="button"
+          className="button button-primary"
+          data-focus
+          onClick={() => void copy()}
+        >
+          {copied === 'yes' ? (
+            <Check size={16} aria-hidden="true" />
+          ) : (
+            <Copy size={16} aria-hidden="true" />
+          )}{' '}
+          Copy link
+        </button>
+      </div>
+      <p className="share-told" role="status">
+        {copied === 'yes' && 'Copied.'}
+        {copied === 'no' &&
+          'This browser does not let the page copy: the link is selected, copy it by hand.'}
+        {copied === null && `${formatThousands(link.length)} characters`}
+      </p>
+      {code ? (
+        <>
+          <QrCode code={code} />
+          <button
+            type="button"
+            className="button share-fill"
+            title={fill.title}
+            onClick={fill.perform}
+          >
+            <QrSign size={16} aria-hidden="true" /> Fill the screen
+          </button>
+        </>
+      ) : (
+        <LinkTooLongNote link={link} />
+      )}
+    </section>
+  );
+}

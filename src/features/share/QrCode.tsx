@@ -1,0 +1,16 @@
+import type { QrCodeShape } from './encodeQrCode';
+
+/** Always dark on white, whatever the theme, so that cameras can read it. */
+export function QrCode({ code: { size, path } }: { readonly code: QrCodeShape }) {
+  return (
+    <svg
+      className="share-code"
+      viewBox={`0 0 ${size} ${size}`}
+      role="img"
+      aria-label="QR code of the link"
+      shapeRendering="crispEdges"
+    >
+      <path d={path} />
+    </svg>
+  );
+}

@@ -1,0 +1,57 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { createRunHash } from '../../page/urlHash';
+import { Dialog } from '../../ui/Dialog';
+import { encodeQrCode, isLocalUrl } from './encodeQrCode';
+import { LinkTooLongNote } from './LinkTooLongNote';
+import { QrCode } from './QrCode';
+import { getPageUrl, useShareLink } from './useShareLink';
+import './share.css';
+
+/** A full-screen QR code of the link to the current event, for a lecture hall to scan. */
+export function QrCodeDialog() {
+  const openForm = useActions('openForm');
+  const view = useStore(useActions('layout'), (layout) => layout.view);
+  const encoded = useShareLink();
+  const id = useSession((state) => state.scenarioId);
+  const title = useSession((state) => state.scenario.title);
+  const [fromStart, setFromStart] = useState(false);
+
+  const inPresentation = view === 'stage' ? 'stage' : undefined;
+  const run = encoded?.ok ? getPageUrl() + createRunHash(encoded.text, inPresentation) : null;
+  const start = id && `${getPageUrl()}#${inPresentation ? 'view=stage&' : ''}scenario=${id}`;
+  const link = fromStart ? start : run;
+  const code = link ? encodeQrCode(link) : null;
+
+  // The shortcut that opens the dialog also closes it.
+  useEffect(() => {
+    const onKeyDown = ({ key }: KeyboardEvent) => key.toLowerCase() === 'q' && openForm(null);
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [openForm]);
+
+  return (
+    <Dialog title={title} className="code-dialog" onClose={() => openForm(null)}>
+      <div className="code-place">
+        {encoded?.ok === false && (
+          <p className="said">There is no link to this run: {encoded.reason}</p>
+        )}
+        {code && <QrCode code={code} />}
+        {link && !code && <LinkTooLongNote link={link} />}
+        {start && !fromStart && encoded && !code && (
+          <button type="button" className="button" onClick={() => setFromStart(true)}>
+            A code of the scenario as it comes with this page
+          </button>
+        )}
+        {code && <p>{getScanHint(code.isCoarse)}</p>}
+      </div>
+    </Dialog>
+  );
+}
+
+function getScanHint(isCoarse: boolean): string {
+  if (isLocalUrl(getPageUrl()))
+    return 'This page is served on this machine alone: phones cannot open its address.';
+  return isCoarse ? '' : 'From the back rows: zoom in with your camera.';
+}

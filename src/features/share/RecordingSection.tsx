@@ -1,0 +1,72 @@
+import { Download, PenLine } from 'lucide-react';
+import { type FormEvent, useState } from 'react';
+import { useLessonDraft } from '../../page/hooks/useLessonDraft';
+import { useActions, usePageSession, useSession } from '../../page/hooks/useSession';
+import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
+import { downloadRecording } from './saveRecording';
+
+/** A caption for the current event, shown when the saved scenario is played. */
+function NoteField() {
+  const { beat: slide, write } = useLessonDraft();
+  const layout = useActions('layout');
+  const openForm = useActions('openForm');
+  return (
+    <>
+      <textarea
+        className="share-link share-note"
+        aria-label={`Say at event ${slide.eventIndex}`}
+        placeholder={`Words for this moment (event ${slide.eventIndex})`}
+        rows={2}
+        maxLength={MAX_TEXT_LENGTH}
+        value={slide.text}
+        onChange={({ target }) => write({ ...slide, text: target.value })}
+      />
+      <button
+        type="button"
+        className="button"
+        onClick={() => {
+          openForm(null);
+          layout.setState({ view: 'write', full: null });
+        }}
+      >
+        <PenLine size={16} aria-hidden="true" /> Write a story of several moments…
+      </button>
+    </>
+  );
+}
+
+/** Saves the run, including the user's actions, as a scenario file that replays it. */
+export function RecordingSection() {
+  const session = usePageSession();
+  const title = useSession((state) => state.scenario.title);
+  const [status, setStatus] = useState<string | null>(null);
+
+  function onSave(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault();
+    const wanted = String(new FormData(event.currentTarget).get('title') ?? '').trim();
+    setStatus(downloadRecording(session, wanted));
+  }
+
+  return (
+    <section className="share-part" aria-label="Record">
+      <h3>Save as a scenario</h3>
+      <NoteField />
+      <form className="share-row" onSubmit={onSave}>
+        <input
+          className="share-link"
+          name="title"
+          aria-label="Title of the scenario"
+          maxLength={150}
+          placeholder={`${title} (recorded)`}
+          autoComplete="off"
+        />
+        <button type="submit" className="button">
+          <Download size={16} aria-hidden="true" /> Save file
+        </button>
+      </form>
+      <p className="share-told" role="status">
+        {status ?? 'A file that does again what the script and you did, event by event.'}
+      </p>
+    </section>
+  );
+}

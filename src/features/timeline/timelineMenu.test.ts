@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { getTimelineMenu, isTimelineMenuEmpty } from './timelineMenu';
+
+test('the menu offers actions for a message in flight, and what-ifs for a past one', async () => {
+  const { session, state } = await openTestPage('scenario=opening');
+  session.playback.step();
+  session.playback.step();
+  const envelope = state().snapshot.world.wires[0]?.id as number;
+  const subject = { kind: 'message', target: envelope } as const;
+  const labels = () => {
+    const { actions, target } = getTimelineMenu(session, subject);
+    return actions
+      .filter((one) => one.isEnabled(state().snapshot, target))
+      .map(({ label }) => label);
+  };
+  expect(labels()).toEqual(['Drop', 'Deliver now', 'Hold', 'Duplicate']);
+  session.playback.goToEnd();
+  expect(labels()).toContain('Drop it instead');
+  expect(labels()).not.toContain('Drop');
+  const event = state().trace.messages[envelope - 1]?.endEventIndex as number;
+  expect(getTimelineMenu(session, { kind: 'event', target: event }).title).toMatch(/^Event \d+: ./);
+  expect(isTimelineMenuEmpty(session, { kind: 'event', target: event })).toBe(false);
+  expect(isTimelineMenuEmpty(session, { kind: 'message', target: 99_999 })).toBe(true);
+});

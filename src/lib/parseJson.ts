@@ -1,0 +1,183 @@
+/** A JSON syntax error with a message meant for the file's author. */
+export class JsonSyntaxError extends Error {
+  /** The text ends in the middle of a value. */
+  readonly isTruncated: boolean;
+  /** Character offset of the error; null if it concerns the whole text. */
+  readonly at: number | null;
+
+  constructor(reason: string, at: number | null, isCut = false) {
+    super(reason);
+    this.at = at;
+    this.isTruncated = isCut;
+  }
+
+  /** The message and its location, on one line. */
+  formatLine(text: string): string {
+    if (this.at === null) return this.message;
+    return `not JSON: ${this.message} (${formatLocation(text, this.at)})`;
+  }
+}
+
+const MAX_DEPTH = 32;
+
+/**
+ * Parses JSON strictly: duplicate keys are errors, and integers that would be rounded are returned
+ * as strings. Common mistakes get specific messages.
+ * @throws JsonSyntaxError
+ */
+export function parseJson(text: string): unknown {
+  const start = text.startsWith('\uFEFF') ? 1 : 0;
+  const { value, end } = parseJsonAt(text, start);
+  const rest = skipSpace(text, end);
+  if (rest < text.length) throw unexpected(text, rest, 'nothing more');
+  return value;
+}
+
+/** Parses one value starting at `at` and returns it with its end offset. @throws JsonSyntaxError */
+export function parseJsonAt(text: string, at: number): { value: unknown; end: number } {
+  const reader = { text, at };
+  return { value: parseValue(reader, 0), end: reader.at };
+}
+
+/** "line 5, column 3", or "column 3" for single-line text. */
+function formatLocation(text: string, at: number): string {
+  const before = text.slice(0, at).split('\n');
+  const column = `column ${(before.at(-1) ?? '').length + 1}`;
+  return text.trimEnd().includes('\n') ? `line ${before.length}, ${column}` : column;
+}
+
+interface Reader {
+  readonly text: string;
+  at: number;
+}
+
+function parseValue(reader: Reader, depth: number): unknown {
+  const { text } = reader;
+  const at = skipSpace(text, reader.at);
+  reader.at = at;
+  const first = text[at];
+  if (first === '"') return parseString(reader);
+  if (first === '{' || first === '[') {
+    if (depth === MAX_DEPTH)
+      throw new JsonSyntaxError(`expected at most ${MAX_DEPTH} levels of nesting`, null);
+    return first === '{' ? parseObject(reader, depth + 1) : parseArray(reader, depth + 1);
+  }
+  for (const [word, value] of LITERALS) {
+    if (!text.startsWith(word, at)) continue;
+    reader.at += word.length;
+    return value;
+  }
+  return parseNumber(reader);
+}
+
+const LITERALS = [
+  ['null', null],
+  ['true', true],
+  ['false', false],
+] as const;
+
+const NUMBER = /-?(?:0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?/y;
+
+function parseNumber(reader: Reader): unknown {
+  NUMBER.lastIndex = reader.at;
+  const found = NUMBER.exec(reader.text);
+  if (!found) throw unexpected(reader.text, reader.at, 'a value');
+  const [digits, fraction, exponent] = found;
+  reader.at += digits.length;
+  const number = Number(digits);
+  const isWhole = !fraction && !exponent && !Number.isSafeInteger(number);
+  return isWhole && String(number) !== digits ? digits : number;
+}
+
+function parseString(reader: Reader): string {
+  const { text, at } = reader;
+  let end = text.indexOf('"', at + 1);
+  while (end >= 0 && isEscaped(text, end)) end = text.indexOf('"', end + 1);
+  if (end < 0) throw new JsonSyntaxError('a text that begins here has no end', at, true);
+  reader.at = end + 1;
+  const inner = text.slice(at + 1, end);
+  if (!ESCAPE_OR_CONTROL.test(inner)) return inner;
+  try {
+    return JSON.parse(text.slice(at, end + 1)) as string;
+  } catch {
+    throw new JsonSyntaxError('a text with a line break or an unknown escape in it', at);
+  }
+}
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: JSON strings must not contain control characters
+const ESCAPE_OR_CONTROL = /[\\\u0000-\u001f]/;
+
+function isEscaped(text: string, quote: number): boolean {
+  let slashes = 0;
+  while (text[quote - 1 - slashes] === '\\') slashes++;
+  return slashes % 2 === 1;
+}
+
+function parseArray(reader: Reader, depth: number): unknown[] {
+  const items: unknown[] = [];
+  parseItems(reader, ']', () => items.push(parseValue(reader, depth)));
+  return items;
+}
+
+function parseObject(reader: Reader, depth: number): object {
+  const fields = new Map<string, unknown>();
+  parseItems(reader, '}', () => {
+    const { text, at } = reader;
+    if (text[at] !== '"') throw unexpected(text, at, 'a key in double quotes');
+    const key = parseString(reader);
+    if (fields.has(key))
+      throw new JsonSyntaxError(`the key ${JSON.stringify(key)} stands here twice`, at);
+    reader.at = skipSpace(text, reader.at);
+    if (text[reader.at] !== ':') throw unexpected(text, reader.at, 'a colon');
+    reader.at++;
+    fields.set(key, parseValue(reader, depth));
+  });
+  return Object.fromEntries(fields);
+}
+
+/** Parses comma-separated items from the current opening bracket through the closing `bracket`. */
+function parseItems(reader: Reader, bracket: ']' | '}', parseItem: () => void): void {
+  const { text } = reader;
+  reader.at = skipSpace(text, reader.at + 1);
+  while (text[reader.at] !== bracket) {
+    parseItem();
+    const at = skipSpace(text, reader.at);
+    reader.at = at;
+    if (text[at] === bracket) break;
+    if (text[at] !== ',') throw unexpected(text, at, `a comma or "${bracket}"`);
+    reader.at = skipSpace(text, at + 1);
+    if (text[reader.at] === bracket)
+      throw new JsonSyntaxError(`a comma with nothing behind it before "${bracket}"`, at);
+  }
+  reader.at++;
+}
+
+function skipSpace(text: string, from: number): number {
+  let at = from;
+  while (isSpace(text.charCodeAt(at))) at++;
+  return at;
+}
+
+const isSpace = (code: number) => code === 32 || code === 10 || code === 13 || code === 9;
+
+const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
+  [/^(\/\/|\/\*|#)/, 'a comment, which JSON does not know'],
+  [/^'/, 'a single quote: JSON wants "double quotes"'],
+  [/^[“”„‘’«»]/, 'a typographic quote: JSON wants "straight quotes"'],
+  [/^```/, 'the marks of a code block: leave them out'],
+  [/^-?(NaN|Infinity)\b/, 'a number that JSON does not know: write null'],
+  [/^(None|True|False)\b/, 'a word of Python: JSON writes null, true and false'],
+];
+
+function unexpected(text: string, at: number, expected: string): JsonSyntaxError {
+  const rest = text.slice(at, at + 12);
+  if (rest === '')
+    return text.trim() === ''
+      ? new JsonSyntaxError('not JSON: it is empty', null)
+      : new JsonSyntaxError('it ends too early', at, true);
+  const mistake = COMMON_MISTAKES.find(([pattern]) => pattern.test(rest));
+  return new JsonSyntaxError(
+    mistake ? mistake[1] : `expected ${expected}, found ${JSON.stringify([...rest][0])}`,
+    at,
+  );
+}

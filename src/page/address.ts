@@ -1,0 +1,48 @@
+import { isJsonEqual } from '../lib/json';
+import { PROTOCOL_TRAITS } from '../protocols/registry';
+import type { ClusterSettings } from '../scenario/format';
+import type { PageLayout, PageView } from './layout';
+import { optionsIn, parseUrlOptions, type UrlOptions } from './urlHash';
+
+/** Whether a link says what to open, and not only how to show it. */
+export const namesContent = ({ scenario, run, order, draft }: UrlOptions): boolean =>
+  [scenario, run, order, draft].some((option) => option !== null);
+
+/** The options that open a built-in scenario with this cluster. `original` is its cluster as shipped, if known. */
+export function scenarioOptions(
+  id: string,
+  cluster: ClusterSettings,
+  original?: ClusterSettings,
+): string[] {
+  const { seed, protocol, preemption } = cluster;
+  const options = [`scenario=${id}`];
+  if (seed !== original?.seed) options.push(`seed=${seed}`);
+  if (protocol === original?.protocol && preemption === original.preemption) return options;
+  options.push(`protocol=${protocol}`);
+  if (PROTOCOL_TRAITS[protocol].hasLeader) options.push(`preemption=${preemption}`);
+  return options;
+}
+
+/** The display options of an address that are still in effect. */
+export function displayOptions(hash: string, layout: PageLayout, theme: string): string[] {
+  const link = parseUrlOptions(hash);
+  const inEffect = new Map([
+    ['paused', true],
+    ['theme', link.theme === theme],
+    ['full', link.full === layout.full],
+    ['regions', isJsonEqual(link.regions, layout.columns)],
+  ]);
+  return optionsIn(hash).filter((option) => inEffect.get(nameOf(option)));
+}
+
+/** The same address in another view. */
+export const withView = (hash: string, view: PageView): string =>
+  hashOf(
+    view,
+    optionsIn(hash).filter((option) => nameOf(option) !== 'view'),
+  );
+
+export const hashOf = (view: PageView, options: readonly string[]): string =>
+  `#${[`view=${view}`, ...options].join('&')}`;
+
+const nameOf = (option: string): string => option.replace(/=.*/, '');

@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { summarizeSearchResult } from '../features/explore/describeSearch';
+import { createExploreController } from '../features/explore/exploreController';
+import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
+import { runExploration } from '../scenario/explore/requests.testkit';
+import { decodeScenario } from '../scenario/format';
+import { createTestSession } from '../session/session.testkit';
+
+function atEndOf(id) {
+  const { scenario } = decodeScenario(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
+  const { session } = createTestSession(scenario);
+  const hand = createFakeExplorer();
+  const exploring = createExploreController(session, hand.explorer, { hasLesson: () => false });
+  session.playback.goToEnd();
+  const verdict = () => {
+    const { finding, question } = exploring.store.getState();
+    return summarizeSearchResult(finding, question);
+  };
+  return { session, hand, exploring, verdict };
+}
+
+test.each(['bugs/same-ballots', 'bugs/accept-keeps-np'])(
+  '%s is already broken at its end; the offered search finds the violation',
+  async (id) => {
+    const { session, hand, exploring, verdict } = atEndOf(id);
+    exploring.explore();
+    expect(hand.asked).toHaveLength(0);
+    expect(verdict()).toMatchObject({
+      tone: 'bad',
+      headline: expect.stringMatching(/^Safety is already broken/),
+    });
+    expect(exploring.store.getState().question.scope.start).toMatch(/violated: .*SD-agreement/);
+
+    // The offer does not depend on where the cursor is by then.
+    session.playback.seek(0);
+    await exploring.searchAlternative();
+    const { request, listener } = hand.latest();
+    listener.found(runExploration(request));
+    expect(verdict().headline).toMatch(/^Broken in \d+ steps?\./);
+  },
+);
+
+test('two values that are already chosen are not reported as unreachable', () => {
+  const { hand, exploring, verdict } = atEndOf('bugs/same-ballots');
+  const { goal } = exploring.store.getState().choices;
+  exploring.choose({ aim: 'goal', goal: { ...goal, kind: 'differ' } });
+  exploring.explore();
+  expect(hand.asked).toHaveLength(0);
+  expect(verdict().detail).toContain('SD-agreement');
+});

@@ -1,0 +1,380 @@
+import type { ServerCall } from '../../cluster/protocol';
+import type { ClusterCall, ClusterMessage } from '../../cluster/world';
+import { type PhraseOrString, say } from '../../paxos/phrase';
+import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import { getLeaderView, type LeaderView } from '../../session/selectors/leaderView';
+import { getMessageTitle } from '../../session/selectors/messageLabels';
+import type { SelectionTarget } from '../../session/selectors/selectionTarget';
+import type { Session } from '../../session/session';
+import { canUnfoldRoles, toggleUnfoldedServer } from '../../session/unfoldRoles';
+import { type Address, formatAddress } from '../../sim/address';
+import type { UntimedEvent } from '../../sim/events';
+import { isLinkCut } from '../../sim/links';
+import { type Envelope, findEnvelope, findServer, isHeld } from '../../sim/world';
+import type { Command } from './command';
+
+type ClusterAction = UntimedEvent<ClusterCall>;
+
+const envelopeOf = (snapshot: Snapshot, id: number): Envelope<ClusterMessage> | undefined =>
+  findEnvelope(snapshot.world, id);
+
+function description(session: Session, id: number, verb: string): PhraseOrString {
+  const envelope = envelopeOf(session.store.getState().snapshot, id);
+  return envelope
+    ? say`${verb} ${getMessageTitle(envelope.message)}, ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}.`
+    : `${verb} the message.`;
+}
+
+function messageCommand(
+  id: string,
+  label: string,
+  hint: string,
+  keys: string,
+  verb: string,
+  type: MessageVerb,
+): Command<number> {
+  return {
+    id,
+    label,
+    hint,
+    keys,
+    isEnabled: (snapshot, envelope) => canDo(type, snapshot, envelope),
+    perform: (session, envelope) =>
+      session.actions.perform({ type, wire: envelope }, description(session, envelope, verb)),
+  };
+}
+
+type MessageVerb = 'drop' | 'deliver' | 'hold' | 'release' | 'duplicate';
+
+function canDo(type: MessageVerb, snapshot: Snapshot, id: number): boolean {
+  const envelope = envelopeOf(snapshot, id);
+  if (!envelope) return false;
+  if (type === 'deliver') return findServer(snapshot.world, envelope.to)?.status !== 'paused';
+  if (type === 'hold') return !isHeld(snapshot.world, id);
+  return type !== 'release' || isHeld(snapshot.world, id);
+}
+
+/** Commands for a message in flight, identified by its id. */
+export const MESSAGE_COMMANDS: readonly Command<number>[] = [
+  messageCommand('drop', 'Drop', 'It never arrives.', 'd Delete Backspace', 'Dropped', 'drop'),
+  messageCommand(
+    'deliver',
+    'Deliver now',
+    'It arrives at this moment.',
+    'a',
+    'Delivered',
+    'deliver',
+  ),
+  messageCommand('hold', 'Hold', 'It waits until it is released.', 'h', 'Held', 'hold'),
+  messageCommand('release', 'Release', 'It goes on to its receiver.', 'h', 'Released', 'release'),
+  messageCommand(
+    'duplicate',
+    'Duplicate',
+    'A second copy sets out.',
+    'r',
+    'Duplicated',
+    'duplicate',
+  ),
+];
+
+const statusOf = (snapshot: Snapshot, server: Address) =>
+  findServer(snapshot.world, server)?.status;
+
+function serverCommand(
+  id: string,
+  label: string,
+  hint: string,
+  possible: (snapshot: Snapshot, server: Address) => boolean,
+  happening: (server: Address) => ClusterAction,
+  describe: (name: string) => string,
+  keys?: string,
+): Command<Address> {
+  return {
+    id,
+    label,
+    hint,
+    ...(keys && { keys }),
+    isEnabled: possible,
+    perform: (session, server) =>
+      session.actions.perform(happening(server), describe(formatAddress(server))),
+  };
+}
+
+const hasCall = ({ protocol }: Snapshot, call: ServerCall) =>
+  PROTOCOL_TRAITS[protocol].calls.includes(call);
+const hasPendingTimer = ({ world }: Snapshot, server: Address, timer: string) =>
+  world.timers.some(({ node, name }) => node === server && name === timer);
+
+/** Fires a server's pending timer early. With manual delivery this is the only way it fires. */
+function timerCommand(
+  timer: string,
+  label: string,
+  hint: string,
+  describe: (name: string) => string,
+  keys: string,
+  matters: (view: LeaderView) => boolean = () => true,
+): Command<Address> {
+  return serverCommand(
+    timer,
+    label,
+    hint,
+    (snapshot, server) =>
+      PROTOCOL_TRAITS[snapshot.protocol].hasLeader &&
+      isUp(snapshot, server) &&
+      hasPendingTimer(snapshot, server, timer) &&
+      matters(getLeaderView(snapshot, server)),
+    (node) => ({ type: 'fire', node, timer }),
+    describe,
+    keys,
+  );
+}
+
+const RETRY = 'retry ';
+
+/** Basic Paxos has one retry timer per proposed instance. Returns them in firing order. */
+function retriesOf({ world }: Snapshot, server: Address): readonly string[] {
+  const mine = world.timers.filter(({ node }) => node === server);
+  return mine.map(({ name }) => name).filter((name) => name.startsWith(RETRY));
+}
+
+const isUp = (snapshot: Snapshot, server: Address) => statusOf(snapshot, server) === 'up';
+const isDown = (snapshot: Snapshot, server: Address) => statusOf(snapshot, server) === 'crashed';
+const isDeaf = (snapshot: Snapshot, server: Address) =>
+  findServer(snapshot.world, server)?.deaf === true;
+
+export const SERVER_COMMANDS: readonly Command<Address>[] = [
+  serverCommand(
+    'kill',
+    'Kill',
+    'It crashes; its disk keeps what the cluster’s storage keeps.',
+    (snapshot, server) => !isDown(snapshot, server),
+    (node) => ({ type: 'crash', node }),
+    (name) => `Killed ${name}.`,
+    'x',
+  ),
+  serverCommand(
+    'restart',
+    'Restart',
+    'It comes back with what its disk kept.',
+    isDown,
+    (node) => ({ type: 'restart', node }),
+    (name) => `Restarted ${name}.`,
+    'x',
+  ),
+  serverCommand(
+    'restart-lost',
+    'Restart with an empty disk',
+    'It comes back without its promises and votes: not safe.',
+    isDown,
+    (node) => ({ type: 'restart', node, storage: 'lost' }),
+    (name) => `Restarted ${name} with an empty disk.`,
+  ),
+  serverCommand(
+    'pause',
+    'Suspend',
+    'It handles nothing until it is resumed; nothing is lost.',
+    isUp,
+    (node) => ({ type: 'pause', node }),
+    (name) => `Paused ${name}.`,
+    'z',
+  ),
+  serverCommand(
+    'resume',
+    'Resume',
+    'It handles what has piled up.',
+    (snapshot, server) => statusOf(snapshot, server) === 'paused',
+    (node) => ({ type: 'resume', node }),
+    (name) => `Resumed ${name}.`,
+    'z',
+  ),
+  serverCommand(
+    'deafen',
+    'Make deaf',
+    'Nobody can call it; it still calls others and hears their replies.',
+    (snapshot, server) => !isDeaf(snapshot, server),
+    (node) => ({ type: 'deaf', nodes: [node] }),
+    (name) => `${name} is deaf now.`,
+    'e',
+  ),
+  serverCommand(
+    'hear',
+    'Let it hear',
+    'Others can call it again.',
+    isDeaf,
+    (node) => ({ type: 'hear', nodes: [node] }),
+    (name) => `${name} hears again.`,
+    'e',
+  ),
+  {
+    id: 'start',
+    label: 'Start…',
+    hint: 'Call Start(instance, value) here.',
+    keys: 's',
+    isEnabled: (snapshot, server) => hasCall(snapshot, 'start') && isUp(snapshot, server),
+    perform: (session, server) => session.openForm({ kind: 'start', server }),
+  },
+  {
+    id: 'done',
+    label: 'Done…',
+    hint: 'Call Done(instance) here.',
+    keys: 'n',
+    isEnabled: (snapshot, server) => hasCall(snapshot, 'done') && isUp(snapshot, server),
+    perform: (session, server) => session.openForm({ kind: 'done', server }),
+  },
+  {
+    id: 'propose',
+    label: 'Propose…',
+    hint: 'Ask it to have a command agreed on.',
+    keys: 's',
+    isEnabled: (snapshot, server) => hasCall(snapshot, 'propose') && isUp(snapshot, server),
+    perform: (session, server) => session.openForm({ kind: 'propose', server }),
+  },
+  {
+    id: 'retry',
+    label: 'Let it try again',
+    hint: 'Its retry timer fires, as it does when a proposal has brought no decision in time.',
+    keys: 't',
+    isEnabled: (snapshot, server) =>
+      isUp(snapshot, server) && retriesOf(snapshot, server).length > 0,
+    perform(session, server) {
+      const { snapshot, focus } = session.store.getState();
+      const retries = retriesOf(snapshot, server);
+      const timer = retries.find((name) => name === `${RETRY}${focus}`) ?? retries[0] ?? '';
+      const description = `The retry timer of ${formatAddress(server)} for instance ${timer.slice(RETRY.length)} fires.`;
+      session.actions.perform({ type: 'fire', node: server, timer }, description);
+    },
+  },
+  timerCommand(
+    'heartbeatCheck',
+    'Let a heartbeat check fire',
+    'A follower that heard nothing since the last check counts a miss; at the second in a row it runs for leader.',
+    (name) => `The heartbeat check of ${name} fires.`,
+    'c',
+    // The check has no effect on a leader or on a server that is backing off.
+    ({ leadership }) =>
+      leadership?.leaderStatus === 'following' || leadership?.leaderStatus === 'electing',
+  ),
+  timerCommand(
+    'heartbeat',
+    'Let it send heartbeats',
+    'They say how far all is decided, and that the leader is alive.',
+    (name) => `${name} sends heartbeats.`,
+    'b',
+  ),
+  timerCommand(
+    'backoff',
+    'Let its pause end',
+    'It runs for leader again.',
+    (name) => `The pause of ${name} ends.`,
+    'c',
+  ),
+  {
+    id: 'unfold',
+    label: 'Unfold its roles',
+    hint: 'Shows its replica, its leader with scout and commanders, and its acceptor apart; once more folds them.',
+    keys: 'r',
+    isEnabled: canUnfoldRoles,
+    perform: toggleUnfoldedServer,
+  },
+  {
+    id: 'reconfigure',
+    label: 'Reconfigure…',
+    hint: 'Change who votes and who leads: a command in the log, which takes effect a window later.',
+    isEnabled: (snapshot, server) => hasCall(snapshot, 'reconfigure') && isUp(snapshot, server),
+    perform: (session, server) => session.openForm({ kind: 'reconfigure', server }),
+  },
+  {
+    id: 'isolate',
+    label: 'Cut off from all',
+    hint: 'A partition with this server alone on one side.',
+    isEnabled: (snapshot, server) => snapshot.world.nodes.length > 1 && !isAlone(snapshot, server),
+    perform: (session, server) => isolate(session, server),
+    keys: 'i',
+  },
+];
+
+function isAlone(snapshot: Snapshot, server: Address): boolean {
+  return snapshot.world.nodes.every(
+    ({ address }) => address === server || isLinkCut(snapshot.world.cuts, address, server),
+  );
+}
+
+function isolate(session: Session, server: Address): void {
+  const others = session.store
+    .getState()
+    .snapshot.world.nodes.map(({ address }) => address)
+    .filter((a) => a !== server);
+  session.actions.perform(
+    { type: 'partition', groups: [others, [server]] },
+    `Cut ${formatAddress(server)} off from all others.`,
+  );
+}
+
+export interface DirectedLink {
+  readonly from: Address;
+  readonly to: Address;
+}
+
+/** Commands for one direction of a link. */
+export const LINK_COMMANDS: readonly Command<DirectedLink>[] = [
+  {
+    id: 'cut',
+    label: 'Cut',
+    hint: 'What is sent this way from now on is lost.',
+    isEnabled: ({ world }, { from, to }) => !isLinkCut(world.cuts, from, to),
+    perform: (session, link) =>
+      session.actions.perform(
+        { type: 'cut', link },
+        `Cut the link from ${formatAddress(link.from)} to ${formatAddress(link.to)}.`,
+      ),
+  },
+  {
+    id: 'mend',
+    label: 'Mend',
+    hint: 'Messages pass this way again.',
+    isEnabled: ({ world }, { from, to }) => isLinkCut(world.cuts, from, to),
+    perform: (session, link) =>
+      session.actions.perform(
+        { type: 'mend', link },
+        `Mended the link from ${formatAddress(link.from)} to ${formatAddress(link.to)}.`,
+      ),
+  },
+];
+
+export const NETWORK_COMMANDS: readonly Command<null>[] = [
+  {
+    id: 'partition',
+    label: 'Partition…',
+    hint: 'Choose who can still talk to whom.',
+    keys: 'p',
+    isEnabled: ({ world }) => world.nodes.length > 1,
+    perform: (session) => session.openForm({ kind: 'partition' }),
+  },
+  {
+    id: 'heal',
+    label: 'Heal the network',
+    hint: 'All links back, nobody deaf; the weather stays.',
+    keys: 'l',
+    isEnabled: ({ world }) => world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf),
+    perform: (session) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
+  },
+  {
+    id: 'weather',
+    label: 'Weather…',
+    hint: 'Delay, loss and duplication from now on.',
+    keys: 'w',
+    isEnabled: () => true,
+    perform: (session) => session.openForm({ kind: 'weather' }),
+  },
+];
+
+/** Applies to any item in a diagram. */
+export const SELECT_COMMAND: Command<SelectionTarget> = {
+  id: 'select',
+  label: 'Select',
+  hint: 'Shows it in the inspector and lights it up everywhere.',
+  keys: 'v Shift+Enter Shift+Space',
+  isEnabled: () => true,
+  perform: (session, target) => session.select(target),
+};

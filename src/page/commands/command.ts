@@ -1,0 +1,72 @@
+import type { Snapshot } from '../../scenario/run';
+import type { Session } from '../../session/session';
+import type { SteppingMode } from '../../session/slides';
+
+/**
+ * A user action. Buttons, menus, tooltips, shortcuts and help are all generated from lists of
+ * commands. `State` determines whether it is enabled.
+ */
+export interface Command<Target, State = Snapshot> {
+  readonly id: string;
+  /** Button text. */
+  readonly label: string;
+  /** One line of help. */
+  readonly hint: string;
+  readonly keys?: KeyBinding;
+  /** For page commands: a keyboard-focused item that uses the same key gets it first. */
+  readonly yieldsToFocus?: true;
+  isEnabled(state: State, target: Target): boolean;
+  perform(session: Session, target: Target): void;
+}
+
+/**
+ * Space-separated keys in the format of `normalizeKeyPress`, the primary one first. They may differ
+ * between stepping by events and by slides.
+ */
+export type KeyBinding = string | Readonly<Record<SteppingMode, string>>;
+
+export function getCommandKeys(
+  { keys = '' }: { readonly keys?: KeyBinding },
+  stepping: SteppingMode,
+): string[] {
+  return (typeof keys === 'string' ? keys : keys[stepping]).split(' ').filter(Boolean);
+}
+
+export interface KeyPress {
+  readonly key: string;
+  readonly ctrlKey: boolean;
+  readonly metaKey: boolean;
+  readonly shiftKey: boolean;
+  readonly altKey: boolean;
+}
+
+/**
+ * Formats a key press as "d", "?", "Space" or "Ctrl+Shift+z". Returns null with Alt, which is left
+ * to the browser.
+ */
+export function normalizeKeyPress({
+  key,
+  ctrlKey,
+  metaKey,
+  shiftKey,
+  altKey,
+}: KeyPress): string | null {
+  if (altKey) return null;
+  const name = key === ' ' ? 'Space' : isCharacter(key) ? key.toLowerCase() : key;
+  const command = ctrlKey || metaKey ? 'Ctrl+' : '';
+  // Symbols such as "?" need Shift on some keyboard layouts but not on others.
+  const shift = shiftKey && (!isCharacter(name) || isLetter(name)) ? 'Shift+' : '';
+  return command + shift + name;
+}
+
+/** Single-character shortcuts can be turned off, because speech input triggers them. */
+export const isCharacterKey = (key: string): boolean => isCharacter(key.replace('Shift+', ''));
+
+/** Shift plus a letter falls back to the plain letter. */
+export function withoutShift(key: string): string {
+  const plain = key.replace('Shift+', '');
+  return isCharacter(plain) && isLetter(plain) ? plain : key;
+}
+
+const isCharacter = (key: string) => key.length === 1 && key !== ' ';
+const isLetter = (key: string) => /^\p{L}$/u.test(key);

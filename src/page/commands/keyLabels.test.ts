@@ -1,0 +1,75 @@
+import { describe, expect, test } from 'vitest';
+import { DEFAULT_PREFERENCES } from '../../session/preferences';
+import { MESSAGE_COMMANDS, NETWORK_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
+import { formatCommandTooltip } from './keyLabels';
+import { getPageCommand, PAGE_COMMANDS } from './pageCommands';
+import { getAllShortcutGroups } from './shortcutHelp';
+
+const SILENT = { ...DEFAULT_PREFERENCES, letterKeys: false };
+
+describe('a button’s tooltip', () => {
+  test('names its shortcuts', () => {
+    const title = (id: Parameters<typeof getPageCommand>[0]) =>
+      formatCommandTooltip(getPageCommand(id), 'events', DEFAULT_PREFERENCES);
+    expect(title('undo')).toBe('Undo the last action (U or Ctrl+Z)');
+    expect(title('redo')).toBe('Redo (Ctrl+Y or Ctrl+Shift+Z)');
+    expect(title('share')).toBe('Share: a link to this moment, files, pictures');
+  });
+
+  test('names the lesson shortcuts during a lesson, and no disabled letter', () => {
+    const step = getPageCommand('step');
+    expect(formatCommandTooltip(step, 'events', SILENT)).toBe('One event forward (→ or PageDown)');
+    expect(formatCommandTooltip(step, 'beats', SILENT)).toBe('One event forward (Shift+→)');
+    expect(formatCommandTooltip(getPageCommand('undo'), 'events', SILENT)).toBe(
+      'Undo the last action (Ctrl+Z)',
+    );
+  });
+});
+
+describe('the help', () => {
+  const rows = (title: string, preferences = DEFAULT_PREFERENCES) =>
+    getAllShortcutGroups(preferences).find((group) => group.title === title)?.rows ?? [];
+
+  test('lists each key once per context, however many commands it has', () => {
+    for (const group of getAllShortcutGroups(DEFAULT_PREFERENCES)) {
+      const keys = group.rows.flatMap((row) => row.keys);
+      expect(new Set(keys).size, group.title).toBe(keys.length);
+    }
+    expect(rows('Everywhere')).toContainEqual({ keys: ['Space'], does: 'Play or pause' });
+    expect(rows('At a server that Tab has led to')).toContainEqual({
+      keys: ['X'],
+      does: 'Kill or restart',
+    });
+  });
+
+  test('lists only the shortcuts that a lesson changes', () => {
+    const lesson = rows('While a story is told');
+    expect(lesson).toContainEqual({
+      keys: ['→', 'PageDown'],
+      does: 'To the next beat of the story',
+    });
+    expect(lesson.flatMap(({ keys }) => keys)).not.toContain('Home');
+  });
+
+  test('includes every command that has a key', () => {
+    const told = getAllShortcutGroups(DEFAULT_PREFERENCES)
+      .flatMap((group) => group.rows.map(({ description }) => description))
+      .join('\n')
+      .toLowerCase();
+    const words = [
+      ...PAGE_COMMANDS.map(({ keys, hint }) => (keys ? hint : '')),
+      ...[...NETWORK_COMMANDS, ...SERVER_COMMANDS, ...MESSAGE_COMMANDS].map(({ keys, label }) =>
+        keys ? label : '',
+      ),
+    ];
+    expect(words.filter((text) => !told.includes(text.toLowerCase()))).toEqual([]);
+  });
+
+  test('lists no disabled letter', () => {
+    const keys = getAllShortcutGroups(SILENT).flatMap((group) =>
+      group.rows.flatMap((row) => row.keys),
+    );
+    expect(keys).toContain('Space');
+    expect(keys.filter((key) => key.length === 1 && !/[→←↑↓]/.test(key))).toEqual([]);
+  });
+});

@@ -1,0 +1,260 @@
+import type { SessionState } from '../../session/state';
+import { canUnfoldRoles, getDefaultServer, getUnfoldedServer } from '../../session/unfoldRoles';
+import { type LayoutStore, type PanelName, setMaximizedPanel } from '../layout';
+import type { Command } from './command';
+
+/** The panel layout and the focused panel. */
+export interface PageCommandContext {
+  readonly layout: LayoutStore;
+  readonly panel: PanelName;
+}
+
+type PageCommand = Command<PageCommandContext, SessionState>;
+
+const always = () => true;
+
+const COMMANDS = [
+  {
+    id: 'play',
+    label: 'Play',
+    hint: 'Play',
+    keys: 'Space',
+    isEnabled: ({ playing }) => !playing,
+    perform: ({ playback }) => playback.play(),
+  },
+  {
+    id: 'pause',
+    label: 'Pause',
+    hint: 'Pause',
+    keys: 'Space',
+    isEnabled: ({ playing }) => playing,
+    perform: ({ playback }) => playback.pause(),
+  },
+  {
+    id: 'next-beat',
+    label: 'Next beat',
+    hint: 'To the next beat of the story',
+    keys: { events: '', beats: 'ArrowRight PageDown' },
+    isEnabled: ({ lesson }) => lesson.slides > 0,
+    perform: ({ lesson }) => lesson.nextSlide(),
+  },
+  {
+    id: 'previous-beat',
+    label: 'Previous beat',
+    hint: 'To the beat before',
+    keys: { events: '', beats: 'ArrowLeft PageUp' },
+    isEnabled: ({ lesson, eventIndex }) =>
+      lesson.slides > 0 && (eventIndex > 0 || lesson.slide > 0),
+    perform: ({ lesson }) => lesson.previousSlide(),
+  },
+  {
+    id: 'step',
+    label: 'Step',
+    hint: 'One event forward',
+    keys: { events: 'ArrowRight PageDown Shift+ArrowRight', beats: 'Shift+ArrowRight' },
+    isEnabled: always,
+    perform: ({ playback }) => playback.step(),
+  },
+  {
+    id: 'step-back',
+    label: 'Step back',
+    hint: 'One event back',
+    keys: { events: 'ArrowLeft PageUp Shift+ArrowLeft', beats: 'Shift+ArrowLeft' },
+    isEnabled: ({ eventIndex }) => eventIndex > 0,
+    perform: ({ playback }) => playback.stepBack(),
+  },
+  {
+    id: 'start',
+    label: 'Go to start',
+    hint: 'To the start',
+    keys: 'Home',
+    isEnabled: ({ eventIndex }) => eventIndex > 0,
+    perform: ({ playback }) => playback.goToStart(),
+  },
+  {
+    id: 'end',
+    label: 'Go to end',
+    hint: 'To the end',
+    keys: 'End',
+    isEnabled: always,
+    perform: ({ playback }) => playback.goToEnd(),
+  },
+  {
+    id: 'go-to',
+    label: 'Go to event',
+    hint: 'Go to an event or a time',
+    keys: 'g',
+    isEnabled: always,
+    perform: (session) => session.openForm({ kind: 'goTo' }),
+  },
+  {
+    id: 'undo',
+    label: 'Undo',
+    hint: 'Undo the last action',
+    keys: 'u Ctrl+z',
+    isEnabled: ({ undoable }) => undoable > 0,
+    perform: ({ actions }) => actions.undo(),
+  },
+  {
+    id: 'redo',
+    label: 'Redo',
+    hint: 'Redo',
+    keys: 'Ctrl+y Ctrl+Shift+z',
+    isEnabled: ({ redoable }) => redoable > 0,
+    perform: ({ actions }) => actions.redo(),
+  },
+  {
+    id: 'next-match',
+    label: 'Next match',
+    hint: 'Next match of the search in Events',
+    keys: 'm',
+    isEnabled: ({ search }) => search.matches !== null,
+    perform: ({ search }) => search.goToMatch('next'),
+  },
+  {
+    id: 'previous-match',
+    label: 'Previous match',
+    hint: 'Previous match of the search in Events',
+    keys: 'Shift+m',
+    isEnabled: ({ search }) => search.matches !== null,
+    perform: ({ search }) => search.goToMatch('previous'),
+  },
+  {
+    id: 'full-size',
+    label: 'Full size',
+    hint: 'One region in full size',
+    keys: 'f',
+    isEnabled: (_, { layout }) => layout.getState().full === null && !isEditorOpen(layout),
+    perform: (_, { layout, panel }) => setMaximizedPanel(layout, panel),
+  },
+  {
+    id: 'all-regions',
+    label: 'All regions',
+    hint: 'All regions again',
+    keys: 'f Escape',
+    isEnabled: (_, { layout }) => layout.getState().full !== null,
+    perform: (_, { layout }) => setMaximizedPanel(layout, null),
+  },
+  {
+    id: 'unfold',
+    label: 'Unfold',
+    hint: 'One server with its roles apart: replica, leader with scout and commanders, acceptor',
+    keys: 'r',
+    yieldsToFocus: true,
+    isEnabled: (state) => canUnfoldRoles(state.snapshot) && getUnfoldedServer(state) === null,
+    perform: ({ store, unfold }) => unfold(getDefaultServer(store.getState())),
+  },
+  {
+    id: 'fold',
+    label: 'Fold',
+    hint: 'Fold the roles of that server into one again',
+    keys: 'r',
+    yieldsToFocus: true,
+    isEnabled: (state) => getUnfoldedServer(state) !== null,
+    perform: ({ unfold }) => unfold(null),
+  },
+  {
+    id: 'stage',
+    label: 'Stage',
+    hint: 'To the stage, where stories are told, at the same moment',
+    keys: 'v',
+    yieldsToFocus: true,
+    isEnabled: always,
+    perform: (_, { layout }) => layout.setState({ view: 'stage' }),
+  },
+  {
+    id: 'write',
+    label: 'Write a story',
+    hint: 'Write a story: words for the moments of this run',
+    isEnabled: (_, { layout }) => !isEditorOpen(layout),
+    perform: (_, { layout }) => layout.setState({ view: 'write', full: null }),
+  },
+  {
+    id: 'stop-writing',
+    label: 'Back to the bench',
+    hint: 'Back to the bench; what is written stays',
+    isEnabled: (_, { layout }) => isEditorOpen(layout),
+    perform: (_, { layout }) => layout.setState({ view: 'bench' }),
+  },
+  {
+    id: 'browse',
+    label: 'Browse scenarios',
+    hint: 'Browse and search stories, tests, the bug lab and files of your own',
+    keys: 'o',
+    isEnabled: always,
+    perform: (_, { layout }) => layout.setState({ libraryMode: 'all' }),
+  },
+  {
+    id: 'close',
+    label: 'Close',
+    hint: 'Clear notices and the selection',
+    keys: 'Escape',
+    isEnabled: (state, { layout }) => layout.getState().full === null && isAnythingOpen(state),
+    perform({ notices, select }) {
+      notices.dismissToast();
+      notices.report(null);
+      select(null);
+    },
+  },
+  {
+    id: 'step-by-beats',
+    label: 'Step by beats',
+    hint: 'Step by beats, as the story is told, or by events',
+    isEnabled: ({ lesson }) => lesson.slides > 0,
+    perform: ({ store, lesson }) =>
+      lesson.setSteppingMode(store.getState().lesson.stepping === 'beats' ? 'events' : 'beats'),
+  },
+  {
+    id: 'leave-story',
+    label: 'Leave the story',
+    hint: 'Leave the story at this moment',
+    keys: { events: '', beats: 'Escape' },
+    isEnabled: (state, { layout }) =>
+      state.lesson.stepping === 'beats' &&
+      layout.getState().full === null &&
+      !isAnythingOpen(state),
+    perform({ lesson, notices }) {
+      lesson.setSteppingMode('events');
+      notices.showToast('The keys go event by event now. “Step by beats” goes back to the story.');
+    },
+  },
+  {
+    id: 'share',
+    label: 'Share',
+    hint: 'Share: a link to this moment, files, pictures',
+    isEnabled: always,
+    perform: (session) => session.openForm({ kind: 'share' }),
+  },
+  {
+    id: 'code',
+    label: 'QR code',
+    hint: 'A QR code of this moment, over the whole screen',
+    keys: 'q',
+    isEnabled: always,
+    perform: (session) => session.openForm({ kind: 'code' }),
+  },
+  {
+    id: 'help',
+    label: 'Help',
+    hint: 'Help and keys',
+    keys: '?',
+    isEnabled: always,
+    perform: (session) => session.openForm({ kind: 'help' }),
+  },
+] as const satisfies readonly PageCommand[];
+
+const isEditorOpen = (layout: LayoutStore) => layout.getState().view === 'write';
+
+/** Escape closes these before it leaves a lesson. */
+function isAnythingOpen({ toast, problem, selection }: SessionState): boolean {
+  return toast !== null || problem !== null || selection !== null;
+}
+
+/** Commands that work wherever the focus is: playback, layout and undo. */
+export const PAGE_COMMANDS: readonly PageCommand[] = COMMANDS;
+
+export type PageCommandId = (typeof COMMANDS)[number]['id'];
+
+export function getPageCommand(id: PageCommandId): PageCommand {
+  return PAGE_COMMANDS.find((command) => command.id === id) as PageCommand;
+}

@@ -1,0 +1,220 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Session } from '../../session/session';
+import {
+  canUnfoldRoles,
+  getDefaultServer,
+  getUnfoldedServer,
+  toggleUnfoldedServer,
+} from '../../session/unfoldRoles';
+import type { LayoutStore } from '../layout';
+import { isCharacterKey, normalizeKeyPress } from './command';
+
+/** Presentation state that is not part of the run. */
+export interface PresentationUiState {
+  /** The screen is blanked, to draw attention to the speaker. */
+  readonly isBlank: boolean;
+  /** The digits typed so far in the "go to slide" prompt; null if it is closed. */
+  readonly typedSlide: string | null;
+  /** The open overlay: the slide overview or the printable handout. */
+  readonly sheet: 'overview' | 'hand-out' | null;
+}
+
+export interface PresentationContext {
+  readonly ui: StoreApi<PresentationUiState>;
+  readonly layout: LayoutStore;
+  /**
+   * Must be synchronous, because browsers only allow opening a window during a key press or click.
+   */
+  openSpeakerWindow(): void;
+}
+
+export const INITIAL_PRESENTATION_UI: PresentationUiState = {
+  isBlank: false,
+  typedSlide: null,
+  sheet: null,
+};
+
+interface PresentationCommand {
+  readonly id: string;
+  readonly hint: string;
+  readonly keys: string;
+  perform(session: Session, presentation: PresentationContext): void;
+}
+
+const COMMANDS = [
+  {
+    id: 'next',
+    hint: 'On to the next beat',
+    keys: 'PageDown ArrowRight ArrowDown Space',
+    perform: ({ lessonPlayer }) => lessonPlayer.next(),
+  },
+  {
+    id: 'back',
+    hint: 'To the beat before; in a “What if …”, one step back',
+    keys: 'PageUp ArrowLeft ArrowUp',
+    perform: ({ lessonPlayer }) => lessonPlayer.back(),
+  },
+  {
+    id: 'first-beat',
+    hint: 'To the first beat',
+    keys: 'Home',
+    perform: ({ lessonPlayer }) => lessonPlayer.goToSlide(0),
+  },
+  {
+    id: 'last-beat',
+    hint: 'To the last beat',
+    keys: 'End',
+    perform: ({ lessonPlayer }) => lessonPlayer.goToSlide(Number.POSITIVE_INFINITY),
+  },
+  {
+    id: 'go-to-beat',
+    hint: 'To a beat by its number, which can be typed at once',
+    keys: 'g',
+    perform: (_, { ui }) => ui.setState({ typedSlide: '' }),
+  },
+  {
+    id: 'blank',
+    hint: 'Blank the screen, and back',
+    keys: 'b .',
+    perform: (_, { ui }) => ui.setState({ isBlank: true }),
+  },
+  {
+    id: 'overview',
+    hint: 'All beats at a glance',
+    keys: 't',
+    perform: (_, { ui }) => ui.setState({ sheet: 'overview' }),
+  },
+  {
+    id: 'speaker',
+    hint: 'The speaker window: notes, the next beat, a clock',
+    keys: 's',
+    perform(_, { ui, openSpeakerWindow }) {
+      // Close the overview, so that the audience does not see upcoming slides.
+      ui.setState({ sheet: null });
+      openSpeakerWindow();
+    },
+  },
+  {
+    id: 'hand-out',
+    hint: 'Print a hand-out',
+    keys: 'Ctrl+p',
+    perform: (_, { ui }) => ui.setState({ sheet: 'hand-out' }),
+  },
+  {
+    id: 'unfold',
+    hint: 'One server with its roles apart, and folded again',
+    keys: 'r',
+    perform(session) {
+      const state = session.store.getState();
+      if (canUnfoldRoles(state.snapshot))
+        toggleUnfoldedServer(session, getUnfoldedServer(state) ?? getDefaultServer(state));
+    },
+  },
+  {
+    id: 'code',
+    hint: 'A QR code of this moment, over the whole screen',
+    keys: 'q',
+    perform: (session) => session.openForm({ kind: 'code' }),
+  },
+  {
+    id: 'bench',
+    hint: 'To the bench, at the same moment',
+    keys: 'v',
+    perform: (_, { layout }) => layout.setState({ view: 'bench' }),
+  },
+  {
+    id: 'browse',
+    hint: 'Browse scenarios',
+    keys: 'o',
+    perform: (_, { layout }) => layout.setState({ libraryMode: 'all' }),
+  },
+  {
+    id: 'help',
+    hint: 'These keys, and the words of Paxos',
+    keys: '?',
+    perform: (session) => session.openForm({ kind: 'help' }),
+  },
+  {
+    id: 'close',
+    hint: 'Close what is open; from a “What if …”, back to the story',
+    keys: 'Escape',
+    perform({ notices, lessonPlayer }) {
+      notices.dismissToast();
+      notices.report(null);
+      lessonPlayer.returnToLesson();
+    },
+  },
+] as const satisfies readonly PresentationCommand[];
+
+/** None of these commands changes the run. */
+export const PRESENTATION_COMMANDS: readonly PresentationCommand[] = COMMANDS;
+
+/** Shift is ignored, because clickers do not have it. */
+type Press = Omit<Parameters<typeof normalizeKeyPress>[0], 'shiftKey'>;
+
+const keyOfPress = ({ key, ctrlKey, metaKey, altKey }: Press) =>
+  normalizeKeyPress({ key, ctrlKey, metaKey, altKey, shiftKey: false });
+
+const commandAt = (key: string) =>
+  PRESENTATION_COMMANDS.find((one) => one.keys.split(' ').includes(key));
+
+/** Returns false if the key is unbound and should be left to the browser. */
+export function handlePresentationKey(
+  session: Session,
+  presentation: PresentationContext,
+  press: Press,
+): boolean {
+  const { preferences, lesson } = session.store.getState();
+  const key = keyOfPress(press);
+  if (key === null || (isCharacterKey(key) && !preferences.letterKeys)) return false;
+  const option = lesson.question && !presentation.ui.getState().isBlank ? optionAt(key) : -1;
+  const command = commandAt(key);
+  if (lesson.question?.options[option] !== undefined) session.lessonPlayer.selectAnswer(option);
+  else if (command) perform(session, presentation, command);
+  else if (/^[1-9]$/.test(key)) presentation.ui.setState({ isBlank: false, typedSlide: key });
+  else return false;
+  return true;
+}
+
+function perform(
+  session: Session,
+  presentation: PresentationContext,
+  command: PresentationCommand,
+): void {
+  // On a blank screen, any command only brings the same slide back.
+  if (presentation.ui.getState().isBlank) presentation.ui.setState({ isBlank: false });
+  else command.perform(session, presentation);
+}
+
+/** The only commands that the speaker window may send. */
+const REMOTE_COMMAND_IDS = ['next', 'back', 'first-beat', 'last-beat', 'blank'] as const;
+export type RemoteCommandId = (typeof REMOTE_COMMAND_IDS)[number];
+
+/** The command for a key pressed in the speaker window, or null. */
+export function findRemoteCommand(press: Press): RemoteCommandId | null {
+  const id = commandAt(keyOfPress(press) ?? '')?.id;
+  return REMOTE_COMMAND_IDS.find((one) => one === id) ?? null;
+}
+
+export function runRemoteCommand(
+  session: Session,
+  presentation: PresentationContext,
+  id: RemoteCommandId,
+): void {
+  const command = PRESENTATION_COMMANDS.find(
+    (one) => one.id === id && REMOTE_COMMAND_IDS.includes(id),
+  );
+  if (command) perform(session, presentation, command);
+}
+
+/** For example, "To the first beat (Home)". */
+export function formatPresentationTooltip(id: (typeof COMMANDS)[number]['id']): string {
+  const command = PRESENTATION_COMMANDS.find((one) => one.id === id);
+  const [key = ''] = command?.keys.split(' ') ?? [];
+  return `${command?.hint} (${isCharacterKey(key) ? key.toUpperCase() : key})`;
+}
+
+/** The index of the answer option for a key such as "a" or "1". */
+function optionAt(key: string): number {
+  return Math.max('abcdefghi'.indexOf(key), '123456789'.indexOf(key));
+}

@@ -1,0 +1,42 @@
+// @vitest-environment happy-dom
+import { expect, test, vi } from 'vitest';
+import { renderWithSession, stepTimes } from '../renderPage.testkit';
+import { ErrorBoundary } from './ErrorBoundary';
+
+const saved = vi.hoisted(() => {
+  // Another test may already have loaded the unmocked save module.
+  vi.resetModules();
+  return vi.fn();
+});
+vi.mock('../../ui/downloadFile', () => ({ saveText: saved }));
+
+test('a rendering error keeps the run, which can be rendered again or saved', async () => {
+  vi.spyOn(console, 'error').mockImplementation(() => {});
+  let broken = true;
+  function Fragile() {
+    if (broken) throw new Error('a bad day');
+    return <p>All is well.</p>;
+  }
+  const view = (
+    <ErrorBoundary name="The clock">
+      <Fragile />
+    </ErrorBoundary>
+  );
+  const { session, page, act } = await renderWithSession(view, {}, [{ kill: 'S2' }]);
+  const button = (words: string) =>
+    [...page.querySelectorAll('button')].find(({ textContent }) => textContent?.includes(words));
+  expect(page.textContent).toContain('The clock could not be drawn. The run is kept.');
+  expect(page.textContent).toContain('a bad day');
+  await act(() => stepTimes(session, 1));
+  await act(() => button('Save the run')?.click());
+  await vi.waitFor(async () => {
+    await act(() => {});
+    expect(page.textContent).toContain('Saved.');
+  }, 60_000);
+  const [name, , text] = saved.mock.calls[0] ?? [];
+  expect(name).toBe('paxoscope-a-test-recorded.json');
+  expect(JSON.parse(text).script).toEqual([{ at: 0, kill: 'S2' }]);
+  broken = false;
+  await act(() => button('Draw it again')?.click());
+  expect(page.textContent).toBe('All is well.');
+});

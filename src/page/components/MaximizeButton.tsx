@@ -1,0 +1,42 @@
+import { Maximize, Minimize } from 'lucide-react';
+import type { MouseEvent } from 'react';
+import { flushSync } from 'react-dom';
+import { useStore } from 'zustand';
+import { restoreFocus } from '../../ui/focusTracking';
+import { useCommand } from '../hooks/useCommand';
+import { useActions } from '../hooks/useSession';
+import type { PanelName } from '../layout';
+import './panel.css';
+
+interface MaximizeButtonProps {
+  readonly panel: PanelName;
+  /** For use where the panel's name is shown elsewhere. */
+  readonly iconOnly?: boolean;
+}
+
+/** Maximizes or restores a panel. To save space, the panel's title doubles as this button. */
+export function MaximizeButton({ panel, iconOnly = false }: MaximizeButtonProps) {
+  const isMaximized = useStore(useActions('layout'), ({ full }) => full === panel);
+  const { title, label, perform } = useCommand(isMaximized ? 'all-regions' : 'full-size', panel);
+  const Icon = isMaximized ? Minimize : Maximize;
+
+  function onClick({ currentTarget }: MouseEvent<HTMLElement>) {
+    flushSync(perform);
+    // The button was remounted, so move the focus to the new element.
+    restoreFocus(document.querySelector(`[data-region="${panel}"] .region-size`), currentTarget);
+  }
+
+  return (
+    <button
+      type="button"
+      className="region-size"
+      aria-label={iconOnly ? `${label}: ${panel}` : undefined}
+      aria-pressed={isMaximized}
+      title={title}
+      onClick={onClick}
+    >
+      {!iconOnly && panel}
+      {(iconOnly || isMaximized) && <Icon size={14} aria-hidden="true" />}
+    </button>
+  );
+}

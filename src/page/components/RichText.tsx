@@ -1,0 +1,52 @@
+import { findBadgeForWord } from '../../session/selectors/valueBadges';
+import { useSession } from '../hooks/useSession';
+import { StyledValueBadge } from './InlineValueBadge';
+
+/**
+ * Renders **bold**, *emphasis* and `code`. A marked word that names a value becomes that value's
+ * badge. Everything else stays plain text.
+ */
+export function RichText({ text }: { readonly text: string }) {
+  const scenario = useSession((state) => state.scenario);
+  return parseRichText(text).map(({ mark, content, offset }) => {
+    const badge = mark === '' ? null : findBadgeForWord(scenario, content);
+    if (badge) return <StyledValueBadge key={offset} face={badge} />;
+    if (mark === '**') return <strong key={offset}>{content}</strong>;
+    if (mark === '*') return <em key={offset}>{content}</em>;
+    if (mark === '`')
+      return (
+        <code key={offset} className="mono">
+          {content}
+        </code>
+      );
+    return <span key={offset}>{content}</span>;
+  });
+}
+
+type Mark = '' | '**' | '*' | '`';
+
+interface TextSpan {
+  readonly mark: Mark;
+  readonly content: string;
+  readonly offset: number;
+}
+
+/** Single stars with a space on their inner side are not markup, as in 2 * 3 * 4. */
+const MARKUP_PATTERN = /\*\*([^*]+)\*\*|\*(?!\s)([^*]+)(?<!\s)\*|`([^`]+)`/g;
+
+export function parseRichText(text: string): readonly TextSpan[] {
+  const spans: TextSpan[] = [];
+  let end = 0;
+  const plain = (to: number) => {
+    if (to > end) spans.push({ mark: '', content: text.slice(end, to), offset: end });
+  };
+  for (const match of text.matchAll(MARKUP_PATTERN)) {
+    plain(match.index);
+    const [whole, bold, stressed, code] = match;
+    const mark: Mark = bold ? '**' : stressed ? '*' : '`';
+    spans.push({ mark, content: bold ?? stressed ?? code ?? '', offset: match.index });
+    end = match.index + whole.length;
+  }
+  plain(text.length);
+  return spans;
+}

@@ -1,0 +1,61 @@
+import { saveLineRules } from '../features/trace-viewer/savedLineRules';
+import type { Preferences } from '../session/preferences';
+import type { Session } from '../session/session';
+import { namesContent } from './address';
+import { lessonColumns, type PageView } from './layout';
+import type { PlaceHolder } from './place';
+import type { ScenarioOpener } from './scenarioOpener';
+import type { UrlOptions } from './urlHash';
+
+interface Openers extends Pick<ScenarioOpener, 'openById' | 'applyUrlVariant'> {
+  openRun(text: string): Promise<void>;
+  openOrder(text: string): Promise<void>;
+}
+
+/** Follows a link that is entered while the page is open. Its options mean what they mean in a new tab. */
+export async function followLink(
+  { session, layout, imported, drafts }: PlaceHolder,
+  openers: Openers,
+  link: UrlOptions,
+): Promise<void> {
+  const opens = namesContent(link);
+  if (opens || link.view)
+    layout.setState({ view: link.view ?? (link.draft ? 'write' : 'bench'), libraryMode: null });
+  const { view } = layout.getState();
+  if (link.paused || view === 'stage') session.playback.pause();
+
+  const before = session.record.getCurrentRun().run;
+  if (link.run) await openers.openRun(link.run);
+  else if (link.order) await openers.openOrder(link.order);
+  else if (link.draft) await drafts.open(link.draft);
+  else if (link.scenario) await openers.openById(link.scenario, link.seed, link);
+  else await openers.applyUrlVariant(link);
+
+  if (session.record.getCurrentRun().run !== before) {
+    imported.setState(null, true);
+    layout.setState({ columns: lessonColumns(session.store.getState()), full: null });
+    if (!link.run && !link.order) startPresentation(session, view);
+  }
+  if (link.regions) layout.setState({ columns: link.regions });
+  if (link.full) layout.setState({ full: link.full });
+  applyPreferences(session, link);
+}
+
+/** A presentation opens at its first slide, even if events come before it. */
+export function startPresentation({ store, lesson }: Session, view: PageView): void {
+  const { slide, slides } = store.getState().lesson;
+  if (view === 'stage' && slides > 0 && slide !== 0) lesson.goToSlide(0);
+}
+
+/** Applies the theme of a link, and keeps its patterns for reading logs. */
+export function applyPreferences({ store, notices }: Session, { theme, lines }: UrlOptions): void {
+  if (isTheme(theme))
+    store.setState(({ preferences }) => ({ preferences: { ...preferences, theme } }));
+  if (lines === null) return;
+  saveLineRules(lines);
+  notices.showToast('The patterns of this link are kept: open the log whose lines they read.');
+}
+
+function isTheme(theme: string | null): theme is Preferences['theme'] {
+  return theme === 'light' || theme === 'dark' || theme === 'projector';
+}

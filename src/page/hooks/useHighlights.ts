@@ -1,0 +1,21 @@
+import { useMemo } from 'react';
+import { getHighlight, type Highlight } from '../../session/selectors/highlight';
+import { useActions, useSession } from './useSession';
+
+/** The items that all views highlight for the current hover and selection. */
+export function useHighlights(): { readonly hover: Highlight; readonly selection: Highlight } {
+  const { eventAt } = useActions('record');
+  const hovered = useSession((state) => state.hover);
+  const selected = useSession((state) => state.selection);
+  const trace = useSession((state) => state.trace);
+  const violations = useSession((state) => state.snapshot.violations);
+  const hover = useMemo(
+    () => getHighlight(hovered, trace, eventAt, violations),
+    [hovered, trace, eventAt, violations],
+  );
+  const selection = useMemo(
+    () => getHighlight(selected, trace, eventAt, violations),
+    [selected, trace, eventAt, violations],
+  );
+  return { hover, selection };
+}

@@ -1,0 +1,111 @@
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import {
+  createEmptySlide,
+  moveDraftSlide,
+  removeDraftSlide,
+  setDraftSlide,
+} from '../../features/editor/editDraft';
+import type { Run } from '../../scenario/run';
+import {
+  type DraftSlide,
+  getDraftForBranch,
+  getDraftSlides,
+  isSameSlidePosition,
+} from '../../session/lessonDraft';
+import { removeStaleHighlights } from '../../session/selectors/editHighlights';
+import { usePageSession, useSession } from './useSession';
+
+/** The lesson being written for this run, the slide at the cursor, and actions to edit them. */
+export function useLessonDraft() {
+  const { draft: store, record, playback } = usePageSession();
+  const draft = useStore(store);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const length = useSession((state) => state.length);
+  const branches = useSession((state) => state.branches);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these change when the branch changes or grows
+  const branch = useMemo(() => record.getCaptionedBranch(), [record, length, branches]);
+  const lesson = useMemo(() => getDraftSlides(draft, branch), [draft, branch]);
+  /** Which slide the user selected, as several can share one event. */
+  const [selected, setSelected] = useSlideOfRun(branch.run);
+  const slide = slideAt(lesson, eventIndex, selected);
+  /** The most recently deleted slide, which can be restored. */
+  const [deleted, setDeleted] = useSlideOfRun(branch.run);
+  const { title, summary } = getDraftForBranch(draft, branch);
+
+  return {
+    lesson,
+    beat: slide,
+    title: title ?? branch.run.scenario.title,
+    summary: summary ?? branch.run.scenario.summary ?? '',
+    setHeading: (change: { title?: string; summary?: string }) =>
+      store.setState({ ...getDraftForBranch(store.getState(), branch), ...change }, true),
+    write(changed: DraftSlide) {
+      setSelected(changed);
+      store.setState(setDraftSlide(store.getState(), branch, changed), true);
+    },
+    erase(removed: DraftSlide) {
+      setDeleted(removed);
+      store.setState(removeDraftSlide(store.getState(), branch, removed), true);
+    },
+    deleted: deleted && branch.idAt(deleted.eventIndex) !== undefined ? deleted : null,
+    restore(removed: DraftSlide) {
+      setDeleted(null);
+      store.setState(setDraftSlide(store.getState(), branch, removed), true);
+      goTo(removed);
+    },
+    /** The log is shown on all slides of a lesson or on none. */
+    showLog(isShown: boolean) {
+      for (const one of lesson) {
+        const others = (one.show ?? ['cluster']).filter((panel) => panel !== 'log');
+        const show = isShown ? [...others, 'log' as const] : others;
+        store.setState(setDraftSlide(store.getState(), branch, { ...one, show }), true);
+      }
+    },
+    add: () => setSelected(createEmptySlide(lesson, eventIndex)),
+    /** Moves a slide one position earlier or later, and the cursor with it. */
+    move(moved: DraftSlide, direction: -1 | 1) {
+      const result = moveDraftSlide(store.getState(), branch, moved, direction);
+      const snapshot = result && record.snapshotAt(result.beat.eventIndex);
+      if (!snapshot) return;
+      const { point: wanted, ...rest } = result.beat;
+      // Different messages are in flight at the new position.
+      const point = removeStaleHighlights(snapshot, wanted);
+      const slide = { ...rest, ...(point && { point }) };
+      store.setState(setDraftSlide(result.draft, branch, slide), true);
+      goTo(slide);
+    },
+    goTo,
+  };
+
+  function goTo(wanted: DraftSlide): void {
+    setSelected(wanted);
+    if (wanted.eventIndex !== eventIndex) playback.seek(wanted.eventIndex);
+  }
+}
+
+/** State that holds a slide and resets when the run changes. */
+function useSlideOfRun(run: Run) {
+  const [saved, setSaved] = useState<{ readonly run: Run; readonly slide: DraftSlide | null }>();
+  const set = (slide: DraftSlide | null) => setSaved({ run, slide });
+  return [saved?.run === run ? saved.slide : null, set] as const;
+}
+
+/** The selected slide, else the first slide at this event, else an empty one. */
+function slideAt(
+  lesson: readonly DraftSlide[],
+  eventIndex: number,
+  selected: DraftSlide | null,
+): DraftSlide {
+  if (selected?.eventIndex === eventIndex)
+    return (
+      lesson.find((one) => isSameSlidePosition(one, selected)) ?? {
+        eventIndex,
+        order: selected.order,
+        text: '',
+      }
+    );
+  return (
+    lesson.find((one) => one.eventIndex === eventIndex) ?? createEmptySlide(lesson, eventIndex)
+  );
+}

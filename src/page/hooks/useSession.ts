@@ -1,0 +1,56 @@
+import { createContext, useContext, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import type { VirtualClock } from '../../session/clock';
+import type { RenderSource } from '../../session/renderScheduler';
+import type { SessionState } from '../../session/state';
+import type { Micros } from '../../sim/time';
+import type { PageSession } from '../pageSession';
+
+const SessionContext = createContext<PageSession | null>(null);
+
+export const SessionProvider = SessionContext.Provider;
+
+/** The throttled view of the session that this subtree renders; null for the live session. */
+export const ThrottledSessionContext = createContext<RenderSource | null>(null);
+
+/** The whole session, for components that pass it on to commands. */
+export function usePageSession(): PageSession {
+  const session = useContext(SessionContext);
+  if (!session) throw new Error('a view stands outside its session');
+  return session;
+}
+
+/** One group of the session's actions. */
+export function useActions<K extends keyof PageSession>(kind: K): PageSession[K] {
+  return usePageSession()[kind];
+}
+
+function useRenderedSession(): RenderSource {
+  const session = usePageSession();
+  return useContext(ThrottledSessionContext) ?? session;
+}
+
+/** Selects part of the session state and re-renders when it changes. */
+export function useSession<T>(select: (state: SessionState) => T): T {
+  return useStore(useRenderedSession().store, select);
+}
+
+/** Whether playback is too fast for details to be seen. */
+export const useIsFastForwarding = (): boolean =>
+  useSession(({ isFastForwarding }) => isFastForwarding === true);
+
+/** The clock of the virtual time that this subtree shows. */
+export const useRenderClock = (): VirtualClock => useRenderedSession().clock;
+
+/**
+ * Calls `draw` after each render and on every clock tick, without re-rendering. For animation only.
+ */
+export function useClockEffect(draw: (now: Micros) => void): void {
+  const clock = useRenderClock();
+  const latest = useRef(draw);
+  useEffect(() => {
+    latest.current = draw;
+    draw(clock.now());
+  });
+  useEffect(() => clock.subscribe((now) => latest.current(now)), [clock]);
+}

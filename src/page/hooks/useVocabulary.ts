@@ -1,0 +1,33 @@
+import type { ProtocolTraits } from '../../cluster/protocol';
+import type { PhraseOrString } from '../../paxos/phrase';
+import {
+  getProtocolLabels,
+  PROTOCOL_TRAITS,
+  type ProtocolLabels,
+} from '../../session/selectors/protocolLabels';
+import { renderPhrase } from '../../session/selectors/viewHelpers';
+import type { CurrentBranchReader } from '../../session/session';
+import { useActions, useSession } from './useSession';
+
+/** The current protocol's terms in the selected vocabulary. */
+export function useProtocolTerms(): ProtocolLabels {
+  return useSession(({ snapshot, preferences }) =>
+    getProtocolLabels(snapshot.protocol, preferences.words),
+  );
+}
+
+export function useProtocolTraits(): ProtocolTraits {
+  return useSession(({ snapshot }) => PROTOCOL_TRAITS[snapshot.protocol]);
+}
+
+/** Returns a function that turns a phrase into text in the selected vocabulary. */
+export function usePhraseFormatter(): (phrase: PhraseOrString) => string {
+  const vocabulary = useSession(({ preferences }) => preferences.words);
+  return (phrase) => renderPhrase(phrase, vocabulary);
+}
+
+/** Returns a lookup of narrations by event index, and re-renders when the vocabulary changes. */
+export function useNarrationLookup(): CurrentBranchReader['narrationAt'] {
+  useSession(({ preferences }) => preferences.words);
+  return useActions('record').narrationAt;
+}

@@ -1,0 +1,34 @@
+import type { PageView } from './layout';
+import type { UrlOptions } from './urlHash';
+
+export const INTRODUCTION_LESSON_ID = 'introduction';
+/** The sandbox scenario that follows the introduction. */
+export const TRY_IT_SCENARIO_ID = 'try-it';
+
+/** Known before the first render. */
+export interface VisitInfo {
+  readonly link: UrlOptions;
+  /** A session from an earlier visit is being restored. */
+  readonly hasSavedSession: boolean;
+  /** The view that this tab last showed. */
+  readonly lastView: PageView | null;
+}
+
+/** True for the bare URL with no saved session. */
+export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
+  return !hasSavedSession && isBareUrl(link);
+}
+
+/** A link's own view wins, then a returning visitor's last view. Other links open the sandbox. */
+export function getInitialView(visit: VisitInfo): PageView {
+  const { link, hasSavedSession, lastView } = visit;
+  if (link.view) return link.view;
+  if (hasSavedSession && lastView) return lastView;
+  if (link.draft) return 'write';
+  return isFirstVisit(visit) ? 'stage' : 'bench';
+}
+
+/** The theme does not count, because it selects no content. */
+function isBareUrl({ theme, paused, ...asked }: UrlOptions): boolean {
+  return !paused && Object.values(asked).every((part) => part === null);
+}

@@ -1,0 +1,154 @@
+import type { ClusterSettings } from '../scenario/format';
+import { displayOptions, hashOf, namesContent, scenarioOptions, withView } from './address';
+import { capturePlace, type Place, type PlaceHolder, restorePlace } from './place';
+import { parseUrlOptions, type UrlOptions } from './urlHash';
+
+/** What the page stores with an entry of the browser's history. */
+export interface HistoryEntry {
+  readonly key: string;
+  /** An address that opens what the entry showed, for when its own address names nothing; null if there is none. */
+  readonly reopen: string | null;
+}
+
+export interface BrowserHistory {
+  hash(): string;
+  /** Null for an address that was just entered. */
+  entry(): HistoryEntry | null;
+  newKey(): string;
+  push(hash: string, entry: HistoryEntry): void;
+  replace(hash: string, entry: HistoryEntry): void;
+  /** Calls back on Back, on Forward, and when a link is entered in this tab. */
+  onNavigate(callback: () => void): void;
+}
+
+interface NavigationOptions {
+  readonly page: PlaceHolder;
+  readonly history: BrowserHistory;
+  follow(link: UrlOptions): Promise<void>;
+  /** The cluster of a built-in scenario as shipped, if it has been loaded. */
+  originalCluster(id: string): ClusterSettings | undefined;
+}
+
+/** Keeps the address on what is open, and makes Back and Forward return to where the user was. */
+export interface Navigation {
+  /** Runs what opens the first address of the page. */
+  start(open: () => Promise<void>): Promise<void>;
+  /** Runs `open`, which must replace the open run before it returns, and adds a history entry for the new one. */
+  visit<T>(open: () => T): T;
+}
+
+export function createNavigation(options: NavigationOptions): Navigation {
+  const { page, history, follow, originalCluster } = options;
+  const { session, layout, order, drafts } = page;
+  /** Where the user was in each entry. After a reload, only the addresses are left. */
+  const places = new Map<string, Place>();
+  let key = history.entry()?.key ?? history.newKey();
+  /** False while the screen does not yet show the current entry. */
+  let isSettled = false;
+  let arrivals = Promise.resolve();
+
+  /** Empty for what no address can name: a file, a new run, an edited playlist. */
+  function contentOptions(): readonly string[] {
+    const { scenario, scenarioId } = session.store.getState();
+    const { openId } = drafts.store.getState();
+    if (openId !== null) return [`draft=${openId}`];
+    if (scenarioId === null || order.getState()) return [];
+    return scenarioOptions(scenarioId, scenario.cluster, originalCluster(scenarioId));
+  }
+
+  function address(): string {
+    const { theme } = session.store.getState().preferences;
+    const display = displayOptions(history.hash(), layout.getState(), theme);
+    return hashOf(layout.getState().view, [...contentOptions(), ...display]);
+  }
+
+  const entry = (): HistoryEntry => ({
+    key,
+    reopen: contentOptions().length > 0 ? address() : null,
+  });
+
+  function replace(hash: string): void {
+    if (isSettled) history.replace(hash, entry());
+  }
+
+  function followDraft(): void {
+    if (parseUrlOptions(history.hash()).draft !== drafts.store.getState().openId)
+      replace(address());
+  }
+
+  function leave(): void {
+    if (isSettled) places.set(key, capturePlace(page));
+    isSettled = false;
+  }
+
+  /** Arrivals run in turn, so that a slow one cannot overwrite a later one. */
+  function arrive(open: () => Promise<void>): Promise<void> {
+    const target = key;
+    const arrival = arrivals.then(async () => {
+      if (key !== target) return;
+      try {
+        await open();
+      } finally {
+        if (key === target) {
+          isSettled = true;
+          replace(history.hash());
+        }
+      }
+    });
+    arrivals = arrival.catch(() => {});
+    return arrival;
+  }
+
+  async function reopen(known: HistoryEntry | null): Promise<void> {
+    const place = places.get(key);
+    const link = parseUrlOptions(history.hash());
+    if (place) await restorePlace(page, place);
+    else if (!known || namesContent(link)) await follow(link);
+    else if (known.reopen !== null) await follow(parseUrlOptions(known.reopen));
+    else
+      session.notices.showToast('The file or run that was open here did not survive the reload.');
+  }
+
+  history.onNavigate(() => {
+    const known = history.entry();
+    if (known?.key === key) return;
+    // Stops a long replay that the next arrival would have to wait for.
+    if (!isSettled) session.playback.pause();
+    leave();
+    key = known?.key ?? history.newKey();
+    if (!known) history.replace(history.hash(), { key, reopen: null });
+    void arrive(() => reopen(known));
+  });
+
+  layout.subscribe(({ view }, before) => {
+    // The bare address stays bare: it is the one that people bookmark for the page itself.
+    if (view !== before.view) replace(history.hash() && withView(history.hash(), view));
+  });
+  order.subscribe((now, before) => now?.file !== before?.file && replace(address()));
+  drafts.store.subscribe(({ openId }, before) => {
+    if (openId !== null || before.openId !== null) followDraft();
+  });
+
+  return {
+    start: arrive,
+    visit(open) {
+      const wasSettled = isSettled;
+      const before = wasSettled ? entry().reopen : null;
+      leave();
+      try {
+        const opened = open();
+        isSettled = true;
+        // Restarting what is open needs no entry of its own.
+        if (before === address()) replace(before);
+        else {
+          key = history.newKey();
+          history.push(address(), entry());
+        }
+        return opened;
+      } catch (error) {
+        isSettled = wasSettled;
+        throw error;
+      }
+    },
+  };
+}

@@ -1,0 +1,130 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { ProtocolName } from '../cluster/settings';
+import type { ComparisonResult } from '../features/compare/compareProtocols';
+import type { PlaylistStore, SavedPlaylist } from '../features/lecture/playlistPlayer';
+import type { SafetyPanelStore } from '../features/safety/safetyPanelStore';
+import type { OpenedLogLines } from '../features/trace-viewer/logLines';
+import type { OpenedHistory } from '../features/trace-viewer/openHistory';
+import type { AwaitedFiles, OpenedTrace } from '../features/trace-viewer/traceState';
+import type { MultiPreemptionPolicy } from '../protocols/multi';
+import type { Explorer } from '../scenario/explore/types';
+import type { EncodedLink } from '../scenario/sharing/link/codec';
+import type { LessonDraft } from '../session/lessonDraft';
+import type { Session } from '../session/session';
+import type { SessionOptions } from '../session/sessionCore';
+import type { DraftEnvironment, Drafts } from './drafts';
+import type { LayoutStorage, LayoutStore, PageView } from './layout';
+import type { CatalogueEntry, ScenarioLoadResult } from './loadScenario';
+import type { BrowserHistory } from './navigation';
+import type { OpenableFile } from './readFiles';
+import type { UrlOptions } from './urlHash';
+
+export interface PageOptions extends SessionOptions {
+  readonly link: UrlOptions;
+  /** With a digest, loads that version if it is still available. */
+  loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
+  loadCatalogue(): Promise<readonly CatalogueEntry[]>;
+  readonly lastSession: SavedSessionStorage;
+  readonly drafts: DraftEnvironment;
+  readonly history: BrowserHistory;
+  /** Runs searches without blocking the page. */
+  readonly explorer: Explorer;
+  /** Whether a newer version is deployed. */
+  isUpdated?(): Promise<boolean>;
+  /** Saves which panels the user has hidden. */
+  readonly layoutStorage?: LayoutStorage;
+  readonly playlistStorage?: PlaylistStorage;
+  /** Called with the initial view while the scenario is still loading. */
+  prepare?(view: PageView): void;
+}
+
+/** Stores the last session as link text. Unavailable or full storage is never an error. */
+export interface SavedSessionStorage {
+  /**
+   * After a reload, returns this tab's session. Otherwise returns the latest one, unless the URL
+   * asks for something else.
+   */
+  load(urlHasContent: boolean): string | null;
+  save(text: string | null): void;
+  /** The saved sessions that were written before drafts had their own storage. */
+  fromEarlierRelease?(): readonly string[];
+  markMigrated?(): void;
+  /** Calls back once, after a short idle period or at most a few seconds. */
+  onIdle(callback: () => void): void;
+  /** Calls back whenever the page is closed or hidden. */
+  onPageHide?(callback: () => void): void;
+}
+
+/** Saves this tab's playlist across reloads. */
+export interface PlaylistStorage {
+  load(): SavedPlaylist | null;
+  save(playlist: SavedPlaylist | null): void;
+}
+
+/** A session extended with page-level features such as loading scenarios and following links. */
+export interface PageSession extends Session {
+  readonly scenarios: ScenarioActions;
+  readonly sharing: SharingActions;
+  readonly explorer: Explorer;
+  /**
+   * The user's captions for the run. They are included in files and links, and survive a reload.
+   */
+  readonly draft: StoreApi<LessonDraft | null>;
+  /** The lessons that the user wrote. */
+  readonly drafts: Pick<Drafts, 'store' | 'remove'> & { open(id: string): Promise<void> };
+  /** UI state of the Safety panel. */
+  readonly safety: SafetyPanelStore;
+  readonly layout: LayoutStore;
+  /** The active playlist; null for a single lesson. */
+  readonly order: PlaylistStore;
+  /**
+   * An imported trace or history shown in place of the cluster. The session underneath is
+   * unchanged.
+   */
+  readonly imported: StoreApi<ImportedContent | null>;
+  /** Reports an unexpected error and how to continue. */
+  reportError(error: Error): Promise<void>;
+}
+
+export interface ScenarioActions {
+  /** The bundled scenarios. */
+  readonly catalogue: readonly CatalogueEntry[];
+  /** Loads a bundled scenario without opening it. */
+  load(id: string): Promise<ScenarioLoadResult>;
+  /** Opens a bundled scenario. */
+  openById(id: string, seed?: number | null): Promise<void>;
+  /**
+   * Opens a scenario, playlist, trace or client history. Invalid input is reported and leaves the
+   * current run intact.
+   */
+  openText(text: string): Promise<void>;
+  /** Like `openText`. Several files are treated as the logs of one run. */
+  openFiles(files: readonly OpenableFile[]): Promise<void>;
+  follow(link: UrlOptions): Promise<void>;
+  /**
+   * Reruns the scenario under another protocol. If its script supports only one, opens the other
+   * protocol's first lesson.
+   */
+  switchProtocol(protocol: ProtocolName, preemption?: MultiPreemptionPolicy): Promise<void>;
+  /**
+   * Replays the run up to the cursor under the other protocol variants, reporting each result in
+   * turn.
+   * @returns a function that cancels
+   */
+  compare(onResult: (compared: ComparisonResult) => void): () => void;
+}
+
+/** Sharing and saving the run as a link. */
+export interface SharingActions {
+  /** Encodes the current branch and cursor for {@link createRunHash}. */
+  share(): Promise<EncodedLink>;
+  /** A damaged or too new link is reported and leaves the current run intact. */
+  openRun(text: string): Promise<void>;
+  /** Saves immediately instead of when idle. */
+  saveNow(): Promise<void>;
+  /** Discards the saved session and opens the default scenario. */
+  reset(): Promise<void>;
+}
+
+/** A server trace, a client history, unparsed log lines, or watched files that are still empty. */
+export type ImportedContent = OpenedTrace | OpenedHistory | OpenedLogLines | AwaitedFiles;

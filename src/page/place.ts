@@ -1,0 +1,71 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { ActivePlaylist, PlaylistStore } from '../features/lecture/playlistPlayer';
+import type { RunPath } from '../scenario/sharing/replay';
+import type { Session } from '../session/session';
+import type { SessionState } from '../session/state';
+import type { Drafts } from './drafts';
+import type { LayoutStore, PageLayout } from './layout';
+import type { ImportedContent } from './pageSession';
+
+/** The stores that together say what is on the screen. */
+export interface PlaceHolder {
+  readonly session: Session;
+  readonly layout: LayoutStore;
+  readonly order: PlaylistStore;
+  readonly imported: StoreApi<ImportedContent | null>;
+  readonly drafts: Drafts;
+}
+
+/** Where the user was: what Back and Forward return to. It holds the actions of the run, not its snapshots. */
+export interface Place
+  extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'> {
+  readonly course: RunPath;
+  readonly layout: Pick<PageLayout, 'view' | 'columns' | 'full'>;
+  readonly order: ActivePlaylist | null;
+  readonly imported: ImportedContent | null;
+  readonly draftId: string | null;
+}
+
+export function capturePlace({ session, layout, order, imported, drafts }: PlaceHolder): Place {
+  const { scenario, scenarioId, eventIndex, selection, lesson } = session.store.getState();
+  const { view, columns, full } = layout.getState();
+  return {
+    scenario,
+    scenarioId,
+    eventIndex,
+    selection,
+    lesson,
+    course: session.record.getCurrentRun().course,
+    layout: { view, columns, full },
+    order: order.getState(),
+    imported: imported.getState(),
+    draftId: drafts.store.getState().openId,
+  };
+}
+
+export async function restorePlace(page: PlaceHolder, place: Place): Promise<void> {
+  const { session, layout, order, imported, drafts } = page;
+  const { scenario, scenarioId, course, eventIndex, selection, lesson } = place;
+  imported.setState(place.imported, true);
+  layout.setState({ view: place.layout.view, libraryMode: null });
+  await session.openRunPath(scenario, scenarioId, course, eventIndex, selection);
+  if (session.store.getState().scenario !== scenario) return;
+  await showLatestDraft(drafts, place.draftId, eventIndex);
+  // Several slides can share one event.
+  const now = session.store.getState().lesson;
+  const isAtSlide = lesson.isAtSlideStart && now.isAtSlideStart && now.leftAtSlide === null;
+  if (isAtSlide && now.slide !== lesson.slide) session.lesson.goToSlide(lesson.slide);
+  order.setState(place.order, true);
+  layout.setState(place.layout);
+}
+
+/** Opens the stored draft if the run on the screen is an older version of it. */
+export async function showLatestDraft(
+  drafts: Drafts,
+  id: string | null,
+  eventIndex: number,
+): Promise<void> {
+  const { all, openId } = drafts.store.getState();
+  if (id !== null && id !== openId && all.some((draft) => draft.id === id))
+    await drafts.open(id, eventIndex);
+}

@@ -1,0 +1,74 @@
+import type { ProtocolName } from '../cluster/settings';
+import type { MultiPreemptionPolicy } from '../protocols/multi';
+import { PROTOCOL_TRAITS } from '../protocols/registry';
+import type { ClusterSettings, Scenario } from '../scenario/format';
+import { loadClusterCode } from '../scenario/loadClusterCode';
+import type { Session } from '../session/session';
+import { canRunWithProtocol, withProtocol } from '../session/switchProtocol';
+import type { ScenarioLoadResult } from './loadScenario';
+import type { UrlOptions } from './urlHash';
+
+export type ProtocolVariant = Pick<ClusterSettings, 'preemption'> & {
+  readonly protocol: ProtocolName;
+};
+
+/** `id` is null unless the scenario is bundled. */
+export interface ChosenScenario {
+  readonly scenario: Scenario;
+  readonly id: string | null;
+  /** This scenario replaces the requested one. */
+  readonly isSubstitute?: true;
+}
+
+/**
+ * A scenario written for a single protocol is replaced by the requested protocol's first lesson.
+ */
+export async function applyProtocolVariant(
+  chosen: ChosenScenario,
+  variant: ProtocolVariant | null,
+  loadScenario: (id: string) => Promise<ScenarioLoadResult>,
+): Promise<ChosenScenario> {
+  if (!variant) return chosen;
+  await loadClusterCode({ ...chosen.scenario.cluster, ...variant });
+  if (canRunWithProtocol(chosen.scenario, variant.protocol))
+    return { ...chosen, scenario: withProtocol(chosen.scenario, variant) };
+  const other = PROTOCOL_TRAITS[variant.protocol].firstLesson;
+  const lesson = await loadScenario(other);
+  if ('problem' in lesson) return chosen;
+  return { scenario: withProtocol(lesson.scenario, variant), id: other, isSubstitute: true };
+}
+
+export function notifyIfSubstituted(
+  session: Session,
+  { isSubstitute, scenario }: ChosenScenario,
+  asked: Scenario,
+): void {
+  if (isSubstitute)
+    session.notices.showToast(
+      `“${asked.title}” is written for one protocol only. Here is a story of the other: “${scenario.title}”.`,
+    );
+}
+
+/**
+ * Returns null if the URL asks for no variant, or only for a preemption policy in a leaderless
+ * protocol.
+ */
+export function getVariantFromUrl(
+  { protocol, preemption }: UrlOptions,
+  { cluster }: Scenario,
+): ProtocolVariant | null {
+  if (protocol === null && (preemption === null || !PROTOCOL_TRAITS[cluster.protocol].hasLeader))
+    return null;
+  return {
+    protocol: protocol ?? cluster.protocol,
+    preemption: preemption ?? defaultPreemption(protocol, cluster),
+  };
+}
+
+/** A cluster that already uses the protocol keeps its policy. */
+function defaultPreemption(
+  protocol: ProtocolName | null,
+  cluster: ClusterSettings,
+): MultiPreemptionPolicy {
+  return cluster.protocol === protocol ? cluster.preemption : 'wait';
+}

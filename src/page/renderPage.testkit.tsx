@@ -1,0 +1,112 @@
+import { act, type ReactElement } from 'react';
+import { createRoot, type Root } from 'react-dom/client';
+import { fakeDrafts, fakeHistory } from '../app/browser.testkit';
+import { createPageSession } from '../app/createPageSession';
+import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
+import { SessionProvider } from './hooks/useSession';
+import { loadScenarioFromText } from './loadScenario';
+import type { PageSession } from './pageSession';
+
+Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+
+/** happy-dom has no layout, so elements report these sizes. */
+const SIZES: readonly (readonly [selector: string, width: number, height: number])[] = [
+  ['.log-probe', 68, 20],
+  ['.log-frozen', 146, 20],
+  ['.events-probe', 10, 24],
+];
+
+function sizeOf(element: Element): readonly [number, number] {
+  const known = SIZES.find(([selector]) => element.matches(selector));
+  return known ? [known[1], known[2]] : [540, 240];
+}
+
+/** The previous render, which is unmounted to remove its listeners. */
+let shown: Root | null = null;
+
+/** Renders a view in a session that is paused at the start of a script. */
+export async function renderWithSession(
+  view: ReactElement,
+  cluster: object,
+  script: readonly unknown[],
+): Promise<{
+  session: PageSession;
+  page: HTMLElement;
+  explorer: ReturnType<typeof createFakeExplorer>;
+  act(does: () => void): Promise<void>;
+}> {
+  Object.defineProperties(HTMLElement.prototype, {
+    offsetWidth: {
+      configurable: true,
+      get: function (this: Element) {
+        return sizeOf(this)[0];
+      },
+    },
+    offsetHeight: {
+      configurable: true,
+      get: function (this: Element) {
+        return sizeOf(this)[1];
+      },
+    },
+  });
+  const explorer = createFakeExplorer();
+  const told = { protocol: 'basic', peers: 3, delivery: 'manual', ...cluster };
+  const file = { format: 'paxoscope/1', title: 'A test', cluster: told, script };
+  const session = await createPageSession({
+    drafts: fakeDrafts(),
+    history: fakeHistory(''),
+    frames: { request: () => {}, now: () => 0 },
+    storage: { load: () => ({}), save: () => {} },
+    link: {
+      scenario: 'test',
+      seed: null,
+      theme: null,
+      protocol: null,
+      preemption: null,
+      paused: true,
+      regions: null,
+      full: null,
+      view: null,
+      lines: null,
+      run: null,
+      order: null,
+    },
+    loadScenario: async () => loadScenarioFromText(JSON.stringify(file)),
+    loadCatalogue: async () => [],
+    lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
+    explorer: explorer.explorer,
+  });
+  const page = document.createElement('div');
+  document.body.replaceChildren(page);
+  await act(async () => shown?.unmount());
+  const root = createRoot(page);
+  shown = root;
+  await act(async () => root.render(<SessionProvider value={session}>{view}</SessionProvider>));
+  return { session, page, explorer, act: (does) => act(async () => does()) };
+}
+
+export const stepTimes = (session: PageSession, count: number) => {
+  for (let i = 0; i < count; i++) session.playback.step();
+};
+
+/** Dispatches the key on the focused element. */
+export function pressKey(key: string, more: KeyboardEventInit = {}): void {
+  document.activeElement?.dispatchEvent(
+    new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more }),
+  );
+}
+
+/** The page's visible text plus its accessible text. */
+export const getAllPageText = (page: HTMLElement): string =>
+  [...page.querySelectorAll('[title], [aria-label]')]
+    .flatMap((one) => [one.getAttribute('title'), one.getAttribute('aria-label')])
+    .concat(page.textContent)
+    .join('\n');
+
+export function getByAccessibleName(page: HTMLElement, name: string): HTMLElement {
+  const found = [...page.querySelectorAll<HTMLElement>('[aria-label]')].find(
+    (element) => element.ariaLabel === name || element.getAttribute('aria-label') === name,
+  );
+  if (!found) throw new Error(`nothing is called "${name}"`);
+  return found;
+}

@@ -1,0 +1,26 @@
+import { whenLoaded } from '../lib/lazy';
+import { decodeRunLink } from '../scenario/sharing/link/codec';
+import { type DraftEnvironment, draftContent } from './drafts';
+import type { SavedSessionStorage } from './pageSession';
+import { selectionTargetSchema } from './sessionLink';
+
+/**
+ * Earlier releases kept a written lesson only in the saved session. Copies it to the drafts before the session is overwritten.
+ * Such a session cannot be told from one in which a lesson file was open, so that becomes a draft too.
+ */
+export async function rescueDrafts(
+  sessions: SavedSessionStorage,
+  { storage, newId, now }: DraftEnvironment,
+): Promise<void> {
+  let areAllSaved = true;
+  for (const text of sessions.fromEarlierRelease?.() ?? []) {
+    const decoded = await whenLoaded(() => decodeRunLink(text, selectionTargetSchema));
+    if (!decoded.ok) continue;
+    const { source, course } = decoded.link;
+    if (!('scenario' in source) || source.scenario.playback?.step !== 'beats') continue;
+    const content = draftContent(source.scenario, course.length, now());
+    const known = storage.list().find((draft) => draft.text === content.text);
+    if (!known?.isSaved && !storage.put(known?.id ?? newId(), content)) areAllSaved = false;
+  }
+  if (areAllSaved) sessions.markMigrated?.();
+}

@@ -1,0 +1,106 @@
+import * as v from 'valibot';
+import { whenLoaded } from '../lib/lazy';
+import type { Scenario } from '../scenario/format';
+import { formatParseError } from '../scenario/format/parseError';
+import { loadClusterCode } from '../scenario/loadClusterCode';
+import { decodeRunLink, type EncodedLink, type LinkError } from '../scenario/sharing/link/codec';
+import type { RunLink } from '../scenario/sharing/link/linkBody';
+import {
+  encodeSharedRun,
+  matchesSharedSnapshot,
+  resolveLinkScenario,
+} from '../scenario/sharing/link/sharedRun';
+import { MAX_RUN_EVENTS } from '../scenario/sharing/replay';
+import type { SelectionTarget } from '../session/selectors/selectionTarget';
+import type { Session } from '../session/session';
+import type { Problem } from '../session/state';
+import type { ScenarioLoadResult } from './loadScenario';
+
+const whole = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000_000));
+
+/** The selection in a link. Whether the target exists is checked once the run has been replayed. */
+export const selectionTargetSchema = v.variant('kind', [
+  v.strictObject({ kind: v.literal('server'), server: whole }),
+  v.strictObject({ kind: v.literal('message'), id: whole }),
+  v.strictObject({ kind: v.literal('cell'), server: whole, seq: whole }),
+  v.strictObject({ kind: v.literal('instance'), seq: whole }),
+  v.strictObject({ kind: v.literal('call'), clerk: whole, id: whole }),
+  v.strictObject({ kind: v.literal('property'), id: v.pipe(v.string(), v.maxLength(100)) }),
+  v.strictObject({ kind: v.literal('event'), depth: whole }),
+]);
+
+/** The unmodified bundled scenario that a run came from. */
+export type BundledOrigin = { readonly id: string; readonly scenario: Scenario } | null;
+
+/** Encodes the current branch, cursor and selection. */
+export function encodeSessionLink(session: Session, origin: BundledOrigin): Promise<EncodedLink> {
+  const { scenario, snapshot, eventIndex, selection } = session.store.getState();
+  const { course } = session.record.getCurrentRun();
+  return encodeSharedRun(
+    { scenario, origin, course, cursor: eventIndex, snapshot, selection },
+    selectionTargetSchema,
+  );
+}
+
+/** Truncates a very long run to the length that can be reopened. */
+export function encodeSessionForAutosave(
+  session: Session,
+  origin: BundledOrigin,
+  max = MAX_RUN_EVENTS,
+): Promise<EncodedLink> {
+  const { scenario, snapshot, eventIndex, selection } = session.store.getState();
+  const { course } = session.record.getCurrentRun();
+  if (course.length <= max) return encodeSessionLink(session, origin);
+  const deviations = course.deviations.filter((deviation) => deviation.eventIndex < max);
+  const cursor = Math.min(eventIndex, max);
+  const there = eventIndex === cursor ? snapshot : (session.record.snapshotAt(cursor) ?? snapshot);
+  const truncated = { deviations, length: max };
+  return encodeSharedRun(
+    { scenario, origin, course: truncated, cursor, snapshot: there, selection },
+    selectionTargetSchema,
+  );
+}
+
+/** Resolves to null if the run was restored exactly. */
+export async function openSessionLink(
+  session: Session,
+  text: string,
+  loadScenario: (id: string, digest: string) => Promise<ScenarioLoadResult>,
+): Promise<Problem | null> {
+  const decoded = await whenLoaded(() => decodeRunLink(text, selectionTargetSchema));
+  if (!decoded.ok) return toProblem(decoded);
+  const { link } = decoded;
+  const loaded =
+    'id' in link.source ? await loadScenario(link.source.id, link.source.digest) : null;
+  if (loaded && 'problem' in loaded) return loaded.problem;
+  const opened = await whenLoaded(() => resolveLinkScenario(link, loaded?.scenario ?? null));
+  if (!opened.ok) return toProblem(opened);
+  await loadClusterCode(opened.scenario.cluster);
+  const id = 'id' in link.source ? link.source.id : null;
+  return replayLink(session, link, opened.scenario, id, opened.changed);
+}
+
+async function replayLink(
+  session: Session,
+  link: RunLink<SelectionTarget | null>,
+  scenario: Scenario,
+  id: string | null,
+  changed: boolean,
+): Promise<Problem | null> {
+  const { course, cursor, selection } = link;
+  const stopped = await session.openRunPath(scenario, id, course, cursor, selection);
+  if (stopped !== null)
+    return { title: 'The run of this link could not be shown whole', reason: stopped };
+  if (matchesSharedSnapshot(link, session.store.getState().snapshot)) return null;
+  const reason = changed
+    ? 'The scenario that it was made from has changed since; the acts were done again on the present one.'
+    : 'This version of the page plays the scenario in another way than the one that made the link.';
+  return { title: 'Not quite the moment that was shared', reason };
+}
+
+function toProblem(error: LinkError): Problem {
+  return {
+    title: 'This link cannot be opened',
+    reason: formatParseError(error),
+  };
+}

@@ -1,0 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { openTestPage } from '../app/createPageSession.testkit';
+import { getSlides } from '../session/slides';
+import { parseUrlOptions } from './urlHash';
+
+const { scenarios } = JSON.parse(readFileSync('public/scenarios/index.json', 'utf8'));
+
+// The lab tests have no slides to speak of, and long runs before their first remark.
+const lessons = scenarios.map(({ id }) => id).filter((id) => !/^(mit-|dslabs)/.test(id));
+
+test.each(lessons)('a link to %s presents its first slide, and can be shared', async (id) => {
+  const link = parseUrlOptions(`#view=stage&scenario=${id}`);
+  const { session, state, frames } = await openTestPage('', { link });
+  frames(40);
+  const [first] = getSlides(state().scenario);
+  expect(state()).toMatchObject({
+    playing: false,
+    lesson: { beat: 0, isAtSlideStart: true, text: first.text },
+    // The script checks what a caption claims about its picture.
+    snapshot: { cue: { failure: null, remark: null } },
+  });
+
+  const { eventIndex } = state();
+  const shared = await session.sharing.share();
+  expect(shared).toMatchObject({ ok: true });
+  await session.sharing.openRun(shared.text);
+  expect(state()).toMatchObject({ scenarioId: id, depth: eventIndex, problem: null });
+});

@@ -1,0 +1,105 @@
+import type { ProtocolName } from '../cluster/settings';
+import type { MultiPreemptionPolicy } from '../protocols/multi';
+import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../session/switchProtocol';
+import {
+  PAGE_VIEWS,
+  type PageView,
+  type PanelColumn,
+  type PanelName,
+  parsePanelColumns,
+  parsePanelName,
+} from './layout';
+
+/**
+ * Options in the URL hash: `#scenario=mit-paxos/t-p01-basic&seed=3&theme=dark`,
+ * `#protocol=multi&preemption=retry`.
+ */
+export interface UrlOptions {
+  readonly scenario: string | null;
+  readonly seed: number | null;
+  readonly theme: string | null;
+  /** Overrides the protocol and preemption policy, like the controls in the header. */
+  readonly protocol: ProtocolName | null;
+  readonly preemption: MultiPreemptionPolicy | null;
+  /** `regions=cluster;timeline,log` arranges the panels; `full=log` maximizes one. */
+  readonly regions: readonly PanelColumn[] | null;
+  readonly full: PanelName | null;
+  /** `view=stage` opens the presentation, `view=bench` the sandbox. */
+  readonly view: PageView | null;
+  /** Disables autoplay. */
+  readonly paused: boolean;
+  /** Line rules for parsing logs. */
+  readonly lines: string | null;
+  /** A self-contained run, as created by the Share dialog. */
+  readonly run: string | null;
+  /** An encoded playlist, as created by the slide overview. */
+  readonly order: string | null;
+  /** The id of a draft in this browser. */
+  readonly draft: string | null;
+}
+
+export const createRunHash = (text: string, view?: PageView) =>
+  `#${view ? `view=${view}&` : ''}run=${text}`;
+export const createPlaylistHash = (text: string) => `#order=${text}`;
+
+export const createSpeakerHash = (pair: string) => `#speaker=${pair}`;
+
+/** For a speaker window's URL, the id that pairs it with its main window; otherwise null. */
+export const parseSpeakerPairId = (hash: string): string | null =>
+  /^#speaker=([a-z0-9]{1,40})$/.exec(hash)?.[1] ?? null;
+
+/** Whether the URL asks to follow the files of `paxoscope watch`. */
+export const hasWatchOption = (hash: string): boolean => /^#(.*&)?watch(&|$)/.test(hash);
+
+const MAX_HASH_LENGTH = 40_000;
+const MAX_SEED = 0xffff_ffff;
+
+/** Ignores invalid options. */
+export function parseUrlOptions(hash: string): UrlOptions {
+  const parameters = new URLSearchParams(repairHash(hash.slice(0, MAX_HASH_LENGTH)));
+  const seedText = parameters.get('seed') ?? '';
+  const seed = /^\d{1,10}$/.test(seedText) ? Number(seedText) : null;
+  return {
+    scenario: parameters.get('scenario'),
+    seed: seed !== null && seed <= MAX_SEED ? seed : null,
+    theme: parameters.get('theme'),
+    protocol: findOption(PROTOCOL_OPTIONS, parameters.get('protocol')),
+    preemption: findOption(PREEMPTION_OPTIONS, parameters.get('preemption')),
+    regions: parsePanelColumns(parameters.get('regions') ?? ''),
+    full: parsePanelName(parameters.get('full') ?? '') ?? null,
+    view:
+      PAGE_VIEWS.find((view) => view === parameters.get('view')) ??
+      (parameters.has('order') ? 'stage' : null),
+    paused: parameters.has('paused'),
+    lines: parameters.get('lines'),
+    run: parameters.get('run'),
+    order: parameters.get('order'),
+    draft: parameters.get('draft'),
+  };
+}
+
+/** The options of an address, each as it is written: `seed=3`, `paused`. */
+export const optionsIn = (hash: string): readonly string[] =>
+  repairHash(hash).split('&').filter(Boolean);
+
+/**
+ * Undoes damage from messaging apps, which percent-encode links once or twice and may append
+ * punctuation. Our links never end in such characters.
+ */
+function repairHash(hash: string): string {
+  let text = hash.replace(/^#/, '');
+  for (let i = 0; i < 3 && !text.includes('=') && /%(25)*3D/i.test(text); i++) text = decoded(text);
+  return text.replaceAll('&amp;', '&').replace(/(%[\da-f]{2}|[^\w%-])+$/i, '');
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+function findOption<V>(choices: readonly { readonly value: V }[], text: string | null): V | null {
+  return choices.find(({ value }) => value === text)?.value ?? null;
+}

@@ -1,0 +1,39 @@
+/**
+ * A deliberate bug: a small, named override of the rules `R`, never a copy of a machine. The
+ * correct rules do not depend on it.
+ */
+export interface Bug<R> {
+  /** As listed in `docs/rules.md`, for example "no-promise-check". */
+  readonly id: string;
+  /** Aliases accepted in files. */
+  readonly alsoKnownAs: readonly string[];
+  readonly title: string;
+  /** The first property it violates; null if it only slows or stalls the cluster. */
+  readonly breaks: string | null;
+  vary(rules: R): R;
+}
+
+/** Kept separate from the bug itself, because only the bug list needs these texts. */
+export interface BugDescription {
+  /** What the bug does, compared with the correct protocol. */
+  readonly wrong: string;
+  /** How to trigger it. */
+  readonly hint: string;
+}
+
+/** By bug id. */
+export type BugDescriptions = Readonly<Record<string, BugDescription>>;
+
+/** A bug's metadata as plain data. */
+export type BugInfo = Omit<Bug<never>, 'vary'>;
+
+export interface BugGroup<R> {
+  /** The group's heading: a role or topic, such as "Acceptor". */
+  readonly role: string;
+  readonly rules: readonly Bug<R>[];
+}
+
+/** Applies the bugs in order. */
+export function applyBugs<R>(rules: R, bugs: readonly Bug<R>[]): R {
+  return bugs.reduce((changed, { vary }) => vary(changed), rules);
+}

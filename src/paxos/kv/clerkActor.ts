@@ -1,0 +1,43 @@
+import type { Json } from '../../lib/json';
+import type { AnyMessage } from '../../protocols/basic/kv/server';
+import type { Actor, ActorStep } from '../../sim/actor';
+import { type ClerkEvent, type ClerkState, clerkRole, type QueuedCall } from './clerk';
+import { CLERK_RETRY_TIMER, createIdleClerk } from './clerkRules';
+
+/** Tells a clerk to make one call, or a workload of calls in sequence. */
+export type ClerkCommand =
+  | { readonly type: 'call'; readonly call: QueuedCall }
+  | { readonly type: 'workload'; readonly calls: readonly QueuedCall[] };
+
+const DEFAULT_RETRY_MS = 100;
+
+/** @param asksAll send to all servers at once (DSLabs) rather than in turn (MIT) */
+export function createClerkActor(asksAll: boolean): Actor<ClerkState, AnyMessage, ClerkCommand> {
+  return {
+    start(self, durable) {
+      const retryMs = self.timers[CLERK_RETRY_TIMER] ?? DEFAULT_RETRY_MS;
+      const fresh = clerkRole.initial(createIdleClerk(self.address, retryMs, asksAll));
+      return { state: (durable as ClerkState | undefined) ?? fresh, effects: [] };
+    },
+    receive(state, from, message) {
+      if (message.kind !== 'reply') return { state, effects: [] };
+      return run(state, { type: 'REPLY', from, id: message.id, result: message.result });
+    },
+    timeout: (state) => run(state, { type: 'TIMEOUT' }),
+    call(state, request) {
+      const calls = request.type === 'call' ? [request.call] : request.calls;
+      return calls.reduce<ActorStep<ClerkState, AnyMessage>>(
+        ({ state: present, effects }, call) => {
+          const step = run(present, { type: 'CALL', call });
+          return { state: step.state, effects: [...effects, ...step.effects] };
+        },
+        { state, effects: [] },
+      );
+    },
+    durable: (state) => state as unknown as Json,
+  };
+}
+
+function run(state: ClerkState, event: ClerkEvent): ActorStep<ClerkState, AnyMessage> {
+  return clerkRole.step(state, event);
+}

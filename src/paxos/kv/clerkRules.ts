@@ -1,0 +1,130 @@
+import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '../../lib/intMap';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { ClerkCallEvent, ClerkContext, ClerkReplyEvent, QueuedCall } from './clerk';
+import type { KvMessage } from './messages';
+import { encodeOperation, type KvOperation } from './operation';
+
+type Update = Partial<ClerkContext> & Outbox<KvMessage>;
+
+export const CLERK_RETRY_TIMER = 'clerkRetry';
+
+export function createIdleClerk(self: Address, retryMs: number, asksAll = false): ClerkContext {
+  const queue = emptyIntMap<QueuedCall>();
+  return { self, retryMs, asksAll, calls: 0, operation: null, servers: [], attempt: 0, queue };
+}
+
+/** The servers contacted by the current attempt. */
+export function getTargetServers({ asksAll, servers, attempt }: ClerkContext): readonly Address[] {
+  return asksAll ? servers : [servers[attempt % servers.length] as Address];
+}
+
+export function isReplyToCall(clerk: ClerkContext, { id }: ClerkReplyEvent): boolean {
+  return clerk.operation?.id === id;
+}
+
+export function beginCall(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
+  const { op, key, value, servers } = call;
+  const operation: KvOperation = { op, key, value, clerk: clerk.self, id: clerk.calls + 1 };
+  const next = { ...clerk, calls: operation.id, operation, servers, attempt: 0 };
+  return {
+    ...next,
+    outbox: [
+      explain('clerk.call', {
+        operation: encodeOperation(operation),
+        to: getTargetServers(next),
+        among: servers,
+      }),
+      ...sendRequests(next),
+    ],
+  };
+}
+
+export function queue(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
+  const waiting = setAt(clerk.queue, clerk.calls + clerk.queue.size + 1, call);
+  return {
+    queue: waiting,
+    outbox: [
+      explain('clerk.queue', {
+        op: call.op,
+        key: call.key,
+        waiting: waiting.size,
+        isCalling: clerk.operation !== null,
+      }),
+    ],
+  };
+}
+
+/** The server may be down, slow or partitioned, and may already have applied the operation. */
+export function retryCall(clerk: ClerkContext): Update {
+  const next = { ...clerk, attempt: clerk.attempt + 1 };
+  const facts = {
+    operation: writtenOperation(clerk),
+    silent: getTargetServers(clerk),
+    to: getTargetServers(next),
+    attempt: next.attempt,
+  };
+  return { attempt: next.attempt, outbox: [explain('clerk.retry', facts), ...sendRequests(next)] };
+}
+
+export function finishCall(clerk: ClerkContext, { from, result }: ClerkReplyEvent): Update {
+  const explanation = explain('clerk.return', { operation: writtenOperation(clerk), from, result });
+  return {
+    operation: null,
+    servers: [],
+    attempt: 0,
+    outbox: [explanation, { type: 'cancelTimer', name: CLERK_RETRY_TIMER }],
+  };
+}
+
+/** The next call implicitly acknowledges the one that just returned. */
+export function finishAndCallNext(clerk: ClerkContext, event: ClerkReplyEvent): Update {
+  const finished = finishCall(clerk, event);
+  const begun = callNext(clerk);
+  return { ...begun, outbox: [...finished.outbox, ...begun.outbox] };
+}
+
+const nextCall = ({ queue, calls }: ClerkContext) => getAt(queue, calls + 1);
+
+export function nextCallHasPause(clerk: ClerkContext): boolean {
+  return (nextCall(clerk)?.pauseMs ?? 0) > 0;
+}
+
+/** Workload clients pause between a reply and their next call. */
+export function finishAndPause(clerk: ClerkContext, event: ClerkReplyEvent): Update {
+  const finished = finishCall(clerk, event);
+  const pause = nextCall(clerk)?.pauseMs ?? 0;
+  return {
+    ...finished,
+    outbox: [
+      ...finished.outbox,
+      { type: 'setTimer', name: CLERK_RETRY_TIMER, after: [pause, pause] },
+    ],
+  };
+}
+
+export function callNext(clerk: ClerkContext): Update {
+  const call = nextCall(clerk) as QueuedCall;
+  const queue = deleteKeysBelow(clerk.queue, clerk.calls + 2);
+  return beginCall({ ...clerk, queue }, { type: 'CALL', call });
+}
+
+export function ignoreReply(clerk: ClerkContext, { from, id }: ClerkReplyEvent): Update {
+  return {
+    outbox: [explain('clerk.ignoreReply', { from, id, present: clerk.operation?.id ?? null })],
+  };
+}
+
+function sendRequests(clerk: ClerkContext): Effect<KvMessage>[] {
+  const { operation, attempt, retryMs } = clerk;
+  if (!operation) return [];
+  const requests = getTargetServers(clerk).map((to): Effect<KvMessage> => {
+    return { type: 'send', to, message: { kind: 'request', operation, attempt } };
+  });
+  return [...requests, { type: 'setTimer', name: CLERK_RETRY_TIMER, after: [retryMs, retryMs] }];
+}
+
+function writtenOperation({ operation }: ClerkContext): string | null {
+  return operation && encodeOperation(operation);
+}

@@ -1,0 +1,26 @@
+import { keyedHash } from '../../lib/random';
+import type { Address } from '../../sim/address';
+import type { KvOperation } from './operation';
+
+/** `attempt` counts from 0 and exists only to give each retry its own random delay and loss. */
+export interface KvRequestMessage {
+  readonly kind: 'request';
+  readonly operation: KvOperation;
+  readonly attempt: number;
+}
+
+export interface KvReplyMessage {
+  readonly kind: 'reply';
+  readonly clerk: Address;
+  readonly id: number;
+  readonly result: string | null;
+  readonly attempt: number;
+}
+
+export type KvMessage = KvRequestMessage | KvReplyMessage;
+
+/** Keys the message's random delay and loss. */
+export function getKvMessageIdentity(message: KvMessage): number {
+  const id = message.kind === 'request' ? message.operation.id : message.id;
+  return keyedHash(message.kind, id, message.attempt);
+}

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { joinPhrases, renderPhrase, say, toPhrase } from './phrase';
+
+test('built-in text follows the vocabulary, and user values are unchanged', () => {
+  const said = say`S1 knows that ${'the decision was decided'} is decided in slot ${3}.`;
+  expect(renderPhrase(said)).toBe('S1 knows that the decision was decided is decided in slot 3.');
+  expect(renderPhrase(said, 'dslabs')).toBe(
+    'S1 knows that the decision was decided is chosen in slot 3.',
+  );
+  expect(renderPhrase('decided', 'dslabs')).toBe('decided');
+});
+
+test.each([
+  [
+    'What a server tells others to be decided has been chosen.',
+    'What a server tells others to be chosen has been majority-accepted.',
+  ],
+  ['Decided, so it must be mine', 'Chosen, so it must be mine'],
+  ['A replica applies what was chosen', 'A replica executes what was majority-accepted'],
+  ['it decides so and tells everyone', 'it takes it for chosen and tells everyone'],
+  ['Choose who can still talk to whom.', 'Choose who can still talk to whom.'],
+  ['S1 accepts; it has promised nothing higher.', 'S1 accepts; it has promised nothing higher.'],
+])('“%s” is “%s” in DSLabs', (ours, theirs) => {
+  expect(renderPhrase(toPhrase(ours))).toBe(ours);
+  expect(renderPhrase(toPhrase(ours), 'dslabs')).toBe(theirs);
+});
+
+test('phrases can be nested', () => {
+  const titles = joinPhrases([say`“${toPhrase('Decided')}”`, 'x', say`applied`]);
+  expect(renderPhrase(say`Wrong: ${titles}.`, 'dslabs')).toBe('Wrong: “Chosen”, x, executed.');
+  expect(renderPhrase(joinPhrases([]))).toBe('');
+});

@@ -1,0 +1,3 @@
+export function majoritySize(servers: number): number {
+  return Math.floor(servers / 2) + 1;
+}

@@ -1,0 +1,100 @@
+import { assign, setup } from 'xstate';
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Address } from '../../sim/address';
+import {
+  createRoleStepper,
+  type Outbox,
+  type RoleState,
+  type RoleStepper,
+} from '../../sim/stepper';
+import * as actions from './acceptorActions';
+import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules';
+import type { BasicRoleMessage, Vote } from './messages';
+
+/** The acceptor's registers for one instance: the lab's n_p, and n_a with v_a. */
+export interface AcceptorRegisters {
+  readonly promised: Ballot | null;
+  readonly vote: Vote | null;
+}
+
+export interface PrepareEvent {
+  readonly type: 'PREPARE';
+  readonly from: Address;
+  readonly ballot: Ballot;
+}
+
+export interface AcceptEvent {
+  readonly type: 'ACCEPT';
+  readonly from: Address;
+  readonly ballot: Ballot;
+  readonly value: Value;
+}
+
+export type AcceptorEvent = PrepareEvent | AcceptEvent;
+export type AcceptorState = RoleState<AcceptorRegisters>;
+export type AcceptorRole = RoleStepper<AcceptorRegisters, BasicRoleMessage, AcceptorEvent>;
+
+/** The acceptor of one instance, following the MIT lab's pseudocode. */
+export function createAcceptorRole(rules: AcceptorRules): AcceptorRole {
+  const acceptor = setup({
+    types: {} as { context: AcceptorRegisters & Outbox<BasicRoleMessage>; events: AcceptorEvent },
+    guards: {
+      'ballot > n_p': ({ context, event }) => rules.mayPromise(context, event),
+      'ballot ≥ n_p': ({ context, event }) => rules.mayAccept(context, event),
+    },
+    actions: {
+      promise: assign(({ context, event }) =>
+        actions.promise(rules, context, event as PrepareEvent),
+      ),
+      accept: assign(({ context, event }) => actions.accept(rules, context, event as AcceptEvent)),
+      'reject prepare': assign(({ context, event }) =>
+        actions.rejectPrepare(context, event as PrepareEvent),
+      ),
+      'reject accept': assign(({ context, event }) =>
+        actions.rejectAccept(context, event as AcceptEvent),
+      ),
+    },
+  });
+  return createRoleStepper(
+    acceptor.createMachine({
+      id: 'acceptor',
+      context: { promised: null, vote: null, outbox: [] },
+      initial: 'untouched',
+      states: {
+        untouched: {
+          on: {
+            PREPARE: { target: 'promised', actions: 'promise' },
+            ACCEPT: { guard: 'ballot ≥ n_p', target: 'accepted', actions: 'accept' },
+          },
+        },
+        promised: {
+          on: {
+            PREPARE: [{ guard: 'ballot > n_p', actions: 'promise' }, { actions: 'reject prepare' }],
+            ACCEPT: [
+              { guard: 'ballot ≥ n_p', target: 'accepted', actions: 'accept' },
+              { actions: 'reject accept' },
+            ],
+          },
+        },
+        accepted: {
+          on: {
+            PREPARE: [{ guard: 'ballot > n_p', actions: 'promise' }, { actions: 'reject prepare' }],
+            ACCEPT: [{ guard: 'ballot ≥ n_p', actions: 'accept' }, { actions: 'reject accept' }],
+          },
+        },
+      },
+    }),
+  );
+}
+
+export const acceptorRole = createAcceptorRole(ACCEPTOR_RULES);
+export const acceptorMachine = acceptorRole.machine;
+
+export const INITIAL_ACCEPTOR: AcceptorState = acceptorRole.initial({ promised: null, vote: null });
+
+export function acceptorFromRegisters(registers: AcceptorRegisters): AcceptorState {
+  const { promised, vote } = registers;
+  const value = vote ? 'accepted' : promised ? 'promised' : 'untouched';
+  return { value, context: registers };
+}

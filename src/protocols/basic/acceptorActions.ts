@@ -1,0 +1,71 @@
+import type { Ballot } from '../../paxos/ballot';
+import { explain } from '../../sim/actor';
+import type { Outbox } from '../../sim/stepper';
+import type { AcceptEvent, AcceptorRegisters, PrepareEvent } from './acceptor';
+import type { AcceptorRules } from './acceptorRules';
+import type { BasicRoleMessage } from './messages';
+
+type Update = Partial<AcceptorRegisters> & Outbox<BasicRoleMessage>;
+
+export function promise(
+  rules: AcceptorRules,
+  registers: AcceptorRegisters,
+  { from, ballot }: PrepareEvent,
+): Update {
+  const { promised } = registers;
+  const vote = rules.voteReported(registers);
+  return {
+    promised: ballot,
+    outbox: [
+      explain('acceptor.promise', { from, ballot, promised, vote }),
+      { type: 'send', to: from, message: { kind: 'promise', ballot, vote } },
+    ],
+  };
+}
+
+export function accept(
+  rules: AcceptorRules,
+  registers: AcceptorRegisters,
+  { from, ballot, value }: AcceptEvent,
+): Update {
+  const { promised, vote } = registers;
+  const after = rules.registersAfterAccept(registers, { ballot, value });
+  return {
+    promised: after.promised,
+    vote: after.vote,
+    outbox: [
+      explain('acceptor.accept', { from, ballot, value, promised, vote }),
+      { type: 'send', to: from, message: { kind: 'accepted', ballot } },
+    ],
+  };
+}
+
+export function rejectPrepare(registers: AcceptorRegisters, event: PrepareEvent): Update {
+  return reject(registers, event, 'prepare');
+}
+
+export function rejectAccept(registers: AcceptorRegisters, event: AcceptEvent): Update {
+  return reject(registers, event, 'accept');
+}
+
+/** A rejection carries n_p, so that the proposer's next ballot can jump past it. */
+function reject(
+  registers: AcceptorRegisters,
+  { from, ballot }: PrepareEvent | AcceptEvent,
+  phase: 'prepare' | 'accept',
+): Update {
+  // An acceptor without a promise never rejects, so `promised` is not null.
+  const promised = registers.promised as Ballot;
+  const { vote } = registers;
+  return {
+    outbox: [
+      explain(phase === 'prepare' ? 'acceptor.rejectPrepare' : 'acceptor.rejectAccept', {
+        from,
+        ballot,
+        promised,
+        vote,
+      }),
+      { type: 'send', to: from, message: { kind: 'reject', ballot, phase, promised } },
+    ],
+  };
+}

@@ -1,0 +1,15 @@
+import type { ObservedStep } from '../../../cluster/world';
+
+/** The instance named by an event. Null for environment, clerk and replica events. */
+export function getEventInstance({
+  event,
+  outcome,
+}: Pick<ObservedStep, 'event' | 'outcome'>): number | null {
+  if (event.type === 'call') return 'seq' in event.request ? event.request.seq : null;
+  if (event.type === 'fire') {
+    const seq = Number(event.timer.split(' ')[1]);
+    return Number.isInteger(seq) ? seq : null;
+  }
+  const received = outcome.ended?.how === 'received' ? outcome.ended.wire.message : null;
+  return received && 'seq' in received ? received.seq : null;
+}

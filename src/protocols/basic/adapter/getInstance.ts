@@ -1,0 +1,11 @@
+import type { ServerState } from '../../../cluster/world';
+import { getAt } from '../../../lib/intMap';
+import type { PaxosInstance } from '..';
+
+/** A basic Paxos peer's three roles in one instance. Undefined for other protocols. */
+export function getInstance(
+  state: ServerState | null | undefined,
+  seq: number,
+): PaxosInstance | undefined {
+  return state && 'instances' in state ? getAt(state.instances, seq) : undefined;
+}

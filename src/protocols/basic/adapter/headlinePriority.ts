@@ -1,0 +1,50 @@
+import type { KvRuleId } from '../../../paxos/kv';
+import type { BasicRuleId } from '../ruleDescriptions';
+
+/**
+ * Most significant first. Of the rules that fire in a step, the earliest in this list becomes the
+ * headline.
+ */
+export const BASIC_HEADLINE_PRIORITY: readonly (BasicRuleId | KvRuleId)[] = [
+  'clerk.return',
+  'clerk.retry',
+  'clerk.call',
+  'replica.fillHole',
+  'replica.proposeAgain',
+  'replica.propose',
+  'replica.skipRepeated',
+  'replica.apply',
+  'replica.duplicate',
+  'proposer.decide',
+  'learner.learn',
+  'proposer.adoptHighest',
+  'proposer.proposeOwn',
+  'proposer.retry',
+  'proposer.start',
+  'library.startForgotten',
+  'library.startDecided',
+  'proposer.tellAgain',
+  'proposer.loseRound',
+  'acceptor.rejectAccept',
+  'acceptor.rejectPrepare',
+  'acceptor.accept',
+  'acceptor.promise',
+  'library.forget',
+  'library.done',
+  'proposer.noteRejection',
+  'proposer.countVote',
+  'proposer.countPromise',
+  'proposer.keepDriving',
+  'proposer.stop',
+  'proposer.noteAnswer',
+  'learner.hearAgain',
+  'library.ignoreForgotten',
+  'proposer.ignoreReply',
+  'library.hearDone',
+  'library.hearAllDone',
+  'replica.pending',
+  'replica.heard',
+  'replica.poll',
+  'clerk.queue',
+  'clerk.ignoreReply',
+];

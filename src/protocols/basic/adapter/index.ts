@@ -1,0 +1,151 @@
+import type { Protocol } from '../../../cluster/protocol';
+import { selectById } from '../../../cluster/selectById';
+import {
+  type BasicServerData,
+  type BasicServerState,
+  getServerState,
+  type ObservedStep,
+} from '../../../cluster/world';
+import { findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
+import { type Ballot, formatBallot } from '../../../paxos/ballot';
+import { LAZY_KV_SERVICE } from '../../../paxos/kv';
+import type { Value } from '../../../paxos/value';
+import {
+  BASIC_BUG_GROUPS,
+  BASIC_BUGS,
+  type BasicMessage,
+  createBasicPeer,
+  getBasicMessageIdentity,
+  isBasicReply,
+  type PaxosInstance,
+} from '..';
+import { BASIC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
+import { getEventInstance } from './getEventInstance';
+import { getInstance } from './getInstance';
+import { BASIC_HEADLINE_PRIORITY } from './headlinePriority';
+import { basicTraits } from './traits';
+
+const selectBasicBugs = selectById(BASIC_BUGS);
+
+/**
+ * The MIT lab's Paxos library, with one Paxos per instance. With clerks, each peer also runs a
+ * key/value replica.
+ */
+export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMessage> = {
+  ...basicTraits,
+
+  server({ clerks, edition, announce, tellDone }, bugIds = []) {
+    const settings = { edition, announce, tellDone };
+    if (clerks === 0) return createBasicPeer(settings, selectBasicBugs(bugIds));
+    const { createBasicKvServer, BASIC_KV_BUGS } = LAZY_KV_SERVICE.get();
+    return createBasicKvServer(
+      settings,
+      selectBasicBugs(bugIds),
+      selectById(BASIC_KV_BUGS)(bugIds),
+    );
+  },
+  bugs: BASIC_BUG_GROUPS,
+  getServiceBugs: () => LAZY_KV_SERVICE.get().BASIC_KV_BUGS,
+
+  isReply: isBasicReply,
+  identityOf: getBasicMessageIdentity,
+  formatMessageKey(message) {
+    const again = 'attempt' in message && message.attempt ? ` ${message.attempt}` : '';
+    return `${message.kind} ${message.seq} ${formatBallot(message.ballot)}${again}`;
+  },
+  getMessageSlots: ({ seq }) => [seq, seq],
+  getMessageCategory: ({ kind }) => kind,
+
+  getSlotState({ instances }, slot) {
+    const instance = getAt(instances, slot);
+    if (!instance) return undefined;
+    const { promised, vote } = instance.acceptor.context;
+    return { promised, vote, decided: instance.learner.context.value };
+  },
+  getFirstRetainedSlot: ({ min }) => min,
+  getLastKnownSlot: ({ max }) => max,
+  getLastDecidedSlot: ({ instances }) => lastDecidedIn(instances),
+  getLastExecutedSlot: () => null,
+  getPromises({ instances }) {
+    const promises: [number, Ballot][] = [];
+    forEachEntry(instances, ({ acceptor }, seq) => {
+      const { promised } = acceptor.context;
+      if (promised) promises.push([seq, promised]);
+    });
+    return promises;
+  },
+  getStoredSlots: ({ instances }) => keysFrom(instances, 0),
+  getRoleStates: ({ instances }, slot) => getAt(instances, slot ?? -1),
+  getKvState: ({ replica }) => replica?.context ?? null,
+
+  isProposing({ instances }, slot) {
+    if (slot !== undefined) return isDriving(getAt(instances, slot));
+    let working = false;
+    forEachEntry(instances, (instance) => {
+      working ||= isDriving(instance);
+    });
+    return working;
+  },
+  getCampaign: () => null,
+  getProposal({ instances }, seq) {
+    const { ballot = null, value = null } = getAt(instances, seq)?.proposer.context ?? {};
+    return value === null ? null : { ballot, value };
+  },
+  getHighestRound({ instances }) {
+    let highest = 0;
+    forEachEntry(instances, ({ proposer }) => {
+      highest = Math.max(highest, proposer.context.ballot?.round ?? 0);
+    });
+    return highest;
+  },
+  getStoredValues({ instances }) {
+    const records = new Map<number, ReadonlySet<Value>>();
+    forEachEntry(instances, ({ acceptor, proposer, learner }, seq) => {
+      const { own, value, promises } = proposer.context;
+      const reported = promises.map(({ vote }) => vote?.value);
+      const held = [acceptor.context.vote?.value, own, value, learner.context.value, ...reported];
+      records.set(seq, new Set(held.filter((text) => typeof text === 'string')));
+    });
+    return records;
+  },
+  getPendingRequests: ({ replica }) => ({
+    isWaiting: replica?.value === 'waiting',
+    requests: replica?.context.pending.map(({ operation }) => operation) ?? [],
+  }),
+
+  getTouchedSlots(step, server) {
+    const seq = getEventInstance(step);
+    return seq === null ? getStartedInstances(step, server) : [seq];
+  },
+  getChangedProposalSlots: () => [],
+
+  rules: BASIC_RULE_DESCRIPTIONS,
+  headlinePriority: BASIC_HEADLINE_PRIORITY,
+  describeIdleTimer: () => null,
+};
+
+// Instance maps are immutable, so the last decided instance can be cached per map.
+const lastDecidedOf = new WeakMap<BasicServerData['instances'], number>();
+
+function lastDecidedIn(instances: BasicServerData['instances']): number {
+  let last = lastDecidedOf.get(instances);
+  if (last === undefined) {
+    last = findLastKey(instances, ({ learner }) => learner.context.value !== null);
+    lastDecidedOf.set(instances, last);
+  }
+  return last;
+}
+
+function isDriving(instance: PaxosInstance | undefined): boolean {
+  const phase = instance?.proposer.value;
+  return phase !== undefined && phase !== 'idle' && phase !== 'decided';
+}
+
+/** The instances changed by the replica's own calls to Start in this step. */
+function getStartedInstances({ before, after, outcome }: ObservedStep, server: number): number[] {
+  const seqs = outcome.explanations.flatMap(({ rule, because: { seq } }) =>
+    rule === 'proposer.start' && typeof seq === 'number' ? [seq] : [],
+  );
+  const [was, is] = [getServerState(before, server), getServerState(after, server)];
+  return seqs.filter((seq) => getInstance(was, seq) !== getInstance(is, seq));
+}

@@ -1,0 +1,37 @@
+import type { ActionsByRule, ProtocolInternals } from '../../../cluster/internals';
+import { acceptorMachine, learnerMachine, proposerMachine } from '..';
+import { BASIC_PSEUDOCODE } from '../pseudocode';
+import type { BasicRuleId } from '../ruleDescriptions';
+
+const ACTIONS_BY_RULE: ActionsByRule<BasicRuleId> = {
+  'acceptor.promise': ['promise'],
+  'acceptor.accept': ['accept'],
+  'acceptor.rejectPrepare': ['reject prepare'],
+  'acceptor.rejectAccept': ['reject accept'],
+  'proposer.start': ['begin a round'],
+  'proposer.retry': ['begin a round'],
+  'proposer.countPromise': ['count the promise'],
+  'proposer.adoptHighest': ['ask to accept'],
+  'proposer.proposeOwn': ['ask to accept'],
+  'proposer.countVote': ['count the vote'],
+  'proposer.decide': ['announce the decision'],
+  'proposer.noteRejection': ['note the rejection'],
+  'proposer.loseRound': ['lose the round'],
+  'proposer.ignoreReply': ['ignore a late reply'],
+  'proposer.keepDriving': ['keep driving'],
+  'proposer.stop': ['stop'],
+  'proposer.tellAgain': ['tell it again'],
+  'proposer.noteAnswer': ['note who knows'],
+  'learner.learn': ['learn'],
+  'learner.hearAgain': ['hear again'],
+};
+
+export const basicInternals: ProtocolInternals = {
+  pseudocode: BASIC_PSEUDOCODE,
+  machines: {
+    proposer: proposerMachine,
+    acceptor: acceptorMachine,
+    learner: learnerMachine,
+  },
+  actionsByRule: ACTIONS_BY_RULE,
+};

@@ -1,0 +1,78 @@
+import { isSameBallot, maxBallot } from '../../../paxos/ballot';
+import { type BasicBug, overrideAcceptor, overridePeer } from './overrides';
+
+const noPromiseCheck: BasicBug = {
+  id: 'no-promise-check',
+  alsoKnownAs: ['BL-01'],
+  title: 'Accept without looking at the promise',
+  breaks: 'SD-accept-guard',
+  vary: overrideAcceptor(() => ({
+    mayAccept: () => true,
+    registersAfterAccept: ({ promised }, vote) => ({
+      promised: maxBallot(promised, vote.ballot),
+      vote,
+    }),
+  })),
+};
+
+const acceptKeepsNp: BasicBug = {
+  id: 'accept-keeps-np',
+  alsoKnownAs: ['BL-02'],
+  title: 'Accepting does not raise the promise',
+  breaks: 'SD-promise-monotone',
+  vary: overrideAcceptor(() => ({
+    registersAfterAccept: ({ promised }, vote) => ({ promised, vote }),
+  })),
+};
+
+const oneRegister: BasicBug = {
+  id: 'one-register',
+  alsoKnownAs: ['BL-15'],
+  title: 'One number for promise and vote',
+  breaks: 'SD-no-invention',
+  vary: overrideAcceptor((correct) => ({
+    voteReported(registers) {
+      const vote = correct.voteReported(registers);
+      return vote && { ...vote, ballot: registers.promised ?? vote.ballot };
+    },
+  })),
+};
+
+const promiseNeededToAccept: BasicBug = {
+  id: 'promise-needed-to-accept',
+  alsoKnownAs: ['BL-17'],
+  title: 'No vote without a promise first',
+  breaks: null,
+  vary: overrideAcceptor(() => ({
+    mayAccept: ({ promised }, { ballot }) => isSameBallot(ballot, promised),
+  })),
+};
+
+const amnesiaNp: BasicBug = {
+  id: 'amnesia-np',
+  alsoKnownAs: ['BL-13'],
+  title: 'The promise is not on the disk',
+  breaks: 'SD-promise-monotone',
+  vary: overridePeer((correct) => ({
+    durableRegisters: (registers) => ({ ...correct.durableRegisters(registers), promised: null }),
+  })),
+};
+
+const amnesiaVote: BasicBug = {
+  id: 'amnesia-vote',
+  alsoKnownAs: ['BL-14'],
+  title: 'The vote is not on the disk',
+  breaks: 'SD-promise-monotone',
+  vary: overridePeer((correct) => ({
+    durableRegisters: (registers) => ({ ...correct.durableRegisters(registers), vote: null }),
+  })),
+};
+
+export const ACCEPTOR_BUGS: readonly BasicBug[] = [
+  noPromiseCheck,
+  acceptKeepsNp,
+  oneRegister,
+  amnesiaNp,
+  amnesiaVote,
+  promiseNeededToAccept,
+];

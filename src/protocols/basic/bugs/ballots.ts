@@ -1,0 +1,71 @@
+import { compareBallots, maxBallot } from '../../../paxos/ballot';
+import { type BasicBug, overrideProposer } from './overrides';
+
+const stalePromise: BasicBug = {
+  id: 'stale-promise',
+  alsoKnownAs: ['BL-09'],
+  title: 'An old promise counts for the new ballot',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer((correct) => ({
+    answersCurrentBallot: (campaign, reply) =>
+      reply.type === 'PROMISE' || correct.answersCurrentBallot(campaign, reply),
+  })),
+};
+
+const staleVote: BasicBug = {
+  id: 'stale-vote',
+  alsoKnownAs: ['BL-10'],
+  title: 'An old vote counts for the new ballot',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer((correct) => ({
+    answersCurrentBallot: (campaign, reply) =>
+      reply.type === 'ACCEPTED' || correct.answersCurrentBallot(campaign, reply),
+  })),
+};
+
+const sameBallots: BasicBug = {
+  id: 'same-ballots',
+  alsoKnownAs: ['BL-11'],
+  title: 'Everybody uses the same ballots',
+  breaks: 'SD-number-unique',
+  vary: (rules) => ({
+    ...rules,
+    acceptor: {
+      ...rules.acceptor,
+      mayPromise: ({ promised }, { ballot }) => compareBallots(ballot, promised) >= 0,
+    },
+    proposer: {
+      ...rules.proposer,
+      nextBallot: (_self, seen) => ({ round: (seen?.round ?? 0) + 1, server: 1 }),
+    },
+  }),
+};
+
+const ballotReused: BasicBug = {
+  id: 'ballot-reused',
+  alsoKnownAs: ['BL-12'],
+  title: 'A restarted proposer begins at 1 again',
+  breaks: 'SD-number-unique',
+  vary: overrideProposer(() => ({
+    highestBallotSeen: ({ ballot, highestSeen }) => maxBallot(ballot, highestSeen),
+  })),
+};
+
+const ownCounterOnly: BasicBug = {
+  id: 'own-counter-only',
+  alsoKnownAs: ['BL-22'],
+  title: 'Refusals teach nothing',
+  breaks: null,
+  vary: overrideProposer(() => ({
+    highestBallotSeen: ({ ballot }, promisedHere) => ballot ?? promisedHere,
+  })),
+};
+
+/** Bugs in choosing ballots and in matching replies to them. */
+export const BALLOT_BUGS: readonly BasicBug[] = [
+  stalePromise,
+  staleVote,
+  sameBallots,
+  ballotReused,
+  ownCounterOnly,
+];

@@ -1,0 +1,104 @@
+import { lastKey } from '../../../lib/intMap';
+import { getInstanceStatus, getOwnDone } from '../peer';
+import { type BasicBug, overridePeer } from './overrides';
+
+const forgetAtOwnDone: BasicBug = {
+  id: 'forget-at-own-Done',
+  alsoKnownAs: ['BL-23'],
+  title: 'Forget at one’s own Done',
+  breaks: 'GC-needed',
+  vary: overridePeer(() => ({ firstRetainedInstance: (peer) => getOwnDone(peer) + 1 })),
+};
+
+const minOverHeard: BasicBug = {
+  id: 'min-over-heard',
+  alsoKnownAs: ['BL-24'],
+  title: 'Min over those heard from',
+  breaks: 'GC-min-bound',
+  vary: overridePeer((correct) => ({
+    minOf(done) {
+      const heard = done.filter((known) => known >= 0);
+      return heard.length === 0 ? 0 : correct.minOf(heard);
+    },
+  })),
+};
+
+const doneStartsAt0: BasicBug = {
+  id: 'done-starts-at-0',
+  alsoKnownAs: ['BL-25 (table)', 'BL-25'],
+  title: 'Everybody is done with instance 0 from the start',
+  breaks: 'GC-min-bound',
+  vary: overridePeer(() => ({ initialDone: () => 0 })),
+};
+
+const minWithoutPlusOne: BasicBug = {
+  id: 'min-without-plus-one',
+  alsoKnownAs: ['BL-25 (Min)'],
+  title: 'Min without the plus one',
+  breaks: 'GC-min-bound',
+  vary: overridePeer((correct) => ({ minOf: (done) => Math.max(0, correct.minOf(done) - 1) })),
+};
+
+const doneNotMonotone: BasicBug = {
+  id: 'done-not-monotone',
+  alsoKnownAs: ['BL-26'],
+  title: 'A later Done may be lower',
+  breaks: 'GC-monotone',
+  vary: overridePeer(() => ({ replacesDone: (known, heard) => heard !== known })),
+};
+
+const oldMessagesResurrect: BasicBug = {
+  id: 'old-messages-resurrect',
+  alsoKnownAs: ['BL-27'],
+  title: 'Old messages bring instances back',
+  breaks: 'GC-forgotten',
+  vary: overridePeer(() => ({ rejectsInstance: () => false })),
+};
+
+const maxFromLiveRecords: BasicBug = {
+  id: 'max-from-live-records',
+  alsoKnownAs: ['BL-28'],
+  title: 'Max read off the records that are left',
+  breaks: 'GC-monotone',
+  vary: overridePeer(() => ({
+    maxAfterForgetting: ({ instances }) => (instances.size === 0 ? -1 : lastKey(instances)),
+  })),
+};
+
+const serialInstances: BasicBug = {
+  id: 'serial-instances',
+  alsoKnownAs: ['BL-29'],
+  title: 'One instance after the other',
+  breaks: null,
+  vary: overridePeer(() => ({
+    maySend(peer, seq) {
+      for (let lower = peer.min; lower < seq; lower++) {
+        if (getInstanceStatus(peer, lower).fate === 'pending') return false;
+      }
+      return true;
+    },
+  })),
+};
+
+const doneOnlyInDecided: BasicBug = {
+  id: 'done-only-in-decided',
+  alsoKnownAs: ['BL-30'],
+  title: 'Done travels only with decisions',
+  breaks: null,
+  vary: overridePeer(() => ({
+    doneToSend: (peer, { kind }) => (kind === 'decided' ? getOwnDone(peer) : -1),
+  })),
+};
+
+/** Bugs in Done, Min, Max and garbage collection. */
+export const GC_BUGS: readonly BasicBug[] = [
+  forgetAtOwnDone,
+  minOverHeard,
+  doneStartsAt0,
+  doneNotMonotone,
+  oldMessagesResurrect,
+  maxFromLiveRecords,
+  minWithoutPlusOne,
+  serialInstances,
+  doneOnlyInDecided,
+];

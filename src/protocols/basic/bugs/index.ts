@@ -1,0 +1,38 @@
+import { applyBugs, type BugGroup } from '../../../paxos/bug';
+import type { Actor } from '../../../sim/actor';
+import type { BasicMessage } from '../messages';
+import type { Peer } from '../peer';
+import { type BasicCall, createPeerWithRules } from '../router';
+import { type BasicRules, getCorrectBasicRules } from '../rules';
+import type { BasicSettings } from '../settings';
+import { ACCEPTOR_BUGS } from './acceptors';
+import { BALLOT_BUGS } from './ballots';
+import { GC_BUGS } from './garbageCollection';
+import { INSTANCE_BUGS } from './instances';
+import type { BasicBug } from './overrides';
+import { QUORUM_BUGS } from './quorums';
+import { ROUND_BUGS } from './rounds';
+import { VALUE_SELECTION_BUGS } from './values';
+
+export type { BasicBug } from './overrides';
+
+/** Within each group, bugs that violate safety come first. */
+export const BASIC_BUG_GROUPS: readonly BugGroup<BasicRules>[] = [
+  { role: 'Acceptor', rules: ACCEPTOR_BUGS },
+  { role: 'Which value', rules: VALUE_SELECTION_BUGS },
+  { role: 'Quorums and counting', rules: QUORUM_BUGS },
+  { role: 'Ballots', rules: BALLOT_BUGS },
+  { role: 'Rounds and retries', rules: ROUND_BUGS },
+  { role: 'Many instances', rules: INSTANCE_BUGS },
+  { role: 'Forgetting: Done, Min, Max', rules: GC_BUGS },
+];
+
+export const BASIC_BUGS: readonly BasicBug[] = BASIC_BUG_GROUPS.flatMap(({ rules }) => rules);
+
+/** Creates a peer with these bugs enabled. Its state does not record which they are. */
+export function createBasicPeer(
+  settings: BasicSettings,
+  bugs: readonly BasicBug[] = [],
+): Actor<Peer, BasicMessage, BasicCall> {
+  return createPeerWithRules(applyBugs(getCorrectBasicRules(settings), bugs));
+}

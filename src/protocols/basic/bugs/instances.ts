@@ -1,0 +1,49 @@
+import { forEachEntry, getAt, setAt } from '../../../lib/intMap';
+import { compareBallots } from '../../../paxos/ballot';
+import { acceptorFromRegisters } from '../acceptor';
+import { INITIAL_LEARNER } from '../learner';
+import type { Peer } from '../peer';
+import { type BasicBug, overridePeer } from './overrides';
+
+const onePromiseForAll: BasicBug = {
+  id: 'one-promise-for-all',
+  alsoKnownAs: [],
+  title: 'One promise for all instances',
+  breaks: 'LIB-independent',
+  vary: overridePeer(() => ({ updateOtherInstances: promisedEverywhere })),
+};
+
+function promisedEverywhere(peer: Peer, seq: number): Peer {
+  const promised = getAt(peer.instances, seq)?.acceptor.context.promised ?? null;
+  let { instances } = peer;
+  forEachEntry(peer.instances, (instance, other) => {
+    const { context } = instance.acceptor;
+    if (compareBallots(promised, context.promised) <= 0) return;
+    const acceptor = acceptorFromRegisters({ ...context, promised });
+    instances = setAt(instances, other, { ...instance, acceptor });
+  });
+  return instances === peer.instances ? peer : { ...peer, instances };
+}
+
+const newBallotReopens: BasicBug = {
+  id: 'new-ballot-reopens',
+  alsoKnownAs: [],
+  title: 'A new ballot opens the instance again',
+  breaks: 'SD-stability',
+  vary: overridePeer(() => ({ learnerAfterPrepare: () => INITIAL_LEARNER })),
+};
+
+const maxFromOwnStarts: BasicBug = {
+  id: 'max-from-own-starts',
+  alsoKnownAs: [],
+  title: 'Max of one’s own instances',
+  breaks: 'LIB-max',
+  vary: overridePeer(() => ({ maxAfterHearing: ({ max }) => max })),
+};
+
+/** Bugs in keeping instances independent and tracking which exist. */
+export const INSTANCE_BUGS: readonly BasicBug[] = [
+  onePromiseForAll,
+  newBallotReopens,
+  maxFromOwnStarts,
+];

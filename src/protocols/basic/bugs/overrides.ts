@@ -1,0 +1,25 @@
+import type { Bug } from '../../../paxos/bug';
+import type { AcceptorRules } from '../acceptorRules';
+import type { PeerRules } from '../peerRules';
+import type { ProposerRules } from '../proposerRules';
+import type { BasicRules } from '../rules';
+
+export type BasicBug = Bug<BasicRules>;
+
+type RulesOverride = BasicBug['vary'];
+
+export function overrideAcceptor(
+  change: (correct: AcceptorRules) => Partial<AcceptorRules>,
+): RulesOverride {
+  return (rules) => ({ ...rules, acceptor: { ...rules.acceptor, ...change(rules.acceptor) } });
+}
+
+export function overrideProposer(
+  change: (correct: ProposerRules) => Partial<ProposerRules>,
+): RulesOverride {
+  return (rules) => ({ ...rules, proposer: { ...rules.proposer, ...change(rules.proposer) } });
+}
+
+export function overridePeer(change: (correct: PeerRules) => Partial<PeerRules>): RulesOverride {
+  return (rules) => ({ ...rules, library: { ...rules.library, ...change(rules.library) } });
+}

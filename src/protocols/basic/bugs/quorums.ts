@@ -1,0 +1,84 @@
+import { majoritySize } from '../../../paxos/quorum';
+import type { ProposerContext } from '../proposer';
+import { type BasicBug, overridePeer, overrideProposer } from './overrides';
+
+const offByOne = ({ servers }: ProposerContext) => Math.max(1, majoritySize(servers.length) - 1);
+
+const smallQuorum: BasicBug = {
+  id: 'small-quorum',
+  alsoKnownAs: ['BL-05 (both phases)'],
+  title: 'One too few for a majority',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer(() => ({ promisesNeeded: offByOne, votesNeeded: offByOne })),
+};
+
+const smallVoteQuorum: BasicBug = {
+  id: 'small-vote-quorum',
+  alsoKnownAs: ['BL-05 (phase 2)', 'BL-05'],
+  title: 'One vote too few',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer(() => ({ votesNeeded: offByOne })),
+};
+
+/** At least two, so a proposer that hears only itself keeps waiting. */
+const majorityOfAnswers = (answers: number, { servers }: ProposerContext) =>
+  Math.min(servers.length, Math.max(2, majoritySize(answers)));
+
+const majorityOfReplies: BasicBug = {
+  id: 'majority-of-replies',
+  alsoKnownAs: ['BL-06'],
+  title: 'A majority of those who answer',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer(() => ({
+    promisesNeeded: (campaign) =>
+      majorityOfAnswers(campaign.promises.length + campaign.rejections.length + 1, campaign),
+    votesNeeded: (campaign) =>
+      majorityOfAnswers(campaign.acceptances.length + campaign.rejections.length + 1, campaign),
+  })),
+};
+
+const countRejections: BasicBug = {
+  id: 'count-rejections',
+  alsoKnownAs: ['BL-07'],
+  title: 'A refusal counts as agreement',
+  breaks: 'SD-quorum-distinct',
+  vary: overridePeer((correct) => ({
+    readReply(from, reply) {
+      if (reply.kind !== 'reject') return correct.readReply(from, reply);
+      const { ballot, phase } = reply;
+      return phase === 'prepare'
+        ? { type: 'PROMISE', from, ballot, vote: null }
+        : { type: 'ACCEPTED', from, ballot };
+    },
+  })),
+};
+
+const countReplies: BasicBug = {
+  id: 'count-replies',
+  alsoKnownAs: ['BL-08'],
+  title: 'Replies are counted, not servers',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer(() => ({ hasAnswered: () => false })),
+};
+
+const sameValueIsChosen: BasicBug = {
+  id: 'same-value-is-chosen',
+  alsoKnownAs: ['BL-16'],
+  title: 'The same value counts, whatever its ballot',
+  breaks: 'SD-quorum-distinct',
+  vary: overrideProposer(() => ({
+    votesWith({ promises, acceptances, value }, from) {
+      const earlier = promises.filter(({ vote }) => vote?.value === value);
+      return new Set([...acceptances, from, ...earlier.map((promise) => promise.from)]).size;
+    },
+  })),
+};
+
+export const QUORUM_BUGS: readonly BasicBug[] = [
+  smallQuorum,
+  smallVoteQuorum,
+  majorityOfReplies,
+  countRejections,
+  countReplies,
+  sameValueIsChosen,
+];

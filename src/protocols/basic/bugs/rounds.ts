@@ -1,0 +1,61 @@
+import { type BasicBug, overridePeer, overrideProposer } from './overrides';
+
+const asksTwice: BasicBug = {
+  id: 'asks-twice',
+  alsoKnownAs: [],
+  title: 'Accepts are sent twice',
+  breaks: 'LIB-budget',
+  vary: overrideProposer((correct) => ({
+    recipients(campaign, kind) {
+      const once = correct.recipients(campaign, kind);
+      const again = kind === 'accept' ? once.filter((to) => to !== campaign.self) : [];
+      return [...once, ...again];
+    },
+  })),
+};
+
+const noBackOff: BasicBug = {
+  id: 'no-back-off',
+  alsoKnownAs: ['BL-18'],
+  title: 'No back-off',
+  breaks: null,
+  vary: overrideProposer(() => ({ retryAfter: (retryMs) => [retryMs, retryMs] })),
+};
+
+const retryOnlyWhenRefused: BasicBug = {
+  id: 'retry-only-when-refused',
+  alsoKnownAs: ['BL-19'],
+  title: 'A new round only after refusals',
+  breaks: null,
+  vary: overrideProposer(() => ({ setsTimer: (occasion) => occasion === 'has lost' })),
+};
+
+const givesUp: BasicBug = {
+  id: 'gives-up',
+  alsoKnownAs: ['BL-20'],
+  title: 'One round and no more',
+  breaks: null,
+  vary: overrideProposer(() => ({ setsTimer: () => false })),
+};
+
+const callsItselfByNetwork: BasicBug = {
+  id: 'self-by-network',
+  alsoKnownAs: ['BL-21'],
+  title: 'Messages to oneself go through the network',
+  breaks: null,
+  // Prepare stays a local call: a ballot missing from the server's own disk would be reused after a
+  // restart.
+  vary: overridePeer((correct) => ({
+    isLocalCall: (peer, to, roleMessage) =>
+      roleMessage.kind === 'prepare' && correct.isLocalCall(peer, to, roleMessage),
+  })),
+};
+
+/** Bugs in driving and retrying rounds. None can cause two values to be chosen. */
+export const ROUND_BUGS: readonly BasicBug[] = [
+  asksTwice,
+  noBackOff,
+  retryOnlyWhenRefused,
+  givesUp,
+  callsItselfByNetwork,
+];

@@ -1,0 +1,19 @@
+import type { Effect } from '../../sim/actor';
+
+export function getSentMessages<M>(effects: readonly Effect<M>[]) {
+  return effects.flatMap((effect) =>
+    effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
+  );
+}
+
+export function getFiredRules(effects: readonly Effect<unknown>[]): string[] {
+  return effects.flatMap((effect) => (effect.type === 'explain' ? [effect.rule] : []));
+}
+
+/** "+name min..max" for a timer set, "-name" for one cancelled. */
+export function formatTimerEffects(effects: readonly Effect<unknown>[]): string[] {
+  return effects.flatMap((effect) => {
+    if (effect.type === 'setTimer') return [`+${effect.name} ${effect.after.join('..')}`];
+    return effect.type === 'cancelTimer' ? [`-${effect.name}`] : [];
+  });
+}

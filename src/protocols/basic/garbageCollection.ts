@@ -1,0 +1,72 @@
+import { deleteKeysBelow, forEachEntry } from '../../lib/intMap';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { BasicMessage } from './messages';
+import type { Peer } from './peer';
+import type { PeerRules } from './peerRules';
+import type { ProposerState } from './proposer';
+import { getRetryTimerName } from './proposerActions';
+import { getUnackedServers } from './resendDecision';
+
+type Effects = Effect<BasicMessage>[];
+
+/** Records the Done values in a message, then garbage-collects what they allow. */
+export function receiveDone(
+  rules: PeerRules,
+  before: Peer,
+  from: Address,
+  { done: seq, allDone = NO_DONE }: Pick<BasicMessage, 'done' | 'allDone'>,
+  effects: Effects,
+): Peer {
+  const heard = withDone(rules, before, from, seq);
+  const done = withAllDone(before, heard, allDone);
+  if (done === before.done) return before;
+  const min = rules.minOf(done);
+  if (heard !== before.done && from !== before.self)
+    effects.push(explain('library.hearDone', { from, seq, min }));
+  if (done !== heard) effects.push(explain('library.hearAllDone', { from, seq: allDone, min }));
+  return forget(rules, before, { ...before, done, min }, effects);
+}
+
+type DoneValues = Peer['done'];
+
+const NO_DONE = -1;
+
+function withDone(
+  rules: PeerRules,
+  { servers, done }: Peer,
+  from: Address,
+  seq: number,
+): DoneValues {
+  const index = servers.indexOf(from);
+  return rules.replacesDone(done[index] ?? seq, seq) ? done.with(index, seq) : done;
+}
+
+/**
+ * Never updates this server's own Done: after losing its disk, its application may need everything
+ * again.
+ */
+function withAllDone({ self, servers }: Peer, done: DoneValues, seq: number): DoneValues {
+  const isHigher = (known: number, i: number) => known < seq && servers[i] !== self;
+  return done.some(isHigher) ? done.map((known, i) => (isHigher(known, i) ? seq : known)) : done;
+}
+
+/** Drops all instances below Min and cancels their proposers' timers. */
+function forget(rules: PeerRules, before: Peer, peer: Peer, effects: Effects): Peer {
+  const from = rules.firstRetainedInstance(peer);
+  if (from === rules.firstRetainedInstance(before)) return peer;
+  forEachEntry(peer.instances, ({ proposer }, seq) => {
+    if (seq < from && isWaiting(proposer))
+      effects.push({ type: 'cancelTimer', name: getRetryTimerName(seq) });
+  });
+  effects.push(explain('library.forget', { before: before.min, min: peer.min }));
+  const trimmed = { ...peer, instances: deleteKeysBelow(peer.instances, from) };
+  const max = rules.maxAfterForgetting(trimmed);
+  return max === trimmed.max ? trimmed : { ...trimmed, max };
+}
+
+/** Whether the proposer has a timer running. */
+function isWaiting({ value, context }: ProposerState): boolean {
+  if (value === 'decided') return getUnackedServers(context).length > 0;
+  return value !== 'idle';
+}

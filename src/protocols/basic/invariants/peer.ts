@@ -1,0 +1,317 @@
+import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
+import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
+import type { GhostFacts } from '../../../check/recordFacts';
+import { getServerState, type ObservedStep } from '../../../cluster/world';
+import type { IntMap } from '../../../lib/intMap';
+import { changedKeys, getAt } from '../../../lib/intMap';
+import { isSameBallot } from '../../../paxos/ballot';
+import { type BasicMessage, getOwnDone, type PaxosInstance, type Peer } from '..';
+import { getEventInstance } from '../adapter/getEventInstance';
+
+/** One step at one basic Paxos peer. */
+interface PeerStep {
+  readonly server: number;
+  readonly peer: Peer;
+  /** Null when the peer starts. */
+  readonly before: Peer | null;
+  readonly step: ObservedStep;
+  /** After the step. */
+  readonly facts: GhostFacts;
+}
+
+/** Defines a property of the peer that took the step. */
+export function peerProperty(
+  about: Omit<PropertyInfo, 'protocols' | 'scope' | 'of'>,
+  rules: StepChecks<PeerStep>,
+): SafetyProperty {
+  return { ...about, protocols: ['basic'], scope: 'server', of: 'server', ...createChecks(rules) };
+}
+
+const createChecks = checksFromStepView(createPeerStep);
+
+function createPeerStep(step: ObservedStep, facts: GhostFacts): PeerStep | null {
+  const server = step.outcome.node;
+  if (server === null) return null;
+  const peer = getServerState(step.after, server) as Peer | null;
+  const before = getServerState(step.before, server) as Peer | null;
+  return peer ? { server, peer, before, step, facts } : null;
+}
+
+const changesDone = ({ peer, before }: PeerStep) => peer.done !== before?.done;
+const movesMin = ({ peer, before }: PeerStep) => peer.min !== (before?.min ?? 0);
+const movesMax = ({ peer, before }: PeerStep) => peer.max !== (before?.max ?? -1);
+
+export const knownDoneProperty = peerProperty(
+  {
+    id: 'LIB-known-le-true',
+    says: 'What a server believes others are done with, they are done with; and it knows what itself is done with.',
+  },
+  {
+    concerns: (view) => changesDone(view) || getDoneArgument(view) !== null,
+    check(view) {
+      const { peer, facts } = view;
+      const index = peer.done.findIndex((known, i) => known > (facts.done[i] ?? -1));
+      if (index >= 0)
+        return { about: index + 1, believed: peer.done[index], true: facts.done[index] };
+      const doneArgument = getDoneArgument(view);
+      return doneArgument !== null && getOwnDone(peer) < doneArgument
+        ? { about: peer.self, believed: getOwnDone(peer), true: doneArgument }
+        : null;
+    },
+    prove: (_step, _facts, { about }) => ({ nodes: [about as number] }),
+  },
+);
+
+/** The argument of the application's Done call in this step, if any. */
+function getDoneArgument({ step }: PeerStep): number | null {
+  const { event } = step;
+  return event.type === 'call' && event.request.type === 'done' ? event.request.seq : null;
+}
+
+export const minBoundProperty = peerProperty(
+  {
+    id: 'GC-min-bound',
+    says: 'Min is one more than the least Done known, and never passes an instance that some server is not done with.',
+  },
+  {
+    concerns: (view) => changesDone(view) || movesMin(view),
+    check({ peer, facts }) {
+      const bound = 1 + Math.min(...facts.done);
+      if (peer.min > bound) return { min: peer.min, bound, done: facts.done };
+      const known = 1 + Math.min(...peer.done);
+      return peer.min === known ? null : { min: peer.min, bound: known, done: peer.done };
+    },
+    prove: (_step, facts, { min }) => ({
+      position: (min as number) - 1,
+      nodes: facts.done.flatMap((done, i) => (done < (min as number) - 1 ? [i + 1] : [])),
+    }),
+  },
+);
+
+/** The basic Paxos variant of GC-monotone. */
+export const basicGcMonotoneProperty = peerProperty(
+  { id: 'GC-monotone', says: 'Done, Min and Max, and the bound of a cleared log, never decrease.' },
+  {
+    concerns: (view) => changesDone(view) || movesMin(view) || movesMax(view),
+    check({ peer, before }) {
+      if (!before) return null;
+      const lost = peer.done.some((known, i) => known < (before.done[i] ?? -1));
+      return lost || peer.min < before.min || peer.max < before.max
+        ? { min: peer.min, max: peer.max }
+        : null;
+    },
+  },
+);
+
+/** The basic Paxos variant of GC-needed. */
+export const basicGcNeededProperty = peerProperty(
+  {
+    id: 'GC-needed',
+    says: 'Nothing is forgotten, or said to be forgettable, while somebody may still need it.',
+  },
+  {
+    concerns: (view) => movesMin(view) || dropsInstances(view),
+    check(view) {
+      const { peer, before, facts } = view;
+      if (!before || !(dropsInstances(view) || peer.min > before.min)) return null;
+      const bound = Math.min(...facts.done);
+      const dropped = changedKeys(before.instances, peer.instances).find(
+        (seq) => seq > bound && getAt(peer.instances, seq) === undefined,
+      );
+      return dropped === undefined ? null : { seq: dropped, bound, done: facts.done };
+    },
+    prove: (_step, facts, { seq }) => ({
+      nodes: facts.done.flatMap((done, i) => (done < (seq as number) ? [i + 1] : [])),
+    }),
+  },
+);
+
+const dropsInstances = ({ peer, before }: PeerStep) =>
+  before !== null && peer.instances.size < before.instances.size;
+
+export const gcForgottenProperty = peerProperty(
+  {
+    id: 'GC-forgotten',
+    says: 'No record of an instance below Min is kept, and every record at or above it is.',
+  },
+  {
+    concerns: (view) => {
+      const { peer, before, step } = view;
+      if (movesMin(view) || dropsInstances(view)) return true;
+      // A message about a forgotten instance must not recreate it.
+      return (peer.min > 0 || before === null) && (getEventInstance(step) ?? peer.min) < peer.min;
+    },
+    check({ peer, before }) {
+      const lowest = peer.instances.chunks[0];
+      const first = lowest
+        ? lowest.base + lowest.items.findIndex((item) => item !== null)
+        : peer.min;
+      if (first < peer.min) return { min: peer.min, kept: first };
+      const shrunk =
+        before !== null && before.min === peer.min && peer.instances.size < before.instances.size;
+      return shrunk ? { min: peer.min, records: peer.instances.size } : null;
+    },
+    prove: (_step, _facts, { kept }) => (typeof kept === 'number' ? { position: kept } : {}),
+  },
+);
+
+export const maxInstanceProperty = peerProperty(
+  {
+    id: 'LIB-max',
+    says: 'Max is at least every instance the server started or heard of.',
+  },
+  {
+    concerns: (view) => movesMax(view) || (getHeardInstance(view) ?? -1) > view.peer.max,
+    check(view) {
+      const { peer } = view;
+      const seq = getHeardInstance(view);
+      return seq !== null && seq > peer.max ? { max: peer.max, seq } : null;
+    },
+  },
+);
+
+/** The instance this step refers to, unless it is forgotten. */
+function getHeardInstance({ peer, step }: PeerStep): number | null {
+  const seq = getEventInstance(step);
+  const ownDone = step.event.type === 'call' && step.event.request.type === 'done';
+  return seq === null || ownDone || seq < peer.min ? null : seq;
+}
+
+export const independentInstancesProperty = peerProperty(
+  {
+    id: 'LIB-independent',
+    says: 'A message about one instance changes what no acceptor holds in another.',
+  },
+  {
+    concerns: ({ peer, before, step }) =>
+      before !== null && peer.instances.size > 1 && receivedIn(step) !== null,
+    check({ peer, before, step }) {
+      const seq = receivedIn(step);
+      if (!before || seq === null) return null;
+      const other = otherChanged(before.instances, peer.instances, seq);
+      return other === null ? null : { seq, other };
+    },
+  },
+);
+
+/** The instance of the Paxos message received in this step. */
+function receivedIn({ outcome: { ended } }: ObservedStep): number | null {
+  const message = ended?.how === 'received' ? ended.wire.message : null;
+  return message && 'seq' in message ? message.seq : null;
+}
+
+/** The first instance other than `seq` whose acceptor changed. Forgotten instances are skipped. */
+function otherChanged(
+  before: IntMap<PaxosInstance>,
+  after: IntMap<PaxosInstance>,
+  seq: number,
+): number | null {
+  if (before === after) return null;
+  for (const chunk of after.chunks) {
+    // Unmodified chunks are shared.
+    if (before.chunks.includes(chunk)) continue;
+    for (let i = 0; i < chunk.items.length; i++) {
+      const acceptor = chunk.items[i]?.acceptor;
+      const key = chunk.base + i;
+      if (acceptor && key !== seq && acceptor !== getAt(before, key)?.acceptor) return key;
+    }
+  }
+  return null;
+}
+
+export const statusFinalProperty = peerProperty(
+  {
+    id: 'LIB-status-local',
+    says: 'What Status once said to be decided stays decided until it is forgotten.',
+  },
+  {
+    concerns: (view) => {
+      const seq = getEventInstance(view.step);
+      if (!view.before) return false;
+      return dropsInstances(view) || (seq !== null && isDecided(view.before, seq));
+    },
+    check(view) {
+      const { peer, before, step } = view;
+      if (!before) return null;
+      const touched = getEventInstance(step);
+      const changed = dropsInstances(view) ? changedKeys(before.instances, peer.instances) : [];
+      const lost = (touched === null ? changed : [touched, ...changed]).find(
+        (seq) => seq >= peer.min && isDecided(before, seq) && !isDecided(peer, seq),
+      );
+      return lost === undefined ? null : { seq: lost };
+    },
+  },
+);
+
+function isDecided({ instances }: Peer, seq: number): boolean {
+  return (getAt(instances, seq)?.learner.context.value ?? null) !== null;
+}
+
+export const messageBudgetProperty = peerProperty(
+  {
+    id: 'LIB-budget',
+    says: 'A round asks each other server once to promise, once to accept, and tells it once, or until it answers.',
+  },
+  {
+    concerns: ({ step }) => step.outcome.posted.some(isProposerRequest),
+    check({ before, step: { outcome } }) {
+      const { posted } = outcome;
+      const first = posted.find(isProposerRequest)?.wire.message as ProposerRequest | undefined;
+      if (!first) return null;
+      const twice = posted.find(isRepeatedRequest);
+      if (!twice && !wasAlreadySent(before, first)) return null;
+      const { kind, seq, ballot } = (twice?.wire.message ?? first) as ProposerRequest;
+      return { seq, kind, ballot, to: twice?.wire.to ?? null };
+    },
+  },
+);
+
+type Posted = ObservedStep['outcome']['posted'];
+type ProposerRequest = Extract<BasicMessage, { kind: 'prepare' | 'accept' | 'decided' }>;
+
+function isProposerRequest({ wire: { message } }: Posted[number]): boolean {
+  const { kind } = message;
+  return kind === 'prepare' || kind === 'accept' || (kind === 'decided' && !message.attempt);
+}
+
+/**
+ * Whether an earlier message in this step made the same request to the same server. Network
+ * duplicates do not count.
+ */
+function isRepeatedRequest(one: Posted[number], i: number, posted: Posted): boolean {
+  if (!isProposerRequest(one)) return false;
+  const { to, message } = one.wire;
+  const request = message as ProposerRequest;
+  for (let j = 0; j < i; j++) {
+    const earlier = (posted[j] as Posted[number]).wire;
+    if (earlier.to !== to || earlier.message === message || earlier.message.kind !== message.kind)
+      continue;
+    const other = earlier.message as ProposerRequest;
+    if (other.seq === request.seq && isSameBallot(other.ballot, request.ballot)) return true;
+  }
+  return false;
+}
+
+/** Whether the proposer had already reached this phase of its round. */
+function wasAlreadySent(before: Peer | null, { kind, seq, ballot }: ProposerRequest): boolean {
+  const proposer = before ? getAt(before.instances, seq)?.proposer : undefined;
+  if (!proposer || !isSameBallot(proposer.context.ballot, ballot)) return false;
+  if (kind === 'prepare') return true;
+  return kind === 'accept' ? proposer.context.value !== null : proposer.value === 'decided';
+}
+
+export const PEER_PROPERTIES: readonly SafetyProperty[] = [
+  knownDoneProperty,
+  minBoundProperty,
+  gcForgottenProperty,
+  maxInstanceProperty,
+  independentInstancesProperty,
+  statusFinalProperty,
+  messageBudgetProperty,
+];
+
+/** The basic Paxos variants of the shared garbage collection properties. */
+export const BASIC_GC_PROPERTIES: readonly SafetyProperty[] = [
+  basicGcNeededProperty,
+  basicGcMonotoneProperty,
+];

@@ -1,0 +1,189 @@
+import {
+  getPromiseQuorum,
+  getVoteQuorum,
+  type ServerEvidence,
+} from '../../../check/properties/proof';
+import type { SafetyProperty } from '../../../check/properties/property';
+import { type SlotStep, slotProperty } from '../../../check/properties/slotStep';
+import { getSlotFacts, type PromiseFact, type SlotFacts } from '../../../check/recordFacts';
+import { getQuorumSizeAt } from '../../../cluster/members';
+import { type Ballot, compareBallots, isSameBallot } from '../../../paxos/ballot';
+import type { Vote } from '../../../paxos/vote';
+import type { Address } from '../../../sim/address';
+
+const BASIC_ONLY = ['basic'] as const;
+
+export const uniqueBallotProperty = slotProperty(
+  {
+    id: 'SD-number-unique',
+    says: 'A proposer’s ballots are its own and strictly increase, over restarts too.',
+    protocols: BASIC_ONLY,
+  },
+  {
+    concerns: (view) => getStartedBallot(view) !== null,
+    check(view) {
+      const { server, known, rolesBefore } = view;
+      const ballot = getStartedBallot(view);
+      if (!ballot) return null;
+      const before = rolesBefore?.proposer.context.ballot ?? null;
+      const begun = known.begun.find(({ proposer }) => proposer === server);
+      const stale = ballot.server !== server || compareBallots(ballot, before) <= 0;
+      return stale || begun?.again ? { ballot, before: before ?? begun?.ballot ?? null } : null;
+    },
+    prove: (_step, _facts, { server, ballot, before }) => {
+      const node = server as Address;
+      const began = (number: Ballot): ServerEvidence => ({
+        node,
+        did: 'began',
+        ballot: number,
+        value: null,
+      });
+      const all = [before, ballot] as (Ballot | null)[];
+      return { deeds: all.flatMap((number) => (number ? [began(number)] : [])) };
+    },
+  },
+);
+
+/** The ballot the proposer starts in this step, whether new or repeated. */
+function getStartedBallot({ seq, roles, rolesBefore, proposed, step }: SlotStep): Ballot | null {
+  if (!roles || !proposed) return null;
+  const { ballot } = roles.proposer.context;
+  if (!isSameBallot(ballot, rolesBefore?.proposer.context.ballot ?? null)) return ballot;
+  const prepares = step.outcome.posted.some(
+    ({ wire: { message } }) =>
+      message.kind === 'prepare' && message.seq === seq && isSameBallot(message.ballot, ballot),
+  );
+  return prepares ? ballot : null;
+}
+
+/** The proposal issued in this step, if any. */
+function getIssuedProposal({ roles, proposed }: SlotStep): Vote | null {
+  if (!roles || !proposed) return null;
+  const { ballot, value } = roles.proposer.context;
+  return ballot && value !== null ? { ballot, value } : null;
+}
+
+/** The acceptors that the proposer counted as a majority to decide in this step. */
+function getDecidingVoters({ roles, rolesBefore }: SlotStep): readonly Address[] | null {
+  if (roles?.proposer.value !== 'decided') return null;
+  const { acceptances } = roles.proposer.context;
+  return acceptances.length > 0 && acceptances !== rolesBefore?.proposer.context.acceptances
+    ? acceptances
+    : null;
+}
+
+export const distinctQuorumProperty = slotProperty(
+  {
+    id: 'SD-quorum-distinct',
+    says: 'Whoever goes on has a majority behind it: different acceptors, each of which said yes to this very ballot.',
+    protocols: BASIC_ONLY,
+  },
+  {
+    concerns: (view) => getIssuedProposal(view) !== null || getDecidingVoters(view) !== null,
+    check(view) {
+      const { known, roles, step } = view;
+      const majority = getQuorumSizeAt(step.after, view.seq);
+      const asked = getIssuedProposal(view);
+      if (asked) {
+        const counted = roles?.proposer.context.promises.map(({ from }) => from) ?? [];
+        const given = known.promises.filter((one) => isSameBallot(one.ballot, asked.ballot));
+        const real = given.map(({ acceptor }) => acceptor);
+        if (!isQuorum(counted, real, majority))
+          return { did: 'promised', ballot: asked.ballot, counted, real };
+      }
+      const voters = getDecidingVoters(view);
+      const { ballot = null, value = null } = roles?.proposer.context ?? {};
+      if (!voters || !ballot || value === null) return null;
+      const real = votersIn(known, { ballot, value });
+      return isQuorum(voters, real, majority)
+        ? null
+        : { did: 'voted', ballot, value, counted: voters, real };
+    },
+    prove: (_step, facts, { seq, did, ballot, value, counted }) => {
+      const slot = seq as number;
+      const number = ballot as Ballot;
+      const quorum =
+        did === 'promised'
+          ? getPromiseQuorum(facts, slot, number)
+          : getVoteQuorum(facts, slot, { ballot: number, value: value as string });
+      return { quorums: [quorum], nodes: counted as readonly Address[] };
+    },
+  },
+);
+
+function votersIn(known: SlotFacts, { ballot, value }: Vote): readonly Address[] {
+  const cast = known.ballots.find(
+    (votes) => votes.value === value && isSameBallot(votes.ballot, ballot),
+  );
+  return cast?.acceptors ?? [];
+}
+
+/** A majority of distinct acceptors, all of which really agreed. */
+function isQuorum(
+  counted: readonly Address[],
+  real: readonly Address[],
+  majority: number,
+): boolean {
+  const different = new Set(counted).size;
+  return (
+    different === counted.length &&
+    different >= majority &&
+    counted.every((acceptor) => real.includes(acceptor))
+  );
+}
+
+export const safeProposalProperty = slotProperty(
+  {
+    id: 'SD-P2c',
+    says: 'A proposer asks for the value of the highest vote that a majority of promises tells of, for its own only if they tell of none.',
+    protocols: BASIC_ONLY,
+  },
+  {
+    concerns: (view) => getIssuedProposal(view) !== null,
+    check(view) {
+      const asked = getIssuedProposal(view);
+      if (!asked) return null;
+      const promises = view.known.promises.filter((one) => isSameBallot(one.ballot, asked.ballot));
+      const majority = getQuorumSizeAt(view.step.after, view.seq);
+      return isSafe(asked.value, promises, majority) ? null : { ...asked };
+    },
+    prove: (_step, facts, { seq, server, ballot, value }) => {
+      const slot = seq as number;
+      const number = ballot as Ballot;
+      const deeds: ServerEvidence[] = [
+        { node: server as Address, did: 'asked', ballot: number, value: value as string },
+      ];
+      for (const given of getSlotFacts(facts, slot).promises)
+        if (given.vote && isSameBallot(given.ballot, number))
+          deeds.push({ node: given.acceptor, did: 'voted', ...given.vote });
+      return { quorums: [getPromiseQuorum(facts, slot, number)], deeds };
+    },
+  },
+);
+
+/**
+ * Lamport's P2c: in some majority of promisers, either none voted below the ballot or the highest
+ * vote is for this value. It need not be the majority that the proposer counted.
+ */
+function isSafe(value: string, promises: readonly PromiseFact[], majority: number): boolean {
+  if (countUpTo(promises, null) >= majority) return true;
+  return promises.some(
+    ({ vote }) => vote?.value === value && countUpTo(promises, vote) >= majority,
+  );
+}
+
+/** Counts the promisers whose vote is lower than or identical to `highest`. */
+function countUpTo(promises: readonly PromiseFact[], highest: Vote | null): number {
+  let count = 0;
+  for (const { vote } of promises) {
+    const order = compareBallots(vote?.ballot ?? null, highest?.ballot ?? null);
+    if (order < 0 || (order === 0 && vote?.value === highest?.value)) count++;
+  }
+  return count;
+}
+
+export const PROPOSER_PROPERTIES: readonly SafetyProperty[] = [
+  uniqueBallotProperty,
+  distinctQuorumProperty,
+  safeProposalProperty,
+];

@@ -1,0 +1,179 @@
+import { findLastKey } from '../../../lib/intMap';
+import { applyBugs, type Bug } from '../../../paxos/bug';
+import { encodeOperation, isSameOperation, NO_OP } from '../../../paxos/kv/operation';
+import { lookUpKey } from '../../../paxos/kv/store';
+import type { Actor } from '../../../sim/actor';
+import type { BasicBug } from '..';
+import { type BasicCall, type BasicSettings, createBasicPeer, type Peer } from '..';
+import { getReplicaRules, type ReplicaRules } from './replicaRules';
+import { type AnyMessage, type BasicKvServer, createKvServerWithRules } from './server';
+
+export type BasicKvBug = Bug<ReplicaRules>;
+
+const localRead: BasicKvBug = {
+  id: 'local-read',
+  alsoKnownAs: ['BL-31'],
+  title: 'Reads from one’s own map',
+  breaks: 'KV-response',
+  vary: (correct) => ({
+    ...correct,
+    knownAnswer(replica, operation) {
+      const { op, key, clerk, id } = operation;
+      if (op !== 'get') return correct.knownAnswer(replica, operation);
+      return { clerk, id, result: lookUpKey(replica.database, key) };
+    },
+  }),
+};
+
+const decidedIsMine: BasicKvBug = {
+  id: 'decided-is-mine',
+  alsoKnownAs: ['BL-32'],
+  title: 'Decided, so it must be mine',
+  breaks: 'KV-response',
+  vary: (correct) => ({ ...correct, isOutcome: (pending, seq) => pending.seq === seq }),
+};
+
+const appendTwice: BasicKvBug = {
+  id: 'append-twice',
+  alsoKnownAs: ['BL-33'],
+  title: 'No filter for duplicates',
+  breaks: 'KV-at-most-once',
+  vary: (correct) => ({ ...correct, knownAnswer: () => null, isRepeated: () => false }),
+};
+
+const filterOnArrivalOnly: BasicKvBug = {
+  id: 'filter-on-arrival-only',
+  alsoKnownAs: ['BL-34'],
+  title: 'Duplicates are filtered on arrival only',
+  breaks: 'KV-at-most-once',
+  vary: (correct) => ({ ...correct, isRepeated: () => false }),
+};
+
+const notedWhenProposing: BasicKvBug = {
+  id: 'noted-when-proposing',
+  alsoKnownAs: ['BL-35'],
+  title: 'Noted as done when it is proposed',
+  breaks: 'KV-response',
+  vary: (correct) => ({
+    ...correct,
+    knownAnswer(replica, operation) {
+      const { clerk, id } = operation;
+      const proposed = replica.pending.some((known) => isSameOperation(known.operation, operation));
+      return (
+        correct.knownAnswer(replica, operation) ?? (proposed ? { clerk, id, result: '' } : null)
+      );
+    },
+  }),
+};
+
+const applyOverHoles: BasicKvBug = {
+  id: 'apply-over-holes',
+  alsoKnownAs: ['BL-36 (applying)'],
+  title: 'Holes are passed over',
+  breaks: 'KV-prefix',
+  vary: (correct) => ({
+    ...correct,
+    entryAt: (peer, seq) =>
+      correct.entryAt(peer, seq) ?? (hasLaterDecision(peer, seq) ? NO_OP : null),
+  }),
+};
+
+function hasLaterDecision({ instances }: Peer, seq: number): boolean {
+  return findLastKey(instances, ({ learner }) => learner.context.value !== null) > seq;
+}
+
+const replyBeforePrefix: BasicKvBug = {
+  id: 'reply-before-prefix',
+  alsoKnownAs: ['BL-36'],
+  title: 'Answered before its turn',
+  breaks: 'KV-response',
+  vary: (correct) => ({ ...correct, answersUnapplied: () => true }),
+};
+
+const doneBeforeApplied: BasicKvBug = {
+  id: 'done-before-applied',
+  alsoKnownAs: ['BL-37'],
+  title: 'Done before it is applied',
+  breaks: 'KV-done-applied',
+  vary: (correct) => ({
+    ...correct,
+    doneAfter: (_applied, { max, beyond = [] }) => beyond.at(-1) ?? max,
+  }),
+};
+
+const realFiller: BasicKvBug = {
+  id: 'real-filler',
+  alsoKnownAs: ['BL-40 (real operation)'],
+  title: 'A real operation fills the hole',
+  breaks: 'KV-at-most-once',
+  vary: (correct) => ({
+    ...correct,
+    getFillerValue({ pending }) {
+      const [first] = pending;
+      return first ? encodeOperation(first.operation) : NO_OP;
+    },
+    isRepeated: () => false,
+  }),
+};
+
+const answersKeptForEver: BasicKvBug = {
+  id: 'answers-kept-for-ever',
+  alsoKnownAs: ['BL-40 (memory)'],
+  title: 'Every answer is kept for ever',
+  breaks: 'KV-memory',
+  vary: (correct) => ({ ...correct, sessionsWith: (sessions, latest) => [latest, ...sessions] }),
+};
+
+const applyBelowMinOnly: BasicKvBug = {
+  id: 'apply-below-min-only',
+  alsoKnownAs: ['BL-38'],
+  title: 'Only what is forgotten is applied',
+  breaks: null,
+  vary: (correct) => ({
+    ...correct,
+    entryAt: (peer, seq) => (seq < peer.min ? correct.entryAt(peer, seq) : null),
+  }),
+};
+
+const holesNeverFilled: BasicKvBug = {
+  id: 'holes-never-filled',
+  alsoKnownAs: ['BL-39'],
+  title: 'Holes are never filled',
+  breaks: null,
+  vary: (correct) => ({ ...correct, shouldFillHoles: () => false }),
+};
+
+const eagerFiller: BasicKvBug = {
+  id: 'eager-filler',
+  alsoKnownAs: ['BL-40 (eager)', 'BL-40'],
+  title: 'Holes are filled at once',
+  breaks: null,
+  vary: (correct) => ({ ...correct, shouldFillHoles: () => true }),
+};
+
+/** Bugs that violate safety come first. */
+export const BASIC_KV_BUGS: readonly BasicKvBug[] = [
+  localRead,
+  decidedIsMine,
+  appendTwice,
+  filterOnArrivalOnly,
+  notedWhenProposing,
+  applyOverHoles,
+  replyBeforePrefix,
+  doneBeforeApplied,
+  realFiller,
+  answersKeptForEver,
+  applyBelowMinOnly,
+  holesNeverFilled,
+  eagerFiller,
+];
+
+/** Creates a server with these bugs enabled. Its state does not record which they are. */
+export function createBasicKvServer(
+  settings: BasicSettings,
+  paxosBugs: readonly BasicBug[] = [],
+  kvBugs: readonly BasicKvBug[] = [],
+): Actor<BasicKvServer, AnyMessage, BasicCall> {
+  const library = createBasicPeer(settings, paxosBugs);
+  return createKvServerWithRules(library, applyBugs(getReplicaRules(settings.edition), kvBugs));
+}

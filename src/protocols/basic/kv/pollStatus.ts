@@ -1,0 +1,25 @@
+import type { Value } from '../../../paxos/value';
+import type { Peer } from '..';
+import type { PollResult } from './replica';
+import type { ReplicaRules } from './replicaRules';
+
+/** Limits one poll, since an instance may have been started far ahead. */
+const MAX_UNDECIDED = 1000;
+
+/** Reads Status for every taken instance that is not applied yet. Sends no messages. */
+export function pollStatus(rules: ReplicaRules, peer: Peer, applied: number): PollResult {
+  const decided: Value[] = [];
+  const ahead: { seq: number; value: Value }[] = [];
+  const undecided: number[] = [];
+  const taken = rules.getTakenInstances(peer);
+  const first = applied + 1;
+  const visit = (seq: number) => {
+    const value = rules.entryAt(peer, seq);
+    if (value === null) undecided.push(seq);
+    else if (seq === first + decided.length) decided.push(value);
+    else ahead.push({ seq, value });
+  };
+  for (let seq = first; seq <= taken.max && undecided.length < MAX_UNDECIDED; seq++) visit(seq);
+  for (const seq of taken.beyond ?? []) if (seq >= first) visit(seq);
+  return { decided, undecided, ahead, ...taken };
+}

@@ -1,0 +1,318 @@
+import {
+  decodeOperation,
+  encodeOperation,
+  isSameOperation,
+  type KvOperation,
+} from '../../../paxos/kv/operation';
+import {
+  EMPTY_KV_STATE,
+  executeOperation,
+  findAnsweringSession,
+  type KvState,
+} from '../../../paxos/kv/store';
+import type { Value } from '../../../paxos/value';
+import { type Effect, explain } from '../../../sim/actor';
+import type { Outbox } from '../../../sim/stepper';
+import type {
+  InstanceHeardEvent,
+  PendingRequest,
+  PollEvent,
+  PollResult,
+  ReplicaContext,
+  ReplicaRoleMessage,
+  RequestEvent,
+  TakenInstances,
+} from './replica';
+import type { ReplicaRules } from './replicaRules';
+
+type Update = Partial<ReplicaContext> & Outbox<ReplicaRoleMessage>;
+type Effects = Effect<ReplicaRoleMessage>[];
+
+export const POLL_TIMER = 'poll';
+
+/** The lab's polling schedule: start at 10 ms and double up to 10 s. */
+const FIRST_POLL_MS = 10;
+const LONGEST_POLL_MS = 10_000;
+
+/** Calls to the local peer need no address; the server routes them by kind. */
+const LOCAL_ADDRESS = 0;
+
+export function createReplicaContext(patienceMs: number): ReplicaContext {
+  const counters = { applied: -1, pollMs: FIRST_POLL_MS, waitedMs: 0, patienceMs };
+  return { ...EMPTY_KV_STATE, ...counters, pending: [], filling: [] };
+}
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export function isAnswered(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  { operation }: RequestEvent,
+): boolean {
+  return rules.knownAnswer(replica, operation) !== null;
+}
+
+export function isPending(replica: ReplicaContext, { operation }: RequestEvent): boolean {
+  return replica.pending.some((pending) => isSameOperation(pending.operation, operation));
+}
+
+/** Whether this poll leaves every known instance applied and every request answered. */
+export function isCaughtUpAfterPoll(
+  rules: ReplicaRules,
+  { applied, pending }: ReplicaContext,
+  { decided, undecided }: PollEvent,
+): boolean {
+  if (undecided.length > 0) return false;
+  if (pending.length === 0) return true;
+  const entries = decided.map(decodeOperation);
+  return pending.every((waiting) =>
+    entries.some((entry, i) => rules.isOutcome(waiting, applied + 1 + i, entry)),
+  );
+}
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+/** Answers a duplicate request from the session table, without touching the log. */
+export function answerAgain(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  { operation, attempt }: RequestEvent,
+): Update {
+  const session = rules.knownAnswer(replica, operation);
+  const isLatest = session?.id === operation.id;
+  const explanation = explain('replica.duplicate', {
+    operation: encodeOperation(operation),
+    isLatest,
+  });
+  if (!isLatest) return { outbox: [explanation] };
+  return { outbox: [explanation, reply({ operation, seq: -1, attempt }, session.result)] };
+}
+
+export function recordAttempt(
+  replica: ReplicaContext,
+  { operation, attempt }: RequestEvent,
+): Update {
+  const pending = replica.pending.map((known) =>
+    isSameOperation(known.operation, operation) ? { ...known, attempt } : known,
+  );
+  return {
+    pending,
+    outbox: [explain('replica.pending', { operation: encodeOperation(operation) })],
+  };
+}
+
+export function propose(
+  replica: ReplicaContext,
+  { operation, attempt, ...taken }: RequestEvent,
+): Update {
+  const seq = nextFree(replica, taken);
+  const value = encodeOperation(operation);
+  return {
+    pending: [...replica.pending, { operation, seq, attempt }],
+    pollMs: FIRST_POLL_MS,
+    outbox: [
+      explain('replica.propose', { operation: value, seq }),
+      start(seq, value),
+      schedulePoll(FIRST_POLL_MS),
+    ],
+  };
+}
+
+export function startPolling(replica: ReplicaContext, { max }: InstanceHeardEvent): Update {
+  return {
+    pollMs: FIRST_POLL_MS,
+    waitedMs: 0,
+    outbox: [
+      explain('replica.heard', { max, applied: replica.applied }),
+      schedulePoll(FIRST_POLL_MS),
+    ],
+  };
+}
+
+export function applyAndStopPolling(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  event: PollEvent,
+): Update {
+  const { next, effects } = applyPollResult(rules, replica, event);
+  return { ...next, waitedMs: 0, filling: [], outbox: effects };
+}
+
+/**
+ * Applies decided values, proposes displaced operations again, fills holes that stayed open too
+ * long, and schedules the next poll.
+ */
+export function applyAndPollAgain(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  event: PollEvent,
+): Update {
+  const { next, effects } = applyPollResult(rules, replica, event);
+  const moved = next.applied > replica.applied;
+  const waitedMs = moved ? 0 : replica.waitedMs + replica.pollMs;
+  const early = answerUnapplied(rules, next, event);
+  const again = proposeAgain(early.next, event);
+  const filled = fillHoles(rules, { ...again.next, waitedMs }, event);
+  const pollMs =
+    moved || again.effects.length > 0
+      ? FIRST_POLL_MS
+      : Math.min(2 * replica.pollMs, LONGEST_POLL_MS);
+  const explanation =
+    effects.length > 0
+      ? []
+      : [explain('replica.poll', { waitsFor: firstOpen(next, event), pollMs, max: event.max })];
+  return {
+    ...filled.next,
+    waitedMs,
+    pollMs,
+    outbox: [
+      ...explanation,
+      ...effects,
+      ...early.effects,
+      ...again.effects,
+      ...filled.effects,
+      schedulePoll(pollMs),
+    ],
+  };
+}
+
+// ---- helpers ----
+
+interface PartialUpdate {
+  readonly next: ReplicaContext;
+  readonly effects: Effects;
+}
+
+/** Applies decided values in order, replies to waiting clerks and calls Done. */
+function applyPollResult(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  poll: PollResult,
+): PartialUpdate {
+  const effects: Effects = [];
+  let next = replica;
+  for (const value of poll.decided) next = applyEntry(rules, next, value, effects);
+  if (poll.decided.length > 0) {
+    const seq = rules.doneAfter(next.applied, poll);
+    effects.push({ type: 'send', to: LOCAL_ADDRESS, message: { kind: 'done', seq } });
+  }
+  return { next, effects };
+}
+
+function applyEntry(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  value: Value,
+  effects: Effects,
+): ReplicaContext {
+  const seq = replica.applied + 1;
+  const operation = decodeOperation(value);
+  const before: KvState = replica;
+  const repeated = operation !== null && rules.isRepeated(before, operation);
+  const after = operation && !repeated ? apply(rules, before, operation) : before;
+  effects.push(
+    explain(repeated ? 'replica.skipRepeated' : 'replica.apply', { seq, operation: value }),
+  );
+  const waiting = replica.pending.find((pending) => rules.isOutcome(pending, seq, operation));
+  if (waiting)
+    effects.push(reply(waiting, findAnsweringSession(after, waiting.operation)?.result ?? null));
+  const pending = waiting ? replica.pending.filter((other) => other !== waiting) : replica.pending;
+  const filling = replica.filling.filter((hole) => hole !== seq);
+  return {
+    ...replica,
+    database: after.database,
+    sessions: after.sessions,
+    applied: seq,
+    pending,
+    filling,
+  };
+}
+
+function apply(rules: ReplicaRules, before: KvState, operation: KvOperation): KvState {
+  return executeOperation(before, operation, 'nothing', rules.sessionsWith);
+}
+
+/** Replies before earlier instances are applied, if the rules allow it. */
+function answerUnapplied(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  { ahead = [] }: PollResult,
+): PartialUpdate {
+  if (!rules.answersUnapplied()) return { next: replica, effects: [] };
+  const entries = ahead.map(({ seq, value }) => ({ seq, entry: decodeOperation(value) }));
+  const ready = replica.pending.filter((pending) =>
+    entries.some(({ seq, entry }) => rules.isOutcome(pending, seq, entry)),
+  );
+  const effects = ready.map((pending) => {
+    const { operation } = pending;
+    const after = findAnsweringSession(apply(rules, replica, operation), operation);
+    return reply(pending, after?.result ?? null);
+  });
+  return {
+    next: { ...replica, pending: replica.pending.filter((pending) => !ready.includes(pending)) },
+    effects,
+  };
+}
+
+/** Moves each operation that lost its instance to the next free one. */
+function proposeAgain(replica: ReplicaContext, taken: TakenInstances): PartialUpdate {
+  const effects: Effects = [];
+  let next = replica;
+  for (const lost of replica.pending.filter(({ seq }) => seq <= replica.applied)) {
+    const seq = nextFree(next, taken);
+    const value = encodeOperation(lost.operation);
+    effects.push(
+      explain('replica.proposeAgain', { operation: value, lost: lost.seq, seq }),
+      start(seq, value),
+    );
+    next = {
+      ...next,
+      pending: next.pending.map((pending) => (pending === lost ? { ...lost, seq } : pending)),
+    };
+  }
+  return { next, effects };
+}
+
+/** If a hole is already decided elsewhere, proposing there just learns its value. */
+function fillHoles(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  { undecided }: PollResult,
+): PartialUpdate {
+  const own = new Set([...replica.filling, ...replica.pending.map(({ seq }) => seq)]);
+  const holes = rules.shouldFillHoles(replica) ? undecided.filter((seq) => !own.has(seq)) : [];
+  const effects = holes.flatMap((seq) => [
+    explain('replica.fillHole', { seq, waitedMs: replica.waitedMs }),
+    start(seq, rules.getFillerValue(replica)),
+  ]);
+  return { next: { ...replica, filling: [...replica.filling, ...holes] }, effects };
+}
+
+function nextFree(
+  { applied, pending }: ReplicaContext,
+  { max, beyond = [] }: TakenInstances,
+): number {
+  let seq = 1 + Math.max(max, applied, ...pending.map((own) => own.seq));
+  while (beyond.includes(seq)) seq++;
+  return seq;
+}
+
+const firstOpen = ({ applied }: ReplicaContext, { undecided }: PollResult) =>
+  undecided[0] ?? applied + 1;
+
+const start = (seq: number, value: Value): Effect<ReplicaRoleMessage> => {
+  return { type: 'send', to: LOCAL_ADDRESS, message: { kind: 'start', seq, value } };
+};
+
+const reply = (
+  { operation: { clerk, id }, attempt }: PendingRequest,
+  result: string | null,
+): Effect<ReplicaRoleMessage> => {
+  return { type: 'send', to: clerk, message: { kind: 'reply', clerk, id, result, attempt } };
+};
+
+const schedulePoll = (ms: number): Effect<ReplicaRoleMessage> => ({
+  type: 'setTimer',
+  name: POLL_TIMER,
+  after: [ms, ms],
+});

@@ -1,0 +1,103 @@
+import { findLastKey, getAt, keysFrom } from '../../../lib/intMap';
+import {
+  decodeOperation,
+  isSameOperation,
+  type KvOperation,
+  NO_OP,
+} from '../../../paxos/kv/operation';
+import {
+  type ClerkSession,
+  findAnsweringSession,
+  type KvState,
+  withLatestSession,
+} from '../../../paxos/kv/store';
+import type { Value } from '../../../paxos/value';
+import type { BasicSettings, PaxosInstance, Peer } from '..';
+import type { PendingRequest, PollResult, ReplicaContext, TakenInstances } from './replica';
+
+/** The decisions that a replica's correctness depends on. Bugs override them. */
+export interface ReplicaRules {
+  /** A reply available without going through the log, or null. */
+  knownAnswer(replica: ReplicaContext, operation: KvOperation): ClerkSession | null;
+  /** The log entry to apply for this instance; null if the replica must wait. */
+  entryAt(peer: Peer, seq: number): Value | null;
+  /** The instances that new operations skip and that the replica waits for. */
+  getTakenInstances(peer: Peer): TakenInstances;
+  /** The instance that makes a resting replica resume polling, or null. */
+  findNewInstance(peer: Peer, before: Peer | null, applied: number): number | null;
+  /** Whether the operation appeared earlier in the log and must be skipped. */
+  isRepeated(before: KvState, operation: KvOperation): boolean;
+  /** Whether this log entry completes the pending request. */
+  isOutcome(pending: PendingRequest, seq: number, entry: KvOperation | null): boolean;
+  /** Whether a request may be answered when its entry is decided but not applied. */
+  answersUnapplied(): boolean;
+  /** The session table after applying one more operation. */
+  sessionsWith(sessions: readonly ClerkSession[], latest: ClerkSession): readonly ClerkSession[];
+  /** The argument to Done after a poll. */
+  doneAfter(applied: number, poll: PollResult): number;
+  /** Whether the replica has waited long enough for the next instance. */
+  shouldFillHoles(replica: ReplicaContext): boolean;
+  getFillerValue(replica: ReplicaContext): Value;
+}
+
+export const REPLICA_RULES: ReplicaRules = {
+  /** Only already applied operations. Everything else, including gets, goes through the log. */
+  knownAnswer: findAnsweringSession,
+
+  /** The result of Status; holes are never skipped. */
+  entryAt: (peer, seq) => getAt(peer.instances, seq)?.learner.context.value ?? null,
+
+  /** Every instance up to Max, so a Start far ahead makes the replica fill the gap with no-ops. */
+  getTakenInstances: ({ max }) => ({ max }),
+
+  findNewInstance: ({ max }, before, applied) =>
+    max > applied && max !== before?.max ? max : null,
+
+  /** Checked when applying, because an operation can appear in the log twice. */
+  isRepeated: (before, operation) => findAnsweringSession(before, operation) !== null,
+
+  /** The same operation, not just whatever was decided in its instance. */
+  isOutcome: ({ operation }, _seq, entry) => isSameOperation(entry, operation),
+
+  /** All earlier instances must be applied first. */
+  answersUnapplied: () => false,
+
+  /** Keeps the latest reply per clerk. */
+  sessionsWith: withLatestSession,
+
+  /** Only applied instances, because Paxos forgets them for good. */
+  doneAfter: (applied) => applied,
+
+  /** Wait first, since the instance may belong to an operation still in flight. */
+  shouldFillHoles: ({ waitedMs, patienceMs }) => waitedMs >= patienceMs,
+
+  getFillerValue: () => NO_OP,
+};
+
+const valueIn = ({ learner }: PaxosInstance): Value | null => learner.context.value;
+const holdsOperation = (instance: PaxosInstance) =>
+  decodeOperation(valueIn(instance) ?? '') !== null;
+const isOpen = (instance: PaxosInstance) => valueIn(instance) === null;
+
+/**
+ * Replicas propose operations in consecutive instances, so any instance below an operation is in
+ * use and may have been missed. Another value started far ahead implies nothing about the instances
+ * before it, which stay free.
+ */
+const SECOND_EDITION: Partial<ReplicaRules> = {
+  getTakenInstances({ instances }) {
+    const max = findLastKey(instances, holdsOperation);
+    return { max, beyond: keysFrom(instances, max + 1) };
+  },
+
+  findNewInstance({ instances }, _before, applied) {
+    const last = findLastKey(instances, (one) => isOpen(one) || holdsOperation(one));
+    if (last > applied) return last;
+    const next = getAt(instances, applied + 1);
+    return next && !isOpen(next) ? applied + 1 : null;
+  },
+};
+
+export function getReplicaRules(edition: BasicSettings['edition']): ReplicaRules {
+  return edition >= 2 ? { ...REPLICA_RULES, ...SECOND_EDITION } : REPLICA_RULES;
+}

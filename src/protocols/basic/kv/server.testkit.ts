@@ -1,0 +1,41 @@
+import { KvTestCluster } from '../../../paxos/kv/kvTestCluster.testkit';
+import type { Address } from '../../../sim/address';
+import {
+  type BasicCall,
+  type BasicSettings,
+  DEFAULT_BASIC_SETTINGS,
+  getInstanceStatus,
+  type InstanceStatus,
+} from '..';
+import { createBasicKvServer } from './bugs';
+import type { BasicKvServer } from './server';
+
+/** Basic Paxos peers with replicas. The test controls polling. */
+export class BasicKvTestCluster extends KvTestCluster<BasicKvServer, BasicCall> {
+  constructor(servers: number, edition: BasicSettings['edition'] = 1) {
+    super(createBasicKvServer({ ...DEFAULT_BASIC_SETTINGS, edition }), servers, {
+      retry: 40,
+      patience: 200,
+    });
+  }
+
+  server(address: Address): BasicKvServer {
+    return this.state(address);
+  }
+
+  replica(address: Address) {
+    return this.server(address).replica.context;
+  }
+
+  status(address: Address, seq: number): InstanceStatus {
+    return getInstanceStatus(this.server(address), seq);
+  }
+
+  poll(address: Address): this {
+    return this.fire(address, 'poll');
+  }
+
+  retry(address: Address, seq: number): this {
+    return this.fire(address, `retry ${seq}`);
+  }
+}

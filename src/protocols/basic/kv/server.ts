@@ -1,0 +1,155 @@
+import type { Json } from '../../../lib/json';
+import type { KvMessage } from '../../../paxos/kv/messages';
+import type { Actor, ActorStep, Effect } from '../../../sim/actor';
+import type { MultiMessage } from '../../multi';
+import type { PmmcMessage } from '../../pmmc';
+import { type BasicCall, type BasicMessage, defaultPeer, type Peer } from '..';
+import { pollStatus } from './pollStatus';
+import {
+  createReplicaRole,
+  type ReplicaEvent,
+  type ReplicaRole,
+  type ReplicaRoleMessage,
+  type ReplicaState,
+} from './replica';
+import { createReplicaContext, POLL_TIMER } from './replicaActions';
+import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
+
+/** A Paxos peer with a replica, which uses only the peer's public calls. */
+export interface BasicKvServer extends Peer {
+  readonly replica: ReplicaState;
+}
+
+/** A message of any protocol. A cluster never mixes protocols. */
+export type AnyMessage = BasicMessage | MultiMessage | PmmcMessage | KvMessage;
+
+/** A slow agreement gets this many retry timeouts before its hole is filled. */
+const PATIENCE_IN_RETRIES = 20;
+
+type Effects = Effect<AnyMessage>[];
+
+interface DurableServer {
+  readonly peer: Json;
+  readonly replica: ReplicaState;
+}
+
+interface ServerParts {
+  readonly library: Actor<Peer, BasicMessage, BasicCall>;
+  readonly replica: ReplicaRole;
+  readonly rules: ReplicaRules;
+}
+
+/** The lab's kvpaxos server. Replicas communicate only through the log. */
+export function createKvServerWithRules(
+  library: Actor<Peer, BasicMessage, BasicCall>,
+  rules: ReplicaRules,
+): Actor<BasicKvServer, AnyMessage, BasicCall> {
+  const parts: ServerParts = { library, replica: createReplicaRole(rules), rules };
+  return {
+    start(self, durable) {
+      const saved = durable as unknown as DurableServer | undefined;
+      const peer = library.start(self, saved?.peer).state;
+      const fresh = parts.replica.initial(
+        createReplicaContext(self.timers.patience ?? PATIENCE_IN_RETRIES * peer.retryMs),
+      );
+      return wakeReplica(parts, { ...peer, replica: saved?.replica ?? fresh }, [], null);
+    },
+
+    receive(state, from, message) {
+      if (message.kind === 'request') {
+        const { operation, attempt } = message;
+        const taken = rules.getTakenInstances(state);
+        return runReplica(parts, state, { type: 'REQUEST', operation, attempt, ...taken }, []);
+      }
+      // Replies are only sent to clerks.
+      if (message.kind === 'reply') return { state, effects: [] };
+      return afterPeerStep(parts, state, library.receive(state, from, message as BasicMessage));
+    },
+
+    timeout(state, name) {
+      if (name !== POLL_TIMER) return afterPeerStep(parts, state, library.timeout(state, name));
+      return runReplica(
+        parts,
+        state,
+        { type: 'POLL', ...pollStatus(rules, state, state.replica.context.applied) },
+        [],
+      );
+    },
+
+    call: (state, request) => afterPeerStep(parts, state, library.call(state, request)),
+
+    // Pending requests are lost in a crash; their clerks retry.
+    durable(state) {
+      const { value, context } = state.replica;
+      const replica: ReplicaState = {
+        value: 'resting',
+        context: { ...context, pending: [], filling: [], waitedMs: 0 },
+      };
+      const saved: DurableServer = {
+        peer: library.durable(state),
+        replica: value === 'resting' ? state.replica : replica,
+      };
+      return saved as unknown as Json;
+    },
+  };
+}
+
+/** Part B of the MIT lab, without bugs. */
+export const defaultKvServer = createKvServerWithRules(defaultPeer, REPLICA_RULES);
+
+/** The peer preserves state fields it does not know, including the replica. */
+function afterPeerStep(
+  parts: ServerParts,
+  before: BasicKvServer,
+  step: ActorStep<Peer, BasicMessage>,
+): ActorStep<BasicKvServer, AnyMessage> {
+  return wakeReplica(parts, step.state as BasicKvServer, [...step.effects], before);
+}
+
+/** A resting replica starts polling when its peer hears of an unapplied instance. */
+function wakeReplica(
+  parts: ServerParts,
+  state: BasicKvServer,
+  effects: Effects,
+  before: BasicKvServer | null,
+): ActorStep<BasicKvServer, AnyMessage> {
+  const { value, context } = state.replica;
+  const max =
+    value === 'resting' ? parts.rules.findNewInstance(state, before, context.applied) : null;
+  if (max === null) return { state, effects };
+  return runReplica(parts, state, { type: 'HEARD', max }, effects);
+}
+
+function runReplica(
+  parts: ServerParts,
+  state: BasicKvServer,
+  event: ReplicaEvent,
+  effects: Effects,
+): ActorStep<BasicKvServer, AnyMessage> {
+  const step = parts.replica.step(state.replica, event);
+  let next: BasicKvServer = { ...state, replica: step.state };
+  for (const effect of step.effects) next = routeEffect(parts, next, effect, effects);
+  return { state: next, effects };
+}
+
+/** Calls to the local peer are function calls; replies to clerks are network messages. */
+function routeEffect(
+  { library }: ServerParts,
+  state: BasicKvServer,
+  effect: Effect<ReplicaRoleMessage>,
+  effects: Effects,
+): BasicKvServer {
+  if (effect.type !== 'send') {
+    effects.push(effect);
+    return state;
+  }
+  const roleMessage = effect.message;
+  if (roleMessage.kind === 'reply') {
+    effects.push({ type: 'send', to: roleMessage.clerk, message: roleMessage });
+    return state;
+  }
+  const { kind: type, ...argument } = roleMessage;
+  const called = library.call(state, { type, ...argument } as BasicCall);
+  effects.push(...called.effects);
+  return called.state as BasicKvServer;
+}

@@ -1,0 +1,81 @@
+import { keyedHash } from '../../lib/random';
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+
+export type { Vote } from '../../paxos/vote';
+
+export type RejectedPhase = 'prepare' | 'accept';
+
+/** A message between roles within one instance, before the router adds the header. */
+export type BasicRoleMessage =
+  | { readonly kind: 'prepare'; readonly ballot: Ballot }
+  | { readonly kind: 'promise'; readonly ballot: Ballot; readonly vote: Vote | null }
+  | { readonly kind: 'accept'; readonly ballot: Ballot; readonly value: Value }
+  | { readonly kind: 'accepted'; readonly ballot: Ballot }
+  | {
+      readonly kind: 'reject';
+      readonly ballot: Ballot;
+      readonly phase: RejectedPhase;
+      readonly promised: Ballot;
+    }
+  | {
+      readonly kind: 'decided';
+      readonly ballot: Ballot;
+      readonly value: Value;
+      /** Zero-based attempt number if an ack is wanted; absent if the message is sent only once. */
+      readonly attempt?: number;
+    }
+  /** Acknowledges that attempt: the sender knows the decision. */
+  | { readonly kind: 'ack'; readonly ballot: Ballot; readonly attempt: number };
+
+/**
+ * Added to every message by the router: the instance and the sender's highest Done (MIT lab, 1.3).
+ */
+export interface BasicMessageHeader {
+  readonly seq: number;
+  readonly done: number;
+  /** All servers are known to be done up to here. Absent if servers report only their own Done. */
+  readonly allDone?: number;
+}
+
+export type BasicMessage = BasicRoleMessage & BasicMessageHeader;
+export type BasicMessageKind = BasicRoleMessage['kind'];
+export type RoleMessageOfKind<K extends BasicMessageKind> = Extract<BasicRoleMessage, { kind: K }>;
+
+export const BASIC_MESSAGE_KINDS: readonly BasicMessageKind[] = [
+  'prepare',
+  'promise',
+  'accept',
+  'accepted',
+  'reject',
+  'decided',
+  'ack',
+];
+
+const REPLIES: ReadonlySet<BasicMessageKind> = new Set(['promise', 'accepted', 'reject', 'ack']);
+
+/**
+ * Replies travel back on the RPC that requested them. Every other message is a request, which is
+ * what the lab counts.
+ */
+export function isBasicReply(message: BasicMessage): boolean {
+  return REPLIES.has(message.kind);
+}
+
+/** Equal only for two sends of the same message. Keys the message's random delay and loss. */
+export function getBasicMessageIdentity(message: BasicMessage): number {
+  return keyedHash(
+    BASIC_MESSAGE_KINDS.indexOf(message.kind),
+    getDiscriminator(message),
+    message.seq,
+    message.ballot.round,
+    message.ballot.server,
+  );
+}
+
+/** Distinguishes messages of the same kind and ballot, by rejected phase or attempt number. */
+function getDiscriminator(message: BasicMessage): number {
+  if (message.kind === 'reject') return message.phase === 'accept' ? 1 : 0;
+  return 'attempt' in message ? (message.attempt ?? 0) : 0;
+}

@@ -1,0 +1,104 @@
+import { emptyIntMap, forEachEntry, getAt, type IntMap, setAt } from '../../lib/intMap';
+import type { Value } from '../../paxos/value';
+import type { Address } from '../../sim/address';
+import {
+  type AcceptorRegisters,
+  type AcceptorState,
+  acceptorFromRegisters,
+  INITIAL_ACCEPTOR,
+} from './acceptor';
+import { INITIAL_LEARNER, type LearnerState } from './learner';
+import { createIdleProposer, type ProposerState } from './proposer';
+
+/**
+ * A server's three roles in one instance. Each is a separate machine that cannot read the others'
+ * contexts.
+ */
+export interface PaxosInstance {
+  readonly acceptor: AcceptorState;
+  readonly proposer: ProposerState;
+  readonly learner: LearnerState;
+}
+
+/** A basic Paxos server: its roles for each instance, and what it knows of every server's Done. */
+export interface Peer {
+  readonly self: Address;
+  readonly servers: readonly Address[];
+  readonly retryMs: number;
+  readonly instances: IntMap<PaxosInstance>;
+  /**
+   * Highest known Done argument of each server, in `servers` order; -1 if none. Never decreases.
+   */
+  readonly done: readonly number[];
+  /** Lowest instance not forgotten: one more than the minimum of `done`. */
+  readonly min: number;
+  /** Highest instance ever heard of; initially -1. Unaffected by garbage collection. */
+  readonly max: number;
+}
+
+export type InstanceStatus =
+  | { readonly fate: 'decided'; readonly value: Value }
+  | { readonly fate: 'pending' | 'forgotten' };
+
+/** The lab's Status(seq): a local lookup that sends no messages. */
+export function getInstanceStatus(peer: Peer, seq: number): InstanceStatus {
+  if (seq < peer.min) return { fate: 'forgotten' };
+  const value = getAt(peer.instances, seq)?.learner.context.value ?? null;
+  return value === null ? { fate: 'pending' } : { fate: 'decided', value };
+}
+
+/** Highest argument this server's application has passed to Done. */
+export function getOwnDone(peer: Peer): number {
+  return peer.done[peer.servers.indexOf(peer.self)] ?? -1;
+}
+
+export function createInstance(peer: Peer): PaxosInstance {
+  return {
+    acceptor: INITIAL_ACCEPTOR,
+    proposer: createIdleProposer(peer.self, peer.servers, peer.retryMs),
+    learner: INITIAL_LEARNER,
+  };
+}
+
+export function getOrCreateInstance(peer: Peer, seq: number): PaxosInstance {
+  return getAt(peer.instances, seq) ?? createInstance(peer);
+}
+
+export function withInstance(peer: Peer, seq: number, instance: PaxosInstance): Peer {
+  if (getAt(peer.instances, seq) === instance) return peer;
+  return { ...peer, instances: setAt(peer.instances, seq, instance) };
+}
+
+export function raiseMax(peer: Peer, seq: number): Peer {
+  return seq > peer.max ? { ...peer, max: seq } : peer;
+}
+
+/** What survives a crash: acceptor registers, decisions and Done values. Proposers are lost. */
+export interface DurablePeer {
+  readonly instances: IntMap<Pick<PaxosInstance, 'acceptor' | 'learner'>>;
+  readonly done: readonly number[];
+  readonly min: number;
+  readonly max: number;
+}
+
+/** @param durableRegisters selects the acceptor registers that are saved */
+export function toDurablePeer(
+  { instances, done, min, max }: Peer,
+  durableRegisters: (registers: AcceptorRegisters) => AcceptorRegisters,
+): DurablePeer {
+  let saved = emptyIntMap<Pick<PaxosInstance, 'acceptor' | 'learner'>>();
+  forEachEntry(instances, ({ acceptor, learner }, seq) => {
+    const registers = durableRegisters(acceptor.context);
+    const left = registers === acceptor.context ? acceptor : acceptorFromRegisters(registers);
+    saved = setAt(saved, seq, { acceptor: left, learner });
+  });
+  return { instances: saved, done, min, max };
+}
+
+export function restorePeer(blank: Peer, durable: DurablePeer): Peer {
+  let instances = emptyIntMap<PaxosInstance>();
+  forEachEntry(durable.instances, (saved, seq) => {
+    instances = setAt(instances, seq, { ...createInstance(blank), ...saved });
+  });
+  return { ...blank, ...durable, instances };
+}

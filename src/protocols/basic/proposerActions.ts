@@ -1,0 +1,309 @@
+import { type Ballot, maxBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { BasicRoleMessage, RoleMessageOfKind } from './messages';
+import type {
+  AcceptedEvent,
+  AcceptorReplyEvent,
+  PromiseEvent,
+  ProposeEvent,
+  ProposerContext,
+  RejectEvent,
+  RetryEvent,
+} from './proposer';
+import type { ProposerRules, RetryTimerTrigger } from './proposerRules';
+
+type Update = Partial<ProposerContext> & Outbox<BasicRoleMessage>;
+
+/** The router appends the instance number to this name. */
+export const RETRY_TIMER = 'retry';
+
+export const getRetryTimerName = (seq: number) => `${RETRY_TIMER} ${seq}`;
+
+export function createProposerContext(
+  self: Address,
+  servers: readonly Address[],
+  retryMs: number,
+): ProposerContext {
+  return {
+    self,
+    servers,
+    retryMs,
+    own: null,
+    ballot: null,
+    value: null,
+    rounds: 0,
+    highestSeen: null,
+    promises: [],
+    acceptances: [],
+    rejections: [],
+  };
+}
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export function countsAsAnswer(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: AcceptorReplyEvent,
+): boolean {
+  return rules.answersCurrentBallot(proposer, event) && !rules.hasAnswered(proposer, event);
+}
+
+export function completesPromises(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: PromiseEvent,
+): boolean {
+  return (
+    countsAsAnswer(rules, proposer, event) &&
+    proposer.promises.length + 1 >= rules.promisesNeeded(proposer)
+  );
+}
+
+export function completesVotes(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: AcceptedEvent,
+): boolean {
+  return (
+    countsAsAnswer(rules, proposer, event) &&
+    rules.votesWith(proposer, event.from) >= rules.votesNeeded(proposer)
+  );
+}
+
+/** Whether the acceptors that have not rejected are too few for a majority. */
+export function rulesOutMajority(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: RejectEvent,
+): boolean {
+  const { servers, rejections } = proposer;
+  return (
+    countsAsAnswer(rules, proposer, event) &&
+    servers.length - (rejections.length + 1) < quorumSize(rules, proposer, event)
+  );
+}
+
+// ---- actions --------------------------------------------------------------------------------------------------------
+
+/** Picks the smallest own ballot above all ballots seen and sends prepare to every acceptor. */
+export function beginRound(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: ProposeEvent | RetryEvent,
+): Update {
+  const fresh = event.type === 'PROPOSE';
+  const own = fresh ? event.value : proposer.own;
+  const seen = rules.highestBallotSeen(proposer, event.seen);
+  const ballot = rules.nextBallot(proposer.self, seen);
+  const rounds = fresh ? 1 : proposer.rounds + 1;
+  const rule = fresh ? 'proposer.start' : 'proposer.retry';
+  return {
+    own,
+    ballot,
+    rounds,
+    value: null,
+    promises: [],
+    acceptances: [],
+    rejections: [],
+    outbox: [
+      explain(rule, { ballot, own, rounds, seen, previous: proposer.ballot }),
+      ...broadcast(rules, proposer, { kind: 'prepare', ballot }),
+      ...retryLater(rules, 'asks', proposer.retryMs, rounds),
+    ],
+  };
+}
+
+export function countPromise(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  { from, ballot, vote }: PromiseEvent,
+): Update {
+  const promises = [...proposer.promises, { from, vote }];
+  return {
+    promises,
+    outbox: [
+      explain(
+        'proposer.countPromise',
+        tally(from, ballot, promises.length, rules.promisesNeeded(proposer)),
+      ),
+    ],
+  };
+}
+
+/** Phase 2: proposes the adopted vote's value, or the own value if there is none. */
+export function sendAccepts(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  { from, ballot, vote }: PromiseEvent,
+): Update {
+  const promises = [...proposer.promises, { from, vote }];
+  const highest = rules.voteToAdopt(promises);
+  const value = highest?.value ?? rules.valueWhenFree(proposer);
+  const rule = highest ? 'proposer.adoptHighest' : 'proposer.proposeOwn';
+  return {
+    promises,
+    value,
+    rejections: [],
+    outbox: [
+      explain(rule, {
+        ...tally(from, ballot, promises.length, rules.promisesNeeded(proposer)),
+        value,
+        own: proposer.own,
+        highest,
+      }),
+      ...broadcast(rules, proposer, { kind: 'accept', ballot: proposer.ballot as Ballot, value }),
+      ...retryLater(rules, 'asks', proposer.retryMs, proposer.rounds),
+    ],
+  };
+}
+
+export function countVote(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  { from, ballot }: AcceptedEvent,
+): Update {
+  const count = rules.votesWith(proposer, from);
+  return {
+    acceptances: [...proposer.acceptances, from],
+    outbox: [
+      explain('proposer.countVote', tally(from, ballot, count, rules.votesNeeded(proposer))),
+    ],
+  };
+}
+
+/** A majority accepted this ballot, so the value is chosen. */
+export function announceDecision(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  { from, ballot }: AcceptedEvent,
+): Update {
+  const count = rules.votesWith(proposer, from);
+  const value = proposer.value as Value;
+  return {
+    acceptances: [...proposer.acceptances, from],
+    outbox: [
+      explain('proposer.decide', {
+        ...tally(from, ballot, count, rules.votesNeeded(proposer)),
+        value,
+      }),
+      ...broadcastDecision(rules, proposer, {
+        kind: 'decided',
+        ballot: proposer.ballot as Ballot,
+        value,
+      }),
+    ],
+    ...(rules.wantsAcks(proposer) && { announcement: { answered: [], attempt: 0 } }),
+  };
+}
+
+/** Records the higher ballot. The round can still succeed without this acceptor. */
+export function recordRejection(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: RejectEvent,
+): Update {
+  return rejection(rules, proposer, event, 'proposer.noteRejection');
+}
+
+/** No majority is possible for this ballot. The running retry timer provides the backoff. */
+export function loseRound(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: RejectEvent,
+): Update {
+  const lost = rejection(rules, proposer, event, 'proposer.loseRound');
+  const again = retryLater(rules, 'has lost', proposer.retryMs, proposer.rounds);
+  return again.length === 0 ? lost : { ...lost, outbox: [...lost.outbox, ...again] };
+}
+
+export function ignoreReply(proposer: ProposerContext, event: AcceptorReplyEvent): Update {
+  const { from, ballot } = event;
+  const reply = event.type.toLowerCase();
+  return {
+    outbox: [explain('proposer.ignoreReply', { from, ballot, reply, present: proposer.ballot })],
+  };
+}
+
+export function ignoreSecondStart(proposer: ProposerContext, { value }: ProposeEvent): Update {
+  return {
+    outbox: [
+      explain('proposer.keepDriving', { ballot: proposer.ballot, own: proposer.own, value }),
+    ],
+  };
+}
+
+export function stopProposing(proposer: ProposerContext): Update {
+  return {
+    outbox: [
+      explain('proposer.stop', { ballot: proposer.ballot, own: proposer.own }),
+      { type: 'cancelTimer', name: RETRY_TIMER },
+    ],
+  };
+}
+
+// ---- helpers ----
+
+/** The quorum size of the phase that was rejected. */
+function quorumSize(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  { phase }: RejectEvent,
+): number {
+  return phase === 'prepare' ? rules.promisesNeeded(proposer) : rules.votesNeeded(proposer);
+}
+
+function rejection(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  event: RejectEvent,
+  rule: string,
+): Update {
+  const { from, ballot, promised } = event;
+  const rejections = [...proposer.rejections, { from, promised }];
+  const facts = tally(from, ballot, rejections.length, quorumSize(rules, proposer, event));
+  return {
+    rejections,
+    highestSeen: maxBallot(proposer.highestSeen, promised),
+    outbox: [explain(rule, { ...facts, promised })],
+  };
+}
+
+function tally(from: Address, ballot: Ballot, count: number, majority: number) {
+  return { from, ballot, count, majority };
+}
+
+function broadcastDecision(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  message: RoleMessageOfKind<'decided'>,
+): Effect<BasicRoleMessage>[] {
+  if (!rules.wantsAcks(proposer))
+    return [{ type: 'cancelTimer', name: RETRY_TIMER }, ...broadcast(rules, proposer, message)];
+  const after = rules.resendDecisionAfter(proposer.retryMs, 0);
+  return [
+    { type: 'setTimer', name: RETRY_TIMER, after },
+    ...broadcast(rules, proposer, { ...message, attempt: 0 }),
+  ];
+}
+
+function broadcast(
+  rules: ProposerRules,
+  proposer: ProposerContext,
+  message: BasicRoleMessage,
+): Effect<BasicRoleMessage>[] {
+  return rules.recipients(proposer, message.kind).map((to) => ({ type: 'send', to, message }));
+}
+
+function retryLater(
+  rules: ProposerRules,
+  occasion: RetryTimerTrigger,
+  retryMs: number,
+  rounds: number,
+): Effect<BasicRoleMessage>[] {
+  if (!rules.setsTimer(occasion)) return [];
+  return [{ type: 'setTimer', name: RETRY_TIMER, after: rules.retryAfter(retryMs, rounds) }];
+}

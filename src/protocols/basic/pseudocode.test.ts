@@ -1,0 +1,62 @@
+import { describe, expect, test } from 'vitest';
+import { getExecutedLines } from '../../paxos/pseudocode';
+import { BASIC_PSEUDOCODE } from './pseudocode';
+import { BASIC_RULE_DESCRIPTIONS } from './ruleDescriptions';
+
+const textsRun = (...rules: string[]) =>
+  BASIC_PSEUDOCODE.flatMap(({ lines }) =>
+    [...getExecutedLines(lines, rules)].map(({ text }) => text),
+  );
+
+describe('the pseudocode', () => {
+  test.each(Object.keys(BASIC_RULE_DESCRIPTIONS))('has a line for %s, in its own group', (rule) => {
+    const group = BASIC_PSEUDOCODE.find(({ role }) => role === rule.split('.')[0]);
+    expect(group?.lines.some(({ rules }) => rules.some((id) => id === rule))).toBe(true);
+  });
+
+  test('has no line without a rule', () => {
+    const idle = BASIC_PSEUDOCODE.flatMap(({ lines }) =>
+      lines.filter(({ rules }) => rules.length === 0),
+    );
+    expect(idle).toEqual([]);
+  });
+
+  test('fits beside the diagram', () => {
+    const lines = BASIC_PSEUDOCODE.flatMap((group) => group.lines);
+    expect(lines.length).toBeLessThanOrEqual(32);
+    for (const { text, indent } of lines) expect(2 * indent + text.length).toBeLessThanOrEqual(44);
+  });
+});
+
+describe('the lines that ran', () => {
+  test('of a promise', () => {
+    expect(textsRun('acceptor.promise')).toEqual([
+      'on prepare(n):',
+      'if n > n_p:',
+      'n_p = n',
+      'reply promise(n, n_a, v_a)',
+    ]);
+  });
+
+  test('of a rejection: the comparison, and the other branch', () => {
+    expect(textsRun('acceptor.rejectAccept')).toEqual([
+      'on accept(n, v):',
+      'if n ≥ n_p:',
+      'else: reply reject(n, n_p)',
+    ]);
+  });
+
+  test('of several rules of one step, over all roles', () => {
+    expect(textsRun('proposer.decide', 'learner.learn')).toEqual([
+      'if accepted(n) from a majority:',
+      'send decided(v′) to all',
+      'on decided(v):',
+      'if nothing is decided yet: decided = v',
+    ]);
+  });
+
+  test('of no rule, or a rule of another protocol: none', () => {
+    expect(textsRun()).toEqual([]);
+    expect(textsRun('scout.adopted')).toEqual([]);
+  });
+});

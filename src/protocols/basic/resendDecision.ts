@@ -1,0 +1,63 @@
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { BasicRoleMessage } from './messages';
+import type { Announcement, AnsweredEvent, ProposerContext } from './proposer';
+import { RETRY_TIMER } from './proposerActions';
+import type { ProposerRules } from './proposerRules';
+
+/**
+ * Resending state is kept only in memory. If the proposer crashes, a server that missed the
+ * decision must learn it through its own Start.
+ */
+type Update = Partial<ProposerContext> & Outbox<BasicRoleMessage>;
+
+/** Empty if no acknowledgements are wanted. */
+export function getUnackedServers({
+  self,
+  servers,
+  announcement,
+}: ProposerContext): readonly Address[] {
+  if (!announcement) return [];
+  return servers.filter((one) => one !== self && !announcement.answered.includes(one));
+}
+
+/**
+ * Resends only to servers that have not acknowledged. A server whose ack was lost sends it again.
+ */
+export function resendDecision(rules: ProposerRules, proposer: ProposerContext): Update {
+  const { answered, attempt: before } = proposer.announcement as Announcement;
+  const [ballot, value] = [proposer.ballot as Ballot, proposer.value as Value];
+  const attempt = before + 1;
+  const silent = getUnackedServers(proposer);
+  const again = silent.map((to): Effect<BasicRoleMessage> => {
+    return { type: 'send', to, message: { kind: 'decided', ballot, value, attempt } };
+  });
+  return {
+    announcement: { answered, attempt },
+    outbox: [
+      explain('proposer.tellAgain', { ballot, value, silent }),
+      ...again,
+      {
+        type: 'setTimer',
+        name: RETRY_TIMER,
+        after: rules.resendDecisionAfter(proposer.retryMs, attempt),
+      },
+    ],
+  };
+}
+
+/** The last ack cancels the timer. */
+export function recordAck(proposer: ProposerContext, { from }: AnsweredEvent): Update {
+  const { answered, attempt } = proposer.announcement as Announcement;
+  const announcement = { answered: [...answered, from], attempt };
+  const silent = getUnackedServers({ ...proposer, announcement });
+  const explanation = explain('proposer.noteAnswer', { from, silent });
+  return {
+    announcement,
+    outbox:
+      silent.length > 0 ? [explanation] : [explanation, { type: 'cancelTimer', name: RETRY_TIMER }],
+  };
+}

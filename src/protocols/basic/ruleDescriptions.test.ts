@@ -1,0 +1,363 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { ballot } from '../../paxos/ballot.testkit';
+import { renderPhrase } from '../../paxos/phrase';
+import { formatShortValue, formatThousands } from '../../paxos/ruleText';
+import type { RuleFacts } from '../../sim/actor';
+import { BASIC_RULE_DESCRIPTIONS, type BasicRuleId } from './ruleDescriptions';
+
+const WORDS = ['wording.ts', 'pseudocode.ts'];
+
+/** The ids of all rules that the roles and the router can report. */
+function rulesOfTheProtocol(): string[] {
+  const folder = fileURLToPath(new URL('.', import.meta.url));
+  const sources = readdirSync(folder).filter(
+    (file) => /^\w+\.ts$/.test(file) && !WORDS.includes(file),
+  );
+  const text = sources.map((file) => readFileSync(folder + file, 'utf8')).join('\n');
+  const ids = text.matchAll(/'((?:acceptor|proposer|learner|library)\.\w+)'/g);
+  return [...new Set([...ids].map(([, id]) => id as string))].sort();
+}
+
+const vote = (text: string) => {
+  const [value, number] = text.split('@') as [string, string];
+  return { ballot: ballot(number), value };
+};
+
+function says(rule: BasicRuleId, because: RuleFacts, me = 'S3'): string {
+  return renderPhrase(BASIC_RULE_DESCRIPTIONS[rule].sentence(because, me));
+}
+
+describe('the descriptions of basic Paxos', () => {
+  test('cover exactly the rules that exist', () => {
+    expect(Object.keys(BASIC_RULE_DESCRIPTIONS).sort()).toEqual(rulesOfTheProtocol());
+  });
+
+  test('handle arbitrary facts', () => {
+    const odd: RuleFacts[] = [
+      {},
+      { ballot: 'x', from: {}, value: 3, vote: [], promised: { round: 'x', server: 1 }, seq: null },
+    ];
+    for (const because of odd) {
+      for (const rule of Object.keys(BASIC_RULE_DESCRIPTIONS) as BasicRuleId[]) {
+        expect(says(rule, because)).toMatch(/^S3 \w.*\.$/);
+      }
+    }
+  });
+});
+
+describe('acceptor descriptions', () => {
+  const asked = { from: 1, ballot: ballot('2.S1') };
+
+  test.each<[BasicRuleId, RuleFacts, string]>([
+    [
+      'acceptor.promise',
+      { ...asked, promised: null, vote: null },
+      'S3 promises 2.S1: it had promised nothing before.',
+    ],
+    [
+      'acceptor.promise',
+      { ...asked, promised: ballot('1.S5'), vote: null },
+      'S3 promises 2.S1: it is above 1.S5, its promise until now.',
+    ],
+    [
+      'acceptor.promise',
+      { ...asked, promised: ballot('1.S5'), vote: vote('pear@1.S5') },
+      'S3 promises 2.S1: it is above 1.S5, its promise until now, and reports its vote: it accepted pear at 1.S5.',
+    ],
+    [
+      'acceptor.rejectPrepare',
+      { ...asked, promised: ballot('2.S2') },
+      'S3 rejects prepare 2.S1: it already promised 2.S2, which is higher.',
+    ],
+    [
+      'acceptor.rejectPrepare',
+      { ...asked, promised: ballot('2.S1') },
+      'S3 rejects prepare 2.S1: it has promised that very ballot already.',
+    ],
+    [
+      'acceptor.rejectAccept',
+      { ...asked, promised: ballot('2.S2') },
+      'S3 rejects accept 2.S1: it already promised 2.S2, which is higher.',
+    ],
+    [
+      'acceptor.rejectAccept',
+      { ...asked, promised: ballot('2.S2'), vote: vote('pear@2.S2') },
+      'S3 rejects accept 2.S1: it voted at 2.S2, and a vote is also a promise.',
+    ],
+    [
+      'acceptor.rejectAccept',
+      { ...asked, promised: ballot('2.S3'), vote: vote('pear@2.S2') },
+      'S3 rejects accept 2.S1: it already promised 2.S3, which is higher.',
+    ],
+    [
+      'acceptor.rejectPrepare',
+      { ...asked, promised: ballot('2.S1'), vote: vote('pear@2.S1') },
+      'S3 rejects prepare 2.S1: it voted at 2.S1, and a vote is also a promise.',
+    ],
+    [
+      'acceptor.accept',
+      { ...asked, value: 'apple', promised: ballot('2.S1'), vote: null },
+      'S3 accepts apple at 2.S1: it has promised nothing higher.',
+    ],
+    [
+      'acceptor.accept',
+      { ...asked, value: 'apple', promised: ballot('2.S1'), vote: vote('pear@1.S5') },
+      'S3 accepts apple at 2.S1, in place of pear at 1.S5: it has promised nothing higher.',
+    ],
+    [
+      'acceptor.accept',
+      { ...asked, value: 'pear', promised: ballot('2.S1'), vote: vote('pear@1.S5') },
+      'S3 accepts pear at 2.S1, as it did at 1.S5: it has promised nothing higher.',
+    ],
+    [
+      'acceptor.accept',
+      { ...asked, value: 'apple', promised: ballot('1.S5'), vote: null },
+      'S3 accepts apple at 2.S1 without having promised it: its promise, 1.S5, is lower.',
+    ],
+    [
+      'acceptor.accept',
+      { ...asked, value: 'apple', promised: null, vote: null },
+      'S3 accepts apple at 2.S1 without having promised it: it has promised nothing at all.',
+    ],
+    [
+      'acceptor.accept',
+      { ...asked, value: 'apple', promised: ballot('2.S1'), vote: vote('apple@2.S1') },
+      'S3 accepts apple at 2.S1 once more: nothing changes.',
+    ],
+  ])('%s %j', (rule, because, sentence) => {
+    expect(says(rule, because)).toBe(sentence);
+  });
+});
+
+describe('proposer descriptions', () => {
+  const mine = { ballot: ballot('2.S1'), majority: 3, count: 3, own: 'apple', seq: 0 };
+
+  test.each<[BasicRuleId, RuleFacts, string]>([
+    [
+      'proposer.start',
+      { ...mine, seen: null, previous: null },
+      'S1 wants apple in instance 0: it asks everyone to promise 2.S1.',
+    ],
+    [
+      'proposer.start',
+      { ...mine, seen: ballot('1.S5'), previous: null },
+      'S1 wants apple in instance 0: it asks everyone to promise 2.S1, above 1.S5, the highest ballot it remembers.',
+    ],
+    [
+      'proposer.retry',
+      { ...mine, seen: ballot('1.S5'), previous: ballot('1.S1') },
+      'S1 tries again with 2.S1, above 1.S5, the highest ballot it remembers.',
+    ],
+    [
+      'proposer.retry',
+      { ...mine, seen: ballot('1.S1'), previous: ballot('1.S1') },
+      'S1 tries again with 2.S1: too few answers to 1.S1 came in time.',
+    ],
+    [
+      'proposer.countPromise',
+      { ...mine, from: 1, count: 1 },
+      'S1 counts its own promise of 2.S1: 1 of the 3 it needs.',
+    ],
+    [
+      'proposer.countPromise',
+      { ...mine, from: 4, count: 2 },
+      'S1 counts S4’s promise of 2.S1: 2 of the 3 it needs.',
+    ],
+    [
+      'proposer.proposeOwn',
+      { ...mine, value: 'apple', highest: null, servers: 5 },
+      'S1 has promises from 3 of 5, a majority; none reports a vote, so it may ask for its own value, apple.',
+    ],
+    [
+      'proposer.proposeOwn',
+      { ...mine, value: 'apple', highest: null },
+      'S1 has promises from 3 servers, a majority; none reports a vote, so it may ask for its own value, apple.',
+    ],
+    [
+      'proposer.adoptHighest',
+      { ...mine, value: 'pear', highest: vote('pear@1.S5'), servers: 5 },
+      'S1 has promises from 3 of 5, a majority; their highest vote is pear at 1.S5, so it must ask for pear, not its own apple.',
+    ],
+    [
+      'proposer.adoptHighest',
+      { ...mine, value: 'apple', highest: vote('apple@1.S1'), servers: 5 },
+      'S1 has promises from 3 of 5, a majority; their highest vote is apple at 1.S1, so it must ask for apple, as it wants anyway.',
+    ],
+    [
+      'proposer.countVote',
+      { ...mine, from: 4, count: 2 },
+      'S1 counts that S4 accepted at 2.S1: 2 of the 3 it needs.',
+    ],
+    [
+      'proposer.countVote',
+      { ...mine, from: 1, count: 1 },
+      'S1 counts that it accepted at 2.S1: 1 of the 3 it needs.',
+    ],
+    [
+      'proposer.decide',
+      { ...mine, value: 'pear', servers: 5 },
+      'S1 now knows that 3 of 5, a majority, accepted pear at 2.S1: it decides so and tells everyone.',
+    ],
+    [
+      'proposer.noteRejection',
+      { ...mine, from: 4, promised: ballot('2.S2') },
+      'S1 counts S4’s rejection of 2.S1 (S4 promised 2.S2): the others can still be a majority.',
+    ],
+    [
+      'proposer.loseRound',
+      { ...mine, from: 4, promised: ballot('2.S2'), servers: 5 },
+      'S1 gives up 2.S1: 3 of 5 rejected it, too many for a majority. It will try again later.',
+    ],
+    [
+      'proposer.keepDriving',
+      { ...mine, value: 'pear' },
+      'S1 is already at work for apple with 2.S1: a second Start, with pear, changes nothing.',
+    ],
+    [
+      'proposer.tellAgain',
+      { ...mine, value: 'pear', silent: [3, 4, 5] },
+      'S1 has no answer from S3, S4 and S5: it tells again that pear is decided.',
+    ],
+    [
+      'proposer.noteAnswer',
+      { from: 4, silent: [3] },
+      'S1 hears that S4 knows the decision: S3 has yet to answer.',
+    ],
+    [
+      'proposer.noteAnswer',
+      { from: 4, silent: [] },
+      'S1 hears that S4 knows the decision: everyone does, and it need not tell again.',
+    ],
+    ['proposer.stop', mine, 'S1 stops asking for apple with 2.S1: it knows the decision now.'],
+  ])('%s %j', (rule, because, sentence) => {
+    expect(says(rule, because, 'S1')).toBe(sentence);
+  });
+
+  const late = { from: 4, ballot: ballot('2.S1'), reply: 'promise', present: ballot('2.S1') };
+
+  test.each<[RuleFacts, string]>([
+    [{ present: ballot('3.S1') }, 'it comes late, the ballot is 3.S1 now'],
+    [{ present: null, phase: 'idle' }, 'it is not proposing'],
+    [{ phase: 'accepting' }, 'it already has its majority'],
+    [{ phase: 'outvoted' }, 'it has given that ballot up'],
+    [{ phase: 'decided' }, 'it knows the decision already'],
+    [{ phase: 'preparing' }, 'S4 has answered that ballot already'],
+    [{ phase: 'accepting', reply: 'accepted' }, 'S4 has answered that ballot already'],
+    [
+      { phase: 'accepting', reply: 'reject', behind: ballot('2.S1') },
+      'it is not for a higher ballot',
+    ],
+    [{}, 'it needs no more answers of this kind'],
+  ])('why it ignores an answer: %j', (facts, why) => {
+    const sentence = says('proposer.ignoreReply', { ...late, ...facts }, 'S1');
+    expect(sentence).toMatch(/^S1 ignores S4’s (promise of|acceptance at|rejection of) 2.S1: /);
+    expect(sentence.endsWith(`: ${why}.`)).toBe(true);
+  });
+
+  test('which answer it ignores', () => {
+    const facts = { ...late, phase: 'decided' };
+    expect(says('proposer.ignoreReply', { ...facts, reply: 'accepted' }, 'S1')).toBe(
+      'S1 ignores S4’s acceptance at 2.S1: it knows the decision already.',
+    );
+    expect(says('proposer.ignoreReply', { ...facts, reply: 'reject' }, 'S1')).toBe(
+      'S1 ignores S4’s rejection of 2.S1: it knows the decision already.',
+    );
+  });
+});
+
+describe('learner and peer descriptions', () => {
+  const decided = { from: 1, ballot: ballot('1.S1'), value: 'apple' };
+
+  test.each<[BasicRuleId, RuleFacts, string]>([
+    [
+      'learner.learn',
+      decided,
+      'S3 learns from S1 that a majority accepted apple at 1.S1: now S3 has decided too.',
+    ],
+    ['learner.learn', { ...decided, from: 3 }, 'S3 writes down the decision: apple, at 1.S1.'],
+    ['learner.hearAgain', decided, 'S3 hears the decision again, from S1: it knows apple already.'],
+    [
+      'library.startForgotten',
+      { seq: 0, value: 'apple', min: 3 },
+      'S3 ignores Start(0, apple): it has forgotten everything below instance 3.',
+    ],
+    [
+      'library.ignoreForgotten',
+      { from: 1, seq: 0, min: 3, kind: 'prepare' },
+      'S3 turns down prepare from S1 for instance 0: it has forgotten everything below 3.',
+    ],
+    [
+      'library.ignoreForgotten',
+      { from: 1, seq: 0, min: 3, kind: 'accepted' },
+      'S3 ignores accepted from S1 for instance 0: it has forgotten everything below 3.',
+    ],
+    [
+      'library.ignoreForgotten',
+      { from: 1, seq: 0, min: 3, kind: 'decided', answer: 'ack' },
+      'S3 only acknowledges decided from S1 for instance 0: it has forgotten everything below 3.',
+    ],
+    [
+      'library.startDecided',
+      { seq: 0, value: 'pear', known: 'apple' },
+      'S3 sends nothing for Start(0, pear): it knows the decision there, apple.',
+    ],
+    [
+      'library.hearAllDone',
+      { from: 1, seq: 4, min: 5 },
+      'S3 hears from S1 that everyone is done with every instance up to 4; Min at S3 is 5.',
+    ],
+    ['library.done', { seq: 4, before: -1 }, 'S3 is done with every instance up to 4.'],
+    [
+      'library.done',
+      { seq: 2, before: 4 },
+      'S3 is done up to 2, which changes nothing: it was done up to 4 already.',
+    ],
+    [
+      'library.hearDone',
+      { from: 1, seq: 4, min: 0 },
+      'S3 hears that S1 is done with every instance up to 4; Min at S3 is 0.',
+    ],
+    [
+      'library.forget',
+      { before: 0, min: 3 },
+      'S3 forgets instances 0 to 2: every server is done with them.',
+    ],
+    [
+      'library.forget',
+      { before: 0, min: 1 },
+      'S3 forgets instance 0: every server is done with it.',
+    ],
+  ])('%s %j', (rule, because, sentence) => {
+    expect(says(rule, because)).toBe(sentence);
+  });
+});
+
+describe('a value in a sentence', () => {
+  test.each([
+    ['apple', 'apple'],
+    ['', 'the empty value'],
+    ['a\nb', 'a b'],
+    ['x'.repeat(24), 'x'.repeat(24)],
+    ['x'.repeat(25), `${'x'.repeat(12)}… (25 characters)`],
+    ['x'.repeat(1_000_000), `${'x'.repeat(12)}… (1\u00a0000\u00a0000 characters)`],
+  ])('%s', (value, shown) => {
+    expect(formatShortValue(value)).toBe(shown);
+  });
+
+  test('is never cut inside a character', () => {
+    expect(formatShortValue(`${'x'.repeat(11)}🍐${'y'.repeat(20)}`)).toBe(
+      `${'x'.repeat(11)}… (33 characters)`,
+    );
+  });
+
+  test('groups the digits of large numbers', () => {
+    expect([0, 999, 1000, 12_345].map(formatThousands)).toEqual([
+      '0',
+      '999',
+      '1\u00a0000',
+      '12\u00a0345',
+    ]);
+  });
+});

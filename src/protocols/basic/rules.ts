@@ -1,0 +1,46 @@
+import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules';
+import { PEER_RULES, type PeerRules } from './peerRules';
+import { PROPOSER_RULES, type ProposerRules } from './proposerRules';
+import type { BasicSettings } from './settings';
+
+/** All decisions that a peer's correctness depends on, by role. */
+export interface BasicRules {
+  readonly acceptor: AcceptorRules;
+  readonly proposer: ProposerRules;
+  readonly library: PeerRules;
+}
+
+export const BASIC_RULES: BasicRules = {
+  acceptor: ACCEPTOR_RULES,
+  proposer: PROPOSER_RULES,
+  library: PEER_RULES,
+};
+
+/** Start does nothing if the decision is already known. */
+const SECOND_EDITION: Partial<PeerRules> = {
+  mayStart: ({ learner }) => learner.context.value === null,
+};
+
+/**
+ * Propagates the minimum Done, so that a server that hears from only one other server can still
+ * garbage-collect. This is safe because Done values only grow.
+ */
+const PROPAGATE_ALL_DONE: Partial<PeerRules> = { doneOfAll: ({ done }) => Math.min(...done) };
+
+/** A one-server cluster needs no acknowledgements. */
+const UNTIL_ANSWERED: Partial<ProposerRules> = {
+  wantsAcks: ({ servers }) => servers.length > 1,
+};
+
+export function getCorrectBasicRules({ edition, announce, tellDone }: BasicSettings): BasicRules {
+  const { acceptor, proposer, library } = BASIC_RULES;
+  return {
+    acceptor,
+    proposer: { ...proposer, ...(announce === 'until-answered' && UNTIL_ANSWERED) },
+    library: {
+      ...library,
+      ...(edition >= 2 && SECOND_EDITION),
+      ...(tellDone === 'all' && PROPAGATE_ALL_DONE),
+    },
+  };
+}

@@ -1,0 +1,159 @@
+import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, setAt } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { AcceptorContext, ClearEvent, P1AEvent, P2AEvent } from './acceptor';
+import type { MultiMessage, P1B, P2B } from './messages';
+
+type Update = Partial<AcceptorContext> & Outbox<MultiMessage>;
+
+/** The local learner's decisions, which a P1B reports along with the votes. */
+export interface LocalDecisions {
+  readonly decided: IntMap<Value>;
+}
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+/** The decisions that an acceptor's correctness depends on. Bugs override them. */
+export interface AcceptorRules {
+  /** Whether the P1A's ballot should be adopted. */
+  isHigher(acceptor: AcceptorContext, event: P1AEvent): boolean;
+  /** Whether the P1A is for the ballot already adopted. */
+  isOwn(acceptor: AcceptorContext, event: P1AEvent): boolean;
+  mayAccept(acceptor: AcceptorContext, event: P2AEvent): boolean;
+  /** The votes kept, and reported in the promise, after adopting a ballot. */
+  votesAfterAdopting(acceptor: AcceptorContext): IntMap<Vote>;
+  /** The vote to store on accepting. */
+  voteFor(acceptor: AcceptorContext, event: P2AEvent): Vote;
+  votesAfterRejection(acceptor: AcceptorContext, event: P2AEvent): IntMap<Vote>;
+  isCleared(acceptor: AcceptorContext, event: P2AEvent): boolean;
+}
+
+export const ACCEPTOR_RULES: AcceptorRules = {
+  isHigher: (acceptor, { ballot }) => compareBallots(ballot, acceptor.ballot) > 0,
+  isOwn: (acceptor, { ballot }) => isSameBallot(ballot, acceptor.ballot),
+  // Lower ballots are ruled out by the promise, and a higher one must send a P1A first.
+  mayAccept: (acceptor, { ballot }) => isSameBallot(ballot, acceptor.ballot),
+  // Keep votes of all ballots, since any of them may be part of a majority.
+  votesAfterAdopting: ({ accepted }) => accepted,
+  voteFor: (_, { ballot, value }) => ({ ballot, value }),
+  votesAfterRejection: ({ accepted }) => accepted,
+  // A late message must not recreate a garbage-collected slot.
+  isCleared: (acceptor, { slot }) => slot <= acceptor.cleared,
+};
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+/** One promise covers every slot, present and future. */
+export function adopt(rules: AcceptorRules, acceptor: AcceptorContext, event: P1AEvent): Update {
+  const { from, ballot } = event;
+  const accepted = rules.votesAfterAdopting(acceptor);
+  const votes = accepted.size;
+  return {
+    ballot,
+    accepted,
+    outbox: [
+      explain('acceptor.adopt', { from, ballot, before: acceptor.ballot, votes }),
+      promise({ ...acceptor, accepted }, event),
+    ],
+  };
+}
+
+/** The P1A was duplicated, or the reply was lost. */
+export function promiseAgain(acceptor: AcceptorContext, event: P1AEvent): Update {
+  const { from, ballot } = event;
+  return {
+    outbox: [explain('acceptor.promiseAgain', { from, ballot }), promise(acceptor, event)],
+  };
+}
+
+export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
+  const { from, ballot, attempt } = event;
+  const promised = acceptor.ballot as Ballot;
+  const nothing = { accepted: emptyIntMap<never>(), decided: emptyIntMap<never>() };
+  const { cleared } = acceptor;
+  return {
+    outbox: [
+      explain('acceptor.refuseP1A', { from, ballot, promised }),
+      answer(from, { kind: 'p1b', ballot, promised, ...nothing, cleared, attempt }),
+    ],
+  };
+}
+
+/**
+ * Only the latest vote per slot is kept, since a later ballot can only repeat a chosen value (PMMC
+ * 4.1).
+ */
+export function accept(rules: AcceptorRules, acceptor: AcceptorContext, event: P2AEvent): Update {
+  const { from, ballot, slot, value } = event;
+  const before = getAt(acceptor.accepted, slot) ?? null;
+  const repeated = before !== null && isSameBallot(before.ballot, ballot);
+  return {
+    accepted: repeated
+      ? acceptor.accepted
+      : setAt(acceptor.accepted, slot, rules.voteFor(acceptor, event)),
+    outbox: [
+      explain('acceptor.vote', { from, ballot, slot, value, before }),
+      answer(from, answerTo(acceptor, event, true)),
+    ],
+  };
+}
+
+/** Also rejects higher ballots, which the acceptor must first adopt through a P1A. */
+export function rejectP2A(
+  rules: AcceptorRules,
+  acceptor: AcceptorContext,
+  event: P2AEvent,
+): Update {
+  const { from, ballot, slot, value } = event;
+  return {
+    accepted: rules.votesAfterRejection(acceptor, event),
+    outbox: [
+      explain('acceptor.refuseP2A', { from, ballot, slot, value, promised: acceptor.ballot }),
+      answer(from, answerTo(acceptor, event, false)),
+    ],
+  };
+}
+
+export function ignoreCleared(acceptor: AcceptorContext, { from, ballot, slot }: P2AEvent): Update {
+  const { cleared } = acceptor;
+  return { outbox: [explain('acceptor.ignoreCleared', { from, ballot, slot, cleared })] };
+}
+
+export function garbageCollect(acceptor: AcceptorContext, { bound }: ClearEvent): Update {
+  const cleared = Math.max(acceptor.cleared, bound);
+  return { cleared, accepted: deleteKeysBelow(acceptor.accepted, cleared + 1), outbox: [] };
+}
+
+// ---- helpers ----
+
+function promise(
+  { accepted, cleared }: AcceptorContext,
+  { from, ballot, attempt, decided }: P1AEvent,
+): Effect<MultiMessage> {
+  const report: P1B = {
+    kind: 'p1b',
+    ballot,
+    promised: ballot,
+    accepted,
+    decided,
+    cleared,
+    attempt,
+  };
+  return answer(from, report);
+}
+
+function answerTo(
+  acceptor: AcceptorContext,
+  { ballot, slot, attempt }: P2AEvent,
+  accepted: boolean,
+): P2B {
+  return { kind: 'p2b', ballot, slot, accepted, promised: acceptor.ballot, attempt };
+}
+
+function answer(to: Address, message: MultiMessage): Effect<MultiMessage> {
+  return { type: 'send', to, message };
+}

@@ -1,0 +1,181 @@
+import type { MessageCategory, Protocol } from '../../../cluster/protocol';
+import { selectById } from '../../../cluster/selectById';
+import {
+  getServerState,
+  type MultiServerData,
+  type MultiServerState,
+} from '../../../cluster/world';
+import {
+  changedKeys,
+  forEachEntry,
+  getAt,
+  type IntMap,
+  keysFrom,
+  lastKey,
+} from '../../../lib/intMap';
+import { formatBallot, isSameBallot } from '../../../paxos/ballot';
+import type { Value } from '../../../paxos/value';
+import { formatAddress } from '../../../sim/address';
+import {
+  createMultiPeer,
+  createMultiPeerWithBugs,
+  firstNonCleared,
+  getMultiMessageIdentity,
+  getMultiMessageSlots,
+  isMultiLeader,
+  isMultiReply,
+  lastNonEmpty,
+  MULTI_BUG_GROUPS,
+  MULTI_BUGS,
+  type MultiMessage,
+} from '..';
+import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
+import { createMultiKvServer } from '../kv/server';
+import { MULTI_RULE_DESCRIPTIONS } from '../ruleDescriptions';
+import { EMPTY_SLOT_MAP, getChangedSlots } from './getChangedSlots';
+import { MULTI_HEADLINE_PRIORITY } from './headlinePriority';
+import { multiInternals } from './internals';
+import { multiTraits } from './traits';
+
+const selectMultiBugs = selectById(MULTI_BUGS);
+const selectServiceBugs = selectById(MULTI_KV_BUGS);
+
+/**
+ * Multi-Paxos with a stable leader (CS 505, DSLabs lab 3). With clerks, each server also runs the
+ * key/value service.
+ */
+export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMessage> = {
+  ...multiTraits,
+  internals: multiInternals,
+
+  server({ clerks, preemption, toSelf, edition }, bugIds) {
+    const settings = { preemption, toSelf, edition };
+    if (clerks === 0)
+      return bugIds
+        ? createMultiPeerWithBugs(settings, selectMultiBugs(bugIds))
+        : createMultiPeer(settings);
+    return bugIds
+      ? createMultiKvServerWithBugs(settings, selectMultiBugs(bugIds), selectServiceBugs(bugIds))
+      : createMultiKvServer(settings);
+  },
+  bugs: MULTI_BUG_GROUPS,
+  getServiceBugs: () => MULTI_KV_BUGS,
+
+  isReply: isMultiReply,
+  identityOf: getMultiMessageIdentity,
+  formatMessageKey(message) {
+    const slots = getMultiMessageSlots(message) ?? [];
+    const nth = 'beat' in message ? message.beat : message.attempt;
+    const suffix = message.kind === 'p2b' && !message.accepted ? ' no' : '';
+    return `${message.kind} ${slots.join('-')} ${formatBallot(message.ballot)} ${nth}${suffix}`;
+  },
+  getMessageSlots: getMultiMessageSlots,
+  getMessageCategory: getCategory,
+
+  getSlotState({ acceptor, learner }, slot) {
+    const vote = getAt(acceptor.context.accepted, slot) ?? null;
+    const decided = getAt(learner.context.decided, slot) ?? null;
+    if (vote === null && decided === null) return undefined;
+    return { promised: acceptor.context.ballot, vote, decided };
+  },
+  getFirstRetainedSlot: firstNonCleared,
+  getLastKnownSlot: lastNonEmpty,
+  getLastDecidedSlot: ({ learner }) => lastKey(learner.context.decided),
+  getLastExecutedSlot: ({ learner }) => learner.context.executed,
+  getPromises({ acceptor }) {
+    const { ballot } = acceptor.context;
+    return ballot ? [[null, ballot]] : [];
+  },
+  getStoredSlots({ acceptor, learner }) {
+    const held = [acceptor.context.accepted, learner.context.decided];
+    const slots = held.flatMap((entries: IntMap<unknown>) => keysFrom(entries, 0));
+    return [...new Set(slots)].sort((a, b) => a - b);
+  },
+  getRoleStates: (serverData) => serverData as unknown as ReturnType<Protocol['getRoleStates']>,
+  getKvState: ({ service }) => service ?? null,
+
+  isProposing(state, slot) {
+    if (slot === undefined) return isMultiLeader(state) || state.leader.value === 'electing';
+    const { decided, cleared } = state.learner.context;
+    const isAsked = getAt(state.leader.context.proposals, slot) !== undefined;
+    return isAsked && slot > cleared && getAt(decided, slot) === undefined;
+  },
+  getCampaign(state) {
+    const { ballot } = state.leader.context;
+    return ballot && { ballot, leads: isMultiLeader(state) };
+  },
+  getProposal({ leader }, slot) {
+    const { ballot, proposals } = leader.context;
+    const value = getAt(proposals, slot)?.value;
+    return value === undefined ? null : { ballot, value };
+  },
+  getHighestRound: ({ leader }) => leader.context.ballot?.round ?? 0,
+  // Includes votes, decisions, proposals, and the phase 1 reports received from other servers.
+  getStoredValues({ acceptor, learner, leader }) {
+    const records = new Map<number, Set<Value>>();
+    const addValue = (value: Value, slot: number) => {
+      const held = records.get(slot);
+      if (held) held.add(value);
+      else records.set(slot, new Set([value]));
+    };
+    const addVote = ({ value }: { readonly value: Value }, slot: number) => addValue(value, slot);
+    const { proposals, reports } = leader.context;
+    forEachEntry(acceptor.context.accepted, addVote);
+    forEachEntry(learner.context.decided, addValue);
+    forEachEntry(proposals, addVote);
+    for (const { accepted, decided } of reports) {
+      forEachEntry(accepted, addVote);
+      forEachEntry(decided, addValue);
+    }
+    return records;
+  },
+  getPendingRequests({ service }) {
+    const requests = service?.pending ?? [];
+    return { isWaiting: requests.length > 0, requests };
+  },
+
+  getTouchedSlots(step, server) {
+    const is = getServerState(step.after, server) as MultiServerState | null;
+    return is
+      ? getChangedSlots(getServerState(step.before, server) as MultiServerState | null, is)
+      : [];
+  },
+  getChangedProposalSlots({ before, after }, server) {
+    const [was, is] = [
+      getServerState(before, server),
+      getServerState(after, server),
+    ] as (MultiServerState | null)[];
+    return is
+      ? changedKeys(was?.leader.context.proposals ?? EMPTY_SLOT_MAP, is.leader.context.proposals)
+      : [];
+  },
+
+  rules: MULTI_RULE_DESCRIPTIONS,
+  headlinePriority: MULTI_HEADLINE_PRIORITY,
+  describeIdleTimer(state, timer) {
+    if (timer !== 'heartbeatCheck') return null;
+    const me = formatAddress(state.self);
+    if (isMultiLeader(state)) return `${me} leads: its check has nobody to wait for.`;
+    const { heard, seen } = state.leader.context;
+    return heard && seen
+      ? `${me} has heard from ${formatAddress(seen.server)} since its last check, and goes on following it.`
+      : `${me} pauses: its check waits.`;
+  },
+};
+
+function getCategory(message: MultiMessage): MessageCategory {
+  switch (message.kind) {
+    case 'p1a':
+      return 'prepare';
+    case 'p1b':
+      return isSameBallot(message.promised, message.ballot) ? 'promise' : 'reject';
+    case 'p2a':
+      return 'accept';
+    case 'p2b':
+      return message.accepted ? 'accepted' : 'reject';
+    case 'decision':
+      return 'decided';
+    default:
+      return message.kind;
+  }
+}

@@ -1,0 +1,125 @@
+import { getAt, setAt } from '../../../lib/intMap';
+import { INITIAL_ACCEPTOR } from '../acceptor';
+import { defineRoleBug, type MultiBug } from './defineBug';
+
+const lowerBallotAccepted = defineRoleBug('acceptor', () => ({ mayAccept: () => true }), {
+  id: 'lower-ballot-accepted',
+  alsoKnownAs: ['no-promise-check', 'BL-43'],
+  title: 'An acceptor votes in any ballot',
+  breaks: 'MP-accept-guard',
+});
+
+const storesEveryVote = defineRoleBug(
+  'acceptor',
+  () => ({
+    votesAfterRejection: ({ accepted }, { slot, ballot, value }) =>
+      setAt(accepted, slot, { ballot, value }),
+  }),
+  {
+    id: 'stores-every-pvalue',
+    alsoKnownAs: ['BL-59'],
+    title: 'A refused vote is stored all the same',
+    breaks: 'MP-accept-guard',
+  },
+);
+
+const keepsOldValue = defineRoleBug(
+  'acceptor',
+  (correct) => ({
+    voteFor(acceptor, event) {
+      const before = getAt(acceptor.accepted, event.slot);
+      const vote = correct.voteFor(acceptor, event);
+      return before ? { ...vote, value: before.value } : vote;
+    },
+  }),
+  {
+    id: 'vote-keeps-old-value',
+    alsoKnownAs: [],
+    title: 'A second vote keeps the old value',
+    breaks: 'MP-no-invention',
+  },
+);
+
+const votesWiped = defineRoleBug(
+  'acceptor',
+  () => ({ votesAfterAdopting: () => INITIAL_ACCEPTOR.context.accepted }),
+  {
+    id: 'new-ballot-wipes-votes',
+    alsoKnownAs: [],
+    title: 'A new ballot wipes the votes',
+    breaks: 'MP-log-status-monotone',
+  },
+);
+
+const sameBallots = defineRoleBug(
+  'acceptor',
+  () => ({
+    isHigher: ({ ballot: own }, { ballot }) => ballot.round > (own?.round ?? 0),
+    isOwn: ({ ballot: own }, { ballot }) => ballot.round === own?.round,
+    mayAccept: ({ ballot: own }, { ballot }) => ballot.round === own?.round,
+  }),
+  {
+    id: 'same-ballots',
+    alsoKnownAs: ['round-only', 'BL-44'],
+    title: 'Ballots are compared by round only',
+    breaks: 'MP-report',
+  },
+);
+
+const resurrectCleared: MultiBug = {
+  id: 'resurrect-cleared',
+  alsoKnownAs: ['BL-53'],
+  title: 'Late messages bring cleared slots back',
+  breaks: 'GC-no-repropose',
+  vary: (rules) => ({
+    ...rules,
+    acceptor: { ...rules.acceptor, isCleared: () => false },
+    learner: {
+      ...rules.learner,
+      isNewEntry: (learner, entry) => rules.learner.isNewEntry({ ...learner, cleared: 0 }, entry),
+    },
+  }),
+};
+
+const amnesiaPromise: MultiBug = {
+  id: 'amnesia-np',
+  alsoKnownAs: ['BL-13'],
+  title: 'The ballot it follows is not on disk',
+  breaks: 'MP-ballots-rise',
+  vary: (rules) => ({
+    ...rules,
+    toDurable(server) {
+      const saved = rules.toDurable(server);
+      const context = { ...saved.acceptor.context, ballot: null };
+      return { ...saved, acceptor: { ...INITIAL_ACCEPTOR, context } };
+    },
+  }),
+};
+
+const amnesiaVote: MultiBug = {
+  id: 'amnesia-vote',
+  alsoKnownAs: ['BL-14'],
+  title: 'Votes are not on disk',
+  breaks: 'SD-promise-monotone',
+  vary: (rules) => ({
+    ...rules,
+    toDurable(server) {
+      const saved = rules.toDurable(server);
+      const { accepted } = INITIAL_ACCEPTOR.context;
+      const context = { ...saved.acceptor.context, accepted };
+      return { ...saved, acceptor: { ...saved.acceptor, context } };
+    },
+  }),
+};
+
+/** Bugs in acceptors and their durable state. */
+export const ACCEPTOR_BUGS: readonly MultiBug[] = [
+  lowerBallotAccepted,
+  storesEveryVote,
+  keepsOldValue,
+  votesWiped,
+  sameBallots,
+  resurrectCleared,
+  amnesiaPromise,
+  amnesiaVote,
+];

@@ -1,0 +1,20 @@
+import type { Bug } from '../../../paxos/bug';
+import type { MultiRules } from '../rules';
+
+export type MultiBug = Bug<MultiRules>;
+
+type BugMetadata = Omit<MultiBug, 'vary'>;
+
+type Role = 'acceptor' | 'learner' | 'leader';
+
+/** Defines a bug that overrides some of one role's rules. `change` receives the correct rules. */
+export function defineRoleBug<R extends Role>(
+  role: R,
+  change: (correct: MultiRules[R]) => Partial<MultiRules[R]>,
+  metadata: BugMetadata,
+): MultiBug {
+  return {
+    ...metadata,
+    vary: (rules) => ({ ...rules, [role]: { ...rules[role], ...change(rules[role]) } }),
+  };
+}

@@ -1,0 +1,22 @@
+import { lastKey } from '../../../lib/intMap';
+import { defineRoleBug, type MultiBug } from './defineBug';
+
+const applyOverHoles = defineRoleBug(
+  'learner',
+  () => ({ lastExecutableSlot: (decided, executed) => Math.max(executed, lastKey(decided)) }),
+  {
+    id: 'apply-over-holes',
+    alsoKnownAs: ['BL-54b'],
+    title: 'Applies over holes',
+    breaks: 'MP-exec-order',
+  },
+);
+
+const anyVoteIsDecided = defineRoleBug('learner', () => ({ voteImpliesDecision: () => true }), {
+  id: 'any-vote-is-decided',
+  alsoKnownAs: ['same-value-is-chosen'],
+  title: 'An old vote is taken for the decision',
+  breaks: 'SD-learned-chosen',
+});
+
+export const LEARNER_BUGS: readonly MultiBug[] = [applyOverHoles, anyVoteIsDecided];

@@ -1,0 +1,170 @@
+import { getAt, lastKey } from '../../../lib/intMap';
+import { isSameBallot } from '../../../paxos/ballot';
+import { defineRoleBug, type MultiBug } from './defineBug';
+
+const lateRejections = defineRoleBug(
+  'leader',
+  () => ({ isVote: (leader, { promised }) => isSameBallot(promised, leader.ballot) }),
+  {
+    id: 'late-rejections',
+    alsoKnownAs: ['P2B-by-ballot', 'BL-41'],
+    title: 'Late rejections count',
+    breaks: 'SD-learned-chosen',
+  },
+);
+
+const oldVotesCount = defineRoleBug(
+  'leader',
+  () => ({ isVote: (_leader, { accepted }) => accepted }),
+  {
+    id: 'old-votes-count',
+    alsoKnownAs: ['BL-42', 'D23'],
+    title: 'Votes of an older ballot count',
+    breaks: 'SD-learned-chosen',
+  },
+);
+
+const ignoreP1B = defineRoleBug(
+  'leader',
+  ({ merge }) => ({ merge: { ...merge, chosenIn: () => undefined, voteToKeep: () => null } }),
+  {
+    id: 'ignore-P1B',
+    alsoKnownAs: ['BL-45'],
+    title: 'A new leader ignores what is reported',
+    breaks: 'MP-merge',
+  },
+);
+
+const mergeWithoutBallots = defineRoleBug(
+  'leader',
+  ({ merge }) => ({
+    merge: {
+      ...merge,
+      voteToKeep(reports, slot) {
+        const votes = reports.map(({ accepted }) => getAt(accepted, slot));
+        return votes.find((vote) => vote !== undefined) ?? null;
+      },
+    },
+  }),
+  {
+    id: 'merge-without-ballots',
+    alsoKnownAs: ['BL-46'],
+    title: 'The first vote reported wins',
+    breaks: 'MP-merge',
+  },
+);
+
+const holesLeftOpen = defineRoleBug(
+  'leader',
+  ({ merge }) => ({ merge: { ...merge, fillsGaps: false } }),
+  {
+    id: 'holes-left-open',
+    alsoKnownAs: ['BL-47'],
+    title: 'Holes are left open',
+    breaks: 'MP-merge',
+  },
+);
+
+const madeUpFiller = defineRoleBug(
+  'leader',
+  ({ merge }) => ({ merge: { ...merge, filler: 'nil' } }),
+  {
+    id: 'made-up-filler',
+    alsoKnownAs: [],
+    title: 'Holes are filled with a made-up command',
+    breaks: 'MP-validity',
+  },
+);
+
+const noClearBound = defineRoleBug(
+  'leader',
+  ({ merge }) => ({ merge: { ...merge, firstSlotToMerge: () => 1 } }),
+  {
+    id: 'no-clear-bound',
+    alsoKnownAs: ['BL-52'],
+    title: 'Cleared is taken for empty',
+    breaks: 'GC-no-repropose',
+  },
+);
+
+const slotNotMoved = defineRoleBug(
+  'leader',
+  () => ({ firstFreeSlot: (_merged, log) => log.executed + 1 }),
+  {
+    id: 'slot-in-not-moved',
+    alsoKnownAs: ['BL-48'],
+    title: 'New commands land in slots taken over',
+    breaks: 'MP-merge',
+  },
+);
+
+const clearAtMajority = defineRoleBug(
+  'leader',
+  () => ({
+    gcBound: (executedBy) =>
+      [...executedBy].sort((a, b) => b - a)[Math.floor(executedBy.length / 2)] ?? 0,
+  }),
+  {
+    id: 'clear-at-majority',
+    alsoKnownAs: ['BL-50'],
+    title: 'A majority is enough to clear',
+    breaks: 'GC-needed',
+  },
+);
+
+const minOverAnswers = defineRoleBug(
+  'leader',
+  () => ({
+    gcBound(executedBy) {
+      const reported = executedBy.filter((executed) => executed > 0);
+      return reported.length > 0 ? Math.min(...reported) : 0;
+    },
+  }),
+  {
+    id: 'min-over-answers',
+    alsoKnownAs: ['BL-51'],
+    title: 'Silent servers do not hold clearing up',
+    breaks: 'GC-needed',
+  },
+);
+
+const announcesOverHoles = defineRoleBug(
+  'leader',
+  () => ({ decidedUpTo: (_leader, { decided, executed }) => Math.max(executed, lastKey(decided)) }),
+  {
+    id: 'announces-over-holes',
+    alsoKnownAs: [],
+    title: 'Decided up to the last one, holes and all',
+    breaks: 'MP-learned-chosen',
+  },
+);
+
+const noRetransmission = defineRoleBug('leader', () => ({ isOverdue: () => false }), {
+  id: 'no-retransmission',
+  alsoKnownAs: ['BL-62'],
+  title: 'A lost P2A is never sent again',
+  breaks: null,
+});
+
+const laggardsForgotten = defineRoleBug('leader', () => ({ needsP1A: () => false }), {
+  id: 'P1A-not-resent',
+  alsoKnownAs: ['BL-61'],
+  title: 'Who missed the P1A never votes',
+  breaks: null,
+});
+
+export const PROPOSING_BUGS: readonly MultiBug[] = [
+  lateRejections,
+  oldVotesCount,
+  ignoreP1B,
+  mergeWithoutBallots,
+  holesLeftOpen,
+  madeUpFiller,
+  slotNotMoved,
+  clearAtMajority,
+  minOverAnswers,
+  noClearBound,
+  announcesOverHoles,
+  noRetransmission,
+  laggardsForgotten,
+];

@@ -1,0 +1,17 @@
+/** Multi-Paxos with a stable leader (CS 505, DSLabs lab 3). */
+export type { AcceptorContext } from './acceptor';
+export { acceptorMachine } from './acceptor';
+export { createMultiPeerWithBugs, MULTI_BUG_GROUPS, MULTI_BUGS, type MultiBug } from './bugs';
+export type { LeaderContext, LeaderProposal, PromiseReport } from './leader';
+export { leaderMachine } from './leader';
+export type { LearnerContext } from './learner';
+export { learnerMachine } from './learner';
+export type { MultiMessage, MultiMessageKind } from './messages';
+export { getMultiMessageIdentity, getMultiMessageSlots, isMultiReply } from './messages';
+export type { MultiCall } from './router';
+export { createMultiPeer } from './router';
+export type { MultiServer } from './server';
+export type { MultiPreemptionPolicy, MultiSettings } from './settings';
+export { DEFAULT_MULTI_SETTINGS } from './settings';
+export type { DslabsSlotStatus, MultiRecords } from './slots';
+export { firstNonCleared, isMultiLeader, lastNonEmpty } from './slots';

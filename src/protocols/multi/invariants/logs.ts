@@ -1,0 +1,177 @@
+import { leaderServerProperty } from '../../../check/properties/leaderStep';
+import { getChosenQuorums, type ServerEvidence } from '../../../check/properties/proof';
+import type { SafetyProperty } from '../../../check/properties/property';
+import { getServerData } from '../../../cluster/serverQueries';
+import type { ObservedStep } from '../../../cluster/world';
+import { firstKey, getAt, type IntMap } from '../../../lib/intMap';
+import { majoritySize } from '../../../paxos/quorum';
+import type { Value } from '../../../paxos/value';
+import type { RuleFacts } from '../../../sim/actor';
+import {
+  type DslabsSlotStatus,
+  firstNonCleared,
+  getCommandAt,
+  getMultiSlotStatus,
+  lastNonEmpty,
+  type MultiRecords,
+} from '../slots';
+
+/** Every server's records, from memory or disk; null for a lost disk. */
+function recordsIn(world: ObservedStep['after']): readonly (MultiRecords | null)[] {
+  return world.nodes.map((node) => getServerData(node) as MultiRecords | null);
+}
+
+/** `slotValid` from DSLabs' `PaxosTest`, over all servers. Returns null if it holds. */
+export function checkSlotValid(
+  records: readonly (MultiRecords | null)[],
+  slot: number,
+): RuleFacts | null {
+  const seen = records.map((record) => summarizeSlot(record, slot));
+  const out = records.findIndex((record, i) => {
+    return record !== null && isOutOfPlace(record, slot, seen[i]?.status ?? 'empty');
+  });
+  if (out >= 0) return { slot, outOfPlace: out + 1, status: seen[out]?.status };
+  const full = seen.findIndex(({ status, command }) => {
+    return (status === 'empty' || status === 'cleared') && command !== null;
+  });
+  if (full >= 0) return { slot, holds: full + 1, ...seen[full] };
+  const chosen = seen.filter(({ status }) => status === 'chosen').map(({ command }) => command);
+  const [first] = chosen;
+  const majority = majoritySize(records.length);
+  if (first !== undefined) {
+    const other = chosen.find((command) => command !== first);
+    if (other !== undefined) return { slot, chosen: [first, other] };
+    const behind = seen.filter(({ status, command }) => {
+      return status === 'cleared' || (status !== 'empty' && command === first);
+    });
+    return behind.length < majority ? { slot, chosen: first, behind: behind.length } : null;
+  }
+  const cleared = seen.some(({ status }) => status === 'cleared');
+  const held = seen.filter(({ status }) => status !== 'empty').length;
+  return cleared && held < majority ? { slot, cleared, held } : null;
+}
+
+interface SlotSummary {
+  readonly status: DslabsSlotStatus;
+  readonly command: Value | null;
+}
+
+function summarizeSlot(record: MultiRecords | null, slot: number): SlotSummary {
+  if (!record) return { status: 'empty', command: null };
+  return { status: getMultiSlotStatus(record, slot), command: getCommandAt(record, slot) };
+}
+
+function isOutOfPlace(record: MultiRecords, slot: number, status: DslabsSlotStatus): boolean {
+  if (slot < firstNonCleared(record)) return status !== 'cleared';
+  if (slot > lastNonEmpty(record)) return status !== 'empty';
+  return status === 'cleared';
+}
+
+/** DSLabs' MARKERS_VALID for one server. Returns null if it holds. */
+function checkMarkersValid(record: MultiRecords): RuleFacts | null {
+  const [clear, last] = [firstNonCleared(record), lastNonEmpty(record)];
+  const status = (slot: number) => getMultiSlotStatus(record, slot);
+  const valid =
+    clear >= 1 &&
+    last >= 0 &&
+    clear <= last + 1 &&
+    status(clear) !== 'cleared' &&
+    status(last + 1) === 'empty' &&
+    (last === 0 || status(last) !== 'empty') &&
+    (clear === 1 || status(clear - 1) === 'cleared');
+  return valid ? null : { firstNonCleared: clear, lastNonEmpty: last };
+}
+
+/** Finds a slot that is still stored below the garbage-collected boundary. */
+function outOfPlaceIn(record: MultiRecords): RuleFacts | null {
+  const clear = firstNonCleared(record);
+  const first = Math.min(
+    firstIn(record.acceptor.context.accepted),
+    firstIn(record.learner.context.decided),
+  );
+  return first < clear ? { firstNonCleared: clear, slot: first } : null;
+}
+
+function firstIn(map: IntMap<unknown>): number {
+  return map.size === 0 ? Number.POSITIVE_INFINITY : firstKey(map);
+}
+
+/**
+ * Checks only the slots that changed in each step, since no other slot's validity can have changed.
+ */
+export const logsConsistentProperty = leaderServerProperty(
+  {
+    id: 'LOGS_CONSISTENT',
+    alsoKnownAs: ['MP-slotValid'],
+    says: 'All logs agree: what one knows to be chosen a majority stands behind, and every log is cleared up to one slot and empty from another on.',
+    scope: 'cluster',
+  },
+  {
+    concerns: ({ is, kept }) => is.learner !== kept?.learner || is.acceptor !== kept.acceptor,
+    check({ is, changed, step }) {
+      const markers = checkMarkersValid(is);
+      if (markers) return markers;
+      if (changed.length === 0) return null;
+      const records = recordsIn(step.after);
+      for (const slot of changed) {
+        const broken = checkSlotValid(records, slot);
+        if (broken) return broken;
+      }
+      return null;
+    },
+    prove: ({ after }, facts, { slot }) => {
+      if (typeof slot !== 'number') return {};
+      const deeds = recordsIn(after).map((record, i): ServerEvidence => {
+        const value = record ? getCommandAt(record, slot) : null;
+        const knows = record !== null && getMultiSlotStatus(record, slot) === 'chosen';
+        const vote = record ? getAt(record.acceptor.context.accepted, slot) : undefined;
+        return knows || !vote
+          ? { node: i + 1, did: 'learned', ballot: null, value: knows ? value : null }
+          : { node: i + 1, did: 'voted', ...vote };
+      });
+      return { quorums: getChosenQuorums(facts, slot), deeds };
+    },
+  },
+);
+
+const RANK: Readonly<Record<DslabsSlotStatus, number>> = {
+  empty: 0,
+  accepted: 1,
+  chosen: 2,
+  cleared: 3,
+};
+
+export const statusMonotoneProperty = leaderServerProperty(
+  {
+    id: 'MP-log-status-monotone',
+    says: 'A slot goes from empty to accepted to chosen to cleared, and never back.',
+  },
+  {
+    concerns: ({ changed }) => changed.length > 0,
+    check({ is, kept, changed }) {
+      if (!kept) return null;
+      for (const slot of changed) {
+        const [before, after] = [getMultiSlotStatus(kept, slot), getMultiSlotStatus(is, slot)];
+        if (RANK[after] < RANK[before]) return { slot, before, after };
+      }
+      return null;
+    },
+  },
+);
+
+export const logMarkersProperty = leaderServerProperty(
+  {
+    id: 'MP-markers',
+    says: 'Every log is cleared up to one slot, empty from another on, and neither in between.',
+  },
+  {
+    concerns: ({ is, kept }) => is.learner !== kept?.learner || is.acceptor !== kept.acceptor,
+    check: ({ is }) => checkMarkersValid(is) ?? outOfPlaceIn(is),
+  },
+);
+
+export const LOG_PROPERTIES: readonly SafetyProperty[] = [
+  logsConsistentProperty,
+  logMarkersProperty,
+  statusMonotoneProperty,
+];

@@ -1,0 +1,80 @@
+import { applyBugs, type Bug } from '../../../paxos/bug';
+import { createMultiPeerWithBugs, type MultiBug, type MultiSettings } from '..';
+import {
+  createMultiKvServerWithRules,
+  MULTI_KV_RULES,
+  type MultiKvActor,
+  type MultiKvRules,
+} from './server';
+
+type MultiKvBug = Bug<MultiKvRules>;
+
+const localRead: MultiKvBug = {
+  id: 'local-read',
+  alsoKnownAs: ['BL-31'],
+  title: 'Any server answers a get by itself',
+  breaks: 'KV-response',
+  vary: (rules) => ({ ...rules, isLocal: ({ op }) => op === 'get' }),
+};
+
+const answersEarly: MultiKvBug = {
+  id: 'answers-early',
+  alsoKnownAs: ['BL-54a'],
+  title: 'The leader answers before the command is chosen',
+  breaks: 'KV-response',
+  vary: (rules) => ({ ...rules, answersEarly: () => true }),
+};
+
+const appendTwice: MultiKvBug = {
+  id: 'append-twice',
+  alsoKnownAs: ['BL-33'],
+  title: 'Nobody remembers what was applied',
+  breaks: 'KV-fold',
+  vary: (rules) => ({
+    ...rules,
+    findPriorSession: () => null,
+    execute: executeWithoutDedup(rules),
+  }),
+};
+
+const filterOnArrivalOnly: MultiKvBug = {
+  id: 'filter-on-arrival-only',
+  alsoKnownAs: ['BL-34'],
+  title: 'Repetitions are looked for only when a request arrives',
+  breaks: 'KV-fold',
+  vary: (rules) => ({ ...rules, execute: executeWithoutDedup(rules) }),
+};
+
+const executeWithoutDedup =
+  ({ execute }: MultiKvRules): MultiKvRules['execute'] =>
+  (service, operation) => {
+    const sessions = service.sessions.filter(({ clerk }) => clerk !== operation.clerk);
+    return execute({ ...service, sessions }, operation);
+  };
+
+const dropsRepeated: MultiKvBug = {
+  id: 'drops-instead-of-re-answering',
+  alsoKnownAs: ['BL-65'],
+  title: 'A repeated request is dropped',
+  breaks: null,
+  vary: (rules) => ({ ...rules, answersAgain: () => false }),
+};
+
+export const MULTI_KV_BUGS: readonly MultiKvBug[] = [
+  localRead,
+  answersEarly,
+  appendTwice,
+  filterOnArrivalOnly,
+  dropsRepeated,
+];
+
+export function createMultiKvServerWithBugs(
+  settings: MultiSettings,
+  paxosBugs: readonly MultiBug[],
+  kvBugs: readonly MultiKvBug[],
+): MultiKvActor {
+  return createMultiKvServerWithRules(
+    applyBugs(MULTI_KV_RULES, kvBugs),
+    createMultiPeerWithBugs(settings, paxosBugs),
+  );
+}

@@ -1,0 +1,34 @@
+import { KvTestCluster } from '../../../paxos/kv/kvTestCluster.testkit';
+import type { Address } from '../../../sim/address';
+import type { MultiCall } from '..';
+import { DEFAULT_MULTI_SETTINGS } from '..';
+import { createMultiKvServer, type MultiKvServer } from './server';
+
+/** Multi-Paxos servers with the key/value service. */
+export class MultiKvTestCluster extends KvTestCluster<MultiKvServer, MultiCall> {
+  constructor(servers: number) {
+    super(createMultiKvServer(DEFAULT_MULTI_SETTINGS), servers);
+  }
+
+  /** Times out until the server starts an election. Its P1As are left in flight. */
+  campaign(address: Address): this {
+    for (let i = 0; i < 3 && this.state(address).leader.value === 'following'; i++)
+      this.fire(address, 'heartbeatCheck');
+    return this;
+  }
+
+  beat(address: Address): this {
+    return this.fire(address, 'heartbeat');
+  }
+
+  service(address: Address) {
+    return this.state(address).service;
+  }
+
+  /** "k=xy l=z": the database of a server. */
+  database(address: Address): string {
+    return this.service(address)
+      .database.map(([key, value]) => `${key}=${value}`)
+      .join(' ');
+  }
+}

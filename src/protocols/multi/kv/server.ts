@@ -1,0 +1,198 @@
+import { getAt } from '../../../lib/intMap';
+import type { Json } from '../../../lib/json';
+import type { KvRequestMessage } from '../../../paxos/kv/messages';
+import {
+  decodeOperation,
+  encodeOperation,
+  type KvOperation,
+  type OperationId,
+} from '../../../paxos/kv/operation';
+import {
+  applyOperation,
+  type ClerkSession,
+  EMPTY_KV_STATE,
+  findAnsweringSession,
+  type KvState,
+} from '../../../paxos/kv/store';
+import type { Value } from '../../../paxos/value';
+import { type Actor, type ActorStep, type Effect, explain } from '../../../sim/actor';
+import type { Address } from '../../../sim/address';
+import type { AnyMessage } from '../../basic/kv/server';
+import {
+  createMultiPeer,
+  isMultiLeader,
+  type MultiCall,
+  type MultiMessage,
+  type MultiServer,
+  type MultiSettings,
+} from '..';
+
+export interface MultiKvState extends KvState {
+  /** The last slot executed; 0 for none. */
+  readonly applied: number;
+  /** Requests received while leading and not yet answered; only the latest per clerk. */
+  readonly pending: readonly PendingRequest[];
+}
+
+interface PendingRequest extends OperationId {
+  /** The client's latest attempt, which the reply will carry. */
+  readonly attempt: number;
+}
+
+export interface MultiKvServer extends MultiServer {
+  readonly service: MultiKvState;
+}
+
+type Effects = Effect<AnyMessage>[];
+
+interface DurableServer {
+  readonly peer: Json;
+  readonly service: MultiKvState;
+}
+
+export type MultiKvActor = Actor<MultiKvServer, AnyMessage, MultiCall>;
+
+/** The decisions that the service's correctness depends on. Bugs override them. */
+export interface MultiKvRules {
+  /** Whether any server may answer this without the log. */
+  isLocal(operation: KvOperation): boolean;
+  /** Whether the leader replies as soon as it has proposed the command. */
+  answersEarly(operation: KvOperation): boolean;
+  /** The session showing that this request was already executed, or null. */
+  findPriorSession(service: MultiKvState, operation: KvOperation): ClerkSession | null;
+  /** Whether a repeated request gets the session's reply again. */
+  answersAgain(session: ClerkSession, operation: KvOperation): boolean;
+  execute(service: KvState, operation: KvOperation): KvState;
+}
+
+export const MULTI_KV_RULES: MultiKvRules = {
+  isLocal: () => false,
+  answersEarly: () => false,
+  findPriorSession: findAnsweringSession,
+  answersAgain: (session, { id }) => session.id === id,
+  // Deduplicate at execution too, because a command can appear in the log twice.
+  execute: (service, operation) => applyOperation(service, operation, 'value'),
+};
+
+/**
+ * DSLabs' PaxosServer: the leader accepts requests and replies in the step that executes them.
+ * Other servers drop requests.
+ */
+export function createMultiKvServer(settings: MultiSettings): MultiKvActor {
+  return createMultiKvServerWithRules(MULTI_KV_RULES, createMultiPeer(settings));
+}
+
+export function createMultiKvServerWithRules(
+  rules: MultiKvRules,
+  paxos: Actor<MultiServer, MultiMessage, MultiCall>,
+): MultiKvActor {
+  /** Reattaches the service state after a Paxos step and executes any newly executable slots. */
+  function after(service: MultiKvState, { state, effects }: ActorStep<MultiServer, MultiMessage>) {
+    const all: Effects = [...effects];
+    let next = service;
+    for (let slot = next.applied + 1; slot <= state.learner.context.executed; slot++) {
+      const value = getAt(state.learner.context.decided, slot);
+      if (value !== undefined) next = execute(rules, next, slot, value, all);
+    }
+    return { state: { ...state, service: next }, effects: all };
+  }
+
+  function request(state: MultiKvServer, message: KvRequestMessage) {
+    const { operation, attempt } = message;
+    const value = encodeOperation(operation);
+    if (rules.isLocal(operation)) {
+      const answer = resultOf(rules, state.service, operation);
+      return { state, effects: [reply(operation, answer, attempt)] };
+    }
+    if (!isMultiLeader(state))
+      return after(state.service, paxos.call(state, { type: 'propose', value, isRequest: true }));
+    const session = rules.findPriorSession(state.service, operation);
+    if (session) {
+      const isLatest = rules.answersAgain(session, operation);
+      const explanation = explain('service.duplicate', { operation: value, isLatest });
+      const again = isLatest ? [reply(operation, session.result, attempt)] : [];
+      return { state, effects: [explanation, ...again] };
+    }
+    const service = addPending(state.service, { ...operation, attempt });
+    const step = after(service, paxos.call(state, { type: 'propose', value, isRequest: true }));
+    const explanation = explain('service.take', { operation: value });
+    const early = rules.answersEarly(operation)
+      ? [reply(operation, resultOf(rules, state.service, operation), attempt)]
+      : [];
+    return { state: step.state, effects: [explanation, ...early, ...step.effects] };
+  }
+
+  return {
+    start(self, durable) {
+      const saved = durable as unknown as DurableServer | undefined;
+      const fresh = { ...EMPTY_KV_STATE, applied: 0, pending: [] };
+      return after(saved?.service ?? fresh, paxos.start(self, saved?.peer));
+    },
+    receive(state, from, message) {
+      if (message.kind === 'request') return request(state, message);
+      // Replies are only sent to clerks.
+      if (message.kind === 'reply') return { state, effects: [] };
+      return after(state.service, paxos.receive(state, from, message as MultiMessage));
+    },
+    timeout: (state, name) => after(state.service, paxos.timeout(state, name)),
+    call: (state, call) => after(state.service, paxos.call(state, call)),
+    // Pending requests are lost in a crash; their clerks retry.
+    durable(state) {
+      const saved: DurableServer = {
+        peer: paxos.durable(state),
+        service: { ...state.service, pending: [] },
+      };
+      return saved as unknown as Json;
+    },
+  };
+}
+
+function addPending(service: MultiKvState, { clerk, id, attempt }: PendingRequest): MultiKvState {
+  const others = service.pending.filter((pending) => pending.clerk !== clerk);
+  return { ...service, pending: [...others, { clerk, id, attempt }] };
+}
+
+/** The result the operation would have if executed now. */
+function resultOf(
+  rules: MultiKvRules,
+  service: MultiKvState,
+  operation: KvOperation,
+): string | null {
+  const after = rules.execute(service, operation);
+  return after.sessions.find(({ clerk }) => clerk === operation.clerk)?.result ?? null;
+}
+
+function execute(
+  rules: MultiKvRules,
+  service: MultiKvState,
+  slot: number,
+  value: Value,
+  effects: Effects,
+): MultiKvState {
+  const operation = decodeOperation(value);
+  const repeated = operation !== null && findAnsweringSession(service, operation) !== null;
+  effects.push(
+    explain(repeated ? 'service.skipRepeated' : 'service.apply', { slot, operation: value }),
+  );
+  if (!operation) return { ...service, applied: slot };
+  const { database, sessions } = rules.execute(service, operation);
+  const waiting = service.pending.find(
+    ({ clerk, id }) => clerk === operation.clerk && id === operation.id,
+  );
+  const result = findAnsweringSession({ database, sessions }, operation)?.result ?? null;
+  if (waiting) effects.push(reply(operation, result, waiting.attempt));
+  const pending = service.pending.filter((other) => other !== waiting);
+  return { database, sessions, applied: slot, pending };
+}
+
+function reply(
+  { clerk, id }: OperationId,
+  result: string | null,
+  attempt: number,
+): Effect<AnyMessage> {
+  return {
+    type: 'send',
+    to: clerk as Address,
+    message: { kind: 'reply', clerk, id, result, attempt },
+  };
+}

@@ -1,0 +1,406 @@
+import { assign, setup } from 'xstate';
+import type { IntMap } from '../../lib/intMap';
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import type { Address } from '../../sim/address';
+import {
+  createRoleStepper,
+  type Outbox,
+  type RoleState,
+  type RoleStepper,
+} from '../../sim/stepper';
+import type { ClearEvent } from './acceptor';
+import * as election from './electionRules';
+import type { LearnerContext } from './learner';
+import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages';
+import * as preVote from './preVoteRules';
+import * as proposing from './proposingRules';
+import type { MultiRoleMessage } from './roleMessages';
+import type { MultiPreemptionPolicy, MultiSettings, MultiTimeouts } from './settings';
+
+/** What one acceptor reported with its promise for the current ballot. */
+export interface PromiseReport {
+  readonly from: Address;
+  readonly accepted: IntMap<Vote>;
+  readonly decided: IntMap<Value>;
+  readonly cleared: number;
+}
+
+/** The leader's value for one slot in its ballot, and the votes for it. */
+export interface LeaderProposal {
+  readonly value: Value;
+  /**
+   * The ballot with which phase 1 reported the value; null for a new command or a gap-filling
+   * no-op.
+   */
+  readonly reported: Ballot | null;
+  readonly votes: readonly Address[];
+  /** Number of P2A sends so far, and the heartbeat number at the latest. */
+  readonly attempts: number;
+  readonly sentAtBeat: number;
+}
+
+/** Used in every state: follower, candidate and leader. */
+export interface LeaderContext {
+  readonly self: Address;
+  readonly servers: readonly Address[];
+  readonly pace: MultiTimeouts;
+  readonly preemption: MultiPreemptionPolicy;
+  readonly toSelf: MultiSettings['toSelf'];
+  /** The server's own latest ballot. */
+  readonly ballot: Ballot | null;
+  /** The highest ballot seen. Its owner is the presumed leader. */
+  readonly seen: Ballot | null;
+  /**
+   * Whether the presumed leader was heard from since the last check, and the number of consecutive
+   * misses.
+   */
+  readonly heard: boolean;
+  readonly misses: number;
+  /** Consecutive preemptions. */
+  readonly preempted: number;
+  /** Number of P1A sends for the current ballot. */
+  readonly attempts: number;
+  readonly reports: readonly PromiseReport[];
+  readonly proposals: IntMap<LeaderProposal>;
+  /** The first slot without a proposal. */
+  readonly nextSlot: number;
+  /** Heartbeats sent in this leadership term. */
+  readonly beat: number;
+  /** The last executed slot each server has reported, in `servers` order; 0 if none. */
+  readonly executedBy: readonly number[];
+  /** The latest pre-vote, under the pre-vote policy. */
+  readonly inquiry?: PreVoteRound;
+  /** Policy pre-vote, from edition 3: the other servers that answered this leader since it last counted a majority. */
+  readonly answered?: readonly Address[];
+}
+
+export interface PreVoteRound {
+  /** The ballot the server would campaign with. */
+  readonly ballot: Ballot;
+  /** Sequence number, used to discard replies to earlier pre-votes. */
+  readonly nth: number;
+  /** The servers that hear no leader, including this one. */
+  readonly unled: readonly Address[];
+}
+
+/** The local learner's log, the only state of another role that the leader may read. */
+interface LocalLog {
+  readonly log: LearnerContext;
+}
+
+export type LeaderEvent = LocalLog &
+  (
+    | { readonly type: 'BEGIN' | 'CHECK' | 'BACKOFF' | 'HEARTBEAT_DUE' }
+    /** Raised for each message, with the highest ballot it mentions. */
+    | BallotSeenEvent
+    | P1BEvent
+    | P2BEvent
+    | HeartbeatReplyEvent
+    | PreVoteEvent
+    | PreVoteReplyEvent
+    | ProposeEvent
+    | ClearEvent
+  );
+
+export interface BallotSeenEvent {
+  readonly type: 'SEEN';
+  readonly from: Address;
+  readonly ballot: Ballot;
+}
+
+export interface P1BEvent extends P1B {
+  readonly type: 'P1B';
+  readonly from: Address;
+}
+
+export interface P2BEvent extends P2B {
+  readonly type: 'P2B';
+  readonly from: Address;
+}
+
+export interface HeartbeatReplyEvent extends HeartbeatReply {
+  readonly type: 'HEARTBEAT_REPLY';
+  readonly from: Address;
+}
+
+export interface PreVoteEvent extends PreVote {
+  readonly type: 'PRE_VOTE';
+  readonly from: Address;
+}
+
+export interface PreVoteReplyEvent extends PreVoteReply {
+  readonly type: 'PRE_VOTE_REPLY';
+  readonly from: Address;
+}
+
+/** A client's command. */
+export interface ProposeEvent {
+  readonly type: 'PROPOSE';
+  readonly value: Value;
+  readonly isRequest?: boolean | undefined;
+}
+
+export type WithLog<E> = E & LocalLog;
+export type LeaderState = RoleState<LeaderContext>;
+
+const setUp = (leaderRules: proposing.LeaderRules) =>
+  setup({
+    types: {} as { context: LeaderContext & Outbox<MultiRoleMessage>; events: LeaderEvent },
+    guards: {
+      'is alone': ({ context }) => context.servers.length === 1,
+      'heard from the leader': ({ context }) => context.heard,
+      'second miss in a row': ({ context }) => leaderRules.hasTimedOut(context),
+      'second miss in a row, policy pre-vote': ({ context }) =>
+        leaderRules.hasTimedOut(context) && context.preemption === 'pre-vote',
+      'no majority answers, edition 3, policy pre-vote': ({ context }) =>
+        preVote.hasLostQuorum(leaderRules, context),
+      'no majority promises, edition 3, policy pre-vote': ({ context }) =>
+        preVote.hasFailedElection(leaderRules, context),
+      'edition 3, policy pre-vote': ({ context }) => preVote.checksQuorum(leaderRules, context),
+      'answers this ballot, edition 3, policy pre-vote': ({ context, event }) =>
+        preVote.isNewAnswer(leaderRules, context, event as BallotSeenEvent),
+      'completes a majority that hears no leader': ({ context, event }) =>
+        preVote.completesMajority(leaderRules, context, event as PreVoteReplyEvent),
+      'ballot > any seen': ({ context, event }) =>
+        leaderRules.isHigher(context, event as BallotSeenEvent),
+      'ballot > any seen, policy retry': ({ context, event }) =>
+        leaderRules.isHigher(context, event as BallotSeenEvent) && context.preemption === 'retry',
+      'ballot > any seen, policy backoff': ({ context, event }) =>
+        leaderRules.isHigher(context, event as BallotSeenEvent) && context.preemption === 'backoff',
+      'first sign of the leader': ({ context, event }) =>
+        election.isFirstSignOfLife(leaderRules, context, event as BallotSeenEvent),
+      'completes a majority of promises': ({ context, event }) =>
+        election.completesPromises(leaderRules, context, event as P1BEvent),
+      'is told of cleared slots that it lacks': ({ context, event }) =>
+        election.cannotCatchUp(leaderRules, context, event as WithLog<P1BEvent>),
+      'first promise of this ballot': ({ context, event }) =>
+        election.isFirstPromise(leaderRules, context, event as P1BEvent),
+      'completes a majority of votes': ({ context, event }) =>
+        proposing.completesVotes(leaderRules, context, event as WithLog<P2BEvent>),
+      'first vote for this P2A': ({ context, event }) =>
+        proposing.isFirstVote(leaderRules, context, event as P2BEvent),
+      'has not adopted this ballot': ({ context, event }) =>
+        leaderRules.needsP1A(context, event as P2BEvent),
+      'answers this leadership': ({ context, event }) =>
+        proposing.isReplyToCurrentBallot(context, event as HeartbeatReplyEvent),
+      'is in hand or in the log': ({ context, event }) =>
+        proposing.isDuplicateCommand(leaderRules, context, event as WithLog<ProposeEvent>),
+    },
+    actions: {
+      'begin to listen': assign(({ context }) => election.startElectionTimer(context)),
+      'run phase 1': assign(({ context, event }) =>
+        election.startElection(leaderRules, context, event),
+      ),
+      'ask again': assign(({ context }) => election.resendP1A(context)),
+      'listen on': assign(({ context }) => election.resetElectionTimer(context)),
+      'count a miss': assign(({ context }) => election.countMissedCheck(context)),
+      'ask first': assign(({ context }) => preVote.startPreVote(leaderRules, context)),
+      'note who answers': assign(({ context, event }) =>
+        preVote.noteAnswer(context, event as BallotSeenEvent),
+      ),
+      'check for a majority': assign(({ context }) => preVote.checkQuorum(context)),
+      'give up the ballot': assign(({ context }) => preVote.giveUp(context)),
+      'count who hears no leader': assign(({ context, event }) =>
+        preVote.countPreVoteReply(leaderRules, context, event as PreVoteReplyEvent),
+      ),
+      'say whether it hears a leader': assign(({ context, event }) =>
+        preVote.answerPreVote(context, event as PreVoteEvent),
+      ),
+      'say that it leads': assign(({ context, event }) =>
+        preVote.answerPreVoteAsLeader(context, event as PreVoteEvent),
+      ),
+      'follow the higher ballot': assign(({ context, event }) =>
+        election.followBallot(context, event as BallotSeenEvent),
+      ),
+      'step down': assign(({ context, event }) =>
+        election.stepDown(leaderRules, context, event as BallotSeenEvent),
+      ),
+      'step down for a while': assign(({ context, event }) =>
+        election.backOff(leaderRules, context, event as BallotSeenEvent),
+      ),
+      'note a sign of life': assign({ heard: true, outbox: [] }),
+      'count the promise': assign(({ context, event }) =>
+        election.countPromise(context, event as WithLog<P1BEvent>),
+      ),
+      'leave the lead to others': assign(({ context, event }) =>
+        election.abandonElection(leaderRules, context, event as WithLog<P1BEvent>),
+      ),
+      'ignore the promise': assign(({ context, event }) =>
+        election.ignorePromise(context, event as P1BEvent),
+      ),
+      lead: assign(({ context, event }) => ({
+        ...proposing.becomeLeader(leaderRules, context, event as WithLog<P1BEvent>),
+        ...preVote.firstAnswers(leaderRules, context, event as P1BEvent),
+      })),
+      propose: assign(({ context, event }) =>
+        proposing.propose(leaderRules, context, event as WithLog<ProposeEvent>),
+      ),
+      'propose nothing new': assign(({ context, event }) =>
+        proposing.ignoreDuplicate(context, event as WithLog<ProposeEvent>),
+      ),
+      'drop the request': assign(({ context, event }) =>
+        proposing.dropRequest(context, event as ProposeEvent),
+      ),
+      'count the vote': assign(({ context, event }) =>
+        proposing.countVote(context, event as P2BEvent),
+      ),
+      decide: assign(({ context, event }) => proposing.decide(context, event as P2BEvent)),
+      'send it the P1A': assign(({ context, event }) =>
+        proposing.sendP1A(context, event as P2BEvent),
+      ),
+      'ignore the vote': assign(({ context, event }) =>
+        proposing.ignoreVote(context, event as WithLog<P2BEvent>),
+      ),
+      'send heartbeats': assign(({ context, event }) =>
+        proposing.beat(leaderRules, context, event),
+      ),
+      'keep it in step': assign(({ context, event }) =>
+        proposing.handleHeartbeatReply(leaderRules, context, event as WithLog<HeartbeatReplyEvent>),
+      ),
+      clear: assign(({ context, event }) =>
+        proposing.garbageCollect(context, event as WithLog<ClearEvent>),
+      ),
+    },
+  });
+
+const always = { CLEAR: { actions: 'clear' } } as const;
+const passive = {
+  ...always,
+  PRE_VOTE: { actions: 'say whether it hears a leader' },
+  PROPOSE: { actions: 'drop the request' },
+  P2B: { actions: 'ignore the vote' },
+} as const;
+const preempted = [
+  { guard: 'ballot > any seen, policy retry', target: 'electing', actions: 'run phase 1' },
+  {
+    guard: 'ballot > any seen, policy backoff',
+    target: 'backing off',
+    actions: 'step down for a while',
+  },
+  { guard: 'ballot > any seen', target: 'following', actions: 'step down' },
+] as const;
+
+const createLeaderMachine = (leaderRules: proposing.LeaderRules) =>
+  setUp(leaderRules).createMachine({
+    id: 'leader',
+    context: { ...election.createLeaderContext(1, [1], {}), outbox: [] },
+    initial: 'following',
+    states: {
+      following: {
+        on: {
+          ...passive,
+          BEGIN: [
+            { guard: 'is alone', target: 'electing', actions: 'run phase 1' },
+            { actions: 'begin to listen' },
+          ],
+          CHECK: [
+            { guard: 'heard from the leader', actions: 'listen on' },
+            { guard: 'second miss in a row, policy pre-vote', actions: 'ask first' },
+            { guard: 'second miss in a row', target: 'electing', actions: 'run phase 1' },
+            { actions: 'count a miss' },
+          ],
+          SEEN: [
+            { guard: 'ballot > any seen', actions: 'follow the higher ballot' },
+            { guard: 'first sign of the leader', actions: 'note a sign of life' },
+          ],
+          P1B: { actions: 'ignore the promise' },
+          PRE_VOTE_REPLY: [
+            {
+              guard: 'completes a majority that hears no leader',
+              target: 'electing',
+              actions: 'run phase 1',
+            },
+            { actions: 'count who hears no leader' },
+          ],
+        },
+      },
+      electing: {
+        on: {
+          ...passive,
+          CHECK: [
+            {
+              guard: 'no majority promises, edition 3, policy pre-vote',
+              target: 'following',
+              actions: 'give up the ballot',
+            },
+            { actions: 'ask again' },
+          ],
+          SEEN: preempted,
+          P1B: [
+            {
+              guard: 'is told of cleared slots that it lacks',
+              target: 'following',
+              actions: 'leave the lead to others',
+            },
+            { guard: 'completes a majority of promises', target: 'leading', actions: 'lead' },
+            { guard: 'first promise of this ballot', actions: 'count the promise' },
+            { actions: 'ignore the promise' },
+          ],
+        },
+      },
+      leading: {
+        on: {
+          ...always,
+          PRE_VOTE: { actions: 'say that it leads' },
+          CHECK: [
+            {
+              guard: 'no majority answers, edition 3, policy pre-vote',
+              target: 'following',
+              actions: 'give up the ballot',
+            },
+            { guard: 'edition 3, policy pre-vote', actions: 'check for a majority' },
+            { actions: 'listen on' },
+          ],
+          HEARTBEAT_DUE: { actions: 'send heartbeats' },
+          SEEN: [
+            ...preempted,
+            {
+              guard: 'answers this ballot, edition 3, policy pre-vote',
+              actions: 'note who answers',
+            },
+          ],
+          P1B: [
+            { guard: 'first promise of this ballot', actions: 'count the promise' },
+            { actions: 'ignore the promise' },
+          ],
+          PROPOSE: [
+            { guard: 'is in hand or in the log', actions: 'propose nothing new' },
+            { actions: 'propose' },
+          ],
+          P2B: [
+            { guard: 'completes a majority of votes', actions: 'decide' },
+            { guard: 'first vote for this P2A', actions: 'count the vote' },
+            { guard: 'has not adopted this ballot', actions: 'send it the P1A' },
+            { actions: 'ignore the vote' },
+          ],
+          HEARTBEAT_REPLY: { guard: 'answers this leadership', actions: 'keep it in step' },
+        },
+      },
+      'backing off': {
+        on: {
+          ...passive,
+          CHECK: { actions: 'listen on' },
+          BACKOFF: { target: 'electing', actions: 'run phase 1' },
+          SEEN: { guard: 'ballot > any seen', actions: 'follow the higher ballot' },
+          P1B: { actions: 'ignore the promise' },
+        },
+      },
+    },
+  });
+
+export type LeaderRole = RoleStepper<LeaderContext, MultiRoleMessage, LeaderEvent>;
+
+/**
+ * A server's proposer. It follows a leader, runs phase 1 when it hears from none, and proposes only
+ * while leading. It combines PMMC's leader, scout and commanders, as DSLabs requires.
+ */
+export const createLeaderRole = (leaderRules: proposing.LeaderRules): LeaderRole =>
+  createRoleStepper<LeaderContext, MultiRoleMessage, LeaderEvent>(createLeaderMachine(leaderRules));
+
+export const leaderRole = createLeaderRole({
+  ...election.ELECTION_RULES,
+  ...proposing.PROPOSING_RULES,
+});
+export const leaderMachine = leaderRole.machine;

@@ -1,0 +1,191 @@
+import { formatBallot } from '../../paxos/ballot';
+import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
+import { applyBugs } from '../../paxos/bug';
+import type { Effect } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { formatTimerEffects, getFiredRules } from '../basic/effects.testkit';
+import { createLeaderContext } from './electionRules';
+import {
+  createLeaderRole,
+  type LeaderEvent,
+  type LeaderRole,
+  type LeaderState,
+  type WithLog,
+} from './leader';
+import type { LearnerContext } from './learner';
+import { getBugsById, log, showSent, showSlots, votes } from './multi.testkit';
+import type { MultiRoleMessage } from './roleMessages';
+import { getCorrectMultiRules } from './rules';
+import { DEFAULT_MULTI_SETTINGS, type MultiSettings } from './settings';
+
+type WithoutLog<E> = E extends WithLog<infer Plain> ? Omit<Plain, 'log'> : never;
+
+interface PromiseOf {
+  readonly ballot?: string;
+  readonly promised?: string;
+  readonly votes?: string;
+  readonly decided?: string;
+  readonly cleared?: number;
+}
+
+interface VoteOf {
+  readonly ballot?: string;
+  readonly accepted?: boolean;
+  readonly promised?: string;
+}
+
+interface ReplyOf {
+  readonly ballot?: string;
+  readonly promised?: string;
+  readonly of?: number;
+  readonly beat?: number;
+}
+
+/** The leader role of one server, S1 by default. The test plays the other roles and servers. */
+export class LeaderHarness {
+  state: LeaderState;
+  effects: readonly Effect<MultiRoleMessage>[] = [];
+  private readonly role: LeaderRole;
+  /** The local learner's log. */
+  private log: LearnerContext = { decided: log(), executed: 0, cleared: 0 };
+
+  constructor(
+    servers: number,
+    {
+      self = 1,
+      timers = {},
+      wrong = [],
+      ...settings
+    }: Partial<MultiSettings> & {
+      self?: Address;
+      timers?: Record<string, number>;
+      wrong?: readonly string[];
+    } = {},
+  ) {
+    const everybody = Array.from({ length: servers }, (_, i) => i + 1);
+    const all = { ...DEFAULT_MULTI_SETTINGS, ...settings };
+    this.role = createLeaderRole(applyBugs(getCorrectMultiRules(all), getBugsById(wrong)).leader);
+    this.state = this.role.initial(createLeaderContext(self, everybody, timers, all));
+  }
+
+  /** Sets the local learner's log. */
+  knows(decided: string, executed = 0, cleared = 0): this {
+    this.log = { decided: log(decided), executed, cleared };
+    return this;
+  }
+
+  begin = () => this.take({ type: 'BEGIN' });
+  check = () => this.take({ type: 'CHECK' });
+  backoff = () => this.take({ type: 'BACKOFF' });
+  beat = () => this.take({ type: 'HEARTBEAT_DUE' });
+  clear = (bound: number) => this.take({ type: 'CLEAR', bound });
+  propose = (value: string) => this.take({ type: 'PROPOSE', value });
+  /** A clerk's request. */
+  request = (value: string) => this.take({ type: 'PROPOSE', value, isRequest: true });
+
+  /** Any message from this server whose highest ballot is `number`. */
+  seen(from: Address, number: string): this {
+    return this.take({ type: 'SEEN', from, ballot: ballot(number) });
+  }
+
+  /** A P1B; by default an empty promise for the current ballot. */
+  p1b(from: Address, told: PromiseOf = {}): this {
+    const asked = told.ballot ?? this.ballot;
+    return this.take({
+      type: 'P1B',
+      kind: 'p1b',
+      from,
+      ballot: ballot(asked),
+      promised: ballot(told.promised ?? asked),
+      accepted: votes(told.votes),
+      decided: log(told.decided),
+      cleared: told.cleared ?? 0,
+      attempt: 0,
+    });
+  }
+
+  /** A P2B; by default a vote in the current ballot. */
+  p2b(from: Address, slot: number, told: VoteOf = {}): this {
+    const asked = told.ballot ?? this.ballot;
+    return this.take({
+      type: 'P2B',
+      kind: 'p2b',
+      from,
+      ballot: ballot(asked),
+      slot,
+      accepted: told.accepted ?? true,
+      promised: ballotOrNone(told.promised ?? asked),
+      attempt: 0,
+    });
+  }
+
+  /** A heartbeat reply; by default in the current ballot. */
+  reply(from: Address, executed: number, told: ReplyOf = {}): this {
+    const asked = told.ballot ?? this.ballot;
+    return this.take({
+      type: 'HEARTBEAT_REPLY',
+      kind: 'heartbeat-reply',
+      from,
+      ballot: ballot(asked),
+      promised: ballotOrNone(told.promised ?? asked),
+      executed,
+      decidedUpTo: told.of ?? executed,
+      beat: told.beat ?? 1,
+    });
+  }
+
+  /** Times out until phase 1 starts. */
+  campaign(): this {
+    return this.check().check();
+  }
+
+  /** Campaigns and gets empty promises from a majority of the lowest servers. */
+  lead(): this {
+    while (this.phase === 'following') this.check();
+    for (let from = 1; this.phase === 'electing'; from++) this.p1b(from);
+    return this;
+  }
+
+  get phase(): string {
+    return this.state.value;
+  }
+
+  /** Its own latest ballot. */
+  get ballot(): string {
+    return formatBallot(this.state.context.ballot);
+  }
+
+  /** The ballot of the presumed leader. */
+  get follows(): string {
+    return formatBallot(this.state.context.seen);
+  }
+
+  /** "1=a by S1 S2", for every slot with a proposal. */
+  get proposals(): string {
+    return showSlots(this.state.context.proposals, ({ value, votes: by }) =>
+      [value, ...by.map((server) => `S${server}`)].join(' '),
+    );
+  }
+
+  get said(): string[] {
+    return showSent(this.effects);
+  }
+
+  get rules(): string[] {
+    return getFiredRules(this.effects);
+  }
+
+  get timers(): string[] {
+    return formatTimerEffects(this.effects);
+  }
+
+  private take(event: WithoutLog<LeaderEvent>): this {
+    const { state, effects } = this.role.step(this.state, {
+      log: this.log,
+      ...event,
+    } as LeaderEvent);
+    this.state = state;
+    this.effects = effects;
+    return this;
+  }
+}

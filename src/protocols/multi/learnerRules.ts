@@ -1,0 +1,123 @@
+import { deleteKeysBelow, getAt, type IntMap, lastKey, setAt } from '../../lib/intMap';
+import { type Ballot, isSameBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import { type Explanation, explain } from '../../sim/actor';
+import type { Outbox } from '../../sim/stepper';
+import type { ClearEvent } from './acceptor';
+import type { LearnerContext, LearnerEvent, LogEntry } from './learner';
+import type { MultiMessage } from './messages';
+
+type Update = Partial<LearnerContext> & Outbox<MultiMessage>;
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+/** The decisions that a learner's correctness depends on. Bugs override them. */
+export interface LearnerRules {
+  isNewEntry(learner: LearnerContext, entry: LogEntry): boolean;
+  /**
+   * Whether this vote gives the value of a slot that the leader of `ballot` announced as decided.
+   */
+  voteImpliesDecision(vote: Vote, ballot: Ballot): boolean;
+  /** `executed` is the last slot executed so far. */
+  lastExecutableSlot(decided: IntMap<Value>, executed: number): number;
+}
+
+export const LEARNER_RULES: LearnerRules = {
+  // Garbage-collected slots are never relearned.
+  isNewEntry: ({ decided, cleared }, { slot }) =>
+    slot > cleared && getAt(decided, slot) === undefined,
+  // A ballot has one value per slot. A vote in any other ballot proves nothing, so the server waits
+  // for a `decision`.
+  voteImpliesDecision: (vote, ballot) => isSameBallot(vote.ballot, ballot),
+  // All earlier slots must be decided too.
+  lastExecutableSlot(decided, executed) {
+    let last = executed;
+    while (getAt(decided, last + 1) !== undefined) last++;
+    return last;
+  },
+};
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export function hasNoNewEntries(
+  rules: LearnerRules,
+  learner: LearnerContext,
+  event: LearnerEvent,
+): boolean {
+  return getNewEntries(rules, learner, event).length === 0;
+}
+
+/** Whether every decided slot is executed after this event. */
+export function leavesNoHole(
+  rules: LearnerRules,
+  learner: LearnerContext,
+  event: LearnerEvent,
+): boolean {
+  const { decided, executed } = withEntries(rules, learner, getNewEntries(rules, learner, event));
+  return lastKey(decided) <= executed;
+}
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+export function learn(rules: LearnerRules, learner: LearnerContext, event: LearnerEvent): Update {
+  const newEntries = getNewEntries(rules, learner, event);
+  const { decided, executed } = withEntries(rules, learner, newEntries);
+  const from = 'from' in event ? event.from : 0;
+  const explanations: Explanation[] = newEntries.map(({ slot, value }) =>
+    explain('learner.decide', { from, slot, value, byVote: event.type === 'DECIDED_UP_TO' }),
+  );
+  if (executed > learner.executed)
+    explanations.push(explain('learner.execute', { first: learner.executed + 1, last: executed }));
+  else explanations.push(explain('learner.hole', { hole: executed + 1, last: lastKey(decided) }));
+  return { decided, executed, outbox: explanations };
+}
+
+export function garbageCollect(learner: LearnerContext, { bound }: ClearEvent): Update {
+  const cleared = Math.max(learner.cleared, bound);
+  return { cleared, decided: deleteKeysBelow(learner.decided, cleared + 1), outbox: [] };
+}
+
+// ---- helpers ----
+
+function getNewEntries(
+  rules: LearnerRules,
+  learner: LearnerContext,
+  event: LearnerEvent,
+): readonly LogEntry[] {
+  const isNews = (entry: LogEntry) => rules.isNewEntry(learner, entry);
+  switch (event.type) {
+    case 'DECIDED':
+      return event.entries.filter(isNews);
+    case 'DECIDED_UP_TO':
+      return votedFor(rules, learner, event).filter(isNews);
+    case 'CLEAR':
+      return [];
+  }
+}
+
+/** A server that voted in the announcing leader's ballot knows the decided value. */
+function votedFor(
+  rules: LearnerRules,
+  { executed }: LearnerContext,
+  { ballot, upTo, votes }: Extract<LearnerEvent, { type: 'DECIDED_UP_TO' }>,
+): LogEntry[] {
+  const entries: LogEntry[] = [];
+  for (let slot = executed + 1; slot <= upTo; slot++) {
+    const vote = getAt(votes, slot);
+    if (vote && rules.voteImpliesDecision(vote, ballot)) entries.push({ slot, value: vote.value });
+  }
+  return entries;
+}
+
+function withEntries(
+  rules: LearnerRules,
+  learner: LearnerContext,
+  newEntries: readonly LogEntry[],
+): Pick<LearnerContext, 'decided' | 'executed'> {
+  const decided = newEntries.reduce<IntMap<Value>>(
+    (log, { slot, value }) => setAt(log, slot, value),
+    learner.decided,
+  );
+  return { decided, executed: rules.lastExecutableSlot(decided, learner.executed) };
+}

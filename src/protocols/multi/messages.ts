@@ -1,0 +1,173 @@
+import type { IntMap } from '../../lib/intMap';
+import { keyedHash } from '../../lib/random';
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+
+/**
+ * Messages between Multi-Paxos servers (PMMC's p1a to p2b with all roles merged; DSLabs lab 3). A
+ * reply's `ballot` is that of its request, and `promised` is the ballot its acceptor has adopted.
+ * `attempt` and `beat` give each resend its own random delay and loss.
+ */
+export type MultiMessage =
+  | P1A
+  | P1B
+  | P2A
+  | P2B
+  | Heartbeat
+  | HeartbeatReply
+  | DecisionMessage
+  | PreVote
+  | PreVoteReply;
+
+/** Phase 1 request, for all slots at once. */
+export interface P1A {
+  readonly kind: 'p1a';
+  readonly ballot: Ballot;
+  readonly attempt: number;
+}
+
+/** A promise if `promised` equals `ballot`. Otherwise a rejection, which reports no votes. */
+export interface P1B {
+  readonly kind: 'p1b';
+  readonly ballot: Ballot;
+  readonly promised: Ballot;
+  /** The acceptor's votes in all slots not garbage-collected. */
+  readonly accepted: IntMap<Vote>;
+  /** The server's decisions in all slots not garbage-collected. */
+  readonly decided: IntMap<Value>;
+  /** Slots up to here were executed by every server and are garbage-collected. */
+  readonly cleared: number;
+  readonly attempt: number;
+}
+
+/** Phase 2 request for one slot. */
+export interface P2A {
+  readonly kind: 'p2a';
+  readonly ballot: Ballot;
+  readonly slot: number;
+  readonly value: Value;
+  /** Every slot up to here is decided. */
+  readonly decidedUpTo: number;
+  readonly attempt: number;
+}
+
+/** The reply to the P2A with exactly this `ballot` and `slot`. */
+export interface P2B {
+  readonly kind: 'p2b';
+  readonly ballot: Ballot;
+  readonly slot: number;
+  readonly accepted: boolean;
+  readonly promised: Ballot | null;
+  readonly attempt: number;
+}
+
+/** Shows that the leader is alive, and piggybacks decisions and garbage collection. */
+export interface Heartbeat {
+  readonly kind: 'heartbeat';
+  readonly ballot: Ballot;
+  readonly decidedUpTo: number;
+  /** Every server has executed up to here. */
+  readonly cleared: number;
+  readonly beat: number;
+}
+
+export interface HeartbeatReply {
+  readonly kind: 'heartbeat-reply';
+  readonly ballot: Ballot;
+  readonly promised: Ballot | null;
+  /** The sender's last executed slot; 0 for none. */
+  readonly executed: number;
+  /** Echoed from the heartbeat. If `executed` is lower, the sender is missing a decision. */
+  readonly decidedUpTo: number;
+  readonly beat: number;
+}
+
+/** Decided values of consecutive slots, for a server that is behind. */
+export interface DecisionMessage {
+  readonly kind: 'decision';
+  readonly ballot: Ballot;
+  readonly first: number;
+  readonly values: readonly Value[];
+  readonly beat: number;
+}
+
+/**
+ * Asks whether the receiver hears a leader, before campaigning with `ballot`. No server adopts the
+ * ballot yet.
+ */
+export interface PreVote {
+  readonly kind: 'pre-vote';
+  readonly ballot: Ballot;
+  readonly attempt: number;
+}
+
+export interface PreVoteReply {
+  readonly kind: 'pre-vote-reply';
+  readonly ballot: Ballot;
+  /** The sender is the leader or has recently heard from one. */
+  readonly isLed: boolean;
+  /** The highest ballot the sender has seen. */
+  readonly seen: Ballot | null;
+  readonly attempt: number;
+}
+
+export type MultiMessageKind = MultiMessage['kind'];
+export type MultiMessageOfKind<K extends MultiMessageKind> = Extract<MultiMessage, { kind: K }>;
+
+export const MULTI_MESSAGE_KINDS: readonly MultiMessageKind[] = [
+  'p1a',
+  'p1b',
+  'p2a',
+  'p2b',
+  'heartbeat',
+  'heartbeat-reply',
+  'decision',
+  'pre-vote',
+  'pre-vote-reply',
+];
+
+export function isMultiReply({ kind }: MultiMessage): boolean {
+  return kind === 'p1b' || kind === 'p2b' || kind.endsWith('-reply');
+}
+
+/** The inclusive slot range; null if the message concerns all slots. */
+export function getMultiMessageSlots(
+  message: MultiMessage,
+): readonly [first: number, last: number] | null {
+  switch (message.kind) {
+    case 'p2a':
+    case 'p2b':
+      return [message.slot, message.slot];
+    case 'decision':
+      return [message.first, message.first + message.values.length - 1];
+    default:
+      return null;
+  }
+}
+
+/**
+ * A reply may mention a higher ballot than its request. A pre-vote's ballot is only tentative and
+ * does not count.
+ */
+export function getHighestBallot(message: MultiMessage): Ballot | null {
+  if (message.kind === 'pre-vote') return null;
+  if (message.kind === 'pre-vote-reply') return message.seen;
+  return ('promised' in message ? message.promised : null) ?? message.ballot;
+}
+
+/** Equal only for two sends of the same message. Keys the message's random delay and loss. */
+export function getMultiMessageIdentity(message: MultiMessage): number {
+  const { kind, ballot } = message;
+  const [first, last] = getMultiMessageSlots(message) ?? [0, 0];
+  const nth = 'beat' in message ? message.beat : message.attempt;
+  return keyedHash(
+    'multi',
+    MULTI_MESSAGE_KINDS.indexOf(kind),
+    ballot.round,
+    ballot.server,
+    first,
+    last,
+    nth,
+  );
+}

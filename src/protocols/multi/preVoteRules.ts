@@ -1,0 +1,176 @@
+import { isSameBallot } from '../../paxos/ballot';
+import { majoritySize } from '../../paxos/quorum';
+import { explain } from '../../sim/actor';
+import type { Outbox } from '../../sim/stepper';
+import {
+  type ElectionRules,
+  getPresumedLeader,
+  initialBallotState,
+  scheduleHeartbeatCheck,
+  sendToEach,
+} from './electionRules';
+import type {
+  BallotSeenEvent,
+  LeaderContext,
+  P1BEvent,
+  PreVoteEvent,
+  PreVoteReplyEvent,
+  PreVoteRound,
+} from './leader';
+import type { MultiRoleMessage } from './roleMessages';
+import { HEARTBEAT_TIMER } from './settings';
+
+type Update = Partial<LeaderContext> & Outbox<MultiRoleMessage>;
+
+/**
+ * A follower that misses the leader asks the others before campaigning, since it may be the only
+ * one cut off.
+ */
+export function startPreVote(rules: ElectionRules, leader: LeaderContext): Update {
+  const { self, servers, seen, inquiry } = leader;
+  const ballot = rules.nextBallot(leader, seen);
+  // A new number gives each pre-vote fresh randomness; otherwise a dropped one would be dropped
+  // every time.
+  const nth = (inquiry?.nth ?? 0) + 1;
+  const others = servers.filter((server) => server !== self);
+  return {
+    misses: leader.misses + 1,
+    inquiry: { ballot, nth, unled: [self] },
+    outbox: [
+      explain('leader.askFirst', { ballot, leader: getPresumedLeader(leader) }),
+      ...sendToEach(others, { kind: 'pre-vote', ballot, attempt: nth }),
+      scheduleHeartbeatCheck(leader),
+    ],
+  };
+}
+
+/** A follower has a leader if it has heard from it since the last check or has no misses. */
+export function answerPreVote(leader: LeaderContext, event: PreVoteEvent): Update {
+  const { self, seen, heard, misses } = leader;
+  const isLed = seen !== null && seen.server !== self && (heard || misses === 0);
+  return reply(leader, event, isLed);
+}
+
+export function answerPreVoteAsLeader(leader: LeaderContext, event: PreVoteEvent): Update {
+  return reply(leader, event, true);
+}
+
+function reply(leader: LeaderContext, event: PreVoteEvent, isLed: boolean): Update {
+  const { from, ballot, attempt } = event;
+  const { seen } = leader;
+  const message = { kind: 'pre-vote-reply', ballot, isLed, seen, attempt } as const;
+  return {
+    outbox: [
+      explain('leader.answerFirst', { from, isLed, leader: getPresumedLeader(leader) }),
+      ...sendToEach([from], message),
+    ],
+  };
+}
+
+/** Only replies to the current pre-vote count, and only while the leader is still missing. */
+function countsAsLeaderless(
+  { inquiry, heard, misses }: LeaderContext,
+  event: PreVoteReplyEvent,
+): boolean {
+  const isCurrent =
+    inquiry !== undefined &&
+    inquiry.nth === event.attempt &&
+    isSameBallot(inquiry.ballot, event.ballot);
+  return isCurrent && !event.isLed && !heard && misses > 0;
+}
+
+function withAnswer(rules: ElectionRules, { inquiry }: LeaderContext, { from }: PreVoteReplyEvent) {
+  const { unled } = inquiry as PreVoteRound;
+  return rules.isCounted(unled, from) ? unled : [...unled, from];
+}
+
+export function completesMajority(
+  rules: ElectionRules,
+  leader: LeaderContext,
+  event: PreVoteReplyEvent,
+): boolean {
+  const needed = rules.promisesNeeded(leader.servers.length);
+  return countsAsLeaderless(leader, event) && withAnswer(rules, leader, event).length >= needed;
+}
+
+export function countPreVoteReply(
+  rules: ElectionRules,
+  leader: LeaderContext,
+  event: PreVoteReplyEvent,
+): Update {
+  const { from, isLed } = event;
+  const counts = countsAsLeaderless(leader, event);
+  const unled = counts ? withAnswer(rules, leader, event) : [];
+  const majority = majoritySize(leader.servers.length);
+  return {
+    ...(counts && { inquiry: { ...(leader.inquiry as PreVoteRound), unled } }),
+    outbox: [explain('leader.countUnled', { from, isLed, counts, count: unled.length, majority })],
+  };
+}
+
+// ---- CheckQuorum (Raft) -------------------------------------------------------------------------------------------
+// A server that hears the owner of the highest ballot refuses pre-votes. An owner that reaches only a minority must
+// therefore fall silent, or it keeps a connected majority from electing anyone.
+
+/** How often a candidate sends its P1A before it gives up. */
+const MAX_ATTEMPTS = 4;
+
+export function checksQuorum(rules: ElectionRules, { preemption }: LeaderContext): boolean {
+  return rules.checksQuorum && preemption === 'pre-vote';
+}
+
+function hasQuorum({ answered = [], servers }: LeaderContext): boolean {
+  return answered.length + 1 >= majoritySize(servers.length);
+}
+
+/** True at the second check in a row without answers from a majority. */
+export function hasLostQuorum(rules: ElectionRules, leader: LeaderContext): boolean {
+  return checksQuorum(rules, leader) && !hasQuorum(leader) && leader.misses > 0;
+}
+
+export function hasFailedElection(rules: ElectionRules, leader: LeaderContext): boolean {
+  return checksQuorum(rules, leader) && leader.attempts >= MAX_ATTEMPTS;
+}
+
+export function isNewAnswer(
+  rules: ElectionRules,
+  leader: LeaderContext,
+  event: BallotSeenEvent,
+): boolean {
+  if (!checksQuorum(rules, leader) || !isSameBallot(event.ballot, leader.ballot)) return false;
+  return event.from !== leader.self && !leader.answered?.includes(event.from);
+}
+
+/** The promises that elect a leader count as its first answers. */
+export function firstAnswers(
+  rules: ElectionRules,
+  leader: LeaderContext,
+  event: P1BEvent,
+): Partial<LeaderContext> {
+  if (!checksQuorum(rules, leader)) return {};
+  const promisers = [...leader.reports, event].map(({ from }) => from);
+  return { answered: promisers.filter((server) => server !== leader.self) };
+}
+
+export function noteAnswer({ answered = [] }: LeaderContext, { from }: BallotSeenEvent): Update {
+  return { answered: [...answered, from], outbox: [] };
+}
+
+export function checkQuorum(leader: LeaderContext): Update {
+  const outbox = [scheduleHeartbeatCheck(leader)];
+  return hasQuorum(leader) ? { answered: [], misses: 0, outbox } : { misses: 1, outbox };
+}
+
+export function giveUp(leader: LeaderContext): Update {
+  return {
+    ...initialBallotState(leader.servers),
+    answered: [],
+    heard: false,
+    misses: 0,
+    outbox: [
+      explain('leader.noQuorum', { ballot: leader.ballot }),
+      { type: 'cancelTimer', name: HEARTBEAT_TIMER },
+      scheduleHeartbeatCheck(leader),
+    ],
+  };
+}

@@ -1,0 +1,456 @@
+import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, lastKey, setAt } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { majoritySize } from '../../paxos/quorum';
+import type { Value } from '../../paxos/value';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { ClearEvent } from './acceptor';
+import { type ElectionRules, promises, sendToEach, withReport } from './electionRules';
+import type {
+  HeartbeatReplyEvent,
+  LeaderContext,
+  LeaderEvent,
+  LeaderProposal,
+  P1BEvent,
+  P2BEvent,
+  ProposeEvent,
+  WithLog,
+} from './leader';
+import type { LearnerContext } from './learner';
+import { MERGE_RULES, type MergedReports, type MergeRules, mergeReports } from './mergeReports';
+import type { MultiMessage } from './messages';
+import { LOCAL_ADDRESS, type MultiRoleMessage } from './roleMessages';
+import { HEARTBEAT_TIMER } from './settings';
+
+export type LeaderRules = ElectionRules & ProposingRules;
+
+type Update = Partial<LeaderContext> & Outbox<MultiRoleMessage>;
+type Effects = Effect<MultiRoleMessage>[];
+
+/** Heartbeats before a P2A without a majority is resent; longer than a round trip. */
+const BEATS_TO_RESEND = 3;
+/** Per message. The follower's next heartbeat reply triggers the next batch. */
+const MAX_CATCH_UP_SLOTS = 64;
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+/** The decisions that a leader's correctness depends on. Bugs override them. */
+export interface ProposingRules {
+  readonly merge: MergeRules;
+  /** Whether identical text means a repeat of the same command. */
+  mayBeRepeated(event: ProposeEvent): boolean;
+  /** The first slot for new commands after taking over. */
+  firstFreeSlot(merged: MergedReports, log: LearnerContext): number;
+  /** Whether the P2B is a vote for the current proposal. */
+  isVote(leader: LeaderContext, event: P2BEvent): boolean;
+  votesNeeded(servers: number): number;
+  /** Whether the acceptor has not adopted this leader's ballot yet. */
+  needsP1A(leader: LeaderContext, event: P2BEvent | HeartbeatReplyEvent): boolean;
+  /** Whether the P2A has waited long enough to be resent. */
+  isOverdue(leader: LeaderContext, proposal: LeaderProposal): boolean;
+  /**
+   * The slot up to which the leader announces decisions. Servers that voted in its ballot treat
+   * those votes as decided.
+   */
+  decidedUpTo(leader: LeaderContext, log: LearnerContext): number;
+  /**
+   * The slot up to which the log can be garbage-collected, given each server's last executed slot,
+   * including this one's.
+   */
+  gcBound(executedBy: readonly number[]): number;
+}
+
+export const PROPOSING_RULES: ProposingRules = {
+  merge: MERGE_RULES,
+  mayBeRepeated: () => true,
+  // After all slots taken over.
+  firstFreeSlot: ({ last }) => last + 1,
+  // A positive reply to the current ballot's P2A.
+  isVote: (leader, { ballot, accepted }) => isSameBallot(ballot, leader.ballot) && accepted,
+  votesNeeded: majoritySize,
+  // The acceptor's ballot is lower, so the P1A never reached it.
+  needsP1A: (leader, { ballot, promised }) =>
+    isSameBallot(ballot, leader.ballot) && compareBallots(promised, leader.ballot) < 0,
+  isOverdue: ({ beat: nth }, { sentAtBeat }) => nth - sentAtBeat >= BEATS_TO_RESEND,
+  decidedUpTo: getAnnounceableSlot,
+  // A server that has not reported counts as 0.
+  gcBound: (executedBy) => Math.min(...executedBy),
+};
+
+/**
+ * All executed slots, stopping before any where this leader's ballot b proposed a value other than
+ * the decided one. A vote in b then implies the decision: only this leader proposes in b, one value
+ * per slot; it announces a slot only if that value was decided or it never proposed there; and it
+ * later proposes only after the announced slots.
+ *
+ * The leader can know V where it proposed W: V was chosen in a higher ballot it has not heard of,
+ * and it learned V from a server that had not heard of b. A majority follows that higher ballot, so
+ * b can choose nothing more. Garbage collection cannot erase W either, since that needs a reply
+ * from every server, and a reply from that majority deposes this leader.
+ */
+function getAnnounceableSlot(
+  { proposals }: LeaderContext,
+  { decided, executed, cleared }: LearnerContext,
+) {
+  for (let slot = cleared + 1; slot <= executed; slot++) {
+    const [asked, known] = [getAt(proposals, slot), getAt(decided, slot)];
+    if (asked && known !== undefined && asked.value !== known) return slot - 1;
+  }
+  return executed;
+}
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export function isFirstVote(rules: LeaderRules, leader: LeaderContext, event: P2BEvent): boolean {
+  const proposal = getAt(leader.proposals, event.slot);
+  return (
+    proposal !== undefined &&
+    rules.isVote(leader, event) &&
+    !rules.isCounted(proposal.votes, event.from)
+  );
+}
+
+export function completesVotes(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  event: WithLog<P2BEvent>,
+): boolean {
+  const votes = (getAt(leader.proposals, event.slot)?.votes.length ?? 0) + 1;
+  const open = !isDecided(event.log, event.slot);
+  const needed = rules.votesNeeded(leader.servers.length);
+  return open && isFirstVote(rules, leader, event) && votes >= needed;
+}
+
+export function isReplyToCurrentBallot(
+  leader: LeaderContext,
+  { ballot }: HeartbeatReplyEvent,
+): boolean {
+  return isSameBallot(ballot, leader.ballot);
+}
+
+/** The command is already proposed or decided, so the client is only retrying. */
+export function isDuplicateCommand(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  event: WithLog<ProposeEvent>,
+): boolean {
+  return rules.mayBeRepeated(event) && slotOf(leader, event.log, event.value) !== null;
+}
+
+// ---- taking over --------------------------------------------------------------------------------------------------
+
+/**
+ * A majority has promised this ballot. Reported decisions are learned, and values that were only
+ * accepted are proposed again. Gaps get a no-op, since nothing after a gap could be executed.
+ */
+export function becomeLeader(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  event: WithLog<P1BEvent>,
+): Update {
+  const { from, log } = event;
+  const ballot = leader.ballot as Ballot;
+  const reports = withReport(leader, event);
+  const merged = mergeReports(reports, log, rules.merge);
+  const { known, open } = merged;
+  const next = rules.firstFreeSlot(merged, log);
+  const explanations = open.map(({ slot, value, reported }) =>
+    reported
+      ? explain('leader.adopt', { slot, value, ballot, reported })
+      : explain('leader.fillGap', { slot, ballot }),
+  );
+  const proposals = open.reduce<IntMap<LeaderProposal>>(
+    (all, { slot, value, reported }) => setAt(all, slot, createProposal(value, reported, 0)),
+    emptyIntMap(),
+  );
+  const facts = { ...promises(leader, from, ballot, reports), open: open.length, next };
+  return {
+    reports,
+    proposals,
+    nextSlot: next,
+    beat: 0,
+    executedBy: leader.servers.map(() => 0),
+    outbox: [
+      explain('leader.lead', facts),
+      ...explanations,
+      ...(known.length > 0 ? [sendLocal({ kind: 'learn', entries: known })] : []),
+      ...open.flatMap(({ slot, value }) => sendP2A(rules, leader, slot, value, log)),
+      scheduleHeartbeat(leader),
+    ],
+  };
+}
+
+// ---- proposing ----------------------------------------------------------------------------------------------------
+
+/** Uses the next free slot immediately, so commands are agreed on concurrently. */
+export function propose(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  { value, log }: WithLog<ProposeEvent>,
+): Update {
+  const slot = Math.max(leader.nextSlot, lastKey(log.decided) + 1);
+  const ballot = leader.ballot as Ballot;
+  return {
+    proposals: setAt(leader.proposals, slot, createProposal(value, null, leader.beat)),
+    nextSlot: slot + 1,
+    outbox: [
+      explain('leader.propose', { slot, value, ballot }),
+      ...sendP2A(rules, leader, slot, value, log),
+    ],
+  };
+}
+
+export function ignoreDuplicate(
+  leader: LeaderContext,
+  { value, log }: WithLog<ProposeEvent>,
+): Update {
+  const slot = slotOf(leader, log, value);
+  const decided = slot !== null && isDecided(log, slot);
+  return { outbox: [explain('leader.proposeNothing', { value, slot, decided })] };
+}
+
+/** The client sends to every server, so the leader has the request too. */
+export function dropRequest(leader: LeaderContext, { value }: ProposeEvent): Update {
+  return { outbox: [explain('leader.dropRequest', { value, seen: leader.seen })] };
+}
+
+// ---- votes --------------------------------------------------------------------------------------------------------
+
+export function countVote(leader: LeaderContext, event: P2BEvent): Update {
+  const proposals = withVote(leader, event);
+  return { proposals, outbox: [explain('leader.countVote', votes(leader, proposals, event))] };
+}
+
+/**
+ * A majority voted in this ballot, so the value is chosen. Followers learn it from the next P2A or
+ * heartbeat.
+ */
+export function decide(leader: LeaderContext, event: P2BEvent): Update {
+  const { slot } = event;
+  const proposals = withVote(leader, event);
+  const { value } = getAt(proposals, slot) as LeaderProposal;
+  return {
+    proposals,
+    preempted: 0,
+    outbox: [
+      explain('leader.decide', { ...votes(leader, proposals, event), value }),
+      sendLocal({ kind: 'learn', entries: [{ slot, value }] }),
+    ],
+  };
+}
+
+export function sendP1A(leader: LeaderContext, event: P2BEvent): Update {
+  return { attempts: leader.attempts + 1, outbox: askToAdopt(leader, event) };
+}
+
+export function ignoreVote(leader: LeaderContext, event: WithLog<P2BEvent>): Update {
+  const { from, ballot, slot, accepted, promised, log } = event;
+  const { ballot: present, seen } = leader;
+  const facts = { from, ballot, slot, accepted, promised, present, seen, cleared: log.cleared };
+  return { outbox: [explain('leader.ignoreVote', facts)] };
+}
+
+// ---- heartbeats and catch-up ----
+
+/** Sends heartbeats with the decided and garbage-collected bounds, and resends overdue P2As. */
+export function beat(rules: LeaderRules, leader: LeaderContext, { log }: LeaderEvent): Update {
+  const [ballot, nth] = [leader.ballot as Ballot, leader.beat + 1];
+  const decidedUpTo = rules.decidedUpTo(leader, log);
+  const { proposals, asked, effects } = resend(rules, { ...leader, beat: nth }, log);
+  const bound = clearable(rules, leader, log);
+  const cleared = Math.max(log.cleared, bound);
+  return {
+    beat: nth,
+    proposals,
+    outbox: [
+      explain('leader.beat', { ballot, decidedUpTo, cleared }),
+      ...(asked.length > 0 ? [explain('leader.resend', { ballot, slots: asked })] : []),
+      ...(bound > log.cleared ? [sendLocal({ kind: 'clear', bound })] : []),
+      ...sendToEach(others(leader), { kind: 'heartbeat', ballot, decidedUpTo, cleared, beat: nth }),
+      ...effects,
+      scheduleHeartbeat(leader),
+    ],
+  };
+}
+
+/**
+ * A follower's last executed slot shows which decisions it lacks and what can be garbage-collected.
+ */
+export function handleHeartbeatReply(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  event: WithLog<HeartbeatReplyEvent>,
+): Update {
+  const { from, executed, log } = event;
+  const index = leader.servers.indexOf(from);
+  const executedBy = leader.executedBy.with(
+    index,
+    Math.max(executed, leader.executedBy[index] ?? 0),
+  );
+  const bound = clearable(rules, { ...leader, executedBy }, log);
+  const unaware = rules.needsP1A(leader, event);
+  return {
+    executedBy,
+    attempts: leader.attempts + (unaware ? 1 : 0),
+    outbox: [
+      explain('leader.noteExecuted', { from, executed, bound, cleared: log.cleared }),
+      ...(unaware ? askToAdopt(leader, event) : []),
+      ...sendMissingDecisions(leader, event),
+      ...(bound > log.cleared ? [sendLocal({ kind: 'clear', bound })] : []),
+    ],
+  };
+}
+
+/** Also drops the slots from stored phase 1 reports. */
+export function garbageCollect(leader: LeaderContext, { bound }: ClearEvent): Update {
+  const first = bound + 1;
+  return {
+    proposals: deleteKeysBelow(leader.proposals, first),
+    reports: leader.reports.map(({ accepted, decided, ...report }) => {
+      return {
+        ...report,
+        accepted: deleteKeysBelow(accepted, first),
+        decided: deleteKeysBelow(decided, first),
+      };
+    }),
+    outbox: [],
+  };
+}
+
+// ---- helpers ----
+
+const others = ({ servers, self }: LeaderContext) => servers.filter((server) => server !== self);
+
+function createProposal(value: Value, reported: Ballot | null, sentAtBeat: number): LeaderProposal {
+  return { value, reported, votes: [], attempts: 1, sentAtBeat };
+}
+
+function sendP2A(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  slot: number,
+  value: Value,
+  log: LearnerContext,
+): Effects {
+  const ballot = leader.ballot as Ballot;
+  const decidedUpTo = rules.decidedUpTo(leader, log);
+  const message = { kind: 'p2a', ballot, slot, value, decidedUpTo } as const;
+  return sendToEach(leader.servers, { ...message, attempt: 0 });
+}
+
+/** Resends each overdue, undecided P2A to the servers that have not voted. */
+function resend(rules: LeaderRules, leader: LeaderContext, log: LearnerContext) {
+  const effects: Effects = [];
+  const asked: number[] = [];
+  const decidedUpTo = rules.decidedUpTo(leader, log);
+  let { proposals } = leader;
+  for (let slot = log.executed + 1; slot < leader.nextSlot; slot++) {
+    const proposal = getAt(proposals, slot);
+    if (!proposal || isDecided(log, slot)) continue;
+    if (!rules.isOverdue(leader, proposal)) continue;
+    const { value, attempts, votes: voters } = proposal;
+    const message: MultiMessage = {
+      kind: 'p2a',
+      ballot: leader.ballot as Ballot,
+      slot,
+      value,
+      decidedUpTo,
+      attempt: attempts,
+    };
+    asked.push(slot);
+    effects.push(
+      ...sendToEach(
+        leader.servers.filter((server) => !voters.includes(server)),
+        message,
+      ),
+    );
+    const again = { ...proposal, attempts: attempts + 1, sentAtBeat: leader.beat };
+    proposals = setAt(proposals, slot, again);
+  }
+  return { proposals, asked, effects };
+}
+
+function askToAdopt(
+  leader: LeaderContext,
+  { from, promised }: P2BEvent | HeartbeatReplyEvent,
+): Effects {
+  const { ballot, attempts } = leader;
+  return [
+    explain('leader.sendP1A', { to: from, ballot, promised }),
+    ...sendToEach([from], { kind: 'p1a', ballot: ballot as Ballot, attempt: attempts }),
+  ];
+}
+
+/** A follower that has executed less than was announced as decided is missing values. */
+function sendMissingDecisions(
+  { ballot }: LeaderContext,
+  event: WithLog<HeartbeatReplyEvent>,
+): Effects {
+  const { from, executed, decidedUpTo, log, beat: nth } = event;
+  const first = executed + 1;
+  const last = Math.min(decidedUpTo, executed + MAX_CATCH_UP_SLOTS);
+  const values: Value[] = [];
+  for (let slot = first; slot <= last; slot++) {
+    const value = getAt(log.decided, slot);
+    if (value === undefined) break;
+    values.push(value);
+  }
+  if (values.length === 0) return [];
+  const message: MultiMessage = {
+    kind: 'decision',
+    ballot: ballot as Ballot,
+    first,
+    values,
+    beat: nth,
+  };
+  return [
+    explain('leader.teach', { to: from, first, last: first + values.length - 1 }),
+    ...sendToEach([from], message),
+  ];
+}
+
+function clearable(
+  rules: LeaderRules,
+  { servers, self, executedBy }: LeaderContext,
+  log: LearnerContext,
+): number {
+  return rules.gcBound(
+    servers.map((server, i) => (server === self ? log.executed : (executedBy[i] ?? 0))),
+  );
+}
+
+function isDecided({ decided, executed }: LearnerContext, slot: number): boolean {
+  return slot <= executed || getAt(decided, slot) !== undefined;
+}
+
+/** The slot in which this command is proposed or decided, or null. */
+function slotOf(leader: LeaderContext, log: LearnerContext, value: Value): number | null {
+  const last = Math.max(leader.nextSlot - 1, lastKey(log.decided));
+  for (let slot = last; slot > log.cleared; slot--) {
+    const held = getAt(log.decided, slot) ?? getAt(leader.proposals, slot)?.value;
+    if (held === value) return slot;
+  }
+  return null;
+}
+
+function withVote({ proposals }: LeaderContext, { slot, from }: P2BEvent): IntMap<LeaderProposal> {
+  const proposal = getAt(proposals, slot) as LeaderProposal;
+  return setAt(proposals, slot, { ...proposal, votes: [...proposal.votes, from] });
+}
+
+function votes({ servers }: LeaderContext, proposals: IntMap<LeaderProposal>, event: P2BEvent) {
+  const { from, ballot, slot, accepted } = event;
+  const count = getAt(proposals, slot)?.votes.length ?? 0;
+  return { from, ballot, slot, accepted, count, majority: majoritySize(servers.length) };
+}
+
+const sendLocal = (message: MultiRoleMessage): Effect<MultiRoleMessage> => ({
+  type: 'send',
+  to: LOCAL_ADDRESS as Address,
+  message,
+});
+
+function scheduleHeartbeat({ pace: { heartbeat } }: LeaderContext): Effect<MultiRoleMessage> {
+  return { type: 'setTimer', name: HEARTBEAT_TIMER, after: [heartbeat, heartbeat] };
+}

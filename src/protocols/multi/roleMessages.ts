@@ -1,0 +1,13 @@
+import type { LogEntry } from './learner';
+import type { MultiMessage } from './messages';
+
+/** A network message, or a local message to other roles on the same server. */
+export type MultiRoleMessage =
+  | MultiMessage
+  /** To the learner: these entries are decided. */
+  | { readonly kind: 'learn'; readonly entries: readonly LogEntry[] }
+  /** To all roles: every server has executed up to here. */
+  | { readonly kind: 'clear'; readonly bound: number };
+
+/** The address used for local messages. */
+export const LOCAL_ADDRESS = 0;

@@ -1,0 +1,258 @@
+import type { Json } from '../../lib/json';
+import {
+  deliverLocalMessages,
+  type RoleDelivery,
+  type RouterState,
+  routeEffect,
+} from '../../paxos/router';
+import type { Value } from '../../paxos/value';
+import { type Actor, type ActorStep, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { RoleStep } from '../../sim/stepper';
+import {
+  type AcceptorEvent,
+  type AcceptorRole,
+  acceptorRole,
+  createAcceptorRole,
+} from './acceptor';
+import {
+  createLeaderRole,
+  type LeaderEvent,
+  type LeaderRole,
+  leaderRole,
+  type WithLog,
+} from './leader';
+import { createLearnerRole, type LearnerEvent, type LearnerRole, learnerRole } from './learner';
+import {
+  getHighestBallot,
+  type Heartbeat,
+  type MultiMessage,
+  type MultiMessageOfKind,
+} from './messages';
+import type { MultiRoleMessage } from './roleMessages';
+import { CORRECT_MULTI_RULES, getCorrectMultiRules, type MultiRules } from './rules';
+import {
+  createMultiServer,
+  type DurableMultiServer,
+  type MultiServer,
+  restoreMultiServer,
+} from './server';
+import {
+  BACKOFF_TIMER,
+  DEFAULT_MULTI_SETTINGS,
+  HEARTBEAT_CHECK_TIMER,
+  HEARTBEAT_TIMER,
+  type MultiSettings,
+} from './settings';
+
+/** A call from the application: agree on this command in some slot. */
+export interface MultiCall {
+  readonly type: 'propose';
+  readonly value: Value;
+  /** A clerk's request. Its text is unique, and repeats only when the clerk retries. */
+  readonly isRequest?: boolean;
+}
+
+interface Roles {
+  readonly acceptor: AcceptorRole;
+  readonly learner: LearnerRole;
+  readonly leader: LeaderRole;
+}
+
+const DEFAULT_ROLES: Roles = { acceptor: acceptorRole, learner: learnerRole, leader: leaderRole };
+
+interface Router extends RouterState<MultiServer, MultiRoleMessage, MultiMessage> {
+  readonly roles: Roles;
+}
+
+const TIMER_EVENTS = {
+  [HEARTBEAT_TIMER]: 'HEARTBEAT_DUE',
+  [HEARTBEAT_CHECK_TIMER]: 'CHECK',
+  [BACKOFF_TIMER]: 'BACKOFF',
+} as const;
+
+export type MultiActor = Actor<MultiServer, MultiMessage, MultiCall>;
+
+/**
+ * A Multi-Paxos server as an actor. It shows each message's ballot to the leader role, then routes
+ * the message to its role.
+ */
+export function createMultiPeer(settings: MultiSettings = DEFAULT_MULTI_SETTINGS): MultiActor {
+  if (settings.edition === 1) return createActor(settings, DEFAULT_ROLES, CORRECT_MULTI_RULES);
+  return createMultiPeerWithRules(getCorrectMultiRules(settings), settings);
+}
+
+export function createMultiPeerWithRules(rules: MultiRules, settings: MultiSettings): MultiActor {
+  const roles = {
+    acceptor: createAcceptorRole(rules.acceptor),
+    learner: createLearnerRole(rules.learner),
+    leader: createLeaderRole(rules.leader),
+  };
+  return createActor(settings, roles, rules);
+}
+
+function createActor(settings: MultiSettings, roles: Roles, { toDurable }: MultiRules): MultiActor {
+  const handle = (server: MultiServer, begin: (router: Router) => void) =>
+    handleBy(roles, server, begin);
+  return {
+    start(self, durable) {
+      const blank = createMultiServer(self, settings);
+      const server = durable
+        ? restoreMultiServer(blank, durable as unknown as DurableMultiServer)
+        : blank;
+      return handle(server, (router) => runLeader(router, { type: 'BEGIN' }));
+    },
+    receive: (state, from, message) =>
+      handle(state, (router) => {
+        const ballot = getHighestBallot(message);
+        if (ballot) runLeader(router, { type: 'SEEN', from, ballot });
+        router.roleMessages.push({ from, roleMessage: message });
+      }),
+    timeout: (state, name) =>
+      handle(state, (router) =>
+        runLeader(router, { type: TIMER_EVENTS[name as keyof typeof TIMER_EVENTS] }),
+      ),
+    call: (state, { value, isRequest }) =>
+      handle(state, (router) => runLeader(router, { type: 'PROPOSE', value, isRequest })),
+    durable: (state) => toDurable(state) as unknown as Json,
+  };
+}
+
+function handleBy(
+  roles: Roles,
+  server: MultiServer,
+  begin: (router: Router) => void,
+): ActorStep<MultiServer, MultiMessage> {
+  const router: Router = { roles, server, effects: [], roleMessages: [] };
+  begin(router);
+  deliverLocalMessages(router, deliver);
+  return { state: router.server, effects: router.effects };
+}
+
+function deliver(router: Router, { from, roleMessage }: RoleDelivery<MultiRoleMessage>): void {
+  switch (roleMessage.kind) {
+    case 'p1a': {
+      const { decided } = router.server.learner.context;
+      runAcceptor(router, { type: 'P1A', from, decided, ...roleMessage });
+      break;
+    }
+    case 'p2a':
+      receiveP2A(router, from, roleMessage);
+      break;
+    case 'p1b':
+      runLeader(router, { type: 'P1B', from, ...roleMessage });
+      break;
+    case 'p2b':
+      runLeader(router, { type: 'P2B', from, ...roleMessage });
+      break;
+    case 'heartbeat':
+      receiveHeartbeat(router, from, roleMessage);
+      break;
+    case 'heartbeat-reply':
+      runLeader(router, { type: 'HEARTBEAT_REPLY', from, ...roleMessage });
+      break;
+    case 'pre-vote':
+      runLeader(router, { type: 'PRE_VOTE', from, ...roleMessage });
+      break;
+    case 'pre-vote-reply':
+      runLeader(router, { type: 'PRE_VOTE_REPLY', from, ...roleMessage });
+      break;
+    case 'decision': {
+      const entries = roleMessage.values.map((value, i) => ({
+        slot: roleMessage.first + i,
+        value,
+      }));
+      runLearner(router, { type: 'DECIDED', from, entries });
+      break;
+    }
+    case 'learn':
+      runLearner(router, { type: 'DECIDED', from, entries: roleMessage.entries });
+      break;
+    case 'clear':
+      garbageCollect(router, roleMessage.bound);
+      break;
+  }
+}
+
+/** Vote first, because announced decisions are looked up among the votes. */
+function receiveP2A(router: Router, from: Address, message: MultiMessageOfKind<'p2a'>): void {
+  runAcceptor(router, { type: 'P2A', from, ...message });
+  learnUpTo(router, from, message);
+}
+
+/** Learns the announced decisions, garbage-collects, and replies with this server's progress. */
+function receiveHeartbeat(router: Router, from: Address, message: Heartbeat): void {
+  const { executed } = router.server.learner.context;
+  learnUpTo(router, from, message);
+  // Keep slots executed in this step: the key/value service has not applied them yet.
+  garbageCollect(router, Math.min(message.cleared, executed));
+  const { ballot, decidedUpTo, beat } = message;
+  const promised = router.server.acceptor.context.ballot;
+  const now = router.server.learner.context.executed;
+  if (message.cleared > now) router.effects.push(explain('learner.lost', { from, slot: now + 1 }));
+  router.effects.push(explain('learner.report', { from, ballot, executed: now, decidedUpTo }), {
+    type: 'send',
+    to: from,
+    message: { kind: 'heartbeat-reply', ballot, promised, executed: now, decidedUpTo, beat },
+  });
+}
+
+function learnUpTo(
+  router: Router,
+  from: Address,
+  { ballot, decidedUpTo: upTo }: MultiMessageOfKind<'p2a'> | Heartbeat,
+): void {
+  const votes = router.server.acceptor.context.accepted;
+  runLearner(router, { type: 'DECIDED_UP_TO', from, ballot, upTo, votes });
+}
+
+/** Every role drops the slots that all servers have executed. */
+function garbageCollect(router: Router, bound: number): void {
+  const { cleared } = router.server.learner.context;
+  if (bound <= cleared) return;
+  router.effects.push(explain('log.clear', { first: cleared + 1, last: bound }));
+  const event = { type: 'CLEAR', bound } as const;
+  runAcceptor(router, event);
+  runLearner(router, event);
+  runLeader(router, event);
+}
+
+// ---- roles --------------------------------------------------------------------------------------------------------
+
+function runAcceptor(router: Router, event: AcceptorEvent): void {
+  const step = router.roles.acceptor.step(router.server.acceptor, event);
+  applyRoleStep(router, 'acceptor', step);
+}
+
+function runLearner(router: Router, event: LearnerEvent): void {
+  const step = router.roles.learner.step(router.server.learner, event);
+  applyRoleStep(router, 'learner', step);
+}
+
+/** Passes the learner's log along with the event. */
+function runLeader(router: Router, event: WithoutLog<LeaderEvent>): void {
+  const log = router.server.learner.context;
+  const step = router.roles.leader.step(router.server.leader, { log, ...event } as LeaderEvent);
+  applyRoleStep(router, 'leader', step);
+}
+
+type WithoutLog<E> = E extends WithLog<infer Plain> ? Omit<Plain, 'log'> : never;
+
+function applyRoleStep<R extends 'acceptor' | 'learner' | 'leader'>(
+  router: Router,
+  role: R,
+  step: RoleStep<MultiServer[R]['context'], MultiRoleMessage>,
+): void {
+  if (step.state !== router.server[role]) router.server = { ...router.server, [role]: step.state };
+  const { self, toSelf } = router.server;
+  for (const effect of step.effects)
+    routeEffect(router, effect, (to, roleMessage) =>
+      isLocalMessage(roleMessage) || (to === self && toSelf !== 'message') ? null : roleMessage,
+    );
+}
+
+function isLocalMessage(
+  roleMessage: MultiRoleMessage,
+): roleMessage is Exclude<MultiRoleMessage, MultiMessage> {
+  return roleMessage.kind === 'learn' || roleMessage.kind === 'clear';
+}

@@ -1,0 +1,59 @@
+import type { Ballot } from '../../paxos/ballot';
+import type { ActorConfig } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { type AcceptorState, INITIAL_ACCEPTOR } from './acceptor';
+import { createLeaderContext } from './electionRules';
+import { type LeaderState, leaderRole } from './leader';
+import { INITIAL_LEARNER, type LearnerState } from './learner';
+import type { MultiSettings } from './settings';
+
+/**
+ * A server has one machine per role, covering all slots. No role reads another's context directly.
+ */
+export interface MultiServer {
+  readonly protocol: 'multi';
+  readonly self: Address;
+  readonly servers: readonly Address[];
+  readonly toSelf: MultiSettings['toSelf'];
+  readonly acceptor: AcceptorState;
+  readonly learner: LearnerState;
+  readonly leader: LeaderState;
+}
+
+export function createMultiServer(
+  { address, servers, timers }: ActorConfig,
+  settings: MultiSettings,
+): MultiServer {
+  return {
+    protocol: 'multi',
+    self: address,
+    servers,
+    toSelf: settings.toSelf,
+    acceptor: INITIAL_ACCEPTOR,
+    learner: INITIAL_LEARNER,
+    leader: leaderRole.initial(createLeaderContext(address, servers, timers, settings)),
+  };
+}
+
+/** What survives a crash. A leader restarts as a follower and never reuses a ballot. */
+export interface DurableMultiServer {
+  readonly acceptor: AcceptorState;
+  readonly learner: LearnerState;
+  readonly seen: Ballot | null;
+}
+
+export function toDurableMultiServer({
+  acceptor,
+  learner,
+  leader,
+}: MultiServer): DurableMultiServer {
+  return { acceptor, learner, seen: leader.context.seen };
+}
+
+export function restoreMultiServer(
+  blank: MultiServer,
+  { acceptor, learner, seen }: DurableMultiServer,
+): MultiServer {
+  const leader = { ...blank.leader, context: { ...blank.leader.context, seen } };
+  return { ...blank, acceptor, learner, leader };
+}

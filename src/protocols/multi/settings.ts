@@ -1,0 +1,48 @@
+import type { Edition } from '../../paxos/edition';
+
+/** How a leader or candidate reacts to a higher ballot. */
+export type MultiPreemptionPolicy =
+  /** Follow the ballot's owner (DSLabs). */
+  | 'wait'
+  /** Rerun phase 1 immediately (PMMC). Two servers can then preempt each other forever. */
+  | 'retry'
+  /** Rerun phase 1 after a random, growing pause. */
+  | 'backoff'
+  /**
+   * Like `wait`, but a follower runs phase 1 only after a majority confirms that it hears no leader
+   * either (Raft's pre-vote). A server that was partitioned then cannot depose a healthy leader.
+   */
+  | 'pre-vote';
+
+export interface MultiSettings {
+  readonly preemption: MultiPreemptionPolicy;
+  /**
+   * `message`: messages to oneself use the network, as on the CS 505 slides. Both labs use a
+   * function call.
+   */
+  readonly toSelf: 'call' | 'message';
+  /** Version of the correct protocol. Runs recorded with edition 1 replay with it. */
+  readonly edition: Edition;
+}
+
+export const DEFAULT_MULTI_SETTINGS: MultiSettings = {
+  preemption: 'wait',
+  toSelf: 'call',
+  edition: 1,
+};
+
+export const HEARTBEAT_TIMER = 'heartbeat';
+export const HEARTBEAT_CHECK_TIMER = 'heartbeatCheck';
+export const BACKOFF_TIMER = 'backoff';
+
+/** In milliseconds. The first two default to DSLabs' values. */
+export interface MultiTimeouts {
+  readonly heartbeat: number;
+  readonly heartbeatCheck: number;
+  readonly backoff: number;
+}
+
+export function getMultiTimeouts(timers: Readonly<Record<string, number>>): MultiTimeouts {
+  const { heartbeat = 25, heartbeatCheck = 100, backoff = 50 } = timers;
+  return { heartbeat, heartbeatCheck, backoff };
+}

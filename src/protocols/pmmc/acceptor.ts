@@ -1,0 +1,133 @@
+import { assign, setup } from 'xstate';
+import { emptyIntMap, type IntMap } from '../../lib/intMap';
+import type { Ballot } from '../../paxos/ballot';
+import type { Address } from '../../sim/address';
+import {
+  createRoleStepper,
+  type Outbox,
+  type RoleState,
+  type RoleStepper,
+} from '../../sim/stepper';
+import * as rules from './acceptorRules';
+import type { P1A, P2A, Pvalue } from './messages';
+import type { PmmcRoleMessage } from './roleMessages';
+
+/** One ballot for all slots, and the accepted pvalues. */
+export interface AcceptorContext {
+  /** The adopted ballot; the acceptor votes in no other. */
+  readonly ballot: Ballot | null;
+  /** The latest pvalue of each slot above `cleared`. */
+  readonly accepted: IntMap<Pvalue>;
+  /** Earlier pvalues, oldest first. Empty if the acceptor keeps one value per slot. */
+  readonly earlier: IntMap<readonly Pvalue[]>;
+  /** Slots up to here are garbage-collected for good. */
+  readonly cleared: number;
+  readonly keepsAll: boolean;
+}
+
+export interface P1AEvent extends P1A {
+  readonly type: 'P1A';
+  readonly from: Address;
+}
+
+export interface P2AEvent extends P2A {
+  readonly type: 'P2A';
+  readonly from: Address;
+}
+
+/** Enough replicas have performed everything up to `bound`. */
+export interface ClearEvent {
+  readonly type: 'CLEAR';
+  readonly bound: number;
+}
+
+export type AcceptorEvent = P1AEvent | P2AEvent | ClearEvent;
+export type AcceptorState = RoleState<AcceptorContext>;
+
+const setUp = (acceptorRules: rules.AcceptorRules) =>
+  setup({
+    types: {} as { context: AcceptorContext & Outbox<PmmcRoleMessage>; events: AcceptorEvent },
+    guards: {
+      'ballot > own': ({ context, event }) => acceptorRules.isHigher(context, event as P1AEvent),
+      'ballot = own': ({ context, event }) =>
+        event.type === 'P2A'
+          ? acceptorRules.mayAccept(context, event)
+          : rules.isAdoptedBallot(context, event as P1AEvent),
+      'slot is cleared, edition 3': ({ context, event }) =>
+        acceptorRules.refusesCleared && (event as P2AEvent).slot <= context.cleared,
+      'slot is cleared': ({ context, event }) => (event as P2AEvent).slot <= context.cleared,
+    },
+    actions: {
+      adopt: assign(({ context, event }) => rules.adopt(context, event as P1AEvent)),
+      'promise again': assign(({ context, event }) =>
+        rules.promiseAgain(context, event as P1AEvent),
+      ),
+      'refuse the P1A': assign(({ context, event }) => rules.rejectP1A(context, event as P1AEvent)),
+      accept: assign(({ context, event }) => rules.accept(context, event as P2AEvent)),
+      'refuse the P2A': assign(({ context, event }) =>
+        rules.rejectP2A(acceptorRules, context, event as P2AEvent),
+      ),
+      'ignore the cleared slot': assign(({ context, event }) =>
+        rules.ignoreCleared(context, event as P2AEvent),
+      ),
+      'refuse the cleared slot': assign(({ context, event }) =>
+        rules.refuseCleared(context, event as P2AEvent),
+      ),
+      clear: assign(({ context, event }) => rules.garbageCollect(context, event as ClearEvent)),
+    },
+  });
+
+const outdated = [
+  { guard: 'slot is cleared, edition 3', actions: 'refuse the cleared slot' },
+  { guard: 'slot is cleared', actions: 'ignore the cleared slot' },
+] as const;
+
+const createAcceptorMachine = (acceptorRules: rules.AcceptorRules) =>
+  setUp(acceptorRules).createMachine({
+    id: 'acceptor',
+    context: { ...freshContext(true), outbox: [] },
+    initial: 'free',
+    states: {
+      free: {
+        on: {
+          P1A: { target: 'bound', actions: 'adopt' },
+          P2A: [...outdated, { actions: 'refuse the P2A' }],
+          CLEAR: { actions: 'clear' },
+        },
+      },
+      bound: {
+        on: {
+          P1A: [
+            { guard: 'ballot > own', actions: 'adopt' },
+            { guard: 'ballot = own', actions: 'promise again' },
+            { actions: 'refuse the P1A' },
+          ],
+          P2A: [
+            ...outdated,
+            { guard: 'ballot = own', actions: 'accept' },
+            { actions: 'refuse the P2A' },
+          ],
+          CLEAR: { actions: 'clear' },
+        },
+      },
+    },
+  });
+
+function freshContext(keepsAll: boolean): AcceptorContext {
+  const nothing = { accepted: emptyIntMap<never>(), earlier: emptyIntMap<never>() };
+  return { ballot: null, ...nothing, cleared: 0, keepsAll };
+}
+
+export type AcceptorRole = RoleStepper<AcceptorContext, PmmcRoleMessage, AcceptorEvent>;
+
+/** The acceptor of figure 4. It only responds to scouts and commanders. */
+export const createAcceptorRole = (acceptorRules: rules.AcceptorRules): AcceptorRole =>
+  createRoleStepper<AcceptorContext, PmmcRoleMessage, AcceptorEvent>(
+    createAcceptorMachine(acceptorRules),
+  );
+
+export const acceptorRole = createAcceptorRole(rules.ACCEPTOR_RULES);
+export const acceptorMachine = acceptorRole.machine;
+
+export const createInitialAcceptor = (keepsAll: boolean): AcceptorState =>
+  acceptorRole.initial(freshContext(keepsAll));

@@ -1,0 +1,151 @@
+import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, setAt } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { AcceptorContext, ClearEvent, P1AEvent, P2AEvent } from './acceptor';
+import { originOf, type P2B, type PmmcMessage, type Pvalue } from './messages';
+import type { PmmcRoleMessage } from './roleMessages';
+
+type Update = Partial<AcceptorContext> & Outbox<PmmcRoleMessage>;
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+/** The decisions that an acceptor's correctness depends on. Bugs override them. */
+export interface AcceptorRules {
+  /** Whether the P1A's ballot should be adopted. */
+  isHigher(acceptor: AcceptorContext, event: P1AEvent): boolean;
+  mayAccept(acceptor: AcceptorContext, event: P2AEvent): boolean;
+  acceptedAfterRejection(acceptor: AcceptorContext, event: P2AEvent): IntMap<Pvalue>;
+  /** It answers a P2A for a garbage-collected slot, so that the commander can stop. */
+  readonly refusesCleared: boolean;
+}
+
+export const ACCEPTOR_RULES: AcceptorRules = {
+  isHigher: (acceptor, { ballot }) => compareBallots(ballot, acceptor.ballot) > 0,
+  // Equality, as in the paper: a higher ballot must first get a promise, which reports the earlier
+  // pvalues.
+  mayAccept: (acceptor, { ballot }) => isSameBallot(ballot, acceptor.ballot),
+  acceptedAfterRejection: ({ accepted }) => accepted,
+  refusesCleared: false,
+};
+
+export const isAdoptedBallot = (acceptor: AcceptorContext, { ballot }: P1AEvent) =>
+  isSameBallot(ballot, acceptor.ballot);
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+export function adopt(acceptor: AcceptorContext, event: P1AEvent): Update {
+  const { from, ballot } = event;
+  const facts = { from, ballot, before: acceptor.ballot, pvalues: acceptor.accepted.size };
+  return { ballot, outbox: [explain('acceptor.followBallot', facts), promise(acceptor, event)] };
+}
+
+/**
+ * The P1A was duplicated, the reply was lost, or a scout for another configuration uses the same
+ * ballot.
+ */
+export function promiseAgain(acceptor: AcceptorContext, event: P1AEvent): Update {
+  const { from, ballot } = event;
+  return {
+    outbox: [explain('acceptor.followStill', { from, ballot }), promise(acceptor, event)],
+  };
+}
+
+export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
+  const { from, ballot } = event;
+  const promised = acceptor.ballot as Ballot;
+  const nothing = { accepted: emptyIntMap<never>(), earlier: emptyIntMap<never>() };
+  return {
+    outbox: [
+      explain('acceptor.refuseBallot', { from, ballot, promised }),
+      answer(from, reportOf({ ...acceptor, ...nothing }, event, promised)),
+    ],
+  };
+}
+
+export function accept(acceptor: AcceptorContext, event: P2AEvent): Update {
+  const { from, ballot, slot, value, configuration } = event;
+  const before = getAt(acceptor.accepted, slot) ?? null;
+  const explanation = explain('acceptor.acceptPvalue', { from, ballot, slot, value, before });
+  const outbox = [explanation, answer(from, answerTo(acceptor, event, true))];
+  if (before && isSameBallot(before.ballot, ballot)) return { outbox };
+  const accepted = setAt(acceptor.accepted, slot, {
+    ballot,
+    value,
+    configuration,
+    ...originOf(event),
+  });
+  if (!before || !acceptor.keepsAll) return { accepted, outbox };
+  const older = getAt(acceptor.earlier, slot) ?? [];
+  return { accepted, earlier: setAt(acceptor.earlier, slot, [...older, before]), outbox };
+}
+
+/** Also rejects higher ballots, which the acceptor must first adopt through a P1A. */
+export function rejectP2A(
+  rules: AcceptorRules,
+  acceptor: AcceptorContext,
+  event: P2AEvent,
+): Update {
+  const { from, ballot, slot, value } = event;
+  return {
+    accepted: rules.acceptedAfterRejection(acceptor, event),
+    outbox: [
+      explain('acceptor.refusePvalue', { from, ballot, slot, value, promised: acceptor.ballot }),
+      answer(from, answerTo(acceptor, event, false)),
+    ],
+  };
+}
+
+export function ignoreCleared(acceptor: AcceptorContext, { from, slot }: P2AEvent): Update {
+  return {
+    outbox: [explain('acceptor.passOverCleared', { from, slot, cleared: acceptor.cleared })],
+  };
+}
+
+export function refuseCleared(acceptor: AcceptorContext, event: P2AEvent): Update {
+  const { from, slot } = event;
+  const { cleared } = acceptor;
+  return {
+    outbox: [
+      explain('acceptor.refuseCleared', { from, slot, cleared }),
+      answer(from, { ...answerTo(acceptor, event, false), cleared }),
+    ],
+  };
+}
+
+export function garbageCollect(acceptor: AcceptorContext, { bound }: ClearEvent): Update {
+  const cleared = Math.max(acceptor.cleared, bound);
+  return {
+    cleared,
+    accepted: deleteKeysBelow(acceptor.accepted, cleared + 1),
+    earlier: deleteKeysBelow(acceptor.earlier, cleared + 1),
+    outbox: [],
+  };
+}
+
+// ---- helpers ----
+
+const promise = (acceptor: AcceptorContext, event: P1AEvent) =>
+  answer(event.from, reportOf(acceptor, event, event.ballot));
+
+function reportOf(
+  { accepted, earlier, cleared }: AcceptorContext,
+  { ballot, since, attempt }: P1AEvent,
+  promised: Ballot,
+): PmmcMessage {
+  const about = { ballot, since, promised, accepted, earlier, cleared };
+  return { protocol: 'pmmc', kind: 'p1b', ...about, attempt };
+}
+
+function answerTo(
+  { ballot: promised }: AcceptorContext,
+  { ballot, slot, attempt }: P2AEvent,
+  accepted: boolean,
+): P2B {
+  return { protocol: 'pmmc', kind: 'p2b', ballot, slot, accepted, promised, attempt };
+}
+
+function answer(to: Address, message: PmmcMessage): Effect<PmmcRoleMessage> {
+  return { type: 'send', to, message };
+}

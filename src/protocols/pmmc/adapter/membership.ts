@@ -1,0 +1,42 @@
+import { getServerData } from '../../../cluster/serverData';
+import type { ClusterWorld, ServerState } from '../../../cluster/world';
+import { getAt } from '../../../lib/intMap';
+import type { Address } from '../../../sim/address';
+import { getConfigurationAt, type PmmcConfiguration } from '../configuration';
+import type { PmmcRecords } from '../server';
+
+/**
+ * Uses the configuration stored with any vote in the slot. Before the first vote, uses the log of
+ * the most advanced replica.
+ */
+export function getPmmcAcceptorsAt({ nodes }: ClusterWorld, slot: number): readonly Address[] {
+  const records = nodes.flatMap((node) => (getServerData(node) as PmmcRecords | null) ?? []);
+  for (const { acceptor } of records) {
+    const pvalue = acceptor && getAt(acceptor.context.accepted, slot);
+    if (pvalue) return pvalue.configuration.acceptors;
+  }
+  const configurations = configurationsOf(records);
+  return configurations.length > 0
+    ? getConfigurationAt(configurations, slot).acceptors
+    : nodes.map(({ address }) => address);
+}
+
+/** The configurations according to the most advanced replica. */
+export function getPmmcConfigurations({ nodes }: ClusterWorld): readonly PmmcConfiguration[] {
+  return configurationsOf(
+    nodes.flatMap((node) => (getServerData(node) as PmmcRecords | null) ?? []),
+  );
+}
+
+function configurationsOf(records: readonly PmmcRecords[]): readonly PmmcConfiguration[] {
+  let furthest: { slotOut: number; configurations: readonly PmmcConfiguration[] } | null = null;
+  for (const { replica } of records)
+    if (replica && replica.context.slotOut > (furthest?.slotOut ?? 0)) furthest = replica.context;
+  return furthest?.configurations ?? [];
+}
+
+/** A slot's acceptors according to this server's replica; null if it has no replica. */
+export function getAcceptorsKnownTo(state: ServerState, slot: number): readonly Address[] | null {
+  if (!('protocol' in state) || state.protocol !== 'pmmc' || !state.replica) return null;
+  return getConfigurationAt(state.replica.context.configurations, slot).acceptors;
+}

@@ -1,0 +1,156 @@
+import { type Ballot, compareBallots } from '../../paxos/ballot';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { CommanderContext, DecidedEvent, P2BEvent } from './commander';
+import { type DecisionMessage, originOf, type PmmcMessage, type WithOrigin } from './messages';
+import { getReplyTally, hasMajorityReplied } from './quorums';
+import { LOCAL_ADDRESS, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
+
+type Update = Partial<CommanderContext> & Outbox<PmmcRoleMessage>;
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+export interface CommanderRules {
+  /** Whether the pvalue is chosen even though the `waitfor` acceptors have not accepted it. */
+  isChosen(commander: CommanderContext, waitfor: readonly Address[]): boolean;
+  isPreempted(commander: CommanderContext, event: P2BEvent): boolean;
+}
+
+export const COMMANDER_RULES: CommanderRules = {
+  isChosen: ({ configuration }, waitfor) => hasMajorityReplied(configuration, waitfor),
+  // An acceptor with a lower ballot, or none, merely missed the P1A.
+  isPreempted: ({ ballot }, { promised }) => compareBallots(promised, ballot) > 0,
+};
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export const needsP1A = ({ ballot }: CommanderContext, { accepted, promised }: P2BEvent) =>
+  !accepted && compareBallots(promised, ballot) < 0;
+
+export const includesSlot = ({ slot }: CommanderContext, { first, last }: DecidedEvent): boolean =>
+  first <= slot && slot <= last;
+
+export const isFirstVote = ({ waitfor }: CommanderContext, { from, accepted }: P2BEvent) =>
+  accepted && waitfor.includes(from);
+
+export function completesMajority(
+  rules: CommanderRules,
+  commander: CommanderContext,
+  event: P2BEvent,
+): boolean {
+  return isFirstVote(commander, event) && rules.isChosen(commander, without(commander, event));
+}
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+export function createCommanderContext(
+  { ballot, slot, value, configuration, origin }: Extract<LocalCommand, { kind: 'commander' }>,
+  replicas: readonly Address[],
+): CommanderContext {
+  const about = { ballot, slot, value, configuration, replicas, ...originOf({ origin }) };
+  return { ...about, waitfor: configuration.acceptors, attempts: 0, hasWaited: false };
+}
+
+export function startCommander(commander: CommanderContext): Update {
+  const { ballot, slot, value, waitfor } = commander;
+  const explanation = explain('commander.begin', { ballot, slot, value, to: waitfor });
+  return { attempts: 1, outbox: [explanation, ...sendP2A(commander)] };
+}
+
+export function resendP2A(commander: CommanderContext): Update {
+  const { ballot, slot, waitfor, attempts } = commander;
+  return {
+    attempts: attempts + 1,
+    outbox: [explain('commander.askAgain', { ballot, slot, to: waitfor }), ...sendP2A(commander)],
+  };
+}
+
+export function countVote(commander: CommanderContext, event: P2BEvent): Update {
+  const waitfor = without(commander, event);
+  return { waitfor, outbox: [explain('commander.count', factsOf(commander, waitfor, event))] };
+}
+
+/** A majority accepted the pvalue, so every replica is sent the decision. */
+export function decide(commander: CommanderContext, event: P2BEvent): Update {
+  const { slot, value, replicas } = commander;
+  const waitfor = without(commander, event);
+  const explanation = explain('commander.decide', { ...factsOf(commander, waitfor, event), value });
+  const done: PmmcRoleMessage = { kind: 'done', slot, value, ...originOf(commander) };
+  return {
+    waitfor,
+    outbox: [
+      explanation,
+      { type: 'send', to: LOCAL_ADDRESS, message: done },
+      ...sendDecision(replicas, slot, commander, 0),
+    ],
+  };
+}
+
+export function reportPreempted(commander: CommanderContext, event: P2BEvent): Update {
+  const { from } = event;
+  const { ballot, slot } = commander;
+  const higher = event.promised as Ballot;
+  const about = { ballot: higher, slot };
+  const report: PmmcMessage = { protocol: 'pmmc', kind: 'preempted', ...about, attempt: 0 };
+  return {
+    outbox: [
+      explain('commander.preempted', { from, ballot, slot, higher }),
+      { type: 'send', to: LOCAL_ADDRESS, message: report },
+    ],
+  };
+}
+
+export function stop({ ballot, slot }: CommanderContext): Update {
+  return { outbox: [explain('commander.stop', { ballot, slot })] };
+}
+
+/** The acceptor missed this ballot's P1A and accepts nothing without it. */
+export function sendP1A(commander: CommanderContext, { from, promised }: P2BEvent): Update {
+  const { ballot, slot, configuration, attempts: attempt } = commander;
+  const { since } = configuration;
+  const message: PmmcMessage = { protocol: 'pmmc', kind: 'p1a', ballot, since, attempt };
+  return {
+    outbox: [
+      explain('commander.sendP1A', { to: from, ballot, slot, promised }),
+      { type: 'send', to: from, message },
+    ],
+  };
+}
+
+export function sendDecision(
+  replicas: readonly Address[],
+  first: number,
+  { value, origin }: WithOrigin & { readonly value: string },
+  attempt: number,
+): Effect<PmmcRoleMessage>[] {
+  const message: DecisionMessage = {
+    protocol: 'pmmc',
+    kind: 'decision',
+    first,
+    values: [value],
+    attempt,
+    ...(origin && { origins: [origin] }),
+  };
+  return replicas.map((to) => ({ type: 'send', to, message }));
+}
+
+// ---- helpers ----
+
+function sendP2A(commander: CommanderContext) {
+  const { ballot, slot, value, configuration, waitfor, attempts: attempt } = commander;
+  const pvalue = { ballot, slot, value, configuration, ...originOf(commander) };
+  const message: PmmcMessage = { protocol: 'pmmc', kind: 'p2a', ...pvalue, attempt };
+  return waitfor.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message }));
+}
+
+const without = ({ waitfor }: CommanderContext, { from }: P2BEvent) =>
+  waitfor.filter((acceptor) => acceptor !== from);
+
+function factsOf(
+  { ballot, slot, configuration }: CommanderContext,
+  waitfor: readonly Address[],
+  { from }: P2BEvent,
+) {
+  return { from, ballot, slot, ...getReplyTally(configuration, waitfor) };
+}

@@ -1,0 +1,43 @@
+import type { Address } from '../../sim/address';
+import type { PmmcConfiguration } from './configuration';
+
+/**
+ * The last slot performed by f + 1 replicas (PMMC 4.2). One of them survives any f crashes and can
+ * pass the decision on.
+ */
+export function getGcBound(progress: readonly number[], acceptors: number): number {
+  const faults = Math.floor((acceptors - 1) / 2);
+  const needed = Math.min(faults + 1, progress.length);
+  const sorted = [...progress].sort((a, b) => b - a);
+  return (sorted[needed - 1] ?? 1) - 1;
+}
+
+/**
+ * The same, with f taken from each slot's own configuration. The configurations are those that a replica at `slotOut`
+ * knows, so the result stays below that slot.
+ */
+export function clearableIn(
+  progress: readonly number[],
+  configurations: readonly PmmcConfiguration[],
+  slotOut: number,
+): number {
+  for (const [i, { since, acceptors }] of configurations.entries()) {
+    const bound = Math.min(getGcBound(progress, acceptors.length), slotOut - 1);
+    const next = configurations[i + 1];
+    if (!next || bound < next.since - 1) return Math.max(bound, since - 1);
+  }
+  return 0;
+}
+
+/** Records a replica's reported slot_out. Progress never decreases. */
+export function updateReplicaProgress(
+  progress: readonly number[],
+  replicas: readonly Address[],
+  from: Address,
+  slotOut: number,
+): readonly number[] {
+  const index = replicas.indexOf(from);
+  return slotOut > (progress[index] ?? Number.POSITIVE_INFINITY)
+    ? progress.with(index, slotOut)
+    : progress;
+}

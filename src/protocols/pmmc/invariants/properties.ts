@@ -1,0 +1,264 @@
+import { keptBefore } from '../../../check/properties/keptBefore';
+import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
+import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
+import type { GhostFacts } from '../../../check/recordFacts';
+import { getConfigurations as configurationsKnown, getAcceptorsAt } from '../../../cluster/members';
+import { getServerState, type ObservedStep, type PmmcServerState } from '../../../cluster/world';
+import { getAt, type IntMap } from '../../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../../paxos/ballot';
+import { majoritySize } from '../../../paxos/quorum';
+import type { RuleFacts } from '../../../sim/actor';
+import type { Address } from '../../../sim/address';
+import { mayReadLocally, type PmmcRecords } from '..';
+import type { CommanderState } from '../commander';
+import {
+  decodeReconfiguration,
+  getConfigurationAt,
+  hasSameMembers,
+  type PmmcConfiguration,
+} from '../configuration';
+import { getGcBound } from '../garbageCollection';
+
+// Properties unique to PMMC, and its variants of shared properties.
+
+/** One step at one PMMC server. */
+interface PmmcStep {
+  readonly server: Address;
+  readonly is: PmmcServerState;
+  /** The state before the step, from memory or disk; null if there was none. */
+  readonly kept: PmmcRecords | null;
+  readonly previous: PmmcServerState | null;
+  readonly step: ObservedStep;
+  readonly facts: GhostFacts;
+}
+
+function createPmmcStep(step: ObservedStep, facts: GhostFacts): PmmcStep | null {
+  const server = step.outcome.node;
+  if (server === null) return null;
+  const is = getServerState(step.after, server) as PmmcServerState | null;
+  if (!is) return null;
+  const was = getServerState(step.before, server) as PmmcServerState | null;
+  const kept = keptBefore(step, server) as PmmcRecords | null;
+  return { server, is, previous: was, kept, step, facts };
+}
+
+const createChecks = checksFromStepView(createPmmcStep);
+
+function pmmcProperty(
+  info: Omit<PropertyInfo, 'protocols' | 'scope' | 'of'> & Partial<Pick<PropertyInfo, 'scope'>>,
+  rules: StepChecks<PmmcStep>,
+): SafetyProperty {
+  return { scope: 'server', ...info, protocols: ['pmmc'], of: 'server', ...createChecks(rules) };
+}
+
+const NONE: IntMap<never> = { size: 0, chunks: [] };
+
+// ---- leaders ------------------------------------------------------------------------------------------------------
+
+/** The configurations in which the server starts leading, or spawns a commander, in this step. */
+function getNewlyLedConfigurations({ previous, is }: PmmcStep): readonly PmmcConfiguration[] {
+  const { leader, commanders } = is;
+  if (!leader || (previous?.leader === leader && previous.commanders === commanders)) return [];
+  const { ballot, adoptedIn, configurations } = leader.context;
+  const before = previous?.leader?.context;
+  const led = before && isSameBallot(before.ballot, ballot) ? before.adoptedIn : [];
+  const newlyAdopted = configurations.filter(
+    ({ since }) => adoptedIn.includes(since) && !led.includes(since),
+  );
+  const newCommanders = commanders.filter(
+    (one) => isSameBallot(one.context.ballot, ballot) && !previous?.commanders.some(isSameAs(one)),
+  );
+  return [...newlyAdopted, ...newCommanders.map(({ context }) => context.configuration)];
+}
+
+const isSameAs = (one: CommanderState) => (other: CommanderState) =>
+  other.context.slot === one.context.slot && isSameBallot(other.context.ballot, one.context.ballot);
+
+/** A server may adopt its own ballot at startup, which is not a step recorded in the facts. */
+function followedBy({ server, is, facts }: PmmcStep, acceptor: Address): Ballot | null {
+  const own = acceptor === server ? is.acceptor?.context.ballot : null;
+  return facts.followed[acceptor - 1] ?? own ?? null;
+}
+
+/** The PMMC variant of MP-quorum. */
+export const pmmcLeaderQuorumProperty = pmmcProperty(
+  {
+    id: 'MP-quorum',
+    says: 'A leader commands slots only once a majority of their acceptors has adopted its ballot.',
+  },
+  {
+    concerns: (view) => getNewlyLedConfigurations(view).length > 0,
+    check(view) {
+      const ballot = view.is.leader?.context.ballot ?? null;
+      for (const { acceptors, since } of getNewlyLedConfigurations(view)) {
+        // Some may have adopted a higher ballot since.
+        const followers = acceptors.filter(
+          (acceptor) => compareBallots(followedBy(view, acceptor), ballot) >= 0,
+        );
+        if (followers.length < majoritySize(acceptors.length)) return { ballot, since, followers };
+      }
+      return null;
+    },
+    prove: (_step, _facts, { followers }) => ({ nodes: followers as readonly Address[] }),
+  },
+);
+
+// ---- replicas -----------------------------------------------------------------------------------------------------
+
+/** The PMMC variant of MP-exec-order. */
+export const pmmcExecutionOrderProperty = pmmcProperty(
+  {
+    id: 'MP-exec-order',
+    says: 'A replica applies slot after slot from the first on, each only when it knows what is decided there.',
+  },
+  {
+    concerns: ({ kept, is }) =>
+      is.replica !== null && is.replica.context.slotOut !== kept?.replica?.context.slotOut,
+    check({ kept, is }) {
+      const { slotOut = 1, decisions = NONE } = is.replica?.context ?? {};
+      const before = kept?.replica?.context.slotOut ?? 1;
+      if (slotOut < before) return { slotOut, before };
+      for (let slot = before; slot < slotOut; slot++)
+        if (getAt(decisions, slot) === undefined) return { slotOut, slot };
+      const applied = is.service?.applied ?? slotOut - 1;
+      return applied === slotOut - 1 ? null : { slotOut, applied };
+    },
+  },
+);
+
+/** R5 as intended: the paper's guard, checked after slot_in has advanced. */
+const windowProperty = pmmcProperty(
+  {
+    id: 'PM-window',
+    alsoKnownAs: ['R5'],
+    says: 'A replica proposes only for slots below slot_out + WINDOW: who decides later ones is not known yet.',
+  },
+  {
+    concerns: ({ previous, is }) =>
+      is.replica?.context.slotIn !== previous?.replica?.context.slotIn,
+    check({ is }) {
+      if (!is.replica) return null;
+      const { slotIn, slotOut, window } = is.replica.context;
+      return slotIn <= slotOut + window ? null : { slotIn, slotOut, window };
+    },
+  },
+);
+
+const configurationProperty = pmmcProperty(
+  {
+    id: 'PM-configuration',
+    says: 'Who decides a slot follows from what is decided at least WINDOW slots before it, and from nothing later.',
+  },
+  {
+    concerns: ({ previous, is }) =>
+      is.replica?.context.configurations !== previous?.replica?.context.configurations,
+    check({ is }) {
+      if (!is.replica) return null;
+      const { configurations, slotOut, window } = is.replica.context;
+      const expected = configurationsIn(is.replica.context);
+      for (let slot = 1; slot < slotOut + window; slot++) {
+        const [known, right] = [configurations, expected].map((all) =>
+          getConfigurationAt(all, slot),
+        );
+        if (known && right && !hasSameMembers(known, right))
+          return { slot, acceptors: known.acceptors, expected: right.acceptors };
+      }
+      return null;
+    },
+  },
+);
+
+/** Recomputes the configurations from the decisions the replica has performed. */
+function configurationsIn({
+  configurations: [first],
+  decisions,
+  slotOut,
+  window,
+}: NonNullable<PmmcServerState['replica']>['context']): readonly PmmcConfiguration[] {
+  let latest = first as PmmcConfiguration;
+  const all = [latest];
+  for (let slot = 1; slot < slotOut; slot++) {
+    const wanted = decodeReconfiguration(getAt(decisions, slot) ?? '');
+    if (!wanted) continue;
+    latest = { ...latest, ...wanted, since: slot + window };
+    all.push(latest);
+  }
+  return all;
+}
+
+const holdsLease = (state: PmmcServerState | null) => state?.tenant?.value === 'holding';
+
+/**
+ * A replica that has not heard of a reconfiguration may still get the old acceptors' lease. That is harmless as long as it
+ * cannot read locally.
+ */
+function conflict(a: PmmcServerState, b: PmmcServerState): boolean {
+  const [first, second] = [a, b].map(({ tenant }) => tenant?.context.term?.since ?? 1) as [
+    number,
+    number,
+  ];
+  return first === second || mayReadLocally(first < second ? a : b);
+}
+
+const beginsToRead = (was: PmmcServerState | null, is: PmmcServerState): boolean =>
+  is.edition !== undefined && mayReadLocally(is) && !(was && mayReadLocally(was));
+
+const oneLeaseProperty = pmmcProperty(
+  {
+    id: 'PM-one-lease',
+    says: 'At most one replica that is up holds the lease; a lease of an ended configuration counts only while its holder can read locally.',
+    scope: 'cluster',
+  },
+  {
+    concerns: ({ previous, is }) =>
+      holdsLease(is) && (!holdsLease(previous) || beginsToRead(previous, is)),
+    check({ step, is }) {
+      const holders = step.after.nodes.flatMap(({ address, status, state }) =>
+        status === 'up' &&
+        holdsLease(state as PmmcServerState) &&
+        conflict(is, state as PmmcServerState)
+          ? [address]
+          : [],
+      );
+      return holders.length > 1 ? { holders } : null;
+    },
+    prove: (_step, _facts, { holders }) => ({ nodes: holders as readonly Address[] }),
+  },
+);
+
+// ---- garbage collection ----
+
+const clearedIn = (records: PmmcRecords | null) => records?.acceptor?.context.cleared ?? 0;
+
+/**
+ * The PMMC variant of GC-needed. Replicas can catch up from each other, so not all of them need to
+ * have performed a slot.
+ */
+export const pmmcGcNeededProperty = pmmcProperty(
+  {
+    id: 'GC-needed',
+    says: 'A slot is cleared only when so many replicas have applied it that one of them survives.',
+  },
+  {
+    concerns: ({ kept, is }) => clearedIn(is) !== clearedIn(kept),
+    check({ kept, is, step, facts }): RuleFacts | null {
+      const progress = is.replicas.map((replica) => (facts.executed[replica - 1] ?? 0) + 1);
+      const [first] = configurationsKnown(step.before);
+      const cleared = clearedIn(is);
+      for (let slot = clearedIn(kept) + 1; slot <= cleared; slot++) {
+        // Before edition 3, the first configuration says how many crashes must be survived.
+        const acceptors = is.edition ? getAcceptorsAt(step.before, slot) : first?.acceptors;
+        const bound = getGcBound(progress, acceptors?.length ?? 1);
+        if (slot > bound) return { cleared, bound };
+      }
+      return null;
+    },
+  },
+);
+
+/** Properties that no other protocol has. */
+export const PMMC_PROPERTIES: readonly SafetyProperty[] = [
+  windowProperty,
+  configurationProperty,
+  oneLeaseProperty,
+];

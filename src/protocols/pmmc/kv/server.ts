@@ -1,0 +1,127 @@
+import { getAt } from '../../../lib/intMap';
+import type { Json } from '../../../lib/json';
+import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
+import { decodeOperation, encodeOperation, type OperationId } from '../../../paxos/kv/operation';
+import {
+  applyOperation,
+  EMPTY_KV_STATE,
+  findAnsweringSession,
+  type KvState,
+  lookUpKey,
+} from '../../../paxos/kv/store';
+import type { Value } from '../../../paxos/value';
+import { type Actor, type ActorStep, type Effect, explain } from '../../../sim/actor';
+import {
+  mayReadLocally,
+  type PmmcActor,
+  type PmmcCall,
+  type PmmcMessage,
+  type PmmcServer,
+  servesClients,
+} from '..';
+
+export interface PmmcKvState extends KvState {
+  /** The last slot performed; 0 for none. */
+  readonly applied: number;
+}
+
+export interface PmmcKvServer extends PmmcServer {
+  readonly service: PmmcKvState;
+}
+
+type Effects = Effect<PmmcMessage | KvMessage>[];
+
+interface DurableServer {
+  readonly protocol: 'pmmc';
+  readonly peer: Json;
+  readonly service: PmmcKvState;
+}
+
+export type PmmcKvActor = Actor<PmmcKvServer, PmmcMessage | KvMessage, PmmcCall>;
+
+/**
+ * The replicated state machine. A clerk sends to all replicas, each replies after performing the
+ * command, and the clerk uses the first reply.
+ */
+export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
+  /** Performs the slots that became ready in this step. */
+  function after(
+    before: PmmcKvState,
+    { state, effects }: ActorStep<PmmcServer, PmmcMessage>,
+  ): ActorStep<PmmcKvServer, PmmcMessage | KvMessage> {
+    const all: Effects = [...effects];
+    let service = before;
+    const { slotOut = 1, decisions = null } = state.replica?.context ?? {};
+    for (let slot = service.applied + 1; decisions && slot < slotOut; slot++)
+      service = perform(service, slot, getAt(decisions, slot) as Value, servesClients(state), all);
+    return { state: { ...state, service }, effects: all };
+  }
+
+  function request(state: PmmcKvServer, { operation, attempt }: KvRequestMessage) {
+    const value = encodeOperation(operation);
+    if (!servesClients(state))
+      return { state, effects: [explain('replica.leaveRequest', { operation: value })] };
+    const session = findAnsweringSession(state.service, operation);
+    if (!session && operation.op === 'get' && mayReadLocally(state)) {
+      const result = lookUpKey(state.service.database, operation.key);
+      const explanation = explain('replica.readLocally', { operation: value, result });
+      return { state, effects: [explanation, reply(operation, result, attempt)] };
+    }
+    if (!session) return after(state.service, paxos.call(state, { type: 'propose', value }));
+    const isLatest = session.id === operation.id;
+    const explanation = explain('service.duplicate', { operation: value, isLatest });
+    const again = isLatest ? [reply(operation, session.result, attempt)] : [];
+    return { state, effects: [explanation, ...again] };
+  }
+
+  return {
+    start(self, durable) {
+      const saved = durable as unknown as DurableServer | undefined;
+      const fresh = { ...EMPTY_KV_STATE, applied: 0 };
+      return after(saved?.service ?? fresh, paxos.start(self, saved?.peer));
+    },
+    receive(state, from, message) {
+      if (message.kind === 'request') return request(state, message);
+      // Replies are only sent to clerks.
+      if (message.kind === 'reply') return { state, effects: [] };
+      return after(state.service, paxos.receive(state, from, message));
+    },
+    timeout: (state, name) => after(state.service, paxos.timeout(state, name)),
+    call: (state, call) => after(state.service, paxos.call(state, call)),
+    durable(state) {
+      const saved: DurableServer = {
+        protocol: 'pmmc',
+        peer: paxos.durable(state),
+        service: state.service,
+      };
+      return saved as unknown as Json;
+    },
+  };
+}
+
+/** At most once: a repeated command is skipped without a reply. */
+function perform(
+  service: PmmcKvState,
+  slot: number,
+  value: Value,
+  shouldReply: boolean,
+  effects: Effects,
+): PmmcKvState {
+  const operation = decodeOperation(value);
+  const repeated = operation !== null && findAnsweringSession(service, operation) !== null;
+  const rule = repeated ? 'service.skipRepeated' : 'service.apply';
+  effects.push(explain(rule, { slot, operation: value }));
+  if (!operation || repeated) return { ...service, applied: slot };
+  const next = applyOperation(service, operation, 'value');
+  if (shouldReply)
+    effects.push(reply(operation, findAnsweringSession(next, operation)?.result ?? null, 0));
+  return { ...next, applied: slot };
+}
+
+function reply(
+  { clerk, id }: OperationId,
+  result: string | null,
+  attempt: number,
+): Effect<KvMessage> {
+  return { type: 'send', to: clerk, message: { kind: 'reply', clerk, id, result, attempt } };
+}

@@ -1,0 +1,253 @@
+import { assign, setup } from 'xstate';
+import type { IntMap } from '../../lib/intMap';
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Address } from '../../sim/address';
+import {
+  createRoleStepper,
+  type Outbox,
+  type RoleState,
+  type RoleStepper,
+} from '../../sim/stepper';
+import type { ClearEvent } from './acceptor';
+import type { PmmcConfiguration } from './configuration';
+import * as rules from './leaderRules';
+import type {
+  AdoptedMessage,
+  PingMessage,
+  PongMessage,
+  ProposeMessage,
+  WithOrigin,
+} from './messages';
+import type { PmmcRoleMessage } from './roleMessages';
+import { getPmmcTimeouts, type PmmcPreemptionPolicy, type PmmcTimeouts } from './settings';
+
+/** The leader's single command for a slot. */
+export interface LeaderProposal extends WithOrigin {
+  readonly value: Value;
+  /** Identifies the slot's configuration by its first slot. */
+  readonly since: number;
+  /** The ballot of the latest commander spawned for it, or null. */
+  readonly asked: Ballot | null;
+  readonly decided: boolean;
+}
+
+export interface LeaderContext {
+  readonly self: Address;
+  readonly pace: PmmcTimeouts;
+  readonly preemption: PmmcPreemptionPolicy;
+  /** The ballot the leader is using, scouting for, or will try next. */
+  readonly ballot: Ballot;
+  readonly proposals: IntMap<LeaderProposal>;
+  /** The configurations it was asked to lead in, oldest first. */
+  readonly configurations: readonly PmmcConfiguration[];
+  /** The configurations, by first slot, in which a majority has adopted its ballot. */
+  readonly adoptedIn: readonly number[];
+  /** Enough replicas have performed every slot up to here. */
+  readonly cleared: number;
+  /** The latest ballot that preempted it. The leader waits for that ballot's owner. */
+  readonly preemptedBy: Ballot | null;
+  /** Consecutive preemptions. */
+  readonly preempted: number;
+  /** Whether that owner answered the latest ping, and the number of consecutive misses. */
+  readonly heard: boolean;
+  readonly misses: number;
+  readonly pings: number;
+}
+
+export interface ProposeEvent extends ProposeMessage {
+  readonly type: 'PROPOSE';
+  readonly from: Address;
+}
+
+export interface AdoptedEvent extends AdoptedMessage {
+  readonly type: 'ADOPTED';
+}
+
+export interface PreemptedEvent {
+  readonly type: 'PREEMPTED';
+  readonly ballot: Ballot;
+}
+
+export interface PingEvent extends PingMessage {
+  readonly type: 'PING';
+  readonly from: Address;
+}
+
+export interface PongEvent extends PongMessage {
+  readonly type: 'PONG';
+  readonly from: Address;
+}
+
+/** Reported by the slot's commander or by the local replica. */
+export interface SlotDecidedEvent extends WithOrigin {
+  readonly type: 'DONE';
+  readonly slot: number;
+  readonly value: Value;
+}
+
+export type LeaderEvent =
+  | { readonly type: 'BEGIN' | 'PING_DUE' | 'BACKOFF' }
+  | ProposeEvent
+  | AdoptedEvent
+  | PreemptedEvent
+  | PingEvent
+  | PongEvent
+  | SlotDecidedEvent
+  | ClearEvent;
+export type LeaderState = RoleState<LeaderContext>;
+
+const setUp = (leaderRules: rules.LeaderRules) =>
+  setup({
+    types: {} as { context: LeaderContext & Outbox<PmmcRoleMessage>; events: LeaderEvent },
+    guards: {
+      'slot is cleared': ({ context, event }) => (event as ProposeEvent).slot <= context.cleared,
+      'slot is decided': ({ context, event }) => rules.isDecided(context, event as ProposeEvent),
+      'its acceptors follow': ({ context, event }) =>
+        leaderRules.isAdopted(context, (event as ProposeEvent).configuration),
+      'its rival leads there no more': ({ context, event }) =>
+        rules.isRivalGone(context, event as ProposeEvent),
+      'adopted already': ({ context, event }) =>
+        rules.isAdoptedAgain(context, event as AdoptedEvent),
+      'ballot = own': ({ context, event }) => rules.isOwnBallot(context, event as AdoptedEvent),
+      'ballot > own, policy retry': ({ context, event }) =>
+        rules.isHigherBallot(context, event as PreemptedEvent) && context.preemption === 'retry',
+      'ballot > own, policy backoff': ({ context, event }) =>
+        rules.isHigherBallot(context, event as PreemptedEvent) && context.preemption === 'backoff',
+      'ballot > own': ({ context, event }) =>
+        rules.isHigherBallot(context, event as PreemptedEvent),
+      'its rival answered': ({ context }) => context.heard,
+      'second miss in a row': ({ context }) => context.misses > 0,
+    },
+    actions: {
+      'send out scouts': assign(({ context }) => rules.spawnScouts(context)),
+      'note the proposal': assign(({ context, event }) =>
+        rules.recordProposal(context, event as ProposeEvent),
+      ),
+      'note it and send out a scout': assign(({ context, event }) =>
+        rules.recordAndSpawnScout(context, event as ProposeEvent),
+      ),
+      'note it and send out scouts': assign(({ context, event }) =>
+        rules.recordAndSpawnScouts(context, event as ProposeEvent),
+      ),
+      'appoint a commander': assign(({ context, event }) =>
+        rules.spawnCommander(context, event as ProposeEvent),
+      ),
+      'answer with the decision': assign(({ context, event }) =>
+        rules.replyWithDecision(context, event as ProposeEvent),
+      ),
+      'ignore the cleared slot': assign(({ context, event }) =>
+        rules.ignoreCleared(context, event as ProposeEvent),
+      ),
+      'take over': assign(({ context, event }) =>
+        rules.takeOver(leaderRules, context, event as AdoptedEvent),
+      ),
+      'ignore the report': assign(({ event }) => rules.ignoreAdopted(event as AdoptedEvent)),
+      'try the next ballot': assign(({ context, event }) =>
+        rules.retryWithNextBallot(context, event as PreemptedEvent),
+      ),
+      'pause for a while': assign(({ context, event }) =>
+        rules.backOff(context, event as PreemptedEvent),
+      ),
+      'watch the other leader': assign(({ context, event }) =>
+        rules.monitorRival(context, event as PreemptedEvent),
+      ),
+      'note the higher ballot': assign(({ context, event }) =>
+        rules.recordHigherBallot(context, event as PreemptedEvent),
+      ),
+      'ping it': assign(({ context }) => rules.ping(context, 0)),
+      'ping it once more': assign(({ context }) => rules.ping(context, context.misses + 1)),
+      'answer the ping': assign(({ context, event }) => rules.pong(context, event as PingEvent)),
+      'note that it lives': assign(({ context, event }) =>
+        rules.recordPong(context, event as PongEvent),
+      ),
+      'note the decision': assign(({ context, event }) =>
+        rules.markDecided(context, event as SlotDecidedEvent),
+      ),
+      clear: assign(({ context, event }) => rules.garbageCollect(context, event as ClearEvent)),
+    },
+  });
+
+const always = {
+  PING: { actions: 'answer the ping' },
+  DONE: { actions: 'note the decision' },
+  CLEAR: { actions: 'clear' },
+} as const;
+const settled = [
+  { guard: 'slot is cleared', actions: 'ignore the cleared slot' },
+  { guard: 'slot is decided', actions: 'answer with the decision' },
+] as const;
+const preempted = [
+  { guard: 'ballot > own, policy retry', target: 'scouting', actions: 'try the next ballot' },
+  { guard: 'ballot > own, policy backoff', target: 'backing off', actions: 'pause for a while' },
+  { guard: 'ballot > own', target: 'waiting', actions: 'watch the other leader' },
+] as const;
+const adopted = { guard: 'ballot = own', target: 'active', actions: 'take over' } as const;
+
+const createLeaderMachine = (leaderRules: rules.LeaderRules) =>
+  setUp(leaderRules).createMachine({
+    id: 'leader',
+    context: { ...rules.createLeaderContext(1, getPmmcTimeouts({}), 'wait', []), outbox: [] },
+    initial: 'scouting',
+    states: {
+      scouting: {
+        on: {
+          ...always,
+          BEGIN: { actions: 'send out scouts' },
+          PROPOSE: [...settled, { actions: 'note it and send out a scout' }],
+          ADOPTED: adopted,
+          PREEMPTED: preempted,
+        },
+      },
+      active: {
+        on: {
+          ...always,
+          PROPOSE: [
+            ...settled,
+            { guard: 'its acceptors follow', actions: 'appoint a commander' },
+            { actions: 'note it and send out a scout' },
+          ],
+          ADOPTED: [{ guard: 'adopted already', actions: 'ignore the report' }, adopted],
+          PREEMPTED: preempted,
+        },
+      },
+      waiting: {
+        on: {
+          ...always,
+          PROPOSE: [
+            ...settled,
+            {
+              guard: 'its rival leads there no more',
+              target: 'scouting',
+              actions: 'note it and send out scouts',
+            },
+            { actions: 'note the proposal' },
+          ],
+          PREEMPTED: { guard: 'ballot > own', actions: 'note the higher ballot' },
+          PING_DUE: [
+            { guard: 'its rival answered', actions: 'ping it' },
+            { guard: 'second miss in a row', target: 'scouting', actions: 'send out scouts' },
+            { actions: 'ping it once more' },
+          ],
+          PONG: { actions: 'note that it lives' },
+        },
+      },
+      'backing off': {
+        on: {
+          ...always,
+          PROPOSE: [...settled, { actions: 'note the proposal' }],
+          PREEMPTED: { guard: 'ballot > own', actions: 'note the higher ballot' },
+          BACKOFF: { target: 'scouting', actions: 'send out scouts' },
+        },
+      },
+    },
+  });
+
+export type LeaderRole = RoleStepper<LeaderContext, PmmcRoleMessage, LeaderEvent>;
+
+/** The leader of figure 7. Its scouts and commanders are separate machines. */
+export const createLeaderRole = (leaderRules: rules.LeaderRules): LeaderRole =>
+  createRoleStepper<LeaderContext, PmmcRoleMessage, LeaderEvent>(createLeaderMachine(leaderRules));
+
+export const leaderRole = createLeaderRole(rules.LEADER_RULES);
+export const leaderMachine = leaderRole.machine;

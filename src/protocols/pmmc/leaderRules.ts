@@ -1,0 +1,371 @@
+import {
+  deleteKeysBelow,
+  emptyIntMap,
+  forEachEntry,
+  getAt,
+  type IntMap,
+  setAt,
+} from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { ClearEvent } from './acceptor';
+import { sendDecision } from './commanderRules';
+import type { PmmcConfiguration } from './configuration';
+import type {
+  AdoptedEvent,
+  LeaderContext,
+  LeaderProposal,
+  PingEvent,
+  PongEvent,
+  PreemptedEvent,
+  ProposeEvent,
+  SlotDecidedEvent,
+} from './leader';
+import { originOf, type PmmcMessage, type Pvalue } from './messages';
+import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
+import {
+  BACKOFF_TIMER,
+  PING_TIMER,
+  type PmmcPreemptionPolicy,
+  type PmmcTimeouts,
+} from './settings';
+
+type Update = Partial<LeaderContext> & Outbox<PmmcRoleMessage>;
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+export interface LeaderRules {
+  /** The proposal for a slot, given the leader's own and the highest pvalue a scout reported. */
+  mergeReported(own: LeaderProposal | undefined, reported: Pvalue): LeaderProposal;
+  /** Whether the leader can spawn commanders in this configuration without a scout. */
+  isAdopted(leader: LeaderContext, configuration: PmmcConfiguration): boolean;
+}
+
+export const LEADER_RULES: LeaderRules = {
+  // An accepted value may be chosen, so it overrides the leader's own. A known decision is kept.
+  mergeReported: (own, { value, origin, configuration: { since } }) =>
+    own?.decided ? own : { value, since, asked: null, decided: false, ...originOf({ origin }) },
+  // Another configuration's acceptors may have accepted values too, and have not promised this
+  // ballot.
+  isAdopted: ({ adoptedIn }, { since }) => adoptedIn.includes(since),
+};
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export const isDecided = ({ proposals }: LeaderContext, { slot }: ProposeEvent) =>
+  getAt(proposals, slot)?.decided === true;
+
+/** Results from scouts for earlier ballots are ignored. */
+export const isOwnBallot = (leader: LeaderContext, { ballot }: AdoptedEvent) =>
+  isSameBallot(ballot, leader.ballot);
+
+/**
+ * A second scout can go out while the report of the first is in flight. Acting on both reports could change a value that
+ * the leader has already proposed in this ballot.
+ */
+export const isAdoptedAgain = (leader: LeaderContext, event: AdoptedEvent): boolean =>
+  isOwnBallot(leader, event) && leader.adoptedIn.includes(event.since);
+
+export const isHigherBallot = (leader: LeaderContext, { ballot }: PreemptedEvent) =>
+  compareBallots(ballot, leader.ballot) > 0;
+
+/**
+ * The leader that preempted this one is not in the slot's configuration, so no one else might ever
+ * propose there.
+ */
+export function isRivalGone({ preemptedBy }: LeaderContext, { configuration }: ProposeEvent) {
+  return preemptedBy !== null && !configuration.leaders.includes(preemptedBy.server);
+}
+
+// ---- ballots ------------------------------------------------------------------------------------------------------
+
+export function createLeaderContext(
+  self: Address,
+  pace: PmmcTimeouts,
+  preemption: PmmcPreemptionPolicy,
+  configurations: readonly PmmcConfiguration[],
+): LeaderContext {
+  return {
+    self,
+    pace,
+    preemption,
+    ballot: { round: 0, server: self },
+    proposals: emptyIntMap(),
+    configurations,
+    adoptedIn: [],
+    cleared: 0,
+    preemptedBy: null,
+    preempted: 0,
+    heard: false,
+    misses: 0,
+    pings: 0,
+  };
+}
+
+/** One scout for each configuration with undecided proposals, and one for the latest. */
+export function spawnScouts(leader: LeaderContext): Update {
+  const { ballot, configurations, proposals } = leader;
+  const open = new Set([configurations.at(-1)?.since]);
+  forEachEntry(proposals, ({ since, decided }) => {
+    if (!decided) open.add(since);
+  });
+  const sent = configurations.filter(({ since }) => open.has(since));
+  return {
+    adoptedIn: [],
+    misses: 0,
+    outbox: [
+      explain('leader.sendScouts', { ballot, preemptedBy: leader.preemptedBy }),
+      ...sent.map((configuration) => sendLocal({ kind: 'scout', ballot, configuration })),
+    ],
+  };
+}
+
+/** The `retry` policy. */
+export function retryWithNextBallot(leader: LeaderContext, event: PreemptedEvent): Update {
+  const down = stepDown(leader, event);
+  const again = spawnScouts({ ...leader, ...down });
+  return { ...down, ...again, outbox: [...(down.outbox ?? []), ...(again.outbox ?? [])] };
+}
+
+/** The `backoff` policy: random, growing pauses separate competing leaders. */
+export function backOff(leader: LeaderContext, event: PreemptedEvent): Update {
+  const down = stepDown(leader, event);
+  const base = leader.pace.backoff * 2 ** Math.min(leader.preempted, MAX_DOUBLINGS);
+  const pause = { type: 'setTimer', name: BACKOFF_TIMER, after: [base, 2 * base] } as const;
+  return { ...down, outbox: [...(down.outbox ?? []), pause] };
+}
+
+const MAX_DOUBLINGS = 4;
+
+/** The `wait` policy. */
+export function monitorRival(leader: LeaderContext, event: PreemptedEvent): Update {
+  const down = stepDown(leader, event);
+  return { ...down, heard: true, outbox: [...(down.outbox ?? []), schedulePing(leader)] };
+}
+
+/** Existing scouts and commanders keep running, and their results remain valid. */
+function stepDown(leader: LeaderContext, { ballot: higher }: PreemptedEvent): Update {
+  const { ballot, self, preemption } = leader;
+  const next: Ballot = { round: higher.round + 1, server: self };
+  return {
+    ballot: next,
+    adoptedIn: [],
+    preemptedBy: higher,
+    preempted: leader.preempted + 1,
+    misses: 0,
+    outbox: [explain('leader.preempted', { ballot, higher, next, policy: preemption })],
+  };
+}
+
+/** Handles an even higher ballot after already stepping down. */
+export function recordHigherBallot(
+  leader: LeaderContext,
+  { ballot: higher }: PreemptedEvent,
+): Update {
+  const next = { round: higher.round + 1, server: leader.self };
+  return {
+    ballot: next,
+    preemptedBy: higher,
+    outbox: [explain('leader.noteHigher', { higher, next })],
+  };
+}
+
+// ---- pings --------------------------------------------------------------------------------------------------------
+
+export function ping(leader: LeaderContext, misses: number): Update {
+  const { preemptedBy, pings: attempt } = leader;
+  const to = (preemptedBy as Ballot).server;
+  return {
+    heard: false,
+    misses,
+    pings: attempt + 1,
+    outbox: [
+      explain('leader.ping', { to, misses }),
+      send(to, { protocol: 'pmmc', kind: 'ping', attempt }),
+      schedulePing(leader),
+    ],
+  };
+}
+
+/**
+ * A waiting leader replies with the ballot it is waiting for, which prevents chains of waiting
+ * leaders.
+ */
+export function pong(leader: LeaderContext, { from, attempt }: PingEvent): Update {
+  const ballot = leader.preemptedBy ?? leader.ballot;
+  return {
+    outbox: [
+      explain('leader.pong', { from, ballot }),
+      send(from, { protocol: 'pmmc', kind: 'pong', ballot, attempt }),
+    ],
+  };
+}
+
+export function recordPong(leader: LeaderContext, { from, ballot }: PongEvent): Update {
+  const { preemptedBy } = leader;
+  const outbox = [explain('leader.hearPong', { from, ballot, preemptedBy })];
+  const order = compareBallots(ballot, preemptedBy);
+  if (order < 0) return { outbox };
+  if (order === 0) return { heard: true, misses: 0, outbox };
+  const next = { round: ballot.round + 1, server: leader.self };
+  return { ballot: next, preemptedBy: ballot, heard: true, misses: 0, outbox };
+}
+
+// ---- proposals ----------------------------------------------------------------------------------------------------
+
+/** Keeps only the first command received for each slot. */
+export function recordProposal(leader: LeaderContext, event: ProposeEvent): Update {
+  const { from, slot, value } = event;
+  const { proposals, configurations } = withProposal(leader, event);
+  const kept = getAt(proposals, slot)?.value ?? value;
+  return {
+    proposals,
+    configurations,
+    outbox: [explain('leader.note', { from, slot, value, kept })],
+  };
+}
+
+/** The ballot is not yet adopted in this slot's configuration. */
+export function recordAndSpawnScout(leader: LeaderContext, event: ProposeEvent): Update {
+  const { configuration } = event;
+  const recorded = recordProposal(leader, event);
+  const scout = sendLocal({ kind: 'scout', ballot: leader.ballot, configuration });
+  return { ...recorded, outbox: [...(recorded.outbox ?? []), scout] };
+}
+
+export function recordAndSpawnScouts(leader: LeaderContext, event: ProposeEvent): Update {
+  const recorded = recordProposal(leader, event);
+  const begun = spawnScouts({ ...leader, ...recorded });
+  return { ...recorded, ...begun, outbox: [...(recorded.outbox ?? []), ...(begun.outbox ?? [])] };
+}
+
+export function spawnCommander(leader: LeaderContext, event: ProposeEvent): Update {
+  const { slot, configuration } = event;
+  const { ballot } = leader;
+  const recorded = recordProposal(leader, event);
+  const proposals = recorded.proposals ?? leader.proposals;
+  const wanted = getAt(proposals, slot) as LeaderProposal;
+  const { value } = wanted;
+  return {
+    ...recorded,
+    proposals: setAt(proposals, slot, { ...wanted, asked: ballot }),
+    outbox: [
+      ...(recorded.outbox ?? []),
+      sendLocal({ kind: 'commander', ballot, slot, value, configuration, ...originOf(wanted) }),
+    ],
+  };
+}
+
+/** The replica proposed because it missed the decision. */
+export function replyWithDecision(
+  { proposals }: LeaderContext,
+  { from, slot, attempt }: ProposeEvent,
+): Update {
+  const decided = getAt(proposals, slot) as LeaderProposal;
+  return {
+    outbox: [
+      explain('leader.answerDecided', { from, slot, value: decided.value }),
+      ...sendDecision([from], slot, decided, attempt),
+    ],
+  };
+}
+
+export function ignoreCleared({ cleared }: LeaderContext, { from, slot }: ProposeEvent): Update {
+  return { outbox: [explain('leader.passOverCleared', { from, slot, cleared })] };
+}
+
+/** The paper's proposals ◁ pmax(pvals), followed by a commander for every slot. */
+export function takeOver(rules: LeaderRules, leader: LeaderContext, event: AdoptedEvent): Update {
+  const { ballot, since, pvalues } = event;
+  const cleared = Math.max(leader.cleared, event.cleared);
+  const outbox: Effect<PmmcRoleMessage>[] = [explain('leader.active', { ballot, since, cleared })];
+  let proposals: IntMap<LeaderProposal> = deleteKeysBelow(leader.proposals, cleared + 1);
+  forEachEntry(pvalues, (pvalue, slot) => {
+    if (slot <= cleared) return;
+    const own = getAt(proposals, slot);
+    const wanted = rules.mergeReported(own, pvalue);
+    if (wanted === own) return;
+    proposals = setAt(proposals, slot, wanted);
+    const { value } = wanted;
+    const facts = { slot, value, reported: pvalue.ballot, own: own?.value ?? null };
+    outbox.push(explain('leader.respect', facts));
+  });
+  const configuration = leader.configurations.find((known) => known.since === since);
+  forEachEntry(proposals, (wanted, slot) => {
+    if (wanted.since !== since || wanted.decided || !configuration) return;
+    const { value } = wanted;
+    proposals = setAt(proposals, slot, { ...wanted, asked: ballot });
+    outbox.push(
+      sendLocal({ kind: 'commander', ballot, slot, value, configuration, ...originOf(wanted) }),
+    );
+  });
+  return {
+    proposals,
+    cleared,
+    adoptedIn: [...leader.adoptedIn, since],
+    preemptedBy: null,
+    preempted: 0,
+    outbox,
+  };
+}
+
+export function ignoreAdopted({ ballot }: AdoptedEvent): Update {
+  return { outbox: [explain('leader.ignoreAdopted', { ballot })] };
+}
+
+export function markDecided(
+  { proposals, cleared }: LeaderContext,
+  event: SlotDecidedEvent,
+): Update {
+  const { slot, value } = event;
+  const known = getAt(proposals, slot);
+  if (slot <= cleared || known?.decided) return { outbox: [] };
+  const since = known?.since ?? 1;
+  const asked = known?.value === value ? known.asked : null;
+  const decided = { value, since, asked, decided: true, ...originOf(event) };
+  return { proposals: setAt(proposals, slot, decided), outbox: [] };
+}
+
+export function garbageCollect(leader: LeaderContext, { bound }: ClearEvent): Update {
+  const cleared = Math.max(leader.cleared, bound);
+  return { cleared, proposals: deleteKeysBelow(leader.proposals, cleared + 1), outbox: [] };
+}
+
+// ---- helpers ----
+
+function withProposal(leader: LeaderContext, event: ProposeEvent) {
+  const { slot, value, configuration } = event;
+  const { since } = configuration;
+  const configurations = leader.configurations.some((known) => known.since === since)
+    ? leader.configurations
+    : [...leader.configurations, configuration].sort((a, b) => a.since - b.since);
+  const proposals = getAt(leader.proposals, slot)
+    ? leader.proposals
+    : setAt(leader.proposals, slot, {
+        value,
+        since,
+        asked: null,
+        decided: false,
+        ...originOf(event),
+      });
+  return { proposals, configurations };
+}
+
+const sendLocal = (message: PmmcRoleMessage): Effect<PmmcRoleMessage> => ({
+  type: 'send',
+  to: LOCAL_ADDRESS,
+  message,
+});
+
+const send = (to: Address, message: PmmcMessage): Effect<PmmcRoleMessage> => ({
+  type: 'send',
+  to,
+  message,
+});
+
+/** Randomized, so that leaders waiting for a crashed one do not preempt each other. */
+function schedulePing({ pace: { ping: every } }: LeaderContext): Effect<PmmcRoleMessage> {
+  return { type: 'setTimer', name: PING_TIMER, after: [every, Math.ceil(every * 1.5)] };
+}

@@ -1,0 +1,208 @@
+import { assign, setup } from 'xstate';
+import type { Address } from '../../sim/address';
+import {
+  createRoleStepper,
+  type Outbox,
+  type RoleState,
+  type RoleStepper,
+} from '../../sim/stepper';
+import type { PmmcConfiguration } from './configuration';
+import * as rules from './leaseRules';
+import type { Term } from './leaseTerm';
+import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
+import type { PmmcRoleMessage } from './roleMessages';
+
+// Reads that bypass the log (PMMC 4.5). At most one replica holds the lease at a time, and only it
+// serves clients. Serialized state calls the holder `tenant` and the granter `landlord`.
+
+/** A replica that requests or holds the lease. */
+export interface LeaseHolderContext {
+  readonly acceptors: readonly Address[];
+  /** Milliseconds between rounds: half a lease, or from edition 3 a quarter. */
+  readonly every: number;
+  /** Number of requests so far. */
+  readonly round: number;
+  /** The latest round that a majority granted; 0 for none. */
+  readonly granted: number;
+  /** The grants that came since it last asked; from edition 3, each acceptor's latest one. */
+  readonly grants: readonly ReceivedGrant[];
+  /** All slots up to this one must be performed before a local read; null if not known yet. */
+  readonly upTo: number | null;
+  /** Absent before edition 3. */
+  readonly term?: Term;
+}
+
+export interface ReceivedGrant {
+  readonly from: Address;
+  readonly round: number;
+  /** The last slot in which the acceptor had accepted anything. */
+  readonly highest: number;
+}
+
+export interface GrantEvent extends LeaseGrantMessage {
+  readonly type: 'GRANT';
+  readonly from: Address;
+}
+
+/** From edition 3: its replica has applied every slot before this configuration. */
+export interface ReconfiguredEvent {
+  readonly type: 'RECONFIGURED';
+  readonly configuration: PmmcConfiguration;
+}
+
+export type LeaseHolderEvent = { readonly type: 'DUE' } | GrantEvent | ReconfiguredEvent;
+export type LeaseHolderState = RoleState<LeaseHolderContext>;
+
+const setUpLeaseHolder = (leaseRules: rules.LeaseRules) =>
+  setup({
+    types: {} as {
+      context: LeaseHolderContext & Outbox<PmmcRoleMessage>;
+      events: LeaseHolderEvent;
+    },
+    guards: {
+      'lease runs out': ({ context }) => rules.runsOut(leaseRules, context),
+      'lease runs out, edition 3': ({ context }) =>
+        context.term !== undefined && rules.runsOut(leaseRules, context),
+      'grants may still come': ({ context }) => context.round < (context.term?.lastRound ?? 0),
+      'came after the lease ended': ({ context, event }) =>
+        rules.isTooLate(context, event as GrantEvent),
+      'completes a majority': ({ context, event }) =>
+        rules.completesMajority(context, event as GrantEvent),
+    },
+    actions: {
+      'ask for the lease': assign(({ context }) => rules.begin(context)),
+      'ask again': assign(({ context }) => rules.requestLease(context)),
+      'give it up and ask again': assign(({ context }) => rules.lapseAndAsk(context)),
+      'report that the lease is too short': assign(({ context, event }) =>
+        rules.reportTooShort(context, event as GrantEvent),
+      ),
+      'wait until the old lease ends': assign(({ context, event }) =>
+        rules.move(context, event as ReconfiguredEvent),
+      ),
+      'ask to prolong it': assign(({ context }) => rules.requestLease(context)),
+      'pause for a while': assign(({ context }) => rules.pauseRequests(context)),
+      'give it up': assign(({ context }) => rules.giveUpLease(context)),
+      'count the grant': assign(({ context, event }) =>
+        rules.countGrant(context, event as GrantEvent),
+      ),
+      'hold it': assign(({ context, event }) => rules.acquireLease(context, event as GrantEvent)),
+      'hold it longer': assign(({ context, event }) =>
+        rules.extendLease(context, event as GrantEvent),
+      ),
+    },
+  });
+
+const always = {
+  RECONFIGURED: { target: 'idle', actions: 'wait until the old lease ends' },
+} as const;
+const tooLate = {
+  guard: 'came after the lease ended',
+  actions: 'report that the lease is too short',
+} as const;
+
+const createLeaseHolderMachine = (leaseRules: rules.LeaseRules) =>
+  setUpLeaseHolder(leaseRules).createMachine({
+    id: 'tenant',
+    context: { ...rules.createLeaseHolderContext([], 1), outbox: [] },
+    initial: 'idle',
+    states: {
+      idle: {
+        on: { ...always, DUE: { target: 'asking', actions: 'ask for the lease' }, GRANT: tooLate },
+      },
+      asking: {
+        on: {
+          ...always,
+          DUE: [
+            { guard: 'grants may still come', actions: 'ask again' },
+            { target: 'idle', actions: 'pause for a while' },
+          ],
+          GRANT: [
+            tooLate,
+            { guard: 'completes a majority', target: 'holding', actions: 'hold it' },
+            { actions: 'count the grant' },
+          ],
+        },
+      },
+      holding: {
+        on: {
+          ...always,
+          DUE: [
+            {
+              guard: 'lease runs out, edition 3',
+              target: 'asking',
+              actions: 'give it up and ask again',
+            },
+            { guard: 'lease runs out', target: 'idle', actions: 'give it up' },
+            { actions: 'ask to prolong it' },
+          ],
+          GRANT: [
+            { guard: 'completes a majority', actions: 'hold it longer' },
+            { actions: 'count the grant' },
+          ],
+        },
+      },
+    },
+  });
+
+export type LeaseHolderRole = RoleStepper<LeaseHolderContext, PmmcRoleMessage, LeaseHolderEvent>;
+
+export const createLeaseHolderRole = (leaseRules: rules.LeaseRules): LeaseHolderRole =>
+  createRoleStepper<LeaseHolderContext, PmmcRoleMessage, LeaseHolderEvent>(
+    createLeaseHolderMachine(leaseRules),
+  );
+
+export const leaseHolderRole = createLeaseHolderRole(rules.LEASE_RULES);
+export const leaseMachine = leaseHolderRole.machine;
+
+/** An acceptor's record of the lease it has granted. */
+export interface LeaseGranterContext {
+  readonly holder: Address | null;
+  /** Lease length in milliseconds. */
+  readonly length: number;
+}
+
+export interface LeaseRequestEvent extends LeaseRequestMessage {
+  readonly type: 'LEASE';
+  readonly from: Address;
+  /** The last slot in which the local acceptor accepted anything. */
+  readonly highest: number;
+}
+
+export type LeaseGranterEvent = { readonly type: 'EXPIRED' } | LeaseRequestEvent;
+export type LeaseGranterState = RoleState<LeaseGranterContext>;
+
+const granter = setup({
+  types: {} as {
+    context: LeaseGranterContext & Outbox<PmmcRoleMessage>;
+    events: LeaseGranterEvent;
+  },
+  guards: {
+    'is the holder': ({ context, event }) => context.holder === (event as LeaseRequestEvent).from,
+  },
+  actions: {
+    grant: assign(({ context, event }) => rules.grant(context, event as LeaseRequestEvent)),
+    refuse: assign(({ context, event }) => rules.denyLease(context, event as LeaseRequestEvent)),
+    'take it back': assign(({ context }) => rules.expireLease(context)),
+  },
+});
+
+export const leaseGranterRole: RoleStepper<
+  LeaseGranterContext,
+  PmmcRoleMessage,
+  LeaseGranterEvent
+> = createRoleStepper(
+  granter.createMachine({
+    id: 'landlord',
+    context: { holder: null, length: 1, outbox: [] },
+    initial: 'free',
+    states: {
+      free: { on: { LEASE: { target: 'let', actions: 'grant' } } },
+      let: {
+        on: {
+          LEASE: [{ guard: 'is the holder', actions: 'grant' }, { actions: 'refuse' }],
+          EXPIRED: { target: 'free', actions: 'take it back' },
+        },
+      },
+    },
+  }),
+);

@@ -1,0 +1,217 @@
+import type { IntMap } from '../../lib/intMap';
+import { keyedHash } from '../../lib/random';
+import type { Ballot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import type { Address } from '../../sim/address';
+import type { PmmcConfiguration } from './configuration';
+
+/**
+ * From edition 3, a command without a client id carries the replica that proposed it. A replica proposes one command per
+ * slot, so this tells equal texts apart.
+ */
+export type WithOrigin = { readonly origin?: Address };
+
+/** Copies the origin. The key stays absent if there is none, because digests cover keys. */
+export const originOf = ({
+  origin,
+}: {
+  readonly origin?: Address | null | undefined;
+}): WithOrigin => (origin ? { origin } : {});
+
+/** PMMC's pvalue without its slot, plus the configuration in which it was accepted. */
+export type Pvalue = Vote & WithOrigin & { readonly configuration: PmmcConfiguration };
+
+/**
+ * Messages between roles (PMMC, figures 1 to 7). Because a server's roles share one address, a
+ * reply carries its request's ballot as well as the ballot its acceptor has adopted. `attempt`
+ * gives each resend its own random delay and loss.
+ */
+export type PmmcMessage =
+  | ProposeMessage
+  | DecisionMessage
+  | P1A
+  | P1B
+  | P2A
+  | P2B
+  | AdoptedMessage
+  | PreemptedMessage
+  | PingMessage
+  | PongMessage
+  | ProgressMessage
+  | LeaseRequestMessage
+  | LeaseGrantMessage;
+
+interface MessageBase {
+  readonly protocol: 'pmmc';
+  readonly attempt: number;
+}
+
+/** A replica proposes a command for a slot. */
+export interface ProposeMessage extends MessageBase, WithOrigin {
+  readonly kind: 'propose';
+  readonly slot: number;
+  readonly value: Value;
+  /** The slot's configuration, derived from the log. */
+  readonly configuration: PmmcConfiguration;
+}
+
+/** Decided values of consecutive slots. */
+export interface DecisionMessage extends MessageBase {
+  readonly kind: 'decision';
+  readonly first: number;
+  readonly values: readonly Value[];
+  /** The origin of each value; absent if none has one. */
+  readonly origins?: readonly (Address | null)[];
+}
+
+/** A scout asks an acceptor to adopt its ballot, for the configuration starting at `since`. */
+export interface P1A extends MessageBase {
+  readonly kind: 'p1a';
+  readonly ballot: Ballot;
+  readonly since: number;
+}
+
+/** A promise if `promised` equals `ballot`. Otherwise a rejection, which reports no pvalues. */
+export interface P1B extends MessageBase {
+  readonly kind: 'p1b';
+  readonly ballot: Ballot;
+  readonly since: number;
+  readonly promised: Ballot;
+  /** The acceptor's latest pvalue for each slot. */
+  readonly accepted: IntMap<Pvalue>;
+  /** Earlier pvalues, unless the acceptor keeps one value per slot. */
+  readonly earlier: IntMap<readonly Pvalue[]>;
+  /** Slots up to here are garbage-collected, because enough replicas have performed them. */
+  readonly cleared: number;
+}
+
+/** A commander asks an acceptor to accept a pvalue. */
+export interface P2A extends MessageBase, WithOrigin {
+  readonly kind: 'p2a';
+  readonly ballot: Ballot;
+  readonly slot: number;
+  readonly value: Value;
+  readonly configuration: PmmcConfiguration;
+}
+
+export interface P2B extends MessageBase {
+  readonly kind: 'p2b';
+  readonly ballot: Ballot;
+  readonly slot: number;
+  readonly accepted: boolean;
+  readonly promised: Ballot | null;
+  /** From edition 3, in the refusal of a garbage-collected slot: the last slot that is collected. */
+  readonly cleared?: number;
+}
+
+/** A scout reports that a majority of the configuration's acceptors adopted the ballot. */
+export interface AdoptedMessage extends MessageBase {
+  readonly kind: 'adopted';
+  readonly ballot: Ballot;
+  readonly since: number;
+  /** The highest pvalue of each slot. */
+  readonly pvalues: IntMap<Pvalue>;
+  readonly cleared: number;
+}
+
+/** A scout or commander encountered a higher ballot. */
+export interface PreemptedMessage extends MessageBase {
+  readonly kind: 'preempted';
+  /** The higher ballot. */
+  readonly ballot: Ballot;
+  /** 0 for a scout. */
+  readonly slot: number;
+}
+
+/** A preempted leader checks that the leader it waits for is alive. */
+export interface PingMessage extends MessageBase {
+  readonly kind: 'ping';
+}
+
+export interface PongMessage extends MessageBase {
+  readonly kind: 'pong';
+  /** The sender's own ballot, or the one it is itself waiting for. */
+  readonly ballot: Ballot;
+}
+
+/** How far a replica is: for garbage collection and, from edition 3, for catching up. */
+export interface ProgressMessage extends MessageBase {
+  readonly kind: 'progress';
+  readonly slotOut: number;
+  /** From edition 3: the configurations that follow from the slots it has applied, the oldest first. */
+  readonly configurations?: readonly PmmcConfiguration[];
+}
+
+/** A replica requests or renews the lease. */
+export interface LeaseRequestMessage extends MessageBase {
+  readonly kind: 'lease';
+}
+
+export interface LeaseGrantMessage extends MessageBase {
+  readonly kind: 'grant';
+  /** False while another replica holds the lease. */
+  readonly granted: boolean;
+  /** The last slot in which the acceptor accepted anything; 0 for none. */
+  readonly highest: number;
+}
+
+export type PmmcMessageKind = PmmcMessage['kind'];
+export type PmmcMessageOfKind<K extends PmmcMessageKind> = Extract<PmmcMessage, { kind: K }>;
+
+export const PMMC_MESSAGE_KINDS: readonly PmmcMessageKind[] = [
+  'propose',
+  'decision',
+  'p1a',
+  'p1b',
+  'p2a',
+  'p2b',
+  'adopted',
+  'preempted',
+  'ping',
+  'pong',
+  'progress',
+  'lease',
+  'grant',
+];
+
+export function isPmmcReply({ kind }: PmmcMessage): boolean {
+  return kind === 'p1b' || kind === 'p2b' || kind === 'pong' || kind === 'grant';
+}
+
+/** The inclusive slot range; null if the message concerns all slots. */
+export function getPmmcMessageSlots(
+  message: PmmcMessage,
+): readonly [first: number, last: number] | null {
+  switch (message.kind) {
+    case 'propose':
+    case 'p2a':
+    case 'p2b':
+      return [message.slot, message.slot];
+    case 'preempted':
+      return message.slot === 0 ? null : [message.slot, message.slot];
+    case 'decision':
+      return [message.first, message.first + message.values.length - 1];
+    default:
+      return null;
+  }
+}
+
+/** Equal only for two sends of the same message. Keys the message's random delay and loss. */
+export function getPmmcMessageIdentity(message: PmmcMessage): number {
+  const { kind, attempt } = message;
+  const [first, last] = getPmmcMessageSlots(message) ?? [0, 0];
+  const { round, server } = 'ballot' in message ? message.ballot : { round: 0, server: 0 };
+  const since = 'since' in message ? message.since : 0;
+  return keyedHash(
+    'pmmc',
+    PMMC_MESSAGE_KINDS.indexOf(kind),
+    round,
+    server,
+    first,
+    last,
+    since,
+    kind === 'propose' ? message.value : '',
+    attempt,
+  );
+}

@@ -1,0 +1,15 @@
+import { majoritySize } from '../../paxos/quorum';
+import type { Address } from '../../sim/address';
+import type { PmmcConfiguration } from './configuration';
+
+/** The paper's test: fewer than half of the acceptors remain in `waitfor`. */
+export function hasMajorityReplied(
+  { acceptors }: PmmcConfiguration,
+  waitfor: readonly Address[],
+): boolean {
+  return 2 * waitfor.length < acceptors.length;
+}
+
+export function getReplyTally({ acceptors }: PmmcConfiguration, waitfor: readonly Address[]) {
+  return { count: acceptors.length - waitfor.length, majority: majoritySize(acceptors.length) };
+}

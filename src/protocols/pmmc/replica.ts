@@ -1,0 +1,142 @@
+import { assign, setup } from 'xstate';
+import type { IntMap } from '../../lib/intMap';
+import type { Value } from '../../paxos/value';
+import type { Address } from '../../sim/address';
+import {
+  createRoleStepper,
+  type Outbox,
+  type RoleState,
+  type RoleStepper,
+} from '../../sim/stepper';
+import type { PmmcConfiguration } from './configuration';
+import type { DecisionMessage, ProgressMessage } from './messages';
+import * as rules from './replicaRules';
+import type { PmmcRoleMessage } from './roleMessages';
+
+/** A replica turns requests into proposals and performs decisions in slot order. */
+export interface ReplicaContext {
+  readonly window: number;
+  /** The next slot to propose in. */
+  readonly slotIn: number;
+  /** The next slot to perform. */
+  readonly slotOut: number;
+  /** Commands not yet proposed. */
+  readonly requests: readonly Value[];
+  /** Outstanding proposals. */
+  readonly proposals: IntMap<Value>;
+  readonly decisions: IntMap<Value>;
+  /** Derived from the performed commands, oldest first. */
+  readonly configurations: readonly PmmcConfiguration[];
+  /** slot_out at the latest retry timeout. */
+  readonly checkedAt: number;
+  /** Number of retries so far. */
+  readonly attempts: number;
+  /** From edition 3: its own address, and the origin of each decided command that has one. */
+  readonly self?: Address;
+  readonly origins?: IntMap<Address>;
+}
+
+export interface RequestEvent {
+  readonly type: 'REQUEST';
+  readonly value: Value;
+}
+
+export interface DecisionEvent extends DecisionMessage {
+  readonly type: 'DECISION';
+  readonly from: Address;
+}
+
+/** It is time to tell these servers how far it is. */
+export interface ReportEvent {
+  readonly type: 'REPORT_DUE';
+  readonly to: readonly Address[];
+  readonly attempt: number;
+}
+
+export interface ProgressEvent extends ProgressMessage {
+  readonly type: 'PROGRESS';
+  readonly from: Address;
+  /** The highest slot_out that the sender reported before. */
+  readonly highest: number;
+}
+
+export type ReplicaEvent =
+  | RequestEvent
+  | DecisionEvent
+  | ReportEvent
+  | ProgressEvent
+  | { readonly type: 'RETRY' };
+export type ReplicaState = RoleState<ReplicaContext>;
+
+const setUp = (replicaRules: rules.ReplicaRules) =>
+  setup({
+    types: {} as { context: ReplicaContext & Outbox<PmmcRoleMessage>; events: ReplicaEvent },
+    guards: {
+      'is in hand or decided': ({ context, event }) =>
+        rules.isDuplicateCommand(replicaRules, context, (event as RequestEvent).value),
+      'is no news': ({ context, event }) =>
+        rules.hasNoNewDecisions(context, event as DecisionEvent),
+      'sender is stuck behind': ({ context, event }) =>
+        (event as ProgressEvent).slotOut < context.slotOut &&
+        replicaRules.isStuck(event as ProgressEvent),
+      'slot_out stands still': ({ context }) => rules.isStalled(context),
+    },
+    actions: {
+      'take the request': assign(({ context, event }) =>
+        rules.request(replicaRules, context, event as RequestEvent),
+      ),
+      'ignore the request': assign(({ context, event }) =>
+        rules.ignoreRequest(context, event as RequestEvent),
+      ),
+      'perform and propose': assign(({ context, event }) =>
+        rules.learn(replicaRules, context, event as DecisionEvent),
+      ),
+      'ignore the decision': assign(({ event }) => rules.ignoreDecision(event as DecisionEvent)),
+      'ask again': assign(({ context }) => rules.proposeAgain(replicaRules, context)),
+      'note slot_out': assign(({ context }) => ({ checkedAt: context.slotOut, outbox: [] })),
+      'report slot_out': assign(({ context, event }) =>
+        rules.report(replicaRules, context, event as ReportEvent),
+      ),
+      'teach it': assign(({ context, event }) =>
+        rules.sendMissingDecisions(context, event as ProgressEvent),
+      ),
+    },
+  });
+
+const createReplicaMachine = (replicaRules: rules.ReplicaRules) =>
+  setUp(replicaRules).createMachine({
+    id: 'replica',
+    context: { ...rules.createReplicaContext(1, []), outbox: [] },
+    initial: 'serving',
+    states: {
+      serving: {
+        on: {
+          REQUEST: [
+            { guard: 'is in hand or decided', actions: 'ignore the request' },
+            { actions: 'take the request' },
+          ],
+          DECISION: [
+            { guard: 'is no news', actions: 'ignore the decision' },
+            { actions: 'perform and propose' },
+          ],
+          RETRY: [
+            { guard: 'slot_out stands still', actions: 'ask again' },
+            { actions: 'note slot_out' },
+          ],
+          REPORT_DUE: { actions: 'report slot_out' },
+          PROGRESS: { guard: 'sender is stuck behind', actions: 'teach it' },
+        },
+      },
+    },
+  });
+
+export type ReplicaRole = RoleStepper<ReplicaContext, PmmcRoleMessage, ReplicaEvent>;
+
+/** The replica of figure 1. The application state lives in the key/value service instead. */
+export const createReplicaRole = (replicaRules: rules.ReplicaRules): ReplicaRole =>
+  createRoleStepper<ReplicaContext, PmmcRoleMessage, ReplicaEvent>(
+    createReplicaMachine(replicaRules),
+  );
+
+export const replicaRole = createReplicaRole(rules.REPLICA_RULES);
+export const replicaMachine = replicaRole.machine;

@@ -1,0 +1,318 @@
+import { deleteKeysBelow, emptyIntMap, findLastKey, getAt, lastKey, setAt } from '../../lib/intMap';
+import { NO_OP, type Value } from '../../paxos/value';
+import { type Effect, explain } from '../../sim/actor';
+import type { Outbox } from '../../sim/stepper';
+import {
+  decodeReconfiguration,
+  getConfigurationAt,
+  hasSameMembers,
+  type PmmcConfiguration,
+} from './configuration';
+import { originOf, type PmmcMessage } from './messages';
+import type {
+  DecisionEvent,
+  ProgressEvent,
+  ReplicaContext,
+  ReportEvent,
+  RequestEvent,
+} from './replica';
+import type { PmmcRoleMessage } from './roleMessages';
+
+type Update = Partial<ReplicaContext> & Outbox<PmmcRoleMessage>;
+type Effects = Effect<PmmcRoleMessage>[];
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+export interface ReplicaRules {
+  /** Whether the replica may propose in the next slot. */
+  isWithinWindow(replica: ReplicaContext): boolean;
+  /** The first slot governed by a reconfiguration decided in `slot`. */
+  takesEffectAt(slot: number, window: number): number;
+  retriesProposals: boolean;
+  /** Whether requests with this text are all the same command. */
+  isIdentifiedByText(value: Value): boolean;
+  /** Whether a replica that is behind needs to be sent the decisions it lacks. */
+  isStuck(report: ProgressEvent): boolean;
+  /** Its progress reports include the configurations that it knows. */
+  reportsConfigurations: boolean;
+}
+
+export const REPLICA_RULES: ReplicaRules = {
+  // Beyond the window the configuration is unknown, since a command not yet performed may change
+  // it.
+  isWithinWindow: ({ slotIn, slotOut, window }) => slotIn < slotOut + window,
+  takesEffectAt: (slot, window) => slot + window,
+  retriesProposals: true,
+  isIdentifiedByText: () => true,
+  isStuck: ({ slotOut, highest }) => slotOut === highest,
+  reportsConfigurations: false,
+};
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+/**
+ * A client sends the same command to several replicas, and sends it again. A no-op is never the same again, and neither is a
+ * configuration, to which a cluster may return.
+ */
+export function isDuplicateCommand(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  value: Value,
+): boolean {
+  if (value === NO_OP || !rules.isIdentifiedByText(value)) return false;
+  if (replica.requests.includes(value) || containsValue(replica.proposals, value)) return true;
+  return decodeReconfiguration(value) === null && containsValue(replica.decisions, value);
+}
+
+/** Whether a command that lost its slot no longer needs another. */
+function isSettled({ decisions, configurations }: ReplicaContext, value: Value): boolean {
+  const wanted = decodeReconfiguration(value);
+  if (!wanted) return value === NO_OP || containsValue(decisions, value);
+  const latest = configurations.at(-1) as PmmcConfiguration;
+  return hasSameMembers(latest, { ...latest, ...wanted });
+}
+
+export const hasNoNewDecisions = (
+  { decisions }: ReplicaContext,
+  { first, values }: DecisionEvent,
+) => values.every((_, i) => getAt(decisions, first + i) !== undefined);
+
+/** The replica is waiting and has performed nothing for a full retry timeout. */
+export const isStalled = (replica: ReplicaContext) =>
+  replica.slotOut === replica.checkedAt && isWaitingForDecision(replica);
+
+/** Some slot known to be in use is undecided. */
+export function isWaitingForDecision({ slotIn, slotOut, decisions }: ReplicaContext): boolean {
+  return slotIn > slotOut || lastKey(decisions) >= slotOut;
+}
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+export function createReplicaContext(
+  window: number,
+  configurations: readonly PmmcConfiguration[],
+): ReplicaContext {
+  return {
+    window,
+    slotIn: 1,
+    slotOut: 1,
+    requests: [],
+    proposals: emptyIntMap(),
+    decisions: emptyIntMap(),
+    configurations,
+    checkedAt: 0,
+    attempts: 0,
+  };
+}
+
+export function request(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  { value }: RequestEvent,
+): Update {
+  const outbox: Effects = [explain('replica.request', { value })];
+  return propose(rules, { ...replica, requests: [...replica.requests, value] }, outbox);
+}
+
+export function ignoreRequest({ decisions }: ReplicaContext, { value }: RequestEvent): Update {
+  const slot = findLastKey(decisions, (decided) => decided === value);
+  return { outbox: [explain('replica.ignoreRequest', { value, slot })] };
+}
+
+export function learn(rules: ReplicaRules, replica: ReplicaContext, event: DecisionEvent): Update {
+  const { from, first, values } = event;
+  const outbox: Effects = [];
+  let { decisions, origins } = replica;
+  values.forEach((value, i) => {
+    const slot = first + i;
+    if (getAt(decisions, slot) !== undefined) return;
+    decisions = setAt(decisions, slot, value);
+    const origin = event.origins?.[i];
+    if (origins && origin) origins = setAt(origins, slot, origin);
+    outbox.push(explain('replica.learn', { from, slot, value }));
+  });
+  let next: ReplicaContext = { ...replica, decisions, ...(origins && { origins }) };
+  while (getAt(decisions, next.slotOut) !== undefined) next = perform(rules, next, outbox);
+  const last = lastKey(decisions);
+  if (last >= next.slotOut) outbox.push(explain('replica.hole', { hole: next.slotOut, last }));
+  return propose(rules, next, outbox);
+}
+
+export function ignoreDecision({ from, first }: DecisionEvent): Update {
+  return { outbox: [explain('replica.ignoreDecision', { from, slot: first })] };
+}
+
+/**
+ * The paper assumes reliable links. Here the replica proposes in the same slots again: a leader
+ * replies with the decision if it knows it, and otherwise gets one made. In slots without an own
+ * proposal, a no-op discovers what was decided.
+ */
+export function proposeAgain(rules: ReplicaRules, replica: ReplicaContext): Update {
+  if (!rules.retriesProposals) return { outbox: [] };
+  const { slotOut, decisions, window, attempts: attempt } = replica;
+  const last = Math.min(Math.max(replica.slotIn - 1, lastKey(decisions)), slotOut + window - 1);
+  const outbox: Effects = [];
+  let { proposals } = replica;
+  for (let slot = slotOut; slot <= last; slot++) {
+    if (getAt(decisions, slot) !== undefined) continue;
+    const value = getAt(proposals, slot) ?? NO_OP;
+    proposals = setAt(proposals, slot, value);
+    outbox.push(explain('replica.askAgain', { slot, value }));
+    outbox.push(...toLeaders(rules, replica, slot, value, attempt + 1));
+  }
+  const slotIn = Math.max(replica.slotIn, last + 1);
+  return { proposals, slotIn, attempts: attempt + 1, outbox };
+}
+
+/** Any server may have something to forget or to teach. */
+export function report(
+  rules: ReplicaRules,
+  { slotOut, configurations }: ReplicaContext,
+  { to: servers, attempt }: ReportEvent,
+): Update {
+  const known = rules.reportsConfigurations && { configurations };
+  const message: PmmcMessage = { protocol: 'pmmc', kind: 'progress', slotOut, attempt, ...known };
+  const sent = servers.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message }));
+  return { outbox: [explain('replica.report', { slotOut }), ...sent] };
+}
+
+/** Replicas learn from each other what they missed. Leaders and acceptors may have forgotten it, or be switched off. */
+export function sendMissingDecisions(
+  { decisions, origins: known }: ReplicaContext,
+  { from, slotOut, highest, attempt }: ProgressEvent,
+): Update {
+  const values: Value[] = [];
+  while (values.length < MAX_CATCH_UP_SLOTS) {
+    const value = getAt(decisions, slotOut + values.length);
+    if (value === undefined) break;
+    values.push(value);
+  }
+  if (values.length === 0) return { outbox: [] };
+  const last = slotOut + values.length - 1;
+  const origins = values.map((_, i) => (known && getAt(known, slotOut + i)) ?? null);
+  const message: PmmcMessage = {
+    protocol: 'pmmc',
+    kind: 'decision',
+    first: slotOut,
+    values,
+    attempt,
+    ...(origins.some((origin) => origin !== null) && { origins }),
+  };
+  return {
+    outbox: [
+      explain('replica.teach', {
+        to: from,
+        first: slotOut,
+        last,
+        ...(slotOut < highest && { highest }),
+      }),
+      { type: 'send', to: from, message },
+    ],
+  };
+}
+
+const MAX_CATCH_UP_SLOTS = 10;
+
+// ---- helpers ----
+
+/** The paper's propose(): assigns requests to the next free slots within the window. */
+function propose(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects): Update {
+  let { requests, proposals } = replica;
+  let slotIn = Math.max(replica.slotIn, replica.slotOut);
+  const isOpen = () => requests.length > 0 && rules.isWithinWindow({ ...replica, slotIn });
+  for (; isOpen(); slotIn++) {
+    if (getAt(replica.decisions, slotIn) !== undefined) continue;
+    const value = requests[0] as Value;
+    requests = requests.slice(1);
+    proposals = setAt(proposals, slotIn, value);
+    const { since, leaders } = getConfigurationAt(replica.configurations, slotIn);
+    outbox.push(explain('replica.proposeSlot', { slot: slotIn, value, to: leaders, since }));
+    outbox.push(...toLeaders(rules, replica, slotIn, value, 0));
+  }
+  if (requests.length > 0) {
+    const { slotOut, window } = replica;
+    outbox.push(explain('replica.windowFull', { slotOut, window, waiting: requests.length }));
+  }
+  return { ...replica, slotIn, requests, proposals, outbox };
+}
+
+function toLeaders(
+  rules: ReplicaRules,
+  { configurations, self }: ReplicaContext,
+  slot: number,
+  value: Value,
+  attempt: number,
+): Effects {
+  const configuration = getConfigurationAt(configurations, slot);
+  const message: PmmcMessage = {
+    protocol: 'pmmc',
+    kind: 'propose',
+    slot,
+    value,
+    configuration,
+    attempt,
+    ...(needsOrigin(rules, value) && originOf({ origin: self })),
+  };
+  return configuration.leaders.map((to) => ({ type: 'send', to, message }));
+}
+
+/**
+ * Performs the next slot. A displaced proposal is requeued, and a reconfiguration affects only who
+ * decides later slots.
+ */
+function perform(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects): ReplicaContext {
+  const { slotOut: slot, decisions } = replica;
+  const value = getAt(decisions, slot) as Value;
+  const next = { ...requeueDisplaced(rules, replica, slot, value, outbox), slotOut: slot + 1 };
+  const reconfigured = reconfigure(rules, next, slot, value);
+  if (reconfigured === next) outbox.push(explain('replica.perform', { slot, value }));
+  else {
+    const { since, acceptors, leaders } = reconfigured.configurations.at(-1) as PmmcConfiguration;
+    outbox.push(explain('replica.reconfigure', { slot, since, acceptors, leaders }));
+  }
+  return reconfigured;
+}
+
+/** Any no-op fills a slot as well as another. */
+const needsOrigin = (rules: ReplicaRules, value: Value): boolean =>
+  value !== NO_OP && !rules.isIdentifiedByText(value);
+
+function requeueDisplaced(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  slot: number,
+  decided: Value,
+  outbox: Effects,
+): ReplicaContext {
+  const own = getAt(replica.proposals, slot);
+  // Another replica may have got the same command decided.
+  const requests = rules.isIdentifiedByText(decided)
+    ? replica.requests.filter((request) => request !== decided)
+    : replica.requests;
+  const next = { ...replica, requests, proposals: deleteKeysBelow(replica.proposals, slot + 1) };
+  if (own === undefined) return next;
+  const origin = replica.origins && getAt(replica.origins, slot);
+  const isDone = needsOrigin(rules, own)
+    ? own === decided && (origin ?? replica.self) === replica.self
+    : own === decided || isSettled(replica, own) || requests.includes(own);
+  if (isDone) return next;
+  outbox.push(explain('replica.putBack', { slot, value: own, decided }));
+  return { ...next, requests: [...requests, own] };
+}
+
+function reconfigure(
+  rules: ReplicaRules,
+  replica: ReplicaContext,
+  slot: number,
+  value: Value,
+): ReplicaContext {
+  const wanted = decodeReconfiguration(value);
+  const latest = replica.configurations.at(-1) as PmmcConfiguration;
+  if (!wanted || hasSameMembers(latest, { ...latest, ...wanted })) return replica;
+  const since = rules.takesEffectAt(slot, replica.window);
+  const configurations = [...replica.configurations, { ...latest, ...wanted, since }];
+  return { ...replica, configurations };
+}
+
+const containsValue = (map: ReplicaContext['decisions'], value: Value) =>
+  findLastKey(map, (held) => held === value) >= 0;

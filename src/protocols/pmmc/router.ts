@@ -1,0 +1,249 @@
+import { lastKey } from '../../lib/intMap';
+import type { Json } from '../../lib/json';
+import { isSameBallot } from '../../paxos/ballot';
+import { deliverLocalMessages, type RoleDelivery } from '../../paxos/router';
+import type { Value } from '../../paxos/value';
+import { type Actor, type ActorStep, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { createAcceptorRole } from './acceptor';
+import { createCommanderRole } from './commander';
+import { createCommanderContext } from './commanderRules';
+import { getConfigurationAt } from './configuration';
+import { createLeaderRole } from './leader';
+import { createLeaseHolderRole } from './lease';
+import { originOf, type PmmcMessage, type PmmcMessageOfKind } from './messages';
+import { receiveProgress } from './progress';
+import { createReplicaRole } from './replica';
+import { isLocalCommand, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
+import { type PmmcRules, rightRulesOf } from './rules';
+import {
+  beLandlord,
+  ensureAcceptor,
+  ensureLeader,
+  type PmmcRoleSteppers,
+  type PmmcRouter,
+  runAcceptor,
+  runCommander,
+  runLeader,
+  runLeaseGranter,
+  runLeaseHolder,
+  runReplica,
+  runScout,
+  tellCommanders,
+} from './runRoles';
+import { createScoutRole } from './scout';
+import { createScoutContext } from './scoutRules';
+import {
+  createPmmcServer,
+  type DurablePmmcServer,
+  type PmmcServer,
+  restorePmmcServer,
+} from './server';
+import { DEFAULT_PMMC_SETTINGS, type PmmcSettings } from './settings';
+import { handleTimer, scheduleProgressReport, startLeaseTimers, updateRetryTimer } from './timers';
+
+/** Asks a replica to get a command performed. */
+export interface PmmcCall {
+  readonly type: 'propose';
+  readonly value: Value;
+}
+
+export type PmmcActor = Actor<PmmcServer, PmmcMessage, PmmcCall>;
+
+/**
+ * A PMMC server as an actor. It routes messages to roles, and spawns and removes the leader's
+ * scouts and commanders.
+ */
+export function createPmmcPeer(
+  settings: Partial<PmmcSettings> = {},
+  rules: PmmcRules = rightRulesOf({ ...DEFAULT_PMMC_SETTINGS, ...settings }),
+): PmmcActor {
+  const all = { ...DEFAULT_PMMC_SETTINGS, ...settings };
+  const roles: PmmcRoleSteppers = {
+    replica: createReplicaRole(rules.replica),
+    leader: createLeaderRole(rules.leader),
+    scout: createScoutRole(rules.scout),
+    commander: createCommanderRole(rules.commander),
+    acceptor: createAcceptorRole(rules.acceptor),
+    tenant: createLeaseHolderRole(rules.lease),
+  };
+
+  function handle(
+    server: PmmcServer,
+    begin: (router: PmmcRouter) => void,
+  ): ActorStep<PmmcServer, PmmcMessage> {
+    const router: PmmcRouter = { roles, settings: all, server, effects: [], roleMessages: [] };
+    begin(router);
+    deliverLocalMessages(router, deliver);
+    followConfiguration(router);
+    updateRetryTimer(router);
+    return { state: router.server, effects: router.effects };
+  }
+
+  return {
+    start(self, durable) {
+      const blank = createPmmcServer(self, all);
+      const server = durable
+        ? restorePmmcServer(blank, durable as unknown as DurablePmmcServer, all)
+        : blank;
+      return handle(server, (router) => {
+        runLeader(router, { type: 'BEGIN' });
+        scheduleProgressReport(router);
+        startLeaseTimers(router);
+      });
+    },
+    receive: (state, from, message) =>
+      handle(state, (router) => router.roleMessages.push({ from, roleMessage: message })),
+    timeout: (state, name) => handle(state, (router) => handleTimer(router, name)),
+    call: (state, { value }) =>
+      handle(state, (router) => runReplica(router, { type: 'REQUEST', value })),
+    durable: (state) => rules.toDurable(state) as unknown as Json,
+  };
+}
+
+/** From edition 3, the acceptors of the replica's next slot grant its lease. */
+function followConfiguration(router: PmmcRouter): void {
+  const { replica, tenant } = router.server;
+  if (!replica || !tenant?.context.term) return;
+  const configuration = getConfigurationAt(replica.context.configurations, replica.context.slotOut);
+  if (configuration.since !== tenant.context.term.since)
+    runLeaseHolder(router, { type: 'RECONFIGURED', configuration });
+}
+
+// ---- role messages ----
+
+function deliver(router: PmmcRouter, { from, roleMessage }: RoleDelivery<PmmcRoleMessage>): void {
+  if (isLocalCommand(roleMessage)) handleLocalCommand(router, roleMessage);
+  else receive(router, from, roleMessage);
+}
+
+function receive(router: PmmcRouter, from: Address, message: PmmcMessage): void {
+  switch (message.kind) {
+    case 'propose':
+      ensureLeader(router);
+      runLeader(router, { type: 'PROPOSE', from, ...message });
+      break;
+    case 'decision':
+      runReplica(router, { type: 'DECISION', from, ...message });
+      message.values.forEach((value, i) => {
+        const origin = originOf({ origin: message.origins?.[i] });
+        runLeader(router, { type: 'DONE', slot: message.first + i, value, ...origin });
+      });
+      tellCommanders(router, message.first, message.first + message.values.length - 1);
+      break;
+    case 'p1a':
+      ensureAcceptor(router);
+      runAcceptor(router, { type: 'P1A', from, ...message });
+      break;
+    case 'p2a':
+      ensureAcceptor(router);
+      runAcceptor(router, { type: 'P2A', from, ...message });
+      break;
+    case 'p1b':
+      receiveP1B(router, from, message);
+      break;
+    case 'p2b':
+      receiveP2B(router, from, message);
+      break;
+    case 'adopted':
+      runLeader(router, { type: 'ADOPTED', ...message });
+      break;
+    case 'preempted':
+      runLeader(router, { type: 'PREEMPTED', ballot: message.ballot });
+      break;
+    case 'ping':
+      runLeader(router, { type: 'PING', from, ...message });
+      break;
+    case 'pong':
+      runLeader(router, { type: 'PONG', from, ...message });
+      break;
+    case 'progress':
+      receiveProgress(router, from, message);
+      break;
+    case 'lease':
+      beLandlord(router);
+      runLeaseGranter(router, {
+        type: 'LEASE',
+        from,
+        highest: highestAccepted(router.server),
+        ...message,
+      });
+      break;
+    case 'grant':
+      runLeaseHolder(router, { type: 'GRANT', from, ...message });
+  }
+}
+
+function handleLocalCommand(router: PmmcRouter, command: LocalCommand): void {
+  switch (command.kind) {
+    case 'scout':
+      spawnScout(router, command);
+      break;
+    case 'commander':
+      spawnCommander(router, command);
+      break;
+    case 'done':
+      runLeader(router, {
+        type: 'DONE',
+        slot: command.slot,
+        value: command.value,
+        ...originOf(command),
+      });
+      tellCommanders(router, command.slot, command.slot);
+  }
+}
+
+// ---- scouts and commanders ----------------------------------------------------------------------------------------
+
+/** One scout for each ballot and configuration. */
+function spawnScout(
+  router: PmmcRouter,
+  { ballot, configuration }: Extract<LocalCommand, { kind: 'scout' }>,
+): void {
+  const isOut = router.server.scouts.some(
+    ({ context: its }) =>
+      isSameBallot(its.ballot, ballot) && its.configuration.since === configuration.since,
+  );
+  if (isOut) return;
+  const scout = router.roles.scout.initial(createScoutContext(ballot, configuration));
+  router.server = { ...router.server, scouts: [...router.server.scouts, scout] };
+  runScout(router, scout, { type: 'BEGIN' });
+}
+
+/** One commander for each ballot and slot. */
+function spawnCommander(
+  router: PmmcRouter,
+  command: Extract<LocalCommand, { kind: 'commander' }>,
+): void {
+  const { ballot, slot } = command;
+  const { commanders, replicas } = router.server;
+  if (commanders.some(({ context: its }) => its.slot === slot && isSameBallot(its.ballot, ballot)))
+    return;
+  const commander = router.roles.commander.initial(createCommanderContext(command, replicas));
+  router.server = { ...router.server, commanders: [...commanders, commander] };
+  runCommander(router, commander, { type: 'BEGIN' });
+}
+
+function receiveP1B(router: PmmcRouter, from: Address, message: PmmcMessageOfKind<'p1b'>): void {
+  const { ballot, since } = message;
+  const scout = router.server.scouts.find(
+    ({ context: its }) => isSameBallot(its.ballot, ballot) && its.configuration.since === since,
+  );
+  if (!scout || !runScout(router, scout, { type: 'P1B', from, ...message }))
+    router.effects.push(explain('scout.late', { from, ballot }));
+}
+
+function receiveP2B(router: PmmcRouter, from: Address, message: PmmcMessageOfKind<'p2b'>): void {
+  const { ballot, slot } = message;
+  const commander = router.server.commanders.find(
+    ({ context: its }) => its.slot === slot && isSameBallot(its.ballot, ballot),
+  );
+  if (!commander || !runCommander(router, commander, { type: 'P2B', from, ...message }))
+    router.effects.push(explain('commander.late', { from, ballot, slot }));
+}
+
+/** Garbage-collected slots count as accepted. */
+function highestAccepted({ acceptor }: PmmcServer): number {
+  if (!acceptor) return 0;
+  return Math.max(acceptor.context.cleared, lastKey(acceptor.context.accepted));
+}

@@ -1,0 +1,102 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { ballot } from '../../paxos/ballot.testkit';
+import { renderPhrase } from '../../paxos/phrase';
+import { getExecutedLines } from '../../paxos/pseudocode';
+import type { RuleFacts } from '../../sim/actor';
+import { PMMC_BUGS } from './bugs';
+import { PMMC_BUG_DESCRIPTIONS } from './bugs/descriptions';
+import { PMMC_PSEUDOCODE } from './pseudocode';
+import { PMMC_RULE_DESCRIPTIONS, type PmmcRuleId } from './ruleDescriptions';
+
+/** The ids of all rules that the roles and the router can report. */
+function rulesOfTheProtocol(): string[] {
+  const folder = fileURLToPath(new URL('.', import.meta.url));
+  const isSource = (file: string) =>
+    /^\w+\.ts$/.test(file) && !['wording.ts', 'pseudocode.ts'].includes(file);
+  const text = readdirSync(folder)
+    .filter(isSource)
+    .map((file) => readFileSync(folder + file, 'utf8'))
+    .join('\n');
+  const ids = text.matchAll(/explain\(\s*'([\w.]+)'/g);
+  return [...new Set([...ids].map(([, id]) => id as string))].sort();
+}
+
+/** Replica rules reported by the key/value service. */
+const OF_THE_SERVICE = ['replica.leaveRequest', 'replica.readLocally'];
+
+describe('the descriptions of PMMC', () => {
+  test('cover exactly the rules that exist', () => {
+    expect(Object.keys(PMMC_RULE_DESCRIPTIONS).sort()).toEqual(
+      [...rulesOfTheProtocol(), ...OF_THE_SERVICE].sort(),
+    );
+  });
+
+  test.each(Object.keys(PMMC_RULE_DESCRIPTIONS) as PmmcRuleId[])(
+    '%s handles arbitrary facts',
+    (rule) => {
+      const odd: RuleFacts[] = [
+        {},
+        { ballot: 'x', from: {}, value: 3, before: [], to: 2, slot: null, acceptors: 'S1' },
+      ];
+      for (const because of odd)
+        expect(renderPhrase(PMMC_RULE_DESCRIPTIONS[rule].sentence(because, 'S3'))).toMatch(
+          /^S3\W.*\.$/,
+        );
+    },
+  );
+
+  test.each<[PmmcRuleId, RuleFacts, string]>([
+    [
+      'replica.windowFull',
+      { slotOut: 1, window: 3, waiting: 2 },
+      'S3’s replica keeps 2 requests waiting: it may propose up to slot 3, the window, until slot 1 is applied.',
+    ],
+    [
+      'replica.reconfigure',
+      { slot: 2, since: 5, acceptors: [1, 2, 4] },
+      'S3’s replica finds a new configuration in slot 2: from slot 5 on, S1, S2 and S4 vote.',
+    ],
+    [
+      'leader.note',
+      { from: 2, slot: 2, value: 'x', kept: 'y' },
+      'S3’s leader hears that S2’s replica wants x in slot 2, and stays with y, which it has there already.',
+    ],
+    [
+      'scout.adopted',
+      { from: 1, ballot: ballot('0.S3'), count: 2, majority: 2, pvalues: 1 },
+      'S3’s scout returns: 0.S3 is adopted, 2 acceptors, a majority, promised. It brings what is accepted in 1 slot.',
+    ],
+    [
+      'leader.preempted',
+      { ballot: ballot('0.S3'), higher: ballot('1.S1'), next: ballot('2.S3'), policy: 'wait' },
+      'S3’s leader is preempted: 1.S1 is above its 0.S3. It stays passive as long as S1 answers its pings.',
+    ],
+  ])('%s', (rule, because, sentence) => {
+    expect(renderPhrase(PMMC_RULE_DESCRIPTIONS[rule].sentence(because, 'S3'))).toBe(sentence);
+  });
+
+  test('cover every bug', () => {
+    expect(Object.keys(PMMC_BUG_DESCRIPTIONS).sort()).toEqual(PMMC_BUGS.map(({ id }) => id).sort());
+  });
+});
+
+describe('the pseudocode of PMMC', () => {
+  const groupOf = (rule: string) => rule.split('.')[0];
+
+  test.each(Object.keys(PMMC_RULE_DESCRIPTIONS))('has a line for %s, in its own group', (rule) => {
+    const group = PMMC_PSEUDOCODE.find(({ role }) => role === groupOf(rule));
+    expect(group && getExecutedLines(group.lines, [rule]).size).toBeGreaterThan(0);
+  });
+
+  test('names no rule of another role, has no line without a rule, and fits', () => {
+    for (const { role, lines } of PMMC_PSEUDOCODE) {
+      for (const { text, rules, indent } of lines) {
+        expect(rules, text).not.toEqual([]);
+        for (const rule of rules) expect(groupOf(rule), text).toBe(role);
+        expect(2 * indent + text.length, text).toBeLessThanOrEqual(44);
+      }
+    }
+  });
+});

@@ -1,0 +1,150 @@
+import { type RouterState, routeEffect } from '../../paxos/router';
+import type { Effect } from '../../sim/actor';
+import type { RoleState, RoleStep } from '../../sim/stepper';
+import type { AcceptorEvent, AcceptorRole } from './acceptor';
+import type { CommanderEvent, CommanderRole, CommanderState } from './commander';
+import { type LeaderEvent, type LeaderRole, leaderRole } from './leader';
+import { createLeaderContext } from './leaderRules';
+import {
+  type LeaseGranterEvent,
+  type LeaseHolderEvent,
+  type LeaseHolderRole,
+  leaseGranterRole,
+} from './lease';
+import type { PmmcMessage } from './messages';
+import type { ReplicaEvent, ReplicaRole } from './replica';
+import { isLocalCommand, LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
+import type { ScoutEvent, ScoutRole, ScoutState } from './scout';
+import { blankLandlord, createAcceptorForSettings, type PmmcServer } from './server';
+import type { PmmcSettings } from './settings';
+
+export interface PmmcRoleSteppers {
+  readonly replica: ReplicaRole;
+  readonly leader: LeaderRole;
+  readonly scout: ScoutRole;
+  readonly commander: CommanderRole;
+  readonly acceptor: AcceptorRole;
+  readonly tenant: LeaseHolderRole;
+}
+
+export interface PmmcRouter extends RouterState<PmmcServer, PmmcRoleMessage, PmmcMessage> {
+  readonly roles: PmmcRoleSteppers;
+  readonly settings: PmmcSettings;
+}
+
+/** Removes the scout once it finishes. Returns false if it ignored the event. */
+export function runScout(router: PmmcRouter, scout: ScoutState, event: ScoutEvent): boolean {
+  const step = router.roles.scout.step(scout, event);
+  const scouts = replaced(router.server.scouts, scout, step.state);
+  return applyRoleStep(router, scout, step, { scouts });
+}
+
+export function runCommander(
+  router: PmmcRouter,
+  commander: CommanderState,
+  event: CommanderEvent,
+): boolean {
+  const step = router.roles.commander.step(commander, event);
+  const commanders = replaced(router.server.commanders, commander, step.state);
+  return applyRoleStep(router, commander, step, { commanders });
+}
+
+/** From edition 3, a commander stops once its slot is known to be decided. */
+export function tellCommanders(router: PmmcRouter, first: number, last: number): void {
+  if (router.settings.edition < 3 || last < first) return;
+  for (const commander of router.server.commanders)
+    runCommander(router, commander, { type: 'DECIDED', first, last });
+}
+
+function replaced<T extends { readonly value: string }>(
+  all: readonly T[],
+  before: T,
+  after: T,
+): readonly T[] {
+  return all.flatMap((one) => {
+    if (one !== before) return [one];
+    return after.value === 'waiting' ? [after] : [];
+  });
+}
+
+// ---- long-lived roles ----
+
+/** A server takes on a role when a configuration first requires it. */
+export function ensureLeader(router: PmmcRouter): void {
+  const { leader, self, pace } = router.server;
+  if (leader) return;
+  const context = createLeaderContext(self, pace, router.settings.preemption, []);
+  router.server = { ...router.server, leader: leaderRole.initial(context) };
+}
+
+export function ensureAcceptor(router: PmmcRouter): void {
+  router.server = {
+    ...router.server,
+    acceptor: router.server.acceptor ?? createAcceptorForSettings(router.settings),
+  };
+}
+
+export function beLandlord(router: PmmcRouter): void {
+  const { landlord, pace } = router.server;
+  if (!landlord) router.server = { ...router.server, landlord: blankLandlord(pace) };
+}
+
+export function runReplica(router: PmmcRouter, event: ReplicaEvent): void {
+  const { replica } = router.server;
+  if (!replica) return;
+  const step = router.roles.replica.step(replica, event);
+  applyRoleStep(router, replica, step, { replica: step.state });
+}
+
+export function runLeader(router: PmmcRouter, event: LeaderEvent): void {
+  const { leader } = router.server;
+  if (!leader) return;
+  const step = router.roles.leader.step(leader, event);
+  applyRoleStep(router, leader, step, { leader: step.state });
+}
+
+export function runAcceptor(router: PmmcRouter, event: AcceptorEvent): void {
+  const { acceptor } = router.server;
+  if (!acceptor) return;
+  const step = router.roles.acceptor.step(acceptor, event);
+  applyRoleStep(router, acceptor, step, { acceptor: step.state });
+}
+
+export function runLeaseHolder(router: PmmcRouter, event: LeaseHolderEvent): void {
+  const { tenant } = router.server;
+  if (!tenant) return;
+  const step = router.roles.tenant.step(tenant, event);
+  applyRoleStep(router, tenant, step, { tenant: step.state });
+}
+
+export function runLeaseGranter(router: PmmcRouter, event: LeaseGranterEvent): void {
+  const { landlord } = router.server;
+  if (!landlord) return;
+  const step = leaseGranterRole.step(landlord, event);
+  applyRoleStep(router, landlord, step, { landlord: step.state });
+}
+
+function applyRoleStep<C>(
+  router: PmmcRouter,
+  before: RoleState<C>,
+  { state, effects }: RoleStep<C, PmmcRoleMessage>,
+  change: Partial<PmmcServer>,
+): boolean {
+  if (state !== before) router.server = { ...router.server, ...change };
+  for (const effect of effects) dispatchEffect(router, effect);
+  return state !== before || effects.length > 0;
+}
+
+/**
+ * Local commands never use the network. Messages to this server use it only if `toSelf` says so.
+ */
+function dispatchEffect(router: PmmcRouter, effect: Effect<PmmcRoleMessage>): void {
+  const { self } = router.server;
+  const addressed =
+    effect.type === 'send' && effect.to === LOCAL_ADDRESS ? { ...effect, to: self } : effect;
+  routeEffect(router, addressed, (to, roleMessage) =>
+    isLocalCommand(roleMessage) || (to === self && router.settings.toSelf === 'call')
+      ? null
+      : roleMessage,
+  );
+}

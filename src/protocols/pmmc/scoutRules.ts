@@ -1,0 +1,147 @@
+import { emptyIntMap, forEachEntry, getAt, type IntMap, setAt } from '../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Outbox } from '../../sim/stepper';
+import type { PmmcConfiguration } from './configuration';
+import type { PmmcMessage, Pvalue } from './messages';
+import { getReplyTally, hasMajorityReplied } from './quorums';
+import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
+import type { P1BEvent, ScoutContext } from './scout';
+
+type Update = Partial<ScoutContext> & Outbox<PmmcRoleMessage>;
+
+// ---- decisions ----------------------------------------------------------------------------------------------------
+
+export interface ScoutRules {
+  /** Whether the ballot is adopted even though the `waitfor` acceptors have not promised. */
+  isAdopted(scout: ScoutContext, waitfor: readonly Address[]): boolean;
+  /** Which of two pvalues reported for a slot the leader must use. */
+  winner(a: Pvalue, b: Pvalue): Pvalue;
+}
+
+export const SCOUT_RULES: ScoutRules = {
+  isAdopted: ({ configuration }, waitfor) => hasMajorityReplied(configuration, waitfor),
+  winner: (a, b) => (compareBallots(a.ballot, b.ballot) >= 0 ? a : b),
+};
+
+// ---- guards -------------------------------------------------------------------------------------------------------
+
+export const isPreempted = ({ ballot }: ScoutContext, { promised }: P1BEvent) =>
+  compareBallots(promised, ballot) > 0;
+
+/** A second reply from the same acceptor does not count. */
+export function isFirstPromise({ ballot, waitfor }: ScoutContext, { from, promised }: P1BEvent) {
+  return isSameBallot(promised, ballot) && waitfor.includes(from);
+}
+
+export function completesMajority(rules: ScoutRules, scout: ScoutContext, event: P1BEvent) {
+  return isFirstPromise(scout, event) && rules.isAdopted(scout, without(scout, event));
+}
+
+// ---- rules --------------------------------------------------------------------------------------------------------
+
+export function createScoutContext(ballot: Ballot, configuration: PmmcConfiguration): ScoutContext {
+  return {
+    ballot,
+    configuration,
+    waitfor: configuration.acceptors,
+    pvalues: emptyIntMap(),
+    cleared: 0,
+    attempts: 0,
+    hasWaited: false,
+  };
+}
+
+export function startScout(scout: ScoutContext): Update {
+  const { ballot, configuration, waitfor } = scout;
+  const explanation = explain('scout.begin', { ballot, to: waitfor, since: configuration.since });
+  return { attempts: 1, outbox: [explanation, ...sendP1A(scout)] };
+}
+
+/**
+ * The paper assumes reliable links. Here the P1A is resent to all acceptors that have not replied.
+ */
+export function resendP1A(scout: ScoutContext): Update {
+  const { ballot, waitfor, attempts } = scout;
+  return {
+    attempts: attempts + 1,
+    outbox: [explain('scout.askAgain', { ballot, to: waitfor }), ...sendP1A(scout)],
+  };
+}
+
+export function countPromise(rules: ScoutRules, scout: ScoutContext, event: P1BEvent): Update {
+  const next = withReport(rules, scout, event);
+  return { ...next, outbox: [explain('scout.count', factsOf({ ...scout, ...next }, event))] };
+}
+
+export function reportAdopted(rules: ScoutRules, scout: ScoutContext, event: P1BEvent): Update {
+  const next = { ...scout, ...withReport(rules, scout, event) };
+  const { ballot, configuration, pvalues, cleared } = next;
+  const { since } = configuration;
+  const found = { ballot, since, pvalues, cleared };
+  const report: PmmcMessage = { protocol: 'pmmc', kind: 'adopted', ...found, attempt: 0 };
+  return {
+    ...next,
+    outbox: [
+      explain('scout.adopted', { ...factsOf(next, event), pvalues: pvalues.size }),
+      { type: 'send', to: LOCAL_ADDRESS, message: report },
+    ],
+  };
+}
+
+export function reportPreempted({ ballot }: ScoutContext, event: P1BEvent): Update {
+  const { from, promised } = event;
+  const about = { ballot: promised, slot: 0 };
+  const report: PmmcMessage = { protocol: 'pmmc', kind: 'preempted', ...about, attempt: 0 };
+  return {
+    outbox: [
+      explain('scout.preempted', { from, ballot, higher: promised }),
+      { type: 'send', to: LOCAL_ADDRESS, message: report },
+    ],
+  };
+}
+
+/** The acceptors of an ended configuration may be switched off, so they might never answer. */
+export function stop({ ballot, configuration: { since } }: ScoutContext): Update {
+  return { outbox: [explain('scout.stop', { ballot, since })] };
+}
+
+// ---- helpers ----
+
+function sendP1A({ ballot, configuration, waitfor, attempts: attempt }: ScoutContext) {
+  const { since } = configuration;
+  const message: PmmcMessage = { protocol: 'pmmc', kind: 'p1a', ballot, since, attempt };
+  return waitfor.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message }));
+}
+
+const without = ({ waitfor }: ScoutContext, { from }: P1BEvent) =>
+  waitfor.filter((acceptor) => acceptor !== from);
+
+function factsOf({ ballot, configuration, waitfor }: ScoutContext, { from }: P1BEvent) {
+  return { from, ballot, ...getReplyTally(configuration, waitfor) };
+}
+
+function withReport(rules: ScoutRules, scout: ScoutContext, event: P1BEvent) {
+  return {
+    waitfor: without(scout, event),
+    pvalues: merged(rules, scout, event),
+    cleared: Math.max(scout.cleared, event.cleared),
+  };
+}
+
+/** Ignores pvalues accepted in other configurations, since each slot belongs to exactly one. */
+function merged(
+  rules: ScoutRules,
+  { pvalues, configuration }: ScoutContext,
+  { accepted }: P1BEvent,
+): IntMap<Pvalue> {
+  let highest = pvalues;
+  forEachEntry(accepted, (pvalue, slot) => {
+    if (pvalue.configuration.since !== configuration.since) return;
+    const known = getAt(highest, slot);
+    const kept = known ? rules.winner(known, pvalue) : pvalue;
+    if (kept !== known) highest = setAt(highest, slot, kept);
+  });
+  return highest;
+}

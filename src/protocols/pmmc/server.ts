@@ -1,0 +1,190 @@
+import { emptyIntMap } from '../../lib/intMap';
+import type { Ballot } from '../../paxos/ballot';
+import type { Edition } from '../../paxos/edition';
+import type { ActorConfig } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { type AcceptorState, createInitialAcceptor } from './acceptor';
+import type { CommanderState } from './commander';
+import type { PmmcConfiguration } from './configuration';
+import { type LeaderState, leaderRole } from './leader';
+import { createLeaderContext } from './leaderRules';
+import {
+  type LeaseGranterState,
+  type LeaseHolderState,
+  leaseGranterRole,
+  leaseHolderRole,
+} from './lease';
+import { createLeaseHolderContext } from './leaseRules';
+import { newTerm, ROUNDS_PER_LEASE } from './leaseTerm';
+import { type ReplicaState, replicaRole } from './replica';
+import { createReplicaContext } from './replicaRules';
+import type { ScoutState } from './scout';
+import { getPmmcTimeouts, type PmmcSettings, type PmmcTimeouts } from './settings';
+
+/**
+ * A server and its roles. Each role is a separate machine that cannot read the others' contexts.
+ */
+export interface PmmcServer {
+  readonly protocol: 'pmmc';
+  /** Absent before edition 3. */
+  readonly edition?: Edition;
+  readonly self: Address;
+  readonly servers: readonly Address[];
+  readonly pace: PmmcTimeouts;
+  readonly replicas: readonly Address[];
+  readonly replica: ReplicaState | null;
+  readonly leader: LeaderState | null;
+  /** The leader's running scouts and commanders. */
+  readonly scouts: readonly ScoutState[];
+  readonly commanders: readonly CommanderState[];
+  readonly acceptor: AcceptorState | null;
+  /** With leases: the replica's lease holder and the acceptor's lease granter. */
+  readonly tenant: LeaseHolderState | null;
+  readonly landlord: LeaseGranterState | null;
+  /** Whether the retry timer is running because some role awaits a reply. */
+  readonly isRetrying: boolean;
+  /** The highest slot_out that each replica has reported, in the order of `replicas`. */
+  readonly progress: readonly number[];
+  /** Number of progress reports sent. */
+  readonly reports: number;
+}
+
+export function createPmmcServer(
+  { address, servers, timers }: ActorConfig,
+  settings: PmmcSettings,
+): PmmcServer {
+  const { replicas = servers, ...members } = settings.roles;
+  const first = getInitialConfiguration(servers, members);
+  const pace = getPmmcTimeouts(timers);
+  const leader = createLeaderContext(address, pace, settings.preemption, [first]);
+  const { edition } = settings;
+  const replica = {
+    ...createReplicaContext(settings.window, [first]),
+    ...(edition >= 3 && { self: address, origins: emptyIntMap<Address>() }),
+  };
+  return {
+    protocol: 'pmmc',
+    ...(edition >= 3 && { edition }),
+    self: address,
+    servers,
+    pace,
+    replicas,
+    replica: replicas.includes(address) ? replicaRole.initial(replica) : null,
+    leader: first.leaders.includes(address) ? leaderRole.initial(leader) : null,
+    scouts: [],
+    commanders: [],
+    acceptor: first.acceptors.includes(address) ? createAcceptorForSettings(settings) : null,
+    ...leaseRoles(first.acceptors, replicas, address, pace, settings),
+    isRetrying: false,
+    progress: replicas.map(() => 1),
+    reports: 0,
+  };
+}
+
+/** The first acceptors grant the lease. Before edition 3 they do so for ever, whoever votes later. */
+function leaseRoles(
+  acceptors: readonly Address[],
+  replicas: readonly Address[],
+  self: Address,
+  pace: PmmcTimeouts,
+  { improvements, edition }: PmmcSettings,
+): Pick<PmmcServer, 'tenant' | 'landlord'> {
+  if (!improvements.includes('lease')) return { tenant: null, landlord: null };
+  const tenant =
+    edition >= 3
+      ? { ...createLeaseHolderContext(acceptors, pace.lease / ROUNDS_PER_LEASE), term: newTerm(1) }
+      : createLeaseHolderContext(acceptors, Math.floor(pace.lease / 2));
+  return {
+    tenant: replicas.includes(self) ? leaseHolderRole.initial(tenant) : null,
+    landlord: acceptors.includes(self) ? blankLandlord(pace) : null,
+  };
+}
+
+export function getInitialConfiguration(
+  servers: readonly Address[],
+  { acceptors = servers, leaders = servers }: PmmcSettings['roles'],
+): PmmcConfiguration {
+  return { since: 1, acceptors, leaders };
+}
+
+export const blankLandlord = ({ lease: length }: PmmcTimeouts): LeaseGranterState =>
+  leaseGranterRole.initial({ holder: null, length });
+
+export const createAcceptorForSettings = ({ improvements }: PmmcSettings) =>
+  createInitialAcceptor(!improvements.includes('one-value'));
+
+/** The data available from both a running server and a crashed server's disk. */
+export type PmmcRecords = Pick<PmmcServer, 'protocol' | 'replica' | 'acceptor'>;
+
+/** What survives a crash. Scouts, commanders and the leader's proposals are lost. */
+export interface DurablePmmcServer {
+  readonly protocol: 'pmmc';
+  readonly replica: ReplicaState | null;
+  readonly acceptor: AcceptorState | null;
+  readonly leader: DurableLeader | null;
+  /** Number of lease requests made. */
+  readonly asked: number;
+  readonly landlord: LeaseGranterState | null;
+}
+
+interface DurableLeader {
+  readonly ballot: Ballot;
+  readonly configurations: readonly PmmcConfiguration[];
+  readonly cleared: number;
+}
+
+export function toDurablePmmcServer({
+  replica,
+  acceptor,
+  leader,
+  tenant,
+  landlord,
+}: PmmcServer): DurablePmmcServer {
+  const { ballot, configurations, cleared } = leader?.context ?? {};
+  const savedLeader =
+    ballot && configurations ? { ballot, configurations, cleared: cleared ?? 0 } : null;
+  return {
+    protocol: 'pmmc',
+    replica,
+    acceptor,
+    leader: savedLeader,
+    asked: tenant?.context.round ?? 0,
+    landlord,
+  };
+}
+
+/** Never reuses a leader's ballot or a lease request number. */
+export function restorePmmcServer(
+  blank: PmmcServer,
+  { replica, acceptor, leader, asked, landlord }: DurablePmmcServer,
+  { preemption }: PmmcSettings,
+): PmmcServer {
+  const { self } = blank;
+  const tenant = blank.tenant && {
+    ...blank.tenant,
+    context: { ...blank.tenant.context, round: asked },
+  };
+  if (!leader) return { ...blank, replica, acceptor, tenant, landlord, leader: null };
+  const context = {
+    ...createLeaderContext(self, blank.pace, preemption, leader.configurations),
+    ballot: { round: leader.ballot.round + 1, server: self },
+    cleared: leader.cleared,
+  };
+  return { ...blank, replica, acceptor, tenant, landlord, leader: leaderRole.initial(context) };
+}
+
+// ---- clients ------------------------------------------------------------------------------------------------------
+
+/** With leases, only the holder serves clients. */
+export function servesClients({ replica, tenant }: PmmcServer): boolean {
+  return replica !== null && (tenant === null || tenant.value === 'holding');
+}
+
+/** Whether the replica may answer a read from its own state. */
+export function mayReadLocally({ replica, tenant }: PmmcServer): boolean {
+  if (!replica || tenant?.value !== 'holding') return false;
+  const { upTo, term } = tenant.context;
+  // Before edition 3 the first acceptors grant the lease, and cannot tell what later ones have accepted.
+  if (!term && replica.context.configurations.length > 1) return false;
+  return upTo !== null && replica.context.slotOut > upTo;
+}

@@ -1,0 +1,81 @@
+import type { Edition } from '../../paxos/edition';
+import type { Value } from '../../paxos/value';
+import type { Address } from '../../sim/address';
+
+export type PmmcPreemptionPolicy =
+  /**
+   * Try the next ballot immediately, as in the paper's pseudocode. Two leaders can then preempt
+   * each other forever.
+   */
+  | 'retry'
+  /** Try the next ballot after a random, growing pause. */
+  | 'backoff'
+  /**
+   * Ping the preempting leader, and try the next ballot when it stops answering (section 3 of the
+   * paper).
+   */
+  | 'wait';
+
+/** The paper's practical additions (section 4), each enabled separately. */
+export type PmmcImprovement =
+  /** Acceptors keep and report only the latest pvalue per slot (4.1). */
+  | 'one-value'
+  /** Leaders and acceptors garbage-collect slots that enough replicas have performed (4.2). */
+  | 'clearing'
+  /** The replica that holds the lease answers reads locally (4.5). */
+  | 'lease';
+
+/** The initial role assignment. An absent list means all servers. */
+export interface PmmcRoleAssignment {
+  readonly replicas?: readonly Address[];
+  readonly leaders?: readonly Address[];
+  readonly acceptors?: readonly Address[];
+}
+
+export interface PmmcSettings {
+  /**
+   * How many slots ahead a replica may propose, and the delay before a new configuration takes
+   * effect.
+   */
+  readonly window: number;
+  readonly roles: PmmcRoleAssignment;
+  readonly preemption: PmmcPreemptionPolicy;
+  /** `message`: messages between roles on the same server also use the network. */
+  readonly toSelf: 'call' | 'message';
+  readonly improvements: readonly PmmcImprovement[];
+  readonly edition: Edition;
+  /** Whether a command contains its client's id and request number, so that its text identifies it. */
+  readonly hasClientId: (value: Value) => boolean;
+}
+
+export const DEFAULT_PMMC_SETTINGS: PmmcSettings = {
+  window: 5,
+  roles: {},
+  preemption: 'wait',
+  toSelf: 'call',
+  improvements: [],
+  edition: 1,
+  hasClientId: () => false,
+};
+
+export const RETRY_TIMER = 'retry';
+export const BACKOFF_TIMER = 'backoff';
+export const PING_TIMER = 'heartbeatCheck';
+export const PROGRESS_REPORT_TIMER = 'heartbeat';
+export const LEASE_REQUEST_TIMER = 'lease';
+export const LEASE_EXPIRY_TIMER = 'grant';
+
+/** Milliseconds. */
+export interface PmmcTimeouts {
+  readonly retry: number;
+  readonly backoff: number;
+  readonly ping: number;
+  readonly report: number;
+  /** Lease length. */
+  readonly lease: number;
+}
+
+export function getPmmcTimeouts(timers: Readonly<Record<string, number>>): PmmcTimeouts {
+  const { retry = 50, backoff = 50, heartbeatCheck = 100, heartbeat = 25, lease = 200 } = timers;
+  return { retry, backoff, ping: heartbeatCheck, report: heartbeat, lease };
+}

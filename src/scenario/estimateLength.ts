@@ -1,0 +1,7 @@
+import type { Scenario } from './format';
+import { runToVerdict } from './verdict';
+
+/** Runs the script and rounds its event count to two significant digits. */
+export function estimateEventCount(scenario: Scenario): number {
+  return Number(runToVerdict(scenario).events.toPrecision(2));
+}

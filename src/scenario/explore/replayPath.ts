@@ -1,0 +1,66 @@
+import type { SystemAction } from '../../check/explorer/actorSystem';
+import type { ClusterCall, ClusterEvent, ClusterMessage, ClusterWorld } from '../../cluster/world';
+import { isJsonEqual } from '../../lib/json';
+import type { UntimedEvent } from '../../sim/events';
+import { getManualEventTime } from '../../sim/manualEventTime';
+import type { Run, Snapshot } from '../run';
+import { toNodeAction } from './clusterSystem';
+import type { NodeSimulator } from './nodeSimulator';
+
+export interface ReplayedPath {
+  readonly events: readonly ClusterEvent[];
+  readonly snapshot: Snapshot;
+}
+
+/**
+ * Replays a search path on the real kernel. Random loss and duplication are switched off first,
+ * because the path decides those.
+ * @throws ImpossibleEvent or Error if the path cannot be played, which means the explorer and the
+ * kernel disagree
+ */
+export function replayPath(
+  run: Pick<Run, 'step'>,
+  from: Snapshot,
+  path: readonly SystemAction<ClusterMessage>[],
+  simulator: Pick<NodeSimulator, 'addressOf'>,
+): ReplayedPath {
+  const events: ClusterEvent[] = [];
+  let snapshot = from;
+  const apply = (happening: UntimedEvent<ClusterCall>) => {
+    const event = { ...happening, at: getManualEventTime(snapshot.world, happening) };
+    snapshot = run.step(snapshot, event).state;
+    events.push(event);
+  };
+  const disableFaults = disableNetworkFaults(from.world);
+  if (disableFaults) apply(disableFaults);
+  for (const action of path) apply(happeningOf(action, snapshot.world, simulator.addressOf));
+  return { events, snapshot };
+}
+
+function disableNetworkFaults({
+  weather: networkConditions,
+}: ClusterWorld): UntimedEvent<ClusterCall> | null {
+  const { loss, replyLoss, duplicate } = networkConditions;
+  if (loss === 0 && replyLoss === 0 && duplicate === 0) return null;
+  return {
+    type: 'weather',
+    weather: { ...networkConditions, loss: 0, replyLoss: 0, duplicate: 0 },
+  };
+}
+
+const EVENT_TYPE_BY_ACTION = { deliver: 'deliver', lose: 'drop', duplicate: 'duplicate' } as const;
+
+function happeningOf(
+  action: SystemAction<ClusterMessage>,
+  { wires: envelopes, held }: ClusterWorld,
+  addressOf: NodeSimulator['addressOf'],
+): UntimedEvent<ClusterCall> {
+  if (action.type === 'move')
+    return { ...toNodeAction(action.move), node: addressOf(action.place) };
+  const [from, to] = [addressOf(action.from), addressOf(action.to)];
+  const envelope = [...envelopes, ...held].find((one) => {
+    return one.from === from && one.to === to && isJsonEqual(one.message, action.message);
+  });
+  if (!envelope) throw new Error(`no ${action.message.kind} from ${from} to ${to} is under way`);
+  return { type: EVENT_TYPE_BY_ACTION[action.type], wire: envelope.id };
+}

@@ -1,0 +1,36 @@
+import '../preloadAll';
+import type { WorkerCommand, WorkerReport } from '../../check/explorer/worker/messages';
+import { serveSearches } from '../../check/explorer/worker/serveSearches';
+import { startExploration } from './exploration';
+import type { ExploreRequest, SearchProgress, SearchResult } from './types';
+
+interface WorkerScope {
+  onmessage: ((event: { readonly data: WorkerCommand<ExploreRequest> }) => void) | null;
+  postMessage(report: WorkerReport<SearchProgress, SearchResult>): void;
+}
+
+const scope = globalThis as unknown as WorkerScope;
+const now = () => performance.now();
+
+/**
+ * Yields with a message to itself, which queues behind incoming messages and is not throttled like
+ * a timer.
+ */
+const channel = new MessageChannel();
+let next: (() => void) | null = null;
+channel.port1.onmessage = () => next?.();
+
+serveSearches<ExploreRequest, SearchProgress, SearchResult>(
+  {
+    listen(listener) {
+      scope.onmessage = ({ data }) => listener(data);
+    },
+    post: (report) => scope.postMessage(report),
+    now,
+    later(callback) {
+      next = callback;
+      channel.port2.postMessage(null);
+    },
+  },
+  (request) => startExploration(request, now),
+);

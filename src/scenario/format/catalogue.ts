@@ -1,0 +1,176 @@
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { type BugCard, getAvailableBugs } from '../bugCatalogue';
+import { getBugLessonId } from '../bugLesson';
+import { decodeScenario } from './decode';
+import type { Scenario } from './types';
+
+/** A bundled scenario. */
+export interface CatalogueEntry {
+  /** The path under `scenarios/` without ".json". Also identifies the scenario in links. */
+  readonly id: string;
+  readonly title: string;
+  readonly group: string;
+  /** What it is about, in one sentence; for a lab test, preceded by how it differs from the lab’s. */
+  readonly says: string;
+  /** Length: the number of slides for a lesson, otherwise the approximate number of events. */
+  readonly beats?: number;
+  readonly events?: number;
+  /** 0-based position in the course. */
+  readonly course?: number;
+  /** The impact of the scenario's bug. */
+  readonly breaks?: BugImpact;
+}
+
+/**
+ * 'safety': violates an invariant. 'progress': prevents deciding, applying or garbage-collecting.
+ * 'nothing': only costs time or messages.
+ */
+export type BugImpact = 'safety' | 'progress' | 'nothing';
+
+/** Group titles by folder, in display order. */
+const GROUPS: Readonly<Record<string, string>> = {
+  '': 'Start here',
+  multi: 'A stable leader (Multi-Paxos)',
+  pmmc: 'Every role by itself (PMMC)',
+  bugs: 'The bug lab: wrong on purpose',
+  'mit-paxos': 'MIT 6.824 library tests',
+  'mit-kvpaxos': 'MIT 6.824 key/value tests',
+  dslabs: 'DSLabs Paxos lab tests (without 1 and 20–26)',
+};
+
+const OPENING_SCENARIO_ID = 'opening';
+
+/**
+ * Course order: one decision, many decisions, the service on top, then a leader, its replacement
+ * and its roles.
+ */
+const COURSE_LESSON_IDS: readonly string[] = [
+  'introduction',
+  'introduction-wrong',
+  'lost-decision',
+  'hole-and-no-op',
+  'who-may-forget',
+  'life-of-an-append',
+  'multi/stable-leader',
+  'multi/split-leader',
+  'multi/duel-retry',
+  'multi/duel-backoff',
+  'multi/duel-wait',
+  'multi/returning-server',
+  'multi/hole-takeover',
+  'multi/hole-witness',
+  'multi/hole-slides',
+  'multi/late-rejections',
+  'multi/late-rejections-wrong',
+  'pmmc/late-rejections',
+  'multi/clearing-3',
+  'multi/clearing-5',
+  'pmmc/roles',
+  'pmmc/same-slot',
+  'pmmc/decided-twice',
+  'pmmc/takeover',
+  'pmmc/duel',
+  'pmmc/duel-backoff',
+  'pmmc/duel-pings',
+  'pmmc/reconfiguration',
+  'pmmc/reconfiguration-idle',
+  'pmmc/window-1',
+  'pmmc/clearing',
+  'pmmc/lease',
+];
+
+/** Bugs that cost time or messages but do not prevent progress. */
+const HARMLESS_BUG_LESSONS: readonly string[] = [
+  'bugs/asks-twice',
+  'bugs/eager-filler',
+  'bugs/multi-own-counter-only',
+  'bugs/own-counter-only',
+  'bugs/promise-needed-to-accept',
+  'bugs/re-election-at-once',
+];
+
+/**
+ * Lists the bundled scenarios, grouped by folder, with the opening first. Throws if a file is not a
+ * valid scenario.
+ * @param countEvents gives the length of a scenario that is not a lesson
+ */
+export function buildCatalogue(
+  files: ReadonlyMap<string, string>,
+  countEvents: (scenario: Scenario, id: string) => number,
+): CatalogueEntry[] {
+  const ids = [...files.keys()].sort((a, b) => rankOf(a) - rankOf(b) || compare(a, b));
+  return ids.map((id) => {
+    const scenario = scenarioOf(id, files.get(id) ?? '');
+    const course = COURSE_LESSON_IDS.indexOf(id);
+    const breaks = getBugImpact(id);
+    return {
+      id,
+      title: scenario.title,
+      group: groupOf(id),
+      says: shortSummary(scenario.summary ?? ''),
+      ...(scenario.playback?.step === 'beats'
+        ? { beats: scenario.script.filter(({ verb }) => verb === 'say').length }
+        : { events: countEvents(scenario, id) }),
+      ...(course >= 0 && { course }),
+      ...(breaks && { breaks }),
+    };
+  });
+}
+
+function scenarioOf(id: string, text: string): Scenario {
+  const decoded = decodeScenario(text);
+  if (decoded.ok) return decoded.scenario;
+  throw new Error(`${id}.json ${decoded.pointer}: ${decoded.reason}`);
+}
+
+/** The sentence that opens the summary of a test that checks less than the lab’s original. */
+const LAB_CAVEAT = /^(Shortened|Looser than the lab|No takeover is tested): .*?\. /;
+
+function shortSummary(summary: string): string {
+  const caveat = LAB_CAVEAT.exec(summary)?.[0] ?? '';
+  return caveat + firstSentence(summary.slice(caveat.length));
+}
+
+/** Strips the prefix that all bug summaries share. */
+function firstSentence(summary: string): string {
+  const first = /^.*?[.!?](?=\s|$)/.exec(summary)?.[0] ?? summary;
+  const says = first.replace(/^The wrong rule: /, '');
+  // Do not capitalize a variable name such as n_p.
+  return /^\w_/.test(says) ? says : says.charAt(0).toUpperCase() + says.slice(1);
+}
+
+function getBugImpact(id: string): BugImpact | undefined {
+  const rule = BUGS.get(id);
+  if (!rule) return undefined;
+  if (HARMLESS_BUG_LESSONS.includes(id)) return 'nothing';
+  return rule.breaks === null ? 'progress' : 'safety';
+}
+
+/** Bugs by lesson id. */
+const BUGS: ReadonlyMap<string, BugCard> = new Map(
+  PROTOCOL_NAMES.flatMap((protocol) =>
+    getAvailableBugs({ protocol, clerks: 1 }).map((rule) => [
+      getBugLessonId(protocol, rule.id),
+      rule,
+    ]),
+  ),
+);
+
+function folderOf(id: string): string {
+  return id.slice(0, Math.max(0, id.lastIndexOf('/')));
+}
+
+function groupOf(id: string): string {
+  const folder = folderOf(id);
+  return GROUPS[folder] ?? folder;
+}
+
+function rankOf(id: string): number {
+  if (id === OPENING_SCENARIO_ID) return -1;
+  const place = Object.keys(GROUPS).indexOf(folderOf(id));
+  return place < 0 ? Number.MAX_SAFE_INTEGER : place;
+}
+
+function compare(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

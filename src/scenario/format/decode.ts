@@ -1,0 +1,65 @@
+import { resolveBugIds } from '../bugCatalogue';
+import { applyClusterDefaults, validateClusterOptions } from './clusterSchema';
+import { SCENARIO_FORMAT, scenarioFileSchema } from './fileSchema';
+import { describeJsonValue, ParseError, parseWithSchema } from './parseError';
+import { parseSteps } from './parseSteps';
+import { isObject } from './primitiveSchemas';
+import { parseUntrustedJson } from './safeJson';
+import type { ClusterSettings, Scenario, Step } from './types';
+import { unrollScript } from './unroll';
+
+export type DecodeScenarioResult =
+  | { readonly ok: true; readonly scenario: Scenario }
+  | { readonly ok: false; readonly pointer: string; readonly reason: string };
+
+/**
+ * The single entry point for scenario files, links and pasted text. It limits size, validates
+ * strictly, evaluates nothing and never throws. An error carries a JSON pointer into the original
+ * text.
+ */
+export function decodeScenario(input: string): DecodeScenarioResult {
+  try {
+    return { ok: true, scenario: parseScenario(parseUntrustedJson(input)) };
+  } catch (error) {
+    if (error instanceof ParseError)
+      return { ok: false, pointer: error.pointer, reason: error.reason };
+    throw error;
+  }
+}
+
+/** @throws ParseError if the data is not a valid scenario */
+export function parseScenario(raw: unknown): Scenario {
+  checkFormat(raw);
+  const { title, summary, playback, ...rest } = parseWithSchema(scenarioFileSchema, raw, '');
+  validateClusterOptions(rest.cluster);
+  const completed = applyClusterDefaults(rest.cluster);
+  const cluster = { ...completed, broken: resolveBugIds(completed.protocol, completed.broken) };
+  const steps = unrollScript(rest.script, '/script');
+  return {
+    title,
+    ...(summary === undefined ? {} : { summary }),
+    cluster,
+    script: parseSteps(steps, cluster).map((step) => withBugIds(step, cluster)),
+    origin: steps.map((step) => step.pointer),
+    ...(playback && { playback }),
+  };
+}
+
+/** A script may name a bug by any alias, but runs use its id. */
+function withBugIds(step: Step, { protocol }: ClusterSettings): Step {
+  return step.verb === 'broken'
+    ? { ...step, arg: { rules: resolveBugIds(protocol, step.arg.rules) } }
+    : step;
+}
+
+/** Runs first, so that a file of another version is not reported as having unknown keys. */
+function checkFormat(raw: unknown): void {
+  if (!isObject(raw))
+    throw new ParseError('', `expected a scenario, an object, found ${describeJsonValue(raw)}`);
+  if (raw.format === undefined) throw new ParseError('', `missing "format": "${SCENARIO_FORMAT}"`);
+  if (raw.format !== SCENARIO_FORMAT)
+    throw new ParseError(
+      '/format',
+      `expected "${SCENARIO_FORMAT}", found ${describeJsonValue(raw.format)}`,
+    );
+}

@@ -1,0 +1,128 @@
+import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
+import * as v from 'valibot';
+import { network } from './clusterSchema';
+import { condition, kind, match } from './conditionSchema';
+import { createScenarioFileSchema } from './fileSchema';
+import { inlineScenarioSchema, playlistFileSchema } from './playlist';
+import * as atoms from './primitiveSchemas';
+import { createRepeatSchema, SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
+
+/** Lets editors autocomplete and validate scenario files. */
+export function buildScenarioJsonSchema(): JsonSchema {
+  const { $defs, ...schema } = toJsonSchema(createScenarioFileSchema(step), {
+    target: 'draft-2020-12',
+    typeMode: 'output', // Nothing is transformed. This makes the converter skip the leading "is an object" checks.
+    ignoreActions: ['check', 'finite'],
+    definitions: { ...atomDefinitions, network, match, condition, step, repeatedStep },
+  });
+  return {
+    ...schema,
+    title: 'Paxoscope scenario',
+    description: 'An initial cluster and a script of what happens to it, format paxoscope/1.',
+    $defs: withRepeated(($defs ?? {}) as Definitions),
+  };
+}
+
+export function buildPlaylistJsonSchema(): JsonSchema {
+  const schema = toJsonSchema(playlistFileSchema, {
+    target: 'draft-2020-12',
+    typeMode: 'output',
+    definitions: { wholeScenario: inlineScenarioSchema },
+  });
+  return {
+    ...schema,
+    title: 'Paxoscope running order',
+    description: 'Beats of several scenarios in a lecturer’s order, format paxoscope-order/1.',
+    $defs: { wholeScenario: { $ref: 'scenario.schema.json' } },
+  };
+}
+
+const { peer, clerk, process, seq, slot, ms, fineMs, value, numberTest, name, prose, key, ballot } =
+  atoms;
+const at = v.pipe(fineMs, v.description('Virtual time runs to this moment first.'));
+const atomDefinitions = {
+  peer,
+  clerk,
+  process,
+  seq,
+  slot,
+  ms,
+  fineMs,
+  at,
+  value,
+  numberTest,
+  name,
+  prose,
+  key,
+  ballot,
+  kind,
+};
+
+/** Placeholder for a step inside a repeat, replaced by {@link withRepeated}. */
+const repeatedStep = v.unknown();
+
+const step = v.pipe(
+  v.union([
+    ...SCRIPT_VERBS.map((verb) => stepWith(verb, stepArgSchemas[verb])),
+    stepWith('repeat', createRepeatSchema(v.lazy(() => repeatedStep))),
+  ]),
+  v.title('Step'),
+  v.description(
+    'Exactly one verb, and optionally the moment ("at") to which virtual time runs first.',
+  ),
+);
+
+function stepWith(verb: string, arg: v.GenericSchema): v.GenericSchema {
+  return v.strictObject({ [verb]: arg, at: atoms.optional(at) });
+}
+
+type Definitions = Record<string, JsonSchema>;
+
+/**
+ * Inside a repeat, a number or name may also be a string with a counter, so every definition needs
+ * a second variant.
+ */
+function withRepeated({ repeatedStep: _placeholder, ...definitions }: Definitions): Definitions {
+  const repeated = Object.entries(definitions).map(([name, schema]) => [
+    repeatedName(name),
+    allowExpressions(schema),
+  ]);
+  return {
+    ...definitions,
+    ...Object.fromEntries(repeated),
+    expression: {
+      type: 'string',
+      pattern: '^=|\\$',
+      description:
+        '"$i", a text with $i in it, or "=$i*10+1", where i is the counter of a repeat around it.',
+    },
+  };
+}
+
+const PREFIX = '#/$defs/';
+
+function repeatedName(name: string): string {
+  return `repeated${name.charAt(0).toUpperCase()}${name.slice(1)}`;
+}
+
+function allowExpressions(node: unknown): unknown {
+  if (Array.isArray(node)) return node.map(allowExpressions);
+  if (typeof node !== 'object' || node === null) return node;
+  const schema = node as Record<string, unknown>;
+  if (takesExpression(schema)) return { anyOf: [schema, { $ref: `${PREFIX}expression` }] };
+  return Object.fromEntries(
+    Object.entries(schema).map(([key, part]) => [
+      key,
+      key === '$ref' ? reference(part) : allowExpressions(part),
+    ]),
+  );
+}
+
+function takesExpression({ type, pattern }: Record<string, unknown>): boolean {
+  return type === 'integer' || type === 'number' || (type === 'string' && pattern !== undefined);
+}
+
+function reference(ref: unknown): string {
+  const name = String(ref).slice(PREFIX.length);
+  return PREFIX + (name === 'repeatedStep' ? name : repeatedName(name));
+}

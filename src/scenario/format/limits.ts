@@ -1,0 +1,27 @@
+/** A scenario that exceeds any of these limits is rejected with a reason, never truncated. */
+export const MAX_FILE_BYTES = 5 * 1024 * 1024;
+export const MAX_SCRIPT_STEPS = 100_000;
+/**
+ * Objects, arrays and primitives that expanding repeats may create. Bounds a large step that is
+ * repeated often.
+ */
+export const MAX_UNROLLED_PARTS = 1_000_000;
+export const MAX_INTERPOLATED_CHARS = 4_000_000;
+export const MAX_PEERS = 9;
+/** Slots that a PMMC replica may have in flight. */
+export const MAX_WINDOW = 100;
+export const MAX_CLERKS = 30;
+export const MAX_WORKLOAD_CALLS = 1000;
+export const MAX_SEQ = 1_000_000_000;
+export const MAX_TIME_MS = 1_000_000_000;
+export const MAX_FILL_LENGTH = 2_000_000;
+export const MAX_TOTAL_FILL_LENGTH = 64_000_000;
+export const MAX_TITLE_LENGTH = 200;
+export const MAX_TEXT_LENGTH = 10_000;
+export const MAX_ENABLED_BUGS = 64;
+export const MAX_NAME_LENGTH = 100;
+/** Kept small because the evaluator recurses into parentheses. */
+export const MAX_EXPRESSION_LENGTH = 200;
+
+/** The id of a built-in scenario: its path under `public/scenarios`, without `.json`. */
+export const SCENARIO_ID = /^[A-Za-z0-9-]+(\/[A-Za-z0-9-]+)*$/;

@@ -1,0 +1,31 @@
+/** The message kinds of all protocols, as used in matches and conditions. */
+export const MESSAGE_KINDS = [
+  'prepare',
+  'promise',
+  'accept',
+  'accepted',
+  'reject',
+  'decided',
+  'ack',
+  'p1a',
+  'p1b',
+  'p2a',
+  'p2b',
+  'heartbeat',
+  'heartbeat-reply',
+  'decision',
+  'pre-vote',
+  'pre-vote-reply',
+  'propose',
+  'adopted',
+  'preempted',
+  'ping',
+  'pong',
+  'progress',
+  'lease',
+  'grant',
+  'request',
+  'reply',
+] as const;
+
+export type MessageKindName = (typeof MESSAGE_KINDS)[number];

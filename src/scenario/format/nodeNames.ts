@@ -1,0 +1,52 @@
+import { appendPointer, ParseError } from './parseError';
+import { isObject } from './primitiveSchemas';
+
+/** Keys of a step whose strings name peers or clerks. */
+const NODE_NAME_KEYS = new Set([
+  'peer',
+  'peers',
+  'clerk',
+  'from',
+  'to',
+  'leader',
+  'kill',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'deaf',
+  'hear',
+  'sameResults',
+  'replicas',
+  'leaders',
+  'acceptors',
+]);
+
+/** Rejects peers and clerks that the cluster does not have. */
+export function validateNodeNames(
+  node: unknown,
+  key: string,
+  pointer: string,
+  size: { peers: number; clerks: number },
+): void {
+  if (typeof node === 'string' && NODE_NAME_KEYS.has(key)) {
+    const limit = node.startsWith('C') ? size.clerks : size.peers;
+    if (Number(node.slice(1)) > limit)
+      throw new ParseError(pointer, `the cluster has no ${node}: ${describeCluster(size)}`);
+  } else if (Array.isArray(node)) {
+    for (const [index, part] of node.entries())
+      validateNodeNames(part, key, appendPointer(pointer, index), size);
+  } else if (isObject(node)) {
+    for (const [k, part] of Object.entries(node))
+      validateNodeNames(part, k, appendPointer(pointer, k), size);
+  }
+}
+
+function describeCluster(size: { peers: number; clerks: number }): string {
+  const clerks = size.clerks === 0 ? 'no clerks' : range('C', size.clerks);
+  return `it has ${range('S', size.peers)} and ${clerks}`;
+}
+
+function range(letter: string, last: number): string {
+  return last === 1 ? `${letter}1` : `${letter}1 to ${letter}${last}`;
+}

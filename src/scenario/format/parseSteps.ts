@@ -1,0 +1,74 @@
+import { describeUnknownWord } from './didYouMean';
+import { withRepeatContext } from './expression';
+import { validateNodeNames } from './nodeNames';
+import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from './parseError';
+import { fineMs, isObject } from './primitiveSchemas';
+import { validateStepConsistency } from './stepConsistency';
+import { stepFromJson } from './stepFromJson';
+import { SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
+import { createTimeOrderCheck } from './timeOrderCheck';
+import type { ClusterSettings, ScriptVerb, Step } from './types';
+import type { UnrolledStep } from './unroll';
+import { createValueResolver, type ValueResolver } from './valueResolver';
+
+/** Validates the expanded script and converts each step to its tagged form. */
+export function parseSteps(steps: readonly UnrolledStep[], cluster: ClusterSettings): Step[] {
+  const texts = createValueResolver();
+  const checkTime = createTimeOrderCheck();
+  return steps.map(({ raw, pointer, scope }, index) => {
+    texts.begin(index, pointer);
+    return withRepeatContext(scope, () => {
+      const step = parseStep(raw, pointer, cluster, texts);
+      checkTime(step, pointer);
+      return step;
+    });
+  });
+}
+
+function parseStep(
+  raw: unknown,
+  pointer: string,
+  cluster: ClusterSettings,
+  texts: ValueResolver,
+): Step {
+  const fields = fieldsOf(raw, pointer);
+  const verb = verbOf(fields, pointer);
+  const place = appendPointer(pointer, verb);
+  const at =
+    fields.at === undefined
+      ? undefined
+      : parseWithSchema(fineMs, fields.at, appendPointer(pointer, 'at'));
+  const arg = parseWithSchema(stepArgSchemas[verb], fields[verb], place);
+  validateNodeNames(arg, verb, place, cluster);
+  const step = stepFromJson(verb, at, arg as never, texts);
+  validateStepConsistency(step, place);
+  return step;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function fieldsOf(raw: unknown, pointer: string): Fields {
+  if (!isObject(raw))
+    throw new ParseError(pointer, `expected a step, an object, found ${describeJsonValue(raw)}`);
+  return raw;
+}
+
+function verbOf(fields: Fields, pointer: string): ScriptVerb {
+  const keys = Object.keys(fields).filter((key) => key !== 'at');
+  const unknown = keys.find((key) => !isVerb(key));
+  if (unknown !== undefined) {
+    throw new ParseError(
+      appendPointer(pointer, unknown),
+      describeUnknownWord('verb', unknown, [...SCRIPT_VERBS, 'repeat']),
+    );
+  }
+  const [verb, other] = keys.filter(isVerb);
+  if (verb === undefined) throw new ParseError(pointer, `expected exactly one verb, found none`);
+  if (other !== undefined)
+    throw new ParseError(pointer, `expected exactly one verb, found "${verb}" and "${other}"`);
+  return verb;
+}
+
+function isVerb(key: string): key is ScriptVerb {
+  return Object.hasOwn(stepArgSchemas, key);
+}

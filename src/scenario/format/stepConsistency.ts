@@ -1,0 +1,56 @@
+import { describeJsonValue, ParseError } from './parseError';
+import type { Step, WorkloadCall } from './types';
+
+/**
+ * Checks constraints between a step's fields that the schema cannot express. `pointer` locates the
+ * step's argument.
+ */
+export function validateStepConsistency(step: Step, pointer: string): void {
+  const problem = findProblem(step);
+  if (problem) throw new ParseError(pointer + problem[0], problem[1]);
+}
+
+type Problem = readonly [at: string, reason: string];
+
+function findProblem(step: Step): Problem | null {
+  switch (step.verb) {
+    case 'call':
+      return findCallProblem(step.arg, '');
+    case 'workload':
+      return first(step.arg.calls.map((call, i) => findCallProblem(call, `/calls/${i}`)));
+    case 'partition':
+      return findDuplicate(step.arg.groups.flat());
+    case 'reconfigure':
+      return findDuplicate(step.arg.peers);
+    case 'cut':
+    case 'mend':
+      return step.arg.from === step.arg.to
+        ? ['/to', 'expected a link between two different processes']
+        : null;
+    case 'ask': {
+      const { answer, options } = step.arg;
+      const last = options.length - 1;
+      return options[answer] === undefined
+        ? ['/answer', `expected one of the options, or its place, 0 to ${last}`]
+        : null;
+    }
+    default:
+      return null;
+  }
+}
+
+function findCallProblem({ op, value }: WorkloadCall, at: string): Problem | null {
+  if (op === 'get') return value === undefined ? null : [`${at}/value`, 'a get takes no value'];
+  return value === undefined ? [at, 'missing "value": a put or an append writes one'] : null;
+}
+
+function first(problems: readonly (Problem | null)[]): Problem | null {
+  return problems.find((problem) => problem !== null) ?? null;
+}
+
+function findDuplicate(names: readonly string[]): Problem | null {
+  const twice = names.find((name, index) => names.indexOf(name) < index);
+  return twice === undefined
+    ? null
+    : ['', `expected each name once, found ${describeJsonValue(twice)} twice`];
+}

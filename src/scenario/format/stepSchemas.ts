@@ -1,0 +1,248 @@
+import * as v from 'valibot';
+import { bugIdsSchema, network } from './clusterSchema';
+import { condition, match } from './conditionSchema';
+import { MAX_CLERKS, MAX_PEERS, MAX_SCRIPT_STEPS, MAX_TIME_MS, MAX_WORKLOAD_CALLS } from './limits';
+import * as a from './primitiveSchemas';
+import { SCRIPT_PANEL_NAMES, type ScriptVerb } from './types';
+
+const { object, optional, peer, seq, value } = a;
+const EVENTS = 'expected a whole number of events, from 0';
+const TIMES = `expected a whole number of times, 0 to ${MAX_SCRIPT_STEPS}`;
+
+/** Attaches the description that editors show. */
+const described = <const S extends v.GenericSchema>(schema: S, description: string) =>
+  v.pipe(schema, v.description(description));
+
+const peers = v.pipe(
+  v.array(peer, 'expected a list of peers, such as ["S1"]'),
+  v.minLength(1, 'expected at least one peer'),
+  v.maxLength(MAX_PEERS, `expected at most ${MAX_PEERS} peers`),
+);
+
+const group = v.pipe(
+  v.array(a.process, 'expected a group: a list of names, such as ["S1", "S2"]'),
+  v.maxLength(MAX_PEERS + MAX_CLERKS, 'expected each name once'),
+);
+
+const peerWithStorage = v.union(
+  [
+    peer,
+    object({
+      peer,
+      storage: optional(
+        v.pipe(
+          v.picklist(['kept', 'lost'], 'expected "kept" or "lost"'),
+          v.description('What becomes of the disk; default: what the cluster says.'),
+        ),
+      ),
+    }),
+  ],
+  'expected a peer, such as "S1", or {"peer": "S1", "storage": "kept" or "lost"}',
+);
+
+const panels = v.pipe(
+  v.array(
+    v.picklist(SCRIPT_PANEL_NAMES, `expected one of ${SCRIPT_PANEL_NAMES.join(', ')}`),
+    'expected a list of regions, such as ["cluster", "log"]',
+  ),
+  v.minLength(1, 'expected at least one region'),
+);
+
+const highlightTargets = v.pipe(
+  v.array(
+    v.union(
+      [
+        object({ server: peer, seq: optional(seq) }),
+        object({ message: match }),
+        object({ quorum: peers }),
+      ],
+      'expected {"server": "S1"}, {"server": "S1", "seq": 0}, {"message": match} or {"quorum": ["S1", "S2"]}',
+    ),
+    'expected a list of things, such as [{"server": "S1"}]',
+  ),
+  v.minLength(1, 'expected at least one thing'),
+);
+
+const link = object({ from: a.process, to: a.process });
+
+/** Fields of a clerk's call. */
+const operation = {
+  op: v.picklist(['get', 'put', 'append'], 'expected "get", "put" or "append"'),
+  key: a.key,
+  value: optional(value),
+  to: optional(described(peers, 'The servers it knows, in the order it tries them; default: all.')),
+  pause: optional(
+    described(
+      a.ms,
+      'How long the client thinks before this call when it waits in line; the line goes on after that.',
+    ),
+  ),
+};
+
+const events = v.pipe(
+  object({ events: v.pipe(v.number(EVENTS), v.integer(EVENTS), v.minValue(0, EVENTS)) }),
+  v.description('Let that many events happen, however much time they take.'),
+);
+
+/** The argument schema of every verb except `repeat`. */
+export const stepArgSchemas = {
+  start: described(object({ peer, seq, value }), "The library's Start(seq, v) at that peer."),
+  done: described(object({ peer, seq }), "The library's Done(seq) at that peer."),
+  call: described(
+    object({
+      clerk: a.clerk,
+      ...operation,
+      wait: optional(
+        described(a.ms, 'The script waits until the call returned, and fails after that long.'),
+      ),
+    }),
+    "A clerk's call to the key/value service.",
+  ),
+  workload: described(
+    object({
+      clerk: a.clerk,
+      calls: v.pipe(
+        v.array(object(operation), 'expected a list of calls'),
+        v.minLength(1, 'expected at least one call'),
+        v.maxLength(MAX_WORKLOAD_CALLS, `expected at most ${MAX_WORKLOAD_CALLS} calls`),
+      ),
+    }),
+    'Several calls of one clerk, handed to it at once: it makes each after the answer to the one before.',
+  ),
+  propose: described(object({ peer, value }), 'Hand a command straight to a server (multi, pmmc).'),
+  kill: described(peerWithStorage, 'Crash a peer.'),
+  restart: described(peerWithStorage, 'A crashed peer comes back.'),
+  pause: described(peer, 'The peer handles nothing meanwhile; nothing is lost.'),
+  resume: described(peer, 'A paused peer goes on.'),
+  partition: v.pipe(
+    v.array(group, 'expected a list of groups, such as [["S1", "S2"], ["S3"]]'),
+    v.maxLength(MAX_PEERS + MAX_CLERKS, 'expected each name once'),
+    v.description(
+      'Links only inside each group; a peer in no group is alone; a clerk in no group reaches every peer.',
+    ),
+  ),
+  heal: described(
+    v.literal(true, 'expected true'),
+    'All links back, nobody deaf, weather unchanged.',
+  ),
+  deaf: described(peers, 'Nobody can call these; they still call others and hear the replies.'),
+  hear: described(peers, 'These can be called again.'),
+  cut: described(link, 'Cut one direction of one link.'),
+  mend: described(link, 'Mend one direction of one link.'),
+  network: described(network, 'Change the weather from here on; what is not named stays.'),
+  broken: described(
+    bugIdsSchema,
+    'From here on exactly these rules of the bug lab are wrong; [] is correct Paxos.',
+  ),
+  drop: described(match, 'Lose one message in flight.'),
+  deliver: described(match, 'Deliver one message in flight now.'),
+  duplicate: described(match, 'Copy one message in flight.'),
+  hold: described(match, 'Keep one message in flight until it is released.'),
+  release: described(match, 'Let go of a held message.'),
+  fire: described(object({ peer: a.process, timer: a.name }), 'Make a pending timer fire now.'),
+  reconfigure: described(
+    object({
+      peers: described(peers, 'The acceptors of the new configuration.'),
+      leaders: optional(described(peers, 'Its leaders; default: those of the present one.')),
+    }),
+    'Ask for a new configuration (pmmc): a command in the log, which takes effect `window` slots later.',
+  ),
+  run: described(
+    v.union(
+      [a.ms, events],
+      `expected milliseconds, a whole number from 0 to ${MAX_TIME_MS}, or {"events": n}`,
+    ),
+    'Let that much virtual time pass, or that many events happen.',
+  ),
+  note: described(a.prose, 'A comment for authors; nothing happens.'),
+  until: described(
+    object({
+      when: condition,
+      within: described(a.ms, 'Failing to hold in that time is a failure of the script.'),
+    }),
+    'Let time pass until the condition holds.',
+  ),
+  expect: described(condition, 'Must hold now.'),
+  never: described(condition, 'Must not hold at any moment from here to the end of the script.'),
+  say: described(
+    v.union(
+      [
+        a.prose,
+        object({
+          text: a.prose,
+          show: optional(
+            described(panels, 'The regions that this beat is told with; default: all.'),
+          ),
+          point: optional(
+            described(highlightTargets, 'What the words speak of: it is lit, the rest steps back.'),
+          ),
+          expect: optional(
+            described(condition, 'What the words claim: it must hold at this beat.'),
+          ),
+          notes: optional(described(a.prose, 'For whoever tells the story.')),
+        }),
+      ],
+      'expected a text, or {"text": …, "show": [regions], "point": [things], "expect": condition, "notes": …}',
+    ),
+    'Narration for this moment (Markdown subset).',
+  ),
+  ask: described(
+    object({
+      question: described(a.prose, 'What will happen next?'),
+      options: v.pipe(
+        v.array(a.prose, 'expected a list of texts'),
+        v.minLength(2, 'expected at least two options'),
+        v.maxLength(9, 'expected at most nine options'),
+      ),
+      answer: described(
+        v.union(
+          [v.string(), v.pipe(v.number(), v.integer())],
+          'expected one of the options, or its place from 0',
+        ),
+        'The right option: its text, or its place from 0.',
+      ),
+      because: described(a.prose, 'Why it is right.'),
+      starred: optional(
+        described(
+          v.boolean('expected true or false'),
+          'Asked whether or not the reader wants to be asked.',
+        ),
+      ),
+    }),
+    'A prediction before the next step.',
+  ),
+} satisfies Record<ScriptVerb, v.GenericSchema>;
+
+export type RawStepArg<V extends ScriptVerb> = v.InferOutput<(typeof stepArgSchemas)[V]>;
+
+export const SCRIPT_VERBS = Object.keys(stepArgSchemas) as ScriptVerb[];
+
+const counter = v.pipe(
+  v.string('expected a name for the counter, such as "i"'),
+  v.regex(
+    /^[A-Za-z_][A-Za-z0-9_]{0,30}$/,
+    'expected a name for the counter: letters, digits and _',
+  ),
+  v.description(
+    'The name of the counter, which runs from 0; "$i" and "=$i*10+1" in the script stand for it.',
+  ),
+);
+
+const times = described(
+  v.pipe(
+    v.number(TIMES),
+    v.integer(TIMES),
+    v.minValue(0, TIMES),
+    v.maxValue(MAX_SCRIPT_STEPS, TIMES),
+  ),
+  'How often the inner script is carried out.',
+);
+
+export const createRepeatSchema = <const S extends v.GenericSchema>(step: S) =>
+  object({ times, as: counter, script: v.array(step, 'expected a list of steps') });
+
+/**
+ * Leaves the inner script unchecked. It is validated during expansion, when the counter's value is
+ * known.
+ */
+export const repeatSchema = createRepeatSchema(v.unknown());

@@ -1,0 +1,200 @@
+import type { RawCondition } from './conditionSchema';
+import { parseFillText } from './fillText';
+import type { RawValue } from './primitiveSchemas';
+import type { RawStepArg } from './stepSchemas';
+import type {
+  AllowedValues,
+  Condition,
+  MessageMatch,
+  PeerStorage,
+  ScriptHighlightTarget,
+  ScriptVerb,
+  Step,
+  StepArgs,
+  WorkloadCall,
+} from './types';
+
+/** The inverse of {@link stepFromJson}. */
+export function stepToJson({ verb, at, arg }: Step): Record<string, unknown> {
+  const raw = (converters[verb] as (arg: StepArgs[ScriptVerb]) => unknown)(arg);
+  return { ...(at === undefined ? {} : { at }), [verb]: raw };
+}
+
+const converters: { readonly [V in ScriptVerb]: (arg: StepArgs[V]) => RawStepArg<V> } = {
+  start: (arg) => ({ ...arg, value: rawText(arg.value) }),
+  done: (arg) => arg,
+  call: ({ clerk, wait, ...call }) => ({
+    clerk,
+    ...callToJson(call),
+    ...(wait === undefined ? {} : { wait }),
+  }),
+  workload: ({ clerk, calls }) => ({ clerk, calls: calls.map(callToJson) }),
+  propose: (arg) => ({ ...arg, value: rawText(arg.value) }),
+  kill: peerStorageToJson,
+  restart: peerStorageToJson,
+  pause: ({ peer }) => peer,
+  resume: ({ peer }) => peer,
+  partition: ({ groups }) => groups.map((group) => [...group]),
+  heal: () => true,
+  deaf: ({ peers }) => [...peers],
+  hear: ({ peers }) => [...peers],
+  cut: (arg) => arg,
+  mend: (arg) => arg,
+  network: ({ delay, ...ratios }) => ({ ...(delay && { delay: [...delay] }), ...ratios }),
+  broken: ({ rules }) => [...rules],
+  drop: matchToJson,
+  deliver: matchToJson,
+  duplicate: matchToJson,
+  hold: matchToJson,
+  release: matchToJson,
+  fire: (arg) => arg,
+  reconfigure: ({ peers, leaders }) => ({
+    peers: [...peers],
+    ...(leaders && { leaders: [...leaders] }),
+  }),
+  run: (arg) => ('ms' in arg ? arg.ms : arg),
+  note: ({ text }) => text,
+  until: ({ when, within }) => ({ when: conditionToJson(when), within }),
+  expect: conditionToJson,
+  never: conditionToJson,
+  say: ({ text, show, point, expect, notes }) =>
+    show || point || expect || notes
+      ? {
+          text,
+          ...(show && { show: [...show] }),
+          ...(point && { point: point.map(highlightTargetToJson) }),
+          ...(expect && { expect: conditionToJson(expect) }),
+          ...(notes && { notes }),
+        }
+      : text,
+  ask: (arg) => ({ ...arg, options: [...arg.options] }),
+};
+
+function callToJson({ value, to, ...call }: WorkloadCall) {
+  return {
+    ...call,
+    ...(value === undefined ? {} : { value: rawText(value) }),
+    ...(to && { to: [...to] }),
+  };
+}
+
+function peerStorageToJson({ peer, storage }: PeerStorage): RawStepArg<'kill'> {
+  return storage ? { peer, storage } : peer;
+}
+
+function highlightTargetToJson(target: ScriptHighlightTarget) {
+  if ('message' in target) return { message: matchToJson(target.message) };
+  return 'quorum' in target ? { quorum: [...target.quorum] } : target;
+}
+
+function matchToJson({ nth, ...match }: MessageMatch): RawStepArg<'drop'> {
+  return nth === 1 ? match : { ...match, nth };
+}
+
+function rawText(text: string): RawValue {
+  return parseFillText(text) ?? text;
+}
+
+const rawOne = (one: string | null) => (one === null ? null : rawText(one));
+
+/**
+ * For conditions that take one value. Several allowed values can only be fills of one length from
+ * different steps.
+ */
+function rawValue(allowed: AllowedValues): RawValue | null {
+  const [one = '', other] = allowed;
+  if (allowed.length === 0) return NO_FILL;
+  return other === undefined ? rawOne(one) : { fill: (one ?? '').length };
+}
+
+/** A fill that no step of a generated file produces, so it matches nothing. */
+const NO_FILL = { fill: 0 } as const;
+
+/** For conditions that take a list of values. */
+function rawList(allowed: AllowedValues): RawValue | RawValue[] {
+  const texts = allowed.flatMap((one) => (one === null ? [] : [rawText(one)]));
+  const [only] = texts;
+  if (only === undefined) return NO_FILL;
+  return texts.length === 1 ? only : texts;
+}
+
+function conditionToJson(condition: Condition): RawCondition {
+  const {
+    decided,
+    status,
+    slot,
+    min,
+    max,
+    executed,
+    records,
+    bytes,
+    waited,
+    kv,
+    asked,
+    result,
+    sent,
+    sameResults,
+    configuration,
+    all,
+    any,
+    not,
+    ...plain
+  } = condition;
+  return {
+    ...plain,
+    ...(decided && { decided: decidedToJson(decided) }),
+    ...(status && { status: statusToJson(status) }),
+    ...(slot && { slot: slotToJson(slot) }),
+    ...(min && { min: ofPeer(min) }),
+    ...(max && { max: ofPeer(max) }),
+    ...(executed && { executed: ofPeer(executed) }),
+    ...(records && { records: ofPeer(records) }),
+    ...(bytes && { bytes: { peers: [...bytes.peers], ...bytes.test } }),
+    ...(waited && { waited: waitedToJson(waited) }),
+    ...(asked && {
+      asked: { peer: asked.peer, seq: asked.seq, value: rawValue(asked.allowed) },
+    }),
+    ...(kv && { kv: { peer: kv.peer, key: kv.key, value: rawValue(kv.allowed) } }),
+    ...(result && { result: resultToJson(result) }),
+    ...(sent && { sent: sentToJson(sent) }),
+    ...(sameResults && { sameResults: sameResults === true ? true : [...sameResults] }),
+    ...(configuration && {
+      configuration: { ...configuration, acceptors: [...configuration.acceptors] },
+    }),
+    ...(all && { all: all.map(conditionToJson) }),
+    ...(any && { any: any.map(conditionToJson) }),
+    ...(not && { not: conditionToJson(not) }),
+  };
+}
+
+type Raw<K extends keyof RawCondition> = NonNullable<RawCondition[K]>;
+type Parsed<K extends keyof Condition> = NonNullable<Condition[K]>;
+
+function ofPeer({ peer, test }: Parsed<'min'>): Raw<'min'> {
+  return { peer, ...test };
+}
+
+function decidedToJson({ allowed, ...rest }: Parsed<'decided'>): Raw<'decided'> {
+  return { ...rest, ...(allowed && { value: rawList(allowed) }) };
+}
+
+function statusToJson({ allowed, ...rest }: Parsed<'status'>): Raw<'status'> {
+  // A status condition cannot be null, because an undecided instance has no value.
+  return { ...rest, ...(allowed && { value: rawValue(allowed) ?? NO_FILL }) };
+}
+
+function slotToJson({ allowed, ...rest }: Parsed<'slot'>): Raw<'slot'> {
+  return { ...rest, ...(allowed && { value: rawValue(allowed) }) };
+}
+
+function waitedToJson({ clerk, test }: Parsed<'waited'>): Raw<'waited'> {
+  return { ...(clerk && { clerk }), ...test };
+}
+
+function resultToJson({ allowed, ...rest }: Parsed<'result'>): Raw<'result'> {
+  return { ...rest, value: rawValue(allowed) };
+}
+
+function sentToJson({ kinds, to, count, ...rest }: Parsed<'sent'>): Raw<'sent'> {
+  return { ...rest, ...(kinds && { kind: [...kinds] }), ...(to && { to: [...to] }), ...count };
+}

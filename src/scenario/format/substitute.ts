@@ -1,0 +1,72 @@
+import { evaluateExpression, getCounterValue, type RepeatScope } from './expression';
+import { MAX_INTERPOLATED_CHARS, MAX_UNROLLED_PARTS } from './limits';
+import { appendPointer, ParseError } from './parseError';
+import { isObject } from './primitiveSchemas';
+
+/** The amount generated so far by expanding repeats. */
+export interface UnrollBudget {
+  parts: number;
+  characters: number;
+}
+
+export function spendUnrollBudget(budget: UnrollBudget, pointer: string): void {
+  budget.parts++;
+  if (budget.parts > MAX_UNROLLED_PARTS) {
+    throw new ParseError(pointer, 'the repeats unroll to too much');
+  }
+}
+
+/** Keys that expect a string, so an integer result is converted to one. */
+const STRING_KEYS = new Set('say text note question options because key timer violated'.split(' '));
+
+/** Replaces the counters of `scope` in `node`, which is found at `pointer` under `key`. */
+export function substituteCounters(
+  node: unknown,
+  key: string,
+  pointer: string,
+  scope: RepeatScope,
+  budget: UnrollBudget,
+): unknown {
+  spendUnrollBudget(budget, pointer);
+  if (typeof node === 'string') {
+    const value = valueIn(node, pointer, scope, budget);
+    return typeof value === 'number' && STRING_KEYS.has(key) ? String(value) : value;
+  }
+  const inner = (part: unknown, k: string, place: string | number) =>
+    substituteCounters(part, k, appendPointer(pointer, place), scope, budget);
+  if (Array.isArray(node)) return node.map((part, index) => inner(part, key, index));
+  if (!isObject(node)) return node;
+  return Object.fromEntries(Object.entries(node).map(([k, part]) => [k, inner(part, k, k)]));
+}
+
+function valueIn(
+  text: string,
+  pointer: string,
+  scope: RepeatScope,
+  budget: UnrollBudget,
+): string | number {
+  if (text.startsWith('=')) return evaluateExpression(text.slice(1), scope, pointer);
+  if (!text.includes('$')) return text;
+  const exact = getCounterValue(text.slice(1), scope);
+  if (text.startsWith('$') && exact !== null) return exact;
+  const result = interpolate(text, scope);
+  budget.characters += result.length;
+  if (budget.characters > MAX_INTERPOLATED_CHARS) {
+    throw new ParseError(pointer, 'the repeats unroll to too much text');
+  }
+  return result;
+}
+
+/**
+ * "x$i" becomes "x3", and "x$ith" becomes "x3th". Names that are not counters are left alone, so
+ * text may contain dollar signs.
+ */
+function interpolate(text: string, scope: RepeatScope): string {
+  return text.replace(/\$([A-Za-z_][A-Za-z0-9_]{0,30})/g, (whole, name: string) => {
+    for (let length = name.length; length > 0; length--) {
+      const value = getCounterValue(name.slice(0, length), scope);
+      if (value !== null) return value + name.slice(length);
+    }
+    return whole;
+  });
+}

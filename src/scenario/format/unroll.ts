@@ -1,0 +1,92 @@
+import { type RepeatScope, withRepeatContext } from './expression';
+import { MAX_SCRIPT_STEPS } from './limits';
+import { appendPointer, describeJsonValue, ParseError, parseWithSchema } from './parseError';
+import { isObject } from './primitiveSchemas';
+import { repeatSchema } from './stepSchemas';
+import { spendUnrollBudget, substituteCounters, type UnrollBudget } from './substitute';
+
+/** An expanded step that has not been validated yet. */
+export interface UnrolledStep {
+  readonly raw: unknown;
+  /** Its location in the file. */
+  readonly pointer: string;
+  readonly scope: RepeatScope | null;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const TOO_LONG = `the unrolled script has more than ${MAX_SCRIPT_STEPS} steps`;
+
+/** Expands every repeat. */
+export function unrollScript(script: readonly unknown[], pointer: string): readonly UnrolledStep[] {
+  if (minStepCount(script) > MAX_SCRIPT_STEPS) throw new ParseError(pointer, TOO_LONG);
+  const steps: UnrolledStep[] = [];
+  const budget: UnrollBudget = { parts: 0, characters: 0 };
+  expand(script, pointer, null);
+  return steps;
+
+  function expand(inner: readonly unknown[], at: string, scope: RepeatScope | null): void {
+    for (const [index, step] of inner.entries()) {
+      const place = appendPointer(at, index);
+      if (isObject(step) && Object.hasOwn(step, 'repeat')) expandRepeat(step, place, scope);
+      else push(withCounters(step, '', place, scope), place, scope);
+    }
+  }
+
+  function expandRepeat(step: Fields, place: string, scope: RepeatScope | null): void {
+    const { times, as, script: inner } = readRepeat(step, place, scope);
+    if (step.at !== undefined) {
+      push(
+        { at: withCounters(step.at, 'at', appendPointer(place, 'at'), scope), run: 0 },
+        place,
+        scope,
+      );
+    }
+    for (let value = 0; value < times; value++) {
+      spendUnrollBudget(budget, place);
+      expand(inner, `${place}/repeat/script`, { name: as, value, outer: scope });
+    }
+  }
+
+  function readRepeat(step: Fields, place: string, scope: RepeatScope | null) {
+    const other = Object.keys(step).find((key) => key !== 'repeat' && key !== 'at');
+    if (other !== undefined) {
+      throw new ParseError(
+        place,
+        `expected exactly one verb, found "repeat" and ${describeJsonValue(other)}`,
+      );
+    }
+    const raw = step.repeat;
+    const times = isObject(raw) && withCounters(raw.times, 'times', `${place}/repeat/times`, scope);
+    const body = isObject(raw) && raw.times !== undefined ? { ...raw, times } : raw;
+    return withRepeatContext(scope, () => parseWithSchema(repeatSchema, body, `${place}/repeat`));
+  }
+
+  function withCounters(
+    node: unknown,
+    key: string,
+    place: string,
+    scope: RepeatScope | null,
+  ): unknown {
+    return scope
+      ? withRepeatContext(scope, () => substituteCounters(node, key, place, scope, budget))
+      : node;
+  }
+
+  function push(raw: unknown, place: string, scope: RepeatScope | null): void {
+    if (steps.length >= MAX_SCRIPT_STEPS) throw new ParseError(place, TOO_LONG);
+    steps.push({ raw, pointer: place, scope });
+  }
+}
+
+/**
+ * A lower bound computed in one pass, so that huge repeats are rejected before anything is built.
+ */
+function minStepCount(script: unknown): number {
+  if (!Array.isArray(script)) return 0;
+  return script.reduce<number>((sum, step) => {
+    if (!isObject(step) || !isObject(step.repeat)) return sum + 1;
+    const { times, script: inner } = step.repeat;
+    return sum + (typeof times === 'number' ? times * minStepCount(inner) : 0);
+  }, 0);
+}

@@ -1,0 +1,195 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { canonicalizeFacts, getTimeAfterFacts } from '../check/canonicalFacts';
+import { SAFETY_PROPERTIES } from '../check/properties/all';
+import type { SafetyProperty } from '../check/properties/property';
+import { type GhostFacts, recordFacts } from '../check/recordFacts';
+import { type ClusterWorld, getServerState, type ObservedStep } from '../cluster/world';
+import { BASIC_BUGS } from '../protocols/basic';
+import { BASIC_KV_BUGS } from '../protocols/basic/kv/bugs';
+import { MULTI_BUGS } from '../protocols/multi';
+import { MULTI_KV_BUGS } from '../protocols/multi/kv/bugs';
+import { getProtocolOf } from '../protocols/registry';
+import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
+import { createUniqueCall } from './randomClerks.testkit';
+import {
+  arbitraryNetwork,
+  arbitraryTurn,
+  COMMON_USER_VERBS,
+  getUserAction,
+  pickItem,
+  type RandomTurn,
+  repeatVerb,
+} from './randomRun.testkit';
+import { createRun, type Snapshot } from './run';
+
+// In random runs with and without bugs, every step is checked again using only what the explorer
+// has: canonical facts and a world with just the acting node. The verdicts must match.
+
+const VERBS = [
+  ...repeatVerb(6, 'start' as const),
+  'done' as const,
+  ...repeatVerb(6, 'call' as const),
+  ...COMMON_USER_VERBS,
+];
+type Hand = RandomTurn<(typeof VERBS)[number]>;
+
+const planOf = (wrong: readonly string[]) =>
+  fc.record({
+    peers: fc.constantFrom(1, 2, 3, 3, 3, 4, 5),
+    seed: fc.nat(),
+    network: arbitraryNetwork([1, 60], 0.3),
+    storage: fc.constantFrom('durable', 'durable', 'volatile'),
+    broken: fc.oneof(
+      fc.constant([]),
+      fc.constantFrom(...wrong).map((rule) => [rule]),
+    ),
+    turns: fc.array(arbitraryTurn(VERBS, 12), { minLength: 8, maxLength: 30 }),
+  });
+
+const idsOf = (all: readonly { readonly id: string }[]) => all.map(({ id }) => id);
+const WRONG = {
+  basic: idsOf([...BASIC_BUGS, ...BASIC_KV_BUGS]),
+  multi: idsOf([...MULTI_BUGS, ...MULTI_KV_BUGS]),
+};
+
+function actFor(snapshot: Snapshot, turn: Hand): UntimedClusterEvent | null {
+  const { verb, pick, other } = turn;
+  const { world, protocol } = snapshot;
+  const up = pickItem(
+    world.nodes.filter(({ status }) => status === 'up'),
+    pick,
+  );
+  switch (verb) {
+    case 'call':
+      return world.clerks.length > 0 ? createUniqueCall(snapshot, pick, other) : null;
+    case 'start':
+      return up && protocol === 'basic' ? start(up.address, other % 4, `${pick}`) : null;
+    case 'done':
+      return up && protocol === 'basic' ? done(up.address, (other % 4) - 1) : null;
+    default:
+      return getUserAction(world, { ...turn, verb });
+  }
+}
+
+type See = (step: ObservedStep, before: Snapshot, after: Snapshot) => void;
+
+function play(cluster: object, turns: readonly Hand[], see: See): Snapshot {
+  const run = createRun(scenario([], cluster));
+  let snapshot = run.initial;
+  const happen = (event: ObservedStep['event']) => {
+    const { state, record } = run.step(snapshot, event);
+    see({ before: snapshot.world, event, outcome: record, after: state.world }, snapshot, state);
+    snapshot = state;
+  };
+  for (const turn of turns) {
+    for (let i = 0; i < turn.rest; i++) {
+      const event = run.next(snapshot);
+      if (event) happen(event);
+    }
+    const act = actFor(snapshot, turn);
+    if (act) happen(atCurrentTime(snapshot.world, act));
+  }
+  return snapshot;
+}
+
+const CLUSTERS = [
+  ['basic', 0],
+  ['basic', 3],
+  ['multi', 3],
+] as const;
+
+/**
+ * Runs many clusters of each kind.
+ * @returns the number of violations and of steps
+ */
+function inRuns(protocol: 'basic' | 'multi', clerks: number, see: See) {
+  let [steps, broken] = [0, 0];
+  fc.assert(
+    fc.property(planOf(WRONG[protocol]), ({ turns, ...cluster }) => {
+      const end = play({ ...cluster, protocol, clerks }, turns, see);
+      steps += end.judged.steps;
+      broken += end.violations.length;
+    }),
+    { numRuns: 40 },
+  );
+  return { steps, broken };
+}
+
+/** The properties that apply to a step of this node. */
+function judges({ outcome: { node }, after }: ObservedStep): readonly SafetyProperty[] {
+  if (node === null) return [];
+  if (node > 100) return SAFETY_PROPERTIES.filter(({ of }) => of === 'clerk');
+  const state = getServerState(after, node);
+  const name = state && getProtocolOf(state).name;
+  return SAFETY_PROPERTIES.filter(({ of, protocols }) => {
+    return of === 'server' && name !== null && protocols.includes(name);
+  });
+}
+
+/** "SD-agreement broken" or "SD-future holds" for each property that the step tests. */
+function verdicts(step: ObservedStep, facts: GhostFacts, which = judges(step)): string[] {
+  return which
+    .filter((property) => property.concerns(step, facts))
+    .map(({ id, check }) => `${id} ${check(step, facts) ? 'broken' : 'holds'}`);
+}
+
+describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
+  test('canonical facts give the same verdicts as the originals', () => {
+    const { steps } = inRuns(protocol, clerks, (step, before, after) => {
+      const canonical = canonicalizeFacts(before.facts);
+      // Simultaneous events stay simultaneous; otherwise any later time will do.
+      const isSameTime = getTimeAfterFacts(before.facts) > step.after.now;
+      const now = getTimeAfterFacts(canonical) - (isSameTime ? 1 : 0);
+      const observed = recordFacts(canonical, { ...step, after: { ...step.after, now } });
+      expect(verdicts(step, observed)).toEqual(verdicts(step, after.facts));
+      expect(JSON.stringify(canonicalizeFacts(observed))).toBe(
+        JSON.stringify(canonicalizeFacts(after.facts)),
+      );
+      expect(JSON.stringify(canonicalizeFacts(canonical))).toBe(JSON.stringify(canonical));
+    });
+    expect(steps).toBeGreaterThan(1_500);
+  });
+
+  test('a single-node property reads no other node, no message in flight and no time', () => {
+    const ofOne = SAFETY_PROPERTIES.filter(({ scope }) => scope === 'server');
+    const { steps } = inRuns(protocol, clerks, (step, before, after) => {
+      const own = judges(step);
+      const alone = { ...step, before: onlyOf(step, 'before'), after: onlyOf(step, 'after') };
+      const mine = own.filter((property) => ofOne.includes(property));
+      const { facts } = after;
+      expect(verdicts(alone, facts, mine)).toEqual(verdicts(step, facts, mine));
+      for (const property of own)
+        expect(property.concerns(alone, facts)).toBe(property.concerns(step, facts));
+      const late = { ...alone, after: { ...alone.after, now: step.after.now } };
+      expect(recordFacts(before.facts, late)).toEqual(facts);
+    });
+    expect(steps).toBeGreaterThan(1_500);
+  });
+
+  test('a step violates no property that it does not test', () => {
+    const { broken } = inRuns(protocol, clerks, (step, _before, { facts, violations }) => {
+      const known = violations.map(({ property }) => property);
+      for (const { id, concerns, check } of judges(step))
+        if (!known.includes(id) && !concerns(step, facts)) expect(check(step, facts)).toBeNull();
+    });
+    expect(broken).toBeGreaterThan(0);
+  });
+});
+
+/** A world with only the acting node. */
+function onlyOf({ outcome, ...step }: ObservedStep, when: 'before' | 'after'): ClusterWorld {
+  const world = step[when];
+  const nobody = { status: 'up', deaf: false, state: null, disk: null } as const;
+  const empty = { wires: [], held: [], timers: [], cuts: [], now: 0, sent: 0 };
+  return {
+    ...world,
+    ...empty,
+    nodes: world.nodes.map((node) =>
+      node.address === outcome.node ? node : { address: node.address, ...nobody },
+    ),
+    clerks: world.clerks.map((node) =>
+      node.address === outcome.node ? node : { address: node.address, ...nobody },
+    ),
+  };
+}

@@ -1,0 +1,89 @@
+// A decision reaches a leader via a lower ballot while its own ballot proposes another value for
+// the slot. Delivery is manual, messages to self go over the network, and some are delayed.
+
+/** The roles of the nine servers. The first three have ballots in increasing order. */
+export interface LateDecisionRoles {
+  /**
+   * Its last promise comes from a server that knows the decision. It then leads and informs the
+   * next.
+   */
+  readonly late: number;
+  /** Leads and proposes W, then learns that V is decided. */
+  readonly preempted: number;
+  /** Leads and gets V chosen. */
+  readonly winner: number;
+  /** Form a majority with the winner, and promise all three ballots in turn. */
+  readonly majority: readonly number[];
+  /** Learns the decision from the winner. Its acceptor has promised nothing. */
+  readonly taught: number;
+  /** Hears only from the preempted leader, and votes for it. */
+  readonly misled: number;
+}
+
+export const DEFAULT_LATE_DECISION_ROLES: LateDecisionRoles = {
+  late: 1,
+  preempted: 2,
+  winner: 3,
+  majority: [4, 5, 6, 7],
+  taught: 8,
+  misled: 9,
+};
+
+export const NINE_SERVER_CLUSTER = {
+  protocol: 'multi',
+  peers: 9,
+  delivery: 'manual',
+  toSelf: 'message',
+} as const;
+
+const peer = (server: number) => `S${server}`;
+const fire = (server: number, timer: string) => ({ fire: { peer: peer(server), timer } });
+const propose = (server: number, value: string) => ({ propose: { peer: peer(server), value } });
+
+const runs = (server: number) => [fire(server, 'heartbeatCheck'), fire(server, 'heartbeatCheck')];
+
+/** A request and its reply, for this server's ballot. */
+const exchange = (owner: number, ask: string, answer: string, others: readonly number[]) =>
+  others.flatMap((other) => [
+    { deliver: { kind: ask, ballot: `1.S${owner}`, to: peer(other) } },
+    { deliver: { kind: answer, ballot: `1.S${owner}`, from: peer(other) } },
+  ]);
+
+const told = (owner: number, kind: string, to: number) => ({
+  deliver: { kind, ballot: `1.S${owner}`, to: peer(to) },
+});
+
+/** @returns the setup steps, and those in which the preempted leader announces the slot */
+export function createLateDecisionScript({
+  late,
+  preempted,
+  winner,
+  majority,
+  taught,
+  misled,
+}: LateDecisionRoles) {
+  const everybody = [winner, ...majority];
+  const before = [
+    ...[late, preempted, winner].flatMap(runs),
+    ...exchange(late, 'p1a', 'p1b', [late, ...majority.slice(1)]),
+    ...exchange(preempted, 'p1a', 'p1b', everybody),
+    propose(preempted, 'W'),
+    ...exchange(winner, 'p1a', 'p1b', everybody),
+    propose(winner, 'V'),
+    ...exchange(winner, 'p2a', 'p2b', everybody),
+    fire(winner, 'heartbeat'),
+    ...exchange(winner, 'heartbeat', 'heartbeat-reply', [taught]),
+    told(winner, 'decision', taught),
+    ...exchange(late, 'p1a', 'p1b', [taught]),
+    fire(late, 'heartbeat'),
+    ...exchange(late, 'heartbeat', 'heartbeat-reply', [preempted]),
+    told(late, 'decision', preempted),
+  ];
+  const after = [
+    told(preempted, 'p1a', misled),
+    told(preempted, 'p2a', misled),
+    fire(preempted, 'heartbeat'),
+    told(preempted, 'heartbeat', misled),
+  ];
+  return { before, after };
+}

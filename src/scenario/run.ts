@@ -1,0 +1,166 @@
+import type { Violation } from '../check/properties/property';
+import { createInitialFacts, type GhostFacts, recordFacts } from '../check/recordFacts';
+import { type CheckState, createSafetyChecker } from '../check/safetyChecker';
+import { getClusterKernel } from '../cluster/kernels';
+import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../cluster/world';
+import { isJsonEqual, type Json } from '../lib/json';
+import { PROTOCOL_TRAITS } from '../protocols/registry';
+import type { HistoryStep } from '../sim/history';
+import type { WorldConfig } from '../sim/kernel';
+import { isKnownBug } from './bugCatalogue';
+import type { ClusterSettings, Scenario, ScriptVerb, Step } from './format';
+import { createScriptRunner, type ScriptPosition, type ScriptRunner } from './scriptRunner';
+
+/**
+ * The complete state of a run at one point: the world, history variables, violations and script
+ * position. Plain data.
+ */
+export interface Snapshot extends CheckState {
+  readonly protocol: ClusterSettings['protocol'];
+  readonly world: ClusterWorld;
+  readonly facts: GhostFacts;
+  readonly cue: ScriptPosition;
+}
+
+/** The result of an event. Its findings are the properties that it violated. */
+export type RunStep = HistoryStep<Snapshot, ClusterOutcome, Violation>;
+
+/** An executable scenario: its initial snapshot, the next event, and a pure step function. */
+export interface Run {
+  readonly scenario: Scenario;
+  readonly initial: Snapshot;
+  /**
+   * The script's next action or the simulation's next event; null if nothing happens without user
+   * input.
+   */
+  next(snapshot: Snapshot): ClusterEvent | null;
+  /**
+   * The simulation's next event, ignoring the script; null if it is idle or waiting for user input.
+   */
+  nextUnscripted(snapshot: Snapshot): ClusterEvent | null;
+  /**
+   * @param known this step's violations, if it was checked before
+   * @throws ImpossibleEvent if the event cannot happen in this snapshot
+   */
+  step(snapshot: Snapshot, event: ClusterEvent, known?: readonly Violation[]): RunStep;
+  sameEvent(a: ClusterEvent, b: ClusterEvent): boolean;
+  /** Whether the script has ended or failed. */
+  isFinished(snapshot: Snapshot): boolean;
+}
+
+/** Returns the reason why the scenario cannot run, or null. */
+export function findScenarioError({
+  cluster,
+  script,
+  origin,
+}: Scenario): { pointer: string; reason: string } | null {
+  const { protocol, clerks, broken } = cluster;
+  const unknownIndex = broken.findIndex((rule) => !isKnownBug(protocol, rule));
+  if (unknownIndex >= 0)
+    return {
+      pointer: `/cluster/broken/${unknownIndex}`,
+      reason: `no wrong rule "${broken[unknownIndex]}"`,
+    };
+  const breaking = script.findIndex((step) => findUnknownBug(step, protocol) !== undefined);
+  const step = script[breaking];
+  if (step)
+    return {
+      pointer: origin[breaking] ?? '/script',
+      reason: `no wrong rule "${findUnknownBug(step, protocol)}"`,
+    };
+  if (clerks === 0 && script.some(({ verb }) => verb === 'call')) {
+    return { pointer: '/cluster/clerks', reason: 'the script calls a clerk, and there is none' };
+  }
+  const index = script.findIndex(({ verb }) => isUnsupportedVerb(verb, protocol));
+  if (index < 0) return null;
+  return {
+    pointer: origin[index] ?? '/script',
+    reason: `"${script[index]?.verb}" is not for the protocol "${protocol}"`,
+  };
+}
+
+function findUnknownBug(step: Step, protocol: ClusterSettings['protocol']): string | undefined {
+  return step.verb === 'broken'
+    ? step.arg.rules.find((rule) => !isKnownBug(protocol, rule))
+    : undefined;
+}
+
+/** Server calls that only some protocols support. */
+const PROTOCOL_SPECIFIC_VERBS: readonly string[] = ['start', 'done', 'propose', 'reconfigure'];
+
+const isUnsupportedVerb = (verb: ScriptVerb, protocol: ClusterSettings['protocol']): boolean =>
+  PROTOCOL_SPECIFIC_VERBS.includes(verb) &&
+  !PROTOCOL_TRAITS[protocol].calls.some((call) => call === verb);
+
+/** @param lenient see {@link createScriptRunner}; used where a user can interfere with the run */
+export function createRun(scenario: Scenario, lenient = false): Run {
+  const scriptRunner: ScriptRunner = createScriptRunner(scenario, lenient);
+  const kernel = getClusterKernel(scenario.cluster);
+  const world = kernel.initial(worldConfig(scenario.cluster));
+  const facts = createInitialFacts(scenario.cluster.peers, scenario.cluster.clerks);
+  const { protocol } = scenario.cluster;
+  const checker = createSafetyChecker(protocol, scenario.cluster.clerks > 0);
+  const context = { protocol, world, facts, ...checker.initial };
+  const initial: Snapshot = { ...context, cue: scriptRunner.begin(context) };
+
+  function next({ cue, world: present }: Snapshot): ClusterEvent | null {
+    const act = scriptRunner.nextEvent(cue, present);
+    if (act) return act;
+    const natural = kernel.next(present);
+    const until = scriptRunner.waitsUntil(cue);
+    if (until === null || (natural && natural.at <= until)) return natural;
+    const at = Math.max(until, present.now);
+    // A script action carries its own time. Only other steps need a wait event.
+    return scriptRunner.nextEvent(cue, present, at) ?? { type: 'wait', at };
+  }
+
+  function step(snapshot: Snapshot, event: ClusterEvent, known?: readonly Violation[]): RunStep {
+    const act = scriptRunner.nextEvent(snapshot.cue, snapshot.world, event.at);
+    const acted = act !== null && sameEvent(act, event);
+    const { world: after, outcome } = kernel.step(snapshot.world, event);
+    const observed = { before: snapshot.world, event, outcome, after };
+    const facts = recordFacts(snapshot.facts, observed);
+    const { violations, judged } = checker.step(snapshot, observed, facts, known);
+    const cue = scriptRunner.follow(snapshot.cue, acted, outcome, {
+      world: after,
+      facts,
+      violations,
+    });
+    const state = { protocol, world: after, facts, violations, judged, cue };
+    if (violations === snapshot.violations) return { state, record: outcome };
+    return { state, record: outcome, findings: violations.slice(snapshot.violations.length) };
+  }
+
+  return {
+    scenario,
+    initial,
+    next,
+    nextUnscripted: ({ world: present }) => kernel.next(present),
+    step,
+    sameEvent,
+    isFinished: ({ cue }) => scriptRunner.isFinished(cue),
+  };
+}
+
+/** Compares structurally, without serializing long values. */
+function sameEvent(a: ClusterEvent, b: ClusterEvent): boolean {
+  return (
+    a === b ||
+    (a.type === b.type && a.at === b.at && isJsonEqual(a as unknown as Json, b as unknown as Json))
+  );
+}
+
+function worldConfig(cluster: ClusterSettings): WorldConfig {
+  const { peers, network, timers, clerks, seed, delivery, storage, broken, edition } = cluster;
+  const keepsTime = delivery === 'manual' && edition >= 2;
+  const settings = {
+    seed,
+    delivery,
+    keepsTime,
+    storage,
+    weather: network,
+    timerMs: timers,
+    broken,
+  };
+  return { servers: peers, clerks, ...settings };
+}

@@ -1,0 +1,322 @@
+import type { Violation } from '../check/properties/property';
+import type { GhostFacts } from '../check/recordFacts';
+import { isMessageAboutSlot } from '../cluster/messages';
+import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../cluster/world';
+import { CLERK_ADDRESS_BASE, parseAddress } from '../sim/address';
+import { getSentEnvelopes } from '../sim/events';
+import { type Micros, microsToMs, msToMicros } from '../sim/time';
+import { type ConditionContext, conditionHolds } from './evaluateCondition';
+import type { Condition, Scenario, ScriptVerb, Step, StepOf } from './format';
+import { getStepAction } from './stepEvents';
+
+/**
+ * Progress through a script. It is plain data and part of every snapshot, so rewinding a run also
+ * rewinds its script.
+ */
+export interface ScriptPosition {
+  /** Index of the current step; the script's length once it has finished. */
+  readonly step: number;
+  /** When the current `run` or `until` step ends; null before it starts waiting. */
+  readonly deadline: Micros | null;
+  /** Events remaining in a `run` step that counts events; null otherwise. */
+  readonly eventsLeft: number | null;
+  /** For a `call` step that waits: the number of replies the clerk must have received. */
+  readonly awaited: number | null;
+  /** Number of messages matched so far by each `sent` condition. */
+  readonly sent: readonly number[];
+  /** Index of the latest `say` step reached; null before the first. */
+  readonly saying: number | null;
+  /** Why the script stopped. */
+  readonly failure: ScriptFailure | null;
+  /** The latest failure that a lenient script skipped instead of stopping. */
+  readonly remark: ScriptFailure | null;
+}
+
+export interface ScriptFailure {
+  readonly step: number;
+  readonly message: string;
+}
+
+/** The state that a script's conditions are evaluated on. */
+export interface ScriptContext {
+  readonly world: ClusterWorld;
+  readonly facts: GhostFacts;
+  readonly violations: readonly Violation[];
+}
+
+/** Verbs that do not change the world. */
+const PASSIVE_VERBS: ReadonlySet<ScriptVerb> = new Set([
+  'run',
+  'until',
+  'expect',
+  'say',
+  'never',
+  'note',
+  'ask',
+]);
+
+type SentCondition = NonNullable<Condition['sent']>;
+interface Never {
+  readonly index: number;
+  readonly condition: Condition;
+}
+type SentEnvelope = ClusterOutcome['posted'][number]['wire'];
+
+/**
+ * Produces a script's events and advances its position as the run proceeds. All methods are pure.
+ */
+export interface ScriptRunner {
+  begin(context: ScriptContext): ScriptPosition;
+  /** The script's next event once time has reached `at`; null if it is waiting or has ended. */
+  nextEvent(cue: ScriptPosition, world: ClusterWorld, at?: Micros): ClusterEvent | null;
+  /**
+   * The time until which the script lets the simulation run; null if it is not waiting for a time.
+   */
+  waitsUntil(cue: ScriptPosition): Micros | null;
+  /** The position after an event. `acted` is true if the script itself produced the event. */
+  follow(
+    cue: ScriptPosition,
+    acted: boolean,
+    outcome: ClusterOutcome,
+    context: ScriptContext,
+  ): ScriptPosition;
+  isFinished(cue: ScriptPosition): boolean;
+}
+
+/**
+ * @param lenient Skips impossible steps and failed conditions with a remark instead of stopping, so
+ * that a user who kills a server still sees the rest of the scenario.
+ */
+export function createScriptRunner(
+  { script }: Pick<Scenario, 'script'>,
+  lenient = false,
+): ScriptRunner {
+  const watched = collectSentConditions(script);
+  const indexes = new Map(watched.map((condition, i) => [condition, i]));
+  const nevers = script.flatMap((step, index): Never[] =>
+    step.verb === 'never' ? [{ index, condition: step.arg }] : [],
+  );
+  const neversAt = new Map(nevers.map((never) => [never.index, [never]]));
+
+  const evidence = (cue: ScriptPosition, context: ScriptContext): ConditionContext => ({
+    ...context,
+    sentCount: (condition) => cue.sent[indexes.get(condition) ?? -1] ?? 0,
+  });
+
+  /** Advances past all steps that need neither an event nor time. */
+  function settle(cue: ScriptPosition, context: ScriptContext): ScriptPosition {
+    let now = checkNevers(cue, context, nevers);
+    while (now.failure === null && now.step < script.length) {
+      const passed = pass(now, context);
+      if (passed === now) return now;
+      // The world does not change here, so only a `never` condition that has just become active
+      // needs checking.
+      now = passed.failure ? passed : checkNevers(passed, context, neversAt.get(now.step) ?? []);
+    }
+    return now;
+  }
+
+  function checkNevers(
+    cue: ScriptPosition,
+    context: ScriptContext,
+    among: readonly Never[],
+  ): ScriptPosition {
+    if (cue.failure) return cue;
+    const broken = among.find(
+      ({ index, condition }) =>
+        index < cue.step && conditionHolds(condition, evidence(cue, context)),
+    );
+    if (!broken) return cue;
+    const failure = {
+      step: broken.index,
+      message: `what must never hold holds: ${JSON.stringify(broken.condition)}`,
+    };
+    if (!lenient) return { ...cue, failure };
+    return cue.remark?.step === broken.index ? cue : { ...cue, remark: failure };
+  }
+
+  /** Records that the current step failed. */
+  function fail(cue: ScriptPosition, message: string): ScriptPosition {
+    const failure = { step: cue.step, message };
+    return lenient ? { ...advance(cue), remark: failure } : { ...cue, failure, deadline: null };
+  }
+
+  /** Advances one step, or returns the same position if the step needs an event or time. */
+  function pass(cue: ScriptPosition, context: ScriptContext): ScriptPosition {
+    const step = script[cue.step] as Step;
+    const { now } = context.world;
+    if (step.at !== undefined && now < msToMicros(step.at)) return cue;
+    switch (step.verb) {
+      case 'run':
+        if ('events' in step.arg) return countDown(cue, step.arg.events);
+        return waitFor(cue, now, step.arg.ms, () => advance(cue));
+      case 'until':
+        if (conditionHolds(step.arg.when, evidence(cue, context))) return advance(cue);
+        return waitFor(cue, now, step.arg.within, () =>
+          fail(cue, `still not true after ${step.arg.within} ms: ${JSON.stringify(step.arg.when)}`),
+        );
+      case 'expect':
+        if (conditionHolds(step.arg, evidence(cue, context))) return advance(cue);
+        return fail(cue, `does not hold at ${microsToMs(now)} ms: ${JSON.stringify(step.arg)}`);
+      case 'call':
+        return cue.awaited === null ? cue : awaitAnswer(cue, step, context);
+      case 'say':
+        return { ...passSayStep(cue, step.arg.expect, context), saying: cue.step };
+      case 'never':
+      case 'note':
+      case 'ask':
+        return advance(cue);
+      default: {
+        const act = getStepAction(step, context.world);
+        return act && 'refused' in act ? fail(cue, act.refused) : cue;
+      }
+    }
+  }
+
+  /** The caption is shown from here on, whether or not its claim holds. */
+  function passSayStep(
+    cue: ScriptPosition,
+    claim: Condition | undefined,
+    context: ScriptContext,
+  ): ScriptPosition {
+    if (!claim || conditionHolds(claim, evidence(cue, context))) return advance(cue);
+    const at = microsToMs(context.world.now);
+    return fail(cue, `what is said does not hold at ${at} ms: ${JSON.stringify(claim)}`);
+  }
+
+  /** A `call` with `wait` blocks the script until its clerk has received the reply. */
+  function awaitAnswer(
+    cue: ScriptPosition,
+    { arg }: StepOf<'call'>,
+    { world }: ScriptContext,
+  ): ScriptPosition {
+    if (countReplies(world, arg.clerk) >= (cue.awaited ?? 0)) return advance(cue);
+    return waitFor(cue, world.now, arg.wait ?? 0, () =>
+      fail(cue, `${arg.clerk} got no answer to ${arg.op} ${arg.key} within ${arg.wait} ms`),
+    );
+  }
+
+  /** Advances after the script's own event, unless the step waits for a reply. */
+  function afterAction(cue: ScriptPosition, { world }: ScriptContext): ScriptPosition {
+    const step = script[cue.step];
+    if (step?.verb !== 'call' || step.arg.wait === undefined) return advance(cue);
+    const clerk = clerkOf(world, step.arg.clerk);
+    return { ...cue, awaited: (clerk?.calls ?? 0) + (clerk?.queue.size ?? 0) };
+  }
+
+  /**
+   * The step that produces the next event at this time; undefined while the script waits, checks or
+   * narrates.
+   */
+  function getDueStep(cue: ScriptPosition, at: Micros): Step | undefined {
+    const step = script[cue.step];
+    if (!step || PASSIVE_VERBS.has(step.verb) || cue.failure || cue.awaited !== null)
+      return undefined;
+    return step.at !== undefined && at < msToMicros(step.at) ? undefined : step;
+  }
+
+  return {
+    begin: (context) =>
+      settle(
+        {
+          step: 0,
+          deadline: null,
+          eventsLeft: null,
+          awaited: null,
+          sent: watched.map(() => 0),
+          saying: null,
+          failure: null,
+          remark: null,
+        },
+        context,
+      ),
+    nextEvent(cue, world, at = world.now) {
+      const step = getDueStep(cue, at);
+      const act = step && getStepAction(step, at === world.now ? world : { ...world, now: at });
+      return act && 'event' in act ? act.event : null;
+    },
+    waitsUntil(cue) {
+      const step = cue.failure ? undefined : script[cue.step];
+      if (!step) return null;
+      if (cue.eventsLeft !== null) return null;
+      return cue.deadline ?? (step.at === undefined ? null : msToMicros(step.at));
+    },
+    follow(cue, acted, outcome, context) {
+      const counted = countEvent(countSent(cue, watched, outcome));
+      return settle(acted ? afterAction(counted, context) : counted, context);
+    },
+    isFinished: (cue) => cue.failure !== null || cue.step >= script.length,
+  };
+}
+
+function advance(cue: ScriptPosition): ScriptPosition {
+  return { ...cue, step: cue.step + 1, deadline: null, eventsLeft: null, awaited: null };
+}
+
+/** Starts the countdown when the step is first reached, and advances after that many events. */
+function countDown(cue: ScriptPosition, events: number): ScriptPosition {
+  if (cue.eventsLeft === null && events > 0) return { ...cue, eventsLeft: events };
+  return (cue.eventsLeft ?? 0) > 0 ? cue : advance(cue);
+}
+
+function countEvent(cue: ScriptPosition): ScriptPosition {
+  return cue.eventsLeft === null ? cue : { ...cue, eventsLeft: cue.eventsLeft - 1 };
+}
+
+/** Sets the deadline when the step is first reached, and calls `over` once it has passed. */
+function waitFor(
+  cue: ScriptPosition,
+  now: Micros,
+  ms: number,
+  over: () => ScriptPosition,
+): ScriptPosition {
+  if (cue.deadline === null) return ms === 0 ? over() : { ...cue, deadline: now + msToMicros(ms) };
+  return now >= cue.deadline ? over() : cue;
+}
+
+function clerkOf(world: ClusterWorld, name: string) {
+  return world.clerks[(parseAddress(name) ?? 0) - CLERK_ADDRESS_BASE - 1]?.state?.context;
+}
+
+function countReplies(world: ClusterWorld, name: string): number {
+  const clerk = clerkOf(world, name);
+  return clerk ? clerk.calls - (clerk.operation ? 1 : 0) : 0;
+}
+
+function collectSentConditions(script: readonly Step[]): readonly SentCondition[] {
+  return script.flatMap((step) => {
+    if (step.verb === 'until') return sentConditions(step.arg.when);
+    if (step.verb === 'say') return sentConditions(step.arg.expect ?? {});
+    return step.verb === 'expect' || step.verb === 'never' ? sentConditions(step.arg) : [];
+  });
+}
+
+function sentConditions({ sent, all = [], any = [], not }: Condition): SentCondition[] {
+  return [
+    ...(sent ? [sent] : []),
+    ...[...all, ...any, ...(not ? [not] : [])].flatMap(sentConditions),
+  ];
+}
+
+function countSent(
+  cue: ScriptPosition,
+  watched: readonly SentCondition[],
+  outcome: ClusterOutcome,
+): ScriptPosition {
+  if (watched.length === 0 || outcome.posted.length === 0) return cue;
+  const originals = getSentEnvelopes(outcome);
+  const sent = cue.sent.map((count, i) => {
+    const filter = watched[i] as SentCondition;
+    return count + originals.filter((envelope) => isCounted(filter, envelope)).length;
+  });
+  return { ...cue, sent };
+}
+
+function isCounted({ kinds, from, to, seq }: SentCondition, envelope: SentEnvelope): boolean {
+  return (
+    (kinds === undefined || kinds.includes(envelope.message.kind)) &&
+    (from === undefined || parseAddress(from) === envelope.from) &&
+    (to === undefined || to.some((name) => parseAddress(name) === envelope.to)) &&
+    (seq === undefined || isMessageAboutSlot(envelope.message, seq))
+  );
+}

@@ -1,0 +1,54 @@
+import type { ClusterCall, ClusterEvent } from '../../cluster/world';
+import type { UntimedEvent } from '../../sim/events';
+import type { Micros } from '../../sim/time';
+import type { Run, Snapshot } from '../run';
+
+export type ClusterHappening = UntimedEvent<ClusterCall>;
+
+/**
+ * A user action that replaced the event the run would have produced. A scenario plus its deviations
+ * determines a run.
+ */
+export interface Deviation {
+  /** The number of events before it. */
+  readonly eventIndex: number;
+  /** Time since the previous event. */
+  readonly late: Micros;
+  readonly happening: ClusterHappening;
+}
+
+/**
+ * Returns null if `event` is what the run would have done anyway.
+ * @param expected the run's own next event, if the caller already has it
+ */
+export function findDeviation(
+  run: Run,
+  before: Snapshot,
+  event: ClusterEvent,
+  eventIndex: number,
+  expected = run.next(before),
+): Deviation | null {
+  if (expected && run.sameEvent(expected, event)) return null;
+  const { at, ...happening } = event;
+  return { eventIndex, late: at - before.world.now, happening: happening as ClusterHappening };
+}
+
+/**
+ * Replays a branch to find all its deviations.
+ * @throws ImpossibleEvent
+ */
+export function collectDeviations(run: Run, events: Iterable<ClusterEvent>): Deviation[] {
+  const deviations: Deviation[] = [];
+  let snapshot = run.initial;
+  let eventIndex = 0;
+  for (const event of events) {
+    const deviation = findDeviation(run, snapshot, event, eventIndex++);
+    if (deviation) deviations.push(deviation);
+    snapshot = run.step(snapshot, event).state;
+  }
+  return deviations;
+}
+
+export function deviationToEvent({ late, happening }: Deviation, before: Snapshot): ClusterEvent {
+  return { at: before.world.now + late, ...happening } as ClusterEvent;
+}

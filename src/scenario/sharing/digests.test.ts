@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { scenario } from '../cluster.testkit';
+import { createRun } from '../run';
+import { digestSnapshot } from './digests';
+
+test('a snapshot with queued calls has the digest that existing links contain', () => {
+  const calls = Array.from({ length: 40 }, (_, i) => ({ op: 'put', key: 'k', value: `v${i}` }));
+  const script = [{ workload: { clerk: 'C1', calls } }, { run: 5000 }];
+  const run = createRun(scenario(script, { protocol: 'multi', peers: 3, clerks: 1 }));
+  let snapshot = run.initial;
+  for (let n = 0; n < 300; n++) {
+    const event = run.next(snapshot);
+    if (event) snapshot = run.step(snapshot, event).state;
+  }
+  expect(snapshot.world.clerks[0]?.state?.context.queue.size).toBe(24);
+  expect(digestSnapshot(snapshot)).toBe('64807b8878611263');
+});

@@ -1,0 +1,101 @@
+import type * as v from 'valibot';
+import { ParseError } from '../../format/parseError';
+import { parseUntrustedJson } from '../../format/safeJson';
+import { canDeflate, deflate, inflate } from './deflate';
+import { decodeLinkBody, encodeLinkBody, type RunLink } from './linkBody';
+import { DAMAGED_LINK_MESSAGE, formatLinkText, MAX_LINK_LENGTH, parseLinkText } from './linkText';
+
+/** The version of newly created links. */
+export const LINK_VERSION = 1;
+
+/** Every released version must keep its reader here or be rejected with a reason. */
+const READERS: Readonly<Record<number, typeof decodeLinkBody>> = { 1: decodeLinkBody };
+
+/** After decompression. */
+const MAX_BODY_BYTES = 262_144;
+
+export interface LinkError {
+  readonly ok: false;
+  /** A JSON pointer into the link's body; empty for the link as a whole. */
+  readonly pointer: string;
+  readonly reason: string;
+}
+
+export type DecodedLink<S> = { readonly ok: true; readonly link: RunLink<S> } | LinkError;
+export type EncodedLink = { readonly ok: true; readonly text: string } | LinkError;
+
+export function encodeRunLink<const S extends v.GenericSchema>(
+  link: RunLink<v.InferOutput<S>>,
+  selectionSchema: S,
+): Promise<EncodedLink> {
+  return catchLinkErrors(async () => {
+    const json = JSON.stringify(encodeLinkBody(link));
+    const text = await packLinkJson(json, TOO_LARGE);
+    // Never hand out a link that could not be opened again.
+    decodeLinkBody(parseUntrustedJson(json), selectionSchema);
+    return { ok: true, text };
+  });
+}
+
+const TOO_LARGE = 'this run is too large for a link; save it as a file';
+
+/** @throws ParseError */
+export async function packLinkJson(json: string, tooLarge: string): Promise<string> {
+  const bytes = new TextEncoder().encode(json);
+  if (bytes.length > MAX_BODY_BYTES) throw new ParseError('', tooLarge);
+  const text = formatLinkText({ version: LINK_VERSION, bytes: await deflate(bytes) });
+  if (text.length > MAX_LINK_LENGTH) throw new ParseError('', tooLarge);
+  return text;
+}
+
+/** The single entry point for links. Limits size, validates strictly and never throws. */
+export function decodeRunLink<const S extends v.GenericSchema>(
+  text: string,
+  selectionSchema: S,
+): Promise<DecodedLink<v.InferOutput<S>>> {
+  return catchLinkErrors(async () => {
+    const { version, json } = await unpackLinkJson(text);
+    const read = READERS[version];
+    if (!read) throw new ParseError('', DAMAGED_LINK_MESSAGE);
+    return { ok: true, link: read(parseUntrustedJson(json), selectionSchema) };
+  });
+}
+
+/**
+ * The inverse of {@link packLinkJson}, with a size limit.
+ * @throws ParseError
+ */
+export async function unpackLinkJson(text: string): Promise<{ version: number; json: string }> {
+  const { version, bytes } = parseLinkText(text, getVersionError);
+  const inflated = await inflate(bytes, MAX_BODY_BYTES);
+  if (inflated === 'damaged') throw new ParseError('', DAMAGED_LINK_MESSAGE);
+  if (inflated === 'too much')
+    throw new ParseError('', `expected a body of at most ${MAX_BODY_BYTES} bytes`);
+  return { version, json: textOf(inflated) };
+}
+
+function getVersionError(version: number): string | null {
+  if (READERS[version]) return null;
+  return version > LINK_VERSION
+    ? `the link was made by a newer version of this page: it is in version ${version}, and this page reads up to ${LINK_VERSION}`
+    : `there never was a version ${version} of links`;
+}
+
+function textOf(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw new ParseError('', DAMAGED_LINK_MESSAGE);
+  }
+}
+
+/** Returns a ParseError as a value. */
+export async function catchLinkErrors<T>(work: () => Promise<T>): Promise<T | LinkError> {
+  try {
+    if (!canDeflate()) throw new ParseError('', 'this browser is too old for links to runs');
+    return await work();
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    return { ok: false, pointer: error.pointer, reason: error.reason };
+  }
+}

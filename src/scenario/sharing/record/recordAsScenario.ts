@@ -1,0 +1,73 @@
+import { decodeScenario, type Scenario, type ScenarioPlayback, type Step } from '../../format';
+import { encodeScenario } from '../../format/encode';
+import { MAX_TITLE_LENGTH } from '../../format/limits';
+import type { Run } from '../../run';
+import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay';
+import { createScriptWriter, type RecordedCaption } from './scriptWriter';
+
+export interface RecordingOptions {
+  readonly title?: string;
+  readonly summary?: string;
+  /** Sorted by event index. */
+  readonly narration?: readonly RecordedCaption[];
+  /** Discard the scenario's own captions and use only `narration`. */
+  readonly replacesNarration?: boolean;
+  readonly playback?: ScenarioPlayback;
+}
+
+/** A run saved as a standalone scenario. */
+export interface Recording {
+  readonly scenario: Scenario;
+  /** The file's text. It decodes to `scenario` unless `refused` gives an error. */
+  readonly text: string;
+  /** How far the recording got, and why if it ended early. */
+  readonly ending: ReplayEnd;
+  readonly refused: { readonly pointer: string; readonly reason: string } | null;
+}
+
+/**
+ * Records a run, including user actions, as a script of timed steps. Playing it, strictly or
+ * leniently, reproduces the run event by event. Captions keep their positions; waits and
+ * expectations are omitted. If an event cannot be expressed as a step, the recording ends there
+ * with a reason.
+ */
+export function* recordAsScenario(
+  run: Run,
+  path: RunPath,
+  options: RecordingOptions = {},
+): Generator<ReplayedEvent, Recording, void> {
+  const writer = createScriptWriter(run, options.narration ?? [], options.replacesNarration);
+  const played = replayRunPath(run, path);
+  for (;;) {
+    const { done, value } = played.next();
+    if (done) return finished(run.scenario, writer.end(value), value, options);
+    const stopped = writer.note(value);
+    if (stopped !== null) {
+      const ending = { eventIndex: value.eventIndex, snapshot: value.before, stopped };
+      return finished(run.scenario, writer.end(ending), ending, options);
+    }
+    yield value;
+  }
+}
+
+function finished(
+  { title, summary, ...rest }: Scenario,
+  script: readonly Step[],
+  ending: ReplayEnd,
+  options: RecordingOptions,
+): Recording {
+  const recordedSummary = options.summary ?? summary;
+  const playback = options.playback ?? rest.playback;
+  const scenario: Scenario = {
+    ...rest,
+    title: options.title ?? `${title} (recorded)`.slice(0, MAX_TITLE_LENGTH),
+    ...(recordedSummary === undefined ? {} : { summary: recordedSummary }),
+    ...(playback && { playback }),
+    script,
+    origin: script.map((_, i) => `/script/${i}`),
+  };
+  const text = encodeScenario(scenario);
+  const read = decodeScenario(text);
+  const refused = read.ok ? null : { pointer: read.pointer, reason: read.reason };
+  return { scenario, text, ending, refused };
+}

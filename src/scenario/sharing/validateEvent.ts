@@ -1,0 +1,92 @@
+import type { ClusterCall } from '../../cluster/world';
+import type { QueuedCall } from '../../paxos/kv';
+import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
+import { isKnownBug } from '../bugCatalogue';
+import type { ClusterSettings } from '../format';
+import type { ClusterHappening } from './deviations';
+
+/** Returns the reason why an event is impossible in this cluster at any time, or null. */
+export function findClusterEventError(
+  happening: ClusterHappening,
+  cluster: ClusterSettings,
+): string | null {
+  switch (happening.type) {
+    case 'fire':
+      return findMissingNodeError([happening.node], cluster);
+    case 'call':
+      return findMissingNodeError([happening.node], cluster) ?? findCallError(happening, cluster);
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return findNotServerError([happening.node], cluster);
+    case 'partition':
+      return (
+        findMissingNodeError(happening.groups.flat(), cluster) ??
+        findDuplicateNodeError(happening.groups.flat())
+      );
+    case 'deaf':
+    case 'hear':
+      return findNotServerError(happening.nodes, cluster);
+    case 'cut':
+    case 'mend': {
+      const { from, to } = happening.link;
+      if (from === to) return `${formatAddress(from)} has no link to itself`;
+      return findMissingNodeError([from, to], cluster);
+    }
+    case 'rules': {
+      const unknown = happening.broken.find((rule) => !isKnownBug(cluster.protocol, rule));
+      return unknown === undefined ? null : `there is no wrong rule "${unknown}"`;
+    }
+    default:
+      return null;
+  }
+}
+
+function findMissingNodeError(
+  addresses: readonly Address[],
+  { peers, clerks }: ClusterSettings,
+): string | null {
+  const isThere = (address: Address) =>
+    address > CLERK_ADDRESS_BASE
+      ? address - CLERK_ADDRESS_BASE <= clerks
+      : address >= 1 && address <= peers;
+  const missing = addresses.find((address) => !isThere(address));
+  return missing === undefined ? null : `there is no ${formatAddress(missing)}`;
+}
+
+function findDuplicateNodeError(addresses: readonly Address[]): string | null {
+  const twice = addresses.find((address, i) => addresses.indexOf(address) < i);
+  return twice === undefined ? null : `${formatAddress(twice)} stands in two groups`;
+}
+
+function findNotServerError(
+  addresses: readonly Address[],
+  cluster: ClusterSettings,
+): string | null {
+  const clerk = addresses.find((address) => address > CLERK_ADDRESS_BASE);
+  return clerk === undefined
+    ? findMissingNodeError(addresses, cluster)
+    : `${formatAddress(clerk)} is no server`;
+}
+
+function findCallError(
+  { node, request }: { readonly node: Address; readonly request: ClusterCall },
+  cluster: ClusterSettings,
+): string | null {
+  const known = node > CLERK_ADDRESS_BASE ? CLERK_CALLS : PROTOCOL_TRAITS[cluster.protocol].calls;
+  if (!known.some((call) => call === request.type))
+    return `nobody can call ${request.type} at ${formatAddress(node)}`;
+  return findNotServerError(
+    callsIn(request).flatMap(({ servers }) => servers),
+    cluster,
+  );
+}
+
+const CLERK_CALLS: readonly ClusterCall['type'][] = ['call', 'workload'];
+
+function callsIn(request: ClusterCall): readonly QueuedCall[] {
+  if (request.type === 'call') return [request.call];
+  return request.type === 'workload' ? request.calls : [];
+}

@@ -1,0 +1,75 @@
+import { describe, expect, test } from 'vitest';
+import { openTestPage } from '../app/createPageSession.testkit';
+
+async function told(isCalm = false) {
+  let waiting: ((now: number) => void)[] = [];
+  let now = 0;
+  const page = await openTestPage('scenario=introduction', {
+    prefersReducedMotion: () => isCalm,
+    frames: { request: (callback) => void waiting.push(callback), now: () => 0 },
+  });
+  const { lessonPlayer } = page.session;
+  /** Runs `count` frames, 50 ms apart. */
+  function frames(count: number): boolean {
+    for (let i = 0; i < count; i++) {
+      const due = waiting;
+      waiting = [];
+      now += 50;
+      for (const callback of due) callback(now);
+    }
+    return waiting.length > 0;
+  }
+  return {
+    ...page,
+    frames,
+    telling: lessonPlayer,
+    at: () => [page.state().lesson.slide, lessonPlayer.eventProgress.getState()],
+  };
+}
+
+describe('the next slide', () => {
+  test('starts after every event before it has been animated', async () => {
+    const { telling, state, frames, at } = await told();
+    telling.next();
+    expect(telling.eventProgress.getState()).toBe(0);
+    frames(5);
+    expect(telling.eventProgress.getState()).toBeGreaterThan(0);
+    frames(100);
+    expect(at()).toEqual([1, 1]);
+    expect(state().lesson.isAtSlideStart).toBe(true);
+  });
+
+  test('appears at once on a second press', async () => {
+    const { telling, frames, at } = await told();
+    telling.next();
+    frames(3);
+    telling.next();
+    expect(at()).toEqual([1, 1]);
+    expect(frames(3)).toBe(false);
+  });
+
+  test('appears at once with reduced motion', async () => {
+    const { telling, at } = await told(true);
+    for (let i = 0; i < 3; i++) telling.next();
+    expect(at()).toEqual([2, 1]);
+  });
+
+  test('is cancelled when something else moves the cursor', async () => {
+    const { session, telling, frames, state } = await told();
+    telling.next();
+    frames(2);
+    session.playback.goToStart();
+    frames(3);
+    expect([state().eventIndex, telling.eventProgress.getState()]).toEqual([0, 1]);
+  });
+});
+
+test('autoplay stays on each slide long enough to read it, and stops at the last', async () => {
+  const { telling, frames, state, at } = await told();
+  telling.toggleAutoplay();
+  frames(30);
+  expect(at()).toEqual([0, 1]);
+  for (let i = 0; i < 100 && telling.playing.getState(); i++) frames(50);
+  expect(telling.playing.getState()).toBe(false);
+  expect(state().lesson.slide).toBe(state().lesson.slides - 1);
+});

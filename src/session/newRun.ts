@@ -1,0 +1,74 @@
+import type { ProtocolName } from '../cluster/settings';
+import { LATEST_EDITION } from '../paxos/edition';
+import type { MultiPreemptionPolicy } from '../protocols/multi';
+import { PROTOCOL_TRAITS } from '../protocols/registry';
+import type { Scenario } from '../scenario/format';
+import { applyClusterDefaults, type RawCluster } from '../scenario/format/clusterSchema';
+import { formatAddress } from '../sim/address';
+import { getProposeCallLabel } from './selectors/protocolLabels';
+
+export interface NewRunOptions {
+  readonly protocol: ProtocolName;
+  readonly peers: number;
+  readonly clerks: number;
+  /** Ignored by basic Paxos. */
+  readonly preemption: MultiPreemptionPolicy;
+  /**
+   * The number of servers that initially neither vote nor lead, and can be added by a
+   * reconfiguration.
+   */
+  readonly spare?: number;
+}
+
+/** A cluster with the newest protocol edition and an empty script. */
+export function createEmptyScenario({
+  protocol,
+  peers,
+  clerks,
+  preemption,
+  spare = 0,
+}: NewRunOptions): Scenario {
+  const { newRunSettings, hasLeader, hasSeparateRoles } = PROTOCOL_TRAITS[protocol];
+  const settings: Partial<RawCluster> = {
+    ...newRunSettings,
+    ...(hasLeader && { preemption }),
+    ...(hasSeparateRoles && spare > 0 && { roles: rolesWithSpares(spare, peers) }),
+  };
+  const cluster = applyClusterDefaults({
+    protocol,
+    peers,
+    clerks,
+    edition: LATEST_EDITION,
+    ...settings,
+  });
+  const servers = peers === 1 ? 'One server' : `${peers} servers`;
+  return {
+    title: `A run of your own: ${servers.toLowerCase()}`,
+    summary: `${servers}, and nothing has happened yet. ${getFirstStepHints({ protocol, clerks }).join(' ')}`,
+    cluster,
+    script: [],
+    origin: [],
+  };
+}
+
+/** The last servers are the spares. At least one member remains. */
+function rolesWithSpares(spare: number, peers: number) {
+  const members = Array.from({ length: Math.max(1, peers - spare) }, (_, i) =>
+    formatAddress(i + 1),
+  );
+  return { leaders: members, acceptors: members };
+}
+
+/** Suggests how to begin in a run without a script. */
+export function getFirstStepHints({
+  protocol,
+  clerks,
+}: Pick<NewRunOptions, 'clerks'> & { readonly protocol: ProtocolName }): readonly [string, string] {
+  const ask =
+    clerks > 0
+      ? 'Let a client call, in the region Key/value.'
+      : `Choose ${getProposeCallLabel(protocol)}… at a server.`;
+  return PROTOCOL_TRAITS[protocol].hasLeader
+    ? ['Press Play until a server leads.', ask]
+    : [ask, 'Then press Play.'];
+}

@@ -1,0 +1,33 @@
+import type { ClusterWorld } from '../cluster/world';
+import { type Address, formatAddress } from '../sim/address';
+import { getPartitionGroups } from './selectors/partitionGroups';
+import type { Session } from './session';
+
+/** The side number of each server, in order; all 0 if there is no partition. */
+export function getPartitionSides(world: ClusterWorld): readonly number[] {
+  const groups = getPartitionGroups(world);
+  return world.nodes.map(
+    ({ address }) => groups?.findIndex((group) => group.includes(address)) ?? 0,
+  );
+}
+
+/** Returns an error message if all servers are on one side, otherwise null. */
+export function submitPartition(session: Session, sides: readonly number[]): string | null {
+  const groups = [...new Set(sides)].sort().map((side) => addressesOn(sides, side));
+  if (groups.length === 1)
+    return 'Put somebody on another side; to join them again, heal the network.';
+  partitionNetwork(session, groups);
+  return null;
+}
+
+export function partitionNetwork(
+  session: Session,
+  groups: readonly (readonly Address[])[],
+): boolean {
+  const label = groups.map((group) => group.map(formatAddress).join(' ')).join(' | ');
+  return session.actions.perform({ type: 'partition', groups }, `Partition: ${label}.`);
+}
+
+function addressesOn(sides: readonly number[], side: number): Address[] {
+  return sides.flatMap((s, i) => (s === side ? [i + 1] : []));
+}

@@ -1,0 +1,198 @@
+import { binarySearchFirst } from '../lib/binarySearch';
+import type { PhraseOrString } from '../paxos/phrase';
+import type { Snapshot } from '../scenario/run';
+import { runInFrameChunks, startTimeBudget } from './chunkedWork';
+import { createGoalRunner, describeBreakpointHit } from './goalRunner';
+import { createPlaybackLoop } from './playbackLoop';
+import { getRunLimitWarning } from './runLimits';
+import type { SessionCore } from './sessionCore';
+import type { RequestedStop } from './slides';
+import { type Breakpoint, isSameBreakpoint, type RunGoal } from './stopConditions';
+
+export interface PlaybackControls {
+  play(): void;
+  pause(): void;
+  step(): void;
+  stepBack(): void;
+  goToStart(): void;
+  /** Goes to the end of the script and then calls `arrived`. */
+  goToEnd(arrived?: () => void): void;
+  seek(eventIndex: number): void;
+  /** Virtual seconds per real second. */
+  setSpeed(speed: number): void;
+  /**
+   * Runs until the goal is reached, and reports what happened or that it did not. `pause` cancels.
+   */
+  runUntil(goal: RunGoal): void;
+  /** Jumps to an event or a time, simulating up to it if necessary. */
+  jumpTo(goal: Extract<RunGoal, { event: number } | { time: number }>): void;
+  addBreakpoint(breakpoint: Breakpoint): void;
+  removeBreakpoint(breakpoint: Breakpoint): void;
+}
+
+/** Limits a run towards a condition that may never hold. */
+const MAX_EVENTS_UNTIL = 20_000;
+
+export function createPlayback(core: SessionCore): PlaybackControls {
+  const { store, branch, travel, pause, violated } = core;
+
+  const player = createPlaybackLoop({
+    frames: core.frames,
+    clock: core.clock,
+    branch,
+    speed: () => store.getState().speed,
+    isPlaying: () => store.getState().playing && store.getState().goal === null,
+    onMoved: () => core.show(),
+    onViolation: violated,
+    getStopReason: () =>
+      describeBreakpointHit(branch(), store.getState().breakpoints) ??
+      getRunLimitWarning(branch(), core.isMemoryTight),
+    onStopped: stopped,
+  });
+
+  const runner = createGoalRunner({
+    frames: core.frames,
+    max: MAX_EVENTS_UNTIL,
+    isMemoryTight: core.isMemoryTight,
+    branch,
+    breakpoints: () => store.getState().breakpoints,
+    goal: () => store.getState().goal,
+    onMoved: () => core.arrive(),
+    onEnd: stopped,
+  });
+
+  function stopped(message: PhraseOrString): void {
+    pause();
+    core.arrive();
+    if (message) core.tell(message);
+    if (justViolated()) violated();
+  }
+
+  /** Whether the event at the cursor violated a property. */
+  function justViolated(): boolean {
+    const { snapshot, eventIndex, snapshotAt } = branch();
+    const { length } = snapshot.violations;
+    return length > (snapshotAt(eventIndex - 1)?.violations.length ?? length);
+  }
+
+  function step(): void {
+    const { length } = branch().snapshot.violations;
+    travel(() => branch().forward() || core.tell(describeIdleRun(branch().snapshot)));
+    if (branch().snapshot.violations.length > length) violated();
+  }
+
+  /** Replays from the nearest cached snapshot, one chunk per frame. */
+  function seek(eventIndex: number): void {
+    const shown = branch();
+    pause();
+    runInFrameChunks(core, {
+      label: `Going to event ${eventIndex}`,
+      last: null,
+      event: () => shown.eventIndex,
+      step: () => shown.prepareSeek(eventIndex, startTimeBudget(core.frames)),
+      onEnd: (completed) => completed && branch() === shown && travel(() => shown.seek(eventIndex)),
+    });
+  }
+
+  function runUntil(goal: RunGoal): void {
+    store.setState({ playing: true, goal, work: null });
+    runner.run(goal);
+  }
+
+  function jumpTo(goal: Extract<RunGoal, { event: number } | { time: number }>): void {
+    const { length } = branch();
+    const eventIndex =
+      'event' in goal
+        ? Math.min(goal.event, length)
+        : binarySearchFirst(length, (i) => (branch().eventAt(i + 1)?.at ?? 0) > goal.time);
+    seek(eventIndex);
+    const isThere = 'event' in goal ? eventIndex === goal.event : eventIndex < length;
+    if (!isThere) runUntil(goal);
+  }
+
+  return {
+    play() {
+      store.setState({ playing: true, goal: null, work: null });
+      player.start();
+    },
+    pause,
+    step,
+    stepBack: () => travel(() => branch().seek(branch().eventIndex - 1)),
+    goToStart: () => travel(() => branch().seek(0)),
+    goToEnd: (arrived) => playToEnd(core, arrived),
+    seek,
+    setSpeed: (speed) => store.setState({ speed }),
+    runUntil,
+    jumpTo,
+    addBreakpoint(breakpoint) {
+      const { breakpoints } = store.getState();
+      if (breakpoints.some((other) => isSameBreakpoint(other, breakpoint))) return;
+      store.setState({ breakpoints: [...breakpoints, breakpoint] });
+    },
+    removeBreakpoint: (breakpoint) =>
+      store.setState(({ breakpoints }) => ({
+        breakpoints: breakpoints.filter((other) => !isSameBreakpoint(other, breakpoint)),
+      })),
+  };
+}
+
+function describeIdleRun({ world }: Snapshot): string {
+  return world.delivery === 'manual'
+    ? 'From here on nothing happens by itself: deliver a message, or let a server’s timer fire.'
+    : 'Nothing is left to happen by itself.';
+}
+
+interface PlayTarget {
+  /** Progress label, such as "Going to the end". */
+  readonly label: string;
+  isReached(): boolean;
+  /**
+   * Called before the result is shown. `reason` says why the target could not be reached, or is
+   * null.
+   */
+  arrived(reason: string | null): void;
+  /** The requested lesson stop. */
+  readonly stop?: RequestedStop | undefined;
+  readonly onShown?: (() => void) | undefined;
+}
+
+/** Extends the branch, one chunk per frame, until the target is reached. */
+export function playUntilReached(
+  core: SessionCore,
+  { label, isReached, arrived, stop, onShown }: PlayTarget,
+): void {
+  const shown = core.branch();
+  let reason: string | null = null;
+  core.pause();
+  if (!isReached()) shown.seek(shown.length);
+  runInFrameChunks(core, {
+    label,
+    last: null,
+    event: () => shown.eventIndex,
+    step() {
+      if (isReached()) return true;
+      if (shown.forward())
+        reason = isReached() ? null : getRunLimitWarning(shown, core.isMemoryTight);
+      else reason = describeIdleRun(shown.snapshot);
+      return reason !== null;
+    },
+    onEnd(completed) {
+      if (core.branch() !== shown) return;
+      if (completed) arrived(reason);
+      core.arrive(completed ? stop : undefined);
+      if (completed) onShown?.();
+    },
+  });
+}
+
+export function playToEnd(core: SessionCore, drawn?: () => void, stop?: RequestedStop): void {
+  const { run } = core.branch();
+  playUntilReached(core, {
+    label: 'Going to the end',
+    isReached: () =>
+      core.branch().eventIndex === core.branch().length && run.isFinished(core.branch().snapshot),
+    arrived: (reason) => reason === null || core.tell(reason),
+    stop,
+    onShown: drawn,
+  });
+}

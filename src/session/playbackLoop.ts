@@ -1,0 +1,77 @@
+import type { PhraseOrString } from '../paxos/phrase';
+import { msToMicros } from '../sim/time';
+import type { Branch } from './branch';
+import { PLAYBACK_CHUNK_MS, startTimeBudget } from './chunkedWork';
+import type { FrameScheduler, VirtualClock } from './clock';
+
+/** Advances virtual time while the session is playing. */
+export interface PlaybackLoop {
+  start(): void;
+}
+
+export interface PlaybackLoopOptions {
+  readonly frames: FrameScheduler;
+  readonly clock: VirtualClock;
+  branch(): Branch;
+  /** Virtual seconds per real second. */
+  speed(): number;
+  isPlaying(): boolean;
+  onMoved(): void;
+  onViolation(): void;
+  /** Why playback must stop at the current event, or null. */
+  getStopReason(): PhraseOrString | null;
+  onStopped(reason: PhraseOrString): void;
+}
+
+/** Longer frames are clamped, so that a hidden tab or a slow machine does not make time jump. */
+const LONGEST_FRAME_MS = 100;
+
+export function createPlaybackLoop(options: PlaybackLoopOptions): PlaybackLoop {
+  const { frames, clock } = options;
+  let running = false;
+  let last: number | null = null;
+
+  function frame(milliseconds: number): void {
+    if (!options.isPlaying()) {
+      running = false;
+      return;
+    }
+    const elapsed = Math.min(LONGEST_FRAME_MS, last === null ? 0 : milliseconds - last);
+    last = milliseconds;
+    // Requested first, so that an exception does not end playback for good.
+    frames.request(frame);
+    advance(clock.now() + msToMicros(elapsed * options.speed()));
+  }
+
+  function advance(target: number): void {
+    const branch = options.branch();
+    const brokenBefore = branch.snapshot.violations.length;
+    const hasTime = startTimeBudget(frames, PLAYBACK_CHUNK_MS);
+    let moved = 0;
+    let stop: PhraseOrString | null = null;
+    let next = branch.upcoming();
+    while (next && next.at <= target && (moved === 0 || hasTime())) {
+      branch.forward();
+      moved++;
+      stop = options.getStopReason();
+      if (stop !== null || branch.snapshot.violations.length > brokenBefore) break;
+      next = branch.upcoming();
+    }
+    const behind = next !== null && next.at <= target;
+    // If nothing more can happen, time does not advance.
+    if (next !== null || moved > 0)
+      clock.set(behind || next === null ? branch.snapshot.world.now : target);
+    if (moved > 0) options.onMoved();
+    if (stop !== null) options.onStopped(stop);
+    else if (branch.snapshot.violations.length > brokenBefore) options.onViolation();
+  }
+
+  return {
+    start() {
+      if (running) return;
+      running = true;
+      last = null;
+      frames.request(frame);
+    },
+  };
+}

@@ -1,0 +1,186 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
+import type { SessionState } from './state';
+
+/**
+ * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.
+ */
+export type RenderPace = 'close' | 'legible';
+
+const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = { close: 4, legible: 18 };
+
+/** The run counts as idle after this many frames without a rapid step. */
+const IDLE_AFTER_FRAMES = 8;
+/**
+ * While running to a goal, each component renders only about once a second, since nobody watches
+ * the steps.
+ */
+const FAST_FORWARD_FRAME_INTERVAL = 6;
+
+/** Steps fewer than this many frames apart cannot be seen individually. */
+const BLUR_FRAMES = 6;
+
+/** A user who moves the cursor by more events at once is scrubbing, not reading. */
+const LEAP_EVENTS = 50;
+/** From this speed on, messages that take less than a frame are not animated. */
+const FAST_FORWARD_SPEED = 2;
+const FRAME_MS = 16;
+/** During fast-forward, details reappear after this many frames without an event. */
+const DETAIL_AFTER_FRAMES = 30;
+
+function shouldFastForward(now: SessionState, before: SessionState): boolean {
+  const { playing, goal, speed, eventIndex, snapshot } = now;
+  if (!playing) return Math.abs(eventIndex - before.eventIndex) > LEAP_EVENTS;
+  return (
+    goal !== null ||
+    (speed >= FAST_FORWARD_SPEED && speed * FRAME_MS > snapshot.world.weather.delay[1])
+  );
+}
+
+/** Hover changes and progress updates are not user actions, so they need no immediate render. */
+function canWait(now: SessionState, before: SessionState): boolean {
+  const keys = Object.keys(now) as (keyof SessionState)[];
+  return keys.every((key) => key === 'hover' || key === 'work' || now[key] === before[key]);
+}
+
+/**
+ * Decides when components render. After a user action, all render immediately. While the run moves
+ * fast, during playback or with a key held, one renders per frame, and text less often than
+ * diagrams.
+ */
+export interface RenderScheduler {
+  createThrottledSession(pace: RenderPace): ThrottledSession;
+  /** Marks the next step as one of a rapid series. */
+  markRapidStep(): void;
+  /** Whether the run moves too fast for single events to be seen. */
+  isBlurred(): boolean;
+}
+
+/** One component's throttled copy of the session. */
+export interface ThrottledSession extends RenderSource {
+  /**
+   * Starts updates when the component mounts.
+   * @returns a function that stops them
+   */
+  attach(): () => void;
+}
+
+export interface RenderSource {
+  readonly store: StoreApi<SessionState>;
+  readonly clock: VirtualClock;
+}
+
+interface Subscriber extends RenderSource {
+  readonly pace: RenderPace;
+  /** The frame at which it may render again. */
+  due: number;
+  /** The session state that it last rendered. */
+  shown: SessionState | null;
+}
+
+export function createRenderScheduler(
+  session: RenderSource,
+  frames: Pick<FrameScheduler, 'request'>,
+): RenderScheduler {
+  const subscribers = new Set<Subscriber>();
+  let frameCount = 0;
+  let lastStep = 0;
+  let hurriedUntil = 0;
+  let isAwake = false;
+  let isBlurred = false;
+  let isFastForwarding = false;
+
+  const isPlaying = () => session.store.getState().playing;
+  const isHurried = () => frameCount < hurriedUntil;
+  const isRunningToGoal = () => session.store.getState().goal !== null;
+
+  function draw(subscriber: Subscriber): void {
+    subscriber.due = frameCount + FRAMES_BETWEEN_RENDERS[subscriber.pace];
+    subscriber.clock.set(session.clock.now());
+    subscriber.shown = session.store.getState();
+    subscriber.store.setState(
+      isFastForwarding ? { ...subscriber.shown, isFastForwarding } : subscriber.shown,
+      true,
+    );
+  }
+
+  function drawAll(): void {
+    isFastForwarding = false;
+    subscribers.forEach(draw);
+  }
+
+  /**
+   * During playback every frame animates, so components take turns, longest waiting first. Between
+   * manual steps nothing moves, and one frame costs the browser the same for several components as
+   * for one, so all 'close' ones render together.
+   */
+  function drawDue(): void {
+    const state = session.store.getState();
+    const due = [...subscribers]
+      .filter((subscriber) => subscriber.shown !== state && subscriber.due <= frameCount)
+      .sort((a, b) => a.due - b.due);
+    const close = isPlaying() ? [] : due.filter(({ pace }) => pace === 'close');
+    (close.length > 0 ? close : due.slice(0, 1)).forEach(draw);
+  }
+
+  function wake(): void {
+    if (!isAwake) frames.request(frame);
+    isAwake = true;
+  }
+
+  function frame(): void {
+    frameCount++;
+    isAwake = isPlaying() || isHurried();
+    if (isAwake) {
+      frames.request(frame);
+      if (isFastForwarding && frameCount - lastStep > DETAIL_AFTER_FRAMES) drawAll();
+      else if (!isRunningToGoal() || frameCount % FAST_FORWARD_FRAME_INTERVAL === 0) drawDue();
+    } else {
+      isBlurred = false;
+      drawAll();
+    }
+  }
+
+  session.store.subscribe((now, before) => {
+    if (now.playing) wake();
+    const isStep = now.snapshot !== before.snapshot && now.trace.messages === before.trace.messages;
+    if (isStep && (now.playing || isHurried())) {
+      isBlurred = frameCount - lastStep < BLUR_FRAMES;
+      isFastForwarding = shouldFastForward(now, before) || (isFastForwarding && !now.playing);
+      lastStep = frameCount;
+    } else if (
+      !(isFastForwarding || (isBlurred && frameCount - lastStep < BLUR_FRAMES)) ||
+      !canWait(now, before)
+    )
+      drawAll();
+  });
+
+  // Animations follow the clock on every frame.
+  session.clock.subscribe((now) => {
+    if (isRunningToGoal() || isFastForwarding) return;
+    if (isPlaying() || !isHurried()) for (const { clock } of subscribers) clock.set(now);
+  });
+
+  return {
+    isBlurred: () => isBlurred,
+    markRapidStep() {
+      hurriedUntil = frameCount + IDLE_AFTER_FRAMES;
+      wake();
+    },
+    createThrottledSession(pace) {
+      const store = createStore(() => session.store.getState());
+      const clock = createVirtualClock();
+      clock.set(session.clock.now());
+      const subscriber: Subscriber = { store, clock, pace, due: 0, shown: null };
+      return {
+        store,
+        clock,
+        attach() {
+          subscribers.add(subscriber);
+          draw(subscriber);
+          return () => subscribers.delete(subscriber);
+        },
+      };
+    },
+  };
+}

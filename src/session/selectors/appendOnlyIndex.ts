@@ -1,0 +1,44 @@
+import { binarySearchFirst } from '../../lib/binarySearch';
+
+/** In ascending order. */
+export type ListIndexes = readonly number[];
+
+/**
+ * Indexes append-only lists, such as those of a trace. Each item is examined once, however many
+ * lookups follow.
+ * @param keyOf returns null to leave an item out
+ */
+export function createAppendOnlyIndex<T, K>(
+  keyOf: (item: T) => K | null,
+): (list: readonly T[]) => ReadonlyMap<K, ListIndexes> {
+  const cache = new WeakMap<readonly T[], { noted: number; readonly places: Map<K, number[]> }>();
+  return (list) => {
+    const index = cache.get(list) ?? { noted: 0, places: new Map<K, number[]>() };
+    cache.set(list, index);
+    for (; index.noted < list.length; index.noted++) {
+      const key = keyOf(list[index.noted] as T);
+      if (key === null) continue;
+      const indexes = index.places.get(key);
+      if (indexes) indexes.push(index.noted);
+      else index.places.set(key, [index.noted]);
+    }
+    return index.places;
+  };
+}
+
+export const getItemsAt = <T>(list: readonly T[], indexes: ListIndexes = []): T[] =>
+  indexes.map((position) => list[position] as T);
+
+export const countIndexesBelow = (indexes: ListIndexes, end: number): number =>
+  binarySearchFirst(indexes.length, (i) => (indexes[i] as number) >= end);
+
+/**
+ * A filter for append-only lists whose cost depends on the number of matches, not on the list's
+ * length.
+ */
+export function createAppendOnlyFilter<T>(
+  isWanted: (item: T) => boolean,
+): (list: readonly T[]) => T[] {
+  const index = createAppendOnlyIndex((item: T) => isWanted(item) || null);
+  return (list) => getItemsAt(list, index(list).get(true));
+}

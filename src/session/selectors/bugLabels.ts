@@ -1,0 +1,32 @@
+import { joinPhrases, type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { findBug } from '../../scenario/bugCatalogue';
+import type { ClusterSettings } from '../../scenario/format';
+
+type Protocol = ClusterSettings['protocol'];
+
+export function getBugTitles(protocol: Protocol, broken: readonly string[]): readonly string[] {
+  return broken.map((id) => findBug(protocol, id)?.title ?? id);
+}
+
+/** “Decided, so it must be mine”, “Leads with one promise”. */
+export function formatQuotedBugTitles(
+  protocol: Protocol,
+  broken: readonly string[],
+): PhraseOrString {
+  return joinPhrases(getBugTitles(protocol, broken).map((title) => say`“${toPhrase(title)}”`));
+}
+
+export function describeBugChange(
+  protocol: Protocol,
+  before: readonly string[],
+  now: readonly string[],
+): PhraseOrString {
+  if (now.length === 0) return 'Every rule is right again: from here on this is Paxos.';
+  const enabled = now.filter((id) => !before.includes(id));
+  const disabled = before.filter((id) => !now.includes(id));
+  if (enabled.length > 0)
+    return say`Wrong on purpose from here on: ${formatQuotedBugTitles(protocol, enabled)}.`;
+  if (disabled.length > 0)
+    return say`Right again from here on: ${formatQuotedBugTitles(protocol, disabled)}.`;
+  return say`Still wrong on purpose: ${formatQuotedBugTitles(protocol, now)}.`;
+}

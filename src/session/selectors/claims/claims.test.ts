@@ -1,0 +1,218 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { translateVocabulary } from '../../../paxos/translateVocabulary';
+import { encodeReconfiguration } from '../../../protocols/pmmc/configuration';
+import {
+  atCurrentTime,
+  done,
+  propose,
+  scenario,
+  start,
+  type UntimedClusterEvent,
+} from '../../../scenario/cluster.testkit';
+import { decodeScenario, type Scenario } from '../../../scenario/format';
+import { arbitraryClerkPlan, createUniqueCall } from '../../../scenario/randomClerks.testkit';
+import {
+  COMMON_USER_VERBS,
+  fireTimerAction,
+  getUserAction,
+  pickItem,
+  type RandomTurn,
+  repeatVerb,
+} from '../../../scenario/randomRun.testkit';
+import { createRun, type Snapshot } from '../../../scenario/run';
+import {
+  LATE_DUPLICATE_SCENARIO,
+  MISSED_SLOT_SCENARIO,
+  RARE_SCENARIOS,
+} from './rareScenarios.testkit';
+import {
+  collectRuleSentences,
+  type RuleSentence,
+  SentenceChecker,
+} from './sentenceChecker.testkit';
+
+// Checks every rule description against the actual state: in random runs with user actions, in the
+// bundled lessons and in rare cases.
+
+const ACTIONS = [
+  ...repeatVerb(6, 'call' as const),
+  ...repeatVerb(4, 'ask' as const),
+  ...repeatVerb(2, 'check' as const),
+  'done',
+  'loseDisk',
+  ...COMMON_USER_VERBS,
+] as const;
+type Verb = (typeof ACTIONS)[number] | 'reconfigure';
+
+/** The PMMC claims assume durable disks, as the paper does. */
+const PMMC_ACTIONS = ACTIONS.map((verb) => (verb === 'loseDisk' ? 'reconfigure' : verb));
+
+const CLUSTERS = [
+  { protocol: 'basic', clerks: 0 },
+  { protocol: 'basic' },
+  { protocol: 'multi' },
+  { protocol: 'multi', preemption: 'retry' },
+  { protocol: 'multi', preemption: 'backoff' },
+  { protocol: 'multi', toSelf: 'message' },
+  { protocol: 'basic', clerks: 0, edition: 2, announce: 'until-answered', tellDone: 'all' },
+  { protocol: 'basic', edition: 2, announce: 'until-answered', tellDone: 'all' },
+  { protocol: 'multi', edition: 2 },
+  { protocol: 'multi', edition: 2, preemption: 'pre-vote' },
+];
+
+const PMMC_CLUSTERS = [
+  { preemption: 'wait', window: 1 },
+  { preemption: 'retry', window: 2 },
+  { preemption: 'backoff', improvements: ['one-value', 'clearing'] },
+  { preemption: 'wait', improvements: ['clearing'] },
+  { preemption: 'wait', improvements: ['lease'] },
+].map((settings) => ({ protocol: 'pmmc', ...settings }));
+
+const EDITION_3_CLUSTERS = [['clearing'], ['lease']].map((improvements) => ({
+  protocol: 'pmmc',
+  edition: 3,
+  window: 1,
+  improvements,
+}));
+
+/** The user action for this turn, or null if it has no target. */
+function actFor(snapshot: Snapshot, turn: RandomTurn<Verb>): UntimedClusterEvent | null {
+  const { verb, pick, other } = turn;
+  const { world, protocol } = snapshot;
+  const up = world.nodes.filter(({ status }) => status === 'up').map(({ address }) => address);
+  const server = pickItem(up, pick);
+  switch (verb) {
+    case 'call':
+      return world.clerks.length > 0 ? createUniqueCall(snapshot, pick, other) : null;
+    case 'ask':
+      if (!server) return null;
+      return protocol === 'basic'
+        ? start(server, other % 6, `${pick}`)
+        : propose(server, `${pick % 5}`);
+    case 'done':
+      // A replica calls Done by itself.
+      return server && protocol === 'basic' && world.clerks.length === 0
+        ? done(server, (other % 6) - 1)
+        : null;
+    case 'reconfigure':
+      return server
+        ? propose(server, encodeReconfiguration({ acceptors: up.slice(other % up.length) }))
+        : null;
+    case 'check':
+      return fireTimerAction(world, (name) => name === 'heartbeatCheck', pick);
+    case 'loseDisk':
+      return server ? { type: 'crash', node: server, storage: 'lost' } : null;
+    default:
+      return getUserAction(world, { ...turn, verb });
+  }
+}
+
+function playRandomRuns(
+  judge: SentenceChecker,
+  numRuns: number,
+  actions: readonly Verb[],
+  clusters: readonly object[],
+): void {
+  fc.assert(
+    fc.property(
+      arbitraryClerkPlan(actions, 25),
+      fc.constantFrom(...clusters),
+      ({ turns, ...drawn }, kind) => {
+        const run = createRun(scenario([], { ...drawn, ...kind }));
+        let snapshot = run.initial;
+        for (const turn of turns) {
+          for (let i = 0; i < turn.rest; i++) {
+            const event = run.next(snapshot);
+            if (event) snapshot = judge.step(run, snapshot, event);
+          }
+          const act = actFor(snapshot, turn);
+          if (act) snapshot = judge.step(run, snapshot, atCurrentTime(snapshot.world, act));
+        }
+      },
+    ),
+    { numRuns },
+  );
+}
+
+/** The lessons of all protocols that enable no bugs. */
+function lessons() {
+  const within = (folder: string) =>
+    readdirSync(`public/scenarios/${folder}`).map((name) => `${folder}/${name}`);
+  return [
+    ...within('multi'),
+    ...within('pmmc'),
+    'life-of-an-append.json',
+    'hole-and-no-op.json',
+    'opening.json',
+  ]
+    .filter((path) => !path.endsWith('-wrong.json'))
+    .map((path) => {
+      const decoded = decodeScenario(readFileSync(`public/scenarios/${path}`, 'utf8'));
+      if (!decoded.ok) throw new Error(`${path}: ${decoded.reason}`);
+      return decoded.scenario;
+    });
+}
+
+// Whether every phrase was said can only be judged together with the random runs, so the stories are judged there again.
+test('every sentence in the stories and the rare cases is true', () => {
+  const judge = new SentenceChecker();
+  for (const scenario of [...lessons(), ...RARE_SCENARIOS])
+    for (const told of collectRuleSentences(scenario)) judge.judge(told);
+  expect(judge.falsehoods).toEqual([]);
+  expect(judge.sentences).toBeGreaterThan(1_000);
+});
+
+test('every sentence is true, and every phrase was used', { tags: ['slow'] }, () => {
+  const judge = new SentenceChecker();
+  for (const scenario of [...lessons(), ...RARE_SCENARIOS])
+    for (const told of collectRuleSentences(scenario)) judge.judge(told);
+  playRandomRuns(judge, 250, ACTIONS, CLUSTERS);
+  playRandomRuns(judge, 200, PMMC_ACTIONS, PMMC_CLUSTERS);
+  playRandomRuns(judge, 50, PMMC_ACTIONS, EDITION_3_CLUSTERS);
+  playRandomRuns(judge, 15, ACTIONS, [{ protocol: 'multi', edition: 3, preemption: 'pre-vote' }]);
+  expect(judge.falsehoods).toEqual([]);
+  expect(judge.unsaid).toEqual([]);
+  expect(judge.sentences).toBeGreaterThan(90_000);
+});
+
+describe('a sentence that claims too much is caught:', () => {
+  test.each<[what: string, Scenario, RuleSentence['rule'], says: string, tooMuch: string]>([
+    [
+      'a slot is open that another server has decided',
+      MISSED_SLOT_SCENARIO,
+      'learner.hole',
+      'S3 must not apply slot 2 yet: it does not know yet what is decided in slot 1.',
+      'S3 must not apply slot 2 yet: slot 1 is still open.',
+    ],
+    [
+      'it names a slot that is decided there',
+      MISSED_SLOT_SCENARIO,
+      'learner.hole',
+      'S3 must not apply slot 2 yet: it does not know yet what is decided in slot 1.',
+      'S3 must not apply slot 2 yet: it does not know yet what is decided in slot 2.',
+    ],
+    [
+      'an answer that nobody sends',
+      LATE_DUPLICATE_SCENARIO,
+      'replica.duplicate',
+      'S1 ignores an old request for append(k, x): C1 was answered long ago.',
+      'S1 has applied append(k, x) before: it repeats the answer and changes nothing.',
+    ],
+  ])('%s', (_what, scenario, rule, says, tooMuch) => {
+    const told = collectRuleSentences(scenario)
+      .filter((said) => said.rule === rule)
+      .at(-1);
+    expect(told?.sentence).toBe(says);
+    const judge = new SentenceChecker();
+    judge.judge(told as RuleSentence);
+    expect(judge.falsehoods).toEqual([]);
+    judge.judge({
+      ...(told as RuleSentence),
+      sentence: tooMuch,
+      inDslabs: translateVocabulary(tooMuch, 'dslabs'),
+    });
+    expect(judge.falsehoods).toHaveLength(1);
+  });
+});

@@ -1,0 +1,43 @@
+import { NO_OP, type Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import type { ProposalView } from './leaderView';
+import { getEntriesAroundSlot, type SlotEntry } from './slotLists';
+import { formatShortEntry } from './valueLabels';
+import { formatAddress, formatBallot } from './viewHelpers';
+
+/** Formats slot maps in the notation of the CS 505 lecture slides: {2 → (B, 1.S2)}. */
+
+/** "B". A no-op is spelled out. */
+export const formatCourseValue = (value: Value): string =>
+  value === NO_OP ? NO_OP : formatShortEntry(value);
+
+/** "(B, 1.S2)". */
+export const formatCourseVote = ({ value, ballot }: Vote): string =>
+  `(${formatCourseValue(value)}, ${formatBallot(ballot)})`;
+
+/**
+ * "(B, 1.S2)" with the ballot that phase 1 reported. An unreported value is marked "gap" or "new".
+ */
+export function formatCourseProposal({ value, reported }: ProposalView): string {
+  if (reported) return formatCourseVote({ value, ballot: reported });
+  return `(${formatCourseValue(value)}, ${value === NO_OP ? 'gap' : 'new'})`;
+}
+
+/** "[S2, S3]". */
+export const formatCourseVoters = ({ votes }: ProposalView): string =>
+  `[${votes.map(formatAddress).join(', ')}]`;
+
+/** "{… 3 more, 4 → A, 5 → B, … and 2 more}": the entries around `focus`, on one line. */
+export function formatCourseSlotMap<T>(
+  all: readonly SlotEntry<T>[],
+  focus: number,
+  formatEntry: (entry: T) => string,
+): string {
+  const { entries, earlier, later } = getEntriesAroundSlot(all, focus);
+  const parts = [
+    ...(earlier > 0 ? [`… ${earlier} more`] : []),
+    ...entries.map(([slot, entry]) => `${slot} → ${formatEntry(entry)}`),
+    ...(later > 0 ? [`… and ${later} more`] : []),
+  ];
+  return `{${parts.join(', ')}}`;
+}

@@ -1,0 +1,59 @@
+import type { ClusterEvent } from '../../cluster/world';
+import type { Snapshot } from '../../scenario/run';
+import { formatAddress } from '../../sim/address';
+import { findEnvelope } from '../../sim/world';
+import { formatServerList } from './describeEnvironment';
+import { getPresentationMessageView } from './presentationViews';
+
+/**
+ * Completes “What if …” for a user action: "the accept from S1 to S3 is lost". Null for an event
+ * that would have happened anyway.
+ */
+export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): string | null {
+  switch (event.type) {
+    case 'drop':
+      return `${messageIn(world, event.wire)} is lost`;
+    case 'hold':
+      return `${messageIn(world, event.wire)} is held up`;
+    case 'release':
+      return `${messageIn(world, event.wire)} goes on`;
+    case 'duplicate':
+      return `${messageIn(world, event.wire)} arrives twice`;
+    case 'crash':
+      return `${formatAddress(event.node)} crashes`;
+    case 'restart':
+      return `${formatAddress(event.node)} comes back${event.storage === 'lost' ? ' with an empty disk' : ''}`;
+    case 'pause':
+      return `${formatAddress(event.node)} stands still`;
+    case 'resume':
+      return `${formatAddress(event.node)} goes on`;
+    case 'partition':
+      return 'the network splits';
+    case 'heal':
+      return 'the network is whole again';
+    case 'cut':
+    case 'mend': {
+      const { from, to } = event.link;
+      return `the link from ${formatAddress(from)} to ${formatAddress(to)} is ${event.type === 'cut' ? 'cut' : 'mended'}`;
+    }
+    case 'deaf':
+    case 'hear':
+      return `${formatServerList(event.nodes)} ${event.type === 'deaf' ? 'cannot be called' : 'can be called again'}`;
+    case 'call':
+      return `somebody calls ${formatAddress(event.node)}`;
+    case 'weather':
+      return 'the network behaves otherwise';
+    case 'rules':
+      return 'other rules hold';
+    case 'deliver':
+    case 'fire':
+    case 'wait':
+      return null;
+  }
+}
+
+function messageIn(world: Snapshot['world'], id: number): string {
+  const envelope = findEnvelope(world, id);
+  if (!envelope) return 'a message';
+  return `the ${getPresentationMessageView(envelope.message).label} from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}`;
+}

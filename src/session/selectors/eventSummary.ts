@@ -1,0 +1,198 @@
+import { isClerk } from '../../check/clerkCalls';
+import { type ChosenValue, getSlotFacts } from '../../check/recordFacts';
+import { findHeadlineRule } from '../../cluster/describeRule';
+import { getSlotState, getTouchedSlots } from '../../cluster/serverQueries';
+import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../cluster/world';
+import { formatBallot } from '../../paxos/ballot';
+import { type PhraseOrString, say } from '../../paxos/phrase';
+import { formatShortValue } from '../../paxos/ruleText';
+import { getEventInstance } from '../../protocols/basic/adapter/getEventInstance';
+import { getInstance } from '../../protocols/basic/adapter/getInstance';
+import { getProtocolOf, PROTOCOL_TRAITS } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import type { Explanation, RuleFacts } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import { findEnvelope } from '../../sim/world';
+import {
+  describeEnvironmentEvent,
+  describeMessageLoss,
+  describeStillInFlight,
+  formatServerList,
+} from './describeEnvironment';
+import { describeLostDecision } from './lostDecision';
+import { getMessageSlot } from './messageLabels';
+import { getProtocolLabels } from './protocolLabels';
+import { getPropertyStatement } from './safety';
+
+/** The rules fired and facts of one event. The narrator turns it into text on demand. */
+export interface EventSummary {
+  /** The most important item. */
+  readonly headline: EventSummaryItem;
+  /** The headline's instance, if there are several and the headline does not name it. */
+  readonly instance: number | null;
+  /** Every rule that fired, in order, plus dropped messages and violations. */
+  readonly details: readonly EventSummaryItem[];
+  /** The value that this event made chosen. Only an outside observer can see this. */
+  readonly chosen: PhraseOrString | null;
+}
+
+/** A rule that fired at a node, with its facts, or a ready-made phrase. */
+export type EventSummaryItem =
+  | { readonly rule: string; readonly node: Address; readonly because: RuleFacts }
+  /** `rule` is the id of a violated property, or `network.` plus a message's fate. */
+  | { readonly rule: string; readonly said: PhraseOrString };
+
+interface Step {
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+}
+
+export function summarizeEvent(
+  event: ClusterEvent,
+  outcome: ClusterOutcome,
+  before: Snapshot,
+  after: Snapshot,
+): EventSummary {
+  const step = { event, outcome, before, after };
+  const broken = newViolations(step);
+  const chosen = chosenBy(step);
+  const fired = outcome.explanations.map((explanation) => firedIn(explanation, step));
+  const [worst] = broken;
+  return {
+    ...(worst ? { headline: worst, instance: null } : headlineOf(step, fired, chosen)),
+    details: [...broken, ...fired, ...lossesOf(step)],
+    chosen,
+  };
+}
+
+function headlineOf(
+  step: Step,
+  fired: readonly EventSummaryItem[],
+  chosen: PhraseOrString | null,
+): Pick<EventSummary, 'headline' | 'instance'> {
+  const mainRule = findHeadlineRule(fired.map(({ rule }) => rule));
+  const first = fired.find(({ rule }) => rule === mainRule) ?? fired[0];
+  if (chosen && !DECIDING.has(first?.rule ?? ''))
+    return { headline: { rule: 'chosen', said: chosen }, instance: null };
+  const headline = first ?? { rule: 'environment', said: describeEnvironment(step) };
+  return { headline, instance: needsNoInstanceLabel(headline, step) ? null : instanceOf(step) };
+}
+
+/** The descriptions of these rules already say that the value is chosen. */
+const DECIDING: ReadonlySet<string> = new Set(['proposer.decide', 'leader.decide']);
+
+function describeEnvironment({ event, outcome, before, after }: Step): PhraseOrString {
+  const { protocol } = after;
+  return describeEnvironmentEvent(event, {
+    protocol,
+    outcome,
+    before: before.world,
+    after: after.world,
+  });
+}
+
+/** Multi-Paxos descriptions name their slot themselves, and a single instance needs no label. */
+function needsNoInstanceLabel({ rule }: EventSummaryItem, { after }: Step): boolean {
+  if (!PROTOCOL_TRAITS[after.protocol].isPerInstance || after.facts.instances.size < 2) return true;
+  return /^(library|clerk|replica)\./.test(rule) || rule === 'proposer.start';
+}
+
+function instanceOf({ event, outcome, before }: Step): number | null {
+  if (!('wire' in event)) return getEventInstance({ event, outcome });
+  const envelope = findEnvelope(before.world, event.wire);
+  return envelope ? getMessageSlot(envelope.message) : null;
+}
+
+function firedIn({ rule, because }: Explanation, step: Step): EventSummaryItem {
+  const node = step.outcome.node ?? 0;
+  return { rule, node, because: { ...because, ...getContextFacts(because, node, step) } };
+}
+
+/** Facts that a rule's description needs but the rule itself cannot know. */
+function getContextFacts(
+  { seq, from }: RuleFacts,
+  node: Address,
+  { outcome, before, after }: Step,
+): RuleFacts {
+  const peer = getServerState(before.world, node);
+  const instance = typeof seq === 'number' ? getInstance(peer, seq) : undefined;
+  const envelope = outcome.ended?.wire;
+  const rejection =
+    envelope?.from === from && envelope?.message.kind === 'reject' ? envelope.message : null;
+  return {
+    servers: after.world.nodes.length,
+    phase: instance?.proposer.value,
+    behind: rejection?.promised,
+    forgot: hasForgotten(node, typeof seq === 'number' ? seq : null, before),
+  };
+}
+
+/**
+ * True if the acceptor made a promise but no longer has it, because its disk was lost or did not
+ * store it.
+ */
+function hasForgotten(node: Address, seq: number | null, { world, facts }: Snapshot): boolean {
+  const state = getServerState(world, node);
+  if (!state) return false;
+  const { isPerInstance, getPromises } = getProtocolOf(state);
+  if (!isPerInstance)
+    return getPromises(state).length === 0 && (facts.followed[node - 1] ?? null) !== null;
+  if (seq === null || getSlotState(state, seq)?.promised) return false;
+  const { promises, ballots } = getSlotFacts(facts, seq);
+  return (
+    promises.some(({ acceptor }) => acceptor === node) ||
+    ballots.some(({ acceptors }) => acceptors.includes(node))
+  );
+}
+
+function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
+  const losses = outcome.posted.flatMap((posted) => {
+    const loss = describeMessageLoss(posted);
+    if (loss === null) return [];
+    const said = say`${loss}${describeLostDecision(posted.wire, after.world)}`;
+    return [{ rule: `network.${posted.fate}`, said }];
+  });
+  const arriving = describeStillInFlight(event, after.world);
+  return arriving ? [...losses, { rule: 'network.underWay', said: arriving }] : losses;
+}
+
+function newViolations({ before, after }: Step): EventSummaryItem[] {
+  return after.violations.slice(before.violations.length).map(({ property }) => ({
+    rule: property,
+    said: say`Safety is broken. This is no longer true: ${getPropertyStatement(property)}`,
+  }));
+}
+
+/** A later ballot that carries the already chosen value does not count. */
+function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | null {
+  if (outcome.node === null || isClerk(outcome.node)) return null;
+  const step = { event, outcome, before: before.world, after: after.world };
+  for (const seq of getTouchedSlots(step, outcome.node)) {
+    const said = chosenIn(seq, before, after);
+    if (said !== null) return said;
+  }
+  return null;
+}
+
+function chosenIn(seq: number, before: Snapshot, after: Snapshot): PhraseOrString | null {
+  const earlier = getSlotFacts(before.facts, seq).chosen;
+  const { chosen, learned } = getSlotFacts(after.facts, seq);
+  const choice = chosen.at(-1);
+  if (!choice || chosen.length === earlier.length) return null;
+  if (earlier.some(({ value }) => value === choice.value)) return null;
+  const unseen = learned.length === 0 ? ' — and no server knows it yet' : '';
+  const [other] = earlier;
+  const though = other ? `, although ${formatShortValue(other.value)} already was` : unseen;
+  return say`${describeChoice(choice, seq, getProtocolLabels(after.protocol).position)}${though}.`;
+}
+
+function describeChoice(
+  { value, ballot, acceptors }: ChosenValue,
+  seq: number,
+  slot: string,
+): PhraseOrString {
+  const who = formatServerList(acceptors.toSorted((a, b) => a - b));
+  return say`${formatShortValue(value)} is now chosen in ${slot} ${seq}: ${who} accepted it at ${formatBallot(ballot)}`;
+}

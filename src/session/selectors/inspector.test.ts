@@ -1,0 +1,211 @@
+import { describe, expect, test } from 'vitest';
+import { decodeScenario, type Scenario } from '../../scenario/format';
+import { createRun } from '../../scenario/run';
+import { type Branch, createBranch } from '../branch';
+import { getHighlight } from './highlight';
+import {
+  findLastActiveRole,
+  getEventServer,
+  getInspectorSubject,
+  inspectBasicServer,
+} from './inspector';
+import { getQuorumsForMessage } from './quorums';
+import {
+  STEP_SLOT_1_DECIDED,
+  STEP_SLOT_2_DECIDED,
+  TAKEOVER_SCRIPT,
+} from './takeoverScripts.testkit';
+
+function branchOf(cluster: object, script: readonly unknown[], max = 400): Branch {
+  const told = { protocol: 'basic', peers: 3, ...cluster };
+  const decoded = decodeScenario(
+    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: told, script }),
+  );
+  if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
+  const scenario: Scenario = decoded.scenario;
+  const branch = createBranch(createRun(scenario));
+  for (let i = 0; i < max && !branch.run.isFinished(branch.snapshot); i++)
+    if (!branch.forward()) break;
+  expect(branch.snapshot.cue.failure).toBeNull();
+  return branch;
+}
+
+const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });
+const deliver = (from: string, to: string, kind: string) => ({ deliver: { from, to, kind } });
+const manual = (...script: readonly unknown[]) => branchOf({ delivery: 'manual' }, script);
+
+describe('a server', () => {
+  test('that was never called has an empty report', () => {
+    const report = inspectBasicServer(manual(start('S1', 'x')).snapshot, { server: 2, seq: 0 });
+    expect(report.acceptor).toEqual({ state: 'untouched', promised: null, vote: null });
+    expect(report.learner).toEqual({ state: 'unaware', value: null });
+    expect(report.proposer).toMatchObject({ state: 'idle', ballot: null, retryAt: null });
+  });
+
+  test('that proposes reports each reply and its retry time', () => {
+    const branch = manual(
+      start('S1', 'x'),
+      deliver('S1', 'S2', 'prepare'),
+      deliver('S2', 'S1', 'promise'),
+      deliver('S1', 'S2', 'accept'),
+      deliver('S2', 'S1', 'accepted'),
+    );
+    const { proposer } = inspectBasicServer(branch.snapshot, { server: 1, seq: 0 });
+    expect(proposer).toMatchObject({
+      state: 'decided',
+      majority: 2,
+      promises: 2,
+      acceptances: 2,
+      retryAt: null,
+    });
+    expect(
+      proposer?.answers.map(({ promised, accepted }) => [promised !== null, accepted]),
+    ).toEqual([
+      [true, true],
+      [true, true],
+      [false, false],
+    ]);
+  });
+
+  test('distinguishes phase 1 rejections from phase 2 rejections', () => {
+    const first = manual(
+      start('S2', 'y'),
+      deliver('S2', 'S3', 'prepare'),
+      start('S1', 'x'),
+      deliver('S1', 'S3', 'prepare'),
+      deliver('S3', 'S1', 'reject'),
+    );
+    expect(
+      inspectBasicServer(first.snapshot, { server: 1, seq: 0 }).proposer?.answers[2]?.rejected,
+    ).toEqual({
+      phase: 1,
+      promised: { round: 1, server: 2 },
+    });
+    const second = manual(
+      start('S1', 'x'),
+      deliver('S1', 'S2', 'prepare'),
+      deliver('S2', 'S1', 'promise'),
+      start('S3', 'z'),
+      deliver('S3', 'S2', 'prepare'),
+      deliver('S1', 'S2', 'accept'),
+      deliver('S2', 'S1', 'reject'),
+    );
+    expect(
+      inspectBasicServer(second.snapshot, { server: 1, seq: 0 }).proposer?.answers[1],
+    ).toMatchObject({
+      promised: { vote: null },
+      rejected: { phase: 2, promised: { round: 1, server: 3 } },
+    });
+    expect(
+      inspectBasicServer(second.snapshot, { server: 1, seq: 0 }).proposer?.retryAt,
+    ).toBeGreaterThan(0);
+  });
+
+  test('that has crashed reports its persisted state and no proposer', () => {
+    const branch = manual(start('S1', 'x'), { kill: 'S1' });
+    const report = inspectBasicServer(branch.snapshot, { server: 1, seq: 0 });
+    expect(report.status).toBe('crashed');
+    expect(report.acceptor.state).toBe('promised');
+    expect(report.proposer).toBeNull();
+  });
+});
+
+describe('the inspector’s subject', () => {
+  const branch = manual(start('S1', 'x'), deliver('S1', 'S2', 'prepare'), {
+    partition: [['S1'], ['S2', 'S3']],
+  });
+  const standing = () => ({
+    eventIndex: branch.eventIndex,
+    focus: 0,
+    trace: branch.trace,
+    records: branch,
+  });
+
+  test('is the active server when nothing is selected, skipping events that involve no server', () => {
+    expect(getEventServer(branch.eventIndex, branch.trace, branch)).toBeNull();
+    expect(getInspectorSubject(null, standing())).toEqual({
+      kind: 'server',
+      server: 2,
+      seq: 0,
+      following: true,
+    });
+    expect(findLastActiveRole({ server: 2, seq: 0 }, branch.eventIndex, branch)).toBe('acceptor');
+    expect(findLastActiveRole({ server: 3, seq: 0 }, branch.eventIndex, branch)).toBeNull();
+  });
+
+  test('is the selection', () => {
+    expect(getInspectorSubject({ kind: 'cell', server: 3, seq: 7 }, standing())).toMatchObject({
+      server: 3,
+      seq: 7,
+      following: false,
+    });
+    expect(getInspectorSubject({ kind: 'server', server: 3 }, standing())).toMatchObject({
+      server: 3,
+      seq: 0,
+      following: false,
+    });
+    expect(getInspectorSubject({ kind: 'message', id: 1 }, standing())).toMatchObject({
+      kind: 'message',
+      message: { id: 1 },
+    });
+  });
+
+  test('is the active server again after a fork removes the selection', () => {
+    expect(getInspectorSubject({ kind: 'message', id: 99 }, standing())).toMatchObject({
+      following: true,
+    });
+    expect(getInspectorSubject({ kind: 'event', depth: 99 }, standing())).toMatchObject({
+      following: true,
+    });
+  });
+});
+
+describe('with a leader, the inspector', () => {
+  const branch = branchOf({ protocol: 'multi', delivery: 'manual' }, TAKEOVER_SCRIPT);
+  const told = (eventIndex: number) => {
+    branch.seek(eventIndex);
+    const { trace } = branch;
+    const subject = getInspectorSubject(null, { eventIndex, focus: 1, trace, records: branch });
+    const server = subject.kind === 'server' ? subject.server : 0;
+    return [subject, findLastActiveRole({ server, seq: null }, eventIndex, branch)] as const;
+  };
+
+  test('shows the event’s slot and opens the role in the headline', () => {
+    expect(told(STEP_SLOT_2_DECIDED)).toMatchObject([{ server: 3, seq: 2 }, 'leader']);
+    expect(told(STEP_SLOT_2_DECIDED - 1)).toMatchObject([{ server: 2, seq: 2 }, 'acceptor']);
+    expect(told(STEP_SLOT_1_DECIDED)).toMatchObject([{ server: 3, seq: 1 }, 'leader']);
+  });
+
+  test('shows the focused slot when the event has none', () => {
+    expect(told(2)).toMatchObject([{ server: 1, seq: 1 }, 'leader']);
+  });
+});
+
+test('every accept and every decision is backed by a majority', () => {
+  const branch = branchOf({ peers: 5, seed: 3, timers: { retry: 20 } }, [
+    start('S1', 'a'),
+    start('S5', 'b'),
+    start('S2', 'c', 1),
+    {
+      until: {
+        when: { all: [{ decided: { seq: 0, peers: 5 } }, { decided: { seq: 1, peers: 5 } }] },
+        within: 5000,
+      },
+    },
+  ]);
+  let found = 0;
+  for (const message of branch.trace.messages) {
+    const { causes } = getHighlight(
+      { kind: 'message', id: message.id },
+      branch.trace,
+      branch.eventAt,
+    );
+    const evidence = { trace: branch.trace, records: branch, causes };
+    const [quorum] = getQuorumsForMessage(message, evidence);
+    if (!quorum) continue;
+    found++;
+    expect(quorum.members).toHaveLength(3);
+    expect(new Set(quorum.members.map(({ server }) => server)).size).toBe(3);
+  }
+  expect(found).toBeGreaterThan(8);
+});

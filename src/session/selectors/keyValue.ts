@@ -1,0 +1,92 @@
+import type { ClerkCall } from '../../check/clerkCalls';
+import {
+  getKvState,
+  getLastKnownSlot,
+  getNodeKvState,
+  getSlotStatus,
+  isHole,
+} from '../../cluster/serverQueries';
+import type { ServerState } from '../../cluster/world';
+import { encodeOperation, formatOperation, isSameOperation } from '../../paxos/kv';
+import { getProtocolOf } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+
+/** One replica, as shown in the Key/value panel. */
+export interface ReplicaView {
+  readonly server: Address;
+  readonly down: boolean;
+  /** The highest slot applied in order; less than the first slot if there is none. */
+  readonly applied: number;
+  /** The next slot to apply, if it is undecided and blocks a request or a later slot. */
+  readonly waitsFor: { readonly seq: number; readonly hole: boolean } | null;
+  readonly entries: readonly (readonly [key: string, value: string])[];
+  /** Requests not yet answered. */
+  readonly pending: readonly string[];
+}
+
+export interface ClerkView {
+  readonly clerk: Address;
+  /** The call in progress; null when idle. */
+  readonly outstanding: { readonly call: ClerkCall; readonly label: string } | null;
+  readonly last: { readonly call: ClerkCall; readonly label: string } | null;
+  readonly queued: number;
+}
+
+export function getReplicaViews({ world, facts }: Snapshot): readonly ReplicaView[] {
+  return world.nodes.map((node) => {
+    const { address, state } = node;
+    const service = getNodeKvState(node);
+    return {
+      server: address,
+      down: state === null,
+      applied: service?.applied ?? -1,
+      waitsFor: state ? waitsFor(state) : null,
+      entries: service?.database ?? [],
+      pending: state ? pendingAt(state, facts.calls) : [],
+    };
+  });
+}
+
+function waitsFor(state: ServerState): ReplicaView['waitsFor'] {
+  const applied = getKvState(state)?.applied;
+  if (applied === undefined) return null;
+  const seq = applied + 1;
+  if (seq > getLastKnownSlot(state) || getSlotStatus(state, seq).fate !== 'pending') return null;
+  const hole = isHole(state, seq);
+  return hole || getProtocolOf(state).getPendingRequests(state).isWaiting ? { seq, hole } : null;
+}
+
+function pendingAt(state: ServerState, calls: readonly ClerkCall[]): readonly string[] {
+  return getProtocolOf(state)
+    .getPendingRequests(state)
+    .requests.flatMap((tag) => {
+      const call = calls.findLast((known) => isSameOperation(tag, known));
+      return call ? [formatClerkCall(call)] : [];
+    });
+}
+
+export function getClerkViews({ world, facts }: Snapshot): readonly ClerkView[] {
+  return world.clerks.map(({ address, state }) => {
+    const latest = facts.calls.findLast(({ clerk }) => clerk === address);
+    const open = latest?.returnedAt === null ? latest : undefined;
+    const last = facts.calls.findLast(
+      ({ clerk, returnedAt }) => clerk === address && returnedAt !== null,
+    );
+    return {
+      clerk: address,
+      outstanding: open ? { call: open, label: formatClerkCall(open) } : null,
+      last: last ? { call: last, label: formatCallWithResult(last) } : null,
+      queued: state?.context.queue.size ?? 0,
+    };
+  });
+}
+
+export const formatClerkCall = (call: ClerkCall): string => formatOperation(encodeOperation(call));
+
+/** "get(a) → 12", "put(a, 1) → done". */
+export function formatCallWithResult(call: ClerkCall): string {
+  if (call.returnedAt === null) return formatClerkCall(call);
+  const result = call.op === 'get' ? (call.result ?? 'nothing') : call.result || 'done';
+  return `${formatClerkCall(call)} → ${result === '' ? 'the empty text' : result}`;
+}

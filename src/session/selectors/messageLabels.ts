@@ -1,0 +1,60 @@
+import {
+  getMessageSlots,
+  getRejectionLabel,
+  isPaxosMessage,
+  formatMessageSlots as placeOf,
+} from '../../cluster/messages';
+import type { ClusterMessage } from '../../cluster/world';
+import { formatBallot } from '../../paxos/ballot';
+import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { formatAddress } from '../../sim/address';
+import type { Envelope } from '../../sim/world';
+
+/** The first slot if there are several; null if the message is about none or all. */
+export function getMessageSlot(message: ClusterMessage): number | null {
+  return getMessageSlots(message)?.[0] ?? null;
+}
+
+/** Periodic liveness and progress messages, and their replies. */
+export const isHeartbeat = ({ kind }: Pick<ClusterMessage, 'kind'>): boolean =>
+  HEARTBEATS.has(kind);
+
+const HEARTBEATS: ReadonlySet<ClusterMessage['kind']> = new Set([
+  'heartbeat',
+  'heartbeat-reply',
+  'ping',
+  'pong',
+  'progress',
+]);
+
+/** Distinguishes messages of one kind: the ballot "1.S1" or the call "C1.3". */
+export function getMessageTag(message: ClusterMessage): string {
+  if (isPaxosMessage(message)) return 'ballot' in message ? formatBallot(message.ballot) : '';
+  if (message.kind === 'reply') return `${formatAddress(message.clerk)}.${message.id}`;
+  return `${formatAddress(message.operation.clerk)}.${message.operation.id}`;
+}
+
+/** "prepare 1.S1", "request C1.3". */
+export function getMessageTitle(message: ClusterMessage): PhraseOrString {
+  return say`${toPhrase(message.kind)} ${getMessageTag(message)}`;
+}
+
+/**
+ * "slot 3" or "slots 3 to 5". Null for a message about no slot, all slots or a basic Paxos
+ * instance.
+ */
+export function formatMessageSlots(message: ClusterMessage): string | null {
+  return 'seq' in message ? null : placeOf(message);
+}
+
+/** For example, "prepare 1.S1, S1 to S3, instance 0" or "p2b 1.S3, S2 to S3, slot 2, refused". */
+export function getMessageAccessibleName({
+  from,
+  to,
+  message,
+}: Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>): PhraseOrString {
+  const more = [placeOf(message), getRejectionLabel(message)]
+    .map((part) => (part ? `, ${part}` : ''))
+    .join('');
+  return say`${getMessageTitle(message)}, ${formatAddress(from)} to ${formatAddress(to)}${more}`;
+}

@@ -1,0 +1,43 @@
+import type { ScriptHighlightTarget } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
+import { findMatchingMessages } from '../../scenario/stepEvents';
+import { type Address, parseAddress } from '../../sim/address';
+
+/** A slide's highlight targets, resolved against its snapshot. */
+export interface SlideHighlight {
+  readonly servers: ReadonlySet<Address>;
+  readonly messages: ReadonlySet<number>;
+  /** The highlighted instance or slot, if any. */
+  readonly seq: number | null;
+  readonly quorums: readonly (readonly Address[])[];
+}
+
+/** Returns null if the slide highlights nothing, in which case nothing is dimmed. */
+export function resolveSlideHighlight(
+  snapshot: Snapshot,
+  point: readonly ScriptHighlightTarget[] | null,
+): SlideHighlight | null {
+  if (!point) return null;
+  const servers = new Set<Address>();
+  const messages = new Set<number>();
+  const quorums: (readonly Address[])[] = [];
+  let seq: number | null = null;
+  for (const target of point) {
+    if ('server' in target) {
+      servers.add(address(target.server));
+      seq = target.seq ?? seq;
+    } else if ('message' in target) {
+      const found = findMatchingMessages(snapshot.world, 'drop', target.message)[
+        target.message.nth - 1
+      ];
+      if (found) messages.add(found.id);
+    } else {
+      const quorum = target.quorum.map(address);
+      quorums.push(quorum);
+      for (const server of quorum) servers.add(server);
+    }
+  }
+  return { servers, messages, seq, quorums };
+}
+
+const address = (name: string): Address => parseAddress(name) ?? 0;

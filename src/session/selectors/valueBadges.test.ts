@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { NO_OP } from '../../paxos/kv';
+import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
+import { findBadgeForWord, getValueBadge } from './valueBadges';
+
+test('a client’s value has the same badge in the log and in a caption', () => {
+  const lesson = getBundledScenarios('multi').load('stable-leader.json');
+  expect(findBadgeForWord(lesson, 'a=1')).toEqual(getValueBadge(lesson, 'put("a","1") C1.1'));
+  expect(findBadgeForWord(lesson, 'a+=2')).toEqual(getValueBadge(lesson, 'append("a","2") C1.2'));
+  expect(findBadgeForWord(lesson, 'a=1')).not.toEqual(findBadgeForWord(lesson, 'a+=2'));
+  expect(findBadgeForWord(lesson, 'leads')).toBeNull();
+});
+
+test('a value’s badge is determined by its text, however long', () => {
+  const lesson = getBundledScenarios('multi').load('stable-leader.json');
+  for (const value of [NO_OP, '', 'x'.repeat(100), 'append("a","2") C1.2']) {
+    const face = getValueBadge(lesson, value);
+    expect(getValueBadge(lesson, face.text)).toEqual(face);
+    expect(face.text.length).toBeLessThan(70);
+  }
+  expect(getValueBadge(lesson, NO_OP).styleIndex).toBeNull();
+});

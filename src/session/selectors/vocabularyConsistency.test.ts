@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
+import { createRun } from '../../scenario/run';
+import { summarizeEvent } from './eventSummary';
+import { type EventNarration, narrateSummary } from './narrator';
+
+const textOf = ({ headline, details, chosen }: EventNarration): string =>
+  [headline, ...details.map(({ text }) => text), chosen ?? ''].join('\n');
+
+/** The narration of a lesson's first events, in both vocabularies. */
+function told(folder: string, file: string, max: number) {
+  const run = createRun(getBundledScenarios(folder).load(file));
+  const pairs: { papers: string; dslabs: string }[] = [];
+  let snapshot = run.initial;
+  for (let event = run.next(snapshot); event && pairs.length < max; event = run.next(snapshot)) {
+    const { state, record } = run.step(snapshot, event);
+    const account = summarizeEvent(event, record, snapshot, state);
+    pairs.push({
+      papers: textOf(narrateSummary(account, 'papers')),
+      dslabs: textOf(narrateSummary(account, 'dslabs')),
+    });
+    snapshot = state;
+  }
+  return pairs;
+}
+
+const count = (text: string, word: RegExp) => text.match(word)?.length ?? 0;
+
+/** Terms that only the papers' vocabulary uses. */
+const OF_THE_PAPERS = /\b(?:un)?decid|\bdecision|\bappl(?:y|ied|ies|ying)\b/gi;
+/** The papers' terms for what DSLabs calls chosen. */
+const KNOWN_TO_ONE = /\bdecided\b|\bdecides so\b|accepted to chosen|one knows to be chosen/gi;
+const CHOSEN = /(?<!-)\bchosen\b/gi;
+
+// The bug lessons cover violations, crashes and lost messages in both protocols.
+test.each(
+  ['bugs', 'multi'].flatMap((folder) =>
+    getBundledScenarios(folder).files.map((file) => [folder, file] as const),
+  ),
+)('%s/%s is narrated in one vocabulary', (folder, file) => {
+  const lesson = told(folder, file, 250);
+  expect(lesson.length).toBeGreaterThan(3);
+  for (const { papers, dslabs } of lesson) {
+    expect(dslabs).not.toMatch(OF_THE_PAPERS);
+    expect(dslabs).not.toContain('[object');
+    // In DSLabs, "chosen" must refer only to what one server knows.
+    expect(count(dslabs, CHOSEN), dslabs).toBe(count(papers, KNOWN_TO_ONE));
+  }
+});

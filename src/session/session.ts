@@ -1,0 +1,258 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { PhraseOrString } from '../paxos/phrase';
+import type { Scenario } from '../scenario/format';
+import type { Run } from '../scenario/run';
+import { type ReplayEnd, type RunPath, replayRunPath } from '../scenario/sharing/replay';
+import type { Address } from '../sim/address';
+import type { Branch, BranchReader } from './branch';
+import { runInFrameChunks } from './chunkedWork';
+import type { VirtualClock } from './clock';
+import type { CaptionedBranch } from './lessonDraft';
+import { createLessonNavigation, type LessonNavigation } from './lessonNavigation';
+import { createLessonPlayer, type LessonPlayer } from './lessonPlayer';
+import { createPlayback, type PlaybackControls } from './playback';
+import type { Preferences } from './preferences';
+import { createRenderScheduler, type RenderScheduler } from './renderScheduler';
+import { findAdjacentMatch } from './selectors/eventSearch';
+import { getFocusedSlot } from './selectors/focusedSlot';
+import type { EventNarration } from './selectors/narrator';
+import { isSameTarget, type SelectionTarget } from './selectors/selectionTarget';
+import { createSessionCore, type SessionCore, type SessionOptions } from './sessionCore';
+import type { OpenDialog, Problem, SessionState } from './state';
+import { createUserActions, type UserActions } from './userActions';
+
+/** An open run: its state, and the actions for navigating and changing it. */
+export interface Session {
+  readonly store: StoreApi<SessionState>;
+  /** Views subscribe to it for animation. */
+  readonly clock: VirtualClock;
+  readonly renderScheduler: RenderScheduler;
+  readonly playback: PlaybackControls;
+  readonly lesson: LessonNavigation;
+  readonly lessonPlayer: LessonPlayer;
+  readonly actions: UserActions;
+  readonly branches: BranchActions;
+  readonly record: CurrentBranchReader;
+  readonly search: EventSearchActions;
+  readonly notices: NoticeActions;
+  open(scenario: Scenario, id: string | null): void;
+  /**
+   * Opens a scenario and replays a run in chunks, so that the page stays responsive.
+   * @returns why the replay ended early; null if it completed or something else was opened
+   * meanwhile
+   */
+  openRunPath(
+    scenario: Scenario,
+    id: string | null,
+    path: RunPath,
+    core: number,
+    selection: SelectionTarget | null,
+  ): Promise<string | null>;
+  select(target: SelectionTarget | null): void;
+  hover(target: SelectionTarget | null): void;
+  /** Shows this server as separate roles; null for none. */
+  unfold(server: Address | null): void;
+  openForm(form: OpenDialog | null): void;
+  updatePreferences(change: Partial<Preferences>): void;
+}
+
+export interface BranchActions {
+  /** Keeps the cursor at the same event index, or at the tip if the branch is shorter. */
+  show(id: number): void;
+  rename(id: number, name: string): void;
+  remove(id: number): void;
+  /** Reads a branch without switching to it. Undefined if it does not exist. */
+  read(id: number): BranchReader | undefined;
+  /** The index of the last event that two branches share. */
+  sharedEventIndex(a: number, b: number): number;
+}
+
+export interface CurrentBranchReader
+  extends Pick<
+    Branch,
+    'eventAt' | 'recordAt' | 'summaryAt' | 'snapshotAt' | 'isRoutineAt' | 'externalEvents'
+  > {
+  /** Describes the event in the current vocabulary. */
+  readonly narrationAt: (eventIndex: number) => EventNarration | undefined;
+  getCaptionedBranch(): CaptionedBranch;
+  /** The run and the current branch's path, as needed for sharing. */
+  getCurrentRun(): { readonly run: Run; readonly course: RunPath };
+}
+
+export interface EventSearchActions {
+  /** See `parseEventQuery` for the syntax. */
+  ask(text: string): void;
+  showOnlyMatches(only: boolean): void;
+  /** Goes to the nearest match on this branch. */
+  goToMatch(direction: 'next' | 'previous'): void;
+}
+
+/** Toasts and error reports. */
+export interface NoticeActions {
+  showToast(message: PhraseOrString): void;
+  report(problem: Problem | null): void;
+  dismissToast(): void;
+}
+
+export function createSession(
+  scenario: Scenario,
+  id: string | null,
+  options: SessionOptions,
+): Session {
+  const core = createSessionCore(scenario, id, options);
+  const { store, branch } = core;
+  const playback = createPlayback(core);
+  const lesson = createLessonNavigation(core);
+  return {
+    store,
+    clock: core.clock,
+    renderScheduler: createRenderScheduler(core, options.frames),
+    playback,
+    lesson,
+    lessonPlayer: createLessonPlayer(core, lesson, options.prefersReducedMotion ?? (() => false)),
+    actions: createUserActions(core, playback),
+    branches: createBranchActions(core),
+    record: {
+      eventAt: (eventIndex) => branch().eventAt(eventIndex),
+      recordAt: (eventIndex) => branch().recordAt(eventIndex),
+      summaryAt: (eventIndex) => branch().summaryAt(eventIndex),
+      narrationAt: core.narrationAt,
+      snapshotAt: (eventIndex) => branch().snapshotAt(eventIndex),
+      isRoutineAt: (eventIndex) => branch().isRoutineAt(eventIndex),
+      externalEvents: () => branch().externalEvents(),
+      getCaptionedBranch: () => toCaptionedBranch(branch()),
+      getCurrentRun: () => ({ run: branch().run, course: branch().course() }),
+    },
+    search: createSearchActions(core),
+    notices: {
+      showToast: (message) => core.tell(message),
+      report: core.report,
+      dismissToast: () => store.setState({ toast: null }),
+    },
+    open(next, nextId) {
+      core.begin(next, nextId);
+      // A lesson opens at its first slide, even if events precede it.
+      const { stepping, slide } = store.getState().lesson;
+      if (stepping === 'beats' && slide < 0) lesson.goToSlide(0);
+    },
+    openRunPath: (...path) => openRunPath(core, ...path),
+    select(selection) {
+      const { snapshot, trace, eventAt } = branch();
+      store.setState({ selection, focus: getFocusedSlot(selection, snapshot, trace, eventAt) });
+    },
+    hover(hover) {
+      if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });
+    },
+    unfold: (unfolded) => store.setState({ unfolded }),
+    openForm: (form) => store.setState({ form }),
+    updatePreferences(change) {
+      const preferences = { ...store.getState().preferences, ...change };
+      store.setState({ preferences });
+      if (change.words) core.reword();
+      options.storage.save(preferences);
+    },
+  };
+}
+
+function toCaptionedBranch({ run, slides, slideEventIndexes, idAt }: Branch): CaptionedBranch {
+  const message = slideEventIndexes.flatMap((eventIndex, i) => {
+    const order = slides[i]?.step ?? -1;
+    const step = run.scenario.script[order];
+    if (step?.verb !== 'say') return [];
+    // A caption's expectation holds only for the script's own run.
+    const { expect: _claim, ...say } = step.arg;
+    return [{ ...say, order, eventIndex }];
+  });
+  return { run, beats: message, idAt };
+}
+
+function createBranchActions({ brancher, travel, show }: SessionCore): BranchActions {
+  return {
+    show(id) {
+      if (brancher.canShow(id)) travel(() => brancher.show(id));
+    },
+    rename(id, name) {
+      brancher.rename(id, name);
+      show();
+    },
+    remove(id) {
+      brancher.remove(id);
+      show();
+    },
+    read: brancher.read,
+    sharedEventIndex: brancher.sharedEventIndex,
+  };
+}
+
+function createSearchActions({
+  store,
+  branch,
+  searcher,
+  travel,
+  tell,
+}: SessionCore): EventSearchActions {
+  return {
+    ask: searcher.ask,
+    showOnlyMatches: (only) =>
+      store.setState(({ search }) => ({ search: { ...search, showOnlyMatches: only } })),
+    goToMatch(direction) {
+      const { matches, complete } = store.getState().search;
+      if (!matches) return;
+      const match = findAdjacentMatch(matches, branch().eventIndex, direction);
+      const isNext = direction === 'next';
+      const other = isNext ? matches.eventIndexes[0] : matches.eventIndexes.at(-1);
+      if (match !== undefined) travel(() => branch().seek(match));
+      else if (!complete) tell('Still searching.');
+      else if (other === undefined) tell('No match on this branch.');
+      else {
+        travel(() => branch().seek(other));
+        const wrapNotice = isNext
+          ? 'the last match: here is the first'
+          : 'the first match: here is the last';
+        tell(`That was ${wrapNotice}.`);
+      }
+    },
+  };
+}
+
+function openRunPath(
+  core: SessionCore,
+  scenario: Scenario,
+  id: string | null,
+  path: RunPath,
+  eventIndex: number,
+  selection: SelectionTarget | null,
+): Promise<string | null> {
+  core.pause();
+  core.begin(scenario, id);
+  const opened = core.branch();
+  const work = replayRunPath(opened.run, path, (_, event) => {
+    opened.apply(event);
+    return opened.snapshot;
+  });
+  let ending: ReplayEnd | null = null;
+  return new Promise((resolve) => {
+    runInFrameChunks(core, {
+      label: 'Doing again what was done',
+      last: path.length,
+      event: () => opened.eventIndex,
+      step() {
+        const { done, value } = work.next();
+        if (done) ending = value;
+        return done === true;
+      },
+      onEnd() {
+        if (core.branch() !== opened) return resolve(null);
+        core.brancher.begin();
+        if (ending) opened.seek(eventIndex);
+        core.store.setState({ selection });
+        core.arrive();
+        resolve(
+          ending
+            ? ending.stopped
+            : `you stopped it at event ${opened.eventIndex} of ${path.length}`,
+        );
+      },
+    });
+  });
+}

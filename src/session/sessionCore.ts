@@ -1,0 +1,236 @@
+import { createStore } from 'zustand/vanilla';
+import { type PhraseOrString, renderPhrase, say } from '../paxos/phrase';
+import type { VocabularyName } from '../paxos/vocabulary';
+import type { Scenario } from '../scenario/format';
+import { createRun, type Snapshot } from '../scenario/run';
+import { type Branch, createBranch } from './branch';
+import { createBranchManager } from './branchManager';
+import { createVirtualClock, type FrameScheduler } from './clock';
+import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
+import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
+import type { MemoryCheck } from './runLimits';
+import { describeScriptRemark } from './selectors/describeScriptRemark';
+import { getFocusedSlot } from './selectors/focusedSlot';
+import { type EventNarration, narrateSummary } from './selectors/narrator';
+import { getPropertyStatement } from './selectors/safety';
+import type { SelectionTarget } from './selectors/selectionTarget';
+import {
+  getDefaultSteppingMode,
+  getLessonPosition,
+  type LessonPosition,
+  type RequestedStop,
+} from './slides';
+import type { Problem, SessionState } from './state';
+
+export interface SessionOptions {
+  readonly frames: FrameScheduler;
+  readonly storage: PreferenceStorage;
+  prefersReducedMotion?(): boolean;
+  readonly isMemoryTight?: MemoryCheck;
+}
+
+const DEFAULT_SPEED = 0.1;
+
+/** The current branch and the store updates that all of a session's actions share. */
+export type SessionCore = ReturnType<typeof createSessionCore>;
+
+export function createSessionCore(scenario: Scenario, id: string | null, options: SessionOptions) {
+  const clock = createVirtualClock();
+  let branch = createBranch(createRun(scenario, true));
+  const brancher = createBranchManager(() => branch);
+  const preferences = { ...DEFAULT_PREFERENCES, ...options.storage.load() };
+  let toasts = 0;
+  /** The toast's phrase, kept so that it can be rendered in another vocabulary. */
+  let toastPhrase: PhraseOrString = '';
+
+  const store = createStore<SessionState>(() => ({
+    scenarioId: id,
+    scenario,
+    ...getBranchState(branch, null),
+    narration: null,
+    lesson: getLessonPosition(branch, getDefaultSteppingMode(scenario)),
+    ...brancher.picture(preferences.words),
+    playing: false,
+    goal: null,
+    work: null,
+    breakpoints: [],
+    search: EMPTY_EVENT_SEARCH,
+    speed: speedOf(scenario),
+    selection: null,
+    hover: null,
+    unfolded: null,
+    toast: null,
+    problem: null,
+    form: null,
+    preferences,
+  }));
+
+  const searcher = createEventSearchController({
+    frames: options.frames,
+    branch: () => branch,
+    vocabulary: () => getVocabulary(),
+    onChange: (change) => store.setState(({ search }) => ({ search: { ...search, ...change } })),
+  });
+
+  const getVocabulary = () => store.getState().preferences.words;
+
+  function narrationAt(eventIndex: number): EventNarration | undefined {
+    const summary = branch.summaryAt(eventIndex);
+    return summary && narrateSummary(summary, getVocabulary());
+  }
+
+  /** After a vocabulary change, rerenders all texts and reruns the search. */
+  function reword(): void {
+    const { toast, problem, search } = store.getState();
+    const { broken } = problem ?? {};
+    store.setState({
+      narration: narrationAt(branch.eventIndex) ?? null,
+      ...brancher.picture(getVocabulary()),
+      ...(toast && { toast: { ...toast, text: renderPhrase(toastPhrase, getVocabulary()) } }),
+      ...(broken && { problem: getViolationProblem(branch.snapshot, broken.at, getVocabulary()) }),
+    });
+    if (search.matches) searcher.ask(search.text);
+  }
+
+  function tell(message: PhraseOrString, canUndo = false): void {
+    toastPhrase = message;
+    store.setState({
+      toast: { id: ++toasts, text: renderPhrase(message, getVocabulary()), undo: canUndo },
+    });
+  }
+
+  function report(problem: Problem | null): void {
+    store.setState({ problem });
+  }
+
+  /** Publishes the snapshot at the cursor. `stop` is the requested lesson stop. */
+  function show(stop?: RequestedStop): void {
+    const { selection, snapshot, lesson, problem } = store.getState();
+    const { remark } = branch.snapshot.cue;
+    if (remark && remark !== snapshot.cue.remark)
+      tell(describeScriptRemark(branch.run.scenario, remark));
+    store.setState({
+      // A violation notice is dismissed when the cursor leaves its event.
+      ...(problem?.broken && problem.broken.at !== branch.eventIndex ? { problem: null } : {}),
+      ...getBranchState(branch, selection),
+      narration: narrationAt(branch.eventIndex) ?? null,
+      lesson: reuseIfEqual(lesson, getLessonPosition(branch, lesson.stepping, stop)),
+      ...brancher.picture(getVocabulary()),
+    });
+    searcher.goOn();
+  }
+
+  /** Updates the clock and the store after the cursor has moved. */
+  function arrive(stop?: RequestedStop): void {
+    clock.set(branch.snapshot.world.now);
+    show(stop);
+  }
+
+  function pause(): void {
+    const { playing, work } = store.getState();
+    // Avoids a store update on every manual step.
+    if (playing || work) store.setState({ playing: false, goal: null, work: null });
+  }
+
+  /** A cursor move by the user: pauses, moves and publishes. */
+  function travel(move: () => void, stop?: RequestedStop): void {
+    pause();
+    move();
+    arrive(stop);
+  }
+
+  /** Pauses and reports the violation caused by the event at the cursor. */
+  function violated(): void {
+    pause();
+    const problem = getViolationProblem(branch.snapshot, branch.eventIndex, getVocabulary());
+    if (problem) report(problem);
+  }
+
+  /** Replaces the run. */
+  function begin(next: Scenario, nextId: string | null): void {
+    branch = createBranch(createRun(next, true));
+    brancher.begin();
+    clock.set(0);
+    const stepping = getDefaultSteppingMode(next);
+    const { playing, goal, breakpoints, scenarioId, lesson } = store.getState();
+    store.setState({
+      scenario: next,
+      scenarioId: nextId,
+      speed: speedOf(next),
+      lesson: { ...lesson, stepping },
+      // Lessons do not autoplay.
+      playing: playing && goal === null && stepping === 'events',
+      goal: null,
+      work: null,
+      // Breakpoints are kept when the same scenario is reopened.
+      breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
+      selection: null,
+      hover: null,
+      form: null,
+      problem: null,
+      toast: null,
+    });
+    arrive();
+  }
+
+  return {
+    store,
+    clock,
+    brancher,
+    searcher,
+    frames: options.frames,
+    storage: options.storage,
+    isMemoryTight: options.isMemoryTight ?? (() => undefined),
+    branch: () => branch,
+    show,
+    arrive,
+    travel,
+    pause,
+    begin,
+    narrationAt,
+    reword,
+    tell,
+    report,
+    violated,
+  };
+}
+
+const speedOf = ({ playback }: Scenario) => playback?.speed ?? DEFAULT_SPEED;
+
+/** Keeps the old object if nothing changed, so that lesson views do not rerender. */
+function reuseIfEqual(before: LessonPosition, now: LessonPosition): LessonPosition {
+  const keys = Object.keys(now) as (keyof LessonPosition)[];
+  return keys.every((key) => before[key] === now[key]) ? before : now;
+}
+
+function getBranchState(branch: Branch, selection: SelectionTarget | null) {
+  const { snapshot, eventIndex, length, trace } = branch;
+  return {
+    snapshot,
+    eventIndex,
+    length,
+    trace,
+    focus: getFocusedSlot(selection, snapshot, trace, branch.eventAt),
+  };
+}
+
+/** Describes the first property that the event violated, with its id for reference. */
+function getViolationProblem(
+  { violations }: Snapshot,
+  at: number,
+  vocabulary: VocabularyName,
+): Problem | null {
+  const [first, ...others] = violations.filter(({ step }) => step === at);
+  if (!first) return null;
+  const { property } = first;
+  const more =
+    others.length > 0 ? ` Broken with it: ${others.map((o) => o.property).join(', ')}.` : '';
+  return {
+    title: 'A safety property is broken',
+    reason: renderPhrase(
+      say`No longer true: “${getPropertyStatement(property)}” (${property}).${more}`,
+      vocabulary,
+    ),
+    broken: { property, at },
+  };
+}

@@ -1,0 +1,81 @@
+import type { Scenario } from '../scenario/format';
+import type { Snapshot } from '../scenario/run';
+import type { Address } from '../sim/address';
+import type { BranchView } from './branchManager';
+import type { WorkProgress } from './chunkedWork';
+import type { EventSearchState } from './eventSearchController';
+import type { Preferences } from './preferences';
+import type { EventNarration } from './selectors/narrator';
+import type { RunTrace } from './selectors/runTrace';
+import type { SelectionTarget } from './selectors/selectionTarget';
+import type { LessonPosition } from './slides';
+import type { Breakpoint, RunGoal } from './stopConditions';
+
+/** `undo` is true if the toast reports an action that can be undone. */
+export interface Toast {
+  readonly id: number;
+  readonly text: string;
+  readonly undo: boolean;
+}
+
+/** An error shown until it is dismissed. */
+export interface Problem {
+  readonly title: string;
+  readonly reason: string;
+  /** Set for the first violation of a property, with the index of the event that caused it. */
+  readonly broken?: { readonly property: string; readonly at: number };
+  /** A "did you mean" scenario, offered for opening. */
+  readonly suggestion?: { readonly id: string; readonly title: string };
+  /** After an unexpected error, how the user can continue the run. */
+  readonly recovery?: 'saving' | 'reloading';
+}
+
+export type OpenDialog =
+  | { readonly kind: 'help' | 'share' | 'code' }
+  | { readonly kind: 'start' | 'done' | 'propose' | 'reconfigure'; readonly server: number }
+  | { readonly kind: 'partition' }
+  | { readonly kind: 'goTo' }
+  | { readonly kind: 'newRun' }
+  | { readonly kind: 'breakpoint' }
+  | { readonly kind: 'weather' }
+  | { readonly kind: 'workload' };
+
+/** Everything that views render. Plain data, replaced by the session's actions. */
+export interface SessionState {
+  readonly scenarioId: string | null;
+  readonly scenario: Scenario;
+  /** The snapshot at the cursor. */
+  readonly snapshot: Snapshot;
+  readonly eventIndex: number;
+  readonly length: number;
+  readonly trace: RunTrace;
+  /** Oldest first. */
+  readonly branches: readonly BranchView[];
+  /** Describes the event at the cursor; null at the start. */
+  readonly narration: EventNarration | null;
+  readonly lesson: LessonPosition;
+  readonly playing: boolean;
+  /** Set only in a component's throttled copy: the run moves too fast to show details. */
+  readonly isFastForwarding?: true;
+  /** The goal being run to at full speed; null during normal playback or when paused. */
+  readonly goal: RunGoal | null;
+  /** Progress of a long seek or replay, whose result is shown at the end; null if there is none. */
+  readonly work: WorkProgress | null;
+  readonly breakpoints: readonly Breakpoint[];
+  readonly search: EventSearchState;
+  /** Virtual seconds per real second. */
+  readonly speed: number;
+  readonly selection: SelectionTarget | null;
+  readonly hover: SelectionTarget | null;
+  /** The slot shown on the server cards. */
+  readonly focus: number;
+  /** The server to show as separate roles. `getUnfoldedServer` checks whether that is possible. */
+  readonly unfolded: Address | null;
+  /** The number of actions that can be undone and redone. */
+  readonly undoable: number;
+  readonly redoable: number;
+  readonly toast: Toast | null;
+  readonly problem: Problem | null;
+  readonly form: OpenDialog | null;
+  readonly preferences: Preferences;
+}

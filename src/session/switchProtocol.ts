@@ -1,0 +1,146 @@
+import type { ProtocolName } from '../cluster/settings';
+import { LATEST_EDITION } from '../paxos/edition';
+import { DEFAULT_RETRY_MS } from '../protocols/basic';
+import { getMultiTimeouts, type MultiPreemptionPolicy } from '../protocols/multi/settings';
+import { PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../protocols/registry';
+import type { ClusterSettings, Condition, Scenario, ScriptVerb, Step } from '../scenario/format';
+
+export const PROTOCOL_OPTIONS: readonly { readonly value: ProtocolName; readonly label: string }[] =
+  PROTOCOL_NAMES.map((value) => ({ value, label: PROTOCOL_TRAITS[value].label }));
+
+export const PREEMPTION_OPTIONS: readonly {
+  readonly value: MultiPreemptionPolicy;
+  readonly label: string;
+}[] = [
+  { value: 'wait', label: 'Preempted: wait' },
+  { value: 'backoff', label: 'Preempted: pause' },
+  { value: 'retry', label: 'Preempted: retry' },
+  { value: 'pre-vote', label: 'Preempted: ask first' },
+];
+
+/** Empty for leaderless protocols. */
+export const getPreemptionOptions = (protocol: ProtocolName) =>
+  PREEMPTION_OPTIONS.filter(({ value }) => PROTOCOL_TRAITS[protocol].preemptions.includes(value));
+
+/**
+ * The same scenario with another protocol or preemption policy. Bugs are dropped with their
+ * protocol. Timers that the file does not set are scaled to its network delay.
+ */
+export function withProtocol(
+  scenario: Scenario,
+  { protocol, preemption }: Pick<ClusterSettings, 'protocol' | 'preemption'>,
+): Scenario {
+  const { cluster } = scenario;
+  const { hasLeader } = PROTOCOL_TRAITS[protocol];
+  const scaled = scaleTimersToNetwork(cluster);
+  if (cluster.protocol !== protocol) {
+    const timers = { ...scaled, ...cluster.timers };
+    const changed: ClusterSettings = {
+      ...cluster,
+      ...PROTOCOL_SPECIFIC_DEFAULTS,
+      protocol,
+      preemption,
+      timers,
+    };
+    const script = hasLeader ? scenario.script.map(callAllServers) : scenario.script;
+    return { ...scenario, cluster: { ...changed, broken: [] }, script };
+  }
+  if (!hasLeader || cluster.preemption === preemption) return scenario;
+  const timers = { backoff: scaled.backoff, ...cluster.timers };
+  // Pre-vote is the only policy that an edition corrects. With the others, nothing but the policy changes.
+  const edition = preemption === 'pre-vote' ? LATEST_EDITION : cluster.edition;
+  return { ...scenario, cluster: { ...cluster, preemption, timers, edition } };
+}
+
+/** Under another protocol it is a new run: the latest edition, and defaults for what only one protocol knows. */
+const PROTOCOL_SPECIFIC_DEFAULTS = {
+  edition: LATEST_EDITION,
+  toSelf: 'call',
+  announce: 'once',
+  tellDone: 'own',
+  window: 5,
+  roles: {},
+  improvements: [],
+} as const;
+
+/**
+ * Clients of a leader-based protocol find the leader by asking every server. Only basic Paxos
+ * clients know a subset.
+ */
+function callAllServers(step: Step): Step {
+  if (step.verb !== 'call') return step;
+  const { to, ...arg } = step.arg;
+  return { ...step, arg };
+}
+
+/** The default timers of all protocols are tuned for this delay. */
+const DEFAULT_MAX_DELAY_MS = 15;
+
+function scaleTimersToNetwork({ network }: ClusterSettings) {
+  const factor = Math.max(1, network.delay[1] / DEFAULT_MAX_DELAY_MS);
+  const { heartbeat, heartbeatCheck, backoff } = getMultiTimeouts({});
+  return {
+    retry: Math.round(DEFAULT_RETRY_MS * factor),
+    heartbeat: Math.round(heartbeat * factor),
+    heartbeatCheck: Math.round(heartbeatCheck * factor),
+    backoff: Math.round(backoff * factor),
+  };
+}
+
+/** True if the script was written for this protocol or is protocol-independent. */
+export function canRunWithProtocol(scenario: Scenario, protocol: ProtocolName): boolean {
+  return scenario.cluster.protocol === protocol || isPortable(scenario);
+}
+
+/** A portable script uses only clients, faults and time, never protocol internals. */
+function isPortable({ script }: Scenario): boolean {
+  return script.length > 0 && script.every(isPortableStep);
+}
+
+const PORTABLE_VERBS: ReadonlySet<ScriptVerb> = new Set([
+  'call',
+  'workload',
+  'kill',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'heal',
+  'deaf',
+  'hear',
+  'cut',
+  'mend',
+  'network',
+  'run',
+  'note',
+]);
+
+function isPortableStep(step: Step): boolean {
+  switch (step.verb) {
+    case 'until':
+      return isPortableCondition(step.arg.when);
+    case 'expect':
+    case 'never':
+      return isPortableCondition(step.arg);
+    default:
+      return PORTABLE_VERBS.has(step.verb);
+  }
+}
+
+const PORTABLE_CONDITION_KEYS: ReadonlySet<string> = new Set([
+  'kv',
+  'result',
+  'waiting',
+  'waited',
+  'sameResults',
+  'safe',
+  'linearizable',
+]);
+
+function isPortableCondition({ all = [], any = [], not, ...plain }: Condition): boolean {
+  const inner = [...all, ...any, ...(not ? [not] : [])];
+  return (
+    Object.keys(plain).every((key) => PORTABLE_CONDITION_KEYS.has(key)) &&
+    inner.every(isPortableCondition)
+  );
+}

@@ -1,0 +1,26 @@
+import { PROTOCOL_TRAITS } from '../protocols/registry';
+import type { Snapshot } from '../scenario/run';
+import type { Address } from '../sim/address';
+import { getActiveLeaders } from './selectors/leaderView';
+import type { Session } from './session';
+import type { SessionState } from './state';
+
+/** Only leader-based protocols qualify. In basic Paxos each instance has its own roles. */
+export const canUnfoldRoles = ({ protocol }: Pick<Snapshot, 'protocol'>): boolean =>
+  PROTOCOL_TRAITS[protocol].hasLeader;
+
+/** The server shown as separate roles; null if there is none or it does not exist in this run. */
+export function getUnfoldedServer({ snapshot, unfolded }: SessionState): Address | null {
+  const isThere = unfolded !== null && unfolded <= snapshot.world.nodes.length;
+  return isThere && canUnfoldRoles(snapshot) ? unfolded : null;
+}
+
+export function toggleUnfoldedServer({ store, unfold }: Session, server: Address): void {
+  unfold(getUnfoldedServer(store.getState()) === server ? null : server);
+}
+
+/** The selected server, otherwise a leader, otherwise the first. */
+export function getDefaultServer({ selection, snapshot }: SessionState): Address {
+  if (selection && 'server' in selection) return selection.server;
+  return getActiveLeaders(snapshot)[0] ?? 1;
+}

@@ -1,0 +1,69 @@
+import type { ClusterCall, ClusterEvent } from '../cluster/world';
+import type { PhraseOrString } from '../paxos/phrase';
+import type { UntimedEvent } from '../sim/events';
+import { getManualEventTime } from '../sim/manualEventTime';
+import type { BranchProposal, HistoryPoint } from './branchManager';
+import type { PlaybackControls } from './playback';
+import type { SessionCore } from './sessionCore';
+
+export interface UserActions {
+  /**
+   * Performs the action now, forking if the cursor is in the past. The description is shown in a
+   * toast.
+   */
+  perform(happening: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean;
+  /** A reference to this point of the current branch, for use with `applyAsBranch`. */
+  placeAt(eventIndex: number): HistoryPoint;
+  /**
+   * Applies the events as one undoable action on a new branch, and puts the cursor before them.
+   * Returns false if they are impossible.
+   */
+  applyAsBranch(place: HistoryPoint, trial: BranchProposal, description: PhraseOrString): boolean;
+  undo(): void;
+  redo(): void;
+}
+
+export function createUserActions(
+  cursor: SessionCore,
+  { play }: Pick<PlaybackControls, 'play'>,
+): UserActions {
+  const { store, clock, branch, brancher, arrive, tell } = cursor;
+  return {
+    perform(happening, description) {
+      if (store.getState().work) {
+        tell('The page is still on its way: stop it first.');
+        return false;
+      }
+      const at = Math.max(
+        getManualEventTime(branch().snapshot.world, happening),
+        Math.floor(clock.now()),
+      );
+      const error = brancher.act({ ...happening, at } as ClusterEvent, description);
+      if (error !== null) {
+        tell(`That cannot be done now: ${error}.`);
+        return false;
+      }
+      arrive();
+      tell(description, true);
+      if (store.getState().playing) play();
+      return true;
+    },
+    placeAt: brancher.placeAt,
+    applyAsBranch(place, trial, description) {
+      cursor.pause();
+      const error = brancher.applyAsBranch(place, trial, description);
+      arrive();
+      if (error === null) tell(description, true);
+      else tell(`That cannot be shown: ${error}.`);
+      return error === null;
+    },
+    undo() {
+      if (!brancher.undo()) return;
+      arrive();
+      tell('Undone.');
+    },
+    redo() {
+      if (brancher.redo()) arrive();
+    },
+  };
+}

@@ -1,0 +1,214 @@
+import type { ClusterCall, ClusterEvent, ClusterOutcome } from '../cluster/world';
+import type { Run, Snapshot } from '../scenario/run';
+import type { UntimedEvent } from '../sim/events';
+import { getManualEventTime } from '../sim/manualEventTime';
+import { getNode } from '../sim/world';
+import { dueCall, type LessonCalls, lessonCallsOf } from './lessonCalls';
+import { describeWhatIfEvent } from './selectors/describeWhatIf';
+import { isRoutineHeartbeat } from './selectors/heartbeats';
+import { describeOutcome } from './selectors/progress';
+import { isHeartbeat } from './selectors/viewHelpers';
+import type { SessionCore } from './sessionCore';
+import { findFirstUserAction, type LessonStop } from './slides';
+
+/** Leaves a lesson to explore an alternative, and returns to it. */
+export interface WhatIfController {
+  /**
+   * Performs the action on a new branch, leaving the lesson's branch intact. Returns false if it is
+   * impossible.
+   */
+  perform(happening: UntimedEvent<ClusterCall>, description: string): boolean;
+  /**
+   * Advances to the next visible event. Of the script, only proposals and client calls still happen. When nothing new
+   * happens, reports the outcome and returns false.
+   */
+  stepForward(): boolean;
+  /**
+   * Goes to the previous visible event or user action. Returns false at the start of the what-if.
+   */
+  stepBack(): boolean;
+  /** Returns to the slide or question at which the lesson was left. */
+  returnToLesson(): void;
+  /** The user's actions since leaving the lesson, such as "S1 crashes". */
+  describeActions(): readonly string[];
+}
+
+/** Limits how many events such as heartbeats are skipped to reach a visible one. */
+const MAX_INVISIBLE_EVENTS = 1000;
+
+export function createWhatIfController(core: SessionCore): WhatIfController {
+  const { store, branch, brancher, travel } = core;
+  let returnPoint: {
+    readonly run: Run;
+    readonly departure: number;
+    readonly stop: LessonStop;
+  } | null = null;
+
+  /** Suppresses the toast about deviating from the script, since the user left it on purpose. */
+  function arrive(): void {
+    core.arrive();
+    core.store.setState({ toast: null });
+  }
+
+  function perform(happening: UntimedEvent<ClusterCall>, description: string): boolean {
+    const { snapshot, eventIndex, length, run } = branch();
+    // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
+    const at = Math.max(getManualEventTime(snapshot.world, happening), snapshot.world.now + 1);
+    const event = { ...happening, at } as ClusterEvent;
+    core.pause();
+    let error: string | null;
+    if (findFirstUserAction(branch()) !== null) error = brancher.act(event, description);
+    else {
+      const { slide, question } = store.getState().lesson;
+      returnPoint = { run, departure: eventIndex + 1, stop: { slide, question } };
+      if (eventIndex === length) branch().forward();
+      branch().seek(eventIndex);
+      const trial = { events: [event], leadUp: 1, name: `what if: ${description}` };
+      error = brancher.applyAsBranch(brancher.placeAt(eventIndex), trial, description);
+    }
+    arrive();
+    if (error !== null) core.tell(`That cannot be done now: ${error}.`);
+    return error === null;
+  }
+
+  function lessonCalls(): LessonCalls {
+    return lessonCallsOf(branch(), findFirstUserAction(branch()) ?? branch().eventIndex + 1);
+  }
+
+  function step(calls: LessonCalls): boolean {
+    const { eventIndex, length, snapshot, run } = branch();
+    if (eventIndex < length) return branch().forward();
+    const natural = run.nextUnscripted(snapshot) ?? nextManualEvent(snapshot);
+    const event = dueCall(branch(), calls, natural === null) ?? natural;
+    if (event) branch().apply(event);
+    return event !== null;
+  }
+
+  function stepForward(): boolean {
+    const from = branch().eventIndex;
+    // A call is always visible and ends the loop, so this stays current.
+    const calls = lessonCalls();
+    for (let i = 0; i < MAX_INVISIBLE_EVENTS && step(calls); i++) {
+      if (!isVisibleAt(branch().eventIndex)) continue;
+      arrive();
+      return true;
+    }
+    branch().seek(from);
+    const pending = calls.pending.map((call) => call.step);
+    core.tell(describeOutcome(branch().snapshot, pending));
+    return false;
+  }
+
+  /** Retries that reach nobody go on forever, so only the first of a series is shown. */
+  function isVisibleAt(eventIndex: number): boolean {
+    if (!hasEffectAt(eventIndex)) return false;
+    if (!isFutileAt(eventIndex)) return true;
+    let previous = eventIndex - 1;
+    while (previous > 0 && !hasEffectAt(previous) && !describeActionAt(previous)) previous--;
+    return !isFutileAt(previous);
+  }
+
+  function isFutileAt(eventIndex: number): boolean {
+    const { eventAt, recordAt, snapshotAt } = branch();
+    if (eventAt(eventIndex)?.type !== 'fire') return false;
+    const { world } = snapshotAt(eventIndex) as Snapshot;
+    return (recordAt(eventIndex) as ClusterOutcome).posted.every(
+      ({ wire: envelope, fate }) =>
+        fate === 'cut' ||
+        fate === 'deaf' ||
+        isHeartbeat(envelope.message) ||
+        getNode(world, envelope.to).status === 'crashed',
+    );
+  }
+
+  function hasEffectAt(eventIndex: number): boolean {
+    const { eventAt, recordAt } = branch();
+    return isVisibleEvent(
+      eventAt(eventIndex) as ClusterEvent,
+      recordAt(eventIndex) as ClusterOutcome,
+    );
+  }
+
+  function stepBack(): boolean {
+    const first = findFirstUserAction(branch()) ?? branch().eventIndex;
+    let eventIndex = branch().eventIndex - 1;
+    while (eventIndex > first && !describeActionAt(eventIndex) && !isVisibleAt(eventIndex))
+      eventIndex--;
+    if (eventIndex < first) return false;
+    core.pause();
+    branch().seek(eventIndex);
+    arrive();
+    return true;
+  }
+
+  function returnToLesson(): void {
+    const { run, snapshotAt } = branch();
+    const departure = findFirstUserAction(branch());
+    if (departure === null) return;
+    const isHome = returnPoint?.run === run && returnPoint.departure === departure;
+    const stop =
+      isHome && returnPoint
+        ? returnPoint.stop
+        : { slide: store.getState().lesson.leftAtSlide ?? -1 };
+    const next = run.next(snapshotAt(departure - 1) as Snapshot);
+    // The lesson's branch is whichever one continues as the script does.
+    const trial = { events: next ? [next] : [], leadUp: 0, name: 'the story' };
+    travel(() => {
+      brancher.applyAsBranch(brancher.placeAt(departure - 1), trial, 'Back to the story.');
+      branch().seek(eventIndexOf(stop));
+    }, stop);
+    store.setState({ toast: null });
+  }
+
+  function eventIndexOf({ slide = -1, question }: Partial<LessonStop>): number {
+    const { slideEventIndexes, questions, questionEventIndexes } = branch();
+    return (
+      (question ? questionEventIndexes[questions.indexOf(question)] : slideEventIndexes[slide]) ?? 0
+    );
+  }
+
+  function describeActions(): readonly string[] {
+    const { departures, eventIndex } = branch();
+    const { madeAt } = lessonCalls();
+    return departures
+      .filter((at) => at <= eventIndex && !madeAt.includes(at))
+      .flatMap((at) => describeActionAt(at) ?? []);
+  }
+
+  /** Null for an event that was not a user action. */
+  function describeActionAt(eventIndex: number): string | null {
+    const { eventAt, snapshotAt } = branch();
+    return describeWhatIfEvent(
+      eventAt(eventIndex) as ClusterEvent,
+      snapshotAt(eventIndex - 1) as Snapshot,
+    );
+  }
+
+  return { perform, stepForward, stepBack, returnToLesson, describeActions };
+}
+
+/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
+function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
+  const statusOf = (address: number) => getNode(world, address).status;
+  const [oldest] = world.wires
+    .filter(({ to }) => statusOf(to) !== 'paused')
+    .toSorted((a, b) => a.id - b.id);
+  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
+  if (oldest) return manualEvent(world, { type: 'deliver', wire: oldest.id });
+  if (!timer) return null;
+  // If the clock stood still, a short periodic timer would always come before an election timeout.
+  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
+}
+
+function manualEvent(world: Snapshot['world'], happening: UntimedEvent<ClusterCall>): ClusterEvent {
+  return { ...happening, at: getManualEventTime(world, happening) } as ClusterEvent;
+}
+
+/** A timer or a ping is visible only if it makes its server send something other than a heartbeat. */
+function isVisibleEvent(event: ClusterEvent, outcome: ClusterOutcome): boolean {
+  if (event.type === 'call') return true;
+  if (outcome.explanations.length === 0 || isRoutineHeartbeat(event, outcome)) return false;
+  const kind = outcome.ended?.wire.message.kind;
+  const isPeriodic = event.type === 'fire' || kind === 'ping' || kind === 'pong';
+  return !isPeriodic || outcome.posted.some(({ wire: envelope }) => !isHeartbeat(envelope.message));
+}

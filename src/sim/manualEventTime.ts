@@ -1,0 +1,21 @@
+import type { UntimedEvent } from './events';
+import type { Micros } from './time';
+import { findEnvelope, type World } from './world';
+
+/**
+ * The time of a manually triggered event: now, or no earlier than it is due if the world has
+ * `keepsTime`.
+ */
+export function getManualEventTime<S, M, K, C>(
+  world: World<S, M, K>,
+  event: UntimedEvent<C>,
+): Micros {
+  return Math.max(world.now, world.keepsTime ? dueTime(world, event) : 0);
+}
+
+function dueTime<S, M, K, C>(world: World<S, M, K>, event: UntimedEvent<C>): Micros {
+  if (event.type === 'deliver') return findEnvelope(world, event.wire)?.at ?? 0;
+  if (event.type !== 'fire') return 0;
+  const { node, timer } = event;
+  return world.timers.find((one) => one.node === node && one.name === timer)?.at ?? 0;
+}

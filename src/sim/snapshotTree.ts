@@ -1,0 +1,66 @@
+export type SnapshotId = number;
+
+export const ROOT_SNAPSHOT_ID: SnapshotId = 0;
+
+/** Consecutively created snapshots, each the child of the previous one. */
+interface Segment {
+  readonly first: SnapshotId;
+  /** Null for the root segment. */
+  readonly parent: SnapshotId | null;
+  /** Of the first snapshot. */
+  readonly eventIndex: number;
+}
+
+const NO_CHILDREN: readonly never[] = [];
+
+/**
+ * Parent links between snapshots. Only forks are stored, so a linear run of any length takes no
+ * space.
+ */
+export function createSnapshotTree() {
+  const segments: Segment[] = [{ first: ROOT_SNAPSHOT_ID, parent: null, eventIndex: 0 }];
+  /** Children other than the next snapshot in the same segment. */
+  const forks = new Map<SnapshotId, SnapshotId[]>();
+  let size = 1;
+
+  function segmentOf(snapshot: SnapshotId): Segment {
+    let [low, high] = [0, segments.length - 1];
+    while (low < high) {
+      const middle = (low + high + 1) >>> 1;
+      if ((segments[middle] as Segment).first <= snapshot) low = middle;
+      else high = middle - 1;
+    }
+    return segments[low] as Segment;
+  }
+
+  function parentOf(snapshot: SnapshotId): SnapshotId | null {
+    const { first, parent } = segmentOf(snapshot);
+    return snapshot === first ? parent : snapshot - 1;
+  }
+
+  function eventIndexOf(snapshot: SnapshotId): number {
+    const { first, eventIndex } = segmentOf(snapshot);
+    return eventIndex + snapshot - first;
+  }
+
+  return {
+    get size() {
+      return size;
+    },
+    parentOf,
+    eventIndexOf,
+    /** In creation order. */
+    childrenOf(snapshot: SnapshotId): readonly SnapshotId[] {
+      const others: readonly SnapshotId[] = forks.get(snapshot) ?? NO_CHILDREN;
+      const next = snapshot + 1;
+      return next < size && parentOf(next) === snapshot ? [next, ...others] : others;
+    },
+    add(parent: SnapshotId): SnapshotId {
+      const snapshot = size++;
+      if (parent === snapshot - 1) return snapshot;
+      segments.push({ first: snapshot, parent, eventIndex: eventIndexOf(parent) + 1 });
+      forks.set(parent, [...(forks.get(parent) ?? NO_CHILDREN), snapshot]);
+      return snapshot;
+    },
+  };
+}

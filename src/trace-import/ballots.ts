@@ -1,0 +1,92 @@
+import { describeJsonValue, ParseError } from '../scenario/format/parseError';
+import { isObject } from '../scenario/format/primitiveSchemas';
+import { type Address, parseAddress } from '../sim/address';
+import { createNumericBallot, type ImportedBallot } from './trace';
+
+/** A ballot as written in a file, and the integers in it, which determine its order. */
+export interface RawBallot {
+  readonly text: string;
+  readonly parts: readonly (number | bigint)[];
+}
+
+const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a whole number from 0';
+const MAX_LENGTH = 80;
+
+/** Returns null for no ballot, which some logs write as -1. */
+export function parseRawBallot(given: unknown, pointer: string): RawBallot | null {
+  if (given === undefined || given === null || ['', -1, '-1'].includes(given as string))
+    return null;
+  const text = textOf(given);
+  const parts = text === null ? [] : [...text.matchAll(/\d+/g)].map(([digits]) => numberOf(digits));
+  if (text === null || parts.length === 0 || parts.length > 3 || text.length > MAX_LENGTH)
+    throw new ParseError(pointer, `${EXPECTED_BALLOT}, found ${describeJsonValue(given)}`);
+  return { text, parts };
+}
+
+function textOf(given: unknown): string | null {
+  if (typeof given === 'string') return given;
+  if (typeof given === 'number')
+    return Number.isInteger(given) && given >= 0 ? digitsOf(given) : null;
+  const parts =
+    isObject(given) || Array.isArray(given) ? getValuesRoundFirst(Object.entries(given)) : [];
+  return parts.length > 0 && parts.every((part) => typeof part !== 'object')
+    ? parts.join('.')
+    : null;
+}
+
+const ROUND = /^(n|(round|seq|sequence|ballot)?_?(num|number)|round|seq|term|counter)$/i;
+
+/**
+ * Orders a ballot's fields with the round first. Loggers that sort keys put "id" before "round".
+ */
+export function getValuesRoundFirst<T>(fields: readonly (readonly [string, T])[]): T[] {
+  const rounds = fields.filter(([key]) => ROUND.test(key));
+  return [...rounds, ...fields.filter((it) => !rounds.includes(it))].map(([, value]) => value);
+}
+
+const digitsOf = (number: number) => BigInt(number).toString();
+
+function numberOf(digits: string): number | bigint {
+  const number = Number(digits);
+  return Number.isSafeInteger(number) ? number : BigInt(digits);
+}
+
+export function compareRawBallots(a: RawBallot, b: RawBallot): number {
+  for (const [i, part] of a.parts.entries()) {
+    const other = b.parts[i] ?? -1;
+    if (part !== other) return part < other ? -1 : 1;
+  }
+  return a.parts.length - b.parts.length;
+}
+
+const NAMED = /^\d{1,9}\.S[1-9]\d?$/;
+
+/**
+ * Makes the ballots of a run comparable. "2.S3" names its server and a plain 7 names none. Any
+ * other format is replaced by its rank among all ballots and keeps its text.
+ */
+export function createBallotNormalizer(
+  all: readonly RawBallot[],
+): (raw: RawBallot) => ImportedBallot {
+  if (all.every(({ text }) => NAMED.test(text))) return ({ text }) => namedBallot(text);
+  if (
+    all.every(({ parts, text }) => parts.length === 1 && text === String(parts[0]) && isSafe(parts))
+  )
+    return ({ parts }) => createNumericBallot(parts[0] as number);
+  const distinct = new Map(all.map((raw) => [raw.text, raw]));
+  const ranks = new Map<string, ImportedBallot>();
+  let [rank, before] = [0, null as RawBallot | null];
+  for (const raw of [...distinct.values()].sort(compareRawBallots)) {
+    if (before === null || compareRawBallots(before, raw) !== 0) rank++;
+    before = raw;
+    ranks.set(raw.text, { ...createNumericBallot(rank), text: raw.text });
+  }
+  return ({ text }) => ranks.get(text) as ImportedBallot;
+}
+
+const isSafe = (parts: RawBallot['parts']) => parts.every((part) => typeof part === 'number');
+
+function namedBallot(text: string): ImportedBallot {
+  const [round, server = ''] = text.split('.');
+  return { round: Number(round), server: parseAddress(server) as Address };
+}

@@ -1,0 +1,57 @@
+import { describeJsonValue, ParseError } from '../scenario/format/parseError';
+import type { LogEntry } from './logEntries';
+import { MAX_IMPORTED_PEERS, type RawPeer } from './peers';
+import { isTimeUnit, type TimeUnit } from './timestamps';
+
+/** A file's declaration of its cluster. Fields are null if not declared. */
+export interface DeclaredCluster {
+  readonly peers: number | null;
+  /** A list of peers, or a number n meaning the first n peers. */
+  readonly acceptors: readonly RawPeer[] | number | null;
+  readonly unit: TimeUnit | null;
+  /** The file records everything that happened. */
+  readonly isComplete: true | null;
+}
+
+export const UNDECLARED_CLUSTER: DeclaredCluster = {
+  peers: null,
+  acceptors: null,
+  unit: null,
+  isComplete: null,
+};
+
+/** @throws ParseError */
+export function parseDeclaredCluster({ fields }: LogEntry): DeclaredCluster {
+  const [peers, acceptors, unit] = ['peers', 'acceptors', 'unit'].map((key) => {
+    const given = fields.get(key);
+    if (given === null || given === '') return undefined;
+    return typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
+  });
+  if (peers !== undefined && !isCount(peers))
+    throw fieldError('peers', `a number of peers, 1 to ${MAX_IMPORTED_PEERS}`, peers);
+  const isList = Array.isArray(acceptors) && acceptors.length > 0 && acceptors.every(isName);
+  if (acceptors !== undefined && !isCount(acceptors) && !isList)
+    throw fieldError('acceptors', 'those who vote, or how many they are', acceptors);
+  if (unit !== undefined && !isTimeUnit(unit))
+    throw fieldError('unit', '"s", "ms", "us" or "ns"', unit);
+  return {
+    peers: peers ?? null,
+    acceptors: (acceptors as readonly RawPeer[] | number | undefined) ?? null,
+    unit: unit ?? null,
+    isComplete: fields.get('complete') === true ? true : null,
+  };
+}
+
+function isCount(given: unknown): given is number {
+  return (
+    Number.isInteger(given) && (given as number) >= 1 && (given as number) <= MAX_IMPORTED_PEERS
+  );
+}
+
+function isName(given: unknown): given is RawPeer {
+  return typeof given === 'string' || (Number.isSafeInteger(given) && (given as number) >= 0);
+}
+
+function fieldError(key: string, expected: string, found: unknown): ParseError {
+  return new ParseError(`/${key}`, `expected ${expected}, found ${describeJsonValue(found)}`);
+}

@@ -1,0 +1,46 @@
+import { isPaxoscopeItf, parseItf } from '../export/itf/read';
+import { formatParseError, ParseError } from '../scenario/format/parseError';
+import { importAbstractPaxosItf } from './fromItf';
+import { importPaxoscopeItf } from './fromPaxoscopeItf';
+import { parseTlcTrace } from './fromTlc';
+import { type ImportResult, parseLogFiles, type TextFile } from './parseLog';
+
+/** Imports untrusted text: either an implementation's log or a model checker's states. */
+export function importTraceText(text: string): ImportResult {
+  return importTraceFiles([{ name: '', text }]);
+}
+
+/** Imports several files, such as one log per server. */
+export function importTraceFiles(files: readonly TextFile[]): ImportResult {
+  for (const { text } of files) {
+    const checked = importStateTrace(text);
+    if (checked) return checked;
+  }
+  return parseLogFiles(files);
+}
+
+/** Returns null if the text is not a trace of states. */
+function importStateTrace(text: string): ImportResult | null {
+  try {
+    const tlc = parseTlcTrace(text);
+    if (tlc) return importAbstractPaxosItf(tlc);
+  } catch (error) {
+    if (error instanceof ParseError) return toFailure(error);
+    throw error;
+  }
+  if (!looksLikeItf(text)) return null;
+  const read = parseItf(text);
+  if (!read.ok) return toFailure(read);
+  return isPaxoscopeItf(read.trace)
+    ? importPaxoscopeItf(read.trace)
+    : importAbstractPaxosItf(read.trace);
+}
+
+function toFailure(error: Pick<ParseError, 'pointer' | 'reason'>): ImportResult {
+  return { ok: false, line: 0, reason: formatParseError(error) };
+}
+
+/** Every ITF file has both keys, and log lines have neither. */
+function looksLikeItf(text: string): boolean {
+  return text.includes('"vars"') && text.includes('"states"');
+}

@@ -1,0 +1,46 @@
+/** Line rules for a common log format. */
+export interface LineRulePreset {
+  readonly name: string;
+  readonly rules: string;
+  /** An assumption that cannot be verified from the log. */
+  readonly assumes?: string;
+  /** Meant to be edited, so it is never applied automatically. */
+  readonly isTemplate?: true;
+}
+
+export const CUSTOM_STRUCTS_PRESET: LineRulePreset = {
+  name: 'Go, %v of structs whose fields you name',
+  isTemplate: true,
+  rules: String.raw`PrepareArgs {Seq N}
+PrepareReply {Seq N OK Na Va}
+AcceptArgs {Seq N V}
+AcceptReply {Seq N OK}
+DecidedArgs {Seq V}
+* \b(?<sender>\w+) -> (?<to>\w+):? (?<message>[*&\w.]+ ?&?\{.*\})
+* \b(?<receiver>\w+) <- (?<from>\w+):? (?<message>[*&\w.]+ ?&?\{.*\})`,
+};
+
+export const LINE_RULE_PRESETS: readonly LineRulePreset[] = [
+  {
+    name: 'DSLabs, --log-level FINEST',
+    rules: String.raw`* MessageSend\((?<sender>[^\s,]+) -> (?<to>[^\s,]+), (?<message>.*)\)$
+* MessageReceive\((?<from>[^\s,]+) -> (?<receiver>[^\s,]+), (?<message>.*)\)$`,
+  },
+  {
+    name: 'Go, "%d -> %d %T %+v"',
+    rules: String.raw`* \b(?<sender>\w+) -> (?<to>\w+):? (?<message>[*&\w.]+ ?&?\{\w+:.*\})
+* \b(?<receiver>\w+) <- (?<from>\w+):? (?<message>[*&\w.]+ ?&?\{\w+:.*\})`,
+  },
+  {
+    name: 'Go, "%d -> %d %T %v" of {Seq, N, V}',
+    assumes:
+      '%v names no fields. This verdict holds only if each struct begins with the instance and the ballot.',
+    rules: String.raw`* \b(?<sender>\w+) -> (?<to>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}
+* \b(?<receiver>\w+) <- (?<from>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}`,
+  },
+  CUSTOM_STRUCTS_PRESET,
+  {
+    name: 'ShiViz',
+    rules: String.raw`* \b(?<kind>\w+) (?<ballot>\d[\w.]*)(?:, (?:instance|slot) (?<seq>\d+))?(?:: (?<value>.*))?\n(?<peer>\S+) \{"`,
+  },
+];

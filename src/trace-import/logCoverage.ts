@@ -1,0 +1,86 @@
+import type { Address } from '../sim/address';
+import { usesOneBallotForAllSlots } from './lineKinds';
+import {
+  formatImportedBallot,
+  type ImportedAction,
+  type ImportedStep,
+  type ImportedTrace,
+} from './trace';
+
+/** Tells which events would appear in the trace if they had happened. */
+export interface LogCoverage {
+  /**
+   * Whether a reply could have arrived without being logged.
+   * @param to the proposer; null for any
+   */
+  mayBeUnlogged(reply: 'promise' | 'accepted', from: Address, to: Address | null): boolean;
+  /** Whether the acceptor logs every vote it casts, including those dropped in flight. */
+  logsVotes(acceptor: Address): boolean;
+}
+
+const ANYTHING_MISSING: LogCoverage = { mayBeUnlogged: () => true, logsVotes: () => false };
+
+const REQUEST_FOR_REPLY = { promise: 'prepare', accepted: 'accept' } as const;
+
+/**
+ * All peers run the same program, so if one logs a kind of send or receive, so does every peer that
+ * logs at all. Messages to self are often function calls and go unlogged.
+ */
+export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
+  const voters = new Set(
+    trace.steps.flatMap(({ act, peer, from, to }) =>
+      act === 'accepted' && peer === from && to !== from ? from : [],
+    ),
+  );
+  if (trace.shows === 'all')
+    return { mayBeUnlogged: () => false, logsVotes: (acceptor) => voters.has(acceptor) };
+  if (trace.shows === 'some') return ANYTHING_MISSING;
+  const writers = new Set<Address>();
+  const proposers = new Set<Address>();
+  const written = {
+    sent: new Set<ImportedAction>(),
+    heard: new Set<ImportedAction>(),
+    inside: new Set<ImportedAction>(),
+  };
+  for (const { act, peer, from, to } of trace.steps) {
+    writers.add(peer);
+    if (from !== null && (act === 'prepare' || act === 'accept')) proposers.add(from);
+    written[from === to ? 'inside' : peer === from ? 'sent' : 'heard'].add(act);
+  }
+  return {
+    logsVotes: (acceptor) =>
+      voters.has(acceptor) && (!proposers.has(acceptor) || written.inside.has('accepted')),
+    mayBeUnlogged(reply, from, to) {
+      const askers = to === null ? [...proposers] : [to];
+      const asksItself = askers.includes(from);
+      if (asksItself && !(writers.has(from) && written.inside.has(reply))) return true;
+      const others = askers.filter((asker) => asker !== from);
+      if (asksItself && others.length === 0) return false;
+      const isSeenAtSending = writers.has(from) && written.sent.has(reply);
+      const isHeard = written.heard.has(reply) && others.every((asker) => writers.has(asker));
+      return !isSeenAtSending && !isHeard;
+    },
+  };
+}
+
+/** True if a reply has no logged request although its proposer logs requests. */
+export function hasMissingLines({
+  steps,
+  protocol,
+}: Pick<ImportedTrace, 'steps' | 'protocol'>): boolean {
+  const place = ({ position: slot, ballot }: ImportedStep, act: ImportedAction) =>
+    `${act} ${usesOneBallotForAllSlots(protocol) && act === 'prepare' ? '' : slot} ${ballot && formatImportedBallot(ballot)}`;
+  const requests = new Set<string>();
+  const askers = new Set<string>();
+  for (const step of steps) {
+    if (step.act !== 'prepare' && step.act !== 'accept') continue;
+    requests.add(place(step, step.act));
+    if (step.peer === step.from) askers.add(`${step.act} ${step.from}`);
+  }
+  return steps.some((step) => {
+    const { act, from, to } = step;
+    if ((act !== 'promise' && act !== 'accepted') || from === to) return false;
+    const request = REQUEST_FOR_REPLY[act];
+    return askers.has(`${request} ${to}`) && !requests.has(place(step, request));
+  });
+}

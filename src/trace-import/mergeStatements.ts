@@ -1,0 +1,69 @@
+import type { RawPeer } from './peers';
+import type { LogStatement } from './statement';
+
+/**
+ * Merges lines from several clocks into one order. Each peer's lines keep their order, receives
+ * follow their sends, and timestamps decide the rest.
+ */
+export function mergeStatements(
+  parts: readonly (readonly LogStatement[])[],
+): readonly LogStatement[] {
+  const [only = []] = parts;
+  if (parts.length === 1 && isChronological(only)) return only;
+  const queues = parts.flatMap(byWriter);
+  const heads = queues.map((queue) => ({ queue, next: 0, time: queue[0]?.time ?? 0 }));
+  const toSend = new Map<string, number>();
+  for (const statement of queues.flat()) if (isSent(statement)) add(toSend, keyOf(statement), 1);
+  const inFlight = new Map<string, number>();
+  const out: LogStatement[] = [];
+  for (;;) {
+    const open = heads.filter(({ queue, next }) => next < queue.length);
+    if (open.length === 0) return out;
+    const ready = open.filter(({ queue, next }) => {
+      const statement = queue[next] as LogStatement;
+      const key = isReceived(statement) ? keyOf(statement) : null;
+      return key === null || (inFlight.get(key) ?? 0) > 0 || (toSend.get(key) ?? 0) === 0;
+    });
+    const head = (ready.length > 0 ? ready : open).reduce((a, b) => (b.time < a.time ? b : a));
+    const statement = head.queue[head.next++] as LogStatement;
+    head.time = head.queue[head.next]?.time ?? head.time;
+    out.push(statement);
+    if (isSent(statement)) {
+      add(inFlight, keyOf(statement), 1);
+      add(toSend, keyOf(statement), -1);
+    } else if (isReceived(statement)) add(inFlight, keyOf(statement), -1);
+  }
+}
+
+function byWriter(part: readonly LogStatement[]): LogStatement[][] {
+  const queues = new Map<RawPeer, LogStatement[]>();
+  for (const statement of part) {
+    const queue = queues.get(statement.peer);
+    if (queue) queue.push(statement);
+    else queues.set(statement.peer, [statement]);
+  }
+  return [...queues.values()];
+}
+
+/** Ignores lines without a timestamp. */
+export function isChronological(statements: readonly LogStatement[]): boolean {
+  let latest = 0;
+  return statements.every(({ time }) => {
+    if (time === null) return true;
+    if (time < latest) return false;
+    latest = time;
+    return true;
+  });
+}
+
+const isSent = ({ peer, from, to }: LogStatement) => from === peer && to !== null && to !== peer;
+const isReceived = ({ peer, from, to }: LogStatement) =>
+  to === peer && from !== null && from !== peer;
+
+function keyOf({ kind, from, to, position, ballot }: LogStatement): string {
+  return JSON.stringify([kind.name, from, to, position, ballot?.text]);
+}
+
+function add(counts: Map<string, number>, key: string, by: number): void {
+  counts.set(key, (counts.get(key) ?? 0) + by);
+}

@@ -1,0 +1,104 @@
+import { getValuesRoundFirst } from './ballots';
+
+/** A value as Java and Go print it: `Ballot(num=2, address=server1)`, `PrepareArgs {Seq:0 N:3}`, `&{0 3 x}`. */
+export interface PrintedStruct {
+  /** The type name without its package; empty if not printed. */
+  readonly name: string;
+  /** Keyed by lowercase name or, for unnamed fields, by index: "0", "1", …. */
+  readonly fields: ReadonlyMap<string, string>;
+}
+
+const HEAD = /^[*&\s]*([\w.$/]*?)(\w*)\s*&?\s*([({])(.*)[)}]\s*$/s;
+
+/** Returns null if the text is not a struct. */
+export function parseStruct(text: string): PrintedStruct | null {
+  const [, , name = '', bracket, body = ''] = HEAD.exec(text) ?? [];
+  if (bracket === undefined) return null;
+  const separator = bracket === '(' ? ',' : ' ';
+  const fields = rejoinValues(partsOf(body, separator), separator).map((part, i) => {
+    const [, key, value = ''] = NAMED.exec(part) ?? [];
+    return key === undefined ? ([String(i), part] as const) : ([key.toLowerCase(), value] as const);
+  });
+  return { name, fields: new Map(fields) };
+}
+
+/**
+ * Parses a Go struct printed with `%v`, using field names supplied by the user. Fields are
+ * separated by exactly one space, even when empty. Surplus parts belong to the field at index
+ * `wide`. The result has no fields if the count does not match.
+ */
+export function parsePositionalStruct(
+  text: string,
+  names: readonly string[],
+  wide: number,
+): PrintedStruct {
+  const [, , name = '', , body = ''] = HEAD.exec(text) ?? [];
+  const parts = splitAt(body, ' ');
+  const over = parts.length - names.length;
+  if (over > 0 && wide >= 0)
+    parts.splice(wide, over + 1, parts.slice(wide, wide + over + 1).join(' '));
+  const fitting = parts.length === names.length ? names : [];
+  return { name, fields: new Map(fitting.map((field, i) => [field, parts[i] ?? ''])) };
+}
+
+const NAMED = /^(\w+)[=:](.*)$/s;
+
+/** If fields are named, an unnamed part belongs to the preceding value: "V:hello world". */
+function rejoinValues(parts: readonly string[], separator: string): readonly string[] {
+  if (!NAMED.test(parts[0] ?? '')) return parts;
+  const fields: string[] = [];
+  for (const part of parts) {
+    if (NAMED.test(part)) fields.push(part);
+    else fields.push(`${fields.pop()}${separator.padEnd(separator === ',' ? 2 : 1)}${part}`);
+  }
+  return fields;
+}
+
+/** The structs of a list or of a map, with their keys: "[A(x=1), A(x=2)]", "map[1:{3 x} 2:{3 y}]". */
+export function parseStructCollection(
+  text: string,
+): { key: string | null; struct: PrintedStruct }[] {
+  const [, body = ''] = /^\w*[[{](.*)[\]}]$/s.exec(text.trim()) ?? [];
+  const isOfJava = /\w\(/.test(body);
+  return partsOf(body, isOfJava ? ',' : ' ').flatMap((part) => {
+    const [, key, rest = ''] = /^(?:(\w+)[=:])?(.*)$/s.exec(part) ?? [];
+    const struct = parseStruct(rest);
+    return struct ? [{ key: key ?? null, struct }] : [];
+  });
+}
+
+const partsOf = (body: string, separator: ',' | ' ') =>
+  splitAt(body, separator).filter((part) => part !== '');
+
+/** Splits at separators that are not inside brackets. */
+function splitAt(body: string, separator: ',' | ' '): string[] {
+  const parts: string[] = [];
+  let [depth, from] = [0, 0];
+  for (let i = 0; i <= body.length; i++) {
+    const character = body[i];
+    if (character !== undefined && '({['.includes(character)) depth++;
+    else if (character !== undefined && ')}]'.includes(character)) depth--;
+    else if (character === undefined || (depth === 0 && character === separator)) {
+      parts.push(body.slice(from, i).trim());
+      from = i + 1;
+    }
+  }
+  return parts;
+}
+
+const SERVERS = /^(id|address|server|peer|me|who|leader|node|owner|pid)$/;
+
+/**
+ * Joins a ballot's fields with the round first and the server last, whatever their printed order.
+ */
+export function normalizeBallotText(text: string): string {
+  const struct = parseStruct(text);
+  if (!struct) return text;
+  const fields = [...struct.fields];
+  const isServer = ([key, value]: readonly [string, string]) =>
+    SERVERS.test(key) || !/^\d/.test(value);
+  return getValuesRoundFirst([
+    ...fields.filter((it) => !isServer(it)),
+    ...fields.filter(isServer),
+  ]).join('.');
+}

@@ -1,0 +1,54 @@
+import type { PhraseOrString } from '../paxos/phrase';
+import type { ImportedChoice, TraceLedger } from './ledger';
+import type { LogCoverage } from './logCoverage';
+import type { ImportedStep, ImportedTrace } from './trace';
+
+/** A one-sentence explanation and the earlier lines it cites. */
+export interface PropertyFailure {
+  readonly sentence: PhraseOrString;
+  readonly because: readonly number[];
+  /**
+   * The failure rests on something missing from the trace, such as a promise. An incomplete log
+   * would look the same.
+   */
+  readonly assumesCompleteTrace?: true;
+}
+
+/**
+ * Null if the line is irrelevant to the property; 'untold' if the events it depends on may not have
+ * been logged.
+ */
+export type LineCheckResult = 'holds' | 'untold' | PropertyFailure | null;
+
+export interface LineCheckContext {
+  readonly trace: ImportedTrace;
+  readonly step: ImportedStep;
+  readonly ledger: TraceLedger;
+  readonly coverage: LogCoverage;
+  /**
+   * The ledger of all lines. Set only for merged traces, where the order between peers is
+   * unreliable.
+   */
+  readonly fullLedger: TraceLedger | null;
+  /** The value that this line made chosen. Always null before the line is recorded. */
+  readonly choice: ImportedChoice | null;
+}
+
+/** A safety property that can be checked from a log. */
+export interface ImportedProperty {
+  readonly id: string;
+  /** One-sentence statement of the property. */
+  readonly says: string;
+  /** Whether it is checked before or after the line is recorded in the ledger. */
+  readonly when: 'before' | 'after';
+  check(scene: LineCheckContext): LineCheckResult;
+}
+
+/** A failure that holds only if every message was logged. */
+export function failureIfComplete(sentence: PhraseOrString, ...because: number[]): PropertyFailure {
+  return { sentence, because, assumesCompleteTrace: true };
+}
+
+export function definiteFailure(sentence: PhraseOrString, ...because: number[]): PropertyFailure {
+  return { sentence, because };
+}

@@ -1,0 +1,54 @@
+import { formatShortValue } from '../paxos/ruleText';
+import type { Address } from '../sim/address';
+import type { PromiseBound, SeenVote } from './ledger';
+import { usesOneBallotForAllSlots } from './lineKinds';
+import {
+  formatImportedBallot,
+  formatLineReference,
+  getPeerName,
+  type ImportedTrace,
+} from './trace';
+
+/** " in slot 3", or empty for a promise that covers all slots. */
+export function formatSlotSuffix({ protocol }: ImportedTrace, slot: number | null): string {
+  if (slot === null) return '';
+  return ` in ${usesOneBallotForAllSlots(protocol) ? 'slot' : 'instance'} ${slot}`;
+}
+
+/** "(line 17)", "(lines 17, 19)", "(line 8 of S2.log)". */
+export function citeLines(trace: ImportedTrace, ...lines: number[]): string {
+  if (lines.length === 1 || trace.files.length > 0)
+    return `(${lines.map((line) => formatLineReference(trace, line)).join(', ')})`;
+  return `(${trace.unit}s ${lines.join(', ')})`;
+}
+
+/** Generous, because lab commands are long and differ near the end. */
+const MAX_VALUE_LENGTH = 160;
+
+export function formatImportedValue(value: string): string {
+  return value === '' || value.length > MAX_VALUE_LENGTH
+    ? formatShortValue(value)
+    : value.replace(/\s/g, ' ');
+}
+
+/** "apple at 1.S1", or "at 1.S1" if the value is unknown. */
+export function formatImportedVote({ ballot, value }: Pick<SeenVote, 'ballot' | 'value'>): string {
+  return `${value === null ? '' : `${formatImportedValue(value)} `}at ${formatImportedBallot(ballot)}`;
+}
+
+export function formatPeerNames(trace: ImportedTrace, addresses: readonly Address[]): string {
+  const all = addresses.map((address) => getPeerName(trace, address));
+  return all.length < 2 ? all.join() : `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;
+}
+
+/** For example, "it has promised 2.S3". */
+export function describePromiseBound({ ballot, by }: PromiseBound): string {
+  switch (by) {
+    case 'promise':
+      return `it has promised ${formatImportedBallot(ballot)}`;
+    case 'accepted':
+      return `it has accepted at ${formatImportedBallot(ballot)}, which is a promise too`;
+    case 'reject':
+      return `it said that it had promised ${formatImportedBallot(ballot)}`;
+  }
+}

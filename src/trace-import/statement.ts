@@ -1,0 +1,166 @@
+import { canonicalJson } from '../lib/json';
+import { MAX_SEQ } from '../scenario/format/limits';
+import { appendPointer, describeJsonValue, ParseError } from '../scenario/format/parseError';
+import { isObject } from '../scenario/format/primitiveSchemas';
+import { parseRawBallot, type RawBallot } from './ballots';
+import { findLineKind, LINE_KINDS, type LineKind, usesOneBallotForAllSlots } from './lineKinds';
+import { getLowercaseFields, type LogEntry } from './logEntries';
+import type { RawPeer } from './peers';
+import { parseTimestamp } from './timestamps';
+
+export interface RawVote {
+  readonly position: number | null;
+  readonly ballot: RawBallot;
+  readonly value: string | null;
+}
+
+/**
+ * One parsed log line. Peers, ballots and times are still raw, because they can only be interpreted
+ * together with the other lines.
+ */
+export interface LogStatement {
+  readonly line: number;
+  readonly kind: LineKind;
+  readonly peer: RawPeer;
+  readonly from: RawPeer | null;
+  readonly to: RawPeer | null;
+  readonly time: number | null;
+  readonly position: number | null;
+  readonly ballot: RawBallot | null;
+  readonly promised: RawBallot | null;
+  readonly value: string | null;
+  readonly ok: boolean | null;
+  /** The votes that a promise reports; null if they were not logged. */
+  readonly votes: readonly RawVote[] | null;
+  readonly cleared: number | null;
+}
+
+type Fields = LogEntry['fields'];
+
+/** @throws ParseError if the line is not an event or lacks a required field */
+export function parseLogStatement({ fields, line, before }: LogEntry): LogStatement {
+  const kind = findLineKind(fields.get('kind'));
+  if (!kind) {
+    if (isAbsent(fields.get('kind'))) throw new ParseError('', 'missing "kind"');
+    const known = LINE_KINDS.map(({ name }) => name).join(', ');
+    throw new ParseError(
+      '/kind',
+      `expected one of ${known}, found ${describeJsonValue(fields.get('kind'))}`,
+    );
+  }
+  const ends = parseEndpoints(kind, fields);
+  const needsBallot = ['prepare', 'promise', 'accept', 'accepted'].includes(kind.act);
+  const ballot = parseRawBallot(fields.get('ballot'), '/ballot');
+  if (needsBallot && ballot === null) throw new ParseError('', 'missing "ballot"');
+  const position = parseSlot(fields, kind.protocol);
+  return {
+    line,
+    kind,
+    ...ends,
+    time: parseTimestamp(fields.get('time')) ?? parseTimestamp(before),
+    position: kind.hasSlot || kind.protocol === null ? position : null,
+    ballot,
+    promised: parseRawBallot(fields.get('promised'), '/promised'),
+    value: valueText(fields.get('value')),
+    ok: booleanIn(fields, 'ok'),
+    votes: kind.act === 'promise' ? votesIn(fields, position) : [],
+    cleared: parseWholeNumber(fields, 'cleared'),
+  };
+}
+
+/** Loggers that write every field leave unused ones empty. */
+function isAbsent(value: unknown): boolean {
+  return value === undefined || value === null || value === '';
+}
+
+const EXPECTED_PEER = 'expected a peer: "S1", its number, or its name';
+const MAX_NAME = 40;
+
+function peerIn(fields: Fields, key: string): RawPeer | null {
+  const given = fields.get(key);
+  if (isAbsent(given)) return null;
+  if (Number.isSafeInteger(given) && (given as number) >= 0) return given as number;
+  if (typeof given === 'string' && /^\d{1,9}$/.test(given)) return Number(given);
+  if (typeof given === 'string' && given.length <= MAX_NAME) return given.trim();
+  throw new ParseError(
+    appendPointer('', key),
+    `${EXPECTED_PEER}, found ${describeJsonValue(given)}`,
+  );
+}
+
+/** Local events have no sender or receiver, even if the logger filled them in. */
+function parseEndpoints(
+  { act }: LineKind,
+  fields: Fields,
+): Pick<LogStatement, 'peer' | 'from' | 'to'> {
+  const peer = peerIn(fields, 'peer');
+  if (peer === null) throw new ParseError('', 'missing "peer"');
+  if (['decide', 'start', 'crash', 'restart'].includes(act)) return { peer, from: null, to: null };
+  const to = peerIn(fields, 'to');
+  // A line may omit the receiver of a sent message or the sender of a received one.
+  const from = peerIn(fields, 'from') ?? (to === peer ? null : peer);
+  if (from !== null && to !== null && peer !== from && peer !== to)
+    throw new ParseError(
+      '/peer',
+      `${describeJsonValue(peer)} is neither the sender nor the receiver`,
+    );
+  return { peer, from, to };
+}
+
+function parseWholeNumber(fields: Fields, key: string): number | null {
+  const given = fields.get(key);
+  if (isAbsent(given)) return null;
+  const number = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
+  if (Number.isSafeInteger(number) && (number as number) >= 0 && (number as number) <= MAX_SEQ)
+    return number as number;
+  throw new ParseError(
+    appendPointer('', key),
+    `expected a whole number, 0 to ${MAX_SEQ}, found ${describeJsonValue(given)}`,
+  );
+}
+
+function parseSlot(fields: Fields, protocol: LineKind['protocol']): number | null {
+  const [seq, slot] = [parseWholeNumber(fields, 'seq'), parseWholeNumber(fields, 'slot')];
+  return usesOneBallotForAllSlots(protocol) ? (slot ?? seq) : (seq ?? slot);
+}
+
+function booleanIn(fields: Fields, key: string): boolean | null {
+  const given = fields.get(key);
+  if (isAbsent(given)) return null;
+  if (typeof given === 'boolean') return given;
+  throw new ParseError(
+    appendPointer('', key),
+    `expected true or false, found ${describeJsonValue(given)}`,
+  );
+}
+
+/**
+ * Accepts any JSON, since labs propose operations that are objects. The text is canonical and
+ * Unicode-normalized, so equal values compare equal.
+ */
+function valueText(given: unknown): string | null {
+  if (given === undefined || given === null) return null;
+  return (typeof given === 'object' ? canonicalJson(given) : String(given)).normalize();
+}
+
+/** `vote` is for this instance. `votes` is a list or a map by slot. */
+function votesIn(fields: Fields, position: number | null): readonly RawVote[] | null {
+  if (fields.has('vote')) return voteOf(fields.get('vote'), position, '/vote');
+  if (!fields.has('votes')) return null;
+  const given = fields.get('votes');
+  if (Array.isArray(given)) return given.flatMap((vote) => voteOf(vote, null, '/votes'));
+  if (!isObject(given)) return [];
+  return Object.entries(given).flatMap(([slot, vote]) => voteOf(vote, Number(slot), '/votes'));
+}
+
+/** Labs log "no vote" as null, as ballot -1 or as an empty struct. */
+function voteOf(given: unknown, position: number | null, pointer: string): readonly RawVote[] {
+  if (isAbsent(given)) return [];
+  if (!isObject(given))
+    throw new ParseError(pointer, `expected a vote, found ${describeJsonValue(given)}`);
+  const fields = getLowercaseFields(given);
+  const ballot = parseRawBallot(fields.get('ballot'), pointer);
+  const value = valueText(fields.get('value'));
+  if (ballot === null || (ballot.text === '0' && (value ?? '') === '')) return [];
+  return [{ position: position ?? parseSlot(fields, 'multi'), ballot, value }];
+}

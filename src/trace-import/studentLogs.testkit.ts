@@ -1,0 +1,125 @@
+import type { TextFile } from './parseLog';
+
+type Line = Readonly<Record<string, unknown>>;
+
+// Prints simulated runs the way students' programs do.
+
+export const JSON_LINES_FORMAT = 'JSON lines';
+export const FILE_PER_SERVER_FORMAT = 'JSON lines, a file of each server';
+
+const CLASSES: Readonly<Record<string, string>> = {
+  prepare: 'PrepareArgs',
+  promise: 'PrepareReply',
+  accept: 'AcceptArgs',
+  accepted: 'AcceptReply',
+  reject: 'Nack',
+  decided: 'DecidedArgs',
+  p1a: 'P1a',
+  p1b: 'P1b',
+  p2a: 'P2a',
+  p2b: 'P2b',
+  decision: 'Decision',
+};
+
+/** DSLabs uses these names, even with per-slot promises. */
+const OF_PMMC: Readonly<Record<string, string>> = {
+  ...CLASSES,
+  prepare: 'P1a',
+  promise: 'P1b',
+  accept: 'P2a',
+  accepted: 'P2b',
+};
+
+/** A PMMC acceptor replies with its current ballot, whatever the request's was. */
+const ballotIn = ({ ballot, promised }: Line) => String(promised ?? ballot ?? '0.S1').split('.S');
+const server = (name: unknown) => `server${String(name).slice(1)}`;
+const number = (name: unknown) => Number(String(name).slice(1)) - 1;
+/** Messages to self are function calls in students' code. */
+export const isNetworkMessage = ({ kind, from, to }: Line) =>
+  from !== to && CLASSES[String(kind)] !== undefined;
+
+interface Vote {
+  readonly slot?: number;
+  readonly ballot: string;
+  readonly value: string;
+}
+
+const votesIn = ({ vote, votes }: Line) =>
+  (votes as Vote[] | undefined) ?? (vote ? [vote as Vote] : []);
+
+const ofJava = (ballot: string) =>
+  `Ballot(address=server${ballot.split('.S')[1]}, num=${ballot.split('.S')[0]})`;
+const ofGo = (ballot: string) => `{Num:${ballot.split('.S')[0]} Id:${ballot.split('.S')[1]}}`;
+
+/** A per-instance promise reports its latest vote; one for all slots reports a map. */
+function votedInGo(line: Line): string {
+  const votes = votesIn(line);
+  if (line.votes)
+    return ` Votes:map[${votes.map((it) => `${it.slot}:{N:${ofGo(it.ballot)} V:${it.value}}`).join(' ')}]`;
+  if (!('vote' in line)) return '';
+  const [vote] = votes;
+  return ` NA:${ofGo(vote?.ballot ?? '0.S0')} VA:${vote?.value ?? ''}`;
+}
+
+/** Formats a log line in each supported style. */
+export const LOG_FORMATTERS: Readonly<Record<string, (line: Line) => string>> = {
+  'DSLabs, --log-level FINEST': (line) => {
+    const place = line.slot ?? line.seq;
+    const votes = votesIn(line).map(
+      ({ slot = place, ballot, value }) =>
+        `${slot}=Vote(ballot=${ofJava(ballot)}, slotNum=${slot}, command=Put(key=a, value=${value}))`,
+    );
+    const fields = [
+      `ballot=${ofJava(ballotIn(line).join('.S'))}`,
+      ...(place === undefined ? [] : [`slotNum=${place}`]),
+      ...(line.value === undefined ? [] : [`command=Put(key=a, value=${line.value})`]),
+      ...(line.votes || line.vote ? [`accepted={${votes.join(', ')}}`] : []),
+    ];
+    const what = line.peer === line.from ? 'MessageSend' : 'MessageReceive';
+    const ends = `${server(line.from)} -> ${server(line.to)}`;
+    return `[FINEST ] [2025-01-20 15:01:01.173989014] [dslabs.framework.Node] ${what}(${ends}, ${OF_PMMC[String(line.kind)]}(${fields.join(', ')}))`;
+  },
+  'Go, "%d -> %d %T %+v"': (line) => {
+    const place = line.slot ?? line.seq;
+    const told = [
+      `*paxos.${CLASSES[String(line.kind)]} &{`,
+      place === undefined ? '' : `Seq:${place} `,
+      `N:${ofGo(ballotIn(line).join('.S'))}`,
+      line.value === undefined ? '' : ` V:${line.value}`,
+      votedInGo(line),
+      '}',
+    ].join('');
+    return inGo(line, told);
+  },
+  'Go, "%d -> %d %T %v" of {Seq, N, V}': (line) => {
+    const [round, owner] = ballotIn(line);
+    const value = line.value === undefined ? '' : ` ${line.value}`;
+    const told = `${line.slot ?? line.seq ?? 0} ${Number(round) * 10 + Number(owner)}${value}`;
+    return inGo(line, `*paxos.${CLASSES[String(line.kind)]} &{${told}}`);
+  },
+  [JSON_LINES_FORMAT]: (line) => JSON.stringify(line),
+  [FILE_PER_SERVER_FORMAT]: (line) => JSON.stringify(line),
+};
+
+function inGo(line: Line, told: string): string {
+  const ends =
+    line.peer === line.from
+      ? `${number(line.from)} -> ${number(line.to)}`
+      : `${number(line.to)} <- ${number(line.from)}`;
+  return `2024/01/02 10:00:00 ${ends} ${told}`;
+}
+
+/** Returns one file, or one per server. */
+export function toLogFiles(form: string, text: string): readonly TextFile[] {
+  return form === FILE_PER_SERVER_FORMAT ? filesOfEach(text) : [{ name: form, text }];
+}
+
+/** Other servers' lines are left blank to preserve line numbers. */
+function filesOfEach(text: string): TextFile[] {
+  const rows = text.split('\n');
+  const peerIn = (row: string) => /"peer":"(S\d)"/.exec(row)?.[1];
+  const peers = [...new Set(rows.flatMap((row) => peerIn(row) ?? []))].sort().reverse();
+  return peers.map((name) => {
+    return { name, text: rows.map((row) => (peerIn(row) === name ? row : '')).join('\n') };
+  });
+}

@@ -1,0 +1,160 @@
+import type { ProtocolName } from '../cluster/settings';
+import { type Ballot, formatBallot } from '../paxos/ballot';
+import type { Value } from '../paxos/value';
+import type { BasicRoleMessage } from '../protocols/basic/messages';
+import type { Address } from '../sim/address';
+import type { Micros } from '../sim/time';
+
+/**
+ * The log of another Paxos implementation: messages sent or received, and the peers' decisions. It
+ * can be viewed but not simulated further.
+ */
+export interface ImportedTrace {
+  /** Multi-Paxos promises for all slots at once, basic Paxos per instance. */
+  readonly protocol: ProtocolName;
+  readonly peers: number;
+  readonly voters: TraceAcceptors;
+  readonly shows: TraceCompleteness;
+  /**
+   * The trace was merged from several clocks, so the order between different peers' lines is
+   * unreliable.
+   */
+  readonly isMerged: boolean;
+  /** Peer names as used in the trace, ordered by address starting at 1. */
+  readonly names: readonly string[];
+  /** The file numbers peers from 0, so its peer 0 is S1. */
+  readonly isFromZero?: boolean;
+  /** What a step's `line` counts: lines of a file, or states of a model checker's trace. */
+  readonly unit: 'line' | 'state';
+  /** The merged files, with their line number offsets. Empty for a single file. */
+  readonly files: readonly ImportedFile[];
+  /** In chronological order. */
+  readonly steps: readonly ImportedStep[];
+}
+
+export interface TraceAcceptors {
+  readonly acceptors: readonly Address[];
+  /**
+   * True if the acceptors are known; false if they were guessed from who is asked and who replies.
+   */
+  readonly isDeclared: boolean;
+}
+
+/**
+ * How much was logged: everything; everything sent or received by the peers that log at all; or
+ * only some of it. A missing event is evidence only if it would have been logged.
+ */
+export type TraceCompleteness = 'all' | 'what is written' | 'some';
+
+export interface ImportedFile {
+  readonly name: string;
+  /** Offset added to the file's line numbers. */
+  readonly before: number;
+}
+
+/** Has `text` if the file writes the ballot differently from {@link formatImportedBallot}. */
+export type ImportedBallot = Ballot & { readonly text?: string };
+
+/** The protocol-independent meaning of a line. */
+export type ImportedAction =
+  | Exclude<BasicRoleMessage['kind'], 'ack'>
+  | 'heartbeat'
+  | 'heartbeat-reply'
+  /** A peer learns the decision. */
+  | 'decide'
+  /** The application proposes a value. */
+  | 'start'
+  | 'crash'
+  | 'restart';
+
+export interface ImportedStep {
+  /** The line or state number shown to the user. */
+  readonly line: number;
+  /** Time since the first step. */
+  readonly at: Micros;
+  readonly act: ImportedAction;
+  /** The name used in the file, such as "p2a" for a Multi-Paxos accept request. */
+  readonly kind: string;
+  /** The peer that logged the step; {@link ANONYMOUS_PROPOSER} for an unnamed proposer. */
+  readonly peer: Address;
+  /**
+   * The step is a send if `from` logged it, a receive if `to` did, and both for a message to self.
+   */
+  readonly from: Address | null;
+  /** Null for a broadcast. */
+  readonly to: Address | null;
+  /** The instance or slot; null if the step is about all slots or none. */
+  readonly position: number | null;
+  /** For a reply, the ballot that it answers. */
+  readonly ballot: ImportedBallot | null;
+  readonly value: Value | null;
+  /** The ballot that a rejecting acceptor has promised. */
+  readonly promised: ImportedBallot | null;
+  /** The votes that a promise reports; null if they were not logged. */
+  readonly votes: readonly ReportedVote[] | null;
+  /**
+   * Slots up to this one are garbage-collected and their votes no longer reported. Null if the
+   * promise does not say.
+   */
+  readonly cleared: number | null;
+}
+
+export interface ReportedVote {
+  readonly position: number;
+  readonly ballot: ImportedBallot;
+  /** Null if only the ballot was logged. */
+  readonly value: Value | null;
+}
+
+export const ANONYMOUS_PROPOSER: Address = 0;
+/** Placeholder server for ballots that are plain numbers. */
+const NO_SERVER: Address = 0;
+
+export function createNumericBallot(number: number): Ballot {
+  return { round: number, server: NO_SERVER };
+}
+
+export function isNumericBallot({ server }: Ballot): boolean {
+  return server === NO_SERVER;
+}
+
+/** "2.S3", or "7" if ballots are plain numbers. */
+export function formatImportedBallot(ballot: ImportedBallot): string {
+  if (ballot.text !== undefined) return ballot.text;
+  return isNumericBallot(ballot) ? String(ballot.round) : formatBallot(ballot);
+}
+
+/** Checks the text, because `round` may only be the ballot's rank within the trace. */
+export function isRoundZeroBallot(ballot: ImportedBallot): boolean {
+  return /^\D*0+(?!\d)/.test(formatImportedBallot(ballot));
+}
+
+/** "S3", or the name used in the trace. */
+export function getPeerName({ names }: Pick<ImportedTrace, 'names'>, address: Address): string {
+  return names[address - 1] ?? 'a proposer';
+}
+
+export function getLineNumberInFile({ files }: Pick<ImportedTrace, 'files'>, line: number): number {
+  return line - (fileOf(files, line)?.before ?? 0);
+}
+
+/** "line 17", or "line 17 of S2.log" if several files were merged. */
+export function formatLineReference(
+  trace: Pick<ImportedTrace, 'files' | 'unit'>,
+  line: number,
+): string {
+  const file = fileOf(trace.files, line);
+  return `${trace.unit} ${getLineNumberInFile(trace, line)}${file ? ` of ${file.name}` : ''}`;
+}
+
+const fileOf = (files: readonly ImportedFile[], line: number) =>
+  files.findLast(({ before }) => before < line);
+
+/** A sender's own lines reflect the order in which it acted. */
+export function isLoggedBySender({ peer, from }: ImportedStep): boolean {
+  return from !== null && peer === from;
+}
+
+export function isPhase2Step({ act }: ImportedStep): boolean {
+  return act === 'accept' || act === 'accepted';
+}

@@ -1,0 +1,72 @@
+import { execFile } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parseLogEntries } from './logEntries';
+import { expectSingleTrace } from './logLines.testkit';
+import { parseLogText } from './parseLog';
+
+// Tests the tracing helpers that users copy into their servers. Each example beside this test uses
+// one to write the same lines.
+
+const run = promisify(execFile);
+const EXAMPLES = new URL('copies/', import.meta.url);
+const recorded = readFileSync(new URL('example.jsonl', EXAMPLES), 'utf8');
+
+let folder = '';
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'paxoscope-copies-'));
+  cpSync(EXAMPLES, folder, { recursive: true });
+  cpSync('public/foreign', folder, { recursive: true });
+  const go = readFileSync(join(folder, 'trace.go'), 'utf8');
+  writeFileSync(join(folder, 'trace.go'), go.replace(/^package paxos$/m, 'package main'));
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Removes the timestamps, which differ between runs. */
+const said = (text: string) =>
+  parseLogEntries(text).entries.map(({ fields }) => new Map([...fields, ['time', null]]));
+
+type Call = readonly [program: string, ...args: string[]];
+
+test.for<readonly [file: string, version: Call, calls: readonly Call[]]>([
+  ['trace.go', ['go', 'version'], [['go', 'run', 'example.go', 'trace.go']]],
+  [
+    'Trace.java',
+    ['javac', '-version'],
+    [
+      ['javac', 'Trace.java', 'Example.java'],
+      ['java', 'Example'],
+    ],
+  ],
+  ['trace.py', ['python3', '--version'], [['python3', 'example.py']]],
+  ['trace.rs', ['rustc', '--version'], [['rustc', 'example.rs'], ['./example']]],
+])('%s writes what was recorded', async ([file, [program, ...asked], calls], { skip }) => {
+  await run(program, asked).catch(() => skip(`there is no ${program} here`));
+  const PAXOS_TRACE = join(folder, `${file}.jsonl`);
+  const env = { ...process.env, PAXOS_TRACE };
+  for (const [command, ...args] of calls) await run(command, args, { cwd: folder, env });
+  expect(said(readFileSync(PAXOS_TRACE, 'utf8'))).toEqual(said(recorded));
+});
+
+test('the recording is read completely: quotes, line breaks, any characters and long numbers', () => {
+  const { steps, peers } = expectSingleTrace(parseLogText(recorded));
+  const values = ['say "hi" \\ \n\t\x01', '苹果 é 🍎 </b>', '9007199254740993'];
+  expect(peers).toBe(3);
+  expect(steps.filter(({ act }) => act === 'start').map(({ value }) => value)).toEqual(values);
+  const promises = steps.filter(({ act }) => act === 'promise');
+  expect(promises.map(({ votes }) => votes?.map(({ value }) => value))).toEqual(
+    values.flatMap((value) => [[], [value]]),
+  );
+});
+
+test('trace.go writes a struct that is invisible to JSON, also inside a vote', async ({ skip }) => {
+  await run('go', ['version']).catch(() => skip('there is no go here'));
+  const PAXOS_TRACE = join(folder, 'hidden.jsonl');
+  const env = { ...process.env, PAXOS_TRACE };
+  await run('go', ['run', 'hidden.go', 'trace.go'], { cwd: folder, env });
+  const { steps } = expectSingleTrace(parseLogText(readFileSync(PAXOS_TRACE, 'utf8')));
+  expect(steps).toMatchObject([{ value: '{key:a}' }, { votes: [{ value: '{key:a}' }] }]);
+});

@@ -1,0 +1,64 @@
+import { X } from 'lucide-react';
+import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { getLastPageFocus, restoreFocus } from './focusTracking';
+import './dialog.css';
+
+/** A native modal dialog, which provides the focus trap, Escape handling and backdrop. */
+export function Dialog({
+  title,
+  className = '',
+  onClose,
+  children,
+}: {
+  title: string;
+  className?: string;
+  onClose(): void;
+  children: ReactNode;
+}) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const heading = useId();
+  // A layout effect, so that cleanup runs before the dialog and its opener leave the DOM.
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    const from = getLastPageFocus();
+    element?.showModal();
+    // Focus the field marked `data-focus` instead of the close button.
+    const field = element?.querySelector<HTMLElement>('[data-focus]');
+    field?.focus();
+    if (field instanceof HTMLInputElement) field.select();
+    return () => {
+      element?.close();
+      restoreFocus(from);
+    };
+  }, []);
+  return (
+    <dialog
+      ref={dialog}
+      className={`dialog ${className}`}
+      aria-labelledby={heading}
+      onCancel={(event) => {
+        event.preventDefault();
+        onClose();
+      }}
+      onPointerDown={(event) => {
+        // A press on the backdrop has the dialog element as its target.
+        if (event.target === dialog.current) onClose();
+      }}
+    >
+      <div className="dialog-body">
+        <div className="dialog-head">
+          <h2 id={heading}>{title}</h2>
+          <button
+            type="button"
+            className="button button-plain"
+            aria-label="Close"
+            onClick={onClose}
+          >
+            <X size={16} aria-hidden="true" />
+          </button>
+        </div>
+        {children}
+      </div>
+    </dialog>
+  );
+}

@@ -1,0 +1,18 @@
+import { Download } from 'lucide-react';
+import type { StoredDraft } from '../page/draftStorage';
+import { createExportFileName } from '../page/sessionExport';
+import { downloadFile } from './downloadFile';
+
+/** Saves a draft as a scenario file. */
+export function DownloadDraft({ draft: { title, text } }: { readonly draft: StoredDraft }) {
+  return (
+    <button
+      type="button"
+      className="button"
+      aria-label={`Download “${title}”`}
+      onClick={() => downloadFile(createExportFileName(title, '.json'), 'application/json', text)}
+    >
+      <Download size={16} aria-hidden="true" /> Download
+    </button>
+  );
+}

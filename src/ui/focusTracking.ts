@@ -1,0 +1,67 @@
+/**
+ * Elements that were focused by a pointer. They show no focus ring, so keys must not act on them.
+ */
+const pointerFocused = new WeakSet<Element>();
+
+/** The last focused element outside any dialog or menu. */
+let lastPageFocus: HTMLElement | SVGElement | null = null;
+
+const FOCUSABLE = 'button, select, input, textarea, summary, a[href], [tabindex]';
+const OVERLAY = 'dialog, [role="dialog"], [role="menu"]';
+
+export const isFocusedByPointer = (element: Element | null): boolean =>
+  element !== null && pointerFocused.has(element);
+
+/** The element to which a dialog should return focus. Skips the menu that opened the dialog. */
+export const getLastPageFocus = (): HTMLElement | SVGElement | null => lastPageFocus;
+
+/**
+ * Focuses `to`, which may be a replacement for `from`. If `from` was focused by a pointer, `to`
+ * counts as such too, so the page's shortcuts keep working.
+ */
+export function restoreFocus(
+  to: HTMLElement | SVGElement | null,
+  from: HTMLElement | SVGElement | null = to,
+): void {
+  const wasFocusedByPointer = isFocusedByPointer(from);
+  to?.focus({ preventScroll: true });
+  if (to && wasFocusedByPointer) pointerFocused.add(to);
+}
+
+/** @returns a function that removes the listeners */
+export function trackFocusOrigin(): () => void {
+  // Recorded on pointerdown, because a menu takes focus before its trigger receives it.
+  const onPointerDown = ({ target }: PointerEvent) => {
+    if (!(target instanceof Element)) return;
+    const pressed = target.closest('label')?.control ?? target.closest<HTMLElement>(FOCUSABLE);
+    if (!pressed) return;
+    pointerFocused.add(pressed);
+    if (!pressed.closest(OVERLAY)) lastPageFocus = pressed;
+  };
+  // By mouseup the focus has settled, also after a touch.
+  const onMouseUp = () => {
+    if (document.activeElement) pointerFocused.add(document.activeElement);
+  };
+  // `:focus-visible` reveals the origin only on arrival: after any key press, browsers show the
+  // ring wherever the focus is.
+  const onFocusIn = ({ target }: FocusEvent) => {
+    if (!(target instanceof HTMLElement || target instanceof SVGElement)) return;
+    // Focus that returns from a menu keeps its earlier origin.
+    if (target !== lastPageFocus && target.matches(':focus-visible')) pointerFocused.delete(target);
+    if (!target.closest(OVERLAY)) lastPageFocus = target;
+  };
+  const onFocusOut = ({ target, relatedTarget }: FocusEvent) => {
+    const isLeft = relatedTarget === null && document.activeElement !== target;
+    if (isLeft && target === lastPageFocus) lastPageFocus = null;
+  };
+  window.addEventListener('pointerdown', onPointerDown, { capture: true });
+  window.addEventListener('mouseup', onMouseUp, { capture: true });
+  window.addEventListener('focusin', onFocusIn, { capture: true });
+  window.addEventListener('focusout', onFocusOut, { capture: true });
+  return () => {
+    window.removeEventListener('pointerdown', onPointerDown, { capture: true });
+    window.removeEventListener('mouseup', onMouseUp, { capture: true });
+    window.removeEventListener('focusin', onFocusIn, { capture: true });
+    window.removeEventListener('focusout', onFocusOut, { capture: true });
+  };
+}
