@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openTestPage } from '../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot } from '../scenario/sharing/digests';
-import { microsToMs } from '../session/selectors/viewHelpers';
+import { microsToMs } from '../sim/time';
 import released from './releasedRuns.json';
 
 // Links, recordings and saved sessions from releases 50cb5f1 and a7f4129. The digests were recorded by running a7f4129;

@@ -6,8 +6,8 @@ import { getNode } from '../sim/world';
 import { dueCall, type LessonCalls, lessonCallsOf } from './lessonCalls';
 import { describeWhatIfEvent } from './selectors/describeWhatIf';
 import { isRoutineHeartbeat } from './selectors/heartbeats';
+import { isHeartbeat } from './selectors/messageLabels';
 import { describeOutcome } from './selectors/progress';
-import { isHeartbeat } from './selectors/viewHelpers';
 import type { SessionCore } from './sessionCore';
 import { findFirstUserAction, type LessonStop } from './slides';
 

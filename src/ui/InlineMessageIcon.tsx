@@ -1,4 +1,4 @@
-import type { MessageCategory } from '../session/selectors/viewHelpers';
+import type { MessageCategory } from '../cluster/protocol';
 import { MessageIcon } from './MessageIcon';
 
 export function InlineMessageIcon({ sign }: { sign: MessageCategory }) {

@@ -1,4 +1,4 @@
-import type { MessageCategory } from '../session/selectors/viewHelpers';
+import type { MessageCategory } from '../cluster/protocol';
 
 /**
  * The icon of a message category, centred on the SVG origin and shared by all views. Phase 1 is a

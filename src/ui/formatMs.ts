@@ -1,5 +1,6 @@
-import { formatThousands, microsToMs } from '../session/selectors/viewHelpers';
+import { formatThousands } from '../paxos/ruleText';
 import type { Micros } from '../sim/time';
+import { microsToMs } from '../sim/time';
 
 /** Formats microseconds as whole milliseconds, such as "1 240 ms". */
 export const formatMs = (time: Micros): string =>

@@ -1,10 +1,11 @@
+import { getMessageSlots } from '../cluster/messages';
 import type { ClusterMessage } from '../cluster/world';
 import type { Value } from '../paxos/value';
 import type { Snapshot } from '../scenario/run';
+import { getMessageTag } from '../session/selectors/messageLabels';
 import { getSingleCarriedValue } from '../session/selectors/presentationViews';
 import { PROTOCOL_TRAITS } from '../session/selectors/protocolLabels';
 import { formatValueLabel } from '../session/selectors/valueBadges';
-import { getMessageSlots, getMessageTag } from '../session/selectors/viewHelpers';
 
 /**
  * The text beside a message's icon: its ballot, plus its slot if one ballot covers all slots

@@ -1,5 +1,5 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import { formatMs } from '../../ui/formatMs';
 import type { ComparisonSide } from './BranchComparison';
 import { getBranchCostsAt } from './compareBranches';

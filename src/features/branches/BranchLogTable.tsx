@@ -1,7 +1,9 @@
 import { Hand } from 'lucide-react';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import type { LogCellState } from '../../session/selectors/logCells';
-import { formatAddress, formatBallot, formatShortEntry } from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatAddress } from '../../sim/address';
 import type { ComparisonSide } from './BranchComparison';
 import type { SlotComparison } from './compareBranches';
 import { DifferenceMark } from './DifferenceMark';

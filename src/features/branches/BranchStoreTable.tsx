@@ -1,4 +1,4 @@
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import type { ReplicaComparison } from './compareBranches';
 import { DifferenceMark } from './DifferenceMark';
 

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { getChosenEvents } from '../../session/selectors/chosenEvents';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { useElementSize } from '../../ui/useElementSize';
 import { roundToHundredths } from '../timeline/arrowGeometry';
 import { getBatchedPaths } from '../timeline/batchedPaths';

@@ -1,8 +1,8 @@
 import { Bug, X } from 'lucide-react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { getBugTitles } from '../../session/selectors/bugLabels';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import { showSafetyTab } from '../safety/safetyPanelStore';
 import { disableAllBugs, setBugEnabled } from './toggleBugs';
 import './activeBugsBanner.css';

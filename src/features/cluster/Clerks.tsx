@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import type { ClusterLayout } from './geometry/clusterLayout';
 import { FIRST_CLERK_ADDRESS } from './geometry/curve';
 

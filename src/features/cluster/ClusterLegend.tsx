@@ -1,7 +1,7 @@
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { getLegendEntries } from '../../session/selectors/legendEntries';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import { MessageIcon } from '../../ui/MessageIcon';
 
 export function ClusterLegend() {

@@ -8,7 +8,7 @@ import {
 } from '../../page/components/ContextMenu';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { type ClusterMenuTarget, getClusterMenu } from './clusterMenu';
 
 type ClusterMenuItemsProps = Omit<ContextMenuProps, 'title'> & {

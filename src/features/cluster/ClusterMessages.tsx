@@ -7,7 +7,7 @@ import {
   getMessageAccessibleName,
   getMessageSlot,
   isHeartbeat,
-} from '../../session/selectors/viewHelpers';
+} from '../../session/selectors/messageLabels';
 import type { Micros } from '../../sim/time';
 import type { Envelope } from '../../sim/world';
 import { formatBallotLabel, getLabelWidthEm } from '../../ui/messageLabel';

@@ -1,5 +1,5 @@
-import { formatAddress } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import type { ClusterLayout } from './geometry/clusterLayout';
 import { getDragThresholds, getDragZone, getPartitionAfterDrag } from './geometry/dragging';
 import type { Point } from './geometry/vectors';

@@ -1,9 +1,6 @@
+import { getMessageCategory } from '../../cluster/messages';
 import { useActions, useSession } from '../../page/hooks/useSession';
-import {
-  getMessageCategory,
-  getMessageSlot,
-  isHeartbeat,
-} from '../../session/selectors/viewHelpers';
+import { getMessageSlot, isHeartbeat } from '../../session/selectors/messageLabels';
 import { MessageIcon } from '../../ui/MessageIcon';
 import { formatBallotLabel } from '../../ui/messageLabel';
 import { CrossMark } from './CrossMark';

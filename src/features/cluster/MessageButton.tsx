@@ -1,6 +1,6 @@
 import { memo, type Ref } from 'react';
+import { getMessageCategory } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
-import { getMessageCategory } from '../../session/selectors/viewHelpers';
 import type { Envelope } from '../../sim/world';
 import { MessageIcon } from '../../ui/MessageIcon';
 import { CrossMark } from './CrossMark';

@@ -1,6 +1,6 @@
 import { memo } from 'react';
-import { formatAddress } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import type { ClusterLayout } from './geometry/clusterLayout';
 import { curveBetween, curveToSvgPath, getLinkSvgPath } from './geometry/curve';
 

@@ -5,9 +5,10 @@ import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
-import { formatAddress, toPhrase } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 
 interface ButtonSpec {
   readonly id: string;

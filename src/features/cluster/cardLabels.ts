@@ -1,10 +1,11 @@
 import type { ProtocolName } from '../../cluster/settings';
+import { formatBallot } from '../../paxos/ballot';
 import type { Snapshot } from '../../scenario/run';
 import { type BasicServerReport, inspectBasicServer } from '../../session/selectors/inspector';
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import { formatValueLabel } from '../../session/selectors/valueBadges';
-import { findServer, formatBallot } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { findServer } from '../../sim/world';
 import { type CommonCardLabels, EMPTY_PLACEHOLDER, getCommonCardLabels } from './commonCardLabels';
 import { describeLeaderCard, getLeaderCardLabels, type LeaderCardLabels } from './leaderCardLabels';
 

@@ -8,8 +8,9 @@ import {
 import type { Command } from '../../page/commands/command';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
-import { formatAddress, getMessageAccessibleName } from '../../session/selectors/viewHelpers';
+import { getMessageAccessibleName } from '../../session/selectors/messageLabels';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 
 /**
  * The subject of a context menu, stored in an element's `data-menu` as "server:3", "message:17" or

@@ -1,5 +1,5 @@
-import { formatAddress } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 
 /** The server card labels that all protocols share. */
 export interface CommonCardLabels {

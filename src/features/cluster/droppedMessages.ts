@@ -2,9 +2,9 @@ import type { ClusterMessage, ClusterWorld } from '../../cluster/world';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { EventLookup } from '../../session/selectors/highlight';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { msToMicros } from '../../session/selectors/viewHelpers';
 import type { CurrentBranchReader } from '../../session/session';
 import type { Micros } from '../../sim/time';
+import { msToMicros } from '../../sim/time';
 import type { Envelope } from '../../sim/world';
 import {
   findProgressWhenHeld,

@@ -1,3 +1,4 @@
+import { formatBallot } from '../../paxos/ballot';
 import type { Snapshot } from '../../scenario/run';
 import {
   getLeaderView,
@@ -9,8 +10,8 @@ import {
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import { formatServerRoles, getServerRolesIfUp } from '../../session/selectors/serverRoles';
 import { formatValueLabel } from '../../session/selectors/valueBadges';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import { type CommonCardLabels, EMPTY_PLACEHOLDER, getCommonCardLabels } from './commonCardLabels';
 
 /** A Multi-Paxos or PMMC server: its leadership status and the focused slot. */

@@ -1,5 +1,5 @@
+import { isHeartbeat } from '../../session/selectors/messageLabels';
 import { getMessageFateAt, type TracedMessage } from '../../session/selectors/runTrace';
-import { isHeartbeat } from '../../session/selectors/viewHelpers';
 import { PARKING_POSITIONS } from './messageProgress';
 
 /**

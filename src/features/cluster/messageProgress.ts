@@ -1,7 +1,7 @@
 import type { ClusterMessage, ClusterWorld } from '../../cluster/world';
 import type { EventLookup } from '../../session/selectors/highlight';
-import { msToMicros } from '../../session/selectors/viewHelpers';
 import type { Micros } from '../../sim/time';
+import { msToMicros } from '../../sim/time';
 import type { Envelope } from '../../sim/world';
 
 /** A message's progress along its route, from 0 to 1, as a function of virtual time. */

@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
 import { useSession } from '../../page/hooks/useSession';
+import { formatList } from '../../paxos/ruleText';
 import type { MultiPreemptionPolicy } from '../../protocols/multi';
 import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import type { RoleActivity } from '../../session/selectors/roleActivity';
-import { formatAddress, formatList } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,

@@ -1,5 +1,5 @@
+import { formatThousands } from '../../paxos/ruleText';
 import type { RunCounters } from '../../session/selectors/counters';
-import { formatThousands } from '../../session/selectors/viewHelpers';
 import type { PopupTriggerProps } from '../../ui/lazyPopup';
 import { Counter } from './Counter';
 

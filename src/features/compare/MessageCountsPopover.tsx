@@ -1,16 +1,14 @@
 import { Popover } from 'radix-ui';
+import type { MessageCategory } from '../../cluster/protocol';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
+import { formatThousands } from '../../paxos/ruleText';
 import {
   getMessagePurpose,
   type MessageKind,
   type MessagePurpose,
   type RunCounters,
 } from '../../session/selectors/counters';
-import {
-  formatThousands,
-  type MessageCategory,
-  toPhrase,
-} from '../../session/selectors/viewHelpers';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 import { MessageCountsButton, type MessageCountsProps } from './MessageCountsButton';
 import '../../ui/menu.css';

@@ -1,6 +1,6 @@
+import { formatThousands } from '../../paxos/ruleText';
 import { messagesPerCommand } from '../../session/selectors/counters';
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
-import { formatThousands } from '../../session/selectors/viewHelpers';
 import type { ComparisonResult } from './compareProtocols';
 import { formatDuration, formatOneDecimal } from './formatCounters';
 

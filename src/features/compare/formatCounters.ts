@@ -1,4 +1,4 @@
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import type { Micros } from '../../sim/time';
 import { formatMs } from '../../ui/formatMs';
 

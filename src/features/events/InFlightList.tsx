@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { useSession } from '../../page/hooks/useSession';
-import { isHeartbeat } from '../../session/selectors/viewHelpers';
+import { isHeartbeat } from '../../session/selectors/messageLabels';
 import { InFlightRow } from './InFlightRow';
 import { listMessagesInFlight } from './messagesInFlight';
 

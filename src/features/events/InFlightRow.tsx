@@ -1,19 +1,19 @@
 import { ArrowDownToLine, Copy, type LucideIcon, Pause, Play, X } from 'lucide-react';
+import { getMessageCategory } from '../../cluster/messages';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { formatThousands } from '../../paxos/ruleText';
 import {
-  formatAddress,
-  formatThousands,
   getMessageAccessibleName,
-  getMessageCategory,
   getMessageSlot,
   getMessageTitle,
   isHeartbeat,
-  microsToMs,
-} from '../../session/selectors/viewHelpers';
+} from '../../session/selectors/messageLabels';
+import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { formatAddress } from '../../sim/address';
 import type { Micros } from '../../sim/time';
+import { microsToMs } from '../../sim/time';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 import type { EnvelopeInFlight } from './messagesInFlight';
 

@@ -1,9 +1,7 @@
+import { getMessageCategory as signOfMessage } from '../../cluster/messages';
+import type { MessageCategory } from '../../cluster/protocol';
 import type { ClusterCall, ClusterEvent } from '../../cluster/world';
 import type { RunTrace } from '../../session/selectors/runTrace';
-import {
-  type MessageCategory,
-  getMessageCategory as signOfMessage,
-} from '../../session/selectors/viewHelpers';
 
 /**
  * The icon of an event row: a message icon plus the action applied to the message, or a named icon.

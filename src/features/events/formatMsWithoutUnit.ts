@@ -1,5 +1,6 @@
-import { formatThousands, microsToMs } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import type { Micros } from '../../sim/time';
+import { microsToMs } from '../../sim/time';
 
 /** For example, "1 240", for a column whose header gives the unit. */
 export const formatMsWithoutUnit = (time: Micros): string =>

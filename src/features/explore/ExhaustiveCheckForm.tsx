@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { getBugTitles } from '../../session/selectors/bugLabels';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import { describeProofSize } from './describeSearch';
 import { SearchButton } from './SearchButton';
 import { SearchOutcome } from './SearchOutcome';

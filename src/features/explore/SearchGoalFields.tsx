@@ -2,8 +2,8 @@ import { useId } from 'react';
 import { useStore } from 'zustand';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { getProtocolLabels, PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import {
   type ExploreFormValues,
   formatGoalCondition,

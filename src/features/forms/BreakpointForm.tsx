@@ -1,8 +1,9 @@
 import { useState } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { formatAddress, toPhrase } from '../../session/selectors/viewHelpers';
+import { toPhrase } from '../../paxos/phrase';
 import { type Breakpoint, getBreakpointKinds } from '../../session/stopConditions';
+import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { parseInstanceNumber } from './serverCalls';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { getPartitionSides, submitPartition } from '../../session/partitionActions';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 
 const SIDES = ['A', 'B', 'C'] as const;

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { getActiveLeaders } from '../../session/selectors/leaderView';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { pickCommandServer } from './commandServer';
 import { ServerSelect } from './ServerSelect';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { getLatestConfiguration } from '../../session/selectors/configurations';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { pickCommandServer } from './commandServer';
 import { callReconfigure } from './serverCalls';

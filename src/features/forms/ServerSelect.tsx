@@ -1,5 +1,5 @@
 import { useSession } from '../../page/hooks/useSession';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { acceptsCommands } from './commandServer';
 
 /** Lists only the servers that accept commands. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { ServerSelect } from './ServerSelect';
 import { callStart, getNextUnusedInstance } from './serverCalls';

@@ -4,7 +4,7 @@ import { dispatchKey } from '../../page/commands/keyDispatch';
 import { useCommandKeys } from '../../page/hooks/useCommand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { toPhrase } from '../../session/selectors/viewHelpers';
+import { toPhrase } from '../../paxos/phrase';
 
 /**
  * A button for each command that is currently possible. While one has keyboard focus, the commands'

@@ -1,15 +1,13 @@
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
+import { say } from '../../paxos/phrase';
+import { formatThousands } from '../../paxos/ruleText';
 import type { AcceptorReply, ProposerReport } from '../../session/selectors/inspector';
-import {
-  formatAddress,
-  formatBallot,
-  formatShortEntry,
-  formatThousands,
-  microsToMs,
-  say,
-} from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatAddress } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
 import { FactRow } from './FactRow';
 
 /** A proposer's own value, ballot and replies. */

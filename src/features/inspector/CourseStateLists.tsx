@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useSession } from '../../page/hooks/useSession';
+import { formatBallot } from '../../paxos/ballot';
 import {
   formatCourseProposal,
   formatCourseValue,
@@ -8,7 +9,6 @@ import {
 } from '../../session/selectors/courseNotation';
 import type { LeaderView } from '../../session/selectors/leaderView';
 import { getServerSlotLists } from '../../session/selectors/slotLists';
-import { formatBallot } from '../../session/selectors/viewHelpers';
 import { SlotEntries } from './SlotEntries';
 
 /** A server's state in the notation of the CS 505 lecture slides. */

@@ -1,5 +1,5 @@
 import type { BasicServerReport } from '../../session/selectors/inspector';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 
 /**
  * Garbage collection state. Min follows the lowest Done value that this server has heard from all

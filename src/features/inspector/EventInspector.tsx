@@ -3,7 +3,7 @@ import { useNarrationLookup } from '../../page/hooks/useVocabulary';
 import { getRuleRole } from '../../session/selectors/branchRecords';
 import { getEventServer } from '../../session/selectors/inspector';
 import { getPseudocode } from '../../session/selectors/pseudocode';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { MessageLink } from './MessageLink';
 import { Pseudocode } from './Pseudocode';

@@ -1,5 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import { formatCourseValue } from '../../session/selectors/courseNotation';
 import {
   getKnownExecutedSlots,
@@ -9,8 +10,8 @@ import {
   type SlotView,
 } from '../../session/selectors/leaderView';
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 
 /**
  * Each server's replies to a leader: its promise and vote for the focused slot, and how far it has

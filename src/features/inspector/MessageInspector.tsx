@@ -1,15 +1,12 @@
+import { getMessageCategory } from '../../cluster/messages';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { getMessageSlot, getMessageTitle } from '../../session/selectors/messageLabels';
 import { isRejectionCountedAsVote } from '../../session/selectors/quorums';
 import { getMessageFateAt, type TracedMessage } from '../../session/selectors/runTrace';
-import {
-  formatAddress,
-  getMessageCategory,
-  getMessageSlot,
-  getMessageTitle,
-} from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 import { ActionButtons } from './ActionButtons';

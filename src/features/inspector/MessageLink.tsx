@@ -1,12 +1,12 @@
+import { getMessageCategory } from '../../cluster/messages';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import type { TracedMessage } from '../../session/selectors/runTrace';
 import {
-  formatAddress,
   formatMessageSlots,
   getMessageAccessibleName,
-  getMessageCategory,
   getMessageTitle,
-} from '../../session/selectors/viewHelpers';
+} from '../../session/selectors/messageLabels';
+import type { TracedMessage } from '../../session/selectors/runTrace';
+import { formatAddress } from '../../sim/address';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
 import { SelectionLink } from './SelectionLink';
 

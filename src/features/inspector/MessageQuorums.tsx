@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import { formatCourseValue } from '../../session/selectors/courseNotation';
 import { capitalize, type ProtocolLabels } from '../../session/selectors/protocolLabels';
 import {
@@ -10,7 +11,8 @@ import {
   type QuorumReport,
 } from '../../session/selectors/quorums';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { formatAddress, formatBallot, formatShortEntry } from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatAddress } from '../../sim/address';
 import { SelectionLink } from './SelectionLink';
 
 const MAX_SLOTS_SHOWN = 3;

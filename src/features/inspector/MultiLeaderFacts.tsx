@@ -1,11 +1,9 @@
 import { useSession } from '../../page/hooks/useSession';
+import { formatBallot } from '../../paxos/ballot';
+import { formatThousands } from '../../paxos/ruleText';
 import type { Leadership, LeaderView, SlotView } from '../../session/selectors/leaderView';
-import {
-  formatAddress,
-  formatBallot,
-  formatThousands,
-  microsToMs,
-} from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
 import { FactRow } from './FactRow';
 import { LeaderRepliesTable } from './LeaderRepliesTable';
 

@@ -1,6 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
-import { formatAddress } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import { SelectionLink } from './SelectionLink';
 
 /** A server's name, linked to its state in the given slot. A clerk's name is plain text. */

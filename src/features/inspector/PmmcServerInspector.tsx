@@ -1,5 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import {
   formatCourseSlotMap,
   formatCourseValue,
@@ -12,7 +13,7 @@ import {
   type PmmcRolesView,
   type ScoutOrCommanderView,
 } from '../../session/selectors/pmmcRolesView';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { FactRow } from './FactRow';
 import { KvReplicaFacts } from './KvReplicaFacts';
 import { type RoleTab, RoleTabs } from './RoleTabs';

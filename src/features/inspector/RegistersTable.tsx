@@ -1,6 +1,7 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import type { BasicServerReport } from '../../session/selectors/inspector';
-import { formatBallot, formatShortEntry } from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
 
 /** One server's acceptor registers and decided value for one instance. */
 export function RegistersTable({

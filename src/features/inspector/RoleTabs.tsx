@@ -9,7 +9,7 @@ import {
   getStatecharts,
 } from '../../session/selectors/statecharts';
 import { getRoleState, getTransitionsTaken } from '../../session/selectors/transitionsTaken';
-import { findServer } from '../../session/selectors/viewHelpers';
+import { findServer } from '../../sim/world';
 import { getTabPanelProps, TabBar } from '../../ui/TabBar';
 import { Pseudocode } from './Pseudocode';
 import { Statechart } from './Statechart';

@@ -1,5 +1,7 @@
+import { getQuorumSizeAt } from '../../cluster/members';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import { formatCourseValue, formatCourseVote } from '../../session/selectors/courseNotation';
 import {
   type ChosenValue,
@@ -8,12 +10,8 @@ import {
   type SlotFacts,
 } from '../../session/selectors/inspector';
 import { capitalize, type ProtocolLabels } from '../../session/selectors/protocolLabels';
-import {
-  formatAddress,
-  formatBallot,
-  formatShortEntry,
-  getQuorumSizeAt,
-} from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { SelectionLink } from './SelectionLink';
 

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import type {
   Statechart as Chart,
   StatechartTransition,
 } from '../../session/selectors/statecharts';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import { describeEdge, formatEdgeEvents, formatTransition } from './statechartLabels';
 import {
   layoutStatechart,

@@ -1,4 +1,6 @@
+import { isRejection } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
+import { formatBallot } from '../../paxos/ballot';
 import {
   formatCourseSlotMap,
   formatCourseValue,
@@ -8,12 +10,8 @@ import { getPmmcMessageFields } from '../../session/selectors/pmmcMessageFields'
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { TracedMessage } from '../../session/selectors/runTrace';
 import { getSlotEntries } from '../../session/selectors/slotLists';
-import {
-  formatAddress,
-  formatBallot,
-  formatShortEntry,
-  isRejection,
-} from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatAddress } from '../../sim/address';
 
 type MessageField = readonly [name: string, value: string];
 

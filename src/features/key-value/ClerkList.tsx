@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { type ClerkView, getClerkViews } from '../../session/selectors/keyValue';
-import { formatAddress, microsToMs } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
 import { useHighlightedCall } from './useHighlightedCall';
 
 /** Each clerk's outstanding call, or else its last reply. */

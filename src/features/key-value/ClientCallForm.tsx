@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
 import type { OperationKind } from '../../paxos/kv';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { submitClerkCall } from './clerkCalls';
 
 /** Issues a single call or starts a workload. */

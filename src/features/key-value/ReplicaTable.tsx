@@ -3,7 +3,7 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getReplicaViews, type ReplicaView } from '../../session/selectors/keyValue';
 import { capitalize } from '../../session/selectors/protocolLabels';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { useHighlightedCall } from './useHighlightedCall';
 
 /** For each replica: its last applied slot, the slot it waits for, and its store. */

@@ -1,8 +1,9 @@
 import { useSession } from '../../page/hooks/useSession';
+import { formatBallot } from '../../paxos/ballot';
 import type { ChosenValue } from '../../session/selectors/inspector';
 import { getSlotFacts } from '../../session/selectors/inspector';
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
-import { formatBallot, microsToMs } from '../../session/selectors/viewHelpers';
+import { microsToMs } from '../../sim/time';
 import { FROZEN_COLUMN_COUNT, getColumnInsetStyle } from './gridLayout';
 import { LogCellValue } from './LogCellValue';
 import { getRowAriaProps, type LogRowProps } from './rowProps';

@@ -10,7 +10,8 @@ import {
   getLogProgress,
   getProposalWindow,
 } from '../../session/selectors/logMarkers';
-import { findServer, formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
+import { findServer } from '../../sim/world';
 import { describeLogCell } from './describeLogCell';
 import { FROZEN_COLUMN_COUNT } from './gridLayout';
 import { LogBounds } from './LogBounds';

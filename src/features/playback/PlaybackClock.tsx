@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { useCommand } from '../../page/hooks/useCommand';
 import { useClockEffect, useSession } from '../../page/hooks/useSession';
-import { microsToMs } from '../../session/selectors/viewHelpers';
+import { microsToMs } from '../../sim/time';
 
 const NUMBER = new Intl.NumberFormat('en');
 const formatClockTime = (time: number) =>

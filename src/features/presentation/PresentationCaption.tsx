@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { RichText } from '../../page/components/RichText';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { formatList } from '../../paxos/ruleText';
 import { simplifyForPresentation } from '../../session/selectors/presentationViews';
 import { obstacleToProgress } from '../../session/selectors/progress';
-import { formatList } from '../../session/selectors/viewHelpers';
 import { findFirstBallotMention } from './firstBallot';
 
 /**

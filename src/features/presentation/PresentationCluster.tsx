@@ -2,7 +2,7 @@ import { type CSSProperties, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import type { SlideHighlight } from '../../session/selectors/slideHighlight';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import type { CutLink } from '../../sim/world';
 import { ClickActionButton } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';

@@ -2,6 +2,7 @@ import { type CSSProperties, useContext, useMemo } from 'react';
 import { InlineValueBadge } from '../../page/components/InlineValueBadge';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import type { Snapshot } from '../../scenario/run';
 import { getConfigurationChanges } from '../../session/selectors/configurations';
 import { getSlotFacts } from '../../session/selectors/inspector';
@@ -14,8 +15,8 @@ import {
 } from '../../session/selectors/logCells';
 import { getProposalWindow } from '../../session/selectors/logMarkers';
 import type { SlideHighlight } from '../../session/selectors/slideHighlight';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
 import { getHighlightedSlots, getSlides } from '../../session/slides';
+import { formatAddress } from '../../sim/address';
 import { ClickActionButton } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
 

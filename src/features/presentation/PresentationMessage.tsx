@@ -1,4 +1,5 @@
 import { useContext, useLayoutEffect, useRef } from 'react';
+import { getMessageCategory } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
 import { InlineValueBadge } from '../../page/components/InlineValueBadge';
 import { useActions, useSession } from '../../page/hooks/useSession';
@@ -7,7 +8,6 @@ import {
   getPresentationMessageName,
   getPresentationMessageView,
 } from '../../session/selectors/presentationViews';
-import { getMessageCategory } from '../../session/selectors/viewHelpers';
 import { MessageIcon } from '../../ui/MessageIcon';
 import { ClickActionButton } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';

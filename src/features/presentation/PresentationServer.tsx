@@ -2,14 +2,15 @@ import { Crown } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import { InlineValueBadge } from '../../page/components/InlineValueBadge';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import type { Snapshot } from '../../scenario/run';
 import {
   getPresentationServerView,
   type PresentationServerView as Report,
 } from '../../session/selectors/presentationViews';
 import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import type { Point, Size } from './sceneLayout';
 import { getBoxStyle, toSceneLength } from './sceneStyles';
 

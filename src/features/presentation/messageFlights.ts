@@ -1,9 +1,11 @@
 import type { ClusterMessage, ClusterOutcome } from '../../cluster/world';
 import type { Snapshot } from '../../scenario/run';
+import { isHeartbeat } from '../../session/selectors/messageLabels';
 import { getPresentationMessageView } from '../../session/selectors/presentationViews';
 import { formatValueLabel } from '../../session/selectors/valueBadges';
-import { CLERK_ADDRESS_BASE, findServer, isHeartbeat } from '../../session/selectors/viewHelpers';
+import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
+import { findServer } from '../../sim/world';
 import {
   getBoxEdgePoint,
   type Point,

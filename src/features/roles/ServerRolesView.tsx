@@ -4,6 +4,7 @@ import type { ProtocolName } from '../../cluster/settings';
 import { useCommand } from '../../page/hooks/useCommand';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatBallot } from '../../paxos/ballot';
 import {
   getUnfoldedRoles,
   type QuorumProgress,
@@ -12,8 +13,8 @@ import {
   type UnfoldedReplica,
 } from '../../session/selectors/unfoldedRoles';
 import { formatShortEntry } from '../../session/selectors/valueLabels';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import './serverRolesView.css';
 
 /** How each protocol maps onto this diagram. */

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { getSafetyView, type ReachabilityView } from '../../session/selectors/safety';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import { EventLink } from './EventLink';
 import { PropertyRow } from './PropertyRow';
 import { PropertyStatusIcon } from './PropertyStatusIcon';

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { getQuorumSizeAt } from '../../cluster/members';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import {
   useNarrationLookup,
@@ -7,8 +8,8 @@ import {
   useProtocolTerms,
 } from '../../page/hooks/useVocabulary';
 import { findViolation } from '../../session/selectors/safety';
-import { formatAddress, getQuorumSizeAt } from '../../session/selectors/viewHelpers';
 import { getProofView, type ProofQuorumView } from '../../session/selectors/violationProof';
+import { formatAddress } from '../../sim/address';
 import { MessageLink } from '../inspector/MessageLink';
 import { SelectionLink } from '../inspector/SelectionLink';
 import { truncateList } from '../inspector/truncateList';

@@ -3,7 +3,7 @@ import { type FormEvent, useState } from 'react';
 import { EXPORT_FORMATS } from '../../export/formats';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { createExportFileName, exportSession } from '../../page/sessionExport';
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import { downloadFile } from '../../ui/downloadFile';
 
 /** Exports the current branch for other tools. */

@@ -1,7 +1,7 @@
 import { Check, Copy, QrCode as QrSign } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { useCommand } from '../../page/hooks/useCommand';
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import { copyText } from '../../ui/copyText';
 import { encodeQrCode } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';

@@ -1,4 +1,4 @@
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import { MAX_QR_CHARACTERS } from './encodeQrCode';
 
 /** Explains why there is no QR code and how to get a shorter link. */

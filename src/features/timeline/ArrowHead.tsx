@@ -1,6 +1,6 @@
 import { memo } from 'react';
+import type { MessageCategory } from '../../cluster/protocol';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import type { MessageCategory } from '../../session/selectors/viewHelpers';
 import { MessageIcon } from '../../ui/MessageIcon';
 
 interface ArrowHeadProps {

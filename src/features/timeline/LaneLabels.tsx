@@ -1,6 +1,6 @@
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { formatAddress } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { LaneMarkIcon } from './LaneMarkIcon';
 import { isSharedLane, type LaneLayout, laneY } from './lanes';
 

@@ -1,7 +1,8 @@
 import { memo, useRef } from 'react';
 import { useRenderClock } from '../../page/hooks/useSession';
+import { formatBallot } from '../../paxos/ballot';
 import type { LeadershipTerm } from '../../session/selectors/leadershipTerms';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import { ClockEffect } from './ClockEffect';
 import { laneY } from './lanes';
 import { timeToX } from './timeScale';

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
+import { formatBallot } from '../../paxos/ballot';
 import type { LeadershipTerm } from '../../session/selectors/leadershipTerms';
-import { formatBallot } from '../../session/selectors/viewHelpers';
 import type { Address } from '../../sim/address';
 import { CROWN_PATH } from './LaneMarkIcon';
 import { type LaneLayout, laneY } from './lanes';

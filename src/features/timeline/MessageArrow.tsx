@@ -1,9 +1,10 @@
 import { memo, useRef } from 'react';
+import { getMessageCategory } from '../../cluster/messages';
 import { MessageText } from '../../page/components/MessageText';
 import { useRenderClock } from '../../page/hooks/useSession';
+import { renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { getMessageCategory, renderPhrase } from '../../session/selectors/viewHelpers';
 import type { Micros } from '../../sim/time';
 import { ArrowHead } from './ArrowHead';
 import {

@@ -1,6 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { getMessageTitle } from '../../session/selectors/viewHelpers';
+import { getMessageTitle } from '../../session/selectors/messageLabels';
 import type { Size } from '../../ui/useElementSize';
 import type { MessageFlight } from './arrowGeometry';
 import { describeMessageRoute, getMessageTooltipRows } from './messageDescription';

@@ -5,8 +5,8 @@ import {
   useProtocolTerms,
   useProtocolTraits,
 } from '../../page/hooks/useVocabulary';
+import { toPhrase } from '../../paxos/phrase';
 import { getLegendEntries } from '../../session/selectors/legendEntries';
-import { toPhrase } from '../../session/selectors/viewHelpers';
 import { MessageIcon } from '../../ui/MessageIcon';
 import { LaneMarkIcon } from './LaneMarkIcon';
 

@@ -1,6 +1,7 @@
+import { getMessageCategory } from '../../cluster/messages';
+import type { MessageCategory } from '../../cluster/protocol';
 import { countIndexesBelow, createAppendOnlyIndex } from '../../session/selectors/appendOnlyIndex';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { getMessageCategory, type MessageCategory } from '../../session/selectors/viewHelpers';
 import { roundToHundredths } from './arrowGeometry';
 import { type LaneLayout, laneY } from './lanes';
 import { type RenderFrame, timeToX } from './timeScale';

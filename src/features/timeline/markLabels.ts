@@ -1,7 +1,8 @@
+import { formatBallot } from '../../paxos/ballot';
 import type { Snapshot } from '../../scenario/run';
 import { PROTOCOL_TRAITS, type ProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { TraceMark } from '../../session/selectors/runTrace';
-import { formatAddress, formatBallot } from '../../session/selectors/viewHelpers';
+import { formatAddress } from '../../sim/address';
 import type { LaneMark } from './laneMarks';
 import { type LaneLayout, laneY } from './lanes';
 import { getMarkScale, MARK_SPACING } from './markScale';

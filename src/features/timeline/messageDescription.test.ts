@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { IntMap } from '../../lib/intMap';
+import { renderPhrase } from '../../paxos/phrase';
 import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { renderPhrase } from '../../session/selectors/viewHelpers';
 import {
   describeMessageRoute,
   getArrowAccessibleName,

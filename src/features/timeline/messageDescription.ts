@@ -1,8 +1,15 @@
+import { isRejection } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
 import type { Ballot } from '../../paxos/ballot';
+import { formatBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
+import { say } from '../../paxos/phrase';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
+import {
+  formatMessageSlots,
+  getMessageAccessibleName,
+} from '../../session/selectors/messageLabels';
 import { getPmmcMessageFields } from '../../session/selectors/pmmcMessageFields';
 import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { TracedMessage } from '../../session/selectors/runTrace';
@@ -11,17 +18,10 @@ import {
   getSlotEntries,
   type SlotEntry,
 } from '../../session/selectors/slotLists';
-import {
-  formatAddress,
-  formatBallot,
-  formatMessageSlots,
-  formatShortEntry,
-  getMessageAccessibleName,
-  isRejection,
-  microsToMs,
-  say,
-} from '../../session/selectors/viewHelpers';
+import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatAddress } from '../../sim/address';
 import type { Micros } from '../../sim/time';
+import { microsToMs } from '../../sim/time';
 import type { MessageFlight } from './arrowGeometry';
 import { formatFractionalMs } from './ticks';
 

@@ -1,6 +1,6 @@
+import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
 import type { Highlight } from '../../session/selectors/highlight';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { getMessageSlots, isMessageAboutSlot } from '../../session/selectors/viewHelpers';
 
 /** `lit` is a highlighted message, and `cause` one that led to it. */
 export type MessageEmphasis = 'lit' | 'cause' | 'plain' | 'quiet' | 'dim';

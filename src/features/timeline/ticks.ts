@@ -1,6 +1,6 @@
 import { ticks } from 'd3';
-import { microsToMs, msToMicros } from '../../session/selectors/viewHelpers';
 import type { Micros } from '../../sim/time';
+import { microsToMs, msToMicros } from '../../sim/time';
 
 export interface AxisTick {
   readonly at: Micros;

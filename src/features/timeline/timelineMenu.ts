@@ -2,7 +2,8 @@ import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { getWhatIfCommands } from '../../page/commands/whatIfCommands';
 import type { PageSession } from '../../page/pageSession';
-import { getMessageAccessibleName, renderPhrase } from '../../session/selectors/viewHelpers';
+import { renderPhrase } from '../../paxos/phrase';
+import { getMessageAccessibleName } from '../../session/selectors/messageLabels';
 
 /** `target` is a message id or an event index. */
 export interface TimelineMenuSubject {

@@ -2,8 +2,8 @@ import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalS
 import { useClockEffect, useSession } from '../../page/hooks/useSession';
 import type { PageSession } from '../../page/pageSession';
 import type { Scenario } from '../../scenario/format';
-import { msToMicros } from '../../session/selectors/viewHelpers';
 import type { Micros } from '../../sim/time';
+import { msToMicros } from '../../sim/time';
 import type { LaneLayout } from './lanes';
 import { type RenderFrame, timeToViewX } from './timeScale';
 import { createTimelineViewport, type TimelineViewport } from './viewport';

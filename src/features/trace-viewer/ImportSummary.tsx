@@ -1,5 +1,5 @@
 import type { ImportedContent } from '../../page/pageSession';
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import type { TraceCheckResult } from '../../trace-import/checkTrace';
 import { formatLineReference, type ImportedTrace } from '../../trace-import/trace';
 import { LINE_RULE_PRESETS } from './logLines';

@@ -1,4 +1,4 @@
-import type { MessageCategory } from '../../session/selectors/viewHelpers';
+import type { MessageCategory } from '../../cluster/protocol';
 import type { ImportedAction, ImportedStep } from '../../trace-import/trace';
 import { MessageIcon } from '../../ui/MessageIcon';
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { toPhrase } from '../../session/selectors/viewHelpers';
+import { toPhrase } from '../../paxos/phrase';
 import type { ImportedViolation } from '../../trace-import/checkTrace';
 import { findRelatedBugs } from '../../trace-import/relatedBugs';
 import { formatLineReference, type ImportedTrace } from '../../trace-import/trace';

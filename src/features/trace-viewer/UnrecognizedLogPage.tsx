@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import type { ImportedContent } from '../../page/pageSession';
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import { copyText } from '../../ui/copyText';
 import {
   findUnrecognizedMessages,

@@ -1,4 +1,4 @@
-import { formatThousands } from '../../session/selectors/viewHelpers';
+import { formatThousands } from '../../paxos/ruleText';
 import { CUSTOM_STRUCTS_PRESET, LINE_RULE_PRESETS, type OpenedLogLines } from './logLines';
 import type { OpenedTrace } from './traceState';
 

@@ -3,8 +3,8 @@ import {
   type LinearizabilityResult,
 } from '../../check/linearizability/check';
 import type { HistoryOperation, LinearizationPoint } from '../../check/linearizability/history';
+import { formatThousands } from '../../paxos/ruleText';
 import type { CallView } from '../../session/selectors/linearizabilityView';
-import { formatThousands } from '../../session/selectors/viewHelpers';
 import type { Problem } from '../../session/state';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import { parseHistory } from '../../trace-import/histories/parseHistory';

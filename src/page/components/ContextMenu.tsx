@@ -1,6 +1,6 @@
 import { Menu } from 'radix-ui/internal';
 import { type ReactNode, useMemo, useRef } from 'react';
-import { toPhrase } from '../../session/selectors/viewHelpers';
+import { toPhrase } from '../../paxos/phrase';
 import type { MenuPosition } from '../../ui/useContextMenu';
 import type { Command } from '../commands/command';
 import { useCommandKeys } from '../hooks/useCommand';

@@ -1,11 +1,11 @@
 import type { ProtocolTraits } from '../../cluster/protocol';
 import type { PhraseOrString } from '../../paxos/phrase';
+import { renderPhrase } from '../../paxos/phrase';
 import {
   getProtocolLabels,
   PROTOCOL_TRAITS,
   type ProtocolLabels,
 } from '../../session/selectors/protocolLabels';
-import { renderPhrase } from '../../session/selectors/viewHelpers';
 import type { CurrentBranchReader } from '../../session/session';
 import { useActions, useSession } from './useSession';
 

@@ -1,8 +1,9 @@
 import { getConfigurations } from '../../cluster/members';
 import type { MembershipConfiguration } from '../../cluster/protocol';
+import { formatList } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { formatAddress, formatList } from './viewHelpers';
+import { formatAddress } from '../../sim/address';
 
 /** A change of acceptors or leaders that takes effect at a slot. */
 export interface ConfigurationChange {

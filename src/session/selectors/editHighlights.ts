@@ -1,10 +1,10 @@
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { createMessageMatch } from '../../scenario/sharing/record/eventToStep';
+import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
 import type { SelectionTarget } from './selectionTarget';
 import { resolveSlideHighlight } from './slideHighlight';
-import { formatAddress } from './viewHelpers';
 
 export type HighlightableTarget = Extract<SelectionTarget, { kind: 'server' | 'message' | 'cell' }>;
 

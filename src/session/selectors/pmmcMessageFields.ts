@@ -1,8 +1,10 @@
+import { isRejection } from '../../cluster/messages';
+import { formatBallot } from '../../paxos/ballot';
 import type { PmmcMessage } from '../../protocols/pmmc';
+import { formatAddress } from '../../sim/address';
 import { formatCourseSlotMap, formatCourseValue, formatCourseVote } from './courseNotation';
 import type { ProtocolLabels } from './protocolLabels';
 import { getSlotEntries } from './slotLists';
-import { formatAddress, formatBallot, isRejection } from './viewHelpers';
 
 /**
  * The labelled contents of a PMMC message, apart from its kind and ballot. Of many slots, only

@@ -4,6 +4,7 @@ import { isProposing } from '../../cluster/serverQueries';
 import type { ClusterWorld } from '../../cluster/world';
 import { forEachEntry } from '../../lib/intMap';
 import { type PhraseOrString, say } from '../../paxos/phrase';
+import { formatList } from '../../paxos/ruleText';
 import { PROTOCOL_TRAITS } from '../../protocols/registry';
 import type { Step } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
@@ -12,7 +13,7 @@ import { isLinkCut } from '../../sim/links';
 import { getNode } from '../../sim/world';
 import { formatServerList } from './describeEnvironment';
 import { getServerRoles } from './serverRoles';
-import { formatList, formatShortEntry } from './viewHelpers';
+import { formatShortEntry } from './valueLabels';
 
 /** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */
 export function obstacleToProgress(snapshot: Snapshot): string | null {

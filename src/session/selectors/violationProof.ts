@@ -7,13 +7,12 @@ import {
 } from '../../check/properties/proof';
 import type { Violation } from '../../check/properties/property';
 import { getMessageBallot, isPaxosMessage } from '../../cluster/messages';
-import { isSameBallot } from '../../paxos/ballot';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Address } from '../../sim/address';
 import { getMessageSlot } from './messageLabels';
 import type { RunTrace, TracedMessage } from './runTrace';
 import { formatShortEntry } from './valueLabels';
-import { formatBallot } from './viewHelpers';
 
 /** A set of acceptors in a proof, which may be too small to be a quorum. */
 export interface ProofQuorumView {

@@ -1,5 +1,5 @@
-import { CLERK_ADDRESS_BASE } from '../../../session/selectors/viewHelpers';
 import type { Address } from '../../../sim/address';
+import { CLERK_ADDRESS_BASE } from '../../../sim/address';
 import type { ClusterLayout } from './clusterLayout';
 import {
   addVectors,

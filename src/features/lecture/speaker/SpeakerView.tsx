@@ -4,7 +4,7 @@ import {
   findRemoteCommand,
   type RemoteCommandId,
 } from '../../../page/commands/presentationCommands';
-import { formatList } from '../../../session/selectors/viewHelpers';
+import { formatList } from '../../../paxos/ruleText';
 import type { LoadedPlaylist, LoadedSlide } from '../playlistPlayer';
 import { LessonTextScope, SlideText, SlideThumbnail } from '../SlideThumbnail';
 import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras';

@@ -1,7 +1,9 @@
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useState } from 'react';
+import { formatThousands } from '../../../paxos/ruleText';
 import type { CallView, TimedCall } from '../../../session/selectors/linearizabilityView';
-import { formatAddress, formatThousands, microsToMs } from '../../../session/selectors/viewHelpers';
 import type { Address } from '../../../sim/address';
+import { formatAddress } from '../../../sim/address';
+import { microsToMs } from '../../../sim/time';
 import { useElementSize } from '../../../ui/useElementSize';
 import { CallBar, HISTORY_AXIS_HEIGHT } from './CallBar';
 import { CallBarPatterns } from './CallBarPatterns';
