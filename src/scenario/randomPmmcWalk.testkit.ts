@@ -7,7 +7,7 @@ import {
   encodeReconfiguration,
   getConfigurationAt,
 } from '../protocols/pmmc/configuration';
-import type { ReplicaContext } from '../protocols/pmmc/replica';
+import type { ReplicaContext } from '../protocols/pmmc/replicaRules';
 import { propose } from './cluster.testkit';
 import { pickItem, RuleCountingWalk } from './randomRun.testkit';
 

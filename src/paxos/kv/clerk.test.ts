@@ -7,8 +7,9 @@ import {
 import type { AnyMessage } from '../../protocols/basic/kv/server';
 import type { ActorStep, Effect } from '../../sim/actor';
 import type { Address } from '../../sim/address';
-import type { ClerkState, QueuedCall } from './clerk';
+import type { ClerkState } from './clerk';
 import { createClerkActor } from './clerkActor';
+import type { QueuedCall } from './clerkRules';
 import type { OperationKind } from './operation';
 
 /** Clerk C1 and the effects of its latest handler. */

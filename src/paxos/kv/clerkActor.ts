@@ -1,7 +1,8 @@
 import type { Json } from '../../lib/json';
 import type { AnyMessage } from '../../protocols/basic/kv/server';
 import type { Actor, ActorStep } from '../../sim/actor';
-import { type ClerkEvent, type ClerkState, clerkRole, type QueuedCall } from './clerk';
+import { type ClerkState, clerkRole } from './clerk';
+import type { ClerkEvent, QueuedCall } from './clerkRules';
 import { CLERK_RETRY_TIMER, createIdleClerk } from './clerkRules';
 
 /** Tells a clerk to make one call, or a workload of calls in sequence. */

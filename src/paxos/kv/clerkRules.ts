@@ -1,10 +1,56 @@
+import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '../../lib/intMap';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import type { ClerkCallEvent, ClerkContext, ClerkReplyEvent, QueuedCall } from './clerk';
 import type { KvMessage } from './messages';
+import type { KvRequest } from './operation';
 import { encodeOperation, type KvOperation } from './operation';
+
+/** A clerk has at most one outstanding call; later ones are queued. */
+export interface QueuedCall extends KvRequest {
+  /** The servers to try, in order. */
+  readonly servers: readonly Address[];
+  /** Think time before the call, in milliseconds. */
+  readonly pauseMs?: number;
+}
+
+export interface ClerkContext {
+  readonly self: Address;
+  readonly retryMs: number;
+  /** Send to all servers at once rather than in turn (DSLabs, where only the leader replies). */
+  readonly asksAll: boolean;
+  /** Number of operations started, which is also the id of the latest. */
+  readonly calls: number;
+  /** The outstanding operation, if any. */
+  readonly operation: KvOperation | null;
+  readonly servers: readonly Address[];
+  /** Zero-based attempt number of the outstanding operation. */
+  readonly attempt: number;
+  /**
+   * Queued calls by their future id. An IntMap, because there may be thousands and steps share most
+   * of them.
+   */
+  readonly queue: IntMap<QueuedCall>;
+}
+
+export interface ClerkCallEvent {
+  readonly type: 'CALL';
+  readonly call: QueuedCall;
+}
+
+export interface ClerkReplyEvent {
+  readonly type: 'REPLY';
+  readonly from: Address;
+  readonly id: number;
+  readonly result: string | null;
+}
+
+export interface ClerkTimeoutEvent {
+  readonly type: 'TIMEOUT';
+}
+
+export type ClerkEvent = ClerkCallEvent | ClerkReplyEvent | ClerkTimeoutEvent;
 
 type Update = Partial<ClerkContext> & Outbox<KvMessage>;
 

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
-import { type AcceptorEvent, type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
+import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
+import type { AcceptorEvent } from './acceptorRules';
 import { getFiredRules, getSentMessages } from './effects.testkit';
 import type { BasicRoleMessage, Vote } from './messages';
 

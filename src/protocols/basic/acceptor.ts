@@ -1,7 +1,4 @@
 import { assign, setup } from 'xstate';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Address } from '../../sim/address';
 import {
   createRoleStepper,
   type Outbox,
@@ -9,29 +6,10 @@ import {
   type RoleStepper,
 } from '../../sim/stepper';
 import * as actions from './acceptorActions';
+import type { AcceptEvent, AcceptorEvent, AcceptorRegisters, PrepareEvent } from './acceptorRules';
 import { ACCEPTOR_RULES, type AcceptorRules } from './acceptorRules';
-import type { BasicRoleMessage, Vote } from './messages';
+import type { BasicRoleMessage } from './messages';
 
-/** The acceptor's registers for one instance: the lab's n_p, and n_a with v_a. */
-export interface AcceptorRegisters {
-  readonly promised: Ballot | null;
-  readonly vote: Vote | null;
-}
-
-export interface PrepareEvent {
-  readonly type: 'PREPARE';
-  readonly from: Address;
-  readonly ballot: Ballot;
-}
-
-export interface AcceptEvent {
-  readonly type: 'ACCEPT';
-  readonly from: Address;
-  readonly ballot: Ballot;
-  readonly value: Value;
-}
-
-export type AcceptorEvent = PrepareEvent | AcceptEvent;
 export type AcceptorState = RoleState<AcceptorRegisters>;
 export type AcceptorRole = RoleStepper<AcceptorRegisters, BasicRoleMessage, AcceptorEvent>;
 

@@ -1,8 +1,7 @@
 import type { Ballot } from '../../paxos/ballot';
 import { explain } from '../../sim/actor';
 import type { Outbox } from '../../sim/stepper';
-import type { AcceptEvent, AcceptorRegisters, PrepareEvent } from './acceptor';
-import type { AcceptorRules } from './acceptorRules';
+import type { AcceptEvent, AcceptorRegisters, AcceptorRules, PrepareEvent } from './acceptorRules';
 import type { BasicRoleMessage } from './messages';
 
 type Update = Partial<AcceptorRegisters> & Outbox<BasicRoleMessage>;

@@ -1,6 +1,28 @@
 import { type Ballot, compareBallots } from '../../paxos/ballot';
-import type { AcceptorRegisters } from './acceptor';
+import type { Value } from '../../paxos/value';
+import type { Address } from '../../sim/address';
 import type { Vote } from './messages';
+
+/** The acceptor's registers for one instance: the lab's n_p, and n_a with v_a. */
+export interface AcceptorRegisters {
+  readonly promised: Ballot | null;
+  readonly vote: Vote | null;
+}
+
+export interface PrepareEvent {
+  readonly type: 'PREPARE';
+  readonly from: Address;
+  readonly ballot: Ballot;
+}
+
+export interface AcceptEvent {
+  readonly type: 'ACCEPT';
+  readonly from: Address;
+  readonly ballot: Ballot;
+  readonly value: Value;
+}
+
+export type AcceptorEvent = PrepareEvent | AcceptEvent;
 
 /** The decisions that an acceptor's correctness depends on. Bugs override them. */
 export interface AcceptorRules {

@@ -1,6 +1,7 @@
 /** Basic Paxos as in the MIT lab's library: one Paxos per instance. */
-export type { AcceptorRegisters } from './acceptor';
+
 export { acceptorMachine } from './acceptor';
+export type { AcceptorRegisters } from './acceptorRules';
 export type { BasicBug } from './bugs';
 export { BASIC_BUG_GROUPS, BASIC_BUGS, createBasicPeer } from './bugs';
 export { learnerMachine } from './learner';
@@ -14,8 +15,13 @@ export type {
 export { BASIC_MESSAGE_KINDS, getBasicMessageIdentity, isBasicReply } from './messages';
 export type { InstanceStatus, PaxosInstance, Peer } from './peer';
 export { getInstanceStatus, getOrCreateInstance, getOwnDone } from './peer';
-export type { Announcement, PromiseReceived, ProposerContext, RejectReceived } from './proposer';
 export { proposerMachine } from './proposer';
+export type {
+  Announcement,
+  PromiseReceived,
+  ProposerContext,
+  RejectReceived,
+} from './proposerRules';
 export type { BasicCall } from './router';
 export { DEFAULT_RETRY_MS, defaultPeer } from './router';
 export { type BasicSettings, DEFAULT_BASIC_SETTINGS } from './settings';

@@ -1,12 +1,8 @@
 import { emptyIntMap, forEachEntry, getAt, type IntMap, setAt } from '../../lib/intMap';
 import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
-import {
-  type AcceptorRegisters,
-  type AcceptorState,
-  acceptorFromRegisters,
-  INITIAL_ACCEPTOR,
-} from './acceptor';
+import { type AcceptorState, acceptorFromRegisters, INITIAL_ACCEPTOR } from './acceptor';
+import type { AcceptorRegisters } from './acceptorRules';
 import { INITIAL_LEARNER, type LearnerState } from './learner';
 import { createIdleProposer, type ProposerState } from './proposer';
 

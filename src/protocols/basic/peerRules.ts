@@ -1,9 +1,9 @@
 import type { Address } from '../../sim/address';
-import type { AcceptorRegisters } from './acceptor';
+import type { AcceptorRegisters } from './acceptorRules';
 import type { LearnerState } from './learner';
 import type { BasicRoleMessage } from './messages';
 import { getOwnDone, type PaxosInstance, type Peer } from './peer';
-import type { AcceptorReplyEvent } from './proposer';
+import type { AcceptorReplyEvent } from './proposerRules';
 
 export type AcceptorReply = Extract<BasicRoleMessage, { kind: 'promise' | 'accepted' | 'reject' }>;
 

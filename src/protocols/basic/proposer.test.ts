@@ -2,12 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
 import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
 import { formatTimerEffects, getFiredRules, getSentMessages } from './effects.testkit';
-import {
-  createIdleProposer,
-  type ProposerEvent,
-  type ProposerState,
-  proposerRole,
-} from './proposer';
+import { createIdleProposer, type ProposerState, proposerRole } from './proposer';
+import type { ProposerEvent } from './proposerRules';
 
 const RETRY_MS = 40;
 

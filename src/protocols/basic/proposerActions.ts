@@ -10,10 +10,11 @@ import type {
   PromiseEvent,
   ProposeEvent,
   ProposerContext,
+  ProposerRules,
   RejectEvent,
   RetryEvent,
-} from './proposer';
-import type { ProposerRules, RetryTimerTrigger } from './proposerRules';
+  RetryTimerTrigger,
+} from './proposerRules';
 
 type Update = Partial<ProposerContext> & Outbox<BasicRoleMessage>;
 

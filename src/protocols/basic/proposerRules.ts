@@ -8,8 +8,96 @@ import {
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
-import type { BasicRoleMessage, Vote } from './messages';
-import type { AcceptorReplyEvent, PromiseReceived, ProposerContext } from './proposer';
+import type { BasicRoleMessage, RejectedPhase, Vote } from './messages';
+
+/** One acceptor's promise for the current ballot, with the vote it reported. */
+export interface PromiseReceived {
+  readonly from: Address;
+  readonly vote: Vote | null;
+}
+
+/** One acceptor's rejection of the current ballot, with the promise that caused it. */
+export interface RejectReceived {
+  readonly from: Address;
+  readonly promised: Ballot;
+}
+
+/** Replies are kept only for the current ballot, one per acceptor. */
+export interface ProposerContext {
+  readonly self: Address;
+  readonly servers: readonly Address[];
+  /** Base retry timeout. */
+  readonly retryMs: number;
+  /** The value passed to Start. */
+  readonly own: Value | null;
+  readonly ballot: Ballot | null;
+  /** The phase 2 value: that of the highest vote reported in phase 1, otherwise `own`. */
+  readonly value: Value | null;
+  /** Rounds since the last Start. The retry timeout doubles with each. */
+  readonly rounds: number;
+  /** The highest ballot carried by any rejection. */
+  readonly highestSeen: Ballot | null;
+  readonly promises: readonly PromiseReceived[];
+  readonly acceptances: readonly Address[];
+  readonly rejections: readonly RejectReceived[];
+  /** Set after deciding; absent if decisions are sent only once. */
+  readonly announcement?: Announcement;
+}
+
+/** Tracks a decision that is resent until every server acknowledges it. */
+export interface Announcement {
+  readonly answered: readonly Address[];
+  /** Zero-based number of the latest attempt. */
+  readonly attempt: number;
+}
+
+/** `seen` is the local acceptor's n_p, the only acceptor state a proposer may read. */
+export interface ProposeEvent {
+  readonly type: 'PROPOSE';
+  readonly value: Value;
+  readonly seen: Ballot | null;
+}
+
+export interface RetryEvent {
+  readonly type: 'RETRY';
+  readonly seen: Ballot | null;
+}
+
+export interface PromiseEvent extends PromiseReceived {
+  readonly type: 'PROMISE';
+  readonly ballot: Ballot;
+}
+
+export interface AcceptedEvent {
+  readonly type: 'ACCEPTED';
+  readonly from: Address;
+  readonly ballot: Ballot;
+}
+
+export interface RejectEvent extends RejectReceived {
+  readonly type: 'REJECT';
+  readonly ballot: Ballot;
+  readonly phase: RejectedPhase;
+}
+
+/** The local learner knows the decision. */
+export interface LearnedEvent {
+  readonly type: 'LEARNED';
+}
+
+/** A server acknowledged the decision. */
+export interface AnsweredEvent {
+  readonly type: 'ANSWERED';
+  readonly from: Address;
+}
+
+export type AcceptorReplyEvent = PromiseEvent | AcceptedEvent | RejectEvent;
+export type ProposerEvent =
+  | ProposeEvent
+  | RetryEvent
+  | AcceptorReplyEvent
+  | LearnedEvent
+  | AnsweredEvent;
 
 /** When the retry timer may be set: on sending requests, or after losing a round. */
 export type RetryTimerTrigger = 'asks' | 'has lost';

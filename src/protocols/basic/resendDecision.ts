@@ -4,9 +4,8 @@ import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
-import type { Announcement, AnsweredEvent, ProposerContext } from './proposer';
 import { RETRY_TIMER } from './proposerActions';
-import type { ProposerRules } from './proposerRules';
+import type { Announcement, AnsweredEvent, ProposerContext, ProposerRules } from './proposerRules';
 
 /**
  * Resending state is kept only in memory. If the proposer crashes, a server that missed the

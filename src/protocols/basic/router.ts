@@ -32,8 +32,9 @@ import {
   withInstance,
 } from './peer';
 import type { PeerRules } from './peerRules';
-import { createProposerRole, type ProposerEvent, type ProposerRole } from './proposer';
+import { createProposerRole, type ProposerRole } from './proposer';
 import { getRetryTimerName, RETRY_TIMER } from './proposerActions';
+import type { ProposerEvent } from './proposerRules';
 import { BASIC_RULES, type BasicRules } from './rules';
 
 /** Calls from the application: Start(seq, value) and Done(seq). */

@@ -5,13 +5,8 @@ import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import { ballot, ballotOrNone } from '../../paxos/ballot.testkit';
 import type { Vote } from '../../paxos/vote';
 import { getFiredRules } from '../basic/effects.testkit';
-import {
-  type AcceptorEvent,
-  type AcceptorState,
-  acceptorRole,
-  INITIAL_ACCEPTOR,
-  type P2AEvent,
-} from './acceptor';
+import { type AcceptorState, acceptorRole, INITIAL_ACCEPTOR } from './acceptor';
+import type { AcceptorEvent, P2AEvent } from './acceptorRules';
 import { log, showSent, showVotes, votes } from './multi.testkit';
 
 const ASKER = 2;

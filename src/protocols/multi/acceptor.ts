@@ -1,44 +1,21 @@
 import { assign, setup } from 'xstate';
-import { emptyIntMap, type IntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Vote } from '../../paxos/vote';
-import type { Address } from '../../sim/address';
+import { emptyIntMap } from '../../lib/intMap';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
+import type {
+  AcceptorContext,
+  AcceptorEvent,
+  ClearEvent,
+  P1AEvent,
+  P2AEvent,
+} from './acceptorRules';
 import * as rules from './acceptorRules';
-import type { MultiMessage, P1A, P2A } from './messages';
+import type { MultiMessage } from './messages';
 
-/** Each server has one acceptor, with one ballot for all slots and one vote per slot. */
-export interface AcceptorContext {
-  /** The adopted ballot; the acceptor votes in no other. */
-  readonly ballot: Ballot | null;
-  /** Its latest vote in each slot above `cleared`. */
-  readonly accepted: IntMap<Vote>;
-  /** Slots up to here are garbage-collected for good. */
-  readonly cleared: number;
-}
-
-export interface P1AEvent extends P1A, rules.LocalDecisions {
-  readonly type: 'P1A';
-  readonly from: Address;
-}
-
-export interface P2AEvent extends P2A {
-  readonly type: 'P2A';
-  readonly from: Address;
-}
-
-/** Every server has executed up to `bound`. */
-export interface ClearEvent {
-  readonly type: 'CLEAR';
-  readonly bound: number;
-}
-
-export type AcceptorEvent = P1AEvent | P2AEvent | ClearEvent;
 export type AcceptorState = RoleState<AcceptorContext>;
 
 const setUp = (acceptorRules: rules.AcceptorRules) =>

@@ -5,8 +5,35 @@ import type { Vote } from '../../paxos/vote';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import type { AcceptorContext, ClearEvent, P1AEvent, P2AEvent } from './acceptor';
-import type { MultiMessage, P1B, P2B } from './messages';
+import type { MultiMessage, P1A, P1B, P2A, P2B } from './messages';
+
+/** Each server has one acceptor, with one ballot for all slots and one vote per slot. */
+export interface AcceptorContext {
+  /** The adopted ballot; the acceptor votes in no other. */
+  readonly ballot: Ballot | null;
+  /** Its latest vote in each slot above `cleared`. */
+  readonly accepted: IntMap<Vote>;
+  /** Slots up to here are garbage-collected for good. */
+  readonly cleared: number;
+}
+
+export interface P1AEvent extends P1A, LocalDecisions {
+  readonly type: 'P1A';
+  readonly from: Address;
+}
+
+export interface P2AEvent extends P2A {
+  readonly type: 'P2A';
+  readonly from: Address;
+}
+
+/** Every server has executed up to `bound`. */
+export interface ClearEvent {
+  readonly type: 'CLEAR';
+  readonly bound: number;
+}
+
+export type AcceptorEvent = P1AEvent | P2AEvent | ClearEvent;
 
 type Update = Partial<AcceptorContext> & Outbox<MultiMessage>;
 

@@ -17,8 +17,8 @@ import type {
   P1BEvent,
   PromiseReport,
   WithLog,
-} from './leader';
-import type { LearnerContext } from './learner';
+} from './leaderTypes';
+import type { LearnerContext } from './learnerRules';
 import type { MultiMessage } from './messages';
 import type { MultiRoleMessage } from './roleMessages';
 import {

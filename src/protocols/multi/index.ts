@@ -1,11 +1,12 @@
 /** Multi-Paxos with a stable leader (CS 505, DSLabs lab 3). */
-export type { AcceptorContext } from './acceptor';
+
 export { acceptorMachine } from './acceptor';
+export type { AcceptorContext } from './acceptorRules';
 export { createMultiPeerWithBugs, MULTI_BUG_GROUPS, MULTI_BUGS, type MultiBug } from './bugs';
-export type { LeaderContext, LeaderProposal, PromiseReport } from './leader';
 export { leaderMachine } from './leader';
-export type { LearnerContext } from './learner';
+export type { LeaderContext, LeaderProposal, PromiseReport } from './leaderTypes';
 export { learnerMachine } from './learner';
+export type { LearnerContext } from './learnerRules';
 export type { MultiMessage, MultiMessageKind } from './messages';
 export { getMultiMessageIdentity, getMultiMessageSlots, isMultiReply } from './messages';
 export type { MultiCall } from './router';

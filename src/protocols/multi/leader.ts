@@ -1,148 +1,28 @@
 import { assign, setup } from 'xstate';
-import type { IntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { Address } from '../../sim/address';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
-import type { ClearEvent } from './acceptor';
+import type { ClearEvent } from './acceptorRules';
 import * as election from './electionRules';
-import type { LearnerContext } from './learner';
-import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages';
+import type {
+  BallotSeenEvent,
+  HeartbeatReplyEvent,
+  LeaderContext,
+  LeaderEvent,
+  P1BEvent,
+  P2BEvent,
+  PreVoteEvent,
+  PreVoteReplyEvent,
+  ProposeEvent,
+  WithLog,
+} from './leaderTypes';
 import * as preVote from './preVoteRules';
 import * as proposing from './proposingRules';
 import type { MultiRoleMessage } from './roleMessages';
-import type { MultiPreemptionPolicy, MultiSettings, MultiTimeouts } from './settings';
 
-/** What one acceptor reported with its promise for the current ballot. */
-export interface PromiseReport {
-  readonly from: Address;
-  readonly accepted: IntMap<Vote>;
-  readonly decided: IntMap<Value>;
-  readonly cleared: number;
-}
-
-/** The leader's value for one slot in its ballot, and the votes for it. */
-export interface LeaderProposal {
-  readonly value: Value;
-  /**
-   * The ballot with which phase 1 reported the value; null for a new command or a gap-filling
-   * no-op.
-   */
-  readonly reported: Ballot | null;
-  readonly votes: readonly Address[];
-  /** Number of P2A sends so far, and the heartbeat number at the latest. */
-  readonly attempts: number;
-  readonly sentAtBeat: number;
-}
-
-/** Used in every state: follower, candidate and leader. */
-export interface LeaderContext {
-  readonly self: Address;
-  readonly servers: readonly Address[];
-  readonly pace: MultiTimeouts;
-  readonly preemption: MultiPreemptionPolicy;
-  readonly toSelf: MultiSettings['toSelf'];
-  /** The server's own latest ballot. */
-  readonly ballot: Ballot | null;
-  /** The highest ballot seen. Its owner is the presumed leader. */
-  readonly seen: Ballot | null;
-  /**
-   * Whether the presumed leader was heard from since the last check, and the number of consecutive
-   * misses.
-   */
-  readonly heard: boolean;
-  readonly misses: number;
-  /** Consecutive preemptions. */
-  readonly preempted: number;
-  /** Number of P1A sends for the current ballot. */
-  readonly attempts: number;
-  readonly reports: readonly PromiseReport[];
-  readonly proposals: IntMap<LeaderProposal>;
-  /** The first slot without a proposal. */
-  readonly nextSlot: number;
-  /** Heartbeats sent in this leadership term. */
-  readonly beat: number;
-  /** The last executed slot each server has reported, in `servers` order; 0 if none. */
-  readonly executedBy: readonly number[];
-  /** The latest pre-vote, under the pre-vote policy. */
-  readonly inquiry?: PreVoteRound;
-  /** Policy pre-vote, from edition 3: the other servers that answered this leader since it last counted a majority. */
-  readonly answered?: readonly Address[];
-}
-
-export interface PreVoteRound {
-  /** The ballot the server would campaign with. */
-  readonly ballot: Ballot;
-  /** Sequence number, used to discard replies to earlier pre-votes. */
-  readonly nth: number;
-  /** The servers that hear no leader, including this one. */
-  readonly unled: readonly Address[];
-}
-
-/** The local learner's log, the only state of another role that the leader may read. */
-interface LocalLog {
-  readonly log: LearnerContext;
-}
-
-export type LeaderEvent = LocalLog &
-  (
-    | { readonly type: 'BEGIN' | 'CHECK' | 'BACKOFF' | 'HEARTBEAT_DUE' }
-    /** Raised for each message, with the highest ballot it mentions. */
-    | BallotSeenEvent
-    | P1BEvent
-    | P2BEvent
-    | HeartbeatReplyEvent
-    | PreVoteEvent
-    | PreVoteReplyEvent
-    | ProposeEvent
-    | ClearEvent
-  );
-
-export interface BallotSeenEvent {
-  readonly type: 'SEEN';
-  readonly from: Address;
-  readonly ballot: Ballot;
-}
-
-export interface P1BEvent extends P1B {
-  readonly type: 'P1B';
-  readonly from: Address;
-}
-
-export interface P2BEvent extends P2B {
-  readonly type: 'P2B';
-  readonly from: Address;
-}
-
-export interface HeartbeatReplyEvent extends HeartbeatReply {
-  readonly type: 'HEARTBEAT_REPLY';
-  readonly from: Address;
-}
-
-export interface PreVoteEvent extends PreVote {
-  readonly type: 'PRE_VOTE';
-  readonly from: Address;
-}
-
-export interface PreVoteReplyEvent extends PreVoteReply {
-  readonly type: 'PRE_VOTE_REPLY';
-  readonly from: Address;
-}
-
-/** A client's command. */
-export interface ProposeEvent {
-  readonly type: 'PROPOSE';
-  readonly value: Value;
-  readonly isRequest?: boolean | undefined;
-}
-
-export type WithLog<E> = E & LocalLog;
 export type LeaderState = RoleState<LeaderContext>;
 
 const setUp = (leaderRules: proposing.LeaderRules) =>

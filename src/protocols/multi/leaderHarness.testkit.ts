@@ -5,14 +5,9 @@ import type { Effect } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { formatTimerEffects, getFiredRules } from '../basic/effects.testkit';
 import { createLeaderContext } from './electionRules';
-import {
-  createLeaderRole,
-  type LeaderEvent,
-  type LeaderRole,
-  type LeaderState,
-  type WithLog,
-} from './leader';
-import type { LearnerContext } from './learner';
+import { createLeaderRole, type LeaderRole, type LeaderState } from './leader';
+import type { LeaderEvent, WithLog } from './leaderTypes';
+import type { LearnerContext } from './learnerRules';
 import { getBugsById, log, showSent, showSlots, votes } from './multi.testkit';
 import type { MultiRoleMessage } from './roleMessages';
 import { getCorrectMultiRules } from './rules';

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { lastKey } from '../../lib/intMap';
 import { ballot } from '../../paxos/ballot.testkit';
 import type { Explanation } from '../../sim/actor';
-import { INITIAL_LEARNER, type LearnerEvent, type LearnerState, learnerRole } from './learner';
+import { INITIAL_LEARNER, type LearnerState, learnerRole } from './learner';
+import type { LearnerEvent } from './learnerRules';
 import { log, showLog, showSent, votes } from './multi.testkit';
 
 function holding(decided: string, executed: number, cleared = 0): LearnerState {

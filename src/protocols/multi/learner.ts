@@ -1,53 +1,16 @@
 import { assign, setup } from 'xstate';
-import { emptyIntMap, type IntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { Address } from '../../sim/address';
+import { emptyIntMap } from '../../lib/intMap';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
-import type { ClearEvent } from './acceptor';
+import type { ClearEvent } from './acceptorRules';
+import type { LearnerContext, LearnerEvent } from './learnerRules';
 import * as rules from './learnerRules';
 import type { MultiMessage } from './messages';
 
-/** A server's log and execution progress. */
-export interface LearnerContext {
-  /** Decided values in slots above `cleared`. */
-  readonly decided: IntMap<Value>;
-  /** The end of the gap-free decided prefix, which is exactly what has been executed. */
-  readonly executed: number;
-  readonly cleared: number;
-}
-
-export interface LogEntry {
-  readonly slot: number;
-  readonly value: Value;
-}
-
-/** Decisions from the local leader or from another server. */
-export interface DecidedEvent {
-  readonly type: 'DECIDED';
-  readonly from: Address;
-  readonly entries: readonly LogEntry[];
-}
-
-/**
- * The leader of `ballot` announces that all slots up to `upTo` are decided. The local acceptor's
- * votes supply the values.
- */
-export interface DecidedUpToEvent {
-  readonly type: 'DECIDED_UP_TO';
-  readonly from: Address;
-  readonly ballot: Ballot;
-  readonly upTo: number;
-  readonly votes: IntMap<Vote>;
-}
-
-export type LearnerEvent = DecidedEvent | DecidedUpToEvent | ClearEvent;
 export type LearnerState = RoleState<LearnerContext>;
 
 const setUp = (learnerRules: rules.LearnerRules) =>

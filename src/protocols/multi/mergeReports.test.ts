@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
-import type { PromiseReport } from './leader';
+import type { PromiseReport } from './leaderTypes';
 import { mergeReports } from './mergeReports';
 import { log, votes } from './multi.testkit';
 

@@ -2,8 +2,8 @@ import { getAt, lastKey } from '../../lib/intMap';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { NO_OP, type Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import type { PromiseReport } from './leader';
-import type { LearnerContext, LogEntry } from './learner';
+import type { PromiseReport } from './leaderTypes';
+import type { LearnerContext, LogEntry } from './learnerRules';
 
 /** A slot in which a new leader must propose. */
 export interface OpenSlot extends LogEntry {

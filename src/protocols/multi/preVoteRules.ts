@@ -16,7 +16,7 @@ import type {
   PreVoteEvent,
   PreVoteReplyEvent,
   PreVoteRound,
-} from './leader';
+} from './leaderTypes';
 import type { MultiRoleMessage } from './roleMessages';
 import { HEARTBEAT_TIMER } from './settings';
 

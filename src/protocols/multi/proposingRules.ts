@@ -5,7 +5,7 @@ import type { Value } from '../../paxos/value';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import type { ClearEvent } from './acceptor';
+import type { ClearEvent } from './acceptorRules';
 import { type ElectionRules, promises, sendToEach, withReport } from './electionRules';
 import type {
   HeartbeatReplyEvent,
@@ -16,8 +16,8 @@ import type {
   P2BEvent,
   ProposeEvent,
   WithLog,
-} from './leader';
-import type { LearnerContext } from './learner';
+} from './leaderTypes';
+import type { LearnerContext } from './learnerRules';
 import { MERGE_RULES, type MergedReports, type MergeRules, mergeReports } from './mergeReports';
 import type { MultiMessage } from './messages';
 import { LOCAL_ADDRESS, type MultiRoleMessage } from './roleMessages';

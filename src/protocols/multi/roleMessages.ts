@@ -1,4 +1,4 @@
-import type { LogEntry } from './learner';
+import type { LogEntry } from './learnerRules';
 import type { MultiMessage } from './messages';
 
 /** A network message, or a local message to other roles on the same server. */

@@ -9,20 +9,12 @@ import type { Value } from '../../paxos/value';
 import { type Actor, type ActorStep, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { RoleStep } from '../../sim/stepper';
-import {
-  type AcceptorEvent,
-  type AcceptorRole,
-  acceptorRole,
-  createAcceptorRole,
-} from './acceptor';
-import {
-  createLeaderRole,
-  type LeaderEvent,
-  type LeaderRole,
-  leaderRole,
-  type WithLog,
-} from './leader';
-import { createLearnerRole, type LearnerEvent, type LearnerRole, learnerRole } from './learner';
+import { type AcceptorRole, acceptorRole, createAcceptorRole } from './acceptor';
+import type { AcceptorEvent } from './acceptorRules';
+import { createLeaderRole, type LeaderRole, leaderRole } from './leader';
+import type { LeaderEvent, WithLog } from './leaderTypes';
+import { createLearnerRole, type LearnerRole, learnerRole } from './learner';
+import type { LearnerEvent } from './learnerRules';
 import {
   getHighestBallot,
   type Heartbeat,

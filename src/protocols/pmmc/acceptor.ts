@@ -1,47 +1,21 @@
 import { assign, setup } from 'xstate';
-import { emptyIntMap, type IntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Address } from '../../sim/address';
+import { emptyIntMap } from '../../lib/intMap';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
+import type {
+  AcceptorContext,
+  AcceptorEvent,
+  ClearEvent,
+  P1AEvent,
+  P2AEvent,
+} from './acceptorRules';
 import * as rules from './acceptorRules';
-import type { P1A, P2A, Pvalue } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
 
-/** One ballot for all slots, and the accepted pvalues. */
-export interface AcceptorContext {
-  /** The adopted ballot; the acceptor votes in no other. */
-  readonly ballot: Ballot | null;
-  /** The latest pvalue of each slot above `cleared`. */
-  readonly accepted: IntMap<Pvalue>;
-  /** Earlier pvalues, oldest first. Empty if the acceptor keeps one value per slot. */
-  readonly earlier: IntMap<readonly Pvalue[]>;
-  /** Slots up to here are garbage-collected for good. */
-  readonly cleared: number;
-  readonly keepsAll: boolean;
-}
-
-export interface P1AEvent extends P1A {
-  readonly type: 'P1A';
-  readonly from: Address;
-}
-
-export interface P2AEvent extends P2A {
-  readonly type: 'P2A';
-  readonly from: Address;
-}
-
-/** Enough replicas have performed everything up to `bound`. */
-export interface ClearEvent {
-  readonly type: 'CLEAR';
-  readonly bound: number;
-}
-
-export type AcceptorEvent = P1AEvent | P2AEvent | ClearEvent;
 export type AcceptorState = RoleState<AcceptorContext>;
 
 const setUp = (acceptorRules: rules.AcceptorRules) =>

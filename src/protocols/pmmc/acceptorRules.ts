@@ -3,9 +3,40 @@ import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import type { AcceptorContext, ClearEvent, P1AEvent, P2AEvent } from './acceptor';
+import type { P1A, P2A } from './messages';
 import { originOf, type P2B, type PmmcMessage, type Pvalue } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
+
+/** One ballot for all slots, and the accepted pvalues. */
+export interface AcceptorContext {
+  /** The adopted ballot; the acceptor votes in no other. */
+  readonly ballot: Ballot | null;
+  /** The latest pvalue of each slot above `cleared`. */
+  readonly accepted: IntMap<Pvalue>;
+  /** Earlier pvalues, oldest first. Empty if the acceptor keeps one value per slot. */
+  readonly earlier: IntMap<readonly Pvalue[]>;
+  /** Slots up to here are garbage-collected for good. */
+  readonly cleared: number;
+  readonly keepsAll: boolean;
+}
+
+export interface P1AEvent extends P1A {
+  readonly type: 'P1A';
+  readonly from: Address;
+}
+
+export interface P2AEvent extends P2A {
+  readonly type: 'P2A';
+  readonly from: Address;
+}
+
+/** Enough replicas have performed everything up to `bound`. */
+export interface ClearEvent {
+  readonly type: 'CLEAR';
+  readonly bound: number;
+}
+
+export type AcceptorEvent = P1AEvent | P2AEvent | ClearEvent;
 
 type Update = Partial<AcceptorContext> & Outbox<PmmcRoleMessage>;
 

@@ -1,46 +1,14 @@
 import { assign, setup } from 'xstate';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Address } from '../../sim/address';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
+import type { CommanderContext, CommanderEvent, DecidedEvent, P2BEvent } from './commanderRules';
 import * as rules from './commanderRules';
-import type { PmmcConfiguration } from './configuration';
-import type { P2B, WithOrigin } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
 
-/** Phase 2 of one slot in one ballot. */
-export interface CommanderContext extends WithOrigin {
-  readonly ballot: Ballot;
-  readonly slot: number;
-  readonly value: Value;
-  readonly configuration: PmmcConfiguration;
-  readonly replicas: readonly Address[];
-  /** The acceptors that have not accepted yet. */
-  readonly waitfor: readonly Address[];
-  /** Number of P2A sends so far. */
-  readonly attempts: number;
-  /** A retry timeout has already fired once, so the next one resends. */
-  readonly hasWaited: boolean;
-}
-
-export interface P2BEvent extends P2B {
-  readonly type: 'P2B';
-  readonly from: Address;
-}
-
-/** From edition 3: its server has learned that the slots from `first` to `last` are decided. */
-export interface DecidedEvent {
-  readonly type: 'DECIDED';
-  readonly first: number;
-  readonly last: number;
-}
-
-export type CommanderEvent = { readonly type: 'BEGIN' | 'RETRY' } | P2BEvent | DecidedEvent;
 export type CommanderState = RoleState<CommanderContext>;
 
 const setUp = (commanderRules: rules.CommanderRules) =>

@@ -1,100 +1,25 @@
 import { assign, setup } from 'xstate';
-import type { IntMap } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Address } from '../../sim/address';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
-import type { ClearEvent } from './acceptor';
-import type { PmmcConfiguration } from './configuration';
-import * as rules from './leaderRules';
+import type { ClearEvent } from './acceptorRules';
 import type {
-  AdoptedMessage,
-  PingMessage,
-  PongMessage,
-  ProposeMessage,
-  WithOrigin,
-} from './messages';
+  AdoptedEvent,
+  LeaderContext,
+  LeaderEvent,
+  PingEvent,
+  PongEvent,
+  PreemptedEvent,
+  ProposeEvent,
+  SlotDecidedEvent,
+} from './leaderRules';
+import * as rules from './leaderRules';
 import type { PmmcRoleMessage } from './roleMessages';
-import { getPmmcTimeouts, type PmmcPreemptionPolicy, type PmmcTimeouts } from './settings';
+import { getPmmcTimeouts } from './settings';
 
-/** The leader's single command for a slot. */
-export interface LeaderProposal extends WithOrigin {
-  readonly value: Value;
-  /** Identifies the slot's configuration by its first slot. */
-  readonly since: number;
-  /** The ballot of the latest commander spawned for it, or null. */
-  readonly asked: Ballot | null;
-  readonly decided: boolean;
-}
-
-export interface LeaderContext {
-  readonly self: Address;
-  readonly pace: PmmcTimeouts;
-  readonly preemption: PmmcPreemptionPolicy;
-  /** The ballot the leader is using, scouting for, or will try next. */
-  readonly ballot: Ballot;
-  readonly proposals: IntMap<LeaderProposal>;
-  /** The configurations it was asked to lead in, oldest first. */
-  readonly configurations: readonly PmmcConfiguration[];
-  /** The configurations, by first slot, in which a majority has adopted its ballot. */
-  readonly adoptedIn: readonly number[];
-  /** Enough replicas have performed every slot up to here. */
-  readonly cleared: number;
-  /** The latest ballot that preempted it. The leader waits for that ballot's owner. */
-  readonly preemptedBy: Ballot | null;
-  /** Consecutive preemptions. */
-  readonly preempted: number;
-  /** Whether that owner answered the latest ping, and the number of consecutive misses. */
-  readonly heard: boolean;
-  readonly misses: number;
-  readonly pings: number;
-}
-
-export interface ProposeEvent extends ProposeMessage {
-  readonly type: 'PROPOSE';
-  readonly from: Address;
-}
-
-export interface AdoptedEvent extends AdoptedMessage {
-  readonly type: 'ADOPTED';
-}
-
-export interface PreemptedEvent {
-  readonly type: 'PREEMPTED';
-  readonly ballot: Ballot;
-}
-
-export interface PingEvent extends PingMessage {
-  readonly type: 'PING';
-  readonly from: Address;
-}
-
-export interface PongEvent extends PongMessage {
-  readonly type: 'PONG';
-  readonly from: Address;
-}
-
-/** Reported by the slot's commander or by the local replica. */
-export interface SlotDecidedEvent extends WithOrigin {
-  readonly type: 'DONE';
-  readonly slot: number;
-  readonly value: Value;
-}
-
-export type LeaderEvent =
-  | { readonly type: 'BEGIN' | 'PING_DUE' | 'BACKOFF' }
-  | ProposeEvent
-  | AdoptedEvent
-  | PreemptedEvent
-  | PingEvent
-  | PongEvent
-  | SlotDecidedEvent
-  | ClearEvent;
 export type LeaderState = RoleState<LeaderContext>;
 
 const setUp = (leaderRules: rules.LeaderRules) =>

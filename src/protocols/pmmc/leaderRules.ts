@@ -7,22 +7,20 @@ import {
   setAt,
 } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import type { ClearEvent } from './acceptor';
+import type { ClearEvent } from './acceptorRules';
 import { sendDecision } from './commanderRules';
 import type { PmmcConfiguration } from './configuration';
 import type {
-  AdoptedEvent,
-  LeaderContext,
-  LeaderProposal,
-  PingEvent,
-  PongEvent,
-  PreemptedEvent,
-  ProposeEvent,
-  SlotDecidedEvent,
-} from './leader';
+  AdoptedMessage,
+  PingMessage,
+  PongMessage,
+  ProposeMessage,
+  WithOrigin,
+} from './messages';
 import { originOf, type PmmcMessage, type Pvalue } from './messages';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
 import {
@@ -31,6 +29,80 @@ import {
   type PmmcPreemptionPolicy,
   type PmmcTimeouts,
 } from './settings';
+
+/** The leader's single command for a slot. */
+export interface LeaderProposal extends WithOrigin {
+  readonly value: Value;
+  /** Identifies the slot's configuration by its first slot. */
+  readonly since: number;
+  /** The ballot of the latest commander spawned for it, or null. */
+  readonly asked: Ballot | null;
+  readonly decided: boolean;
+}
+
+export interface LeaderContext {
+  readonly self: Address;
+  readonly pace: PmmcTimeouts;
+  readonly preemption: PmmcPreemptionPolicy;
+  /** The ballot the leader is using, scouting for, or will try next. */
+  readonly ballot: Ballot;
+  readonly proposals: IntMap<LeaderProposal>;
+  /** The configurations it was asked to lead in, oldest first. */
+  readonly configurations: readonly PmmcConfiguration[];
+  /** The configurations, by first slot, in which a majority has adopted its ballot. */
+  readonly adoptedIn: readonly number[];
+  /** Enough replicas have performed every slot up to here. */
+  readonly cleared: number;
+  /** The latest ballot that preempted it. The leader waits for that ballot's owner. */
+  readonly preemptedBy: Ballot | null;
+  /** Consecutive preemptions. */
+  readonly preempted: number;
+  /** Whether that owner answered the latest ping, and the number of consecutive misses. */
+  readonly heard: boolean;
+  readonly misses: number;
+  readonly pings: number;
+}
+
+export interface ProposeEvent extends ProposeMessage {
+  readonly type: 'PROPOSE';
+  readonly from: Address;
+}
+
+export interface AdoptedEvent extends AdoptedMessage {
+  readonly type: 'ADOPTED';
+}
+
+export interface PreemptedEvent {
+  readonly type: 'PREEMPTED';
+  readonly ballot: Ballot;
+}
+
+export interface PingEvent extends PingMessage {
+  readonly type: 'PING';
+  readonly from: Address;
+}
+
+export interface PongEvent extends PongMessage {
+  readonly type: 'PONG';
+  readonly from: Address;
+}
+
+/** Reported by the slot's commander or by the local replica. */
+export interface SlotDecidedEvent extends WithOrigin {
+  readonly type: 'DONE';
+  readonly slot: number;
+  readonly value: Value;
+}
+
+export type LeaderEvent =
+  | { readonly type: 'BEGIN' | 'PING_DUE' | 'BACKOFF' }
+  | ProposeEvent
+  | AdoptedEvent
+  | PreemptedEvent
+  | PingEvent
+  | PongEvent
+  | SlotDecidedEvent
+  | ClearEvent;
 
 type Update = Partial<LeaderContext> & Outbox<PmmcRoleMessage>;
 

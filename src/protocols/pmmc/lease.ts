@@ -1,56 +1,25 @@
 import { assign, setup } from 'xstate';
-import type { Address } from '../../sim/address';
 import {
   createRoleStepper,
   type Outbox,
   type RoleState,
   type RoleStepper,
 } from '../../sim/stepper';
-import type { PmmcConfiguration } from './configuration';
 import * as rules from './leaseRules';
-import type { Term } from './leaseTerm';
-import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
+import type {
+  GrantEvent,
+  LeaseGranterContext,
+  LeaseGranterEvent,
+  LeaseHolderContext,
+  LeaseHolderEvent,
+  LeaseRequestEvent,
+  ReconfiguredEvent,
+} from './leaseTypes';
 import type { PmmcRoleMessage } from './roleMessages';
 
 // Reads that bypass the log (PMMC 4.5). At most one replica holds the lease at a time, and only it
 // serves clients. Serialized state calls the holder `tenant` and the granter `landlord`.
 
-/** A replica that requests or holds the lease. */
-export interface LeaseHolderContext {
-  readonly acceptors: readonly Address[];
-  /** Milliseconds between rounds: half a lease, or from edition 3 a quarter. */
-  readonly every: number;
-  /** Number of requests so far. */
-  readonly round: number;
-  /** The latest round that a majority granted; 0 for none. */
-  readonly granted: number;
-  /** The grants that came since it last asked; from edition 3, each acceptor's latest one. */
-  readonly grants: readonly ReceivedGrant[];
-  /** All slots up to this one must be performed before a local read; null if not known yet. */
-  readonly upTo: number | null;
-  /** Absent before edition 3. */
-  readonly term?: Term;
-}
-
-export interface ReceivedGrant {
-  readonly from: Address;
-  readonly round: number;
-  /** The last slot in which the acceptor had accepted anything. */
-  readonly highest: number;
-}
-
-export interface GrantEvent extends LeaseGrantMessage {
-  readonly type: 'GRANT';
-  readonly from: Address;
-}
-
-/** From edition 3: its replica has applied every slot before this configuration. */
-export interface ReconfiguredEvent {
-  readonly type: 'RECONFIGURED';
-  readonly configuration: PmmcConfiguration;
-}
-
-export type LeaseHolderEvent = { readonly type: 'DUE' } | GrantEvent | ReconfiguredEvent;
 export type LeaseHolderState = RoleState<LeaseHolderContext>;
 
 const setUpLeaseHolder = (leaseRules: rules.LeaseRules) =>
@@ -154,21 +123,6 @@ export const createLeaseHolderRole = (leaseRules: rules.LeaseRules): LeaseHolder
 export const leaseHolderRole = createLeaseHolderRole(rules.LEASE_RULES);
 export const leaseMachine = leaseHolderRole.machine;
 
-/** An acceptor's record of the lease it has granted. */
-export interface LeaseGranterContext {
-  readonly holder: Address | null;
-  /** Lease length in milliseconds. */
-  readonly length: number;
-}
-
-export interface LeaseRequestEvent extends LeaseRequestMessage {
-  readonly type: 'LEASE';
-  readonly from: Address;
-  /** The last slot in which the local acceptor accepted anything. */
-  readonly highest: number;
-}
-
-export type LeaseGranterEvent = { readonly type: 'EXPIRED' } | LeaseRequestEvent;
 export type LeaseGranterState = RoleState<LeaseGranterContext>;
 
 const granter = setup({

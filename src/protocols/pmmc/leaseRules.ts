@@ -2,6 +2,7 @@ import { majoritySize } from '../../paxos/quorum';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
+import { hasExpired, newTerm, ROUNDS_PER_LEASE, roundGranted, validGrants } from './leaseTerm';
 import type {
   GrantEvent,
   LeaseGranterContext,
@@ -9,15 +10,8 @@ import type {
   LeaseRequestEvent,
   ReceivedGrant,
   ReconfiguredEvent,
-} from './lease';
-import {
-  hasExpired,
-  newTerm,
-  ROUNDS_PER_LEASE,
-  roundGranted,
-  type Term,
-  validGrants,
-} from './leaseTerm';
+  Term,
+} from './leaseTypes';
 import type { PmmcMessage } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
 import { LEASE_EXPIRY_TIMER, LEASE_REQUEST_TIMER } from './settings';

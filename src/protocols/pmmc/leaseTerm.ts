@@ -1,24 +1,11 @@
 import { majoritySize } from '../../paxos/quorum';
-import type { GrantEvent, LeaseHolderContext, ReceivedGrant } from './lease';
+import type { GrantEvent, LeaseHolderContext, ReceivedGrant, Term } from './leaseTypes';
 
 // The lease from edition 3. A replica numbers its requests by round, and a grant is valid for one lease from the start of
 // its round, however long it travelled. Each configuration has its own lease.
 
 /** Asking four times per lease keeps the lease without gaps while a round trip takes less than three quarters of it. */
 export const ROUNDS_PER_LEASE = 4;
-
-export interface Term {
-  /** The first slot of the configuration whose acceptors grant the lease. */
-  readonly since: number;
-  /** The first round since it last paused or restarted. It cannot tell the age of earlier rounds. */
-  readonly firstRound: number;
-  /** Without the lease, it pauses after this round. */
-  readonly lastRound: number;
-  /** The first round that it began while holding the lease. */
-  readonly heldFrom: number;
-  /** An answer has arrived after its lease ended, and it has not held the lease since. */
-  readonly isTooShort: boolean;
-}
 
 export function newTerm(since: number): Term {
   return { since, firstRound: 0, lastRound: 0, heldFrom: 0, isTooShort: false };

@@ -1,6 +1,8 @@
+import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, findLastKey, getAt, lastKey, setAt } from '../../lib/intMap';
 import { NO_OP, type Value } from '../../paxos/value';
 import { type Effect, explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import {
   decodeReconfiguration,
@@ -8,15 +10,63 @@ import {
   hasSameMembers,
   type PmmcConfiguration,
 } from './configuration';
+import type { DecisionMessage, ProgressMessage } from './messages';
 import { originOf, type PmmcMessage } from './messages';
-import type {
-  DecisionEvent,
-  ProgressEvent,
-  ReplicaContext,
-  ReportEvent,
-  RequestEvent,
-} from './replica';
 import type { PmmcRoleMessage } from './roleMessages';
+
+/** A replica turns requests into proposals and performs decisions in slot order. */
+export interface ReplicaContext {
+  readonly window: number;
+  /** The next slot to propose in. */
+  readonly slotIn: number;
+  /** The next slot to perform. */
+  readonly slotOut: number;
+  /** Commands not yet proposed. */
+  readonly requests: readonly Value[];
+  /** Outstanding proposals. */
+  readonly proposals: IntMap<Value>;
+  readonly decisions: IntMap<Value>;
+  /** Derived from the performed commands, oldest first. */
+  readonly configurations: readonly PmmcConfiguration[];
+  /** slot_out at the latest retry timeout. */
+  readonly checkedAt: number;
+  /** Number of retries so far. */
+  readonly attempts: number;
+  /** From edition 3: its own address, and the origin of each decided command that has one. */
+  readonly self?: Address;
+  readonly origins?: IntMap<Address>;
+}
+
+export interface RequestEvent {
+  readonly type: 'REQUEST';
+  readonly value: Value;
+}
+
+export interface DecisionEvent extends DecisionMessage {
+  readonly type: 'DECISION';
+  readonly from: Address;
+}
+
+/** It is time to tell these servers how far it is. */
+export interface ReportEvent {
+  readonly type: 'REPORT_DUE';
+  readonly to: readonly Address[];
+  readonly attempt: number;
+}
+
+export interface ProgressEvent extends ProgressMessage {
+  readonly type: 'PROGRESS';
+  readonly from: Address;
+  /** The highest slot_out that the sender reported before. */
+  readonly highest: number;
+}
+
+export type ReplicaEvent =
+  | RequestEvent
+  | DecisionEvent
+  | ReportEvent
+  | ProgressEvent
+  | { readonly type: 'RETRY' };
 
 type Update = Partial<ReplicaContext> & Outbox<PmmcRoleMessage>;
 type Effects = Effect<PmmcRoleMessage>[];

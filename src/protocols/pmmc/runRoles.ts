@@ -1,20 +1,21 @@
 import { type RouterState, routeEffect } from '../../paxos/router';
 import type { Effect } from '../../sim/actor';
 import type { RoleState, RoleStep } from '../../sim/stepper';
-import type { AcceptorEvent, AcceptorRole } from './acceptor';
-import type { CommanderEvent, CommanderRole, CommanderState } from './commander';
-import { type LeaderEvent, type LeaderRole, leaderRole } from './leader';
+import type { AcceptorRole } from './acceptor';
+import type { AcceptorEvent } from './acceptorRules';
+import type { CommanderRole, CommanderState } from './commander';
+import type { CommanderEvent } from './commanderRules';
+import { type LeaderRole, leaderRole } from './leader';
+import type { LeaderEvent } from './leaderRules';
 import { createLeaderContext } from './leaderRules';
-import {
-  type LeaseGranterEvent,
-  type LeaseHolderEvent,
-  type LeaseHolderRole,
-  leaseGranterRole,
-} from './lease';
+import { type LeaseHolderRole, leaseGranterRole } from './lease';
+import type { LeaseGranterEvent, LeaseHolderEvent } from './leaseTypes';
 import type { PmmcMessage } from './messages';
-import type { ReplicaEvent, ReplicaRole } from './replica';
+import type { ReplicaRole } from './replica';
+import type { ReplicaEvent } from './replicaRules';
 import { isLocalCommand, LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
-import type { ScoutEvent, ScoutRole, ScoutState } from './scout';
+import type { ScoutRole, ScoutState } from './scout';
+import type { ScoutEvent } from './scoutRules';
 import { blankLandlord, createAcceptorForSettings, type PmmcServer } from './server';
 import type { PmmcSettings } from './settings';
 

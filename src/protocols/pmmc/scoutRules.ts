@@ -4,10 +4,37 @@ import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { PmmcConfiguration } from './configuration';
-import type { PmmcMessage, Pvalue } from './messages';
+import type { P1B, PmmcMessage, Pvalue } from './messages';
 import { getReplyTally, hasMajorityReplied } from './quorums';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
-import type { P1BEvent, ScoutContext } from './scout';
+
+/** Phase 1 of one ballot, for the slots of one configuration. */
+export interface ScoutContext {
+  readonly ballot: Ballot;
+  readonly configuration: PmmcConfiguration;
+  /** The acceptors that have not promised yet. */
+  readonly waitfor: readonly Address[];
+  /** The highest pvalue reported for each slot. */
+  readonly pvalues: IntMap<Pvalue>;
+  readonly cleared: number;
+  /** Number of P1A sends so far. */
+  readonly attempts: number;
+  /** A retry timeout has already fired once, so the next one resends. */
+  readonly hasWaited: boolean;
+}
+
+export interface P1BEvent extends P1B {
+  readonly type: 'P1B';
+  readonly from: Address;
+}
+
+/** From edition 3: a replica has applied every slot before the configuration that begins at `since`. */
+export interface ReconfiguredEvent {
+  readonly type: 'RECONFIGURED';
+  readonly since: number;
+}
+
+export type ScoutEvent = { readonly type: 'BEGIN' | 'RETRY' } | P1BEvent | ReconfiguredEvent;
 
 type Update = Partial<ScoutContext> & Outbox<PmmcRoleMessage>;
 

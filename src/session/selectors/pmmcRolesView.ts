@@ -3,7 +3,7 @@ import { getAt, type IntMap } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import { getConfigurationAt } from '../../protocols/pmmc/configuration';
-import type { LeaderProposal } from '../../protocols/pmmc/leader';
+import type { LeaderProposal } from '../../protocols/pmmc/leaderRules';
 import type { Pvalue } from '../../protocols/pmmc/messages';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';

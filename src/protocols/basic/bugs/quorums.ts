@@ -1,5 +1,5 @@
 import { majoritySize } from '../../../paxos/quorum';
-import type { ProposerContext } from '../proposer';
+import type { ProposerContext } from '../proposerRules';
 import { type BasicBug, overridePeer, overrideProposer } from './overrides';
 
 const offByOne = ({ servers }: ProposerContext) => Math.max(1, majoritySize(servers.length) - 1);

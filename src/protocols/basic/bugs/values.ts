@@ -1,6 +1,6 @@
 import { compareBallots } from '../../../paxos/ballot';
 import type { Vote } from '../messages';
-import type { PromiseReceived } from '../proposer';
+import type { PromiseReceived } from '../proposerRules';
 import { type BasicBug, overrideProposer } from './overrides';
 
 const keepOwnValue: BasicBug = {

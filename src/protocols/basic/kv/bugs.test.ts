@@ -11,8 +11,8 @@ import {
 import type { ClerkSession } from '../../../paxos/kv/store';
 import { BASIC_BUGS, type Peer } from '..';
 import { BASIC_KV_BUGS } from './bugs';
-import type { ReplicaContext } from './replica';
 import { createReplicaContext } from './replicaActions';
+import type { ReplicaContext } from './replicaRules';
 import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
 import { defaultKvServer } from './server';
 

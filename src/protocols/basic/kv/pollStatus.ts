@@ -1,7 +1,6 @@
 import type { Value } from '../../../paxos/value';
 import type { Peer } from '..';
-import type { PollResult } from './replica';
-import type { ReplicaRules } from './replicaRules';
+import type { PollResult, ReplicaRules } from './replicaRules';
 
 /** Limits one poll, since an instance may have been started far ahead. */
 const MAX_UNDECIDED = 1000;

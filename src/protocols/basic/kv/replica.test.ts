@@ -2,13 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { encodeOperation, type KvOperation, NO_OP } from '../../../paxos/kv/operation';
 import type { Effect } from '../../../sim/actor';
 import { formatTimerEffects, getFiredRules, getSentMessages } from '../effects.testkit';
-import {
-  type ReplicaEvent,
-  type ReplicaRoleMessage,
-  type ReplicaState,
-  replicaRole,
-} from './replica';
+import { type ReplicaState, replicaRole } from './replica';
 import { createReplicaContext } from './replicaActions';
+import type { ReplicaEvent, ReplicaRoleMessage } from './replicaRules';
 
 const PATIENCE = 200;
 

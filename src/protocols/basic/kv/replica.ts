@@ -1,8 +1,4 @@
 import { assign, setup } from 'xstate';
-import type { KvOperation } from '../../../paxos/kv/operation';
-import type { KvState } from '../../../paxos/kv/store';
-import type { Value } from '../../../paxos/value';
-import type { Address } from '../../../sim/address';
 import {
   createRoleStepper,
   type Outbox,
@@ -10,79 +6,18 @@ import {
   type RoleStepper,
 } from '../../../sim/stepper';
 import * as actions from './replicaActions';
+import type {
+  InstanceHeardEvent,
+  PollEvent,
+  ReplicaContext,
+  ReplicaEvent,
+  ReplicaRoleMessage,
+  RequestEvent,
+} from './replicaRules';
 import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
 
-/** An unanswered request and the instance in which its operation was last proposed. */
-export interface PendingRequest {
-  readonly operation: KvOperation;
-  readonly seq: number;
-  /** The client's latest attempt, which the reply will carry. */
-  readonly attempt: number;
-}
-
-export interface ReplicaContext extends KvState {
-  /** Highest instance applied in order; initially -1. */
-  readonly applied: number;
-  readonly pending: readonly PendingRequest[];
-  /** The current interval between Status polls. */
-  readonly pollMs: number;
-  /** Time spent waiting for the instance after `applied`. */
-  readonly waitedMs: number;
-  /** How long to wait before filling a hole. */
-  readonly patienceMs: number;
-  /** Instances in which this replica has proposed a no-op. */
-  readonly filling: readonly number[];
-}
-
-/** The instances known to be in use. */
-export interface TakenInstances {
-  /** All instances up to this one are taken. In edition 1 this is the peer's Max. */
-  readonly max: number;
-  /** Individual taken instances above `max`, ascending. */
-  readonly beyond?: readonly number[];
-}
-
-/** The Status of every taken instance after `applied`. */
-export interface PollResult extends TakenInstances {
-  /** Decided values from `applied + 1` on, without a gap. */
-  readonly decided: readonly Value[];
-  /** Instances not known to be decided. */
-  readonly undecided: readonly number[];
-  /** Decided values after the first undecided instance. */
-  readonly ahead?: readonly { readonly seq: number; readonly value: Value }[];
-}
-
-export interface RequestEvent extends TakenInstances {
-  readonly type: 'REQUEST';
-  readonly operation: KvOperation;
-  readonly attempt: number;
-}
-
-export interface PollEvent extends PollResult {
-  readonly type: 'POLL';
-}
-
-/** The peer has heard of an instance that is not applied yet. */
-export interface InstanceHeardEvent {
-  readonly type: 'HEARD';
-  readonly max: number;
-}
-
-export type ReplicaEvent = RequestEvent | PollEvent | InstanceHeardEvent;
 export type ReplicaState = RoleState<ReplicaContext>;
 export type ReplicaRole = RoleStepper<ReplicaContext, ReplicaRoleMessage, ReplicaEvent>;
-
-/** Calls to the local Paxos peer and replies to clerks. The server routes them. */
-export type ReplicaRoleMessage =
-  | { readonly kind: 'start'; readonly seq: number; readonly value: Value }
-  | { readonly kind: 'done'; readonly seq: number }
-  | {
-      readonly kind: 'reply';
-      readonly clerk: Address;
-      readonly id: number;
-      readonly result: string | null;
-      readonly attempt: number;
-    };
 
 const request = [
   { guard: 'was applied before', actions: 'answer from the table' },

@@ -20,10 +20,10 @@ import type {
   PollResult,
   ReplicaContext,
   ReplicaRoleMessage,
+  ReplicaRules,
   RequestEvent,
   TakenInstances,
-} from './replica';
-import type { ReplicaRules } from './replicaRules';
+} from './replicaRules';
 
 type Update = Partial<ReplicaContext> & Outbox<ReplicaRoleMessage>;
 type Effects = Effect<ReplicaRoleMessage>[];

@@ -12,8 +12,77 @@ import {
   withLatestSession,
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
+import type { Address } from '../../../sim/address';
 import type { BasicSettings, PaxosInstance, Peer } from '..';
-import type { PendingRequest, PollResult, ReplicaContext, TakenInstances } from './replica';
+
+/** An unanswered request and the instance in which its operation was last proposed. */
+export interface PendingRequest {
+  readonly operation: KvOperation;
+  readonly seq: number;
+  /** The client's latest attempt, which the reply will carry. */
+  readonly attempt: number;
+}
+
+export interface ReplicaContext extends KvState {
+  /** Highest instance applied in order; initially -1. */
+  readonly applied: number;
+  readonly pending: readonly PendingRequest[];
+  /** The current interval between Status polls. */
+  readonly pollMs: number;
+  /** Time spent waiting for the instance after `applied`. */
+  readonly waitedMs: number;
+  /** How long to wait before filling a hole. */
+  readonly patienceMs: number;
+  /** Instances in which this replica has proposed a no-op. */
+  readonly filling: readonly number[];
+}
+
+/** The instances known to be in use. */
+export interface TakenInstances {
+  /** All instances up to this one are taken. In edition 1 this is the peer's Max. */
+  readonly max: number;
+  /** Individual taken instances above `max`, ascending. */
+  readonly beyond?: readonly number[];
+}
+
+/** The Status of every taken instance after `applied`. */
+export interface PollResult extends TakenInstances {
+  /** Decided values from `applied + 1` on, without a gap. */
+  readonly decided: readonly Value[];
+  /** Instances not known to be decided. */
+  readonly undecided: readonly number[];
+  /** Decided values after the first undecided instance. */
+  readonly ahead?: readonly { readonly seq: number; readonly value: Value }[];
+}
+
+export interface RequestEvent extends TakenInstances {
+  readonly type: 'REQUEST';
+  readonly operation: KvOperation;
+  readonly attempt: number;
+}
+
+export interface PollEvent extends PollResult {
+  readonly type: 'POLL';
+}
+
+/** The peer has heard of an instance that is not applied yet. */
+export interface InstanceHeardEvent {
+  readonly type: 'HEARD';
+  readonly max: number;
+}
+
+export type ReplicaEvent = RequestEvent | PollEvent | InstanceHeardEvent;
+/** Calls to the local Paxos peer and replies to clerks. The server routes them. */
+export type ReplicaRoleMessage =
+  | { readonly kind: 'start'; readonly seq: number; readonly value: Value }
+  | { readonly kind: 'done'; readonly seq: number }
+  | {
+      readonly kind: 'reply';
+      readonly clerk: Address;
+      readonly id: number;
+      readonly result: string | null;
+      readonly attempt: number;
+    };
 
 /** The decisions that a replica's correctness depends on. Bugs override them. */
 export interface ReplicaRules {

@@ -5,14 +5,9 @@ import type { MultiMessage } from '../../multi';
 import type { PmmcMessage } from '../../pmmc';
 import { type BasicCall, type BasicMessage, defaultPeer, type Peer } from '..';
 import { pollStatus } from './pollStatus';
-import {
-  createReplicaRole,
-  type ReplicaEvent,
-  type ReplicaRole,
-  type ReplicaRoleMessage,
-  type ReplicaState,
-} from './replica';
+import { createReplicaRole, type ReplicaRole, type ReplicaState } from './replica';
 import { createReplicaContext, POLL_TIMER } from './replicaActions';
+import type { ReplicaEvent, ReplicaRoleMessage } from './replicaRules';
 import { REPLICA_RULES, type ReplicaRules } from './replicaRules';
 
 /** A Paxos peer with a replica, which uses only the peer's public calls. */

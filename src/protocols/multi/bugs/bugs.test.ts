@@ -3,11 +3,18 @@ import { ballot, ballotOrNone } from '../../../paxos/ballot.testkit';
 import { applyBugs } from '../../../paxos/bug';
 import { renderPhrase } from '../../../paxos/phrase';
 import type { Address } from '../../../sim/address';
-import { type AcceptorContext, INITIAL_ACCEPTOR, type P1AEvent, type P2AEvent } from '../acceptor';
+import { INITIAL_ACCEPTOR } from '../acceptor';
+import type { AcceptorContext, P1AEvent, P2AEvent } from '../acceptorRules';
 import { createLeaderContext } from '../electionRules';
-import type { BallotSeenEvent, LeaderContext, P1BEvent, P2BEvent, PromiseReport } from '../leader';
 import { LeaderHarness } from '../leaderHarness.testkit';
-import type { LearnerContext } from '../learner';
+import type {
+  BallotSeenEvent,
+  LeaderContext,
+  P1BEvent,
+  P2BEvent,
+  PromiseReport,
+} from '../leaderTypes';
+import type { LearnerContext } from '../learnerRules';
 import { mergeReports } from '../mergeReports';
 import { log, showVotes, votes } from '../multi.testkit';
 import { createMultiPeer } from '../router';

@@ -1,0 +1,68 @@
+import type { Address } from '../../sim/address';
+import type { PmmcConfiguration } from './configuration';
+import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
+
+export interface Term {
+  /** The first slot of the configuration whose acceptors grant the lease. */
+  readonly since: number;
+  /** The first round since it last paused or restarted. It cannot tell the age of earlier rounds. */
+  readonly firstRound: number;
+  /** Without the lease, it pauses after this round. */
+  readonly lastRound: number;
+  /** The first round that it began while holding the lease. */
+  readonly heldFrom: number;
+  /** An answer has arrived after its lease ended, and it has not held the lease since. */
+  readonly isTooShort: boolean;
+}
+
+/** A replica that requests or holds the lease. */
+export interface LeaseHolderContext {
+  readonly acceptors: readonly Address[];
+  /** Milliseconds between rounds: half a lease, or from edition 3 a quarter. */
+  readonly every: number;
+  /** Number of requests so far. */
+  readonly round: number;
+  /** The latest round that a majority granted; 0 for none. */
+  readonly granted: number;
+  /** The grants that came since it last asked; from edition 3, each acceptor's latest one. */
+  readonly grants: readonly ReceivedGrant[];
+  /** All slots up to this one must be performed before a local read; null if not known yet. */
+  readonly upTo: number | null;
+  /** Absent before edition 3. */
+  readonly term?: Term;
+}
+
+export interface ReceivedGrant {
+  readonly from: Address;
+  readonly round: number;
+  /** The last slot in which the acceptor had accepted anything. */
+  readonly highest: number;
+}
+
+export interface GrantEvent extends LeaseGrantMessage {
+  readonly type: 'GRANT';
+  readonly from: Address;
+}
+
+/** From edition 3: its replica has applied every slot before this configuration. */
+export interface ReconfiguredEvent {
+  readonly type: 'RECONFIGURED';
+  readonly configuration: PmmcConfiguration;
+}
+
+export type LeaseHolderEvent = { readonly type: 'DUE' } | GrantEvent | ReconfiguredEvent;
+/** An acceptor's record of the lease it has granted. */
+export interface LeaseGranterContext {
+  readonly holder: Address | null;
+  /** Lease length in milliseconds. */
+  readonly length: number;
+}
+
+export interface LeaseRequestEvent extends LeaseRequestMessage {
+  readonly type: 'LEASE';
+  readonly from: Address;
+  /** The last slot in which the local acceptor accepted anything. */
+  readonly highest: number;
+}
+
+export type LeaseGranterEvent = { readonly type: 'EXPIRED' } | LeaseRequestEvent;
