@@ -21,7 +21,7 @@ export default defineConfig({
     include: ['src/**/*.test.{ts,tsx}', '{benchmarks,scripts}/**/*.test.ts'],
     tags: [{ name: 'slow', description: 'Runs in npm run test:slow instead of npm test.' }],
     environment: 'node',
-    setupFiles: ['scripts/test/fixedSeed.ts', 'src/scenario/preloadAll.ts'],
+    setupFiles: ['scripts/test/fixedSeed.ts'],
     // Modules hold no state that could leak between tests, and reloading them for every file takes
     // longer than most tests.
     isolate: false,

@@ -1,4 +1,3 @@
-import '../src/scenario/preloadAll';
 import { getClusterKernel } from '../src/cluster/kernels';
 import type { ClusterEvent, ClusterWorld } from '../src/cluster/world';
 import type { Scenario } from '../src/scenario/format';

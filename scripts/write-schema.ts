@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import '../src/scenario/preloadAll';
 import { estimateEventCount } from '../src/scenario/estimateLength';
 import { buildCatalogue } from '../src/scenario/format/catalogue';
 import {

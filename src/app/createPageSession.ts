@@ -2,7 +2,6 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { presentDraft } from '../features/editor/draftLesson';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
-import { whenLoaded } from '../lib/lazy';
 import { namesContent } from '../page/address';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { createDrafts } from '../page/drafts';
@@ -124,7 +123,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
 
   const page: PageSession = {
     ...session,
-    open: (scenario, id) => void whenLoaded(() => openChosen(scenario, id)),
+    open: openChosen,
     lessonPlayer: createPlaylistPlayer(session, playlistStore),
     order: playlistStore,
     scenarios: {
@@ -135,11 +134,9 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       follow,
       compare(value) {
         let [isStopped, stop] = [false, () => {}];
-        void import('../features/compare/runComparison').then(({ compareProtocolVariants }) =>
-          whenLoaded(() => {
-            if (!isStopped) stop = compareProtocolVariants(session, options.frames, value);
-          }),
-        );
+        void import('../features/compare/runComparison').then(({ compareProtocolVariants }) => {
+          if (!isStopped) stop = compareProtocolVariants(session, options.frames, value);
+        });
         return () => {
           isStopped = true;
           stop();

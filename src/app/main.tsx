@@ -25,10 +25,7 @@ import { mountApp, mountStartupError, preloadView } from './mount';
 async function main(root: HTMLElement): Promise<void> {
   const pair = parseSpeakerPairId(location.hash);
   if (pair !== null) {
-    const [{ mountSpeakerWindow }] = await Promise.all([
-      import('../features/lecture/speaker/mountSpeakerWindow'),
-      import('../scenario/preloadAll'),
-    ]);
+    const { mountSpeakerWindow } = await import('../features/lecture/speaker/mountSpeakerWindow');
     mountSpeakerWindow(root, pair, { ...DEFAULT_PREFERENCES, ...browserPreferenceStorage.load() });
     return;
   }
@@ -66,7 +63,6 @@ async function main(root: HTMLElement): Promise<void> {
     const [{ followFiles }, { watchServerFileSource }] = await Promise.all([
       import('../features/trace-viewer/followFiles'),
       import('./watchServer'),
-      import('../scenario/preloadAll'),
     ]);
     followFiles(session, watchServerFileSource);
   }

@@ -1,4 +1,9 @@
-import { type ClerkContext, type ClerkState, type KvOperation, LAZY_KV_SERVICE } from '../paxos/kv';
+import {
+  type ClerkContext,
+  type ClerkState,
+  getTargetServers,
+  type KvOperation,
+} from '../paxos/kv';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../sim/address';
 import type { Micros } from '../sim/time';
 import type { HistoryOperation } from './linearizability/history';
@@ -59,7 +64,7 @@ function withAttempt(
   clerk: ClerkContext,
   at: Micros,
 ): readonly ClerkCall[] {
-  const servers = LAZY_KV_SERVICE.get().getTargetServers(clerk);
+  const servers = getTargetServers(clerk);
   return updateCall(calls, clerk.operation as KvOperation, (call) => ({
     ...call,
     tries: [...call.tries, { servers, at }],

@@ -1,4 +1,3 @@
-import '../scenario/preloadAll';
 import { decodeScenario, type Scenario } from '../scenario/format';
 import { formatParseError } from '../scenario/format/parseError';
 import { findScenarioError } from '../scenario/run';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { renderPhrase } from '../paxos/phrase';
-import { getLoadedProtocols } from '../protocols/registry';
+import { PROTOCOLS } from '../protocols/registry';
 import { describeRule } from './describeRule';
 
 test('a rule is described by its own protocol', () => {
@@ -13,6 +13,6 @@ test('an unknown rule is described by its id', () => {
 });
 
 test('no two protocols share a rule', () => {
-  const ids = [...getLoadedProtocols()].flatMap(({ rules }) => Object.keys(rules));
+  const ids = PROTOCOLS.flatMap(({ rules }) => Object.keys(rules));
   expect(new Set(ids).size).toBe(ids.length);
 });

@@ -1,21 +1,21 @@
 import { type PhraseOrString, say } from '../paxos/phrase';
-import { getLoadedProtocols } from '../protocols/registry';
+import { PROTOCOLS } from '../protocols/registry';
 import type { RuleFacts } from '../sim/actor';
 
 // Rule ids are unique across protocols, so these functions need no protocol argument.
 
 /** The most significant of the rules that fired in one step. */
 export function findHeadlineRule(rules: readonly string[]): string | undefined {
-  for (const { headlinePriority } of getLoadedProtocols()) {
+  for (const { headlinePriority } of PROTOCOLS) {
     const found = headlinePriority.find((rule) => rules.includes(rule));
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-/** Falls back to the id if no loaded protocol knows the rule. */
+/** Falls back to the id if no protocol knows the rule. */
 export function describeRule(rule: string, because: RuleFacts, me: string): PhraseOrString {
-  for (const { rules } of getLoadedProtocols())
+  for (const { rules } of PROTOCOLS)
     if (Object.hasOwn(rules, rule)) return rules[rule]?.sentence(because, me) ?? rule;
   return say`${me}: ${rule}.`;
 }

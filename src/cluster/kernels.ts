@@ -1,4 +1,4 @@
-import { type ClerkState, LAZY_KV_SERVICE } from '../paxos/kv';
+import { type ClerkState, createClerkActor } from '../paxos/kv';
 import { getProtocol } from '../protocols/registry';
 import type { Actor } from '../sim/actor';
 import { createKernel, type Kernel } from '../sim/kernel';
@@ -28,9 +28,7 @@ function createClusterKernel(cluster: ClusterSettings): ClusterKernel {
   const { server, hasLeader } = getProtocol(cluster.protocol);
   // Only the leader replies, so clerks send to every server.
   const clerk =
-    cluster.clerks > 0
-      ? (LAZY_KV_SERVICE.get().createClerkActor(hasLeader) as unknown as ClerkActor)
-      : undefined;
+    cluster.clerks > 0 ? (createClerkActor(hasLeader) as unknown as ClerkActor) : undefined;
   const buggyServers = new Map<string, { readonly server: ReturnType<typeof server> }>();
   return createKernel(server(cluster), CLUSTER_MESSAGE_TRAITS, clerk, (bugIds) =>
     getOrCreate(buggyServers, bugIds.join(' '), () => ({ server: server(cluster, bugIds) })),

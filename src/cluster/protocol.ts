@@ -191,11 +191,7 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
 
   // ---- internals ----
 
-  /**
-   * Absent for basic Paxos, which is in the initial bundle, because the presentation does not need
-   * it.
-   */
-  readonly internals?: ProtocolInternals;
+  readonly internals: ProtocolInternals;
 
   // ---- descriptions ----
 

@@ -1,5 +1,4 @@
-import type { InstanceStatus } from '../protocols/basic';
-import type { DslabsSlotStatus } from '../protocols/multi';
+import type { DslabsSlotStatus, InstanceStatus } from '../paxos/slotStatus';
 import { getProtocolOf } from '../protocols/registry';
 import type { Address } from '../sim/address';
 import { findServer, type SimNode } from '../sim/world';

@@ -1,25 +1,22 @@
 import type { IntMap } from '../lib/intMap';
-import type {
-  AnyMessage,
-  ClerkCommand,
-  ClerkState,
-  MultiKvState,
-  PmmcKvState,
-  ReplicaState,
-} from '../paxos/kv';
+import type { ClerkCommand, ClerkState } from '../paxos/kv';
 import type {
   BasicCall as LibraryCall,
   BasicMessage as LibraryMessage,
   PaxosInstance,
   Peer,
 } from '../protocols/basic';
+import type { ReplicaState } from '../protocols/basic/kv/replica';
+import type { AnyMessage } from '../protocols/basic/kv/server';
 import type {
   MultiCall as LeaderCall,
   MultiMessage as LeaderMessage,
   MultiRecords,
   MultiServer,
 } from '../protocols/multi';
+import type { MultiKvState } from '../protocols/multi/kv/server';
 import type { PmmcCall, PmmcMessage, PmmcRecords, PmmcServer } from '../protocols/pmmc';
+import type { PmmcKvState } from '../protocols/pmmc/kv/server';
 import type { Address } from '../sim/address';
 import type { SimEvent, StepOutcome } from '../sim/events';
 import { findServer, type World } from '../sim/world';

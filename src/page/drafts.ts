@@ -196,7 +196,7 @@ export function createDrafts(
       publish(storage.list());
       const draft = storage.get(id);
       if (!draft) return notices.report(MISSING);
-      const loaded = await loadScenarioFromText(draft.text);
+      const loaded = loadScenarioFromText(draft.text);
       if ('problem' in loaded) return notices.report(loaded.problem);
       const { scenario } = loaded;
       requestedId = id;

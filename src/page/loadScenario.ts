@@ -1,8 +1,6 @@
-import { whenLoaded } from '../lib/lazy';
 import { type CatalogueEntry, decodeScenario, type Scenario } from '../scenario/format';
 import { SCENARIO_ID } from '../scenario/format/limits';
 import { formatParseError } from '../scenario/format/parseError';
-import { loadClusterCode } from '../scenario/loadClusterCode';
 import { findScenarioError } from '../scenario/run';
 import { digestScenario, shortenDigest } from '../scenario/sharing/digests';
 import type { Problem } from '../session/state';
@@ -15,10 +13,9 @@ export type FetchText = (path: string) => Promise<string>;
 export type ScenarioLoadResult = { readonly scenario: Scenario } | { readonly problem: Problem };
 
 /** The text is untrusted. A problem gives the location and reason of the error. */
-export async function loadScenarioFromText(text: string): Promise<ScenarioLoadResult> {
-  const decoded = await whenLoaded(() => decodeScenario(text));
+export function loadScenarioFromText(text: string): ScenarioLoadResult {
+  const decoded = decodeScenario(text);
   if (!decoded.ok) return toProblem(decoded);
-  await loadClusterCode(decoded.scenario.cluster);
   const error = findScenarioError(decoded.scenario);
   return error ? toProblem(error) : { scenario: decoded.scenario };
 }
@@ -57,7 +54,7 @@ async function loadReleasedVersion(
   const first: Scenario = { ...current, cluster: { ...current.cluster, edition: 1 } };
   if (matchesDigest(first)) return { scenario: first };
   try {
-    return await loadScenarioFromText(await fetchText(`released/${digest}.json`));
+    return loadScenarioFromText(await fetchText(`released/${digest}.json`));
   } catch {
     return null;
   }
@@ -67,7 +64,7 @@ async function loadCurrentVersion(fetchText: FetchText, id: string): Promise<Sce
   if (!SCENARIO_ID.test(id))
     return { problem: { title: 'There is no such scenario', reason: `"${id.slice(0, 80)}"` } };
   try {
-    return await loadScenarioFromText(await fetchText(`scenarios/${id}.json`));
+    return loadScenarioFromText(await fetchText(`scenarios/${id}.json`));
   } catch (error) {
     return {
       problem: { title: 'This scenario could not be loaded', reason: (error as Error).message },

@@ -6,7 +6,7 @@ import type { SafetyPanelStore } from '../features/safety/safetyPanelStore';
 import type { OpenedLogLines } from '../features/trace-viewer/logLines';
 import type { OpenedHistory } from '../features/trace-viewer/openHistory';
 import type { AwaitedFiles, OpenedTrace } from '../features/trace-viewer/traceState';
-import type { MultiPreemptionPolicy } from '../protocols/multi';
+import type { PreemptionPolicy } from '../paxos/preemption';
 import type { Explorer } from '../scenario/explore/types';
 import type { EncodedLink } from '../scenario/sharing/link/codec';
 import type { LessonDraft } from '../session/lessonDraft';
@@ -105,7 +105,7 @@ export interface ScenarioActions {
    * Reruns the scenario under another protocol. If its script supports only one, opens the other
    * protocol's first lesson.
    */
-  switchProtocol(protocol: ProtocolName, preemption?: MultiPreemptionPolicy): Promise<void>;
+  switchProtocol(protocol: ProtocolName, preemption?: PreemptionPolicy): Promise<void>;
   /**
    * Replays the run up to the cursor under the other protocol variants, reporting each result in
    * turn.

@@ -1,8 +1,7 @@
 import type { ProtocolName } from '../cluster/settings';
-import type { MultiPreemptionPolicy } from '../protocols/multi';
+import type { PreemptionPolicy } from '../paxos/preemption';
 import { PROTOCOL_TRAITS } from '../protocols/registry';
 import type { ClusterSettings, Scenario } from '../scenario/format';
-import { loadClusterCode } from '../scenario/loadClusterCode';
 import type { Session } from '../session/session';
 import { canRunWithProtocol, withProtocol } from '../session/switchProtocol';
 import type { ScenarioLoadResult } from './loadScenario';
@@ -29,7 +28,6 @@ export async function applyProtocolVariant(
   loadScenario: (id: string) => Promise<ScenarioLoadResult>,
 ): Promise<ChosenScenario> {
   if (!variant) return chosen;
-  await loadClusterCode({ ...chosen.scenario.cluster, ...variant });
   if (canRunWithProtocol(chosen.scenario, variant.protocol))
     return { ...chosen, scenario: withProtocol(chosen.scenario, variant) };
   const other = PROTOCOL_TRAITS[variant.protocol].firstLesson;
@@ -69,6 +67,6 @@ export function getVariantFromUrl(
 function defaultPreemption(
   protocol: ProtocolName | null,
   cluster: ClusterSettings,
-): MultiPreemptionPolicy {
+): PreemptionPolicy {
   return cluster.protocol === protocol ? cluster.preemption : 'wait';
 }

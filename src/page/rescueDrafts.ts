@@ -1,4 +1,3 @@
-import { whenLoaded } from '../lib/lazy';
 import { decodeRunLink } from '../scenario/sharing/link/codec';
 import { type DraftEnvironment, draftContent } from './drafts';
 import type { SavedSessionStorage } from './pageSession';
@@ -14,7 +13,7 @@ export async function rescueDrafts(
 ): Promise<void> {
   let areAllSaved = true;
   for (const text of sessions.fromEarlierRelease?.() ?? []) {
-    const decoded = await whenLoaded(() => decodeRunLink(text, selectionTargetSchema));
+    const decoded = await decodeRunLink(text, selectionTargetSchema);
     if (!decoded.ok) continue;
     const { source, course } = decoded.link;
     if (!('scenario' in source) || source.scenario.playback?.step !== 'beats') continue;

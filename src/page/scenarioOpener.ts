@@ -58,7 +58,7 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
   async function openTexts(files: readonly TextFile[]): Promise<void> {
     const [{ text }] = files as [TextFile];
     const isLong = files.some((file) => file.isLong);
-    const loaded = isLong ? TOO_LONG : await loadScenarioFromText(text);
+    const loaded = isLong ? TOO_LONG : loadScenarioFromText(text);
     if ('scenario' in loaded) {
       imported.setState(null, true);
       session.open(loaded.scenario, null);
@@ -66,10 +66,7 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
     }
     if (!isLong && looksLikePlaylist(text)) return options.openPlaylist(text);
     // The import code is loaded on demand, because few visits need it.
-    const [{ openTraceOrHistory }] = await Promise.all([
-      import('../features/trace-viewer/openImportedFiles'),
-      import('../scenario/preloadAll'),
-    ]);
+    const { openTraceOrHistory } = await import('../features/trace-viewer/openImportedFiles');
     const opened = openTraceOrHistory(files);
     const other = opened && (!isLong || isLog(opened)) ? opened : null;
     if (!other) session.notices.report(loaded.problem);

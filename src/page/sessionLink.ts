@@ -1,8 +1,6 @@
 import * as v from 'valibot';
-import { whenLoaded } from '../lib/lazy';
 import type { Scenario } from '../scenario/format';
 import { formatParseError } from '../scenario/format/parseError';
-import { loadClusterCode } from '../scenario/loadClusterCode';
 import { decodeRunLink, type EncodedLink, type LinkError } from '../scenario/sharing/link/codec';
 import type { RunLink } from '../scenario/sharing/link/linkBody';
 import {
@@ -67,15 +65,14 @@ export async function openSessionLink(
   text: string,
   loadScenario: (id: string, digest: string) => Promise<ScenarioLoadResult>,
 ): Promise<Problem | null> {
-  const decoded = await whenLoaded(() => decodeRunLink(text, selectionTargetSchema));
+  const decoded = await decodeRunLink(text, selectionTargetSchema);
   if (!decoded.ok) return toProblem(decoded);
   const { link } = decoded;
   const loaded =
     'id' in link.source ? await loadScenario(link.source.id, link.source.digest) : null;
   if (loaded && 'problem' in loaded) return loaded.problem;
-  const opened = await whenLoaded(() => resolveLinkScenario(link, loaded?.scenario ?? null));
+  const opened = resolveLinkScenario(link, loaded?.scenario ?? null);
   if (!opened.ok) return toProblem(opened);
-  await loadClusterCode(opened.scenario.cluster);
   const id = 'id' in link.source ? link.source.id : null;
   return replayLink(session, link, opened.scenario, id, opened.changed);
 }

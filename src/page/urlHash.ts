@@ -1,5 +1,5 @@
 import type { ProtocolName } from '../cluster/settings';
-import type { MultiPreemptionPolicy } from '../protocols/multi';
+import type { PreemptionPolicy } from '../paxos/preemption';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../session/switchProtocol';
 import {
   PAGE_VIEWS,
@@ -20,7 +20,7 @@ export interface UrlOptions {
   readonly theme: string | null;
   /** Overrides the protocol and preemption policy, like the controls in the header. */
   readonly protocol: ProtocolName | null;
-  readonly preemption: MultiPreemptionPolicy | null;
+  readonly preemption: PreemptionPolicy | null;
   /** `regions=cluster;timeline,log` arranges the panels; `full=log` maximizes one. */
   readonly regions: readonly PanelColumn[] | null;
   readonly full: PanelName | null;

@@ -10,8 +10,9 @@ import * as arbitraries from '../protocols/multi/arbitraries.testkit';
 import { createLeaderContext } from '../protocols/multi/electionRules';
 import { leaderRole } from '../protocols/multi/leader';
 import * as multiLearner from '../protocols/multi/learner';
-import { DEFAULT_MULTI_SETTINGS, type MultiPreemptionPolicy } from '../protocols/multi/settings';
+import { DEFAULT_MULTI_SETTINGS } from '../protocols/multi/settings';
 import { createRoleStepper, type Outbox, type RoleState, type RoleStepper } from '../sim/stepper';
+import type { PreemptionPolicy } from './preemption';
 
 // The stepper is a shortcut, so it is checked against XState's public transition() and a live
 // actor.
@@ -99,7 +100,7 @@ const proposerEvent = fc.oneof(
 const learnerEvent = fc.record({ type: kind('DECIDED'), from, ballot, value });
 
 /** A fresh server in a cluster of three. */
-function follower(preemption: MultiPreemptionPolicy) {
+function follower(preemption: PreemptionPolicy) {
   return leaderRole.initial(
     createLeaderContext(1, SERVERS, {}, { ...DEFAULT_MULTI_SETTINGS, preemption }),
   );

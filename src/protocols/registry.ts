@@ -1,42 +1,21 @@
-import type { Protocol, ProtocolTraits } from '../cluster/protocol';
+import type { Protocol } from '../cluster/protocol';
 import type { ProtocolName } from '../cluster/settings';
 import type { PaxosMessage, ServerData } from '../cluster/world';
-import { type Lazy, lazy } from '../lib/lazy';
 import { basicProtocol } from './basic/adapter';
-import { basicTraits as ofBasic } from './basic/adapter/traits';
-import { multiTraits as ofMulti } from './multi/adapter/traits';
-import { pmmcTraits as ofPmmc } from './pmmc/adapter/traits';
+import { multiProtocol } from './multi/adapter';
+import { pmmcProtocol } from './pmmc/adapter';
 
-export const PROTOCOL_TRAITS: Readonly<Record<ProtocolName, ProtocolTraits>> = {
-  basic: ofBasic,
-  multi: ofMulti,
-  pmmc: ofPmmc,
+export const PROTOCOL_TRAITS: Readonly<Record<ProtocolName, Protocol>> = {
+  basic: basicProtocol,
+  multi: multiProtocol,
+  pmmc: pmmcProtocol,
 };
 
 export const PROTOCOL_NAMES = Object.keys(PROTOCOL_TRAITS) as readonly ProtocolName[];
 
-/**
- * Basic Paxos is in the initial bundle. Other protocols load with the first scenario that uses
- * them.
- */
-const LAZY_PROTOCOLS: Readonly<Record<ProtocolName, Lazy<Protocol>>> = {
-  basic: lazy<Protocol>('the library', async () => basicProtocol),
-  multi: lazy<Protocol>('Multi-Paxos', async () => (await import('./multi/adapter')).multiProtocol),
-  pmmc: lazy<Protocol>('PMMC', async () => (await import('./pmmc/adapter')).pmmcProtocol),
-};
+export const PROTOCOLS: readonly Protocol[] = Object.values(PROTOCOL_TRAITS);
 
-export const registerProtocol = (protocol: Protocol) =>
-  LAZY_PROTOCOLS[protocol.name].provide(protocol);
-
-registerProtocol(basicProtocol);
-
-export const loadProtocol = (name: ProtocolName) => LAZY_PROTOCOLS[name].load();
-
-/** @throws NotLoadedError if the protocol has not been loaded */
-export const getProtocol = (name: ProtocolName): Protocol => LAZY_PROTOCOLS[name].get();
-
-export const getLoadedProtocols = (): readonly Protocol[] =>
-  PROTOCOL_NAMES.flatMap((name) => LAZY_PROTOCOLS[name].peek() ?? []);
+export const getProtocol = (name: ProtocolName): Protocol => PROTOCOL_TRAITS[name];
 
 /** The protocol that a server state, disk or message belongs to. */
 export function getProtocolOf(data: ServerData | PaxosMessage): Protocol {

@@ -1,4 +1,3 @@
-import '../cluster/loadAll';
 import type { ProtocolName } from '../cluster/settings';
 import { PROTOCOL_NAMES } from '../protocols/registry';
 import { isKnownBug } from './bugCatalogue';

@@ -1,6 +1,6 @@
 import { getSlotStatus } from '../cluster/serverQueries';
 import type { ClusterEvent, ClusterWorld } from '../cluster/world';
-import type { InstanceStatus } from '../protocols/basic';
+import type { InstanceStatus } from '../paxos/slotStatus';
 import { decodeScenario, type Scenario } from './format';
 import type { Run, Snapshot } from './run';
 

@@ -1,5 +1,6 @@
 import { toLinearizabilityHistory } from '../check/clerkCalls';
-import { findPropertyById, LAZY_CHECKS, propertyHasName } from '../check/properties/lookup';
+import { checkLinearizability } from '../check/linearizability/check';
+import { findPropertyById, propertyHasName } from '../check/properties/lookup';
 import type { Violation } from '../check/properties/property';
 import type { GhostFacts } from '../check/recordFacts';
 import {
@@ -18,7 +19,7 @@ import {
 import { type ClusterWorld, getServerState, type ServerState } from '../cluster/world';
 import { formatBallot } from '../paxos/ballot';
 import { lookUpKey, NO_OP } from '../paxos/kv';
-import type { InstanceStatus } from '../protocols/basic';
+import type { InstanceStatus } from '../paxos/slotStatus';
 import { getAcceptorsKnownTo } from '../protocols/pmmc/adapter/membership';
 import { CLERK_ADDRESS_BASE, formatAddress, parseAddress } from '../sim/address';
 import { appendsAreOrdered, getLongestWaitMs, haveSameResults } from './clientConditions';
@@ -188,9 +189,7 @@ function isLinearizable({ calls }: GhostFacts): boolean {
   if (calls.length === 0) return true;
   const known = linearizabilityCache.get(calls);
   if (known !== undefined) return known;
-  const verdict =
-    LAZY_CHECKS.get().checkLinearizability(toLinearizabilityHistory(calls)).verdict ===
-    'linearizable';
+  const verdict = checkLinearizability(toLinearizabilityHistory(calls)).verdict === 'linearizable';
   linearizabilityCache.set(calls, verdict);
   return verdict;
 }

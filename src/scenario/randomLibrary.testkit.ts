@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { BasicServerState, ClusterEvent } from '../cluster/world';
 import { forEachEntry, getAt } from '../lib/intMap';
-import { getInstanceStatus, type InstanceStatus, type PaxosInstance } from '../protocols/basic';
+import type { InstanceStatus } from '../paxos/slotStatus';
+import { getInstanceStatus, type PaxosInstance } from '../protocols/basic';
 import { getEventInstance } from '../protocols/basic/adapter/getEventInstance';
 import { done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
 import {

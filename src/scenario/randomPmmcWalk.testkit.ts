@@ -1,12 +1,9 @@
 import { getServerDataAt } from '../cluster/serverQueries';
 import type { PmmcServerState } from '../cluster/world';
 import { forEachEntry } from '../lib/intMap';
+import { decodeReconfiguration, encodeReconfiguration } from '../paxos/reconfiguration';
 import { NO_OP } from '../paxos/value';
-import {
-  decodeReconfiguration,
-  encodeReconfiguration,
-  getConfigurationAt,
-} from '../protocols/pmmc/configuration';
+import { getConfigurationAt } from '../protocols/pmmc/configuration';
 import type { ReplicaContext } from '../protocols/pmmc/replicaRules';
 import { propose } from './cluster.testkit';
 import { pickItem, RuleCountingWalk } from './randomRun.testkit';

@@ -2,7 +2,7 @@ import { getMessageBallot, isMessageAboutSlot } from '../cluster/messages';
 import type { ClusterEvent, ClusterMessage, ClusterWorld } from '../cluster/world';
 import { formatBallot } from '../paxos/ballot';
 import type { QueuedCall } from '../paxos/kv';
-import { encodeReconfiguration } from '../protocols/pmmc/configuration';
+import { encodeReconfiguration } from '../paxos/reconfiguration';
 import { formatAddress, parseAddress } from '../sim/address';
 import { getManualEventTime } from '../sim/manualEventTime';
 import { type Envelope, findServer, getNode } from '../sim/world';

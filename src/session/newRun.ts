@@ -1,6 +1,6 @@
 import type { ProtocolName } from '../cluster/settings';
 import { LATEST_EDITION } from '../paxos/edition';
-import type { MultiPreemptionPolicy } from '../protocols/multi';
+import type { PreemptionPolicy } from '../paxos/preemption';
 import { PROTOCOL_TRAITS } from '../protocols/registry';
 import type { Scenario } from '../scenario/format';
 import { applyClusterDefaults, type RawCluster } from '../scenario/format/clusterSchema';
@@ -12,7 +12,7 @@ export interface NewRunOptions {
   readonly peers: number;
   readonly clerks: number;
   /** Ignored by basic Paxos. */
-  readonly preemption: MultiPreemptionPolicy;
+  readonly preemption: PreemptionPolicy;
   /**
    * The number of servers that initially neither vote nor lead, and can be added by a
    * reconfiguration.

@@ -1,7 +1,8 @@
 import type { ProtocolName } from '../cluster/settings';
 import { LATEST_EDITION } from '../paxos/edition';
+import type { PreemptionPolicy } from '../paxos/preemption';
 import { DEFAULT_RETRY_MS } from '../protocols/basic';
-import { getMultiTimeouts, type MultiPreemptionPolicy } from '../protocols/multi/settings';
+import { getMultiTimeouts } from '../protocols/multi/settings';
 import { PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../protocols/registry';
 import type { ClusterSettings, Condition, Scenario, ScriptVerb, Step } from '../scenario/format';
 
@@ -9,7 +10,7 @@ export const PROTOCOL_OPTIONS: readonly { readonly value: ProtocolName; readonly
   PROTOCOL_NAMES.map((value) => ({ value, label: PROTOCOL_TRAITS[value].label }));
 
 export const PREEMPTION_OPTIONS: readonly {
-  readonly value: MultiPreemptionPolicy;
+  readonly value: PreemptionPolicy;
   readonly label: string;
 }[] = [
   { value: 'wait', label: 'Preempted: wait' },

@@ -7,8 +7,6 @@ import { LEADER_BASED_PROPERTIES } from './leaderBased';
 import type { SafetyProperty } from './property';
 import { SINGLE_DECREE_PROPERTIES } from './singleDecree';
 
-export { checkLinearizability } from '../linearizability/check';
-
 /** `docs/rules.md` lists these with their sources. */
 export const SAFETY_PROPERTIES: readonly SafetyProperty[] = [
   ...SINGLE_DECREE_PROPERTIES,

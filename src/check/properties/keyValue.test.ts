@@ -10,9 +10,11 @@ import type {
   ServerState,
 } from '../../cluster/world';
 import { forEachEntry, setAt } from '../../lib/intMap';
-import type { ClerkState, KvRequest, ReplicaContext } from '../../paxos/kv';
-import { createBasicKvServer, createClerkActor } from '../../paxos/kv/service';
+import type { ClerkState, KvRequest } from '../../paxos/kv';
+import { createClerkActor } from '../../paxos/kv';
 import { DEFAULT_BASIC_SETTINGS } from '../../protocols/basic';
+import { createBasicKvServer } from '../../protocols/basic/kv/bugs';
+import type { ReplicaContext } from '../../protocols/basic/kv/replicaRules';
 import type { Actor } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { createKernel } from '../../sim/kernel';

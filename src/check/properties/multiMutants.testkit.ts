@@ -3,13 +3,13 @@ import type { ClusterWorld, MultiServerState, ObservedStep } from '../../cluster
 import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
 import { ballot } from '../../paxos/ballot.testkit';
-import type { MultiKvState } from '../../paxos/kv';
 import {
   createMultiPeer,
   getMultiMessageIdentity,
   isMultiReply,
   type MultiMessage,
 } from '../../protocols/multi';
+import type { MultiKvState } from '../../protocols/multi/kv/server';
 import {
   createInitialFacts,
   EMPTY_SLOT_FACTS,

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useSession } from '../../page/hooks/useSession';
+import type { PreemptionPolicy } from '../../paxos/preemption';
 import { formatList } from '../../paxos/ruleText';
-import type { MultiPreemptionPolicy } from '../../protocols/multi';
 import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import type { RoleActivity } from '../../session/selectors/roleActivity';
 import { formatAddress } from '../../sim/address';
@@ -16,7 +16,7 @@ import { formatDuration } from './formatCounters';
 interface ComparisonTopic {
   readonly title: string;
   lab(stats: RoleActivity): ReactNode;
-  pmmc(stats: RoleActivity, preemption: MultiPreemptionPolicy): ReactNode;
+  pmmc(stats: RoleActivity, preemption: PreemptionPolicy): ReactNode;
 }
 
 const pluralize = (count: number, one: string) => `${count} ${count === 1 ? one : `${one}s`}`;

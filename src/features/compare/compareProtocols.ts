@@ -2,8 +2,8 @@ import { recordFacts } from '../../check/recordFacts';
 import { getClusterKernel } from '../../cluster/kernels';
 import type { ProtocolName } from '../../cluster/settings';
 import type { ClusterEvent } from '../../cluster/world';
+import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { Value } from '../../paxos/value';
-import type { MultiPreemptionPolicy } from '../../protocols/multi';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { translateEventToProtocol } from '../../session/externalEvents';
@@ -24,7 +24,7 @@ export interface ComparedVariant {
   /** Its distinguishing feature, in a few words. */
   readonly description: string;
   readonly protocol: ProtocolName;
-  readonly preemption: MultiPreemptionPolicy;
+  readonly preemption: PreemptionPolicy;
 }
 
 /**

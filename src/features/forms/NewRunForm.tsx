@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { PmmcImprovement, ProtocolName } from '../../cluster/settings';
 import { useActions } from '../../page/hooks/useSession';
-import type { MultiPreemptionPolicy } from '../../protocols/multi';
+import type { PreemptionPolicy } from '../../paxos/preemption';
 import { createEmptyScenario } from '../../session/newRun';
 import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/switchProtocol';
@@ -28,7 +28,7 @@ export function NewRunForm() {
           protocol,
           peers: Number(data.get('servers')),
           clerks: Number(data.get('clients')),
-          preemption: (data.get('policy') ?? 'wait') as MultiPreemptionPolicy,
+          preemption: (data.get('policy') ?? 'wait') as PreemptionPolicy,
           spare: Number(data.get('spare') ?? 0),
         });
         const improvements = data.getAll('improvements') as PmmcImprovement[];
@@ -108,7 +108,7 @@ export function NewRunForm() {
   );
 }
 
-const PREEMPTION_LABELS: Readonly<Record<MultiPreemptionPolicy, string>> = {
+const PREEMPTION_LABELS: Readonly<Record<PreemptionPolicy, string>> = {
   wait: 'waits for the new leader',
   backoff: 'pauses, then tries again',
   retry: 'tries again at once',

@@ -1,5 +1,5 @@
 import type { MembershipConfiguration } from '../../cluster/protocol';
-import { encodeReconfiguration } from '../../protocols/pmmc/configuration';
+import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Snapshot } from '../../scenario/run';
 import { getHighestSlot } from '../../session/selectors/logCells';
 import type { Session } from '../../session/session';

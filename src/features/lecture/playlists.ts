@@ -1,4 +1,3 @@
-import { whenLoaded } from '../../lib/lazy';
 import type { ScenarioLoadResult } from '../../page/loadScenario';
 import type { PageSession } from '../../page/pageSession';
 import type { Scenario } from '../../scenario/format';
@@ -8,7 +7,6 @@ import {
   type Playlist,
   type PlaylistSlide,
 } from '../../scenario/format/playlist';
-import { loadClusterCode } from '../../scenario/loadClusterCode';
 import { findScenarioError } from '../../scenario/run';
 import { digestScenario } from '../../scenario/sharing/digests';
 import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
@@ -23,7 +21,7 @@ type LoadScenario = (id: string) => Promise<ScenarioLoadResult>;
 
 /** The text is untrusted. A problem gives the location and reason of the error. */
 export async function loadPlaylist(text: string, load: LoadScenario): Promise<PlaylistLoadResult> {
-  const decoded = await whenLoaded(() => decodePlaylist(text));
+  const decoded = decodePlaylist(text);
   if (!decoded.ok) return toProblem(decoded.pointer, decoded.reason);
   const { title, beats: slides } = decoded.order;
   const known = new Map<string | Scenario, ScenarioLoadResult>();
@@ -64,7 +62,6 @@ async function scenarioOf(
   load: LoadScenario,
 ): Promise<ScenarioLoadResult> {
   if (typeof written !== 'string') {
-    await loadClusterCode(written.cluster);
     const error = findScenarioError(written);
     return error
       ? { problem: { title: error.pointer, reason: error.reason } }

@@ -13,7 +13,7 @@ export type {
   Vote,
 } from './messages';
 export { BASIC_MESSAGE_KINDS, getBasicMessageIdentity, isBasicReply } from './messages';
-export type { InstanceStatus, PaxosInstance, Peer } from './peer';
+export type { PaxosInstance, Peer } from './peer';
 export { getInstanceStatus, getOrCreateInstance, getOwnDone } from './peer';
 export { proposerMachine } from './proposer';
 export type {

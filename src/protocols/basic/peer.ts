@@ -1,5 +1,5 @@
 import { emptyIntMap, forEachEntry, getAt, type IntMap, setAt } from '../../lib/intMap';
-import type { Value } from '../../paxos/value';
+import type { InstanceStatus } from '../../paxos/slotStatus';
 import type { Address } from '../../sim/address';
 import { type AcceptorState, acceptorFromRegisters, INITIAL_ACCEPTOR } from './acceptor';
 import type { AcceptorRegisters } from './acceptorRules';
@@ -31,10 +31,6 @@ export interface Peer {
   /** Highest instance ever heard of; initially -1. Unaffected by garbage collection. */
   readonly max: number;
 }
-
-export type InstanceStatus =
-  | { readonly fate: 'decided'; readonly value: Value }
-  | { readonly fate: 'pending' | 'forgotten' };
 
 /** The lab's Status(seq): a local lookup that sends no messages. */
 export function getInstanceStatus(peer: Peer, seq: number): InstanceStatus {

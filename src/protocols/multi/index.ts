@@ -12,7 +12,7 @@ export { getMultiMessageIdentity, getMultiMessageSlots, isMultiReply } from './m
 export type { MultiCall } from './router';
 export { createMultiPeer } from './router';
 export type { MultiServer } from './server';
-export type { MultiPreemptionPolicy, MultiSettings } from './settings';
+export type { MultiSettings } from './settings';
 export { DEFAULT_MULTI_SETTINGS } from './settings';
-export type { DslabsSlotStatus, MultiRecords } from './slots';
+export type { MultiRecords } from './slots';
 export { firstNonCleared, isMultiLeader, lastNonEmpty } from './slots';

@@ -1,12 +1,13 @@
 import type { IntMap } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
+import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { Address } from '../../sim/address';
 import type { ClearEvent } from './acceptorRules';
 import type { LearnerContext } from './learnerRules';
 import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages';
-import type { MultiPreemptionPolicy, MultiSettings, MultiTimeouts } from './settings';
+import type { MultiSettings, MultiTimeouts } from './settings';
 
 /** What one acceptor reported with its promise for the current ballot. */
 export interface PromiseReport {
@@ -35,7 +36,7 @@ export interface LeaderContext {
   readonly self: Address;
   readonly servers: readonly Address[];
   readonly pace: MultiTimeouts;
-  readonly preemption: MultiPreemptionPolicy;
+  readonly preemption: PreemptionPolicy;
   readonly toSelf: MultiSettings['toSelf'];
   /** The server's own latest ballot. */
   readonly ballot: Ballot | null;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import type { PreemptionPolicy } from '../../paxos/preemption';
 import { LeaderHarness } from './leaderHarness.testkit';
-import type { MultiPreemptionPolicy } from './settings';
 
 const CHECK_LATER = '+heartbeatCheck 100..150';
-const POLICIES: readonly MultiPreemptionPolicy[] = ['wait', 'retry', 'backoff'];
+const POLICIES: readonly PreemptionPolicy[] = ['wait', 'retry', 'backoff'];
 
 describe('a higher ballot preempts a candidate and a leader:', () => {
   const stages: readonly [string, (chair: LeaderHarness) => LeaderHarness][] = [

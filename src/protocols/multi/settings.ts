@@ -1,21 +1,8 @@
 import type { Edition } from '../../paxos/edition';
-
-/** How a leader or candidate reacts to a higher ballot. */
-export type MultiPreemptionPolicy =
-  /** Follow the ballot's owner (DSLabs). */
-  | 'wait'
-  /** Rerun phase 1 immediately (PMMC). Two servers can then preempt each other forever. */
-  | 'retry'
-  /** Rerun phase 1 after a random, growing pause. */
-  | 'backoff'
-  /**
-   * Like `wait`, but a follower runs phase 1 only after a majority confirms that it hears no leader
-   * either (Raft's pre-vote). A server that was partitioned then cannot depose a healthy leader.
-   */
-  | 'pre-vote';
+import type { PreemptionPolicy } from '../../paxos/preemption';
 
 export interface MultiSettings {
-  readonly preemption: MultiPreemptionPolicy;
+  readonly preemption: PreemptionPolicy;
   /**
    * `message`: messages to oneself use the network, as on the CS 505 slides. Both labs use a
    * function call.

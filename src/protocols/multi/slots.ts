@@ -1,8 +1,7 @@
 import { getAt, lastKey } from '../../lib/intMap';
+import type { DslabsSlotStatus } from '../../paxos/slotStatus';
 import type { Value } from '../../paxos/value';
 import type { MultiServer } from './server';
-
-export type DslabsSlotStatus = 'empty' | 'accepted' | 'chosen' | 'cleared';
 
 /** The log and votes, available from both a running server and a crashed server's disk. */
 export type MultiRecords = Pick<MultiServer, 'acceptor' | 'learner'>;

@@ -1,6 +1,4 @@
-import { memoize } from '../../lib/memoize';
-import type { Value } from '../../paxos/value';
-import { type Address, formatAddress, parseAddress } from '../../sim/address';
+import type { Address } from '../../sim/address';
 
 /** The acceptors and leaders responsible for a slot. Replicas are not part of a configuration. */
 export type ConfigurationMembers = {
@@ -23,46 +21,3 @@ export function getConfigurationAt(
 export function hasSameMembers(a: ConfigurationMembers, b: ConfigurationMembers): boolean {
   return a.acceptors.join() === b.acceptors.join() && a.leaders.join() === b.leaders.join();
 }
-
-// ---- the reconfiguration command ----
-
-/** The leaders are unchanged if omitted. */
-export interface Reconfiguration {
-  readonly acceptors: readonly Address[];
-  readonly leaders?: readonly Address[];
-}
-
-const ENTRY_PATTERN = /^reconfigure\(([S\d ]+)(?:, leaders ([S\d ]+))?\)$/;
-
-/** Encodes a log entry such as `reconfigure(S1 S2 S4)` or `reconfigure(S1 S2 S4, leaders S1)`. */
-export function encodeReconfiguration({ acceptors, leaders }: Reconfiguration): Value {
-  const named = leaders ? `, leaders ${formatServers(leaders)}` : '';
-  return `reconfigure(${formatServers(acceptors)}${named})`;
-}
-
-/** Null for any other command. */
-export const decodeReconfiguration = memoize(parse, 100);
-
-function parse(entry: Value): Reconfiguration | null {
-  const [, acceptors = '', leaders] = ENTRY_PATTERN.exec(entry) ?? [];
-  const voters = parseServers(acceptors);
-  if (!voters) return null;
-  if (leaders === undefined) return { acceptors: voters };
-  const named = parseServers(leaders);
-  return named && { acceptors: voters, leaders: named };
-}
-
-/** Returns null unless the servers are distinct and ascending. */
-function parseServers(text: string): readonly Address[] | null {
-  const servers = text.split(' ').map(parseAddress);
-  const isAscending = servers.every(
-    (server, i) => server !== null && server > (servers[i - 1] ?? 0),
-  );
-  return isAscending ? (servers as readonly Address[]) : null;
-}
-
-const formatServers = (servers: readonly Address[]) =>
-  [...new Set(servers)]
-    .sort((a, b) => a - b)
-    .map(formatAddress)
-    .join(' ');

@@ -1,10 +1,10 @@
 import { forEachEntry, type IntMap } from '../../lib/intMap';
 import { formatBallot } from '../../paxos/ballot';
+import { encodeReconfiguration } from '../../paxos/reconfiguration';
 import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
 import { type TestEnvelope, TestNetwork } from '../../sim/testNetwork.testkit';
 import { createPmmcPeerWithBugs, PMMC_BUGS } from './bugs';
-import { encodeReconfiguration } from './configuration';
 import type { PmmcMessage, PmmcMessageKind } from './messages';
 import type { PmmcCall } from './router';
 import type { PmmcServer } from './server';

@@ -1,15 +1,11 @@
 import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, findLastKey, getAt, lastKey, setAt } from '../../lib/intMap';
+import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import { NO_OP, type Value } from '../../paxos/value';
 import { type Effect, explain } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import {
-  decodeReconfiguration,
-  getConfigurationAt,
-  hasSameMembers,
-  type PmmcConfiguration,
-} from './configuration';
+import { getConfigurationAt, hasSameMembers, type PmmcConfiguration } from './configuration';
 import type { DecisionMessage, ProgressMessage } from './messages';
 import { originOf, type PmmcMessage } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';

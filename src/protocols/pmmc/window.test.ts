@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { decodeReconfiguration, encodeReconfiguration, getConfigurationAt } from './configuration';
+import { decodeReconfiguration, encodeReconfiguration } from '../../paxos/reconfiguration';
+import { getConfigurationAt } from './configuration';
 import { PmmcTestCluster } from './pmmc.testkit';
 
 /** One replica and leader, S1; acceptors S2 to S4, and S5 in reserve. */

@@ -1,4 +1,3 @@
-import '../preloadAll';
 import type { WorkerCommand, WorkerReport } from '../../check/explorer/worker/messages';
 import { serveSearches } from '../../check/explorer/worker/serveSearches';
 import { startExploration } from './exploration';

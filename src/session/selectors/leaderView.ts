@@ -3,13 +3,10 @@ import { getServerState, type MultiServerData, type MultiServerState } from '../
 import { getAt, lastKey } from '../../lib/intMap';
 import { type Ballot, isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
+import type { DslabsSlotStatus } from '../../paxos/slotStatus';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import {
-  type DslabsSlotStatus,
-  getMultiSlotStatus,
-  lastNonEmpty,
-} from '../../protocols/multi/slots';
+import { getMultiSlotStatus, lastNonEmpty } from '../../protocols/multi/slots';
 import { PROTOCOL_TRAITS } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';

@@ -1,6 +1,6 @@
 import { describeRule } from '../../cluster/describeRule';
 import type { ClusterEvent, ClusterOutcome } from '../../cluster/world';
-import { LAZY_KV_SERVICE } from '../../paxos/kv';
+import { describeKvRule } from '../../paxos/kv';
 import { type PhraseOrString, renderPhrase, say } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { Snapshot } from '../../scenario/run';
@@ -62,7 +62,7 @@ export function describeSummaryItem(item: EventSummaryItem): PhraseOrString {
   if ('said' in item) return item.said;
   const { rule, because, node } = item;
   return (
-    LAZY_KV_SERVICE.peek()?.describeKvRule(rule, because, formatAddress(node)) ??
+    describeKvRule(rule, because, formatAddress(node)) ??
     describeRule(rule, because, formatAddress(node))
   );
 }

@@ -1,9 +1,9 @@
 import type { RolePseudocode } from '../../paxos/pseudocode';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { getProtocolInternals } from './protocolInternals';
 
 export type { RolePseudocode } from '../../paxos/pseudocode';
 export { getExecutedLines } from '../../paxos/pseudocode';
 
 export const getPseudocode = (protocol: Snapshot['protocol']): readonly RolePseudocode[] =>
-  getProtocolInternals(protocol).pseudocode;
+  getProtocol(protocol).internals.pseudocode;

@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
+import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { getProtocolInternals } from './protocolInternals';
 
 export interface StatechartTransition {
   readonly id: string;
@@ -30,7 +30,7 @@ const charts = new Map<Snapshot['protocol'], readonly Statechart[]>();
 export function getStatecharts(protocol: Snapshot['protocol']): readonly Statechart[] {
   let known = charts.get(protocol);
   if (!known) {
-    const { machines } = getProtocolInternals(protocol);
+    const { machines } = getProtocol(protocol).internals;
     known = Object.entries(machines).map(([role, machine]) => chartOf(protocol, role, machine));
     charts.set(protocol, known);
   }

@@ -1,6 +1,6 @@
 import type { ProtocolName } from '../../cluster/settings';
 import type { ClusterEvent, MultiServerState } from '../../cluster/world';
-import { getProtocolOf } from '../../protocols/registry';
+import { getProtocol, getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Explanation } from '../../sim/actor';
 import { findServer } from '../../sim/world';
@@ -11,7 +11,6 @@ import {
   type RoleScope,
 } from './branchRecords';
 import { getServerData } from './logCells';
-import { getProtocolInternals } from './protocolInternals';
 import type { Statechart, StatechartTransition } from './statecharts';
 
 /** One event from the point of view of one role. */
@@ -77,7 +76,7 @@ function transitionOf({ chart, scope, after, explanations }: RoleStep, i: number
   const alongWith = explanations[i - 1]?.rule;
   if (rule === 'leader.sendP1A' && alongWith === 'leader.noteExecuted') return undefined;
   if (rule === 'lease.ask' && alongWith === 'lease.lapse') return undefined;
-  const actions = getProtocolInternals(chart.protocol).actionsByRule[rule] ?? [];
+  const actions = getProtocol(chart.protocol).internals.actionsByRule[rule] ?? [];
   const event = eventNamed(explanations, i);
   const possible = chart.transitions.filter(
     (transition) =>

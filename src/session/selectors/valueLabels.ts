@@ -1,7 +1,7 @@
 import { decodeOperation, NO_OP } from '../../paxos/kv';
+import { decodeReconfiguration, type Reconfiguration } from '../../paxos/reconfiguration';
 import { formatShortValue as shortText } from '../../paxos/ruleText';
 import type { Value } from '../../paxos/value';
-import { decodeReconfiguration, type Reconfiguration } from '../../protocols/pmmc/configuration';
 import { formatAddress } from '../../sim/address';
 
 /** A compact label for a log cell, distinguishable without colour. */

@@ -1,6 +1,6 @@
 import type { ProtocolName } from '../../../cluster/settings';
 import { useActions, useSession } from '../../../page/hooks/useSession';
-import type { MultiPreemptionPolicy } from '../../../protocols/multi';
+import type { PreemptionPolicy } from '../../../paxos/preemption';
 import { PROTOCOL_TRAITS } from '../../../session/selectors/protocolLabels';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../../session/switchProtocol';
 
@@ -34,7 +34,7 @@ export function ProtocolPicker() {
           title={POLICY_HINT}
           value={preemption}
           onChange={(event) =>
-            void switchProtocol(protocol, event.target.value as MultiPreemptionPolicy)
+            void switchProtocol(protocol, event.target.value as PreemptionPolicy)
           }
         >
           {getPreemptionOptions(protocol).map(({ value, label }) => (

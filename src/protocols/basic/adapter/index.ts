@@ -8,7 +8,6 @@ import {
 } from '../../../cluster/world';
 import { findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
 import { type Ballot, formatBallot } from '../../../paxos/ballot';
-import { LAZY_KV_SERVICE } from '../../../paxos/kv';
 import type { Value } from '../../../paxos/value';
 import {
   BASIC_BUG_GROUPS,
@@ -19,11 +18,13 @@ import {
   isBasicReply,
   type PaxosInstance,
 } from '..';
+import { BASIC_KV_BUGS, createBasicKvServer } from '../kv/bugs';
+import { BASIC_MESSAGE_KINDS } from '../messages';
 import { BASIC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { getEventInstance } from './getEventInstance';
 import { getInstance } from './getInstance';
 import { BASIC_HEADLINE_PRIORITY } from './headlinePriority';
-import { basicTraits } from './traits';
+import { basicInternals } from './internals';
 
 const selectBasicBugs = selectById(BASIC_BUGS);
 
@@ -32,12 +33,24 @@ const selectBasicBugs = selectById(BASIC_BUGS);
  * key/value replica.
  */
 export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMessage> = {
-  ...basicTraits,
+  name: 'basic',
+  label: 'One Paxos per instance',
+  isPerInstance: true,
+  hasLeader: false,
+  hasSeparateRoles: false,
+  preemptions: [],
+  first: 0,
+  calls: ['start', 'done'],
+  messageKinds: BASIC_MESSAGE_KINDS,
+  phaseMessageKinds: { promised: ['prepare', 'promise'], voted: ['accept', 'accepted'] },
+  appendAnswer: 'nothing',
+  firstLesson: 'opening',
+  newRunSettings: { announce: 'until-answered', tellDone: 'all' },
+  internals: basicInternals,
 
   server({ clerks, edition, announce, tellDone }, bugIds = []) {
     const settings = { edition, announce, tellDone };
     if (clerks === 0) return createBasicPeer(settings, selectBasicBugs(bugIds));
-    const { createBasicKvServer, BASIC_KV_BUGS } = LAZY_KV_SERVICE.get();
     return createBasicKvServer(
       settings,
       selectBasicBugs(bugIds),
@@ -45,7 +58,7 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
     );
   },
   bugs: BASIC_BUG_GROUPS,
-  getServiceBugs: () => LAZY_KV_SERVICE.get().BASIC_KV_BUGS,
+  getServiceBugs: () => BASIC_KV_BUGS,
 
   isReply: isBasicReply,
   identityOf: getBasicMessageIdentity,

@@ -1,12 +1,7 @@
 import { KvTestCluster } from '../../../paxos/kv/kvTestCluster.testkit';
+import type { InstanceStatus } from '../../../paxos/slotStatus';
 import type { Address } from '../../../sim/address';
-import {
-  type BasicCall,
-  type BasicSettings,
-  DEFAULT_BASIC_SETTINGS,
-  getInstanceStatus,
-  type InstanceStatus,
-} from '..';
+import { type BasicCall, type BasicSettings, DEFAULT_BASIC_SETTINGS, getInstanceStatus } from '..';
 import { createBasicKvServer } from './bugs';
 import type { BasicKvServer } from './server';
 

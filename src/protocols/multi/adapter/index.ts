@@ -31,11 +31,11 @@ import {
 } from '..';
 import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
 import { createMultiKvServer } from '../kv/server';
+import { MULTI_MESSAGE_KINDS } from '../messages';
 import { MULTI_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { EMPTY_SLOT_MAP, getChangedSlots } from './getChangedSlots';
 import { MULTI_HEADLINE_PRIORITY } from './headlinePriority';
 import { multiInternals } from './internals';
-import { multiTraits } from './traits';
 
 const selectMultiBugs = selectById(MULTI_BUGS);
 const selectServiceBugs = selectById(MULTI_KV_BUGS);
@@ -45,7 +45,19 @@ const selectServiceBugs = selectById(MULTI_KV_BUGS);
  * key/value service.
  */
 export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMessage> = {
-  ...multiTraits,
+  name: 'multi',
+  label: 'Multi-Paxos, a leader',
+  isPerInstance: false,
+  hasLeader: true,
+  hasSeparateRoles: false,
+  preemptions: ['wait', 'backoff', 'retry', 'pre-vote'],
+  first: 1,
+  calls: ['propose'],
+  messageKinds: MULTI_MESSAGE_KINDS,
+  phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },
+  appendAnswer: 'value',
+  firstLesson: 'multi/stable-leader',
+  newRunSettings: {},
   internals: multiInternals,
 
   server({ clerks, preemption, toSelf, edition }, bugIds) {

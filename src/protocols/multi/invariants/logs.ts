@@ -5,10 +5,10 @@ import { getServerData } from '../../../cluster/serverQueries';
 import type { ObservedStep } from '../../../cluster/world';
 import { firstKey, getAt, type IntMap } from '../../../lib/intMap';
 import { majoritySize } from '../../../paxos/quorum';
+import type { DslabsSlotStatus } from '../../../paxos/slotStatus';
 import type { Value } from '../../../paxos/value';
 import type { RuleFacts } from '../../../sim/actor';
 import {
-  type DslabsSlotStatus,
   firstNonCleared,
   getCommandAt,
   getMultiSlotStatus,

@@ -26,11 +26,11 @@ import {
   type PmmcRoleAssignment,
 } from '..';
 import { createPmmcKvServer } from '../kv/server';
+import { PMMC_MESSAGE_KINDS } from '../messages';
 import { PMMC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { PMMC_HEADLINE_PRIORITY } from './headlinePriority';
 import { pmmcInternals } from './internals';
 import { getPmmcAcceptorsAt, getPmmcConfigurations } from './membership';
-import { pmmcTraits } from './traits';
 
 const selectPmmcBugs = selectById(PMMC_BUGS);
 const NONE: IntMap<never> = { size: 0, chunks: [] };
@@ -39,7 +39,19 @@ const hasClientId = (value: Value): boolean => decodeOperation(value) !== null;
 
 /** Paxos Made Moderately Complex. With clerks, each replica also runs the key/value service. */
 export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> = {
-  ...pmmcTraits,
+  name: 'pmmc',
+  label: 'PMMC, roles apart',
+  isPerInstance: false,
+  hasLeader: true,
+  hasSeparateRoles: true,
+  preemptions: ['wait', 'backoff', 'retry'],
+  first: 1,
+  calls: ['propose', 'reconfigure'],
+  messageKinds: PMMC_MESSAGE_KINDS,
+  phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },
+  appendAnswer: 'value',
+  firstLesson: 'pmmc/roles',
+  newRunSettings: {},
   internals: pmmcInternals,
 
   server({ clerks, window, roles, preemption, toSelf, improvements, edition }, bugIds = []) {

@@ -7,16 +7,12 @@ import { getServerState, type ObservedStep, type PmmcServerState } from '../../.
 import { getAt, type IntMap } from '../../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../../paxos/ballot';
 import { majoritySize } from '../../../paxos/quorum';
+import { decodeReconfiguration } from '../../../paxos/reconfiguration';
 import type { RuleFacts } from '../../../sim/actor';
 import type { Address } from '../../../sim/address';
 import { mayReadLocally, type PmmcRecords } from '..';
 import type { CommanderState } from '../commander';
-import {
-  decodeReconfiguration,
-  getConfigurationAt,
-  hasSameMembers,
-  type PmmcConfiguration,
-} from '../configuration';
+import { getConfigurationAt, hasSameMembers, type PmmcConfiguration } from '../configuration';
 import { getGcBound } from '../garbageCollection';
 
 // Properties unique to PMMC, and its variants of shared properties.

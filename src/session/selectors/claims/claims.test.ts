@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { encodeReconfiguration } from '../../../paxos/reconfiguration';
 import { translateVocabulary } from '../../../paxos/translateVocabulary';
-import { encodeReconfiguration } from '../../../protocols/pmmc/configuration';
 import {
   atCurrentTime,
   done,
