@@ -3,6 +3,7 @@ import type { BugInfo } from '../paxos/bug';
 import type { AppendAnswer, KvOperation, KvState } from '../paxos/kv';
 import type { RuleDescription } from '../paxos/ruleText';
 import type { Value } from '../paxos/value';
+import type { MessageCategory } from '../paxos/viewModels';
 import type { Vote } from '../paxos/vote';
 import type { Actor } from '../sim/actor';
 import type { Address } from '../sim/address';
@@ -30,25 +31,6 @@ export interface SlotState {
  * first slot if there is none.
  */
 export type AppliedKvState = KvState & { readonly applied: number };
-
-/**
- * A message's protocol-independent role, which determines how it is drawn. All rejections share one
- * category, whatever their kind.
- */
-export type MessageCategory =
-  | 'prepare'
-  | 'promise'
-  | 'accept'
-  | 'accepted'
-  | 'reject'
-  | 'decided'
-  | 'ack'
-  | 'heartbeat'
-  | 'heartbeat-reply'
-  | 'pre-vote'
-  | 'pre-vote-reply'
-  | 'request'
-  | 'reply';
 
 /** Calls that an application, script or user can make on a server. */
 export type ServerCall = 'start' | 'done' | 'propose' | 'reconfigure';

@@ -1,7 +1,7 @@
 import { VOCABULARIES, type VocabularyName } from './vocabulary';
 
-const PAPERS = VOCABULARIES.papers.library;
-const DSLABS = VOCABULARIES.dslabs.library;
+const PAPERS = VOCABULARIES.papers;
+const DSLABS = VOCABULARIES.dslabs;
 
 /**
  * Built-in texts use the papers' terms. This maps every form they occur in to its DSLabs

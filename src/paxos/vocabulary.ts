@@ -39,19 +39,7 @@ const DSLABS: StateTerms = {
   applied: 'executed',
 };
 
-/**
- * The two vocabularies must not be mixed, because "chosen" means different things in each. Both
- * have a variant for basic Paxos (`library`) and one for leader-based protocols.
- */
-export const VOCABULARIES = {
-  papers: {
-    library: { ...PAPERS, position: 'instance' },
-    leader: { ...PAPERS, position: 'slot' },
-  },
-  dslabs: {
-    library: { ...DSLABS, position: 'instance' },
-    leader: { ...DSLABS, position: 'slot' },
-  },
-} as const satisfies Record<string, Readonly<Record<'library' | 'leader', Vocabulary>>>;
+/** The two vocabularies must not be mixed, because "chosen" means different things in each. */
+export const VOCABULARIES = { papers: PAPERS, dslabs: DSLABS } as const;
 
 export type VocabularyName = keyof typeof VOCABULARIES;

@@ -11,6 +11,8 @@ import {
 import { type ClusterEvent, type ClusterOutcome, getServerState } from '../cluster/world';
 import { formatBallot } from '../paxos/ballot';
 import { type PhraseOrString, say, toPhrase } from '../paxos/phrase';
+import type { ProtocolLabels } from '../paxos/protocolLabels';
+import { formatShortEntry } from '../paxos/valueLabels';
 import { getProtocolOf, PROTOCOL_TRAITS } from '../protocols/registry';
 import type { Snapshot } from '../scenario/run';
 import { type Address, formatAddress } from '../sim/address';
@@ -18,8 +20,7 @@ import { type Micros, microsToMs, msToMicros } from '../sim/time';
 import { type EventQuery, matchesEventQuery, type SearchableEvent } from './selectors/eventSearch';
 import type { EventSummary } from './selectors/eventSummary';
 import { describeSummaryItem } from './selectors/narrator';
-import { getProtocolLabels, type ProtocolLabels } from './selectors/protocolLabels';
-import { formatShortEntry } from './selectors/valueLabels';
+import { getProtocolLabels } from './selectors/protocolLabels';
 
 /** One event with its outcome and the snapshots before and after. */
 export interface StopCheckContext {

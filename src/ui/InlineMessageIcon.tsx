@@ -1,4 +1,4 @@
-import type { MessageCategory } from '../cluster/protocol';
+import type { MessageCategory } from '../paxos/viewModels';
 import { MessageIcon } from './MessageIcon';
 
 export function InlineMessageIcon({ sign }: { sign: MessageCategory }) {

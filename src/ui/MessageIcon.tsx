@@ -1,4 +1,4 @@
-import type { MessageCategory } from '../cluster/protocol';
+import type { MessageCategory } from '../paxos/viewModels';
 
 /**
  * The icon of a message category, centred on the SVG origin and shared by all views. Phase 1 is a

@@ -2,7 +2,7 @@ import { getMessageSlots } from '../cluster/messages';
 import type { ClusterMessage } from '../cluster/world';
 import type { Value } from '../paxos/value';
 import type { Snapshot } from '../scenario/run';
-import { getMessageTag } from '../session/selectors/messageLabels';
+import { getMessageTag, sharesBallotAcrossSlots } from '../session/selectors/messageLabels';
 import { getSingleCarriedValue } from '../session/selectors/presentationViews';
 import { PROTOCOL_TRAITS } from '../session/selectors/protocolLabels';
 import { formatValueLabel } from '../session/selectors/valueBadges';
@@ -14,7 +14,7 @@ import { formatValueLabel } from '../session/selectors/valueBadges';
  */
 export function formatBallotLabel(message: ClusterMessage, focus: number): string {
   const ballot = getMessageTag(message);
-  const slots = 'seq' in message ? null : getMessageSlots(message);
+  const slots = sharesBallotAcrossSlots(message) ? getMessageSlots(message) : null;
   if (!slots) return ballot;
   const [first, last] = slots;
   const slotLabel = `#${first}${last > first ? `–${last}` : ''}`;
@@ -22,9 +22,9 @@ export function formatBallotLabel(message: ClusterMessage, focus: number): strin
   return first === focus ? ballot : slotLabel;
 }
 
-/** The number of characters to reserve for a label. */
+/** The number of characters to reserve for a label. A leader's messages add their slot. */
 export const getMaxLabelLength = (protocol: Snapshot['protocol']): number =>
-  PROTOCOL_TRAITS[protocol].isPerInstance ? 5 : 7;
+  PROTOCOL_TRAITS[protocol].hasLeader ? 7 : 5;
 
 export const CHAR_WIDTH_EM = 0.6;
 export const BADGE_PADDING_EM = 0.35;

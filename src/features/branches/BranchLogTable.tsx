@@ -1,8 +1,8 @@
 import { Hand } from 'lucide-react';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import type { LogCellState } from '../../session/selectors/logCells';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
+import { formatShortEntry } from '../../paxos/valueLabels';
+import type { LogCellState } from '../../paxos/viewModels';
 import { formatAddress } from '../../sim/address';
 import type { ComparisonSide } from './BranchComparison';
 import type { SlotComparison } from './compareBranches';

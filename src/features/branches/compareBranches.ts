@@ -2,16 +2,12 @@ import { getSlotFacts } from '../../check/recordFacts';
 import type { ClusterEvent } from '../../cluster/world';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { Value } from '../../paxos/value';
+import type { LogCellState } from '../../paxos/viewModels';
 import type { Snapshot } from '../../scenario/run';
 import type { BranchReader } from '../../session/branch';
 import { getCountersAt } from '../../session/selectors/counters';
 import { getReplicaViews } from '../../session/selectors/keyValue';
-import {
-  formatLogCellLabel,
-  getHighestSlot,
-  getLogCell,
-  type LogCellState,
-} from '../../session/selectors/logCells';
+import { formatLogCellLabel, getHighestSlot, getLogCell } from '../../session/selectors/logCells';
 import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { RunTrace, TracedMessage } from '../../session/selectors/runTrace';
 import type { Address } from '../../sim/address';

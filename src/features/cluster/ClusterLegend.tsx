@@ -14,7 +14,7 @@ export function ClusterLegend() {
   return (
     <ul className="cluster-legend" aria-label="Message marks">
       {getLegendEntries(protocol, { clerks, heartbeats, preVotes, acks }).map(({ sign, label }) => (
-        <li key={sign}>
+        <li key={`${sign} ${label}`}>
           <svg viewBox="-9 -9 18 18" aria-hidden>
             <MessageIcon sign={sign} />
           </svg>

@@ -1,40 +1,21 @@
 import { AlarmClock, CheckCheck, type LucideIcon, Play, Send } from 'lucide-react';
 import { memo } from 'react';
-import type { ProtocolName } from '../../cluster/settings';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
+import { getPresenter } from '../../protocols/presenters';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 
-interface ButtonSpec {
-  readonly id: string;
-  readonly icon: LucideIcon;
-  readonly label: string;
-}
-
-const BASIC_BUTTONS: readonly ButtonSpec[] = [
-  { id: 'start', icon: Play, label: 'Start…' },
-  { id: 'done', icon: CheckCheck, label: 'Done…' },
-];
-
-const MULTI_BUTTONS: readonly ButtonSpec[] = [
-  { id: 'propose', icon: Send, label: 'Propose…' },
-  { id: 'heartbeatCheck', icon: AlarmClock, label: 'Check' },
-];
-
-const PMMC_BUTTONS: readonly ButtonSpec[] = [
-  { id: 'propose', icon: Send, label: 'Propose…' },
-  { id: 'retryAll', icon: AlarmClock, label: 'Ask again' },
-];
-
-const BUTTONS: Readonly<Record<ProtocolName, readonly ButtonSpec[]>> = {
-  basic: BASIC_BUTTONS,
-  multi: MULTI_BUTTONS,
-  pmmc: PMMC_BUTTONS,
+const ICONS: Readonly<Record<string, LucideIcon>> = {
+  start: Play,
+  done: CheckCheck,
+  propose: Send,
+  heartbeatCheck: AlarmClock,
+  retryAll: AlarmClock,
 };
 
 interface ServerCardActionsProps {
@@ -49,23 +30,24 @@ export const ServerCardActions = memo(function ServerCardActions({
 }: ServerCardActionsProps) {
   return (
     <span className="card-tools" data-protocol={protocol}>
-      {BUTTONS[protocol].map((face) => {
-        const action = SERVER_COMMANDS.find(({ id }) => id === face.id);
-        return action && <ActionButton key={face.id} spec={face} action={action} server={server} />;
+      {getPresenter(protocol).cardCommands.map(({ id, label }) => {
+        const action = SERVER_COMMANDS.find((command) => command.id === id);
+        return action && <ActionButton key={id} label={label} action={action} server={server} />;
       })}
     </span>
   );
 });
 
 interface ActionButtonProps {
-  readonly spec: ButtonSpec;
+  readonly label: string;
   readonly action: Command<Address>;
   readonly server: Address;
 }
 
-function ActionButton({ spec, action, server }: ActionButtonProps) {
+function ActionButton({ label, action, server }: ActionButtonProps) {
   const session = usePageSession();
   const text = usePhraseFormatter();
+  const Icon = ICONS[action.id] ?? Play;
   const possible = useSession(({ snapshot }) => action.isEnabled(snapshot, server));
   return (
     <button
@@ -75,7 +57,7 @@ function ActionButton({ spec, action, server }: ActionButtonProps) {
       title={text(toPhrase(action.hint))}
       onClick={() => action.perform(session, server)}
     >
-      <spec.icon aria-hidden /> <span>{spec.label}</span>
+      <Icon aria-hidden /> <span>{label}</span>
     </button>
   );
 }

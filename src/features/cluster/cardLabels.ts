@@ -1,11 +1,11 @@
-import type { ProtocolName } from '../../cluster/settings';
 import { formatBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { ServerView } from '../../paxos/viewModels';
+import { PROTOCOL_TRAITS } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { type BasicServerReport, inspectBasicServer } from '../../session/selectors/inspector';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
+import { getServerView } from '../../session/selectors/serverView';
 import { formatValueLabel } from '../../session/selectors/valueBadges';
 import type { Address } from '../../sim/address';
-import { findServer } from '../../sim/world';
 import { type CommonCardLabels, EMPTY_PLACEHOLDER, getCommonCardLabels } from './commonCardLabels';
 import { describeLeaderCard, getLeaderCardLabels, type LeaderCardLabels } from './leaderCardLabels';
 
@@ -26,39 +26,33 @@ export interface BasicCardLabels extends CommonCardLabels {
 }
 
 export function getCardLabels(snapshot: Snapshot, server: Address, seq: number): CardLabels {
-  return LABELS_BY_PROTOCOL[snapshot.protocol](snapshot, server, seq);
+  return PROTOCOL_TRAITS[snapshot.protocol].hasLeader
+    ? getLeaderCardLabels(snapshot, server, seq)
+    : getBasicCardLabels(getServerView(snapshot, server, seq));
 }
 
-function getBasicCardLabels(snapshot: Snapshot, server: Address, seq: number): BasicCardLabels {
-  const report = inspectBasicServer(snapshot, { server, seq });
-  const { status, deaf, acceptor, learner, proposer } = report;
-  const phase = phaseOf(proposer?.state);
-  const answers = phase === 'accepting' ? proposer?.acceptances : proposer?.promises;
-  const lost = status === 'crashed' && findServer(snapshot.world, server)?.disk === null;
+function getBasicCardLabels(view: ServerView): BasicCardLabels {
+  const { address, status, deaf, promised, accepted, decided, round } = view;
   return {
     of: 'library',
-    ...getCommonCardLabels(server, status, deaf),
-    state: lost ? 'lost' : stateOf(report),
-    promised: formatBallot(acceptor.promised),
-    voted: formatBallot(acceptor.vote?.ballot ?? null),
-    value: acceptor.vote ? formatValueLabel(acceptor.vote.value) : null,
-    decided: learner.value === null ? null : formatValueLabel(learner.value),
-    phase,
-    ballot: formatBallot(proposer?.ballot ?? null),
+    ...getCommonCardLabels(address, status, deaf),
+    state: stateOf(view),
+    promised: formatBallot(promised),
+    voted: formatBallot(accepted?.ballot ?? null),
+    value: accepted ? formatValueLabel(accepted.value) : null,
+    decided: decided === null ? null : formatValueLabel(decided),
+    phase: round?.phase ?? null,
+    ballot: formatBallot(round?.ballot ?? null),
     tally:
-      phase === 'preparing' || phase === 'accepting' ? `${answers} of ${proposer?.majority}` : '',
+      round && round.phase !== 'outvoted' ? `${round.replies.length} of ${round.majority}` : '',
   };
 }
 
-function phaseOf(state: string | undefined): BasicCardLabels['phase'] {
-  return state === 'preparing' || state === 'accepting' || state === 'outvoted' ? state : null;
-}
-
-function stateOf({ forgotten, learner, acceptor }: BasicServerReport): CommonCardLabels['state'] {
-  if (forgotten) return 'forgotten';
-  if (learner.value !== null) return 'decided';
-  if (acceptor.vote) return 'accepted';
-  return acceptor.promised ? 'promised' : 'untouched';
+function stateOf({ gone, decided, accepted, promised }: ServerView): CommonCardLabels['state'] {
+  if (gone) return gone;
+  if (decided !== null) return 'decided';
+  if (accepted) return 'accepted';
+  return promised ? 'promised' : 'untouched';
 }
 
 export const TALLY_LABEL_BY_PHASE = {
@@ -66,12 +60,6 @@ export const TALLY_LABEL_BY_PHASE = {
   accepting: 'votes',
   outvoted: '',
 } as const;
-
-const LABELS_BY_PROTOCOL: Readonly<Record<ProtocolName, typeof getCardLabels>> = {
-  basic: getBasicCardLabels,
-  multi: getLeaderCardLabels,
-  pmmc: getLeaderCardLabels,
-};
 
 /** The whole card as one sentence, for its tooltip and for screen readers. */
 export function describeCard(card: CardLabels, seq: number, terms: ProtocolLabels): string {

@@ -1,14 +1,10 @@
 import { formatBallot } from '../../paxos/ballot';
+import type { Leadership, LeaderView, SlotView } from '../../paxos/leaderViewModels';
+import { formatServerRoles } from '../../paxos/presenterHelpers';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Snapshot } from '../../scenario/run';
-import {
-  getLeaderView,
-  getSlotView,
-  type Leadership,
-  type LeaderView,
-  type SlotView,
-} from '../../session/selectors/leaderView';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
-import { formatServerRoles, getServerRolesIfUp } from '../../session/selectors/serverRoles';
+import { getLeaderView, getSlotView } from '../../session/selectors/leaderView';
+import { getServerRolesIfUp } from '../../session/selectors/serverRoles';
 import { formatValueLabel } from '../../session/selectors/valueBadges';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';

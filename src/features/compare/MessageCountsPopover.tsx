@@ -1,8 +1,8 @@
 import { Popover } from 'radix-ui';
-import type { MessageCategory } from '../../cluster/protocol';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
+import type { MessageCategory } from '../../paxos/viewModels';
 import {
   getMessagePurpose,
   type MessageKind,

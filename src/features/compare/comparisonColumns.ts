@@ -1,6 +1,6 @@
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatThousands } from '../../paxos/ruleText';
 import { messagesPerCommand } from '../../session/selectors/counters';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { ComparisonResult } from './compareProtocols';
 import { formatDuration, formatOneDecimal } from './formatCounters';
 

@@ -10,7 +10,7 @@ import {
   getMessageTitle,
   isHeartbeat,
 } from '../../session/selectors/messageLabels';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import { formatAddress } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import { microsToMs } from '../../sim/time';
@@ -44,7 +44,7 @@ export function InFlightRow({ envelope, now, onAction }: InFlightRowProps) {
   const showsAll = useSession(({ preferences }) => preferences.heartbeats === 'full');
   const text = usePhraseFormatter();
   const name = text(getMessageAccessibleName(envelope));
-  const position = PROTOCOL_TRAITS[snapshot.protocol].isPerInstance ? 'inst.' : 'slot';
+  const position = getProtocolLabels(snapshot.protocol).shortPosition;
   const seq = getMessageSlot(envelope.message);
   const target = { kind: 'message', id: envelope.id } as const;
   const wait = Math.max(0, Math.ceil(microsToMs(envelope.at - now)));

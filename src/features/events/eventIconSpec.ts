@@ -1,6 +1,6 @@
 import { getMessageCategory as signOfMessage } from '../../cluster/messages';
-import type { MessageCategory } from '../../cluster/protocol';
 import type { ClusterCall, ClusterEvent } from '../../cluster/world';
+import type { MessageCategory } from '../../paxos/viewModels';
 import type { RunTrace } from '../../session/selectors/runTrace';
 
 /**
@@ -60,5 +60,5 @@ export function getEventIconSpec(event: ClusterEvent, trace: RunTrace): EventIco
 /** A call is from the application to a server, or from a client to its clerk. */
 function getCallIconName(request: ClusterCall): EventIconName {
   if (request.type === 'propose') return 'start';
-  return 'seq' in request ? request.type : 'call';
+  return request.type === 'start' || request.type === 'done' ? request.type : 'call';
 }

@@ -1,7 +1,7 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { capitalize } from '../../paxos/protocolLabels';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import type { BasicServerReport } from '../../session/selectors/inspector';
-import { capitalize } from '../../session/selectors/protocolLabels';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
 
 export function BasicLearnerFacts({
   report: { learner, forgotten },

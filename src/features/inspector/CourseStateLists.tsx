@@ -6,9 +6,9 @@ import {
   formatCourseValue,
   formatCourseVote,
   formatCourseVoters,
-} from '../../session/selectors/courseNotation';
-import type { LeaderView } from '../../session/selectors/leaderView';
-import { getServerSlotLists } from '../../session/selectors/slotLists';
+} from '../../paxos/courseNotation';
+import type { LeaderView } from '../../paxos/leaderViewModels';
+import { getServerSlotLists } from '../../session/selectors/leaderView';
 import { SlotEntries } from './SlotEntries';
 
 /** A server's state in the notation of the CS 505 lecture slides. */

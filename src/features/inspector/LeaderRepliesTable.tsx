@@ -1,15 +1,11 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import { formatCourseValue } from '../../session/selectors/courseNotation';
-import {
-  getKnownExecutedSlots,
-  getSlotReports,
-  type LeaderView,
-  type SlotReport,
-  type SlotView,
-} from '../../session/selectors/leaderView';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
+import { formatCourseValue } from '../../paxos/courseNotation';
+import { getKnownExecutedSlots } from '../../paxos/leaderPresenter';
+import type { LeaderView, SlotReport, SlotView } from '../../paxos/leaderViewModels';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getSlotReports } from '../../session/selectors/leaderView';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 

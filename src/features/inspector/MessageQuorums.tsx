@@ -2,8 +2,9 @@ import { useMemo } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import { formatCourseValue } from '../../session/selectors/courseNotation';
-import { capitalize, type ProtocolLabels } from '../../session/selectors/protocolLabels';
+import { formatCourseValue } from '../../paxos/courseNotation';
+import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import {
   getExecutedSlotsForHeartbeat,
   getQuorumsForMessage,
@@ -11,7 +12,6 @@ import {
   type QuorumReport,
 } from '../../session/selectors/quorums';
 import type { TracedMessage } from '../../session/selectors/runTrace';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
 import { formatAddress } from '../../sim/address';
 import { SelectionLink } from './SelectionLink';
 

@@ -1,7 +1,7 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import { formatCourseVote } from '../../session/selectors/courseNotation';
-import type { LeaderView, SlotView } from '../../session/selectors/leaderView';
+import { formatCourseVote } from '../../paxos/courseNotation';
+import type { LeaderView, SlotView } from '../../paxos/leaderViewModels';
 import { FactRow } from './FactRow';
 
 /** The ballot that the acceptor promised for all slots, and its vote in the focused slot. */

@@ -1,7 +1,7 @@
 import { useSession } from '../../page/hooks/useSession';
 import { formatBallot } from '../../paxos/ballot';
+import type { Leadership, LeaderView, SlotView } from '../../paxos/leaderViewModels';
 import { formatThousands } from '../../paxos/ruleText';
-import type { Leadership, LeaderView, SlotView } from '../../session/selectors/leaderView';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import { FactRow } from './FactRow';

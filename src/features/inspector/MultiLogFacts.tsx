@@ -1,7 +1,7 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { formatCourseValue } from '../../session/selectors/courseNotation';
-import type { LeaderView, SlotView } from '../../session/selectors/leaderView';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
+import { formatCourseValue } from '../../paxos/courseNotation';
+import type { LeaderView, SlotView } from '../../paxos/leaderViewModels';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { FactRow } from './FactRow';
 
 /** The DSLabs status of the focused slot, the log's bounds and how far it is applied. */

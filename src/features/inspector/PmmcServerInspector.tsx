@@ -5,7 +5,7 @@ import {
   formatCourseSlotMap,
   formatCourseValue,
   formatCourseVote,
-} from '../../session/selectors/courseNotation';
+} from '../../paxos/courseNotation';
 import type { InstanceScope } from '../../session/selectors/inspector';
 import {
   getPmmcRolesView,

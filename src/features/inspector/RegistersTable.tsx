@@ -1,7 +1,7 @@
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import type { BasicServerReport } from '../../session/selectors/inspector';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
 
 /** One server's acceptor registers and decided value for one instance. */
 export function RegistersTable({

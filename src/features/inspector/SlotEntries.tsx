@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import type { SlotList } from '../../session/selectors/slotLists';
+import type { SlotList } from '../../paxos/slotLists';
 import type { Address } from '../../sim/address';
 import { SelectionLink } from './SelectionLink';
 

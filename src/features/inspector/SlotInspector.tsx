@@ -2,15 +2,15 @@ import { getQuorumSizeAt } from '../../cluster/members';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import { formatCourseValue, formatCourseVote } from '../../session/selectors/courseNotation';
+import { formatCourseValue, formatCourseVote } from '../../paxos/courseNotation';
+import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import {
   type ChosenValue,
   getServersThatDecided,
   getSlotFacts,
   type SlotFacts,
 } from '../../session/selectors/inspector';
-import { capitalize, type ProtocolLabels } from '../../session/selectors/protocolLabels';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { SelectionLink } from './SelectionLink';

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { capitalize } from '../../paxos/protocolLabels';
 import { getReplicaViews, type ReplicaView } from '../../session/selectors/keyValue';
-import { capitalize } from '../../session/selectors/protocolLabels';
 import { formatAddress } from '../../sim/address';
 import { useHighlightedCall } from './useHighlightedCall';
 

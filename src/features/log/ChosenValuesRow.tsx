@@ -1,8 +1,8 @@
 import { useSession } from '../../page/hooks/useSession';
 import { formatBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ChosenValue } from '../../session/selectors/inspector';
 import { getSlotFacts } from '../../session/selectors/inspector';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import { microsToMs } from '../../sim/time';
 import { FROZEN_COLUMN_COUNT, getColumnInsetStyle } from './gridLayout';
 import { LogCellValue } from './LogCellValue';

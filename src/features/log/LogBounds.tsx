@@ -1,4 +1,4 @@
-import type { LogProgress } from '../../session/selectors/logMarkers';
+import type { LogProgress } from '../../paxos/viewModels';
 import { getColumnInsetStyle } from './gridLayout';
 
 interface LogBoundsProps extends LogProgress {

@@ -1,7 +1,7 @@
 import { Check, Hand, X } from 'lucide-react';
 import { memo, useRef } from 'react';
 import { formatBallot } from '../../paxos/ballot';
-import type { LogCellState } from '../../session/selectors/logCells';
+import type { LogCellState } from '../../paxos/viewModels';
 import { getColumnInsetStyle } from './gridLayout';
 import { LogCellValue } from './LogCellValue';
 import { useCellFlash } from './useCellFlash';

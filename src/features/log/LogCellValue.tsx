@@ -1,6 +1,6 @@
 import { InlineValueBadge } from '../../page/components/InlineValueBadge';
 import type { Value } from '../../paxos/value';
-import { getLogEntryLabel } from '../../session/selectors/valueLabels';
+import { getLogEntryLabel } from '../../paxos/valueLabels';
 
 /** A cell's value badge and, for a client command, the clerk that issued it. */
 export function LogCellValue({ value }: { readonly value: Value }) {

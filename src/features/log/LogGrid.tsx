@@ -7,7 +7,6 @@ import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getConfigurationChanges } from '../../session/selectors/configurations';
 import { getHighestSlot } from '../../session/selectors/logCells';
 import { getLogMarkers } from '../../session/selectors/logMarkers';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import { ChosenValuesRow } from './ChosenValuesRow';
 import { countFittingColumns } from './columnWindow';
 import { FROZEN_COLUMN_COUNT, getColumnInsetStyle, getSelectionTargetAt } from './gridLayout';
@@ -138,10 +137,7 @@ export function LogGrid() {
         </div>
       </div>
       {newest < 0 && (
-        <p className="log-empty">
-          Nothing has been proposed yet.{' '}
-          {EMPTY_HINTS[PROTOCOL_TRAITS[protocol].isPerInstance ? 'library' : 'leader']}
-        </p>
+        <p className="log-empty">Nothing has been proposed yet. {terms.emptyLogHint}</p>
       )}
       {!following && (
         <button type="button" className="button log-newest" onClick={follow}>
@@ -151,11 +147,6 @@ export function LogGrid() {
     </div>
   );
 }
-
-const EMPTY_HINTS = {
-  library: 'Play or step, or call Start… at a server.',
-  leader: 'Play or step: each command gets a slot.',
-} as const;
 
 /** In the chosen-values row, one header spans all frozen columns. */
 function skipSpannedColumns({ row, column }: GridPosition, key: string): GridPosition {

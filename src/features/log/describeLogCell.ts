@@ -1,5 +1,6 @@
-import { formatLogCellLabel, type LogCellState } from '../../session/selectors/logCells';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { LogCellState } from '../../paxos/viewModels';
+import { formatLogCellLabel } from '../../session/selectors/logCells';
 import { truncateLongValue } from './truncateLongValue';
 
 /** A cell's accessible name and tooltip. */

@@ -1,27 +1,10 @@
-import type { LogCellState } from '../../session/selectors/logCells';
-import {
-  capitalize,
-  PROTOCOL_TRAITS,
-  type ProtocolLabels,
-} from '../../session/selectors/protocolLabels';
+import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
+import type { LogLegendItem } from '../../paxos/viewModels';
+import { getPresenter } from '../../protocols/presenters';
+import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import type { SessionState } from '../../session/state';
 
 type Protocol = SessionState['snapshot']['protocol'];
-
-/** A cell state, or a marker that applies across states. */
-interface LegendItem {
-  readonly state:
-    | LogCellState['state']
-    | 'same'
-    | 'other'
-    | 'hole'
-    | 'applied'
-    | 'window'
-    | 'change';
-  readonly word: string;
-  readonly glyph: string;
-  readonly title: string;
-}
 
 interface LegendOptions {
   readonly clerks: boolean;
@@ -32,10 +15,10 @@ export function getLogLegendItems(
   protocol: Protocol,
   terms: ProtocolLabels,
   { clerks, observer }: LegendOptions,
-): readonly LegendItem[] {
-  const isBasic = PROTOCOL_TRAITS[protocol].isPerInstance;
-  // A basic Paxos log is applied only if it serves clerks.
-  const isApplied = !isBasic || clerks;
+): readonly LogLegendItem[] {
+  const { hasLeader } = PROTOCOL_TRAITS[protocol];
+  const { log } = getPresenter(protocol);
+  const isApplied = clerks || log.getMarkers(terms).some(({ of }) => of === 'applied');
   return [
     {
       state: 'untouched',
@@ -44,7 +27,7 @@ export function getLogLegendItems(
       title: `This server holds nothing of the ${terms.position}.`,
     },
     // With a leader, a promise covers the whole log and is not shown per slot.
-    ...(isBasic ? [getPromisedItem(terms)] : []),
+    ...(hasLeader ? [] : [getPromisedItem(terms)]),
     {
       state: 'accepted',
       word: terms.accepted,
@@ -68,33 +51,14 @@ export function getLogLegendItems(
       state: 'forgotten',
       word: terms.forgotten,
       glyph: '✕',
-      title: isBasic
-        ? 'Below Min: every server is done with it.'
-        : `Below the first non-cleared slot: ${PROTOCOL_TRAITS[protocol].hasSeparateRoles ? 'enough replicas have' : 'every server has'} ${terms.applied} it.`,
+      title: log.describeForgotten(terms),
     },
     ...(isApplied ? [applied(terms)] : []),
-    ...(PROTOCOL_TRAITS[protocol].hasSeparateRoles ? RECONFIGURATION_ITEMS : []),
+    ...(log.extraLegendItems ?? []),
   ];
 }
 
-/** For protocols in which log entries change the membership. */
-const RECONFIGURATION_ITEMS: readonly LegendItem[] = [
-  {
-    state: 'window',
-    word: 'window',
-    glyph: '',
-    title:
-      'The bracket over the cells: the slots in which this server may propose. It moves on with what is applied.',
-  },
-  {
-    state: 'change',
-    word: 'others vote',
-    glyph: '',
-    title: 'The double line: a reconfiguration takes effect here, a window after its own slot.',
-  },
-];
-
-const getPromisedItem = ({ promised: word, accepted }: ProtocolLabels): LegendItem => ({
+const getPromisedItem = ({ promised: word, accepted }: ProtocolLabels): LogLegendItem => ({
   state: 'promised',
   word,
   glyph: '',
@@ -102,7 +66,7 @@ const getPromisedItem = ({ promised: word, accepted }: ProtocolLabels): LegendIt
 });
 
 /** Markers for chosen values at servers that have not learned them. */
-const getObserverItems = ({ accepted, chosen }: ProtocolLabels): readonly LegendItem[] => [
+const getObserverItems = ({ accepted, chosen }: ProtocolLabels): readonly LogLegendItem[] => [
   {
     state: 'same',
     word: chosen,
@@ -117,7 +81,7 @@ const getObserverItems = ({ accepted, chosen }: ProtocolLabels): readonly Legend
   },
 ];
 
-const applied = ({ applied: word, position: slot }: ProtocolLabels): LegendItem => ({
+const applied = ({ applied: word, position: slot }: ProtocolLabels): LogLegendItem => ({
   state: 'applied',
   word,
   glyph: '',

@@ -1,5 +1,5 @@
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Highlight } from '../../session/selectors/highlight';
-import type { ProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { SelectionTarget } from '../../session/selectors/selectionTarget';
 import type { RovingTabIndex } from './useRovingTabIndex';
 

@@ -3,16 +3,12 @@ import { InlineValueBadge } from '../../page/components/InlineValueBadge';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
+import type { LogCellState } from '../../paxos/viewModels';
 import type { Snapshot } from '../../scenario/run';
 import { getConfigurationChanges } from '../../session/selectors/configurations';
 import { getSlotFacts } from '../../session/selectors/inspector';
 import { getStatusRowTopics, getStatusRowValues } from '../../session/selectors/lessonStatusRows';
-import {
-  formatLogCellLabel,
-  getHighestSlot,
-  getLogCell,
-  type LogCellState,
-} from '../../session/selectors/logCells';
+import { formatLogCellLabel, getHighestSlot, getLogCell } from '../../session/selectors/logCells';
 import { getProposalWindow } from '../../session/selectors/logMarkers';
 import type { SlideHighlight } from '../../session/selectors/slideHighlight';
 import { getHighlightedSlots, getSlides } from '../../session/slides';

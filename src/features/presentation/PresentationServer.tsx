@@ -25,7 +25,7 @@ interface ServerProps {
 
 /** A server's name, current activity and labelled acceptor registers. */
 export function PresentationServer({ snapshot, ...props }: ServerProps) {
-  const slot = PROTOCOL_TRAITS[snapshot.protocol].isPerInstance ? null : props.seq;
+  const slot = PROTOCOL_TRAITS[snapshot.protocol].hasLeader ? props.seq : null;
   return (
     <Card
       {...props}

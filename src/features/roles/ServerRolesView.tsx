@@ -5,6 +5,7 @@ import { useCommand } from '../../page/hooks/useCommand';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import {
   getUnfoldedRoles,
   type QuorumProgress,
@@ -12,7 +13,6 @@ import {
   type UnfoldedLeader,
   type UnfoldedReplica,
 } from '../../session/selectors/unfoldedRoles';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import './serverRolesView.css';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { MessageCategory } from '../../cluster/protocol';
+import type { MessageCategory } from '../../paxos/viewModels';
 import type { TracedMessage } from '../../session/selectors/runTrace';
 import { MessageIcon } from '../../ui/MessageIcon';
 

@@ -1,8 +1,8 @@
 import { memo, useMemo } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import { type ChosenEvent, getChosenEvents } from '../../session/selectors/chosenEvents';
-import { formatShortEntry } from '../../session/selectors/valueLabels';
 import { thinChosenStars } from './thinning';
 import { timeToX } from './timeScale';
 import type { TimelineLayerProps } from './viewportHooks';

@@ -1,4 +1,4 @@
-import type { TraceMarkKind } from '../../session/selectors/runTrace';
+import type { TraceMarkKind } from '../../paxos/presenter';
 
 /** The origin is on the lane at the mark's time. The icon extends upwards (negative y). */
 export function LaneMarkIcon({ kind }: { kind: TraceMarkKind }) {

@@ -20,7 +20,6 @@ export const LaneMarkLayer = memo(function LaneMarkLayer({
     selection?.kind === 'event' ? selection.depth : null,
   );
   const focus = useSession((state) => state.focus);
-  const protocol = useSession(({ snapshot }) => snapshot.protocol);
   const terms = useProtocolTerms();
   const size = getMarkScale(lanes.gap, lanes.textScale);
   return (
@@ -36,7 +35,7 @@ export const LaneMarkLayer = memo(function LaneMarkLayer({
         >
           <g className="tl-upright">
             <g transform={`translate(${labelled.offsetX}) scale(${size})`}>
-              <title>{describeMark(labelled, protocol, terms)}</title>
+              <title>{describeMark(labelled, terms)}</title>
               <rect className="tl-mark-target" x={-10} y={-22} width={20} height={20} rx={4} />
               <LaneMarkIcon kind={labelled.mark.kind} />
             </g>

@@ -1,5 +1,5 @@
 import { getMessageCategory } from '../../cluster/messages';
-import type { MessageCategory } from '../../cluster/protocol';
+import type { MessageCategory } from '../../paxos/viewModels';
 import { countIndexesBelow, createAppendOnlyIndex } from '../../session/selectors/appendOnlyIndex';
 import type { TracedMessage } from '../../session/selectors/runTrace';
 import { roundToHundredths } from './arrowGeometry';

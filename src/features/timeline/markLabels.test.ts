@@ -73,7 +73,7 @@ test('a new leader’s immediate decisions do not cover its ballot', () => {
 
 test('a mark is described in its protocol’s terms', () => {
   const tell = (one: TraceMark, protocol: 'basic' | 'multi', last = one.seq) =>
-    describeMark({ mark: one, last }, protocol, getProtocolLabels(protocol));
+    describeMark({ mark: one, last }, getProtocolLabels(protocol));
   const decide = mark('decide', 0, { seq: 3 });
   const forget = mark('forget', 0, { seq: 4 });
   expect(tell(decide, 'basic')).toBe('S1 notes instance 3 as decided');

@@ -1,6 +1,7 @@
 import { formatBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Snapshot } from '../../scenario/run';
-import { PROTOCOL_TRAITS, type ProtocolLabels } from '../../session/selectors/protocolLabels';
+import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import type { TraceMark } from '../../session/selectors/runTrace';
 import { formatAddress } from '../../sim/address';
 import type { LaneMark } from './laneMarks';
@@ -74,15 +75,15 @@ function getMarkLabel({ mark, last }: LaneMark, protocol: Protocol): string {
   const { kind, seq, ballot = null } = mark;
   if (kind === 'start') return String(seq);
   if (kind === 'lead' || kind === 'elect') return formatBallot(ballot);
-  if (kind !== 'decide' || PROTOCOL_TRAITS[protocol].isPerInstance) return '';
+  // Without a leader, the start mark already names the instance.
+  if (kind !== 'decide' || !PROTOCOL_TRAITS[protocol].hasLeader) return '';
   return seq === last ? String(seq) : `${seq}–${last}`;
 }
 
 /** For example, "S1 leads with 1.S1" or "S2 notes slots 3 to 5 as decided". */
 export function describeMark(
   { mark, last }: LaneMark,
-  protocol: Protocol,
-  { position, decided }: ProtocolLabels,
+  { position, decided, forgets }: ProtocolLabels,
 ): string {
   const { kind, server, seq, ballot = null } = mark;
   const slots = seq === last ? `${position} ${seq}` : `${position}s ${seq} to ${last}`;
@@ -92,7 +93,7 @@ export function describeMark(
     done: `is done up to ${slots}`,
     retry: `tries again: ${slots}`,
     decide: `notes ${slots} as ${decided}`,
-    forget: `${PROTOCOL_TRAITS[protocol].isPerInstance ? 'forgets' : 'clears'} up to ${slots}`,
+    forget: `${forgets} up to ${slots}`,
     crash: 'crashes',
     restart: 'restarts',
     pause: 'is paused',

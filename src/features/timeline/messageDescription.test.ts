@@ -41,7 +41,7 @@ test('a promise shows the vote it reports', () => {
     endedAt: 180_040,
   });
   expect(getMessageTooltipRows(received, getProtocolLabels('basic'), 0)).toEqual([
-    ['its vote', 'fig at 1.S5'],
+    ['reported vote', 'fig at 1.S5'],
     ['sent', '100 ms'],
     ['then', 'received 180 ms'],
   ]);
@@ -80,21 +80,19 @@ describe('Multi-Paxos message rows', () => {
 
   test('a P1B shows its promise, votes and decisions', () => {
     expect(says({ ...p1b, accepted: votes, decided: intMap([[1, 'A']]) })).toEqual([
-      'promised 1.S3',
-      'reports slot 2: B at 1.S2',
-      'decided slot 1: A',
+      'answer promised, for every slot',
+      'accepted {2 → (B, 1.S2)}',
+      'decided {1 → A}',
+      'cleared up to nothing',
     ]);
-    expect(says({ ...p1b, accepted: intMap([]), decided: intMap([]) })).toEqual([
-      'promised 1.S3',
-      'reports no vote',
-    ]);
+    expect(says({ ...p1b, accepted: intMap([]), decided: intMap([]) })).toContain('accepted {}');
     const no = {
       ...p1b,
       promised: higher,
       accepted: intMap<never>([]),
       decided: intMap<never>([]),
     };
-    expect(says(no)).toEqual(['says refused', 'promised 2.S4']);
+    expect(says(no)).toEqual(['answer no: it promised 2.S4']);
     expect(way(no)).toBe('S1 → S3');
   });
 
@@ -102,30 +100,27 @@ describe('Multi-Paxos message rows', () => {
     const many = intMap(range(1, 9).map((slot) => [slot, { ballot: lower, value: `v${slot}` }]));
     const [, told] = says({ ...p1b, accepted: many, decided: intMap([]) }, 7);
     expect(told).toBe(
-      'reports slot 5: v5 at 1.S2, slot 6: v6 at 1.S2, slot 7: v7 at 1.S2, slot 8: v8 at 1.S2 and 5 others',
+      'accepted {… 4 more, 5 → (v5, 1.S2), 6 → (v6, 1.S2), 7 → (v7, 1.S2), 8 → (v8, 1.S2), … and 1 more}',
     );
   });
 
   test('phase 2 shows the value and the reply', () => {
     const p2a = { kind: 'p2a', ballot, slot: 2, value: 'B', decidedUpTo: 1, attempt: 0 } as const;
     expect(says(p2a)).toEqual(['value B', 'decided up to slot 1']);
-    expect(says({ ...p2a, decidedUpTo: 0 })).toEqual(['value B', 'decided nothing yet']);
+    expect(says({ ...p2a, decidedUpTo: 0 })).toEqual(['value B', 'decided up to nothing']);
     expect(way(p2a)).toBe('S1 → S3, slot 2');
     expect(says({ ...p2b, accepted: true, promised: ballot })).toEqual([
-      'says accepted',
+      'answer accepted',
       'promised 1.S3',
     ]);
     expect(says({ ...p2b, accepted: false, promised: higher })).toEqual([
-      'says refused',
+      'answer no: not accepted',
       'promised 2.S4',
     ]);
   });
 
   test('heartbeats, their replies, and decisions', () => {
-    expect(says(heartbeatMessage)).toEqual([
-      'decided up to slot 3',
-      'applied by everybody up to slot 2',
-    ]);
+    expect(says(heartbeatMessage)).toEqual(['decided up to slot 3', 'cleared up to slot 2']);
     const reply = {
       kind: 'heartbeat-reply',
       ballot,
@@ -133,7 +128,11 @@ describe('Multi-Paxos message rows', () => {
       decidedUpTo: 3,
       beat: 7,
     } as const;
-    expect(says({ ...reply, executed: 2 })).toEqual(['applied up to slot 2']);
+    expect(says({ ...reply, executed: 2 })).toEqual([
+      'applied up to slot 2',
+      'was told decided slot 3',
+      'promised 1.S3',
+    ]);
     const decision = {
       kind: 'decision',
       ballot,
@@ -141,7 +140,7 @@ describe('Multi-Paxos message rows', () => {
       values: ['B', 'no-op'],
       beat: 7,
     } as const;
-    expect(says(decision)).toEqual(['decided slot 2: B, slot 3: ∅']);
+    expect(says(decision)).toEqual(['decided {2 → B, 3 → no-op}']);
     expect(way(decision)).toBe('S1 → S3, slots 2 to 3');
   });
 });

@@ -1,4 +1,5 @@
 import { getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
+import { describeMessage } from '../../protocols/presenters';
 import type { Highlight } from '../../session/selectors/highlight';
 import type { TracedMessage } from '../../session/selectors/runTrace';
 
@@ -31,11 +32,9 @@ export function getMessageEmphasis(
 
 type Message = TracedMessage['message'];
 
-/** Phase 1 of Multi-Paxos covers every slot. */
-const concernsAllSlots = ({ kind }: Message): boolean => kind === 'p1a' || kind === 'p1b';
-
 export const concernsAnySlot = (message: Message, slots: Iterable<number>): boolean =>
-  concernsAllSlots(message) || [...slots].some((slot) => isMessageAboutSlot(message, slot));
+  describeMessage(message).coversAllSlots ||
+  [...slots].some((slot) => isMessageAboutSlot(message, slot));
 
 const hasHighlights = ({ messages, instances }: Highlight): boolean =>
   messages.size > 0 || instances.size > 0;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { TraceMark, TraceMarkKind } from '../../session/selectors/runTrace';
+import type { TraceMarkKind } from '../../paxos/presenter';
+import type { TraceMark } from '../../session/selectors/runTrace';
 import { getLifelines } from './statusIntervals';
 
 const mark = (kind: TraceMarkKind, server: number, at: number, eventIndex: number): TraceMark => ({

@@ -1,4 +1,4 @@
-import type { MessageCategory } from '../../cluster/protocol';
+import type { MessageCategory } from '../../paxos/viewModels';
 import type { ImportedAction, ImportedStep } from '../../trace-import/trace';
 import { MessageIcon } from '../../ui/MessageIcon';
 

@@ -1,9 +1,10 @@
 import type { ServerCall } from '../../cluster/protocol';
 import type { ClusterCall, ClusterMessage } from '../../cluster/world';
+import type { LeaderView } from '../../paxos/leaderViewModels';
 import { type PhraseOrString, say } from '../../paxos/phrase';
 import { PROTOCOL_TRAITS } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
-import { getLeaderView, type LeaderView } from '../../session/selectors/leaderView';
+import { getLeaderView } from '../../session/selectors/leaderView';
 import { getMessageTitle } from '../../session/selectors/messageLabels';
 import type { SelectionTarget } from '../../session/selectors/selectionTarget';
 import type { Session } from '../../session/session';

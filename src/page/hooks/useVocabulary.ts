@@ -1,11 +1,8 @@
 import type { ProtocolTraits } from '../../cluster/protocol';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { renderPhrase } from '../../paxos/phrase';
-import {
-  getProtocolLabels,
-  PROTOCOL_TRAITS,
-  type ProtocolLabels,
-} from '../../session/selectors/protocolLabels';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getProtocolLabels, PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import type { CurrentBranchReader } from '../../session/session';
 import { useActions, useSession } from './useSession';
 

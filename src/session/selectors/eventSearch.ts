@@ -152,7 +152,8 @@ function peersOf({ event, traced }: Subject): readonly Address[] {
 
 function isAboutSlot({ event, traced, marks }: Subject, wanted: number): boolean {
   if (traced && isMessageAboutSlot(traced.message, wanted)) return true;
-  if (event.type === 'call' && 'seq' in event.request && event.request.seq === wanted) return true;
+  const call = event.type === 'call' ? event.request : null;
+  if ((call?.type === 'start' || call?.type === 'done') && call.seq === wanted) return true;
   return marks.some(({ seq }) => seq === wanted);
 }
 

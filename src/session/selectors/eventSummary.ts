@@ -6,9 +6,8 @@ import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../cl
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say } from '../../paxos/phrase';
 import { formatShortValue } from '../../paxos/ruleText';
-import { getEventInstance } from '../../protocols/basic/adapter/getEventInstance';
-import { getInstance } from '../../protocols/basic/adapter/getInstance';
-import { getProtocolOf, PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getPresenter } from '../../protocols/presenters';
+import { getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Explanation, RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
@@ -74,14 +73,12 @@ function headlineOf(
 ): Pick<EventSummary, 'headline' | 'instance'> {
   const mainRule = findHeadlineRule(fired.map(({ rule }) => rule));
   const first = fired.find(({ rule }) => rule === mainRule) ?? fired[0];
-  if (chosen && !DECIDING.has(first?.rule ?? ''))
+  const { decidingRules } = getPresenter(step.after.protocol).events;
+  if (chosen && !decidingRules.includes(first?.rule ?? ''))
     return { headline: { rule: 'chosen', said: chosen }, instance: null };
   const headline = first ?? { rule: 'environment', said: describeEnvironment(step) };
-  return { headline, instance: needsNoInstanceLabel(headline, step) ? null : instanceOf(step) };
+  return { headline, instance: needsInstanceLabel(headline, step) ? instanceOf(step) : null };
 }
-
-/** The descriptions of these rules already say that the value is chosen. */
-const DECIDING: ReadonlySet<string> = new Set(['proposer.decide', 'leader.decide']);
 
 function describeEnvironment({ event, outcome, before, after }: Step): PhraseOrString {
   const { protocol } = after;
@@ -93,14 +90,14 @@ function describeEnvironment({ event, outcome, before, after }: Step): PhraseOrS
   });
 }
 
-/** Multi-Paxos descriptions name their slot themselves, and a single instance needs no label. */
-function needsNoInstanceLabel({ rule }: EventSummaryItem, { after }: Step): boolean {
-  if (!PROTOCOL_TRAITS[after.protocol].isPerInstance || after.facts.instances.size < 2) return true;
-  return /^(library|clerk|replica)\./.test(rule) || rule === 'proposer.start';
+/** A single instance needs no label. */
+function needsInstanceLabel({ rule }: EventSummaryItem, { after }: Step): boolean {
+  const { events } = getPresenter(after.protocol);
+  return after.facts.instances.size > 1 && (events.omitsSlot?.(rule) ?? false);
 }
 
-function instanceOf({ event, outcome, before }: Step): number | null {
-  if (!('wire' in event)) return getEventInstance({ event, outcome });
+function instanceOf({ event, before }: Step): number | null {
+  if (!('wire' in event)) return getPresenter(before.protocol).events.getEventSlot?.(event) ?? null;
   const envelope = findEnvelope(before.world, event.wire);
   return envelope ? getMessageSlot(envelope.message) : null;
 }
@@ -112,19 +109,15 @@ function firedIn({ rule, because }: Explanation, step: Step): EventSummaryItem {
 
 /** Facts that a rule's description needs but the rule itself cannot know. */
 function getContextFacts(
-  { seq, from }: RuleFacts,
+  facts: RuleFacts,
   node: Address,
   { outcome, before, after }: Step,
 ): RuleFacts {
-  const peer = getServerState(before.world, node);
-  const instance = typeof seq === 'number' ? getInstance(peer, seq) : undefined;
-  const envelope = outcome.ended?.wire;
-  const rejection =
-    envelope?.from === from && envelope?.message.kind === 'reject' ? envelope.message : null;
+  const { seq } = facts;
+  const { events } = getPresenter(after.protocol);
   return {
     servers: after.world.nodes.length,
-    phase: instance?.proposer.value,
-    behind: rejection?.promised,
+    ...events.getContextFacts?.(facts, getServerState(before.world, node), outcome),
     forgot: hasForgotten(node, typeof seq === 'number' ? seq : null, before),
   };
 }
@@ -136,8 +129,9 @@ function getContextFacts(
 function hasForgotten(node: Address, seq: number | null, { world, facts }: Snapshot): boolean {
   const state = getServerState(world, node);
   if (!state) return false;
-  const { isPerInstance, getPromises } = getProtocolOf(state);
-  if (!isPerInstance)
+  const { hasLeader, getPromises } = getProtocolOf(state);
+  // A promise to a leader covers the whole log.
+  if (hasLeader)
     return getPromises(state).length === 0 && (facts.followed[node - 1] ?? null) !== null;
   if (seq === null || getSlotState(state, seq)?.promised) return false;
   const { promises, ballots } = getSlotFacts(facts, seq);

@@ -1,6 +1,6 @@
 import { getFirstChosenSlot } from '../../check/recordFacts';
 import { isProposingInSlot } from '../../cluster/serverQueries';
-import { getEventInstance } from '../../protocols/basic/adapter/getEventInstance';
+import { getPresenter } from '../../protocols/presenters';
 import type { Snapshot } from '../../scenario/run';
 import type { EventLookup } from './highlight';
 import { getHighestSlot } from './logCells';
@@ -20,11 +20,12 @@ export function getFocusedSlot(
     const chosenIn = getFirstChosenSlot(snapshot.facts, selection);
     return chosenIn >= 0 ? chosenIn : newestActive(snapshot);
   }
-  return selectedInstance(selection, trace, eventAt) ?? newestActive(snapshot);
+  return selectedInstance(selection, snapshot, trace, eventAt) ?? newestActive(snapshot);
 }
 
 function selectedInstance(
   selection: SelectionTarget | null,
+  { protocol }: Snapshot,
   trace: RunTrace,
   eventAt: EventLookup,
 ): number | null {
@@ -37,12 +38,7 @@ function selectedInstance(
     case 'event': {
       const event = eventAt(selection.depth);
       if (event && 'wire' in event) return messageInstance(trace, event.wire);
-      return event
-        ? getEventInstance({
-            event,
-            outcome: { node: null, posted: [], ended: null, explanations: [] },
-          })
-        : null;
+      return (event && getPresenter(protocol).events.getEventSlot?.(event)) ?? null;
     }
     default:
       return null;

@@ -1,15 +1,9 @@
 import type { ClusterEvent, ClusterOutcome } from '../../cluster/world';
+import { ALL_PRESENTERS } from '../../protocols/presenters';
 import { isHeartbeat } from './messageLabels';
 
-/** The rules that fire for a heartbeat that changes nothing. */
-const ROUTINE_RULES: ReadonlySet<string> = new Set([
-  'leader.beat',
-  'learner.report',
-  'leader.noteExecuted',
-  'replica.report',
-]);
-
-const TIMERS: ReadonlySet<string> = new Set(['heartbeat', 'heartbeatCheck']);
+const ROUTINE_RULES = new Set(ALL_PRESENTERS.flatMap(({ events }) => events.routineRules));
+const TIMERS = new Set(ALL_PRESENTERS.flatMap(({ events }) => events.routineTimers));
 
 /** True for the many heartbeats, replies and checks that change nothing of interest. */
 export function isRoutineHeartbeat(event: ClusterEvent, outcome: ClusterOutcome): boolean {

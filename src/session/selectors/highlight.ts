@@ -1,8 +1,9 @@
 import type { Violation } from '../../check/properties/property';
-import { getMessageBallot, isRejection } from '../../cluster/messages';
+import { getMessageBallot, getMessageCategory, isRejection } from '../../cluster/messages';
 import type { ClusterEvent, ClusterMessage } from '../../cluster/world';
 import { isSameBallot } from '../../paxos/ballot';
 import { decodeOperation, isSameOperation } from '../../paxos/kv';
+import { describeMessage } from '../../protocols/presenters';
 import type { Address } from '../../sim/address';
 import { createAppendOnlyIndex, getItemsAt } from './appendOnlyIndex';
 import { getMessageSlot } from './messageLabels';
@@ -85,7 +86,7 @@ function messageHighlight(
 const bySlot = createAppendOnlyIndex(({ message }: TracedMessage) => getMessageSlot(message));
 /** A promise to a leader covers every slot. */
 const promisesTo = createAppendOnlyIndex(({ message, to }: TracedMessage) =>
-  message.kind === 'p1b' ? to : null,
+  getMessageCategory(message) === 'promise' && getMessageSlot(message) === null ? to : null,
 );
 
 const messagesAbout = ({ messages }: RunTrace, slot: number | null) =>
@@ -155,13 +156,6 @@ function eventHighlight(eventIndex: number, trace: RunTrace, eventAt: EventLooku
   return 'node' in event ? { ...NO_HIGHLIGHT, servers: new Set([event.node]) } : NO_HIGHLIGHT;
 }
 
-/** The whole quorum counts as a cause, not only its last reply. */
-const QUORUM_REPLY_KINDS: Partial<Record<ClusterMessage['kind'], ClusterMessage['kind']>> = {
-  accept: 'promise',
-  decided: 'accepted',
-  p2a: 'p1b',
-};
-
 function causesOf(
   message: TracedMessage,
   trace: RunTrace,
@@ -190,21 +184,18 @@ function directCauses(
   return trigger ? [trigger, ...quorum] : quorum;
 }
 
+/** The whole quorum counts as a cause, not only its last reply. */
 function quorumBehind(result: TracedMessage, trace: RunTrace): TracedMessage[] {
-  const kind = QUORUM_REPLY_KINDS[result.message.kind];
+  const kind = describeMessage(result.message).quorumReplyKind;
   if (!kind) return [];
-  const candidates =
-    kind === 'p1b'
-      ? getItemsAt(trace.messages, promisesTo(trace.messages).get(result.from))
-      : messagesAbout(trace, getMessageSlot(result.message));
+  const candidates = [
+    ...getItemsAt(trace.messages, promisesTo(trace.messages).get(result.from)),
+    ...messagesAbout(trace, getMessageSlot(result.message)),
+  ];
   return candidates.filter((candidate) => isVoteFor(candidate, kind, result));
 }
 
-function isVoteFor(
-  candidate: TracedMessage,
-  kind: ClusterMessage['kind'],
-  result: TracedMessage,
-): boolean {
+function isVoteFor(candidate: TracedMessage, kind: string, result: TracedMessage): boolean {
   const [vote, outcome] = [candidate.message, result.message];
   if (vote.kind !== kind || isRejection(vote)) return false;
   return (

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Ballot } from '../../paxos/ballot';
+import type { TraceMarkKind } from '../../paxos/presenter';
 import { scenario } from '../../scenario/cluster.testkit';
 import { createRun } from '../../scenario/run';
 import { type Branch, createBranch } from '../branch';
 import { getLeadershipTerms } from './leadershipTerms';
 import { getLeaderView } from './leaderView';
-import type { TraceMark, TraceMarkKind } from './runTrace';
+import type { TraceMark } from './runTrace';
 
 const ballot = (round: number, server: number): Ballot => ({ round, server });
 

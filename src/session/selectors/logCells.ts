@@ -8,30 +8,12 @@ import {
 } from '../../cluster/serverQueries';
 import type { ServerData } from '../../cluster/world';
 import { lastKey } from '../../lib/intMap';
-import { type Ballot, formatBallot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
+import { formatBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { LogCellState } from '../../paxos/viewModels';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
-import type { ProtocolLabels } from './protocolLabels';
-
-/** One server's state for one instance or slot. */
-export interface LogCellState {
-  readonly server: Address;
-  readonly seq: number;
-  readonly state: 'untouched' | 'promised' | 'accepted' | 'decided' | 'forgotten';
-  readonly ballot: Ballot | null;
-  readonly value: Value | null;
-  /**
-   * Set if a value is chosen but this server does not know it: 'same' if the server holds that
-   * value, 'other' if it holds another or none. Null if nothing is chosen or the server knows.
-   */
-  readonly unseen: 'same' | 'other' | null;
-  /** Undecided although a later slot is decided. */
-  readonly hole: boolean;
-  /** The server is down, so the cell shows its disk. */
-  readonly down: boolean;
-}
 
 export function getServerData(snapshot: Snapshot, server: Address): ServerData | null {
   return getServerDataAt(snapshot.world, server);

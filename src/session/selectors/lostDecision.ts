@@ -1,9 +1,10 @@
+import { isPaxosMessage } from '../../cluster/messages';
 import { getFirstRetainedSlot, getServerDataAt, getSlotState } from '../../cluster/serverQueries';
 import { type ClusterMessage, type ClusterWorld, getServerState } from '../../cluster/world';
-import { type PhraseOrString, say } from '../../paxos/phrase';
-import { getInstance } from '../../protocols/basic/adapter/getInstance';
-import { formatAddress } from '../../sim/address';
+import type { PhraseOrString } from '../../paxos/phrase';
+import { getPresenterOf } from '../../protocols/presenters';
 import type { Envelope } from '../../sim/world';
+import { getMessageSlot } from './messageLabels';
 
 type Lost = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
 
@@ -13,14 +14,10 @@ type Lost = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
  */
 export function describeLostDecision(lost: Lost, world: ClusterWorld): PhraseOrString {
   const { from, to, message } = lost;
-  if (message.kind !== 'decided' || knows(world, to, message.seq)) return '';
-  if (message.attempt === undefined)
-    return say` The lecture’s pseudo-code does not send a lost decision again.`;
-  const announcement = getInstance(getServerState(world, from), message.seq)?.proposer.context
-    .announcement;
-  return announcement && !announcement.answered.includes(to)
-    ? say` ${formatAddress(from)} will send it again, until ${formatAddress(to)} answers.`
-    : '';
+  const slot = getMessageSlot(message);
+  if (!isPaxosMessage(message) || slot === null || knows(world, to, slot)) return '';
+  const { events } = getPresenterOf(message);
+  return events.describeLostDecision?.(message, getServerState(world, from), to) ?? '';
 }
 
 function knows(world: ClusterWorld, server: number, seq: number): boolean {

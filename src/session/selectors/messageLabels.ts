@@ -7,6 +7,8 @@ import {
 import type { ClusterMessage } from '../../cluster/world';
 import { formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { ALL_PRESENTERS } from '../../protocols/presenters';
+import { getProtocolOf } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
 
@@ -19,13 +21,9 @@ export function getMessageSlot(message: ClusterMessage): number | null {
 export const isHeartbeat = ({ kind }: Pick<ClusterMessage, 'kind'>): boolean =>
   HEARTBEATS.has(kind);
 
-const HEARTBEATS: ReadonlySet<ClusterMessage['kind']> = new Set([
-  'heartbeat',
-  'heartbeat-reply',
-  'ping',
-  'pong',
-  'progress',
-]);
+const HEARTBEATS: ReadonlySet<string> = new Set(
+  ALL_PRESENTERS.flatMap(({ heartbeatKinds }) => heartbeatKinds),
+);
 
 /** Distinguishes messages of one kind: the ballot "1.S1" or the call "C1.3". */
 export function getMessageTag(message: ClusterMessage): string {
@@ -39,12 +37,13 @@ export function getMessageTitle(message: ClusterMessage): PhraseOrString {
   return say`${toPhrase(message.kind)} ${getMessageTag(message)}`;
 }
 
-/**
- * "slot 3" or "slots 3 to 5". Null for a message about no slot, all slots or a basic Paxos
- * instance.
- */
+/** A leader uses one ballot in every slot, so its messages are told apart by their slots. */
+export const sharesBallotAcrossSlots = (message: ClusterMessage): boolean =>
+  isPaxosMessage(message) && getProtocolOf(message).hasLeader;
+
+/** "slot 3" or "slots 3 to 5", where the ballot alone does not identify the message; otherwise null. */
 export function formatMessageSlots(message: ClusterMessage): string | null {
-  return 'seq' in message ? null : placeOf(message);
+  return sharesBallotAcrossSlots(message) ? placeOf(message) : null;
 }
 
 /** For example, "prepare 1.S1, S1 to S3, instance 0" or "p2b 1.S3, S2 to S3, slot 2, refused". */

@@ -1,6 +1,7 @@
 import type { PmmcServerState } from '../../cluster/world';
 import { getAt, type IntMap } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
+import { getSlotEntries, type SlotEntry } from '../../paxos/slotLists';
 import type { Value } from '../../paxos/value';
 import { getConfigurationAt } from '../../protocols/pmmc/configuration';
 import type { LeaderProposal } from '../../protocols/pmmc/leaderRules';
@@ -8,7 +9,6 @@ import type { Pvalue } from '../../protocols/pmmc/messages';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { getPmmcServer } from './foldedView';
-import { getSlotEntries, type SlotEntry } from './slotLists';
 
 /** The state of each role on a PMMC server; null for roles that it does not have. */
 export interface PmmcRolesView {

@@ -5,6 +5,7 @@ import type { ClusterWorld } from '../../cluster/world';
 import { forEachEntry } from '../../lib/intMap';
 import { type PhraseOrString, say } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import { PROTOCOL_TRAITS } from '../../protocols/registry';
 import type { Step } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
@@ -12,8 +13,8 @@ import { type Address, formatAddress } from '../../sim/address';
 import { isLinkCut } from '../../sim/links';
 import { getNode } from '../../sim/world';
 import { formatServerList } from './describeEnvironment';
+import { getProtocolLabels } from './protocolLabels';
 import { getServerRoles } from './serverRoles';
-import { formatShortEntry } from './valueLabels';
 
 /** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */
 export function obstacleToProgress(snapshot: Snapshot): string | null {
@@ -113,7 +114,7 @@ function decidedSoFar(snapshot: Snapshot): PhraseOrString {
   const [only] = decided;
   if (!only) return say`Nothing is decided.`;
   if (decided.length > 1) {
-    const kind = PROTOCOL_TRAITS[snapshot.protocol].isPerInstance ? 'instances' : 'slots';
+    const kind = `${getProtocolLabels(snapshot.protocol).position}s`;
     return say`${decided.length} ${kind} are decided.`;
   }
   // With a bug switched on, servers can decide different values.

@@ -2,6 +2,7 @@ import { getQuorumSizeAt } from '../../cluster/members';
 import { isRejection } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
 import { type Ballot, isSameBallot } from '../../paxos/ballot';
+import { getKnownExecutedSlots } from '../../paxos/leaderPresenter';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { BasicMessage as LibraryMessage } from '../../protocols/basic';
@@ -9,13 +10,7 @@ import type { MultiMessageOfKind } from '../../protocols/multi/messages';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { BranchRecords } from './branchRecords';
-import {
-  getKnownExecutedSlots,
-  getLeaderView,
-  getMultiServer,
-  getSlotReports,
-  getSlotView,
-} from './leaderView';
+import { getLeaderView, getMultiServer, getSlotReports, getSlotView } from './leaderView';
 import type { RunTrace, TracedMessage } from './runTrace';
 
 /** The replies that a sender counted before sending a message, whether or not it was right to. */

@@ -3,12 +3,13 @@ import { getConfigurations } from '../../cluster/members';
 import { lastKey } from '../../lib/intMap';
 import { type Ballot, formatBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
+import type { ServerRole } from '../../paxos/viewModels';
 import { PROTOCOL_TRAITS } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import type { RunTrace } from './runTrace';
-import { getServerRoles, type ServerRole } from './serverRoles';
+import { getServerRoles } from './serverRoles';
 
 /**
  * Statistics on the roles in a run, following the comparison of PMMC and the lab in the CS 505

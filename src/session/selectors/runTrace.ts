@@ -5,7 +5,9 @@ import type {
   ClusterWorld,
 } from '../../cluster/world';
 import { type Ballot, isSameBallot } from '../../paxos/ballot';
+import type { TraceMarkKind } from '../../paxos/presenter';
 import { readBallot as ballotIn } from '../../paxos/ruleText';
+import { ALL_PRESENTERS } from '../../protocols/presenters';
 import { getProtocolOf } from '../../protocols/registry';
 import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
@@ -35,21 +37,6 @@ export interface TracedMessage {
    */
   readonly uncounted?: true;
 }
-
-export type TraceMarkKind =
-  | 'start'
-  | 'done'
-  | 'retry'
-  | 'decide'
-  | 'forget'
-  | 'crash'
-  | 'restart'
-  | 'pause'
-  | 'resume'
-  | 'poll'
-  | 'elect'
-  | 'lead'
-  | 'stepDown';
 
 /** A notable event, drawn on a server's timeline lane. */
 export interface TraceMark {
@@ -196,24 +183,7 @@ function reopen(message: TracedMessage, eventIndex: number): TracedMessage {
   return endedAs(message, 'underWay', null, null);
 }
 
-const MARK_OF_RULE: Readonly<Record<string, TraceMarkKind>> = {
-  'proposer.start': 'start',
-  'proposer.retry': 'retry',
-  'learner.learn': 'decide',
-  'library.done': 'done',
-  'library.forget': 'forget',
-  'replica.poll': 'poll',
-  'leader.elect': 'elect',
-  'leader.lead': 'lead',
-  'leader.stepDown': 'stepDown',
-  'learner.decide': 'decide',
-  'log.clear': 'forget',
-  'leader.sendScouts': 'elect',
-  'leader.active': 'lead',
-  'leader.preempted': 'stepDown',
-  'replica.learn': 'decide',
-  'acceptor.clearLog': 'forget',
-};
+const MARK_OF_RULE = new Map(ALL_PRESENTERS.flatMap(({ events }) => Object.entries(events.marks)));
 
 const ABOUT_BALLOTS = new Set<TraceMarkKind>(['elect', 'lead', 'stepDown']);
 
@@ -247,7 +217,7 @@ function ruleMarks(
 ): TraceMark[] {
   if (node === null) return [];
   return explanations.flatMap(({ rule, because }) => {
-    const kind = MARK_OF_RULE[rule];
+    const kind = MARK_OF_RULE.get(rule);
     if (!kind) return [];
     const mark = { kind, server: node, at, eventIndex, seq: slotNamed(because) };
     const ballot = ABOUT_BALLOTS.has(kind) && ballotIn(because.ballot);

@@ -1,22 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
-import { decodeScenario } from '../../scenario/format';
-import { createRun } from '../../scenario/run';
-import { createBranch } from '../branch';
 import {
   formatCourseProposal,
   formatCourseSlotMap,
   formatCourseValue,
   formatCourseVote,
   formatCourseVoters,
-} from './courseNotation';
-import { getLeaderView, getSlotView } from './leaderView';
-import {
-  getEntriesAroundSlot,
-  getServerSlotLists,
-  getSlotEntries,
-  type SlotList,
-} from './slotLists';
+} from '../../paxos/courseNotation';
+import { getEntriesAroundSlot, getSlotEntries, type SlotList } from '../../paxos/slotLists';
+import { decodeScenario } from '../../scenario/format';
+import { createRun } from '../../scenario/run';
+import { createBranch } from '../branch';
+import { getLeaderView, getServerSlotLists, getSlotView } from './leaderView';
 import {
   LATE_REJECTION_SCRIPT,
   STEP_S3_LEADS,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { TraceMarkKind } from '../../paxos/presenter';
 import { getBundledScenarios } from '../../scenario/bundledScenarios.testkit';
 import { scenario } from '../../scenario/cluster.testkit';
 import { createRun } from '../../scenario/run';
 import { type Branch, createBranch } from '../branch';
 import { getCountersAt } from './counters';
-import type { TraceMarkKind } from './runTrace';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 /** Two missed checks in a row make a server run for leader. */

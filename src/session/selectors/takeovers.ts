@@ -1,3 +1,4 @@
+import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
@@ -129,7 +130,8 @@ function lastFollowed(term: LeaderTerm, during: Messages, acceptors: readonly Ad
 function departures({ rivals }: LeaderTerm, during: Messages, ballot: Ballot | null) {
   const left = new Map(rivals);
   for (const { to, message, endEventIndex } of during) {
-    if (message.kind !== 'p1a' || compareBallots(message.ballot, ballot) <= 0) continue;
+    if (getMessageCategory(message) !== 'prepare') continue;
+    if (compareBallots(getMessageBallot(message), ballot) <= 0) continue;
     left.set(to, Math.min(left.get(to) ?? Infinity, endEventIndex ?? Infinity));
   }
   return left;
@@ -140,6 +142,7 @@ function isLeaderMessage({ from, to, message }: TracedMessage, { leader }: Leade
 }
 
 function ballotOf(sent: Pick<TracedMessage, 'message'> | undefined): Ballot | null {
-  const message = sent?.message;
-  return message?.kind === 'p2a' || message?.kind === 'heartbeat' ? message.ballot : null;
+  if (!sent) return null;
+  const category = getMessageCategory(sent.message);
+  return category === 'accept' || category === 'heartbeat' ? getMessageBallot(sent.message) : null;
 }

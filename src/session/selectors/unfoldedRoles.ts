@@ -1,6 +1,7 @@
 import type { ProtocolName } from '../../cluster/settings';
 import { forEachEntry, getAt, type IntMap, keysFrom } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
+import type { Leadership } from '../../paxos/leaderViewModels';
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
@@ -8,7 +9,7 @@ import type { AcceptorState } from '../../protocols/pmmc/acceptor';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { getPmmcServer } from './foldedView';
-import { getLeaderView, getMultiServer, getSlotView, type Leadership } from './leaderView';
+import { getLeaderView, getMultiServer, getSlotView } from './leaderView';
 
 /**
  * A server shown as separate roles. In PMMC each is its own machine. For Multi-Paxos, the counted

@@ -1,9 +1,9 @@
 import { EMPTY_DIGEST, updateDigest } from '../../lib/digest';
 import { encodeOperation, NO_OP } from '../../paxos/kv';
 import type { Value } from '../../paxos/value';
+import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { Scenario, Step } from '../../scenario/format';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
-import { getLogEntryLabel } from './valueLabels';
 
 /** The number of values that can be distinguished by colour and shape. */
 export const BADGE_STYLE_COUNT = 6;

@@ -9,10 +9,10 @@ import type { Violation } from '../../check/properties/property';
 import { getMessageBallot, isPaxosMessage } from '../../cluster/messages';
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import type { Address } from '../../sim/address';
 import { getMessageSlot } from './messageLabels';
 import type { RunTrace, TracedMessage } from './runTrace';
-import { formatShortEntry } from './valueLabels';
 
 /** A set of acceptors in a proof, which may be too small to be a quorum. */
 export interface ProofQuorumView {

@@ -1,5 +1,5 @@
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { capitalize } from '../../../session/selectors/protocolLabels';
+import { capitalize } from '../../../paxos/protocolLabels';
 
 /** Defines five terms that are easily confused. */
 export function PaxosGlossary() {

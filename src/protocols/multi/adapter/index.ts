@@ -1,4 +1,4 @@
-import type { MessageCategory, Protocol } from '../../../cluster/protocol';
+import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
 import {
   getServerState,
@@ -15,6 +15,7 @@ import {
 } from '../../../lib/intMap';
 import { formatBallot, isSameBallot } from '../../../paxos/ballot';
 import type { Value } from '../../../paxos/value';
+import type { MessageCategory } from '../../../paxos/viewModels';
 import { formatAddress } from '../../../sim/address';
 import {
   createMultiPeer,

@@ -1,4 +1,4 @@
-import type { MessageCategory, Protocol } from '../../../cluster/protocol';
+import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
 import type { ClusterSettings } from '../../../cluster/settings';
 import { getServerState, type PmmcServerState } from '../../../cluster/world';
@@ -13,6 +13,7 @@ import {
 import { formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { decodeOperation } from '../../../paxos/kv';
 import type { Value } from '../../../paxos/value';
+import type { MessageCategory } from '../../../paxos/viewModels';
 import { formatAddress, parseAddress } from '../../../sim/address';
 import {
   createPmmcPeerWithBugs,

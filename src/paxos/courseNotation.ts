@@ -1,10 +1,10 @@
-import { formatBallot } from '../../paxos/ballot';
-import { NO_OP, type Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import { formatAddress } from '../../sim/address';
-import type { ProposalView } from './leaderView';
+import { formatAddress } from '../sim/address';
+import { formatBallot } from './ballot';
+import type { ProposalView } from './leaderViewModels';
 import { getEntriesAroundSlot, type SlotEntry } from './slotLists';
+import { NO_OP, type Value } from './value';
 import { formatShortEntry } from './valueLabels';
+import type { Vote } from './vote';
 
 /** Formats slot maps in the notation of the CS 505 lecture slides: {2 → (B, 1.S2)}. */
 

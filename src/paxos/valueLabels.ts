@@ -1,8 +1,8 @@
-import { decodeOperation, NO_OP } from '../../paxos/kv';
-import { decodeReconfiguration, type Reconfiguration } from '../../paxos/reconfiguration';
-import { formatShortValue as shortText } from '../../paxos/ruleText';
-import type { Value } from '../../paxos/value';
-import { formatAddress } from '../../sim/address';
+import { formatAddress } from '../sim/address';
+import { decodeOperation, NO_OP } from './kv';
+import { decodeReconfiguration, type Reconfiguration } from './reconfiguration';
+import { formatShortValue as shortText } from './ruleText';
+import type { Value } from './value';
 
 /** A compact label for a log cell, distinguishable without colour. */
 export interface LogEntryLabel {

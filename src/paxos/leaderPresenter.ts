@@ -1,0 +1,110 @@
+import type { IntMap } from '../lib/intMap';
+import type { Leadership, LeaderView, SlotView } from './leaderViewModels';
+import type { MessageLegendOptions } from './presenter';
+import { capitalize, createProtocolLabels, type ProtocolLabels } from './protocolLabels';
+import { getSlotEntries } from './slotLists';
+import type { Value } from './value';
+import type { LegendEntry, LogMarker, MessageView } from './viewModels';
+import type { Vote } from './vote';
+
+// What the presenters of leader-based protocols share.
+
+export const LEADER_LABELS = createProtocolLabels({
+  position: 'slot',
+  shortPosition: 'slot',
+  first: 1,
+  untouched: 'empty',
+  forgotten: 'cleared',
+  forgets: 'clears',
+  emptyLogHint: 'Play or step: each command gets a slot.',
+});
+
+export const LEADER_TIMERS: readonly string[] = ['heartbeat', 'heartbeatCheck'];
+
+export const getLeaderLogMarkers = ({
+  accepted,
+  decided,
+  applied,
+}: ProtocolLabels): readonly LogMarker[] => [
+  {
+    of: 'firstKept',
+    name: 'first non-cleared',
+    label: 'First',
+    title: 'First non-cleared, the bracket: every slot before it is cleared here',
+  },
+  {
+    of: 'lastHeard',
+    name: 'last non-empty',
+    label: 'Last',
+    title: `Last non-empty, the bar: the highest slot in which anything is ${accepted} or ${decided} here`,
+  },
+  {
+    of: 'applied',
+    name: applied,
+    label: capitalize(applied),
+    title: `${capitalize(applied)}, the line below: this server has ${applied} every slot up to here, in order`,
+  },
+];
+
+const AGREEMENT: readonly LegendEntry[] = [
+  { sign: 'prepare', label: 'p1a' },
+  { sign: 'promise', label: 'p1b' },
+  { sign: 'accept', label: 'p2a' },
+  { sign: 'accepted', label: 'p2b' },
+  { sign: 'reject', label: 'refused' },
+  { sign: 'decided', label: 'decision' },
+];
+
+const HEARTBEATS: readonly LegendEntry[] = [
+  { sign: 'heartbeat', label: 'heartbeat' },
+  { sign: 'heartbeat-reply', label: 'its reply' },
+];
+
+const PRE_VOTES: readonly LegendEntry[] = [
+  { sign: 'pre-vote', label: 'pre-vote' },
+  { sign: 'pre-vote-reply', label: 'its reply' },
+];
+
+export function getLeaderMessageLegend({
+  heartbeats,
+  preVotes,
+}: MessageLegendOptions): readonly LegendEntry[] {
+  return [...AGREEMENT, ...(preVotes ? PRE_VOTES : []), ...(heartbeats ? HEARTBEATS : [])];
+}
+
+export const listReports = (votes: IntMap<Vote>): MessageView['reports'] =>
+  getSlotEntries(votes).map(([slot, { ballot, value }]) => ({ slot, ballot, value }));
+
+export const listDecisions = (first: number, values: readonly Value[]): MessageView['values'] =>
+  values.map((value, i) => ({ slot: first + i, value }));
+
+/** Empty for a follower. */
+export function describeLeaderActivity(
+  leadership: Leadership | null,
+  { proposal, decided }: SlotView,
+): string {
+  switch (leadership?.leaderStatus) {
+    case 'electing':
+      return `${leadership.promises.length} of ${leadership.majority} promises`;
+    case 'leading':
+      return proposal && decided === null
+        ? `${proposal.votes.length} of ${proposal.majority} votes`
+        : 'leads';
+    case 'backing off':
+      return 'pauses';
+    default:
+      return '';
+  }
+}
+
+/**
+ * The highest executed slot of each server as known to a leader, including its own. Null for a
+ * non-leader.
+ */
+export function getKnownExecutedSlots({
+  server,
+  executed,
+  leadership,
+}: LeaderView): readonly number[] | null {
+  return leadership?.executedBy?.with(server - 1, executed) ?? null;
+}

@@ -1,0 +1,149 @@
+import type { RuleFacts } from '../sim/actor';
+import type { Address } from '../sim/address';
+import type { SimEvent, StepOutcome } from '../sim/events';
+import type { Micros } from '../sim/time';
+import type { LeaderView, ServerSlotLists, SlotReport, SlotView } from './leaderViewModels';
+import type { PhraseOrString } from './phrase';
+import type { ProtocolLabels } from './protocolLabels';
+import type {
+  GarbageCollectionView,
+  LegendEntry,
+  LogLegendItem,
+  LogMarker,
+  MessageField,
+  MessageView,
+  ServerDetails,
+  ServerRole,
+  ServerStatus,
+} from './viewModels';
+import type { VocabularyName } from './vocabulary';
+import type { Vote } from './vote';
+
+/** The types that only a protocol itself can look into. */
+export interface ProtocolTypes {
+  readonly message: unknown;
+  readonly call: unknown;
+  /** A running server's state. */
+  readonly state: unknown;
+  /** The part of the state that a crashed server's disk also has. */
+  readonly data: unknown;
+  readonly settings: unknown;
+}
+
+/** Turns one protocol's messages and state into view models, so that views need not know it. */
+export interface Presenter<T extends ProtocolTypes> {
+  readonly labels: Readonly<Record<VocabularyName, ProtocolLabels>>;
+
+  describeMessage(message: T['message']): MessageView;
+  /** The payload apart from kind and ballot. Long slot maps are cut to the slots around `focus`. */
+  getMessageFields(
+    message: T['message'],
+    labels: ProtocolLabels,
+    focus: number,
+  ): readonly MessageField[];
+  getMessageLegend(options: MessageLegendOptions): readonly LegendEntry[];
+  /** Periodic liveness and progress messages, and their replies. */
+  readonly heartbeatKinds: readonly string[];
+
+  describeServer(server: ServerContext<T>, slot: number): ServerDetails;
+  /** Omit if every server has all roles. */
+  getRoles?(data: T['data']): readonly ServerRole[];
+  /** The commands that get a button on a server's card. */
+  readonly cardCommands: readonly { readonly id: string; readonly label: string }[];
+  /** Present if the protocol has a leader. */
+  readonly leader?: LeaderPresenter<T>;
+
+  readonly log: LogPresenter<T>;
+  readonly events: EventPresenter<T>;
+}
+
+/** One server at one point of a run. */
+export interface ServerContext<T extends ProtocolTypes> {
+  readonly address: Address;
+  readonly status: ServerStatus;
+  readonly deaf: boolean;
+  /** Null while the server is down. */
+  readonly state: T['state'] | null;
+  /** From memory or disk; null if the disk is lost. */
+  readonly data: T['data'] | null;
+  /** When the named timer fires; null if it is not set. */
+  getDeadline(timer: string): Micros | null;
+  /** The acceptors that really cast this vote, whatever the server believes. */
+  getVoters(
+    slot: number,
+    vote: Pick<Vote, 'value'> & { readonly ballot: Vote['ballot'] | null },
+  ): readonly Address[];
+}
+
+/** The optional messages that a diagram shows. */
+export interface MessageLegendOptions {
+  readonly heartbeats: boolean;
+  /** A server that misses the leader polls the others before running. */
+  readonly preVotes?: boolean;
+  /** Decisions are acknowledged. */
+  readonly acks?: boolean;
+}
+
+export interface LeaderPresenter<T extends ProtocolTypes> {
+  getLeaderView(server: ServerContext<T>): LeaderView;
+  getSlotView(server: ServerContext<T>, slot: number): SlotView;
+  /** The phase 1 reports for a slot, in order of reply. Omit if the leader does not keep them. */
+  getSlotReports?(server: ServerContext<T>, slot: number): readonly SlotReport[];
+  getSlotLists?(server: ServerContext<T>, focus: number): ServerSlotLists;
+}
+
+export interface LogPresenter<T extends ProtocolTypes> {
+  getMarkers(labels: ProtocolLabels): readonly LogMarker[];
+  /** The application's latest Done. Omit if the protocol has no such call. */
+  getDone?(data: T['data'], server: Address): number | undefined;
+  describeGarbageCollection(
+    server: ServerContext<T>,
+    settings: T['settings'],
+  ): GarbageCollectionView;
+  /** Explains the garbage-collected cells in the legend. */
+  describeForgotten(labels: ProtocolLabels): string;
+  /** Legend items for markers that only this protocol draws. */
+  readonly extraLegendItems?: readonly LogLegendItem[];
+}
+
+export type TraceMarkKind =
+  | 'start'
+  | 'done'
+  | 'retry'
+  | 'decide'
+  | 'forget'
+  | 'crash'
+  | 'restart'
+  | 'pause'
+  | 'resume'
+  | 'poll'
+  | 'elect'
+  | 'lead'
+  | 'stepDown';
+
+/** Interprets the protocol's rule ids, which are unique across protocols. */
+export interface EventPresenter<T extends ProtocolTypes> {
+  /** The rules that leave a mark on the server's timeline lane. */
+  readonly marks: Readonly<Record<string, TraceMarkKind>>;
+  /** The rules whose description already says that a value is chosen. */
+  readonly decidingRules: readonly string[];
+  /** The rules and timers that fire for a heartbeat that changes nothing. */
+  readonly routineRules: readonly string[];
+  readonly routineTimers: readonly string[];
+  /** The slot that a call or timer names. Omit if none does. */
+  getEventSlot?(event: SimEvent<T['call']>): number | null;
+  /** Whether the rule's description leaves out its slot. Omit if none does. */
+  omitsSlot?(rule: string): boolean;
+  /** Facts that a rule's description needs but the rule itself cannot know. */
+  getContextFacts?(
+    facts: RuleFacts,
+    before: T['state'] | null,
+    outcome: StepOutcome<T['message']>,
+  ): RuleFacts;
+  /** An extra sentence on what happens after a decision is dropped on its way to `to`. */
+  describeLostDecision?(
+    message: T['message'],
+    sender: T['state'] | null,
+    to: Address,
+  ): PhraseOrString;
+}

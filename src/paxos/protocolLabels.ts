@@ -1,0 +1,37 @@
+import { VOCABULARIES, type Vocabulary, type VocabularyName } from './vocabulary';
+
+/** The terms that differ between protocols. */
+interface SlotTerms {
+  /** "instance" or "slot", and its abbreviation. */
+  readonly position: string;
+  readonly shortPosition: string;
+  /** The number of the first slot. */
+  readonly first: 0 | 1;
+  /** Labels for a slot that holds nothing yet, and for a garbage-collected one. */
+  readonly untouched: string;
+  readonly forgotten: string;
+  /** The verb for garbage collection, as in "S1 forgets". */
+  readonly forgets: string;
+  /** Tells the user how to fill an empty log. */
+  readonly emptyLogHint: string;
+}
+
+/** The terms used for a protocol's log, with one for every cell state. */
+export interface ProtocolLabels extends Vocabulary, SlotTerms {
+  /** `position`, capitalized. */
+  readonly Position: string;
+}
+
+export function createProtocolLabels(
+  terms: SlotTerms,
+): Readonly<Record<VocabularyName, ProtocolLabels>> {
+  const own = { ...terms, Position: capitalize(terms.position) };
+  return {
+    papers: { ...VOCABULARIES.papers, ...own },
+    dslabs: { ...VOCABULARIES.dslabs, ...own },
+  };
+}
+
+export function capitalize(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1);
+}

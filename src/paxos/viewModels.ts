@@ -1,0 +1,189 @@
+import type { Address } from '../sim/address';
+import type { Ballot } from './ballot';
+import type { KvState } from './kv';
+import type { Leadership } from './leaderViewModels';
+import type { Value } from './value';
+import type { Vote } from './vote';
+
+// Plain data for drawing any protocol. Each protocol's presenter supplies what is specific to it.
+
+// ---- messages ----
+
+/**
+ * A message's protocol-independent role, which determines how it is drawn. All rejections share one
+ * category, whatever their kind.
+ */
+export type MessageCategory =
+  | 'prepare'
+  | 'promise'
+  | 'accept'
+  | 'accepted'
+  | 'reject'
+  | 'decided'
+  | 'ack'
+  | 'heartbeat'
+  | 'heartbeat-reply'
+  | 'pre-vote'
+  | 'pre-vote-reply'
+  | 'request'
+  | 'reply';
+
+export interface MessageView {
+  readonly category: MessageCategory;
+  /** A short plain name that means the same in all protocols, so a P2A is an "accept". */
+  readonly name: string;
+  readonly ballot: Ballot | null;
+  /** The inclusive slot range; null if the message concerns no slot or all slots. */
+  readonly slots: readonly [first: number, last: number] | null;
+  /** True for a leader's phase 1, which covers the whole log. */
+  readonly coversAllSlots: boolean;
+  /** The values that the message proposes or announces as decided. */
+  readonly values: readonly SlotValue[];
+  /** What a promise reports as already accepted, and in which ballot. */
+  readonly reports: readonly (SlotValue & Vote)[];
+  /** The higher ballot that caused a rejection. */
+  readonly higherBallot: Ballot | null;
+  /** Set for periodic messages and for resends, which a diagram may fold away. */
+  readonly routine: 'heartbeat' | 'retry' | null;
+  /** The kind of reply that the sender collected from a majority before sending this message. */
+  readonly quorumReplyKind: string | null;
+}
+
+export interface SlotValue {
+  readonly slot: number;
+  readonly value: Value;
+}
+
+/** One line of a message's payload in the inspector or a tooltip. */
+export type MessageField = readonly [name: string, value: string];
+
+/** A message icon and its name in one protocol. */
+export interface LegendEntry {
+  readonly sign: MessageCategory;
+  readonly label: string;
+}
+
+// ---- servers ----
+
+export type ServerStatus = 'up' | 'crashed' | 'paused';
+export type ServerRole = 'replica' | 'leader' | 'acceptor';
+
+/** One server in one slot. For a crashed server, it shows the disk. */
+export interface ServerView extends ServerDetails {
+  readonly address: Address;
+  readonly status: ServerStatus;
+  readonly deaf: boolean;
+  readonly slot: number;
+  readonly accepted: Vote | null;
+  readonly decided: Value | null;
+  readonly roles: readonly ServerRole[];
+  /** The slot is garbage-collected, or the disk is lost. */
+  readonly gone: 'forgotten' | 'lost' | null;
+}
+
+/** The part of a server's view that depends on its protocol. */
+export interface ServerDetails {
+  readonly promised: Ballot | null;
+  /** Two or three words; empty if the server only replies. */
+  readonly activity: string;
+  /** The round that its proposer runs in this slot. Null where a leader proposes instead. */
+  readonly round: ProposerRound | null;
+  /** Null if the server is down or has no leader role. */
+  readonly leadership: Leadership | null;
+  readonly scouts: readonly QuorumTally[];
+  readonly commanders: readonly (QuorumTally & SlotValue)[];
+}
+
+/** Progress towards a majority in one ballot. */
+export interface QuorumTally {
+  readonly ballot: Ballot | null;
+  /** The acceptors that have agreed so far. */
+  readonly replies: readonly Address[];
+  readonly majority: number;
+}
+
+export interface ProposerRound extends QuorumTally {
+  readonly phase: 'preparing' | 'accepting' | 'outvoted';
+}
+
+// ---- logs ----
+
+/** One server's state for one instance or slot. */
+export interface LogCellState {
+  readonly server: Address;
+  readonly seq: number;
+  readonly state: 'untouched' | 'promised' | 'accepted' | 'decided' | 'forgotten';
+  readonly ballot: Ballot | null;
+  readonly value: Value | null;
+  /**
+   * Set if a value is chosen but this server does not know it: 'same' if the server holds that
+   * value, 'other' if it holds another or none. Null if nothing is chosen or the server knows.
+   */
+  readonly unseen: 'same' | 'other' | null;
+  /** Undecided although a later slot is decided. */
+  readonly hole: boolean;
+  /** The server is down, so the cell shows its disk. */
+  readonly down: boolean;
+}
+
+/** Key slot numbers of one server's log; null where there is none yet. */
+export interface LogProgress {
+  /** Min, or DSLabs' firstNonCleared. */
+  readonly firstKept: number;
+  /** Max, or DSLabs' lastNonEmpty. */
+  readonly lastHeard: number | null;
+  /** The last slot applied in order. Also null if nothing executes the log. */
+  readonly applied: number | null;
+  /** The application's latest Done in basic Paxos; null in Multi-Paxos. */
+  readonly done: number | null;
+}
+
+/** One of the numbers shown next to a server's name in the log. */
+export interface LogMarker {
+  readonly of: keyof LogProgress;
+  /** `name` is the full name, `label` the heading of its narrow column. */
+  readonly name: string;
+  readonly label: string;
+  readonly title: string;
+}
+
+/** What one server knows about garbage collection. */
+export interface GarbageCollectionView {
+  /** How far each server is, as far as this one has heard; empty if it is not told. */
+  readonly heardProgress: readonly ServerProgress[];
+  /** The servers that, as far as this one knows, hold up garbage collection. */
+  readonly blockers: readonly Address[];
+}
+
+export interface ServerProgress {
+  readonly server: Address;
+  /** Its Done value or last applied slot; null for none. */
+  readonly slot: number | null;
+}
+
+/** One server's row in the log grid. */
+export interface LogRowView extends GarbageCollectionView {
+  readonly server: Address;
+  readonly status: ServerStatus;
+  readonly cells: readonly LogCellState[];
+  readonly progress: LogProgress;
+  /** The entries of `progress` that this protocol shows, with their names. */
+  readonly markers: readonly LogMarker[];
+  /** The key/value store and duplicate table; null without a key/value service. */
+  readonly store: KvState | null;
+}
+
+/** A cell state, or a marker that applies across states. */
+export interface LogLegendItem {
+  readonly state:
+    | LogCellState['state']
+    | 'same'
+    | 'other'
+    | 'hole'
+    | 'applied'
+    | 'window'
+    | 'change';
+  readonly word: string;
+  readonly glyph: string;
+  readonly title: string;
+}

@@ -1,0 +1,44 @@
+import { getAt } from '../../../lib/intMap';
+import { say } from '../../../paxos/phrase';
+import type { EventPresenter } from '../../../paxos/presenter';
+import { formatAddress } from '../../../sim/address';
+import { getEventInstance } from '../adapter/getEventInstance';
+import type { BasicTypes } from './types';
+
+export const events: EventPresenter<BasicTypes> = {
+  marks: {
+    'proposer.start': 'start',
+    'proposer.retry': 'retry',
+    'learner.learn': 'decide',
+    'library.done': 'done',
+    'library.forget': 'forget',
+    'replica.poll': 'poll',
+  },
+  decidingRules: ['proposer.decide'],
+  routineRules: [],
+  routineTimers: [],
+
+  getEventSlot: (event) =>
+    getEventInstance({ event, outcome: { node: null, posted: [], ended: null, explanations: [] } }),
+  omitsSlot: (rule) => !/^(library|clerk|replica)\./.test(rule) && rule !== 'proposer.start',
+
+  getContextFacts({ seq, from }, before, { ended }) {
+    const instance = before && typeof seq === 'number' ? getAt(before.instances, seq) : undefined;
+    const message = ended && ended.wire.from === from ? ended.wire.message : null;
+    return {
+      phase: instance?.proposer.value,
+      behind: message?.kind === 'reject' ? message.promised : undefined,
+    };
+  },
+
+  describeLostDecision(message, sender, to) {
+    if (message.kind !== 'decided') return '';
+    if (message.attempt === undefined)
+      return say` The lecture’s pseudo-code does not send a lost decision again.`;
+    if (!sender) return '';
+    const announcement = getAt(sender.instances, message.seq)?.proposer.context.announcement;
+    return announcement && !announcement.answered.includes(to)
+      ? say` ${formatAddress(sender.self)} will send it again, until ${formatAddress(to)} answers.`
+      : '';
+  },
+};

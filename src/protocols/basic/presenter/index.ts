@@ -1,0 +1,30 @@
+import type { Presenter } from '../../../paxos/presenter';
+import { createProtocolLabels } from '../../../paxos/protocolLabels';
+import { events } from './events';
+import { log } from './log';
+import { describeMessage, getMessageFields, getMessageLegend } from './messages';
+import { describeServer } from './server';
+import type { BasicTypes } from './types';
+
+export const basicPresenter: Presenter<BasicTypes> = {
+  labels: createProtocolLabels({
+    position: 'instance',
+    shortPosition: 'inst.',
+    first: 0,
+    untouched: 'untouched',
+    forgotten: 'forgotten',
+    forgets: 'forgets',
+    emptyLogHint: 'Play or step, or call Start… at a server.',
+  }),
+  describeMessage,
+  getMessageFields,
+  getMessageLegend,
+  heartbeatKinds: [],
+  describeServer,
+  cardCommands: [
+    { id: 'start', label: 'Start…' },
+    { id: 'done', label: 'Done…' },
+  ],
+  log,
+  events,
+};

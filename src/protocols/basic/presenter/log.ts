@@ -1,0 +1,37 @@
+import type { LogPresenter } from '../../../paxos/presenter';
+import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
+import type { ProtocolLabels } from '../../../paxos/protocolLabels';
+import type { LogMarker } from '../../../paxos/viewModels';
+import type { BasicTypes } from './types';
+
+const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] => [
+  {
+    of: 'firstKept',
+    name: 'Min',
+    label: 'Min',
+    title: `Min: every ${slot} below it is forgotten here`,
+  },
+  {
+    of: 'lastHeard',
+    name: 'Max',
+    label: 'Max',
+    title: `Max: the highest ${slot} this server has heard of`,
+  },
+  {
+    of: 'done',
+    name: 'Done',
+    label: 'Done',
+    title: 'Done: this server’s application needs nothing up to here',
+  },
+];
+
+export const log: LogPresenter<BasicTypes> = {
+  getMarkers,
+  getDone: ({ done }, server) => done[server - 1],
+  describeGarbageCollection({ data }) {
+    if (!data) return NO_PROGRESS_HEARD;
+    const servers = data.done.map((_, i) => i + 1);
+    return describeProgress(servers, data.done, 0);
+  },
+  describeForgotten: () => 'Below Min: every server is done with it.',
+};

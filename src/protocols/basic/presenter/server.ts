@@ -1,0 +1,36 @@
+import { getAt } from '../../../lib/intMap';
+import type { ServerContext } from '../../../paxos/presenter';
+import { majoritySize } from '../../../paxos/quorum';
+import type { ProposerRound, ServerDetails } from '../../../paxos/viewModels';
+import type { Peer } from '../peer';
+import type { BasicTypes } from './types';
+
+export function describeServer(
+  { status, state, data }: ServerContext<BasicTypes>,
+  slot: number,
+): ServerDetails {
+  const round = state && getRound(state, slot);
+  return {
+    promised: (data && getAt(data.instances, slot))?.acceptor.context.promised ?? null,
+    activity: round && status === 'up' ? describeRound(round) : '',
+    round,
+    leadership: null,
+    scouts: [],
+    commanders: [],
+  };
+}
+
+function getRound({ instances, servers }: Peer, slot: number): ProposerRound | null {
+  const proposer = getAt(instances, slot)?.proposer;
+  if (!proposer) return null;
+  const phase = proposer.value;
+  if (phase !== 'preparing' && phase !== 'accepting' && phase !== 'outvoted') return null;
+  const { ballot, promises, acceptances } = proposer.context;
+  const replies = phase === 'accepting' ? acceptances : promises.map(({ from }) => from);
+  return { phase, ballot, replies, majority: majoritySize(servers.length) };
+}
+
+function describeRound({ phase, replies, majority }: ProposerRound): string {
+  if (phase === 'outvoted') return 'outvoted, waits';
+  return `${replies.length} of ${majority} ${phase === 'preparing' ? 'promises' : 'votes'}`;
+}

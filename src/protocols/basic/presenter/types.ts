@@ -1,0 +1,12 @@
+import type { BasicServerData } from '../../../cluster/world';
+import type { BasicMessage } from '../messages';
+import type { Peer } from '../peer';
+import type { BasicCall } from '../router';
+
+export interface BasicTypes {
+  readonly message: BasicMessage;
+  readonly call: BasicCall;
+  readonly state: Peer;
+  readonly data: BasicServerData;
+  readonly settings: unknown;
+}

@@ -1,0 +1,58 @@
+import {
+  describeLeaderActivity,
+  getKnownExecutedSlots,
+  getLeaderLogMarkers,
+  getLeaderMessageLegend,
+  LEADER_LABELS,
+  LEADER_TIMERS,
+} from '../../../paxos/leaderPresenter';
+import type { Presenter } from '../../../paxos/presenter';
+import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
+import { getLeaderView, getSlotLists, getSlotReports, getSlotView } from './leader';
+import { describeMessage, getMessageFields } from './messages';
+import type { MultiTypes } from './types';
+
+export const multiPresenter: Presenter<MultiTypes> = {
+  labels: LEADER_LABELS,
+  describeMessage,
+  getMessageFields,
+  getMessageLegend: getLeaderMessageLegend,
+  heartbeatKinds: ['heartbeat', 'heartbeat-reply'],
+
+  describeServer(server, slot) {
+    const { adopted, leadership } = getLeaderView(server);
+    const activity = describeLeaderActivity(leadership, getSlotView(server, slot));
+    return { promised: adopted, activity, round: null, leadership, scouts: [], commanders: [] };
+  },
+  cardCommands: [
+    { id: 'propose', label: 'Propose…' },
+    { id: 'heartbeatCheck', label: 'Check' },
+  ],
+  leader: { getLeaderView, getSlotView, getSlotReports, getSlotLists },
+
+  log: {
+    getMarkers: getLeaderLogMarkers,
+    // Only the leader hears how far the others are.
+    describeGarbageCollection(server) {
+      const executed = getKnownExecutedSlots(getLeaderView(server));
+      return executed && server.state
+        ? describeProgress(server.state.servers, executed, 1)
+        : NO_PROGRESS_HEARD;
+    },
+    describeForgotten: ({ applied }) =>
+      `Below the first non-cleared slot: every server has ${applied} it.`,
+  },
+
+  events: {
+    marks: {
+      'leader.elect': 'elect',
+      'leader.lead': 'lead',
+      'leader.stepDown': 'stepDown',
+      'learner.decide': 'decide',
+      'log.clear': 'forget',
+    },
+    decidingRules: ['leader.decide'],
+    routineRules: ['leader.beat', 'learner.report', 'leader.noteExecuted'],
+    routineTimers: LEADER_TIMERS,
+  },
+};

@@ -1,0 +1,132 @@
+import { getAt, lastKey } from '../../../lib/intMap';
+import type { Ballot } from '../../../paxos/ballot';
+import type {
+  LeaderStatus,
+  Leadership,
+  LeaderView,
+  ProposalView,
+  ServerSlotLists,
+  SlotReport,
+  SlotView,
+} from '../../../paxos/leaderViewModels';
+import type { ServerContext } from '../../../paxos/presenter';
+import { majoritySize } from '../../../paxos/quorum';
+import {
+  getEntriesAroundSlot,
+  getSlotEntries,
+  type SlotEntry,
+  type SlotList,
+} from '../../../paxos/slotLists';
+import type { Address } from '../../../sim/address';
+import type { MultiServer } from '../server';
+import { getMultiSlotStatus, lastNonEmpty, type MultiRecords } from '../slots';
+import type { MultiTypes } from './types';
+
+type Server = ServerContext<MultiTypes>;
+
+export function getLeaderView(server: Server): LeaderView {
+  const { address, status, deaf, state, data } = server;
+  return {
+    server: address,
+    status,
+    deaf,
+    lost: data === null,
+    adopted: data?.acceptor.context.ballot ?? null,
+    executed: data?.learner.context.executed ?? 0,
+    cleared: data?.learner.context.cleared ?? 0,
+    lastNonEmpty: data ? lastNonEmpty(data) : 0,
+    hole: data && holeIn(data),
+    leadership: state && leadershipOf(state, server),
+  };
+}
+
+export function getSlotView(server: Server, slot: number): SlotView {
+  const { state, data } = server;
+  return {
+    slot,
+    status: data ? getMultiSlotStatus(data, slot) : 'empty',
+    vote: (data && getAt(data.acceptor.context.accepted, slot)) ?? null,
+    decided: (data && getAt(data.learner.context.decided, slot)) ?? null,
+    proposal: state && proposalOf(state, slot, server),
+  };
+}
+
+export function getSlotReports({ state }: Server, slot: number): readonly SlotReport[] {
+  return (state?.leader.context.reports ?? []).map(({ from, accepted, decided, cleared }) => ({
+    from,
+    vote: getAt(accepted, slot) ?? null,
+    decided: getAt(decided, slot) ?? null,
+    cleared: slot <= cleared,
+  }));
+}
+
+export function getSlotLists(server: Server, focus: number): ServerSlotLists {
+  const { state, data } = server;
+  const proposals = getSlotEntries(state?.leader.context.proposals);
+  const listProposals = (all: readonly SlotEntry<unknown>[]): SlotList<ProposalView> => {
+    const list = getEntriesAroundSlot(all, focus);
+    const entries = list.entries.map(
+      ([slot]) => [slot, getSlotView(server, slot).proposal as ProposalView] as const,
+    );
+    return { ...list, entries };
+  };
+  return {
+    proposals: listProposals(proposals),
+    votes: listProposals(proposals.filter(([, { votes }]) => votes.length > 0)),
+    accepted: getEntriesAroundSlot(getSlotEntries(data?.acceptor.context.accepted), focus),
+    log: getEntriesAroundSlot(getSlotEntries(data?.learner.context.decided), focus),
+  };
+}
+
+function holeIn({ learner }: MultiRecords): number | null {
+  const { decided, executed } = learner.context;
+  return lastKey(decided) > executed ? executed + 1 : null;
+}
+
+function leadershipOf({ self, servers, leader }: MultiServer, { getDeadline }: Server): Leadership {
+  const { ballot, seen, heard, misses, reports, nextSlot, executedBy } = leader.context;
+  const leaderStatus = leader.value as LeaderStatus;
+  const leads = leaderStatus === 'leading';
+  return {
+    leaderStatus,
+    active: leads,
+    believedLeader: getBelievedLeader(leaderStatus, self, seen),
+    own: leads || leaderStatus === 'electing' ? ballot : null,
+    seen,
+    heard,
+    misses,
+    majority: majoritySize(servers.length),
+    promises: reports.map(({ from }) => from),
+    nextSlot: leads ? nextSlot : null,
+    executedBy: leads ? executedBy : null,
+    heartbeatAt: getDeadline('heartbeat'),
+    checkAt: getDeadline('heartbeatCheck'),
+    backoffAt: getDeadline('backoff'),
+  };
+}
+
+/** A former leader that restarted has seen no ballot above its own, and so knows of no leader. */
+function getBelievedLeader(
+  leaderStatus: LeaderStatus,
+  self: Address,
+  seen: Ballot | null,
+): Address | null {
+  if (leaderStatus === 'leading') return self;
+  const other = seen !== null && seen.server !== self;
+  return leaderStatus === 'following' && other ? seen.server : null;
+}
+
+function proposalOf(
+  { leader, servers }: MultiServer,
+  slot: number,
+  { getVoters }: Server,
+): ProposalView | null {
+  const { proposals, ballot } = leader.context;
+  const proposal = getAt(proposals, slot);
+  if (!proposal) return null;
+  const { value, reported, votes, attempts } = proposal;
+  const voters = getVoters(slot, { ballot, value });
+  const invalidVotes = votes.filter((voter) => !voters.includes(voter));
+  const majority = majoritySize(servers.length);
+  return { value, reported, votes, invalidVotes, majority, sendCount: attempts };
+}

@@ -1,0 +1,104 @@
+import { formatBallot } from '../../../paxos/ballot';
+import {
+  formatCourseSlotMap,
+  formatCourseValue,
+  formatCourseVote,
+} from '../../../paxos/courseNotation';
+import { listDecisions, listReports } from '../../../paxos/leaderPresenter';
+import { createMessageView, getAttemptField } from '../../../paxos/presenterHelpers';
+import type { ProtocolLabels } from '../../../paxos/protocolLabels';
+import { getSlotEntries } from '../../../paxos/slotLists';
+import type { MessageField, MessageView } from '../../../paxos/viewModels';
+import { multiProtocol } from '../adapter';
+import { getMultiMessageSlots, type MultiMessage } from '../messages';
+
+const isRejection = (message: MultiMessage): boolean =>
+  multiProtocol.getMessageCategory(message) === 'reject';
+
+export function describeMessage(message: MultiMessage): MessageView {
+  const category = multiProtocol.getMessageCategory(message);
+  const view: MessageView = {
+    ...createMessageView(category, 'attempt' in message ? message.attempt : 0),
+    ballot: message.ballot,
+    slots: getMultiMessageSlots(message),
+    coversAllSlots: message.kind === 'p1a' || message.kind === 'p1b',
+    higherBallot: category === 'reject' && 'promised' in message ? message.promised : null,
+  };
+  switch (message.kind) {
+    case 'p1b':
+      return category === 'reject' ? view : { ...view, reports: listReports(message.accepted) };
+    case 'p2a':
+      return {
+        ...view,
+        values: [{ slot: message.slot, value: message.value }],
+        quorumReplyKind: 'p1b',
+      };
+    case 'decision':
+      return { ...view, values: listDecisions(message.first, message.values) };
+    case 'pre-vote-reply':
+      return { ...view, name: message.isLed ? 'has a leader' : 'hears none' };
+    default:
+      return view;
+  }
+}
+
+export function getMessageFields(
+  message: MultiMessage,
+  { promised, accepted, decided, applied }: ProtocolLabels,
+  focus: number,
+): readonly MessageField[] {
+  switch (message.kind) {
+    case 'p1a':
+      return getAttemptField(message.attempt);
+    case 'p1b':
+      return isRejection(message)
+        ? [['answer', `no: it ${promised} ${formatBallot(message.promised)}`]]
+        : [
+            ['answer', `${promised}, for every slot`],
+            [
+              accepted,
+              formatCourseSlotMap(getSlotEntries(message.accepted), focus, formatCourseVote),
+            ],
+            [
+              decided,
+              formatCourseSlotMap(getSlotEntries(message.decided), focus, formatCourseValue),
+            ],
+            ['cleared up to', upTo(message.cleared)],
+          ];
+    case 'p2a':
+      return [
+        ['value', formatCourseValue(message.value)],
+        [`${decided} up to`, upTo(message.decidedUpTo)],
+        ...getAttemptField(message.attempt),
+      ];
+    case 'p2b':
+      return [
+        ['answer', message.accepted ? accepted : `no: not ${accepted}`],
+        [promised, formatBallot(message.promised)],
+      ];
+    case 'heartbeat':
+      return [
+        [`${decided} up to`, upTo(message.decidedUpTo)],
+        ['cleared up to', upTo(message.cleared)],
+      ];
+    case 'heartbeat-reply':
+      return [
+        [`${applied} up to`, upTo(message.executed)],
+        [`was told ${decided}`, upTo(message.decidedUpTo)],
+        [promised, formatBallot(message.promised)],
+      ];
+    case 'pre-vote':
+      return [['asks', 'do you hear a leader?']];
+    case 'pre-vote-reply':
+      return [
+        ['answer', message.isLed ? 'it has a leader' : 'it hears none'],
+        ['highest ballot seen', formatBallot(message.seen)],
+      ];
+    case 'decision': {
+      const values = message.values.map((value, i) => [message.first + i, value] as const);
+      return [[decided, formatCourseSlotMap(values, focus, formatCourseValue)]];
+    }
+  }
+}
+
+const upTo = (slot: number): string => (slot === 0 ? 'nothing' : `slot ${slot}`);

@@ -1,0 +1,44 @@
+import {
+  getLeaderMessageLegend,
+  LEADER_LABELS,
+  LEADER_TIMERS,
+} from '../../../paxos/leaderPresenter';
+import type { Presenter } from '../../../paxos/presenter';
+import { getLeaderView, getSlotView } from './leader';
+import { log } from './log';
+import { describeMessage, getMessageFields } from './messages';
+import { describeServer, getRoles } from './server';
+import type { PmmcTypes } from './types';
+
+export const pmmcPresenter: Presenter<PmmcTypes> = {
+  labels: LEADER_LABELS,
+  describeMessage,
+  getMessageFields,
+  getMessageLegend: (options) => [
+    { sign: 'request', label: 'propose' },
+    ...getLeaderMessageLegend(options),
+  ],
+  heartbeatKinds: ['ping', 'pong', 'progress'],
+
+  describeServer,
+  getRoles,
+  cardCommands: [
+    { id: 'propose', label: 'Propose…' },
+    { id: 'retryAll', label: 'Ask again' },
+  ],
+  leader: { getLeaderView, getSlotView },
+  log,
+
+  events: {
+    marks: {
+      'leader.sendScouts': 'elect',
+      'leader.active': 'lead',
+      'leader.preempted': 'stepDown',
+      'replica.learn': 'decide',
+      'acceptor.clearLog': 'forget',
+    },
+    decidingRules: [],
+    routineRules: ['replica.report'],
+    routineTimers: LEADER_TIMERS,
+  },
+};

@@ -1,0 +1,126 @@
+import { formatBallot } from '../../../paxos/ballot';
+import {
+  formatCourseSlotMap,
+  formatCourseValue,
+  formatCourseVote,
+} from '../../../paxos/courseNotation';
+import { listDecisions, listReports } from '../../../paxos/leaderPresenter';
+import { createMessageView } from '../../../paxos/presenterHelpers';
+import type { ProtocolLabels } from '../../../paxos/protocolLabels';
+import { getSlotEntries } from '../../../paxos/slotLists';
+import type { MessageField, MessageView } from '../../../paxos/viewModels';
+import { formatAddress } from '../../../sim/address';
+import { pmmcProtocol } from '../adapter';
+import { getPmmcMessageSlots, type PmmcMessage, type PmmcMessageKind } from '../messages';
+
+const isRejection = (message: PmmcMessage): boolean =>
+  pmmcProtocol.getMessageCategory(message) === 'reject';
+
+/** For kinds that their category does not describe well. */
+const NAMES: Partial<Record<PmmcMessageKind, string>> = {
+  propose: 'propose',
+  ping: 'alive?',
+  pong: 'alive',
+  progress: 'progress',
+  lease: 'lease?',
+  grant: 'lease',
+};
+
+export function describeMessage(message: PmmcMessage): MessageView {
+  const category = pmmcProtocol.getMessageCategory(message);
+  const isRejected = category === 'reject';
+  const base = createMessageView(category, message.attempt);
+  const view: MessageView = {
+    ...base,
+    name: isRejected ? base.name : (NAMES[message.kind] ?? base.name),
+    ballot: 'ballot' in message ? message.ballot : null,
+    slots: getPmmcMessageSlots(message),
+    coversAllSlots: message.kind === 'p1a' || message.kind === 'p1b',
+  };
+  switch (message.kind) {
+    case 'propose':
+      return { ...view, values: [{ slot: message.slot, value: message.value }] };
+    case 'p1b':
+      return isRejected
+        ? { ...view, higherBallot: message.promised }
+        : { ...view, reports: listReports(message.accepted) };
+    case 'adopted':
+      return { ...view, reports: listReports(message.pvalues) };
+    case 'p2a':
+      return {
+        ...view,
+        values: [{ slot: message.slot, value: message.value }],
+        quorumReplyKind: 'p1b',
+      };
+    case 'p2b':
+      // An acceptor also refuses a garbage-collected slot, whatever the ballot.
+      return isRejected && message.cleared === undefined
+        ? { ...view, higherBallot: message.promised }
+        : view;
+    case 'preempted':
+      return { ...view, higherBallot: message.ballot };
+    case 'decision':
+      return { ...view, values: listDecisions(message.first, message.values) };
+    default:
+      return view;
+  }
+}
+
+export function getMessageFields(
+  message: PmmcMessage,
+  { promised, accepted, decided, applied }: ProtocolLabels,
+  focus: number,
+): readonly MessageField[] {
+  switch (message.kind) {
+    case 'propose':
+      return [
+        ['value', formatCourseValue(message.value)],
+        ['acceptors of the slot', message.configuration.acceptors.map(formatAddress).join(', ')],
+      ];
+    case 'p1a':
+    case 'ping':
+      return [];
+    case 'p1b':
+      return isRejection(message)
+        ? [['answer', `no: it ${promised} ${formatBallot(message.promised)}`]]
+        : [
+            ['answer', `${promised}, for every slot`],
+            [
+              accepted,
+              formatCourseSlotMap(getSlotEntries(message.accepted), focus, formatCourseVote),
+            ],
+          ];
+    case 'p2a':
+      return [['value', formatCourseValue(message.value)]];
+    case 'p2b':
+      if (message.cleared !== undefined)
+        return [['answer', `no: garbage-collected up to slot ${message.cleared}`]];
+      return [
+        ['answer', message.accepted ? accepted : `no: not ${accepted}`],
+        [promised, formatBallot(message.promised)],
+      ];
+    case 'adopted':
+      return [
+        [accepted, formatCourseSlotMap(getSlotEntries(message.pvalues), focus, formatCourseVote)],
+      ];
+    case 'preempted':
+      return [['says', 'a higher ballot is in use']];
+    case 'decision': {
+      const values = message.values.map((value, i) => [message.first + i, value] as const);
+      return [[decided, formatCourseSlotMap(values, focus, formatCourseValue)]];
+    }
+    case 'pong':
+      return [['says', 'alive']];
+    case 'progress':
+      return [
+        [`${applied} up to`, message.slotOut > 1 ? `slot ${message.slotOut - 1}` : 'nothing'],
+      ];
+    case 'lease':
+      return [['asks', 'for the lease']];
+    case 'grant':
+      return [
+        ['answer', message.granted ? 'granted' : 'another one holds it'],
+        [`highest slot ${accepted}`, message.highest > 0 ? String(message.highest) : 'none'],
+      ];
+  }
+}
