@@ -11,6 +11,8 @@ export default defineConfig({
     // The Content-Security-Policy forbids fonts and workers from data: URLs.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    // e2e/bundleSize.spec.ts guards the compressed size of each screen.
+    chunkSizeWarningLimit: 1000,
     // Startup code goes into one chunk, which compresses better and avoids a second round trip.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } },

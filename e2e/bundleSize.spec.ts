@@ -2,11 +2,14 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect, test } from './test';
 
-/** A loose guard against accidents: gzipped bytes of script and style for the first screen. */
-const MAX_BYTES = 400_000;
+/**
+ * Loose guards against accidents, in gzipped kB of script and style. A first visit opens the
+ * presentation; the sandbox comes with all its panels and dialogs.
+ */
+const MAX_KB = { stage: 400, bench: 550 };
 
-for (const view of ['bench', 'stage']) {
-  test(`the first screen of the ${view} loads under 400 kB of script and style`, async ({
+for (const [view, maxKb] of Object.entries(MAX_KB)) {
+  test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, async ({
     page,
   }) => {
     const loaded = codeLoadedBy(page);
@@ -15,7 +18,7 @@ for (const view of ['bench', 'stage']) {
     await page.waitForLoadState('networkidle');
     const files = await Promise.all(loaded);
     const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
-    expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(MAX_BYTES);
+    expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(maxKb * 1000);
     expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
   });
 }

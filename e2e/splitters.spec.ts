@@ -30,6 +30,8 @@ test('panel splitters move by pointer and keyboard, and keep their position', as
 
   await edge.dblclick({ force: true });
   await expect.poll(() => widthOf(cluster)).toBeCloseTo(before, 0);
+  await page.reload();
+  await expect.poll(() => widthOf(cluster)).toBeCloseTo(before, 0);
 });
 
 test('panel sizes saved by earlier releases are restored', async ({ page }) => {

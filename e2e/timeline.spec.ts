@@ -1,15 +1,7 @@
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-test('dragging the timeline works while its drag handler is still loading', async ({ page }) => {
-  let arrive = () => {};
-  const arrived = new Promise<void>((resolve) => {
-    arrive = resolve;
-  });
-  await page.route(/gestures-.*\.js/, async (route) => {
-    await arrived;
-    await route.continue();
-  });
+test('dragging the timeline pans it', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(25);
@@ -25,7 +17,6 @@ test('dragging the timeline works while its drag handler is still loading', asyn
   const y = box.y + box.height - 8;
   await page.mouse.move(x, y);
   await page.mouse.down();
-  arrive();
   await expect
     .poll(async () => {
       x += 5;

@@ -1,6 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { compareProtocolVariants } from '../features/compare/runComparison';
 import { presentDraft } from '../features/editor/draftLesson';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
+import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
 import { namesContent } from '../page/address';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
@@ -98,12 +100,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       catalogue,
       imported,
       loadScenario,
-      openPlaylist: async (text) =>
-        (await import('../features/lecture/playlists')).openPlaylistText(
-          page,
-          text,
-          navigation.visit,
-        ),
+      openPlaylist: (text) => openPlaylistText(page, text, navigation.visit),
     });
   const { openById, applyUrlVariant: _, ...opening } = openingBy(openChosen);
 
@@ -112,9 +109,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     if (problem) session.notices.report(problem);
   }
 
-  async function followPlaylistLink(text: string): Promise<void> {
-    await (await import('../features/lecture/playlists')).openPlaylistLink(page, text);
-  }
+  const followPlaylistLink = (text: string) => openPlaylistLink(page, text);
 
   function follow(urlOptions: UrlOptions): Promise<void> {
     const openers = { ...openingBy(session.open), openRun, openOrder: followPlaylistLink };
@@ -132,16 +127,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       load: loadScenario,
       openById,
       follow,
-      compare(value) {
-        let [isStopped, stop] = [false, () => {}];
-        void import('../features/compare/runComparison').then(({ compareProtocolVariants }) => {
-          if (!isStopped) stop = compareProtocolVariants(session, options.frames, value);
-        });
-        return () => {
-          isStopped = true;
-          stop();
-        };
-      },
+      compare: (onResult) => compareProtocolVariants(session, options.frames, onResult),
     },
     sharing: {
       share: links.share,
@@ -177,9 +163,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
 
   async function restoreSavedPlaylist(): Promise<void> {
     const last = saved === null ? null : (playlistStorage?.load() ?? null);
-    const isRestored =
-      last !== null &&
-      (await (await import('../features/lecture/playlists')).restorePlaylist(page, last));
+    const isRestored = last !== null && (await restorePlaylist(page, last));
     if (isRestored) return;
     playlistStorage?.save(null);
     if (link.order !== null) await followPlaylistLink(link.order);

@@ -1,8 +1,13 @@
-import { createLazyExplorer } from '../features/explore/lazyExplorer';
-import type { WorkerLike } from '../features/explore/workerExplorer';
+// The base styles come first, so that component styles override them.
+import '@fontsource-variable/inter/index.css';
+import '@fontsource-variable/jetbrains-mono/index.css';
+import '../ui/index.css';
+import { createPairedExplorer } from '../features/explore/pairedExplorer';
+import { createWorkerExplorer, type WorkerLike } from '../features/explore/workerExplorer';
 import { browserDrafts } from '../page/browserDrafts';
 import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/urlHash';
+import type { Explorer } from '../scenario/explore/types';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
 import {
   browserFrameScheduler,
@@ -20,6 +25,7 @@ import {
 } from './browserSessionStorage';
 import { createPageSession } from './createPageSession';
 import { mountApp, mountStartupError, preloadView } from './mount';
+import { watchServerFileSource } from './watchServer';
 
 /** Entry point: connects the page to the browser's clock, storage, network and URL. */
 async function main(root: HTMLElement): Promise<void> {
@@ -34,7 +40,7 @@ async function main(root: HTMLElement): Promise<void> {
     drafts: browserDrafts(),
     history: browserHistory,
     frames: browserFrameScheduler,
-    explorer: createLazyExplorer(loadExplorer),
+    explorer: createExplorer(),
     storage: browserPreferenceStorage,
     // A hidden window gets no animation frames.
     prefersReducedMotion: () =>
@@ -60,19 +66,12 @@ async function main(root: HTMLElement): Promise<void> {
   // Following files starts with the page.
   addEventListener('hashchange', () => hasWatchOption(location.hash) && location.reload());
   if (hasWatchOption(location.hash)) {
-    const [{ followFiles }, { watchServerFileSource }] = await Promise.all([
-      import('../features/trace-viewer/followFiles'),
-      import('./watchServer'),
-    ]);
+    const { followFiles } = await import('../features/trace-viewer');
     followFiles(session, watchServerFileSource);
   }
 }
 
-async function loadExplorer() {
-  const [{ createWorkerExplorer }, { createPairedExplorer }] = await Promise.all([
-    import('../features/explore/workerExplorer'),
-    import('../features/explore/pairedExplorer'),
-  ]);
+function createExplorer(): Explorer {
   const one = () => createWorkerExplorer(createExplorerWorker, startBrowserTimer);
   return navigator.hardwareConcurrency > 1 ? createPairedExplorer(one(), one()) : one();
 }

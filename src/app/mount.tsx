@@ -6,9 +6,6 @@ import type { PageSession } from '../page/pageSession';
 import { normalizeKeysToLatin } from '../ui/latinKeys';
 import { App } from './App';
 import { StartupError } from './StartupError';
-import '@fontsource-variable/inter/index.css';
-import '@fontsource-variable/jetbrains-mono/index.css';
-import '../ui/index.css';
 
 export { preloadView } from './App';
 

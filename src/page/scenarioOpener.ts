@@ -65,8 +65,7 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
       return;
     }
     if (!isLong && looksLikePlaylist(text)) return options.openPlaylist(text);
-    // The import code is loaded on demand, because few visits need it.
-    const { openTraceOrHistory } = await import('../features/trace-viewer/openImportedFiles');
+    const { openTraceOrHistory } = await import('../features/trace-viewer');
     const opened = openTraceOrHistory(files);
     const other = opened && (!isLong || isLog(opened)) ? opened : null;
     if (!other) session.notices.report(loaded.problem);

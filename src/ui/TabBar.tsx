@@ -1,4 +1,5 @@
-import type { KeyboardEvent, ReactNode } from 'react';
+import { Tabs } from 'radix-ui';
+import type { ReactNode } from 'react';
 import './tabBar.css';
 
 export interface Tab {
@@ -16,35 +17,29 @@ interface TabBarProps {
   readonly prefix: string;
 }
 
-/** A tab list with a single tab stop. Arrow keys move between tabs and open them. */
+/**
+ * A tab list. Its panel is linked by id instead of `Tabs.Content`, because a panel header can hold
+ * two tab lists, and nested Radix roots would capture each other's tabs.
+ */
 export function TabBar({ name, tabs, open, onOpen, prefix }: TabBarProps) {
-  function onKeyDown(event: KeyboardEvent<HTMLDivElement>) {
-    const at = tabs.findIndex(({ id }) => id === open);
-    const next = tabs[getNextTabIndex(event.key, at, tabs.length)];
-    if (!next) return;
-    event.preventDefault();
-    onOpen(next.id);
-    document.getElementById(`${prefix}-tab-${next.id}`)?.focus();
-  }
-
   return (
-    <div className="tab-bar" role="tablist" aria-label={name} onKeyDown={onKeyDown}>
-      {tabs.map(({ id, label }) => (
-        <button
-          key={id}
-          type="button"
-          role="tab"
-          className="tab-bar-tab"
-          id={`${prefix}-tab-${id}`}
-          aria-selected={id === open}
-          aria-controls={`${prefix}-panel`}
-          tabIndex={id === open ? 0 : -1}
-          onClick={() => onOpen(id)}
-        >
-          {label}
-        </button>
-      ))}
-    </div>
+    <Tabs.Root asChild value={open} onValueChange={onOpen}>
+      <Tabs.List className="tab-bar" aria-label={name}>
+        {tabs.map(({ id, label }) => (
+          <Tabs.Trigger
+            key={id}
+            value={id}
+            className="tab-bar-tab"
+            id={`${prefix}-tab-${id}`}
+            aria-controls={`${prefix}-panel`}
+            // Radix reports only changes, but choosing the open tab can pin it.
+            onClick={() => onOpen(id)}
+          >
+            {label}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+    </Tabs.Root>
   );
 }
 
@@ -55,19 +50,4 @@ export function getTabPanelProps(prefix: string, open: string) {
     id: `${prefix}-panel`,
     'aria-labelledby': `${prefix}-tab-${open}`,
   } as const;
-}
-
-function getNextTabIndex(key: string, at: number, count: number): number {
-  switch (key) {
-    case 'ArrowRight':
-      return (at + 1) % count;
-    case 'ArrowLeft':
-      return (at + count - 1) % count;
-    case 'Home':
-      return 0;
-    case 'End':
-      return count - 1;
-    default:
-      return -1;
-  }
 }

@@ -1,7 +1,4 @@
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from '../lib/geometry';
 
 /** Clockwise from the top left. */
 export type CornerRadii = readonly [number, number, number, number];

@@ -1,9 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from '../lib/geometry';
 
 /** Tracks the size of an element's border box. */
 export function useElementSize<T extends HTMLElement>(): readonly [

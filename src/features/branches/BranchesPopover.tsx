@@ -1,25 +1,22 @@
+import { GitBranch } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
-import { lazyComponent } from '../../ui/lazyComponent';
-import { BranchesButton } from './BranchesButton';
 import { BranchList } from './BranchList';
 import { BranchTree } from './BranchTree';
+import { CompareBranchesDialog } from './CompareBranchesDialog';
 import '../../ui/menu.css';
 import './branchesPopover.css';
 
-const CompareBranchesDialog = lazyComponent(
-  async () => (await import('./CompareBranchesDialog')).CompareBranchesDialog,
-);
-
 /**
- * Lists the branches of the history in a popover that starts open. Renders nothing until there are
+ * Lists the branches of the history in a popover. Renders nothing until there are
  * two branches.
  */
 export function BranchesPopover() {
   const { pause } = useActions('playback');
   const count = useSession(({ branches }) => branches.length);
-  const [open, setOpen] = useState(true);
+  const shown = useSession(({ branches }) => branches.find((one) => one.isCurrent)?.name ?? '');
+  const [open, setOpen] = useState(false);
   const [compared, setCompared] = useState<number | null>(null);
   if (count < 2) return null;
 
@@ -32,8 +29,14 @@ export function BranchesPopover() {
   return (
     <>
       <Popover.Root open={open} onOpenChange={setOpen}>
-        <Popover.Trigger asChild>
-          <BranchesButton />
+        <Popover.Trigger
+          className="button branches-button"
+          aria-label={`Branches ${count}, shown: ${shown}`}
+          title="What was done in the past made another branch; the old future is kept. Show, name and compare them"
+        >
+          <GitBranch size={14} aria-hidden="true" />
+          <span className="branches-word">Branches</span> {count}
+          <span className="branches-shown">{shown}</span>
         </Popover.Trigger>
         <Popover.Portal>
           <Popover.Content

@@ -1,43 +1,67 @@
-import { cloneElement, type ReactElement, useRef, useState } from 'react';
-import { useActions } from '../../page/hooks/useSession';
-import { useContextMenu } from '../../ui/useContextMenu';
-import { useLazyComponent } from '../../ui/useLazyComponent';
-import { type ClusterMenuTarget, readMenuTarget } from './clusterMenu';
-
-const loadItems = async () => (await import('./ClusterMenuItems')).ClusterMenuItems;
+import { ContextMenu } from 'radix-ui';
+import { type ReactElement, type SyntheticEvent, useRef, useState } from 'react';
+import { CommandMenuItems, ContextMenuContent } from '../../page/components/CommandContextMenu';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { formatAddress } from '../../sim/address';
+import { type ClusterMenuTarget, getClusterMenu, readMenuTarget } from './clusterMenu';
 
 /**
  * One context menu for the whole canvas. Its items depend on the server, message or link it was
- * opened on.
+ * opened on; the background has no menu.
  */
 export function ClusterContextMenu({ children }: { children: ReactElement }) {
   const playback = useActions('playback');
   const store = useActions('store');
   const [target, setTarget] = useState<ClusterMenuTarget | null>(null);
+  const pressed = useRef<ClusterMenuTarget | null>(null);
   const wasPlaying = useRef(false);
-  const [Items, fetchItems] = useLazyComponent(loadItems);
-  const { point, close, listeners } = useContextMenu(onOpenRequest);
 
-  /** Pauses playback, so that a message does not arrive while its menu is open. */
-  function onOpenRequest(element: EventTarget): boolean {
-    const found = readMenuTarget(element);
-    if (!found) return false;
-    setTarget(found);
-    wasPlaying.current = store.getState().playing;
-    playback.pause();
-    void fetchItems();
-    return true;
+  function onPress(event: SyntheticEvent): void {
+    pressed.current = readMenuTarget(event.target);
   }
 
-  function onClose(): void {
-    close();
-    if (wasPlaying.current && store.getState().form === null) playback.play();
+  /** Pauses playback, so that a message does not arrive while its menu is open. */
+  function onOpenChange(open: boolean): void {
+    setTarget(open ? pressed.current : null);
+    if (open && pressed.current) {
+      wasPlaying.current = store.getState().playing;
+      playback.pause();
+    } else if (!open && wasPlaying.current && store.getState().form === null) {
+      playback.play();
+    }
   }
 
   return (
-    <>
-      {cloneElement(children, listeners)}
-      {Items && point && target && <Items target={target} at={point} onClose={onClose} />}
-    </>
+    <ContextMenu.Root modal={false} open={target !== null} onOpenChange={onOpenChange}>
+      <ContextMenu.Trigger asChild onContextMenu={onPress} onPointerDown={onPress}>
+        {children}
+      </ContextMenu.Trigger>
+      <ContextMenu.Portal>{target && <ClusterMenuContent target={target} />}</ContextMenu.Portal>
+    </ContextMenu.Root>
+  );
+}
+
+function ClusterMenuContent({ target }: { target: ClusterMenuTarget }) {
+  const snapshot = useSession((state) => state.snapshot);
+  const text = usePhraseFormatter();
+  const { title, actions, links } = getClusterMenu(target, snapshot);
+  return (
+    <ContextMenuContent title={text(title)}>
+      <CommandMenuItems actions={actions} target={null} />
+      {target.kind === 'server' && links.length > 0 && (
+        <ContextMenu.Sub>
+          <ContextMenu.SubTrigger className="menu-item">
+            <span>Links of {formatAddress(target.server)}</span>
+            <span aria-hidden>▸</span>
+          </ContextMenu.SubTrigger>
+          <ContextMenu.Portal>
+            <ContextMenu.SubContent className="menu" collisionPadding={8}>
+              <CommandMenuItems actions={links} target={null} />
+            </ContextMenu.SubContent>
+          </ContextMenu.Portal>
+        </ContextMenu.Sub>
+      )}
+    </ContextMenuContent>
   );
 }

@@ -1,7 +1,7 @@
 import { Panel } from '../../page/components/Panel';
 import { useSession } from '../../page/hooks/useSession';
 import { getUnfoldedServer } from '../../session/unfoldRoles';
-import { lazyComponent } from '../../ui/lazyComponent';
+import { ServerRolesView } from '../roles/ServerRolesView';
 import { ClusterCanvas } from './ClusterCanvas';
 import { ClusterContextMenu } from './ClusterContextMenu';
 import { ClusterLegend } from './ClusterLegend';
@@ -11,10 +11,6 @@ import { useLongPressGuard } from './useLongPressGuard';
 import './clusterPanel.css';
 import './serverCard.css';
 import './clusterCanvas.css';
-
-const ServerRolesView = lazyComponent(
-  async () => (await import('../roles/ServerRolesView')).ServerRolesView,
-);
 
 /** Shows the servers on a ring and the messages between them. */
 export function ClusterPanel() {

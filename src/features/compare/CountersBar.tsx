@@ -4,21 +4,12 @@ import { useActions } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatThousands } from '../../paxos/ruleText';
 import { messagesPerCommand } from '../../session/selectors/counters';
-import { lazyComponent } from '../../ui/lazyComponent';
-import { lazyPopup } from '../../ui/lazyPopup';
+import { CompareProtocolsDialog } from './CompareProtocolsDialog';
 import { Counter } from './Counter';
 import { formatDuration, formatOneDecimal, NO_VALUE_PLACEHOLDER } from './formatCounters';
-import { MessageCountsButton } from './MessageCountsButton';
+import { MessageCountsPopover } from './MessageCountsPopover';
 import { useCounters } from './useCounters';
 import './countersBar.css';
-
-const MessageCountsPopover = lazyPopup(
-  MessageCountsButton,
-  async () => (await import('./MessageCountsPopover')).MessageCountsPopover,
-);
-const CompareProtocolsDialog = lazyComponent(
-  async () => (await import('./CompareProtocolsDialog')).CompareProtocolsDialog,
-);
 
 /**
  * The run's costs so far, in a fixed layout. `children` are extra buttons at the end of the row.

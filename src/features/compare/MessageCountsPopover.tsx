@@ -10,7 +10,7 @@ import {
   type RunCounters,
 } from '../../session/selectors/counters';
 import { InlineMessageIcon } from '../../ui/InlineMessageIcon';
-import { MessageCountsButton, type MessageCountsProps } from './MessageCountsButton';
+import { Counter } from './Counter';
 import '../../ui/menu.css';
 import './messageCountsPopover.css';
 
@@ -21,11 +21,19 @@ const PURPOSES: readonly { readonly purpose: MessagePurpose; readonly title: str
 ];
 
 /** Message counts by kind. Stays open and updates while the user steps. */
-export function MessageCountsPopover({ counters }: MessageCountsProps) {
+export function MessageCountsPopover({ counters }: { readonly counters: RunCounters }) {
   return (
-    <Popover.Root defaultOpen>
-      <Popover.Trigger asChild>
-        <MessageCountsButton counters={counters} />
+    <Popover.Root>
+      <Popover.Trigger
+        className="figure-button"
+        title="Messages that servers sent each other to agree, lost ones too: show them kind by kind"
+      >
+        <Counter
+          before="messages"
+          number={formatThousands(counters.messages)}
+          size="medium"
+          description={`messages between servers: ${counters.messages}`}
+        />
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Content

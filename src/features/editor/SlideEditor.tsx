@@ -8,11 +8,9 @@ import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
 import { lessonShowsLog } from '../../session/slides';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ClusterPanel } from '../cluster/ClusterPanel';
-import {
-  ClickActionsContext,
-  PresentationCluster,
-  PresentationLog,
-} from '../presentation/Presentation';
+import { ClickActionsContext } from '../presentation/clickActionsContext';
+import { PresentationCluster } from '../presentation/PresentationCluster';
+import { PresentationLog } from '../presentation/PresentationLog';
 import { getCaptionSizeClass } from '../sandbox/header/captionSizing';
 import { useHighlightToggles } from './useHighlightToggles';
 

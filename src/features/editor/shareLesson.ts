@@ -1,8 +1,8 @@
 import type { PageSession } from '../../page/pageSession';
+import { downloadScenario } from '../../page/saveRecording';
 import { createRunHash } from '../../page/urlHash';
 import { getDraftSlides } from '../../session/lessonDraft';
 import { copyText } from '../../ui/copyText';
-import { downloadScenario } from '../share/saveRecording';
 import { encodeDraftLessonLink, recordDraftAsLesson } from './draftLesson';
 
 /** Returns a status message. */

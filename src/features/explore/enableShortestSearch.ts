@@ -1,14 +1,11 @@
 import type { PageSession } from '../../page/pageSession';
 import { showSafetyTab } from '../safety/safetyPanelStore';
+import { getExploreController } from './getExploreController';
 
-/**
- * Lets the proof of a violation offer a search for the shortest counterexample. The search code is
- * loaded on demand.
- */
+/** Lets the proof of a violation offer a search for the shortest counterexample. */
 export function enableShortestCounterexampleSearch(session: PageSession): void {
   session.safety.setState({
-    async findShortest(property) {
-      const { getExploreController } = await import('./getExploreController');
+    findShortest(property) {
       getExploreController(session).findShortest(property);
       showSafetyTab(session.safety, 'explore');
     },

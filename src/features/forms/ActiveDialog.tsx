@@ -1,12 +1,8 @@
 import { useActions, useSession } from '../../page/hooks/useSession';
-import { lazyComponent } from '../../ui/lazyComponent';
+import { HelpDialog } from '../sandbox/header/HelpDialog';
+import { ShareDialog } from '../share/ShareDialog';
+import { ActiveForm } from './ActiveForm';
 import { GoToForm } from './GoToForm';
-
-const ActiveForm = lazyComponent(async () => (await import('./ActiveForm')).ActiveForm);
-const HelpDialog = lazyComponent(
-  async () => (await import('../sandbox/header/HelpDialog')).HelpDialog,
-);
-const ShareDialog = lazyComponent(async () => (await import('../share/ShareDialog')).ShareDialog);
 
 /** Renders the form or dialog that is currently open, if any. */
 export function ActiveDialog() {
@@ -23,7 +19,6 @@ export function ActiveDialog() {
       // Rendered by `App`, so that it also appears over the presentation.
       return null;
     case 'goTo':
-      // Not loaded lazily, because users start typing immediately.
       return <GoToForm />;
     default:
       return <ActiveForm form={form} />;

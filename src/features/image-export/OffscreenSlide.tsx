@@ -5,7 +5,8 @@ import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { useSession } from '../../page/hooks/useSession';
 import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
 import { lessonShowsLog } from '../../session/slides';
-import { PresentationCluster, PresentationLog } from '../presentation/Presentation';
+import { PresentationCluster } from '../presentation/PresentationCluster';
+import { PresentationLog } from '../presentation/PresentationLog';
 
 interface OffscreenSlideProps {
   /** Everything the lesson shows, or only the servers and messages. */

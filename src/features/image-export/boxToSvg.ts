@@ -1,15 +1,8 @@
+import type { Box } from '../../lib/geometry';
 import { type CornerRadii, fitCornerRadii, getRoundedBoxPath } from '../../ui/roundedBox';
 import { getPaintAttributes, parsePaint, type SvgPaint } from './paint';
 import type { StripePatterns } from './stripePatterns';
 import { createSvgNode, type SvgAttributes, type SvgNode } from './svgNode';
-
-/** In the exported image's coordinates. */
-export interface ImageRect {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
 
 interface BorderSide {
   readonly width: number;
@@ -23,7 +16,7 @@ interface BorderSide {
  */
 export function boxToSvg(
   style: CSSStyleDeclaration,
-  box: ImageRect,
+  box: Box,
   patterns: StripePatterns,
 ): SvgNode[] {
   const radius = cornersOf(style, box);
@@ -39,7 +32,7 @@ export function boxToSvg(
  * Only unblurred shadows (rings) are exported; the others are decoration. CSS lists the topmost
  * first.
  */
-function getShadowRings(shadows: string, box: ImageRect, radius: CornerRadii): SvgNode[] {
+function getShadowRings(shadows: string, box: Box, radius: CornerRadii): SvgNode[] {
   return shadows
     .split(/,\s*(?=rgb|color)/)
     .map((shadow) => {
@@ -56,7 +49,7 @@ function getShadowRings(shadows: string, box: ImageRect, radius: CornerRadii): S
 
 function getBackgrounds(
   style: CSSStyleDeclaration,
-  box: ImageRect,
+  box: Box,
   radius: CornerRadii,
   patterns: StripePatterns,
 ) {
@@ -68,7 +61,7 @@ function getBackgrounds(
   return fills.map((fill) => rect(box, radius, fill));
 }
 
-function bordersOf(style: CSSStyleDeclaration, box: ImageRect, radius: CornerRadii): SvgNode[] {
+function bordersOf(style: CSSStyleDeclaration, box: Box, radius: CornerRadii): SvgNode[] {
   const edge = (side: string): BorderSide => ({
     width: parsePx(style.getPropertyValue(`border-${side}-width`)),
     style: style.getPropertyValue(`border-${side}-style`),
@@ -97,7 +90,7 @@ function bordersOf(style: CSSStyleDeclaration, box: ImageRect, radius: CornerRad
   ];
 }
 
-function outlineOf(style: CSSStyleDeclaration, box: ImageRect, radius: CornerRadii): SvgNode[] {
+function outlineOf(style: CSSStyleDeclaration, box: Box, radius: CornerRadii): SvgNode[] {
   const width = parsePx(style.outlineWidth);
   const edge: BorderSide = {
     width,
@@ -129,14 +122,14 @@ function strokeOf({ width, style, paint }: BorderSide): SvgAttributes {
   };
 }
 
-function rect(box: ImageRect, radius: CornerRadii, attributes: SvgAttributes): SvgNode {
+function rect(box: Box, radius: CornerRadii, attributes: SvgAttributes): SvgNode {
   const [a, b, c, d] = radius;
   return a === b && b === c && c === d
     ? createSvgNode('rect', { ...box, ...(a > 0 && { rx: a }), ...attributes })
     : createSvgNode('path', { d: getRoundedBoxPath(box, radius), ...attributes });
 }
 
-const cornersOf = (style: CSSStyleDeclaration, box: ImageRect): CornerRadii =>
+const cornersOf = (style: CSSStyleDeclaration, box: Box): CornerRadii =>
   fitCornerRadii(
     [
       parsePx(style.borderTopLeftRadius),
@@ -150,7 +143,7 @@ const cornersOf = (style: CSSStyleDeclaration, box: ImageRect): CornerRadii =>
 const expandRadii = (corners: CornerRadii, by: number): CornerRadii =>
   corners.map((radius) => Math.max(0, radius + by)) as unknown as CornerRadii;
 
-const expandBox = ({ x, y, width, height }: ImageRect, by: number): ImageRect => ({
+const expandBox = ({ x, y, width, height }: Box, by: number): Box => ({
   x: x - by,
   y: y - by,
   width: Math.max(0, width + 2 * by),

@@ -1,4 +1,5 @@
-import { boxToSvg, type ImageRect, parsePx } from './boxToSvg';
+import type { Box } from '../../lib/geometry';
+import { boxToSvg, parsePx } from './boxToSvg';
 import { copySvgElement, getFontAttributes } from './copySvgElement';
 import { getPaintAttributes, parsePaint } from './paint';
 import type { StripePatterns } from './stripePatterns';
@@ -26,7 +27,7 @@ export function htmlToSvg(
   const box = element.getBoundingClientRect();
   const isHidden = style.display === 'none' || style.visibility === 'hidden';
   if (isHidden || element.localName === 'button' || !isInView(box, context.area)) return [];
-  const own = boxToSvg(style, toImageRect(box, context), context.patterns);
+  const own = boxToSvg(style, toBox(box, context), context.patterns);
   const within = getClipInside(style, box, limit);
   const inside = getChildrenInPaintOrder(element).flatMap((node) =>
     convertNode(node, element, context, within),
@@ -72,9 +73,7 @@ function convertText(
 function convertIcon(icon: SVGSVGElement, context: HtmlToSvgContext): SvgNode[] {
   const box = icon.getBoundingClientRect();
   const copy = isInView(box, context.area) ? copySvgElement(icon, box) : null;
-  return copy
-    ? [{ ...copy, attributes: { ...copy.attributes, ...toImageRect(box, context) } }]
-    : [];
+  return copy ? [{ ...copy, attributes: { ...copy.attributes, ...toBox(box, context) } }] : [];
 }
 
 /** Sorts by z-index, so that sticky elements are painted above scrolled content. */
@@ -109,10 +108,7 @@ function convertAfterElement(element: Element, box: DOMRect, context: HtmlToSvgC
   return boxToSvg(style, place, context.patterns);
 }
 
-const toImageRect = (
-  { left, top, width, height }: DOMRect,
-  { area }: HtmlToSvgContext,
-): ImageRect => ({
+const toBox = ({ left, top, width, height }: DOMRect, { area }: HtmlToSvgContext): Box => ({
   x: left - area.left,
   y: top - area.top,
   width,

@@ -5,17 +5,10 @@ import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { InstanceScope } from '../../session/selectors/inspector';
 import { formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
-import { lazyComponent } from '../../ui/lazyComponent';
 import { ActionButtons } from './ActionButtons';
 import { BasicServerInspector } from './BasicServerInspector';
-
-/** Only basic Paxos is in the initial bundle. */
-const MultiServerInspector = lazyComponent(
-  async () => (await import('./MultiServerInspector')).MultiServerInspector,
-);
-const PmmcServerInspector = lazyComponent(
-  async () => (await import('./PmmcServerInspector')).PmmcServerInspector,
-);
+import { MultiServerInspector } from './MultiServerInspector';
+import { PmmcServerInspector } from './PmmcServerInspector';
 
 const INSPECTORS: Readonly<Record<ProtocolName, typeof MultiServerInspector>> = {
   basic: BasicServerInspector,

@@ -1,10 +1,8 @@
 import { useStore } from 'zustand';
 import { useActions } from '../../page/hooks/useSession';
-import { lazyComponent } from '../../ui/lazyComponent';
+import { LibraryDialog } from './LibraryDialog';
 
-const LibraryDialog = lazyComponent(async () => (await import('./LibraryDialog')).LibraryDialog);
-
-/** Loads and shows the library dialog when it is requested. */
+/** Shows the library dialog when it is requested. */
 export function ScenarioLibrary() {
   const layout = useActions('layout');
   const choosing = useStore(layout, (present) => present.libraryMode);

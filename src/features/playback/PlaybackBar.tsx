@@ -1,26 +1,16 @@
 import { ChevronFirst, ChevronLast, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useState } from 'react';
 import { useSession } from '../../page/hooks/useSession';
-import { lazyPopup } from '../../ui/lazyPopup';
 import { MoreButton } from '../../ui/MoreButton';
-import { BranchesButton } from '../branches/BranchesButton';
+import { BranchesPopover } from '../branches/BranchesPopover';
 import { CountersBar } from '../compare/CountersBar';
 import { PlaybackButton } from './PlaybackButton';
 import { PlaybackClock } from './PlaybackClock';
 import { PositionSlider } from './PositionSlider';
-import { RunUntilButton } from './RunUntilButton';
+import { RunUntilMenu } from './RunUntilMenu';
 import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
 import './playbackBar.css';
-
-const RunUntilMenu = lazyPopup(
-  RunUntilButton,
-  async () => (await import('./RunUntilMenu')).RunUntilMenu,
-);
-const BranchesPopover = lazyPopup(
-  BranchesButton,
-  async () => (await import('../branches/BranchesPopover')).BranchesPopover,
-);
 
 export function PlaybackBar() {
   const playing = useSession((state) => state.playing);

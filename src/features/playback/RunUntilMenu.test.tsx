@@ -6,8 +6,11 @@ import { RunUntilMenu } from './RunUntilMenu';
 
 const script = [{ kill: 'S2' }];
 
-function opened(cluster: object = {}) {
-  return renderWithSession(<RunUntilMenu />, cluster, script);
+async function opened(cluster: object = {}) {
+  const shown = await renderWithSession(<RunUntilMenu />, cluster, script);
+  await shown.act(() => shown.page.querySelector('button')?.focus());
+  await shown.act(() => pressKey('Enter'));
+  return shown;
 }
 
 const items = () => [...document.querySelectorAll<HTMLElement>('[role="menuitem"]')];

@@ -1,5 +1,5 @@
 import { LayoutGrid } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
   formatPresentationTooltip,
@@ -10,12 +10,13 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { getQuestionsToAsk } from '../../session/questions';
 import { getStatusRowTopics } from '../../session/selectors/lessonStatusRows';
 import { getUnfoldedServer } from '../../session/unfoldRoles';
-import { lazyComponent } from '../../ui/lazyComponent';
 import { useMediaQuery } from '../../ui/useMediaQuery';
-import { ClickActionsContext } from './clickActionsContext';
+import { LectureTools } from '../lecture/LectureTools';
+import { ServerRolesView } from '../roles/ServerRolesView';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationCluster } from './PresentationCluster';
 import { PresentationControls } from './PresentationControls';
+import { PresentationHelp } from './PresentationHelp';
 import { PresentationLog } from './PresentationLog';
 import { PresentationQuestion } from './PresentationQuestion';
 import { PresentationTitle } from './PresentationTitle';
@@ -24,22 +25,6 @@ import { usePresentationKeys } from './usePresentationKeys';
 import { useSlideDisplay } from './useSlideDisplay';
 import { useSpeakerWindow } from './useSpeakerWindow';
 import './presentation.css';
-
-const ServerRolesView = lazyComponent(
-  async () => (await import('../roles/ServerRolesView')).ServerRolesView,
-);
-const LectureTools = lazyComponent(
-  async () => (await import('../lecture/LectureTools')).LectureTools,
-);
-const PresentationHelp = lazyComponent(
-  async () => (await import('./PresentationHelp')).PresentationHelp,
-);
-
-/**
- * Re-exported for the editor and thumbnails. Importing them from here keeps the presentation in one
- * chunk.
- */
-export { ClickActionsContext, PresentationCluster, PresentationLog };
 
 /** The presentation screen: a caption, a diagram and the back and next controls. */
 export function Presentation() {
@@ -59,9 +44,6 @@ export function Presentation() {
     [uiStore, layout, openSpeakerWindow],
   );
   const isHelpOpen = useSession(({ form }) => form?.kind === 'help');
-  const hasPointerLeft = useHasPointerLeft();
-  const needsLectureTools =
-    useStore(uiStore, ({ sheet }) => sheet !== null) || speaker !== null || hasPointerLeft;
   usePresentationKeys(presentation);
   useClearHoverOnStep();
   const hasQuestions = getQuestionsToAsk(scenario, quizMe).length > 0;
@@ -134,7 +116,7 @@ export function Presentation() {
           showsMaps={lessonShowsLog && getStatusRowTopics(scenario).includes('map')}
         />
       )}
-      {needsLectureTools && <LectureTools presentation={presentation} speaker={speaker} />}
+      <LectureTools presentation={presentation} speaker={speaker} />
     </div>
   );
 }
@@ -151,20 +133,6 @@ function BlankScreen({ presentation: { ui } }: { readonly presentation: Presenta
       onClick={() => ui.setState({ isBlank: false })}
     />
   );
-}
-
-/**
- * True once the pointer has left the page. The user may be heading for the browser's Print command,
- * so the handout must be loaded.
- */
-function useHasPointerLeft(): boolean {
-  const [hasPointerLeft, setPointerLeft] = useState(false);
-  useEffect(() => {
-    const leave = () => setPointerLeft(true);
-    document.documentElement.addEventListener('mouseleave', leave, { once: true });
-    return () => document.documentElement.removeEventListener('mouseleave', leave);
-  }, []);
-  return hasPointerLeft;
 }
 
 /**

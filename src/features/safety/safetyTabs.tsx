@@ -1,13 +1,9 @@
 import type { ComponentType } from 'react';
-import { lazyComponent } from '../../ui/lazyComponent';
+import { BugList } from '../bugs/BugList';
+import { ExploreTab } from '../explore/ExploreTab';
+import { CallHistoryTab } from './history/CallHistoryTab';
 import { PropertyList } from './PropertyList';
 import { SafetyTabLabel } from './SafetyTabLabel';
-
-const CallHistoryTab = lazyComponent(
-  async () => (await import('./history/CallHistoryTab')).CallHistoryTab,
-);
-const BugList = lazyComponent(async () => (await import('../bugs/BugList')).BugList);
-const ExploreTab = lazyComponent(async () => (await import('../explore/ExploreTab')).ExploreTab);
 
 export interface SafetyTab {
   readonly id: string;

@@ -4,9 +4,9 @@ import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { useActions, usePageSession } from '../../page/hooks/useSession';
-import { lazyComponent } from '../../ui/lazyComponent';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ActiveBugsBanner } from '../bugs/ActiveBugsBanner';
+import { LessonEditor } from '../editor/LessonEditor';
 import { enableShortestCounterexampleSearch } from '../explore/enableShortestSearch';
 import { ActiveDialog } from '../forms/ActiveDialog';
 import { PlaybackBar } from '../playback/PlaybackBar';
@@ -16,10 +16,6 @@ import { SandboxHeader } from './header/SandboxHeader';
 import { PhoneLayout } from './PhoneLayout';
 import { PrintLayout } from './PrintLayout';
 import { PANEL_COMPONENTS } from './panelComponents';
-
-const LessonEditor = lazyComponent(
-  async () => (await import('../editor/LessonEditor')).LessonEditor,
-);
 
 /** The sandbox screen: header, caption, panels and playback bar. */
 export function Sandbox() {

@@ -2,18 +2,13 @@ import type { ComponentType } from 'react';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import type { PanelName } from '../../page/layout';
 import type { RenderPace } from '../../session/renderScheduler';
-import { lazyComponent } from '../../ui/lazyComponent';
 import { ClusterPanel } from '../cluster/ClusterPanel';
 import { EventsPanel } from '../events/EventsPanel';
 import { InspectorPanel } from '../inspector/InspectorPanel';
+import { KeyValuePanel } from '../key-value/KeyValuePanel';
 import { LogPanel } from '../log/LogPanel';
 import { SafetyPanel } from '../safety/SafetyPanel';
 import { TimelinePanel } from '../timeline/TimelinePanel';
-
-/** Loaded lazily, because only some clusters have clerks. */
-const KeyValuePanel = lazyComponent(
-  async () => (await import('../key-value/KeyValuePanel')).KeyValuePanel,
-);
 
 const throttled = (pace: RenderPace, View: ComponentType) => () => (
   <ThrottledRender pace={pace}>

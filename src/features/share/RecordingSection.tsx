@@ -2,8 +2,8 @@ import { Download, PenLine } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { useActions, usePageSession, useSession } from '../../page/hooks/useSession';
+import { downloadRecording } from '../../page/saveRecording';
 import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
-import { downloadRecording } from './saveRecording';
 
 /** A caption for the current event, shown when the saved scenario is played. */
 function NoteField() {

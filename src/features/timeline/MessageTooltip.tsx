@@ -1,7 +1,7 @@
+import type { Size } from '../../lib/geometry';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getMessageTitle } from '../../session/selectors/messageLabels';
-import type { Size } from '../../ui/useElementSize';
 import type { MessageFlight } from './arrowGeometry';
 import { describeMessageRoute, getMessageTooltipRows } from './messageDescription';
 import type { TooltipAnchor, TooltipHandlers } from './useMessageTooltip';

@@ -1,8 +1,8 @@
 import { type MouseEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
+import type { Size } from '../../lib/geometry';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { getLeadershipTerms } from '../../session/selectors/leadershipTerms';
-import type { Size } from '../../ui/useElementSize';
 import { BugToggleMarkers } from './BugToggleMarkers';
 import { CallSpans } from './CallSpans';
 import { ChosenLane } from './ChosenLane';

@@ -1,31 +1,70 @@
-import { cloneElement, type ReactElement } from 'react';
-import { useContextMenu } from '../../ui/useContextMenu';
-import { useLazyComponent } from '../../ui/useLazyComponent';
-import type { CommandMenuItemsProps } from './ContextMenu';
+import { ContextMenu } from 'radix-ui';
+import type { ReactElement, ReactNode } from 'react';
+import { toPhrase } from '../../paxos/phrase';
+import type { Command } from '../commands/command';
+import { useCommandKeys } from '../hooks/useCommand';
+import { usePageSession, useSession } from '../hooks/useSession';
+import { usePhraseFormatter } from '../hooks/useVocabulary';
+import '../../ui/menu.css';
 
 interface CommandContextMenuProps<T> extends CommandMenuItemsProps<T> {
   /** The menu's heading. */
   readonly title: string;
-  /**
-   * The trigger: a right click, long press or Shift+F10 on it opens the menu. It must not have its
-   * own handlers for these events.
-   */
+  /** The trigger: a right click, long press or Shift+F10 on it opens the menu. */
   readonly children: ReactElement;
 }
 
-const loadItems = async () => (await import('./ContextMenu')).CommandMenu;
-
-/** A context menu for a list of commands. Its code is loaded on first use. */
-export function CommandContextMenu<T>({ children, ...menu }: CommandContextMenuProps<T>) {
-  const [Items, load] = useLazyComponent(loadItems);
-  const { point, close, listeners } = useContextMenu(() => {
-    void load();
-    return true;
-  });
+/**
+ * A context menu for a list of commands. It is not modal, because a modal Radix menu injects styles
+ * that the Content-Security-Policy forbids.
+ */
+export function CommandContextMenu<T>({ title, children, ...items }: CommandContextMenuProps<T>) {
   return (
-    <>
-      {cloneElement(children, listeners)}
-      {Items && point && <Items {...menu} at={point} onClose={close} />}
-    </>
+    <ContextMenu.Root modal={false}>
+      <ContextMenu.Trigger asChild>{children}</ContextMenu.Trigger>
+      <ContextMenu.Portal>
+        <ContextMenuContent title={title}>
+          <CommandMenuItems {...items} />
+        </ContextMenuContent>
+      </ContextMenu.Portal>
+    </ContextMenu.Root>
   );
+}
+
+export function ContextMenuContent({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <ContextMenu.Content className="menu" aria-label={title} collisionPadding={8}>
+      <ContextMenu.Label className="menu-title">{title}</ContextMenu.Label>
+      {children}
+    </ContextMenu.Content>
+  );
+}
+
+interface CommandMenuItemsProps<T> {
+  readonly actions: readonly Command<T>[];
+  readonly target: T;
+}
+
+/** A menu item for each command that is currently possible. */
+export function CommandMenuItems<T>({ actions, target }: CommandMenuItemsProps<T>) {
+  const session = usePageSession();
+  const snapshot = useSession((state) => state.snapshot);
+  const keysOf = useCommandKeys();
+  const text = usePhraseFormatter();
+  return actions
+    .filter((action) => action.isEnabled(snapshot, target))
+    .map((action) => {
+      const [key] = keysOf(action);
+      return (
+        <ContextMenu.Item
+          key={action.id}
+          className="menu-item"
+          title={text(toPhrase(action.hint))}
+          onSelect={() => action.perform(session, target)}
+        >
+          <span>{action.label}</span>
+          {key && <kbd>{key}</kbd>}
+        </ContextMenu.Item>
+      );
+    });
 }

@@ -8,7 +8,7 @@ const saved = vi.hoisted(() => {
   vi.resetModules();
   return vi.fn();
 });
-vi.mock('../../ui/downloadFile', () => ({ saveText: saved }));
+vi.mock('../../ui/downloadFile', () => ({ downloadFile: saved }));
 
 test('a rendering error keeps the run, which can be rendered again or saved', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => {});
@@ -29,10 +29,7 @@ test('a rendering error keeps the run, which can be rendered again or saved', as
   expect(page.textContent).toContain('a bad day');
   await act(() => stepTimes(session, 1));
   await act(() => button('Save the run')?.click());
-  await vi.waitFor(async () => {
-    await act(() => {});
-    expect(page.textContent).toContain('Saved.');
-  }, 60_000);
+  expect(page.textContent).toContain('Saved.');
   const [name, , text] = saved.mock.calls[0] ?? [];
   expect(name).toBe('paxoscope-a-test-recorded.json');
   expect(JSON.parse(text).script).toEqual([{ at: 0, kill: 'S2' }]);

@@ -3,15 +3,12 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { CommandButton } from '../../../page/components/CommandButton';
 import { useActions } from '../../../page/hooks/useSession';
-import { lazyPopup } from '../../../ui/lazyPopup';
 import { MoreButton } from '../../../ui/MoreButton';
 import { NarrationBar } from './NarrationBar';
 import { ProtocolPicker } from './ProtocolPicker';
 import { ScenarioPicker } from './ScenarioPicker';
-import { ViewMenuButton } from './ViewMenuButton';
+import { ViewMenu } from './ViewMenu';
 import './sandboxHeader.css';
-
-const ViewMenu = lazyPopup(ViewMenuButton, async () => (await import('./ViewMenu')).ViewMenu);
 
 /** Scenario and protocol pickers, the narration of the latest event, and page-wide commands. */
 export function SandboxHeader() {

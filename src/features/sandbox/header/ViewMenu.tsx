@@ -1,4 +1,4 @@
-import { Check } from 'lucide-react';
+import { Check, Eye } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useId } from 'react';
 import { useStore } from 'zustand';
@@ -7,8 +7,6 @@ import { useProtocolTerms, useProtocolTraits } from '../../../page/hooks/useVoca
 import { getVisibleColumns, PANEL_NAMES, setPanelVisible } from '../../../page/layout';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import type { Preferences } from '../../../session/preferences';
-import { focusFirstMenuItem } from '../../../ui/focusFirstMenuItem';
-import { ViewMenuButton } from './ViewMenuButton';
 import '../../../ui/menu.css';
 
 const THEMES: readonly { value: Preferences['theme']; label: string }[] = [
@@ -49,18 +47,12 @@ export function ViewMenu() {
   const preferences = useSession((state) => state.preferences);
   const { hasLeader } = useProtocolTraits();
   return (
-    <DropdownMenu.Root defaultOpen modal={false}>
-      <DropdownMenu.Trigger asChild>
-        <ViewMenuButton />
+    <DropdownMenu.Root modal={false}>
+      <DropdownMenu.Trigger className="button" title="Theme, and what is shown">
+        <Eye size={16} aria-hidden="true" /> <span className="header-word">View</span>
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
-        <DropdownMenu.Content
-          className="menu"
-          align="end"
-          sideOffset={4}
-          collisionPadding={8}
-          onFocus={focusFirstMenuItem}
-        >
+        <DropdownMenu.Content className="menu" align="end" sideOffset={4} collisionPadding={8}>
           <RadioSection
             title="Theme"
             options={THEMES}

@@ -1,8 +1,8 @@
-import type { PageSession } from '../../page/pageSession';
-import { createExportFileName, recordSession } from '../../page/sessionExport';
-import { formatParseError } from '../../scenario/format/parseError';
-import type { Recording } from '../../scenario/sharing/record/recordAsScenario';
-import { downloadFile } from '../../ui/downloadFile';
+import { formatParseError } from '../scenario/format/parseError';
+import type { Recording } from '../scenario/sharing/record/recordAsScenario';
+import { downloadFile } from '../ui/downloadFile';
+import type { PageSession } from './pageSession';
+import { createExportFileName, recordSession } from './sessionExport';
 
 /** Downloads the current run as a scenario file. Returns a status message. */
 export function downloadRecording(session: PageSession, title: string): string {

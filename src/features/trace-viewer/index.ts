@@ -1,0 +1,4 @@
+// The trace viewer and its log parsers are one download, made when the user opens their own files.
+export { followFiles } from './followFiles';
+export { ImportedView } from './ImportedView';
+export { openTraceOrHistory } from './openImportedFiles';

@@ -1,0 +1,12 @@
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A rectangle, positioned by its top left corner. */
+export interface Box extends Point, Size {}
