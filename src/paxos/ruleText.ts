@@ -1,21 +1,37 @@
 import type { Json } from '../lib/json';
 import type { RuleFacts } from '../sim/actor';
-import { formatAddress } from '../sim/address';
-import { type Ballot, formatBallot } from './ballot';
+import { type Address, formatAddress } from '../sim/address';
+import type { Ballot } from './ballot';
 import type { PhraseOrString } from './phrase';
-import type { Vote } from './vote';
+import type { Tally } from './ruleFacts';
+import type { Value } from './value';
 
 /** The type of a rule description, and text helpers shared by all protocols. */
 
+/** Facts that a rule cannot know. They are added when its event is described. */
+export type ContextFacts = {
+  /** The size of the cluster. */
+  servers?: number;
+  /** The proposer's state before the event. */
+  phase?: string | undefined;
+  /** The promise that caused a rejection. */
+  behind?: Ballot | undefined;
+  /** Whether the acceptor has lost an earlier promise. */
+  forgot?: boolean;
+};
+
+/** Says what happened and which comparison caused it. `me` is the server's name, such as "S3". */
+export type Sentence<Facts> = (because: Facts & ContextFacts, me: string) => PhraseOrString;
+
+/** A description for every rule in `Facts`, a map from rule id to that rule's facts. */
+export type RuleDescriptions<Facts> = {
+  readonly [Rule in keyof Facts]: { readonly title: string; readonly sentence: Sentence<Facts[Rule]> };
+};
+
+/** The description of any rule. Callers must pass it the facts that this rule reported. */
 export interface RuleDescription {
   /** A few words, for lists and tooltips. */
   readonly title: string;
-  /**
-   * Describes what happened and which comparison caused it. `me` is the server's name, such as
-   * "S3". Callers may add facts that rules do not know: `servers` (cluster size), `phase` (the
-   * proposer's previous state), `behind` (the promise that caused a rejection) and `forgot`
-   * (whether the acceptor lost an earlier promise).
-   */
   sentence(because: RuleFacts, me: string): PhraseOrString;
 }
 
@@ -47,36 +63,21 @@ export function formatSlotRange(first: number, last: number): string {
 
 // ---- sentence fragments ----
 
-export function formatTally(because: RuleFacts): string {
-  const [counted, needed] = [readNumber(because.count), readNumber(because.majority)];
-  return counted > needed
-    ? `it has the ${needed} it needs already`
-    : `${counted} of the ${needed} it needs`;
+export function formatTally({ count, majority }: Tally): string {
+  return count > majority ? `it has the ${majority} it needs already` : `${count} of the ${majority} it needs`;
 }
 
 /** "3 of 5" where the size of the cluster is known, else "3 servers". */
-export function formatCountOfServers(because: RuleFacts): string {
-  const all = readNumber(because.servers);
-  return all > 0
-    ? `${readNumber(because.count)} of ${all}`
-    : `${readNumber(because.count)} servers`;
+export function formatCountOfServers({ count, servers }: Tally & ContextFacts): string {
+  return servers ? `${count} of ${servers}` : `${count} servers`;
 }
 
-export function formatMajority(because: RuleFacts): string {
+export function formatMajority(because: Tally & ContextFacts): string {
   return `${formatCountOfServers(because)}, a majority`;
 }
 
-export function formatPossessive(from: Json | undefined, me: string): string {
-  return serverText(from) === me ? 'its own' : `${serverText(from)}’s`;
-}
-
-// ---- reading untyped rule facts ----
-
-export function readBallot(fact: Json | undefined): Ballot | null {
-  if (typeof fact !== 'object' || fact === null || !('round' in fact) || !('server' in fact))
-    return null;
-  const { round, server: owner } = fact;
-  return typeof round === 'number' && typeof owner === 'number' ? { round, server: owner } : null;
+export function formatPossessive(from: Address | null, me: string): string {
+  return formatServer(from) === me ? 'its own' : `${formatServer(from)}’s`;
 }
 
 /** "S1", "S1 and S3", "S1, S2 and S3". */
@@ -85,26 +86,22 @@ export function formatList(items: readonly string[]): string {
   return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** "2.S3", or "–" for none. */
-export function ballotText(fact: Json | undefined): string {
-  return formatBallot(readBallot(fact));
+export function formatValue(value: Value | null): string {
+  return value === null ? 'nothing' : formatShortValue(value);
 }
 
-export function readVote(fact: Json | undefined): Vote | null {
-  if (typeof fact !== 'object' || fact === null || !('ballot' in fact) || !('value' in fact))
+export function formatServer(server: Address | null): string {
+  return server === null ? 'a server' : formatAddress(server);
+}
+
+export function formatServers(servers: readonly Address[]): string {
+  return formatList(servers.map(formatAddress));
+}
+
+/** Reads a ballot from the facts of an unknown rule. */
+export function readBallot(fact: Json | undefined): Ballot | null {
+  if (typeof fact !== 'object' || fact === null || !('round' in fact) || !('server' in fact))
     return null;
-  const votedAt = readBallot(fact.ballot);
-  return votedAt && typeof fact.value === 'string' ? { ballot: votedAt, value: fact.value } : null;
-}
-
-export function valueText(fact: Json | undefined): string {
-  return typeof fact === 'string' ? formatShortValue(fact) : 'nothing';
-}
-
-export function serverText(fact: Json | undefined): string {
-  return typeof fact === 'number' ? formatAddress(fact) : 'a server';
-}
-
-export function readNumber(fact: Json | undefined): number {
-  return typeof fact === 'number' ? fact : 0;
+  const { round, server: owner } = fact;
+  return typeof round === 'number' && typeof owner === 'number' ? { round, server: owner } : null;
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../lib/json';
 import type { Address } from './address';
 
-/** The facts that made a rule fire. The text for a rule is looked up separately, by rule id. */
+/** The facts that made a rule fire, where the rule is not known. See {@link Explain}. */
 export type RuleFacts = { readonly [fact: string]: Json | undefined };
 
 /**
@@ -59,6 +59,12 @@ export interface Actor<S, M, C> {
   durable(state: S): Json;
 }
 
-export function explain(rule: string, because: RuleFacts): Explanation {
+/** {@link createExplanation} checked against `Facts`, a map from rule id to that rule's facts. */
+export type Explain<Facts extends Record<string, RuleFacts>> = <Rule extends keyof Facts & string>(
+  rule: Rule,
+  because: Facts[Rule],
+) => Explanation;
+
+export function createExplanation(rule: string, because: RuleFacts): Explanation {
   return { type: 'explain', rule, because };
 }

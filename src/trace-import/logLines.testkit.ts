@@ -3,7 +3,7 @@ import type { ClusterMessage, ServerState } from '../cluster/world';
 import { iterateSteps, type RecordedRun, type StepWithBefore } from '../export/recordedRun';
 import { forEachEntry, type IntMap } from '../lib/intMap';
 import { type Ballot, formatBallot } from '../paxos/ballot';
-import { readBallot as ballotIn, readVote as voteIn } from '../paxos/ruleText';
+import { readBallot as ballotIn } from '../paxos/ruleText';
 import type { Vote } from '../paxos/vote';
 import { getProtocolOf } from '../protocols/registry';
 import type { RuleFacts } from '../sim/actor';
@@ -161,7 +161,7 @@ function insideLines(
   if (from !== node) return [];
   switch (rule) {
     case 'acceptor.promise': {
-      const reported = voteIn(vote);
+      const reported = vote as Vote | null;
       return [{ kind: 'promise', ...ends, seq, vote: reported && voteLine(reported) }];
     }
     case 'acceptor.accept':

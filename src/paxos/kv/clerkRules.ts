@@ -1,6 +1,7 @@
 import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '../../lib/intMap';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { KvMessage } from './messages';

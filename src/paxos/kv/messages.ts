@@ -1,6 +1,7 @@
 import { keyedHash } from '../../lib/random';
+import type { Effect } from '../../sim/actor';
 import type { Address } from '../../sim/address';
-import type { KvOperation } from './operation';
+import type { KvOperation, OperationId } from './operation';
 
 /** `attempt` counts from 0 and exists only to give each retry its own random delay and loss. */
 export interface KvRequestMessage {
@@ -23,4 +24,8 @@ export type KvMessage = KvRequestMessage | KvReplyMessage;
 export function getKvMessageIdentity(message: KvMessage): number {
   const id = message.kind === 'request' ? message.operation.id : message.id;
   return keyedHash(message.kind, id, message.attempt);
+}
+
+export function sendReply({ clerk, id }: OperationId, result: string | null, attempt: number): Effect<KvMessage> {
+  return { type: 'send', to: clerk, message: { kind: 'reply', clerk, id, result, attempt } };
 }

@@ -1,5 +1,5 @@
 import type { Ballot } from '../../paxos/ballot';
-import { explain } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Outbox } from '../../sim/stepper';
 import type { AcceptEvent, AcceptorRegisters, AcceptorRules, PrepareEvent } from './acceptorRules';
 import type { BasicRoleMessage } from './messages';

@@ -1,5 +1,6 @@
 import { deleteKeysBelow, forEachEntry } from '../../lib/intMap';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { BasicMessage } from './messages';
 import type { Peer } from './peer';

@@ -1,7 +1,7 @@
 import { assign, setup } from 'xstate';
 import type { Ballot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import { explain } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import { createRoleStepper, type Outbox, type RoleState } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';

@@ -1,6 +1,7 @@
 import { type Ballot, maxBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage, RoleMessageOfKind } from './messages';
@@ -261,7 +262,7 @@ function rejection(
   rules: ProposerRules,
   proposer: ProposerContext,
   event: RejectEvent,
-  rule: string,
+  rule: 'proposer.noteRejection' | 'proposer.loseRound',
 ): Update {
   const { from, ballot, promised } = event;
   const rejections = [...proposer.rejections, { from, promised }];

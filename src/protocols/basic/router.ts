@@ -7,13 +7,8 @@ import {
   routeEffect,
 } from '../../paxos/router';
 import type { Value } from '../../paxos/value';
-import {
-  type Actor,
-  type ActorConfig,
-  type ActorStep,
-  type Effect,
-  explain,
-} from '../../sim/actor';
+import { type Actor, type ActorConfig, type ActorStep, type Effect, createExplanation } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { RoleState, RoleStep } from '../../sim/stepper';
 import { type AcceptorRole, createAcceptorRole } from './acceptor';
@@ -338,6 +333,6 @@ function dispatch<S>(
 /** Roles do not know which instance they serve. */
 function tagWithInstance(seq: number, effect: Effect<BasicRoleMessage>): Effect<BasicRoleMessage> {
   if (effect.type === 'send') return effect;
-  if (effect.type === 'explain') return explain(effect.rule, { seq, ...effect.because });
+  if (effect.type === 'explain') return createExplanation(effect.rule, { seq, ...effect.because });
   return { ...effect, name: getRetryTimerName(seq) };
 }

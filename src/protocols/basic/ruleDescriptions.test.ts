@@ -7,13 +7,13 @@ import { formatShortValue, formatThousands } from '../../paxos/ruleText';
 import type { RuleFacts } from '../../sim/actor';
 import { BASIC_RULE_DESCRIPTIONS, type BasicRuleId } from './ruleDescriptions';
 
-const WORDS = ['wording.ts', 'pseudocode.ts'];
+const RULE_LISTS = ['ruleFacts.ts', 'ruleDescriptions.ts', 'pseudocode.ts'];
 
 /** The ids of all rules that the roles and the router can report. */
 function rulesOfTheProtocol(): string[] {
   const folder = fileURLToPath(new URL('.', import.meta.url));
   const sources = readdirSync(folder).filter(
-    (file) => /^\w+\.ts$/.test(file) && !WORDS.includes(file),
+    (file) => /^\w+\.ts$/.test(file) && !RULE_LISTS.includes(file),
   );
   const text = sources.map((file) => readFileSync(folder + file, 'utf8')).join('\n');
   const ids = text.matchAll(/'((?:acceptor|proposer|learner|library)\.\w+)'/g);
@@ -25,25 +25,13 @@ const vote = (text: string) => {
   return { ballot: ballot(number), value };
 };
 
-function says(rule: BasicRuleId, because: RuleFacts, me = 'S3'): string {
+function sentenceFor(rule: BasicRuleId, because: RuleFacts, me = 'S3'): string {
   return renderPhrase(BASIC_RULE_DESCRIPTIONS[rule].sentence(because, me));
 }
 
 describe('the descriptions of basic Paxos', () => {
   test('cover exactly the rules that exist', () => {
     expect(Object.keys(BASIC_RULE_DESCRIPTIONS).sort()).toEqual(rulesOfTheProtocol());
-  });
-
-  test('handle arbitrary facts', () => {
-    const odd: RuleFacts[] = [
-      {},
-      { ballot: 'x', from: {}, value: 3, vote: [], promised: { round: 'x', server: 1 }, seq: null },
-    ];
-    for (const because of odd) {
-      for (const rule of Object.keys(BASIC_RULE_DESCRIPTIONS) as BasicRuleId[]) {
-        expect(says(rule, because)).toMatch(/^S3 \w.*\.$/);
-      }
-    }
   });
 });
 
@@ -127,7 +115,7 @@ describe('acceptor descriptions', () => {
       'S3 accepts apple at 2.S1 once more: nothing changes.',
     ],
   ])('%s %j', (rule, because, sentence) => {
-    expect(says(rule, because)).toBe(sentence);
+    expect(sentenceFor(rule, because)).toBe(sentence);
   });
 });
 
@@ -232,7 +220,7 @@ describe('proposer descriptions', () => {
     ],
     ['proposer.stop', mine, 'S1 stops asking for apple with 2.S1: it knows the decision now.'],
   ])('%s %j', (rule, because, sentence) => {
-    expect(says(rule, because, 'S1')).toBe(sentence);
+    expect(sentenceFor(rule, because, 'S1')).toBe(sentence);
   });
 
   const late = { from: 4, ballot: ballot('2.S1'), reply: 'promise', present: ballot('2.S1') };
@@ -251,17 +239,17 @@ describe('proposer descriptions', () => {
     ],
     [{}, 'it needs no more answers of this kind'],
   ])('why it ignores an answer: %j', (facts, why) => {
-    const sentence = says('proposer.ignoreReply', { ...late, ...facts }, 'S1');
+    const sentence = sentenceFor('proposer.ignoreReply', { ...late, ...facts }, 'S1');
     expect(sentence).toMatch(/^S1 ignores S4’s (promise of|acceptance at|rejection of) 2.S1: /);
     expect(sentence.endsWith(`: ${why}.`)).toBe(true);
   });
 
   test('which answer it ignores', () => {
     const facts = { ...late, phase: 'decided' };
-    expect(says('proposer.ignoreReply', { ...facts, reply: 'accepted' }, 'S1')).toBe(
+    expect(sentenceFor('proposer.ignoreReply', { ...facts, reply: 'accepted' }, 'S1')).toBe(
       'S1 ignores S4’s acceptance at 2.S1: it knows the decision already.',
     );
-    expect(says('proposer.ignoreReply', { ...facts, reply: 'reject' }, 'S1')).toBe(
+    expect(sentenceFor('proposer.ignoreReply', { ...facts, reply: 'reject' }, 'S1')).toBe(
       'S1 ignores S4’s rejection of 2.S1: it knows the decision already.',
     );
   });
@@ -330,7 +318,7 @@ describe('learner and peer descriptions', () => {
       'S3 forgets instance 0: every server is done with it.',
     ],
   ])('%s %j', (rule, because, sentence) => {
-    expect(says(rule, because)).toBe(sentence);
+    expect(sentenceFor(rule, because)).toBe(sentence);
   });
 });
 

@@ -2,7 +2,8 @@ import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, setAt } from '../../l
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { MultiMessage, P1A, P1B, P2A, P2B } from './messages';

@@ -7,7 +7,8 @@ import {
   nextBallot,
 } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { type ElectionReason, explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type {
@@ -203,7 +204,7 @@ export function startElection(
 const leadsImmediately = ({ servers, toSelf }: LeaderContext) =>
   servers.length === 1 && toSelf === 'call';
 
-const ELECTION_REASONS: Readonly<Partial<Record<LeaderEvent['type'], string>>> = {
+const ELECTION_REASONS: Readonly<Partial<Record<LeaderEvent['type'], ElectionReason>>> = {
   BEGIN: 'alone',
   CHECK: 'silence',
   SEEN: 'preempted',

@@ -2,7 +2,8 @@ import { deleteKeysBelow, getAt, type IntMap, lastKey, setAt } from '../../lib/i
 import { type Ballot, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import { type Explanation, explain } from '../../sim/actor';
+import type { Explanation } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';

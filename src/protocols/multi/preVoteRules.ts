@@ -1,6 +1,6 @@
 import { isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
-import { explain } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Outbox } from '../../sim/stepper';
 import {
   type ElectionRules,

@@ -2,7 +2,8 @@ import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, lastKey, setAt } from
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';

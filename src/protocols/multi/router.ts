@@ -6,7 +6,8 @@ import {
   routeEffect,
 } from '../../paxos/router';
 import type { Value } from '../../paxos/value';
-import { type Actor, type ActorStep, explain } from '../../sim/actor';
+import type { Actor, ActorStep } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { RoleStep } from '../../sim/stepper';
 import { type AcceptorRole, acceptorRole, createAcceptorRole } from './acceptor';

@@ -1,86 +1,38 @@
-import type { Json } from '../../lib/json';
-import { compareBallots } from '../../paxos/ballot';
+import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say } from '../../paxos/phrase';
-import {
-  ballotText,
-  formatList,
-  formatMajority,
-  formatPossessive,
-  formatTally,
-  type RuleDescription,
-  formatSlotRange as rangeOf,
-  readBallot,
-  readNumber,
-  readVote,
-  serverText,
-  valueText,
-} from '../../paxos/ruleText';
-import type { RuleFacts } from '../../sim/actor';
+import { formatList, formatMajority, formatPossessive, formatTally, type RuleDescriptions, type ContextFacts, formatServers, formatSlotRange, formatServer, formatValue } from '../../paxos/ruleText';
+import type { MultiRuleFacts } from './ruleFacts';
+import type { Address } from '../../sim/address';
+import type { Tally } from '../../paxos/ruleFacts';
+import type { ElectionReason } from './ruleFacts';
 
 /**
  * All English descriptions of Multi-Paxos rules. They keep these terms distinct: accepted (one
  * acceptor voted), chosen (a global fact), decided (known to one server) and executed.
  */
 
-/** The rule ids this protocol passes to `explain`. */
-export type MultiRuleId =
-  | 'acceptor.adopt'
-  | 'acceptor.promiseAgain'
-  | 'acceptor.refuseP1A'
-  | 'acceptor.vote'
-  | 'acceptor.refuseP2A'
-  | 'acceptor.ignoreCleared'
-  | 'leader.miss'
-  | 'leader.elect'
-  | 'leader.askAgain'
-  | 'leader.follow'
-  | 'leader.stepDown'
-  | 'leader.leaveLead'
-  | 'leader.noQuorum'
-  | 'leader.askFirst'
-  | 'leader.answerFirst'
-  | 'leader.countUnled'
-  | 'leader.countPromise'
-  | 'leader.ignorePromise'
-  | 'leader.lead'
-  | 'leader.adopt'
-  | 'leader.fillGap'
-  | 'leader.propose'
-  | 'leader.proposeNothing'
-  | 'leader.dropRequest'
-  | 'leader.countVote'
-  | 'leader.decide'
-  | 'leader.ignoreVote'
-  | 'leader.sendP1A'
-  | 'leader.beat'
-  | 'leader.resend'
-  | 'leader.noteExecuted'
-  | 'leader.teach'
-  | 'learner.decide'
-  | 'learner.execute'
-  | 'learner.hole'
-  | 'learner.report'
-  | 'learner.lost'
-  | 'log.clear';
+export type MultiRuleId = keyof MultiRuleFacts;
 
-export const MULTI_RULE_DESCRIPTIONS: Readonly<Record<MultiRuleId, RuleDescription>> = {
+type Facts<Rule extends MultiRuleId> = MultiRuleFacts[Rule] & ContextFacts;
+
+export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'acceptor.adopt': { title: 'Adopt a ballot', sentence: adoptBallot },
   'acceptor.promiseAgain': {
     title: 'Promise again',
-    sentence: ({ from, ballot: asked }, me) =>
-      say`${me} tells ${serverText(from)} once more that it follows ${ballotText(asked)}.`,
+    sentence: ({ from, ballot }, me) =>
+      say`${me} tells ${formatServer(from)} once more that it follows ${formatBallot(ballot)}.`,
   },
   'acceptor.refuseP1A': {
     title: 'Refuse the P1A',
-    sentence: ({ ballot: asked, promised }, me) =>
-      say`${me} refuses ${ballotText(asked)}: it already follows ${ballotText(promised)}, which is higher.`,
+    sentence: ({ ballot, promised }, me) =>
+      say`${me} refuses ${formatBallot(ballot)}: it already follows ${formatBallot(promised)}, which is higher.`,
   },
   'acceptor.vote': { title: 'Accept', sentence: voteFor },
   'acceptor.refuseP2A': { title: 'Refuse the P2A', sentence: refuseP2A },
   'acceptor.ignoreCleared': {
     title: 'Message about a cleared slot',
     sentence: ({ slot, cleared }, me) =>
-      say`${me} ignores a P2A for slot ${readNumber(slot)}: everything up to slot ${readNumber(cleared)} is cleared.`,
+      say`${me} ignores a P2A for slot ${slot}: everything up to slot ${cleared} is cleared.`,
   },
 
   'leader.miss': {
@@ -91,24 +43,24 @@ export const MULTI_RULE_DESCRIPTIONS: Readonly<Record<MultiRuleId, RuleDescripti
   'leader.elect': { title: 'Run phase 1', sentence: elect },
   'leader.askAgain': {
     title: 'Ask again',
-    sentence: ({ ballot: mine, silent }, me) =>
-      say`${me} asks again for ${ballotText(mine)}: it has no answer from ${servers(silent)}.`,
+    sentence: ({ ballot, silent }, me) =>
+      say`${me} asks again for ${formatBallot(ballot)}: it has no answer from ${formatServers(silent)}.`,
   },
   'leader.follow': { title: 'Follow a higher ballot', sentence: follow },
   'leader.stepDown': {
     title: 'Step down',
-    sentence: ({ ballot: mine, higher, from }, me) =>
-      say`${me} gives up ${ballotText(mine)}: ${serverText(from)} tells of ${ballotText(higher)}, which is higher.`,
+    sentence: ({ ballot, higher, from }, me) =>
+      say`${me} gives up ${formatBallot(ballot)}: ${formatServer(from)} tells of ${formatBallot(higher)}, which is higher.`,
   },
   'leader.leaveLead': {
     title: 'Leave the lead to others',
-    sentence: ({ ballot: mine, from, slot, cleared }, me) =>
-      say`${me} gives up ${ballotText(mine)}: it lacks ${range(slot, cleared)}, which ${serverText(from)} has applied and cleared. Whoever has applied that much can lead.`,
+    sentence: ({ ballot, from, slot, cleared }, me) =>
+      say`${me} gives up ${formatBallot(ballot)}: it lacks ${formatSlotRange(slot, cleared)}, which ${formatServer(from)} has applied and cleared. Whoever has applied that much can lead.`,
   },
   'leader.noQuorum': {
     title: 'Give up without a majority',
-    sentence: ({ ballot: mine }, me) =>
-      say`${me} gives up ${ballotText(mine)}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.`,
+    sentence: ({ ballot }, me) =>
+      say`${me} gives up ${formatBallot(ballot)}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.`,
   },
   'leader.askFirst': {
     title: 'Ask first',
@@ -120,46 +72,46 @@ export const MULTI_RULE_DESCRIPTIONS: Readonly<Record<MultiRuleId, RuleDescripti
   'leader.countPromise': {
     title: 'Count a promise',
     sentence: (because, me) =>
-      say`${me} counts ${formatPossessive(because.from, me)} promise of ${ballotText(because.ballot)}: ${formatTally(because)}.`,
+      say`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'leader.ignorePromise': { title: 'Ignore a P1B', sentence: ignorePromise },
   'leader.lead': { title: 'Begin to lead', sentence: lead },
   'leader.adopt': {
     title: 'Take over a vote',
-    sentence: ({ slot, value, reported, ballot: mine }, me) =>
-      say`${me} must ask for ${valueText(value)} in slot ${readNumber(slot)}, now under ${ballotText(mine)}: it is the highest vote reported, at ${ballotText(reported)}, and may be chosen.`,
+    sentence: ({ slot, value, reported, ballot }, me) =>
+      say`${me} must ask for ${formatValue(value)} in slot ${slot}, now under ${formatBallot(ballot)}: it is the highest vote reported, at ${formatBallot(reported)}, and may be chosen.`,
   },
   'leader.fillGap': {
     title: 'Fill a gap',
     sentence: ({ slot }, me) =>
-      say`${me} asks for a no-op in slot ${readNumber(slot)}: its majority reports no vote there, and nothing after a gap can be applied.`,
+      say`${me} asks for a no-op in slot ${slot}: its majority reports no vote there, and nothing after a gap can be applied.`,
   },
   'leader.propose': {
     title: 'Propose',
-    sentence: ({ slot, value, ballot: mine }, me) =>
-      say`${me} leads, so it asks for ${valueText(value)} in slot ${readNumber(slot)} under ${ballotText(mine)} without another phase 1.`,
+    sentence: ({ slot, value, ballot }, me) =>
+      say`${me} leads, so it asks for ${formatValue(value)} in slot ${slot} under ${formatBallot(ballot)} without another phase 1.`,
   },
   'leader.proposeNothing': {
     title: 'Already proposed',
     sentence: ({ slot, value, decided }, me) =>
-      say`${me} is asked for ${valueText(value)} again: it is ${decided ? say`decided` : 'proposed'} in slot ${readNumber(slot)} already.`,
+      say`${me} is asked for ${formatValue(value)} again: it is ${decided ? say`decided` : 'proposed'} in slot ${slot ?? 0} already.`,
   },
   'leader.dropRequest': { title: 'Drop a request', sentence: dropRequest },
   'leader.countVote': {
     title: 'Count a vote',
     sentence: (because, me) =>
-      say`${me} counts that ${who(because.from, me)} accepted slot ${readNumber(because.slot)} at ${ballotText(because.ballot)}: ${formatTally(because)}.`,
+      say`${me} counts that ${who(because.from, me)} accepted slot ${because.slot} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'leader.decide': {
     title: 'Decide',
     sentence: (because, me) =>
-      say`${me} now knows that ${describeQuorum(because)}, accepted ${valueText(because.value)} in slot ${readNumber(because.slot)} at ${ballotText(because.ballot)}: it is decided.`,
+      say`${me} now knows that ${describeQuorum(because)}, accepted ${formatValue(because.value)} in slot ${because.slot} at ${formatBallot(because.ballot)}: it is decided.`,
   },
   'leader.ignoreVote': { title: 'Ignore a P2B', sentence: ignoreVote },
   'leader.sendP1A': {
     title: 'Send the P1A again',
-    sentence: ({ to, ballot: mine, promised }, me) =>
-      say`${me} sends ${serverText(to)} the P1A of ${ballotText(mine)} again: ${serverText(to)} answered that it follows ${readBallot(promised) ? say`only ${ballotText(promised)}` : 'no ballot'}, and cannot vote.`,
+    sentence: ({ to, ballot, promised }, me) =>
+      say`${me} sends ${formatServer(to)} the P1A of ${formatBallot(ballot)} again: ${formatServer(to)} answered that it follows ${promised ? say`only ${formatBallot(promised)}` : 'no ballot'}, and cannot vote.`,
   },
   'leader.beat': {
     title: 'Heartbeat',
@@ -167,216 +119,203 @@ export const MULTI_RULE_DESCRIPTIONS: Readonly<Record<MultiRuleId, RuleDescripti
   },
   'leader.resend': {
     title: 'Ask once more',
-    sentence: ({ slots: asked }, me) =>
-      say`${me} asks once more for votes in ${slotsIn(asked)}: it has no majority there yet.`,
+    sentence: ({ slots }, me) =>
+      say`${me} asks once more for votes in ${slotsIn(slots)}: it has no majority there yet.`,
   },
   'leader.noteExecuted': { title: 'Note what is applied', sentence: noteExecuted },
   'leader.teach': {
     title: 'Teach a laggard',
     sentence: ({ to, first, last }, me) =>
-      say`${me} tells ${serverText(to)} what is decided in ${range(first, last)}: ${serverText(to)} answered that it had not applied ${itOrThem(first, last)}.`,
+      say`${me} tells ${formatServer(to)} what is decided in ${formatSlotRange(first, last)}: ${formatServer(to)} answered that it had not applied ${itOrThem(first, last)}.`,
   },
 
   'learner.decide': { title: 'Learn a decision', sentence: learn },
   'learner.execute': {
     title: 'Apply',
     sentence: ({ first, last }, me) =>
-      say`${me} applies ${range(first, last)}: everything up to there is decided.`,
+      say`${me} applies ${formatSlotRange(first, last)}: everything up to there is decided.`,
   },
   'learner.hole': {
     title: 'Wait for a hole',
     sentence: ({ hole, last }, me) =>
-      say`${me} must not apply slot ${readNumber(last)} yet: it does not know yet what is decided in slot ${readNumber(hole)}.`,
+      say`${me} must not apply slot ${last} yet: it does not know yet what is decided in slot ${hole}.`,
   },
   'learner.report': {
     title: 'Answer a heartbeat',
     sentence: ({ from, executed }, me) =>
-      say`${me} answers ${serverText(from)}’s heartbeat: it has applied ${upTo(executed)}.`,
+      say`${me} answers ${formatServer(from)}’s heartbeat: it has applied ${upTo(executed)}.`,
   },
   'learner.lost': {
     title: 'Lack a cleared slot',
     sentence: ({ from, slot }, me) =>
-      say`${me} lacks slot ${readNumber(slot)}, which ${serverText(from)} has cleared: unless somebody still has it, ${me} can never catch up without a snapshot.`,
+      say`${me} lacks slot ${slot}, which ${formatServer(from)} has cleared: unless somebody still has it, ${me} can never catch up without a snapshot.`,
   },
 
   'log.clear': {
     title: 'Clear',
     sentence: ({ first, last }, me) =>
-      say`${me} clears ${range(first, last)}: every server has applied ${itOrThem(first, last)}.`,
+      say`${me} clears ${formatSlotRange(first, last)}: every server has applied ${itOrThem(first, last)}.`,
   },
 };
 
 // ---- descriptions with several cases ----
 
 function adoptBallot(
-  { ballot: asked, before, votes, forgot }: RuleFacts,
+  { ballot, before, votes, forgot }: Facts<'acceptor.adopt'>,
   me: string,
 ): PhraseOrString {
-  const held = readBallot(before);
   const first =
-    forgot === true ? 'it has forgotten which one it followed before' : 'its first ballot';
-  const why = held ? say`above ${ballotText(before)}, which it followed until now` : first;
+    forgot ? 'it has forgotten which one it followed before' : 'its first ballot';
+  const why = before ? say`above ${formatBallot(before)}, which it followed until now` : first;
   const detail =
-    readNumber(votes) === 0
+    votes === 0
       ? 'no vote'
-      : say`its ${readNumber(votes)} vote${readNumber(votes) > 1 ? 's' : ''}`;
-  return say`${me} follows ${ballotText(asked)} from now on, in every slot: ${why}. It reports ${detail}.`;
+      : say`its ${votes} vote${votes > 1 ? 's' : ''}`;
+  return say`${me} follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${detail}.`;
 }
 
-function voteFor({ ballot: asked, slot, value, before }: RuleFacts, me: string): PhraseOrString {
-  const earlier = readVote(before);
-  const what = say`${me} accepts ${valueText(value)} in slot ${readNumber(slot)} at ${ballotText(asked)}`;
+function voteFor({ ballot, slot, value, before: earlier }: Facts<'acceptor.vote'>, me: string): PhraseOrString {
+  const what = say`${me} accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
   if (!earlier) return say`${what}: that is the ballot it follows.`;
-  if (compareBallots(earlier.ballot, readBallot(asked)) === 0)
+  if (isSameBallot(earlier.ballot, ballot))
     return say`${what} once more: nothing changes.`;
   const instead =
-    earlier.value === value ? 'as it did at' : say`in place of ${valueText(earlier.value)} at`;
-  return say`${what}, ${instead} ${ballotText(earlier.ballot as Json)}.`;
+    earlier.value === value ? 'as it did at' : say`in place of ${formatValue(earlier.value)} at`;
+  return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 }
 
-function refuseP2A({ ballot: asked, slot, promised }: RuleFacts, me: string): PhraseOrString {
-  const [mine, other] = [readBallot(promised), readBallot(asked)];
-  const what = say`${me} does not accept slot ${readNumber(slot)} at ${ballotText(asked)}`;
-  if (mine && compareBallots(mine, other) > 0)
-    return say`${what}: it follows ${ballotText(promised)}, which is higher.`;
-  return say`${what}: it has not adopted that ballot, and follows ${mine ? ballotText(promised) : 'none'}.`;
+function refuseP2A({ ballot, slot, promised }: Facts<'acceptor.refuseP2A'>, me: string): PhraseOrString {
+  const what = say`${me} does not accept slot ${slot} at ${formatBallot(ballot)}`;
+  if (compareBallots(promised, ballot) > 0)
+    return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
+  return say`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
 }
 
-function elect({ ballot: mine, seen, why }: RuleFacts, me: string): PhraseOrString {
-  const asks = say`it asks everyone to follow ${ballotText(mine)}`;
-  const above = readBallot(seen) ? say`, above ${ballotText(seen)}, the highest it has seen` : '';
-  const reasons: Record<string, PhraseOrString> = {
-    alone: say`${me} is alone, and runs for leader at once with ${ballotText(mine)}.`,
+function elect({ ballot, seen, why }: Facts<'leader.elect'>, me: string): PhraseOrString {
+  const asks = say`it asks everyone to follow ${formatBallot(ballot)}`;
+  const above = seen ? say`, above ${formatBallot(seen)}, the highest it has seen` : '';
+  const reasons: Record<ElectionReason, PhraseOrString> = {
+    alone: say`${me} is alone, and runs for leader at once with ${formatBallot(ballot)}.`,
     silence: say`${me} has twice heard nothing from a leader: ${asks}${above}.`,
-    preempted: say`${me} is preempted by ${ballotText(seen)} and tries again at once: ${asks}.`,
+    preempted: say`${me} is preempted by ${formatBallot(seen)} and tries again at once: ${asks}.`,
     unled: say`${me} knows a majority that hears no leader: ${asks}${above}.`,
     'pause over': say`${me} has paused long enough: ${asks}${above}.`,
   };
-  return reasons[valueText(why)] ?? say`${me} runs phase 1: ${asks}${above}.`;
+  return why ? reasons[why] : say`${me} runs phase 1: ${asks}${above}.`;
 }
 
-function answerFirst({ from, isLed, leader }: RuleFacts, me: string): PhraseOrString {
-  const what = say`${me} tells ${serverText(from)} that it`;
-  if (isLed !== true) return say`${what} hears no leader either.`;
-  return say`${what} ${serverText(leader) === me ? 'leads' : say`has not missed ${serverText(leader)}`}.`;
+function answerFirst({ from, isLed, leader }: Facts<'leader.answerFirst'>, me: string): PhraseOrString {
+  const what = say`${me} tells ${formatServer(from)} that it`;
+  if (!isLed) return say`${what} hears no leader either.`;
+  return say`${what} ${formatServer(leader) === me ? 'leads' : say`has not missed ${formatServer(leader)}`}.`;
 }
 
-function countUnled(because: RuleFacts, me: string): PhraseOrString {
-  const other = serverText(because.from);
-  if (because.isLed === true)
+function countUnled(because: Facts<'leader.countUnled'>, me: string): PhraseOrString {
+  const other = formatServer(because.from);
+  if (because.isLed)
     return say`${me} hears that ${other} has a leader, and does not count it.`;
-  if (because.counts !== true)
+  if (!because.counts)
     return say`${me} does not count that ${other} hears no leader: the answer comes late.`;
   return say`${me} counts that ${other} hears no leader either: ${formatTally(because)}.`;
 }
 
-function follow({ ballot: higher, from }: RuleFacts, me: string): PhraseOrString {
-  const owner = readBallot(higher)?.server;
-  const detail = owner === from ? '' : say`, as ${serverText(from)} tells`;
-  return say`${me} takes ${serverText(owner)} for the leader: ${ballotText(higher)} is the highest ballot it has seen${detail}.`;
+function follow({ ballot: higher, from }: Facts<'leader.follow'>, me: string): PhraseOrString {
+  const owner = higher.server;
+  const detail = owner === from ? '' : say`, as ${formatServer(from)} tells`;
+  return say`${me} takes ${formatServer(owner)} for the leader: ${formatBallot(higher)} is the highest ballot it has seen${detail}.`;
 }
 
 /** Mentions log progress only once something is decided. */
-function beat({ decidedUpTo, cleared }: RuleFacts, me: string): PhraseOrString {
+function beat({ decidedUpTo, cleared }: Facts<'leader.beat'>, me: string): PhraseOrString {
   const what = say`${me} tells the others that it is alive`;
-  if (readNumber(decidedUpTo) === 0) return say`${what}.`;
+  if (decidedUpTo === 0) return say`${what}.`;
   const executed =
-    readNumber(cleared) > 0 ? say`, and that everybody has applied ${upTo(cleared)}` : '';
+    cleared > 0 ? say`, and that everybody has applied ${upTo(cleared)}` : '';
   return say`${what}, that ${upTo(decidedUpTo)} is decided${executed}.`;
 }
 
-function lead(because: RuleFacts, me: string): PhraseOrString {
-  const open = readNumber(because.open);
+function lead(because: Facts<'leader.lead'>, me: string): PhraseOrString {
+  const { open } = because;
   const rest =
     open === 0
-      ? say`It has nothing to finish; the next command goes to slot ${readNumber(because.next)}.`
+      ? say`It has nothing to finish; the next command goes to slot ${because.next}.`
       : say`It has ${open} open slot${open > 1 ? 's' : ''} to finish first.`;
-  return say`${me} leads with ${ballotText(because.ballot)}: ${describeQuorum(because)}, promised to follow it. ${rest}`;
+  return say`${me} leads with ${formatBallot(because.ballot)}: ${describeQuorum(because)}, promised to follow it. ${rest}`;
 }
 
-function ignorePromise(because: RuleFacts, me: string): PhraseOrString {
+function ignorePromise(because: Facts<'leader.ignorePromise'>, me: string): PhraseOrString {
   const { from, ballot: answered, promised, present, seen, isCounted } = because;
-  const what = say`${me} ignores ${formatPossessive(from, me)} P1B for ${ballotText(answered)}`;
-  if (ballotText(promised) !== ballotText(answered))
-    return say`${what}: it is a refusal, ${serverText(from)} followed ${ballotText(promised)}.`;
+  const what = say`${me} ignores ${formatPossessive(from, me)} P1B for ${formatBallot(answered)}`;
+  if (!isSameBallot(promised, answered))
+    return say`${what}: it is a refusal, ${formatServer(from)} followed ${formatBallot(promised)}.`;
   if (
-    ballotText(answered) !== ballotText(present) ||
-    ballotText(present) !== ballotText(seen) ||
-    isCounted === false
+    !isSameBallot(answered, present) ||
+    !isSameBallot(present, seen) ||
+    !isCounted
   )
     return say`${what}: it comes late, ${me} has given that ballot up.`;
-  return say`${what}: ${serverText(from)} is counted already.`;
+  return say`${what}: ${formatServer(from)} is counted already.`;
 }
 
-function dropRequest({ value, seen }: RuleFacts, me: string): PhraseOrString {
-  const owner = readBallot(seen)?.server;
+function dropRequest({ value, seen }: Facts<'leader.dropRequest'>, me: string): PhraseOrString {
+  const owner = seen?.server ?? null;
   const leader =
-    owner === undefined
+    owner === null
       ? ' and knows of no leader'
-      : say`, it takes ${serverText(owner)} for the leader`;
-  return say`${me} drops the request for ${valueText(value)}: it does not lead${serverText(owner) === me ? '' : leader}.`;
+      : say`, it takes ${formatServer(owner)} for the leader`;
+  return say`${me} drops the request for ${formatValue(value)}: it does not lead${formatServer(owner) === me ? '' : leader}.`;
 }
 
-function ignoreVote(because: RuleFacts, me: string): PhraseOrString {
+function ignoreVote(because: Facts<'leader.ignoreVote'>, me: string): PhraseOrString {
   const { from, ballot: answered, slot, accepted, promised, present, seen, cleared } = because;
-  const what = say`${me} does not count ${formatPossessive(from, me)} P2B for slot ${readNumber(slot)}`;
-  if (!readBallot(present) || ballotText(present) !== ballotText(seen))
-    return say`${what}: it answers ${ballotText(answered)}, which ${me} has given up.`;
-  if (ballotText(answered) !== ballotText(present))
-    return say`${what}: it answers the P2A of ${ballotText(answered)}, and the ballot is ${ballotText(present)} now.`;
-  if (accepted === false)
-    return say`${what}: it is a refusal, ${serverText(from)} followed ${readBallot(promised) ? ballotText(promised) : 'no ballot'}.`;
-  if (readNumber(slot) <= readNumber(cleared)) return say`${what}: that slot is cleared.`;
-  return say`${what}: ${serverText(from)} is counted already.`;
+  const what = say`${me} does not count ${formatPossessive(from, me)} P2B for slot ${slot}`;
+  if (!present || !isSameBallot(present, seen))
+    return say`${what}: it answers ${formatBallot(answered)}, which ${me} has given up.`;
+  if (!isSameBallot(answered, present))
+    return say`${what}: it answers the P2A of ${formatBallot(answered)}, and the ballot is ${formatBallot(present)} now.`;
+  if (!accepted)
+    return say`${what}: it is a refusal, ${formatServer(from)} followed ${promised ? formatBallot(promised) : 'no ballot'}.`;
+  if (slot <= cleared) return say`${what}: that slot is cleared.`;
+  return say`${what}: ${formatServer(from)} is counted already.`;
 }
 
-function noteExecuted({ from, executed, bound, cleared }: RuleFacts, me: string): PhraseOrString {
-  const what = say`${me} hears that ${serverText(from)} has applied ${upTo(executed)}`;
-  return readNumber(bound) > readNumber(cleared)
+function noteExecuted({ from, executed, bound, cleared }: Facts<'leader.noteExecuted'>, me: string): PhraseOrString {
+  const what = say`${me} hears that ${formatServer(from)} has applied ${upTo(executed)}`;
+  return bound > cleared
     ? say`${what}: now everybody has applied ${upTo(bound)}.`
     : say`${what}.`;
 }
 
-function learn({ from, slot, value, byVote }: RuleFacts, me: string): PhraseOrString {
-  const what = say`${me} knows that ${valueText(value)} is decided in slot ${readNumber(slot)}`;
-  if (serverText(from) === me) return say`${what}.`;
-  if (byVote === true)
-    return say`${what}: ${serverText(from)} says it is, and ${me} voted in that ballot.`;
-  return say`${what}: ${serverText(from)} tells it so.`;
+function learn({ from, slot, value, byVote }: Facts<'learner.decide'>, me: string): PhraseOrString {
+  const what = say`${me} knows that ${formatValue(value)} is decided in slot ${slot}`;
+  if (formatServer(from) === me) return say`${what}.`;
+  if (byVote)
+    return say`${what}: ${formatServer(from)} says it is, and ${me} voted in that ballot.`;
+  return say`${what}: ${formatServer(from)} tells it so.`;
 }
 
 // ---- helpers ----
 
 /** "2 servers, a majority". Also handles a buggy leader that settles for fewer. */
-function describeQuorum(because: RuleFacts): string {
-  const known = readNumber(because.count);
-  if (known >= readNumber(because.majority)) return formatMajority(because);
-  return `${known} server${known > 1 ? 's' : ''}, which it takes for enough`;
+function describeQuorum(because: Tally & ContextFacts): string {
+  const { count, majority } = because;
+  if (count >= majority) return formatMajority(because);
+  return `${count} server${count > 1 ? 's' : ''}, which it takes for enough`;
 }
 
-const range = (first: Json | undefined, last: Json | undefined) =>
-  rangeOf(readNumber(first), readNumber(last));
+const who = (from: Address, me: string) =>
+  formatServer(from) === me ? 'it' : formatServer(from);
 
-const who = (from: Json | undefined, me: string) =>
-  serverText(from) === me ? 'it' : serverText(from);
+const upTo = (last: number) =>
+  last > 0 ? `everything up to slot ${last}` : 'nothing yet';
 
-const upTo = (last: Json | undefined) =>
-  readNumber(last) > 0 ? `everything up to slot ${readNumber(last)}` : 'nothing yet';
+const itOrThem = (first: number, last: number) =>
+  first === last ? 'it' : 'them';
 
-const itOrThem = (first: Json | undefined, last: Json | undefined) =>
-  readNumber(first) === readNumber(last) ? 'it' : 'them';
-
-function silentLeader(leader: Json | undefined, me: string): string {
-  return typeof leader === 'number' && serverText(leader) !== me
-    ? serverText(leader)
+function silentLeader(leader: Address | null, me: string): string {
+  return leader !== null && formatServer(leader) !== me
+    ? formatServer(leader)
     : 'any leader';
 }
 
-function slotsIn(list: Json | undefined): string {
-  const numbers = Array.isArray(list) ? list.map(String) : [];
-  return `slot${numbers.length > 1 ? 's' : ''} ${formatList(numbers)}`;
-}
-
-function servers(list: Json | undefined): string {
-  return Array.isArray(list) ? formatList(list.map(serverText)) : 'others';
-}
+const slotsIn = (slots: readonly number[]) => `slot${slots.length > 1 ? 's' : ''} ${formatList(slots.map(String))}`;

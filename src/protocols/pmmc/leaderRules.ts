@@ -8,7 +8,8 @@ import {
 } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';

@@ -1,5 +1,6 @@
 import { majoritySize } from '../../paxos/quorum';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import { hasExpired, newTerm, ROUNDS_PER_LEASE, roundGranted, validGrants } from './leaseTerm';

@@ -1,4 +1,4 @@
-import { explain } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import { getConfigurationAt } from './configuration';
 import { clearableIn, getGcBound, updateReplicaProgress } from './garbageCollection';

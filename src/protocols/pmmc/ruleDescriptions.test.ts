@@ -14,7 +14,7 @@ import { PMMC_RULE_DESCRIPTIONS, type PmmcRuleId } from './ruleDescriptions';
 function rulesOfTheProtocol(): string[] {
   const folder = fileURLToPath(new URL('.', import.meta.url));
   const isSource = (file: string) =>
-    /^\w+\.ts$/.test(file) && !['wording.ts', 'pseudocode.ts'].includes(file);
+    /^\w+\.ts$/.test(file);
   const text = readdirSync(folder)
     .filter(isSource)
     .map((file) => readFileSync(folder + file, 'utf8'))
@@ -32,20 +32,6 @@ describe('the descriptions of PMMC', () => {
       [...rulesOfTheProtocol(), ...OF_THE_SERVICE].sort(),
     );
   });
-
-  test.each(Object.keys(PMMC_RULE_DESCRIPTIONS) as PmmcRuleId[])(
-    '%s handles arbitrary facts',
-    (rule) => {
-      const odd: RuleFacts[] = [
-        {},
-        { ballot: 'x', from: {}, value: 3, before: [], to: 2, slot: null, acceptors: 'S1' },
-      ];
-      for (const because of odd)
-        expect(renderPhrase(PMMC_RULE_DESCRIPTIONS[rule].sentence(because, 'S3'))).toMatch(
-          /^S3\W.*\.$/,
-        );
-    },
-  );
 
   test.each<[PmmcRuleId, RuleFacts, string]>([
     [

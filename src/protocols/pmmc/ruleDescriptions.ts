@@ -1,97 +1,27 @@
-import type { Json } from '../../lib/json';
-import { compareBallots } from '../../paxos/ballot';
+import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say } from '../../paxos/phrase';
-import {
-  ballotText,
-  formatList,
-  formatPossessive,
-  formatTally,
-  type RuleDescription,
-  formatSlotRange as rangeOf,
-  readBallot,
-  readNumber,
-  readVote,
-  serverText,
-  valueText,
-} from '../../paxos/ruleText';
-import type { RuleFacts } from '../../sim/actor';
+import { formatPossessive, formatTally, type RuleDescriptions, type ContextFacts, formatServers, formatSlotRange, formatServer, formatValue } from '../../paxos/ruleText';
+import type { PmmcRuleFacts } from './ruleFacts';
+import type { Address } from '../../sim/address';
+import type { Tally } from '../../paxos/ruleFacts';
 
 /** All English descriptions of PMMC rules. Roles are named by their server, as in "S1’s scout". */
 
-/** The rule ids this protocol passes to `explain`. */
-export type PmmcRuleId =
-  | 'replica.request'
-  | 'replica.ignoreRequest'
-  | 'replica.leaveRequest'
-  | 'replica.proposeSlot'
-  | 'replica.windowFull'
-  | 'replica.learn'
-  | 'replica.ignoreDecision'
-  | 'replica.hole'
-  | 'replica.perform'
-  | 'replica.reconfigure'
-  | 'replica.putBack'
-  | 'replica.askAgain'
-  | 'replica.readLocally'
-  | 'replica.report'
-  | 'replica.teach'
-  | 'leader.sendScouts'
-  | 'leader.active'
-  | 'leader.ignoreAdopted'
-  | 'leader.respect'
-  | 'leader.note'
-  | 'leader.answerDecided'
-  | 'leader.passOverCleared'
-  | 'leader.preempted'
-  | 'leader.noteHigher'
-  | 'leader.ping'
-  | 'leader.pong'
-  | 'leader.hearPong'
-  | 'scout.begin'
-  | 'scout.askAgain'
-  | 'scout.count'
-  | 'scout.adopted'
-  | 'scout.preempted'
-  | 'scout.stop'
-  | 'scout.late'
-  | 'commander.begin'
-  | 'commander.askAgain'
-  | 'commander.count'
-  | 'commander.decide'
-  | 'commander.preempted'
-  | 'commander.sendP1A'
-  | 'commander.stop'
-  | 'commander.late'
-  | 'acceptor.followBallot'
-  | 'acceptor.followStill'
-  | 'acceptor.refuseBallot'
-  | 'acceptor.acceptPvalue'
-  | 'acceptor.refusePvalue'
-  | 'acceptor.passOverCleared'
-  | 'acceptor.refuseCleared'
-  | 'acceptor.clearLog'
-  | 'lease.ask'
-  | 'lease.count'
-  | 'lease.hold'
-  | 'lease.prolong'
-  | 'lease.lapse'
-  | 'lease.move'
-  | 'lease.tooShort'
-  | 'lease.grant'
-  | 'lease.refuse'
-  | 'lease.expire';
+export type PmmcRuleId = keyof PmmcRuleFacts;
 
-export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription>> = {
+type Facts<Rule extends PmmcRuleId> = PmmcRuleFacts[Rule] & ContextFacts;
+
+export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.request': {
     title: 'Take a request',
-    sentence: ({ value }, me) => say`${me}’s replica takes the request for ${valueText(value)}.`,
+    sentence: ({ value }, me) => say`${me}’s replica takes the request for ${formatValue(value)}.`,
   },
   'replica.ignoreRequest': {
     title: 'Known request',
     sentence: ({ value, slot }, me) =>
-      readNumber(slot) > 0
-        ? say`${me}’s replica ignores the request for ${valueText(value)}: it is decided in slot ${readNumber(slot)}.`
-        : say`${me}’s replica ignores the request for ${valueText(value)}: it has it in hand already.`,
+      slot
+        ? say`${me}’s replica ignores the request for ${formatValue(value)}: it is decided in slot ${slot}.`
+        : say`${me}’s replica ignores the request for ${formatValue(value)}: it has it in hand already.`,
   },
   'replica.leaveRequest': {
     title: 'Leave a request to others',
@@ -101,47 +31,47 @@ export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription
   'replica.proposeSlot': {
     title: 'Propose for a slot',
     sentence: ({ slot, value, to }, me) =>
-      say`${me}’s replica proposes ${valueText(value)} for slot ${readNumber(slot)}, its next free one, to ${leaders(to)}.`,
+      say`${me}’s replica proposes ${formatValue(value)} for slot ${slot}, its next free one, to ${leaders(to)}.`,
   },
   'replica.windowFull': {
     title: 'Window full',
     sentence: ({ slotOut, window, waiting }, me) =>
-      say`${me}’s replica keeps ${requests(waiting)} waiting: it may propose up to slot ${readNumber(slotOut) + readNumber(window) - 1}, the window, until slot ${readNumber(slotOut)} is applied.`,
+      say`${me}’s replica keeps ${requests(waiting)} waiting: it may propose up to slot ${slotOut + window - 1}, the window, until slot ${slotOut} is applied.`,
   },
   'replica.learn': {
     title: 'Learn a decision',
     sentence: ({ from, slot, value }, me) =>
-      say`${me}’s replica knows that ${valueText(value)} is decided in slot ${readNumber(slot)}${serverText(from) === me ? '' : say`: ${serverText(from)} tells it so`}.`,
+      say`${me}’s replica knows that ${formatValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : say`: ${formatServer(from)} tells it so`}.`,
   },
   'replica.ignoreDecision': {
     title: 'Known decision',
     sentence: ({ slot }, me) =>
-      say`${me}’s replica hears again what is decided in slot ${readNumber(slot)}.`,
+      say`${me}’s replica hears again what is decided in slot ${slot}.`,
   },
   'replica.hole': {
     title: 'Wait for an earlier slot',
     sentence: ({ hole, last }, me) =>
-      say`${me}’s replica must not apply slot ${readNumber(last)} yet: it does not know what is decided in slot ${readNumber(hole)}.`,
+      say`${me}’s replica must not apply slot ${last} yet: it does not know what is decided in slot ${hole}.`,
   },
   'replica.perform': {
     title: 'Perform',
     sentence: ({ slot, value }, me) =>
-      say`${me}’s replica applies slot ${readNumber(slot)}, ${valueText(value)}: every earlier slot is applied.`,
+      say`${me}’s replica applies slot ${slot}, ${formatValue(value)}: every earlier slot is applied.`,
   },
   'replica.reconfigure': {
     title: 'Reconfigure',
     sentence: ({ slot, since, acceptors }, me) =>
-      say`${me}’s replica finds a new configuration in slot ${readNumber(slot)}: from slot ${readNumber(since)} on, ${servers(acceptors)} ${Array.isArray(acceptors) && acceptors.length === 1 ? 'votes' : 'vote'}.`,
+      say`${me}’s replica finds a new configuration in slot ${slot}: from slot ${since} on, ${formatServers(acceptors)} ${acceptors.length === 1 ? 'votes' : 'vote'}.`,
   },
   'replica.putBack': {
     title: 'Lose a slot',
     sentence: ({ slot, value, decided }, me) =>
-      say`${me}’s replica wanted ${valueText(value)} in slot ${readNumber(slot)}, where ${decided === value ? 'another replica’s ' : ''}${valueText(decided)} is decided: ${valueText(value)} needs another slot.`,
+      say`${me}’s replica wanted ${formatValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${formatValue(decided)} is decided: ${formatValue(value)} needs another slot.`,
   },
   'replica.askAgain': {
     title: 'Propose again',
     sentence: ({ slot, value }, me) =>
-      say`${me}’s replica has waited too long for slot ${readNumber(slot)} and proposes ${valueText(value)} there: whoever knows the decision will tell.`,
+      say`${me}’s replica has waited too long for slot ${slot} and proposes ${formatValue(value)} there: whoever knows the decision will tell.`,
   },
   'replica.readLocally': {
     title: 'Answer a read',
@@ -151,184 +81,184 @@ export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription
   'replica.report': {
     title: 'Tell how far it is',
     sentence: ({ slotOut }, me) =>
-      say`${me}’s replica tells everyone that slot ${readNumber(slotOut)} is the next one it will apply.`,
+      say`${me}’s replica tells everyone that slot ${slotOut} is the next one it will apply.`,
   },
   'replica.teach': {
     title: 'Teach another replica',
     sentence: ({ to, first, last, highest }, me) =>
-      say`${me}’s replica tells ${serverText(to)}, which ${highest ? 'reports less than it once did' : 'has reported no progress'}, what is decided in ${range(first, last)}.`,
+      say`${me}’s replica tells ${formatServer(to)}, which ${highest ? 'reports less than it once did' : 'has reported no progress'}, what is decided in ${formatSlotRange(first, last)}.`,
   },
 
   'leader.sendScouts': { title: 'Send out a scout', sentence: sendScouts },
   'leader.active': {
     title: 'Become active',
-    sentence: ({ ballot: mine }, me) =>
-      say`${me}’s leader is active: its scout came back, a majority of the acceptors has promised ${ballotText(mine)}.`,
+    sentence: ({ ballot }, me) =>
+      say`${me}’s leader is active: its scout came back, a majority of the acceptors has promised ${formatBallot(ballot)}.`,
   },
   'leader.ignoreAdopted': {
     title: 'Adopted already',
-    sentence: ({ ballot: mine }, me) =>
-      say`${me}’s leader ignores a second report that ${ballotText(mine)} is adopted: within one ballot it must not change what it proposes.`,
+    sentence: ({ ballot }, me) =>
+      say`${me}’s leader ignores a second report that ${formatBallot(ballot)} is adopted: within one ballot it must not change what it proposes.`,
   },
   'leader.respect': {
     title: 'Respect what was accepted',
     sentence: ({ slot, value, reported, own }, me) => {
       const instead =
-        typeof own === 'string' && own !== value ? say`, not ${valueText(own)} as it wished` : '';
-      return say`${me}’s leader must ask for ${valueText(value)} in slot ${readNumber(slot)}${instead}: somebody accepted it at ${ballotText(reported)}, and it may be chosen.`;
+        own !== null && own !== value ? say`, not ${formatValue(own)} as it wished` : '';
+      return say`${me}’s leader must ask for ${formatValue(value)} in slot ${slot}${instead}: somebody accepted it at ${formatBallot(reported)}, and it may be chosen.`;
     },
   },
   'leader.note': { title: 'Note a proposal', sentence: noteProposal },
   'leader.answerDecided': {
     title: 'Answer with the decision',
     sentence: ({ from, slot, value }, me) =>
-      say`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${readNumber(slot)} is decided: ${valueText(value)}.`,
+      say`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${formatValue(value)}.`,
   },
   'leader.passOverCleared': {
     title: 'Proposal for a cleared slot',
     sentence: ({ from, slot, cleared }, me) =>
-      say`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${readNumber(slot)}: everything up to slot ${readNumber(cleared)} is cleared, and other replicas know it.`,
+      say`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is cleared, and other replicas know it.`,
   },
   'leader.preempted': { title: 'Preempted', sentence: preempted },
   'leader.noteHigher': {
     title: 'Note a higher ballot',
     sentence: ({ higher, next }, me) =>
-      say`${me}’s leader hears of ${ballotText(higher)}, higher still: its next ballot will be ${ballotText(next)}.`,
+      say`${me}’s leader hears of ${formatBallot(higher)}, higher still: its next ballot will be ${formatBallot(next)}.`,
   },
   'leader.ping': {
     title: 'Ping the other leader',
     sentence: ({ to, misses }, me) =>
-      readNumber(misses) > 0
-        ? say`${me}’s leader has no answer from ${serverText(to)} and pings it once more.`
-        : say`${me}’s leader pings ${serverText(to)}, which preempted it: as long as that one lives, it stays passive.`,
+      misses > 0
+        ? say`${me}’s leader has no answer from ${formatServer(to)} and pings it once more.`
+        : say`${me}’s leader pings ${formatServer(to)}, which preempted it: as long as that one lives, it stays passive.`,
   },
   'leader.pong': {
     title: 'Answer a ping',
-    sentence: ({ from }, me) => say`${me}’s leader answers ${serverText(from)}: it is alive.`,
+    sentence: ({ from }, me) => say`${me}’s leader answers ${formatServer(from)}: it is alive.`,
   },
   'leader.hearPong': {
     title: 'Hear an answer',
     sentence: ({ from, ballot: reportedBallot, preemptedBy }, me) =>
-      compareBallots(readBallot(reportedBallot), readBallot(preemptedBy)) < 0
-        ? say`${me}’s leader hears from ${serverText(from)}, but only of ${ballotText(reportedBallot)}, which is lower than what it waits for.`
-        : say`${me}’s leader hears from ${serverText(from)} that ${ballotText(reportedBallot)} is in use: it stays passive.`,
+      compareBallots(reportedBallot, preemptedBy) < 0
+        ? say`${me}’s leader hears from ${formatServer(from)}, but only of ${formatBallot(reportedBallot)}, which is lower than what it waits for.`
+        : say`${me}’s leader hears from ${formatServer(from)} that ${formatBallot(reportedBallot)} is in use: it stays passive.`,
   },
 
   'scout.begin': {
     title: 'Scout',
-    sentence: ({ ballot: mine, to }, me) =>
-      say`${me}’s scout for ${ballotText(mine)} asks ${servers(to)} to follow that ballot.`,
+    sentence: ({ ballot, to }, me) =>
+      say`${me}’s scout for ${formatBallot(ballot)} asks ${formatServers(to)} to follow that ballot.`,
   },
   'scout.askAgain': {
     title: 'Scout asks again',
-    sentence: ({ ballot: mine, to }, me) =>
-      say`${me}’s scout for ${ballotText(mine)} has no answer from ${servers(to)} and asks again.`,
+    sentence: ({ ballot, to }, me) =>
+      say`${me}’s scout for ${formatBallot(ballot)} has no answer from ${formatServers(to)} and asks again.`,
   },
   'scout.count': {
     title: 'Count a promise',
     sentence: (because, me) =>
-      say`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${ballotText(because.ballot)}: ${formatTally(because)}.`,
+      say`${me}’s scout counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'scout.adopted': {
     title: 'Adopted',
     sentence: (because, me) =>
-      say`${me}’s scout returns: ${ballotText(because.ballot)} is adopted, ${describeQuorum(because)} promised. It brings ${reports(because.pvalues)}.`,
+      say`${me}’s scout returns: ${formatBallot(because.ballot)} is adopted, ${describeQuorum(because)} promised. It brings ${reports(because.pvalues)}.`,
   },
   'scout.preempted': {
     title: 'Scout preempted',
-    sentence: ({ from, ballot: mine, higher }, me) =>
-      say`${me}’s scout for ${ballotText(mine)} gives up: ${serverText(from)} has promised ${ballotText(higher)}, which is higher.`,
+    sentence: ({ from, ballot, higher }, me) =>
+      say`${me}’s scout for ${formatBallot(ballot)} gives up: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
   },
   'scout.stop': {
     title: 'Scout stops',
-    sentence: ({ ballot: mine, since }, me) =>
-      say`${me}’s scout for ${ballotText(mine)} stops: the configuration that began at slot ${readNumber(since)} has ended, and all its slots are decided.`,
+    sentence: ({ ballot, since }, me) =>
+      say`${me}’s scout for ${formatBallot(ballot)} stops: the configuration that began at slot ${since} has ended, and all its slots are decided.`,
   },
   'scout.late': {
     title: 'Late promise',
-    sentence: ({ from, ballot: mine }, me) =>
-      say`${me} has no use for ${formatPossessive(from, me)} P1B for ${ballotText(mine)}: no scout waits for it any more.`,
+    sentence: ({ from, ballot }, me) =>
+      say`${me} has no use for ${formatPossessive(from, me)} P1B for ${formatBallot(ballot)}: no scout waits for it any more.`,
   },
 
   'commander.begin': {
     title: 'Command a slot',
-    sentence: ({ slot, value, ballot: mine, to }, me) =>
-      say`${me}’s commander of slot ${readNumber(slot)} asks ${servers(to)} to accept ${valueText(value)} at ${ballotText(mine)}.`,
+    sentence: ({ slot, value, ballot, to }, me) =>
+      say`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${formatValue(value)} at ${formatBallot(ballot)}.`,
   },
   'commander.askAgain': {
     title: 'Commander asks again',
     sentence: ({ slot, to }, me) =>
-      say`${me}’s commander of slot ${readNumber(slot)} has no vote from ${servers(to)} and asks again.`,
+      say`${me}’s commander of slot ${slot} has no vote from ${formatServers(to)} and asks again.`,
   },
   'commander.count': {
     title: 'Count a vote',
     sentence: (because, me) =>
-      say`${me}’s commander of slot ${readNumber(because.slot)} counts that ${who(because.from, me)} accepted at ${ballotText(because.ballot)}: ${formatTally(because)}.`,
+      say`${me}’s commander of slot ${because.slot} counts that ${who(because.from, me)} accepted at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'commander.decide': {
     title: 'Decide',
     sentence: (because, me) =>
-      say`${me}’s commander of slot ${readNumber(because.slot)} is done: ${describeQuorum(because)} accepted ${valueText(because.value)} at ${ballotText(because.ballot)}. It is decided, and every replica is told.`,
+      say`${me}’s commander of slot ${because.slot} is done: ${describeQuorum(because)} accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}. It is decided, and every replica is told.`,
   },
   'commander.preempted': {
     title: 'Commander preempted',
-    sentence: ({ from, slot, ballot: mine, higher }, me) =>
-      say`${me}’s commander of slot ${readNumber(slot)} gives up ${ballotText(mine)}: ${serverText(from)} has promised ${ballotText(higher)}, which is higher.`,
+    sentence: ({ from, slot, ballot, higher }, me) =>
+      say`${me}’s commander of slot ${slot} gives up ${formatBallot(ballot)}: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
   },
   'commander.sendP1A': {
     title: 'Send the P1A again',
-    sentence: ({ to, ballot: mine, promised }, me) =>
-      say`${me}’s commander sends ${serverText(to)} the P1A of ${ballotText(mine)}: ${serverText(to)} could not accept, for it followed ${readBallot(promised) ? say`only ${ballotText(promised)}` : 'no ballot'}.`,
+    sentence: ({ to, ballot, promised }, me) =>
+      say`${me}’s commander sends ${formatServer(to)} the P1A of ${formatBallot(ballot)}: ${formatServer(to)} could not accept, for it followed ${promised ? say`only ${formatBallot(promised)}` : 'no ballot'}.`,
   },
   'commander.stop': {
     title: 'Commander stops',
     sentence: ({ slot }, me) =>
-      say`${me}’s commander of slot ${readNumber(slot)} stops: that slot is already decided.`,
+      say`${me}’s commander of slot ${slot} stops: that slot is already decided.`,
   },
   'commander.late': {
     title: 'Late vote',
-    sentence: ({ from, ballot: mine, slot }, me) =>
-      say`${me} has no use for ${formatPossessive(from, me)} P2B for slot ${readNumber(slot)} at ${ballotText(mine)}: no commander waits for it any more.`,
+    sentence: ({ from, ballot, slot }, me) =>
+      say`${me} has no use for ${formatPossessive(from, me)} P2B for slot ${slot} at ${formatBallot(ballot)}: no commander waits for it any more.`,
   },
 
   'acceptor.followBallot': { title: 'Adopt a ballot', sentence: followBallot },
   'acceptor.followStill': {
     title: 'Promise again',
-    sentence: ({ from, ballot: asked }, me) =>
-      say`${me}’s acceptor tells ${serverText(from)} once more that it follows ${ballotText(asked)}.`,
+    sentence: ({ from, ballot }, me) =>
+      say`${me}’s acceptor tells ${formatServer(from)} once more that it follows ${formatBallot(ballot)}.`,
   },
   'acceptor.refuseBallot': {
     title: 'Refuse a ballot',
-    sentence: ({ ballot: asked, promised }, me) =>
-      say`${me}’s acceptor refuses ${ballotText(asked)}: it already follows ${ballotText(promised)}, which is higher.`,
+    sentence: ({ ballot, promised }, me) =>
+      say`${me}’s acceptor refuses ${formatBallot(ballot)}: it already follows ${formatBallot(promised)}, which is higher.`,
   },
   'acceptor.acceptPvalue': { title: 'Accept', sentence: acceptPvalue },
   'acceptor.refusePvalue': { title: 'Refuse to accept', sentence: refusePvalue },
   'acceptor.passOverCleared': {
     title: 'P2A for a cleared slot',
     sentence: ({ slot, cleared }, me) =>
-      say`${me}’s acceptor ignores a P2A for slot ${readNumber(slot)}: everything up to slot ${readNumber(cleared)} is cleared.`,
+      say`${me}’s acceptor ignores a P2A for slot ${slot}: everything up to slot ${cleared} is cleared.`,
   },
   'acceptor.refuseCleared': {
     title: 'Refuse a garbage-collected slot',
     sentence: ({ slot, cleared }, me) =>
-      say`${me}’s acceptor refuses a P2A for slot ${readNumber(slot)}: everything up to slot ${readNumber(cleared)} is decided and garbage-collected.`,
+      say`${me}’s acceptor refuses a P2A for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
   },
   'acceptor.clearLog': {
     title: 'Clear',
     sentence: ({ first, last }, me) =>
-      say`${me} clears what was proposed and accepted in ${range(first, last)}: enough replicas have applied that much to teach the others.`,
+      say`${me} clears what was proposed and accepted in ${formatSlotRange(first, last)}: enough replicas have applied that much to teach the others.`,
   },
 
   'lease.ask': {
     title: 'Ask for the lease',
     sentence: ({ to, isHeld }, me) =>
-      say`${me}’s replica asks ${servers(to)} ${isHeld === true ? 'to prolong its lease' : 'for the lease'}.`,
+      say`${me}’s replica asks ${formatServers(to)} ${isHeld ? 'to prolong its lease' : 'for the lease'}.`,
   },
   'lease.count': {
     title: 'Hear about the lease',
     sentence: ({ from, granted }, me) =>
-      say`${me}’s replica hears that ${who(from, me)} ${granted === true ? 'grants it the lease' : 'has granted the lease to another'}.`,
+      say`${me}’s replica hears that ${who(from, me)} ${granted ? 'grants it the lease' : 'has granted the lease to another'}.`,
   },
   'lease.hold': {
     title: 'Hold the lease',
@@ -338,8 +268,8 @@ export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription
   'lease.prolong': {
     title: 'Prolong the lease',
     sentence: ({ upTo }, me) =>
-      readNumber(upTo) > 0
-        ? say`${me}’s replica holds the lease longer, and answers no read by itself before it has applied slot ${readNumber(upTo)}.`
+      upTo
+        ? say`${me}’s replica holds the lease longer, and answers no read by itself before it has applied slot ${upTo}.`
         : say`${me}’s replica holds the lease longer.`,
   },
   'lease.lapse': {
@@ -349,12 +279,12 @@ export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription
   'lease.move': {
     title: 'Move the lease',
     sentence: ({ since, acceptors, length }, me) =>
-      say`${me}’s replica needs its lease from ${servers(acceptors)} now, in the configuration that begins at slot ${readNumber(since)}. It waits at least ${readNumber(length)} ms before it asks, so that no replica still reads under the old lease.`,
+      say`${me}’s replica needs its lease from ${formatServers(acceptors)} now, in the configuration that begins at slot ${since}. It waits at least ${length} ms before it asks, so that no replica still reads under the old lease.`,
   },
   'lease.tooShort': {
     title: 'Lease too short',
     sentence: ({ from, length }, me) =>
-      say`${me}’s replica gets ${formatPossessive(from, me)} answer only after the ${readNumber(length)} ms lease that it asked for would have ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
+      say`${me}’s replica gets ${formatPossessive(from, me)} answer only after the ${length} ms lease that it asked for would have ended. If every round trip takes this long, the lease is too short for the network and no client is served: shorten the delay, or raise timers.lease.`,
   },
   'lease.grant': {
     title: 'Grant the lease',
@@ -364,7 +294,7 @@ export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription
   'lease.refuse': {
     title: 'Refuse the lease',
     sentence: ({ from, holder }, me) =>
-      say`${me} refuses ${formatPossessive(from, me)} replica the lease: it has granted it to ${serverText(holder) === me ? 'its own' : serverText(holder)}.`,
+      say`${me} refuses ${formatPossessive(from, me)} replica the lease: it has granted it to ${formatServer(holder) === me ? 'its own' : formatServer(holder)}.`,
   },
   'lease.expire': {
     title: 'Lease over',
@@ -375,89 +305,77 @@ export const PMMC_RULE_DESCRIPTIONS: Readonly<Record<PmmcRuleId, RuleDescription
 
 // ---- descriptions with several cases ----
 
-function sendScouts({ ballot: mine, preemptedBy }: RuleFacts, me: string): PhraseOrString {
-  const why = readBallot(preemptedBy)
-    ? say`, above ${ballotText(preemptedBy)}, which preempted it`
+function sendScouts({ ballot, preemptedBy }: Facts<'leader.sendScouts'>, me: string): PhraseOrString {
+  const why = preemptedBy
+    ? say`, above ${formatBallot(preemptedBy)}, which preempted it`
     : '';
-  return say`${me}’s leader sends out a scout for ${ballotText(mine)}${why}.`;
+  return say`${me}’s leader sends out a scout for ${formatBallot(ballot)}${why}.`;
 }
 
-function noteProposal({ from, slot, value, kept }: RuleFacts, me: string): PhraseOrString {
-  const what = say`${me}’s leader hears that ${formatPossessive(from, me)} replica wants ${valueText(value)} in slot ${readNumber(slot)}`;
+function noteProposal({ from, slot, value, kept }: Facts<'leader.note'>, me: string): PhraseOrString {
+  const what = say`${me}’s leader hears that ${formatPossessive(from, me)} replica wants ${formatValue(value)} in slot ${slot}`;
   return kept === value
     ? say`${what}, and notes it.`
-    : say`${what}, and stays with ${valueText(kept)}, which it has there already.`;
+    : say`${what}, and stays with ${formatValue(kept)}, which it has there already.`;
 }
 
-function preempted({ ballot: mine, higher, next, policy }: RuleFacts, me: string): PhraseOrString {
-  const what = say`${me}’s leader is preempted: ${ballotText(higher)} is above its ${ballotText(mine)}`;
-  const plans: Record<string, PhraseOrString> = {
-    retry: say`It tries ${ballotText(next)} at once.`,
-    backoff: say`It pauses, and then tries ${ballotText(next)}.`,
-    wait: say`It stays passive as long as ${serverText(readBallot(higher)?.server)} answers its pings.`,
+function preempted({ ballot, higher, next, policy }: Facts<'leader.preempted'>, me: string): PhraseOrString {
+  const what = say`${me}’s leader is preempted: ${formatBallot(higher)} is above its ${formatBallot(ballot)}`;
+  const plans: Record<typeof policy, PhraseOrString> = {
+    retry: say`It tries ${formatBallot(next)} at once.`,
+    backoff: say`It pauses, and then tries ${formatBallot(next)}.`,
+    wait: say`It stays passive as long as ${formatServer(higher.server)} answers its pings.`,
   };
-  const plan = plans[valueText(policy)];
-  return plan ? say`${what}. ${plan}` : say`${what}.`;
+  return say`${what}. ${plans[policy]}`;
 }
 
-function followBallot({ ballot: asked, before, pvalues }: RuleFacts, me: string): PhraseOrString {
-  const why = readBallot(before)
-    ? say`above ${ballotText(before)}, which it followed`
+function followBallot({ ballot, before, pvalues }: Facts<'acceptor.followBallot'>, me: string): PhraseOrString {
+  const why = before
+    ? say`above ${formatBallot(before)}, which it followed`
     : 'it knows of no earlier ballot';
-  return say`${me}’s acceptor follows ${ballotText(asked)} from now on, in every slot: ${why}. It reports ${reports(pvalues)}.`;
+  return say`${me}’s acceptor follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${reports(pvalues)}.`;
 }
 
 function acceptPvalue(
-  { ballot: asked, slot, value, before }: RuleFacts,
+  { ballot, slot, value, before: earlier }: Facts<'acceptor.acceptPvalue'>,
   me: string,
 ): PhraseOrString {
-  const earlier = readVote(before);
-  const what = say`${me}’s acceptor accepts ${valueText(value)} in slot ${readNumber(slot)} at ${ballotText(asked)}`;
+  const what = say`${me}’s acceptor accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
   if (!earlier) return say`${what}: that is the ballot it follows.`;
-  if (compareBallots(earlier.ballot, readBallot(asked)) === 0)
+  if (isSameBallot(earlier.ballot, ballot))
     return say`${what} once more: nothing changes.`;
   const instead =
-    earlier.value === value ? 'as it did at' : say`after ${valueText(earlier.value)} at`;
-  return say`${what}, ${instead} ${ballotText(earlier.ballot as Json)}.`;
+    earlier.value === value ? 'as it did at' : say`after ${formatValue(earlier.value)} at`;
+  return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 }
 
-function refusePvalue({ ballot: asked, slot, promised }: RuleFacts, me: string): PhraseOrString {
-  const what = say`${me}’s acceptor does not accept slot ${readNumber(slot)} at ${ballotText(asked)}`;
-  if (compareBallots(readBallot(promised), readBallot(asked)) > 0)
-    return say`${what}: it follows ${ballotText(promised)}, which is higher.`;
-  return say`${what}: it has not adopted that ballot, and follows ${readBallot(promised) ? ballotText(promised) : 'none'}.`;
+function refusePvalue({ ballot, slot, promised }: Facts<'acceptor.refusePvalue'>, me: string): PhraseOrString {
+  const what = say`${me}’s acceptor does not accept slot ${slot} at ${formatBallot(ballot)}`;
+  if (compareBallots(promised, ballot) > 0)
+    return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
+  return say`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
 }
 
 // ---- helpers ----
 
 /** "2 acceptors, a majority,". Also handles a buggy role that settles for fewer. */
-function describeQuorum({ count: known, majority }: RuleFacts): string {
-  const counted = readNumber(known);
-  const acceptors = `${counted} acceptor${counted > 1 ? 's' : ''}`;
-  return counted >= readNumber(majority)
+function describeQuorum({ count, majority }: Tally): string {
+  const acceptors = `${count} acceptor${count > 1 ? 's' : ''}`;
+  return count >= majority
     ? `${acceptors}, a majority,`
     : `${acceptors}, which it takes for enough,`;
 }
 
-const range = (first: Json | undefined, last: Json | undefined) =>
-  rangeOf(readNumber(first), readNumber(last));
+const who = (from: Address, me: string) =>
+  formatServer(from) === me ? 'its own acceptor' : formatServer(from);
 
-const who = (from: Json | undefined, me: string) =>
-  serverText(from) === me ? 'its own acceptor' : serverText(from);
-
-function requests(waiting: Json | undefined): string {
-  return readNumber(waiting) === 1 ? 'one request' : `${readNumber(waiting)} requests`;
+function requests(waiting: number): string {
+  return waiting === 1 ? 'one request' : `${waiting} requests`;
 }
 
-function reports(pvalues: Json | undefined): string {
-  if (readNumber(pvalues) === 0) return 'nothing accepted';
-  return `what is accepted in ${readNumber(pvalues)} slot${readNumber(pvalues) > 1 ? 's' : ''}`;
+function reports(pvalues: number): string {
+  if (pvalues === 0) return 'nothing accepted';
+  return `what is accepted in ${pvalues} slot${pvalues > 1 ? 's' : ''}`;
 }
 
-const servers = (list: Json | undefined) =>
-  Array.isArray(list) ? formatList(list.map(serverText)) : 'others';
-
-const leaders = (list: Json | undefined) =>
-  Array.isArray(list) && list.length > 1
-    ? `the leaders ${servers(list)}`
-    : `leader ${servers(list)}`;
+const leaders = (list: readonly Address[]) => `${list.length > 1 ? 'the leaders' : 'leader'} ${formatServers(list)}`;

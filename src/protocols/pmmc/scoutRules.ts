@@ -1,6 +1,7 @@
 import { emptyIntMap, forEachEntry, getAt, type IntMap, setAt } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
-import { type Effect, explain } from '../../sim/actor';
+import type { Effect } from '../../sim/actor';
+import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { PmmcConfiguration } from './configuration';

@@ -11,7 +11,8 @@ import {
   type KvState,
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
-import { type Effect, explain } from '../../../sim/actor';
+import type { Effect } from '../../../sim/actor';
+import { explain } from '../../../paxos/kv/ruleFacts';
 import type { Outbox } from '../../../sim/stepper';
 import type {
   InstanceHeardEvent,

@@ -15,8 +15,8 @@ import {
   type KvState,
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
-import { type Actor, type ActorStep, type Effect, explain } from '../../../sim/actor';
-import type { Address } from '../../../sim/address';
+import type { Actor, ActorStep, Effect } from '../../../sim/actor';
+import { explain } from '../../../paxos/kv/ruleFacts';
 import type { AnyMessage } from '../../basic/kv/server';
 import {
   createMultiPeer,
@@ -26,6 +26,7 @@ import {
   type MultiServer,
   type MultiSettings,
 } from '..';
+import { sendReply } from '../../../paxos/kv/messages';
 
 export interface MultiKvState extends KvState {
   /** The last slot executed; 0 for none. */
@@ -102,7 +103,7 @@ export function createMultiKvServerWithRules(
     const value = encodeOperation(operation);
     if (rules.isLocal(operation)) {
       const answer = resultOf(rules, state.service, operation);
-      return { state, effects: [reply(operation, answer, attempt)] };
+      return { state, effects: [sendReply(operation, answer, attempt)] };
     }
     if (!isMultiLeader(state))
       return after(state.service, paxos.call(state, { type: 'propose', value, isRequest: true }));
@@ -110,14 +111,14 @@ export function createMultiKvServerWithRules(
     if (session) {
       const isLatest = rules.answersAgain(session, operation);
       const explanation = explain('service.duplicate', { operation: value, isLatest });
-      const again = isLatest ? [reply(operation, session.result, attempt)] : [];
+      const again = isLatest ? [sendReply(operation, session.result, attempt)] : [];
       return { state, effects: [explanation, ...again] };
     }
     const service = addPending(state.service, { ...operation, attempt });
     const step = after(service, paxos.call(state, { type: 'propose', value, isRequest: true }));
     const explanation = explain('service.take', { operation: value });
     const early = rules.answersEarly(operation)
-      ? [reply(operation, resultOf(rules, state.service, operation), attempt)]
+      ? [sendReply(operation, resultOf(rules, state.service, operation), attempt)]
       : [];
     return { state: step.state, effects: [explanation, ...early, ...step.effects] };
   }
@@ -180,19 +181,7 @@ function execute(
     ({ clerk, id }) => clerk === operation.clerk && id === operation.id,
   );
   const result = findAnsweringSession({ database, sessions }, operation)?.result ?? null;
-  if (waiting) effects.push(reply(operation, result, waiting.attempt));
+  if (waiting) effects.push(sendReply(operation, result, waiting.attempt));
   const pending = service.pending.filter((other) => other !== waiting);
   return { database, sessions, applied: slot, pending };
-}
-
-function reply(
-  { clerk, id }: OperationId,
-  result: string | null,
-  attempt: number,
-): Effect<AnyMessage> {
-  return {
-    type: 'send',
-    to: clerk as Address,
-    message: { kind: 'reply', clerk, id, result, attempt },
-  };
 }

@@ -1,7 +1,7 @@
 import { getAt } from '../../../lib/intMap';
 import type { Json } from '../../../lib/json';
 import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
-import { decodeOperation, encodeOperation, type OperationId } from '../../../paxos/kv/operation';
+import { decodeOperation, encodeOperation } from '../../../paxos/kv/operation';
 import {
   applyOperation,
   EMPTY_KV_STATE,
@@ -10,7 +10,8 @@ import {
   lookUpKey,
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
-import { type Actor, type ActorStep, type Effect, explain } from '../../../sim/actor';
+import type { Actor, ActorStep, Effect } from '../../../sim/actor';
+import { explain } from '../ruleFacts';
 import {
   mayReadLocally,
   type PmmcActor,
@@ -19,6 +20,8 @@ import {
   type PmmcServer,
   servesClients,
 } from '..';
+import { sendReply } from '../../../paxos/kv/messages';
+import { explain as explainKv } from '../../../paxos/kv/ruleFacts';
 
 export interface PmmcKvState extends KvState {
   /** The last slot performed; 0 for none. */
@@ -65,12 +68,12 @@ export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
     if (!session && operation.op === 'get' && mayReadLocally(state)) {
       const result = lookUpKey(state.service.database, operation.key);
       const explanation = explain('replica.readLocally', { operation: value, result });
-      return { state, effects: [explanation, reply(operation, result, attempt)] };
+      return { state, effects: [explanation, sendReply(operation, result, attempt)] };
     }
     if (!session) return after(state.service, paxos.call(state, { type: 'propose', value }));
     const isLatest = session.id === operation.id;
-    const explanation = explain('service.duplicate', { operation: value, isLatest });
-    const again = isLatest ? [reply(operation, session.result, attempt)] : [];
+    const explanation = explainKv('service.duplicate', { operation: value, isLatest });
+    const again = isLatest ? [sendReply(operation, session.result, attempt)] : [];
     return { state, effects: [explanation, ...again] };
   }
 
@@ -110,18 +113,10 @@ function perform(
   const operation = decodeOperation(value);
   const repeated = operation !== null && findAnsweringSession(service, operation) !== null;
   const rule = repeated ? 'service.skipRepeated' : 'service.apply';
-  effects.push(explain(rule, { slot, operation: value }));
+  effects.push(explainKv(rule, { slot, operation: value }));
   if (!operation || repeated) return { ...service, applied: slot };
   const next = applyOperation(service, operation, 'value');
   if (shouldReply)
-    effects.push(reply(operation, findAnsweringSession(next, operation)?.result ?? null, 0));
+    effects.push(sendReply(operation, findAnsweringSession(next, operation)?.result ?? null, 0));
   return { ...next, applied: slot };
-}
-
-function reply(
-  { clerk, id }: OperationId,
-  result: string | null,
-  attempt: number,
-): Effect<KvMessage> {
-  return { type: 'send', to: clerk, message: { kind: 'reply', clerk, id, result, attempt } };
 }

@@ -1,0 +1,33 @@
+import { createExplanation, type Explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+import type { Value } from '../value';
+import type { OperationKind } from './operation';
+
+type Servers = readonly Address[];
+/** An operation, encoded as in the log. */
+type Call = { operation: Value };
+type OutstandingCall = { operation: Value | null };
+
+/** The facts that each rule of the clerks and key/value servers reports. */
+export type KvRuleFacts = {
+  'clerk.call': Call & { to: Servers; among: Servers };
+  'clerk.queue': { op: OperationKind; key: string; waiting: number; isCalling: boolean };
+  'clerk.retry': OutstandingCall & { silent: Servers; to: Servers; attempt: number };
+  'clerk.return': OutstandingCall & { from: Address; result: string | null };
+  'clerk.ignoreReply': { from: Address; id: number; present: number | null };
+  'replica.propose': Call & { seq: number };
+  'replica.proposeAgain': Call & { lost: number; seq: number };
+  'replica.pending': Call;
+  'replica.duplicate': Call & { isLatest: boolean };
+  'replica.heard': { max: number; applied: number };
+  'replica.poll': { waitsFor: number; pollMs: number; max: number };
+  'replica.apply': Call & { seq: number };
+  'replica.skipRepeated': Call & { seq: number };
+  'replica.fillHole': { seq: number; waitedMs: number };
+  'service.take': Call;
+  'service.duplicate': Call & { isLatest: boolean };
+  'service.apply': Call & { slot: number };
+  'service.skipRepeated': Call & { slot: number };
+};
+
+export const explain: Explain<KvRuleFacts> = createExplanation;

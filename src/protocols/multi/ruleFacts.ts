@@ -1,0 +1,57 @@
+import type { Ballot } from '../../paxos/ballot';
+import type { Received, SlotRange, SlotValue, Tally } from '../../paxos/ruleFacts';
+import type { Value } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import { createExplanation, type Explain } from '../../sim/actor';
+import type { Address } from '../../sim/address';
+
+export type ElectionReason = 'alone' | 'silence' | 'preempted' | 'pause over' | 'unled';
+
+type OwnBallot = { ballot: Ballot | null };
+/** `promised` is the sender's ballot, `present` the leader's own, and `seen` the highest it knows. */
+type Ignored = Received & Record<'promised' | 'present' | 'seen', Ballot | null>;
+type P2BFacts = { slot: number; accepted: boolean };
+
+/** The facts that each rule reports. */
+export type MultiRuleFacts = {
+  'acceptor.adopt': Received & { before: Ballot | null; votes: number };
+  'acceptor.promiseAgain': Received;
+  'acceptor.refuseP1A': Received & { promised: Ballot };
+  'acceptor.vote': Received & SlotValue & { before: Vote | null };
+  'acceptor.refuseP2A': Received & SlotValue & { promised: Ballot | null };
+  'acceptor.ignoreCleared': Received & { slot: number; cleared: number };
+  'leader.miss': { misses: number; leader: Address | null };
+  'leader.elect': { ballot: Ballot; seen: Ballot | null; why: ElectionReason | undefined };
+  'leader.askAgain': OwnBallot & { silent: readonly Address[] };
+  'leader.follow': Received & { before: Ballot | null };
+  'leader.stepDown': OwnBallot & { from: Address; higher: Ballot };
+  'leader.leaveLead': OwnBallot & { from: Address; slot: number; cleared: number };
+  'leader.noQuorum': OwnBallot;
+  'leader.askFirst': OwnBallot & { leader: Address | null };
+  'leader.answerFirst': { from: Address; isLed: boolean; leader: Address | null };
+  'leader.countUnled': Tally & { from: Address; isLed: boolean; counts: boolean };
+  'leader.countPromise': Received & Tally;
+  'leader.ignorePromise': Ignored & { isCounted: boolean };
+  'leader.lead': Received & Tally & { open: number; next: number };
+  'leader.adopt': OwnBallot & SlotValue & { reported: Ballot };
+  'leader.fillGap': OwnBallot & { slot: number };
+  'leader.propose': OwnBallot & SlotValue;
+  'leader.proposeNothing': { value: Value; slot: number | null; decided: boolean };
+  'leader.dropRequest': { value: Value; seen: Ballot | null };
+  'leader.countVote': Received & Tally & P2BFacts;
+  'leader.decide': Received & Tally & P2BFacts & { value: Value };
+  'leader.ignoreVote': Ignored & P2BFacts & { cleared: number };
+  'leader.sendP1A': OwnBallot & { to: Address; promised: Ballot | null };
+  'leader.beat': OwnBallot & { decidedUpTo: number; cleared: number };
+  'leader.resend': OwnBallot & { slots: readonly number[] };
+  'leader.noteExecuted': { from: Address; executed: number; bound: number; cleared: number };
+  'leader.teach': SlotRange & { to: Address };
+  'learner.decide': SlotValue & { from: Address; byVote: boolean };
+  'learner.execute': SlotRange;
+  'learner.hole': { hole: number; last: number };
+  'learner.report': Received & { executed: number; decidedUpTo: number };
+  'learner.lost': { from: Address; slot: number };
+  'log.clear': SlotRange;
+};
+
+export const explain: Explain<MultiRuleFacts> = createExplanation;
