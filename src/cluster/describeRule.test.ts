@@ -4,7 +4,9 @@ import { PROTOCOLS } from '../protocols/registry';
 import { describeRule } from './describeRule';
 
 test('a rule is described by its own protocol', () => {
-  expect(renderPhrase(describeRule('log.clear', { first: 1, last: 2 }, 'S3'))).toBe('S3 clears slots 1 to 2: every server has applied them.');
+  expect(renderPhrase(describeRule('log.clear', { first: 1, last: 2 }, 'S3'))).toBe(
+    'S3 clears slots 1 to 2: every server has applied them.',
+  );
 });
 
 test('an unknown rule is described by its id', () => {

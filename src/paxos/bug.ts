@@ -10,13 +10,14 @@ export interface Bug<R> {
   readonly title: string;
   /** The first property it violates; null if it only slows or stalls the cluster. */
   readonly breaks: string | null;
-  vary(rules: R): R;
+  /** Returns the rules with this bug in them. */
+  applyTo(rules: R): R;
 }
 
 /** Kept separate from the bug itself, because only the bug list needs these texts. */
 export interface BugDescription {
   /** What the bug does, compared with the correct protocol. */
-  readonly wrong: string;
+  readonly summary: string;
   /** How to trigger it. */
   readonly hint: string;
 }
@@ -25,7 +26,7 @@ export interface BugDescription {
 export type BugDescriptions = Readonly<Record<string, BugDescription>>;
 
 /** A bug's metadata as plain data. */
-export type BugInfo = Omit<Bug<never>, 'vary'>;
+export type BugInfo = Omit<Bug<never>, 'applyTo'>;
 
 export interface BugGroup<R> {
   /** The group's heading: a role or topic, such as "Acceptor". */
@@ -35,5 +36,5 @@ export interface BugGroup<R> {
 
 /** Applies the bugs in order. */
 export function applyBugs<R>(rules: R, bugs: readonly Bug<R>[]): R {
-  return bugs.reduce((changed, { vary }) => vary(changed), rules);
+  return bugs.reduce((changed, { applyTo }) => applyTo(changed), rules);
 }

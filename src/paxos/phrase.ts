@@ -7,8 +7,8 @@ import type { VocabularyName } from './vocabulary';
  */
 export interface Phrase {
   /** The fixed text, in the papers' vocabulary. */
-  readonly words: readonly string[];
-  readonly facts: readonly (PhraseOrString | number)[];
+  readonly strings: readonly string[];
+  readonly values: readonly (PhraseOrString | number)[];
 }
 
 /** Plain strings, such as names and user values, are never translated. */
@@ -16,18 +16,18 @@ export type PhraseOrString = Phrase | string;
 
 /** say`${server} knows that ${value} is decided.` */
 export function say(
-  words: TemplateStringsArray,
-  ...facts: readonly (PhraseOrString | number)[]
+  strings: TemplateStringsArray,
+  ...values: readonly (PhraseOrString | number)[]
 ): Phrase {
-  return { words, facts };
+  return { strings, values };
 }
 
 /** Wraps built-in text that has no values. */
-export const toPhrase = (text: string): Phrase => ({ words: [text], facts: [] });
+export const toPhrase = (text: string): Phrase => ({ strings: [text], values: [] });
 
 export const joinPhrases = (parts: readonly PhraseOrString[], separator = ', '): Phrase => ({
-  words: ['', ...parts.slice(1).map(() => separator), ''],
-  facts: parts,
+  strings: ['', ...parts.slice(1).map(() => separator), ''],
+  values: parts,
 });
 
 export function renderPhrase(
@@ -35,20 +35,20 @@ export function renderPhrase(
   vocabulary: VocabularyName = 'papers',
 ): string {
   if (typeof phrase !== 'object') return String(phrase);
-  const words = translateParts(phrase.words, vocabulary);
-  let text = words[0] ?? '';
-  for (let i = 0; i < phrase.facts.length; i++)
-    text += renderPhrase(phrase.facts[i] as PhraseOrString, vocabulary) + words[i + 1];
+  const strings = translateParts(phrase.strings, vocabulary);
+  let text = strings[0] ?? '';
+  for (let i = 0; i < phrase.values.length; i++)
+    text += renderPhrase(phrase.values[i] as PhraseOrString, vocabulary) + strings[i + 1];
   return text;
 }
 
 /** A template's string array keeps its identity, so each is translated only once. */
 const translationCache = new WeakMap<readonly string[], readonly string[]>();
 
-function translateParts(words: readonly string[], vocabulary: VocabularyName): readonly string[] {
-  if (vocabulary === 'papers') return words;
-  const made =
-    translationCache.get(words) ?? words.map((part) => translateVocabulary(part, vocabulary));
-  translationCache.set(words, made);
-  return made;
+function translateParts(strings: readonly string[], vocabulary: VocabularyName): readonly string[] {
+  if (vocabulary === 'papers') return strings;
+  const translated =
+    translationCache.get(strings) ?? strings.map((part) => translateVocabulary(part, vocabulary));
+  translationCache.set(strings, translated);
+  return translated;
 }

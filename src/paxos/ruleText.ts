@@ -25,7 +25,10 @@ export type Sentence<Facts> = (because: Facts & ContextFacts, me: string) => Phr
 
 /** A description for every rule in `Facts`, a map from rule id to that rule's facts. */
 export type RuleDescriptions<Facts> = {
-  readonly [Rule in keyof Facts]: { readonly title: string; readonly sentence: Sentence<Facts[Rule]> };
+  readonly [Rule in keyof Facts]: {
+    readonly title: string;
+    readonly sentence: Sentence<Facts[Rule]>;
+  };
 };
 
 /** The description of any rule. Callers must pass it the facts that this rule reported. */
@@ -64,7 +67,9 @@ export function formatSlotRange(first: number, last: number): string {
 // ---- sentence fragments ----
 
 export function formatTally({ count, majority }: Tally): string {
-  return count > majority ? `it has the ${majority} it needs already` : `${count} of the ${majority} it needs`;
+  return count > majority
+    ? `it has the ${majority} it needs already`
+    : `${count} of the ${majority} it needs`;
 }
 
 /** "3 of 5" where the size of the cluster is known, else "3 servers". */

@@ -22,7 +22,7 @@ export function getPartitionCuts<S, M, K>(
   groups: readonly (readonly Address[])[],
 ): readonly CutLink[] {
   const groupOf = (address: Address) => groups.findIndex((group) => group.includes(address));
-  const together = (a: Address, b: Address) => groupOf(a) === groupOf(b) && groupOf(a) >= 0;
+  const inSameGroup = (a: Address, b: Address) => groupOf(a) === groupOf(b) && groupOf(a) >= 0;
   const servers = world.nodes.map(({ address }) => address);
   const bound = world.clerks.map(({ address }) => address).filter((clerk) => groupOf(clerk) >= 0);
   const between = servers.flatMap((from) =>
@@ -34,5 +34,5 @@ export function getPartitionCuts<S, M, K>(
       { from: server, to: clerk },
     ]),
   );
-  return [...between, ...withClerks].filter(({ from, to }) => !together(from, to));
+  return [...between, ...withClerks].filter(({ from, to }) => !inSameGroup(from, to));
 }

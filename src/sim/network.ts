@@ -36,7 +36,7 @@ export function sendMessage<S, M, K>(
   if (fate !== 'underWay' || draft.weather.duplicate === 0) return;
   const hash = keyedHash(draft.seed, RANDOM_STREAM.duplicate, from, to, identity, copy);
   if (!randomChance(hash, draft.weather.duplicate)) return;
-  postEnvelope(draft, from, to, message, identity, anotherCopy(copy, 0), 'underWay', posted);
+  postEnvelope(draft, from, to, message, identity, deriveCopyId(copy, 0), 'underWay', posted);
 }
 
 /** A manual duplicate, which gets its own random delay. */
@@ -47,7 +47,7 @@ export function duplicateMessage<S, M, K>(
   posted: PostedMessage<M>[],
 ): void {
   const { from, to, message } = envelope;
-  const copy = anotherCopy(envelope.copy, draft.sent);
+  const copy = deriveCopyId(envelope.copy, draft.sent);
   postEnvelope(
     draft,
     from,
@@ -110,6 +110,6 @@ function postEnvelope<S, M, K>(
   if (fate === 'underWay') draft.wires = enqueue(draft.wires, envelope);
 }
 
-function anotherCopy(copy: number, nth: number): number {
+function deriveCopyId(copy: number, nth: number): number {
   return keyedHash(RANDOM_STREAM.copy, copy, nth);
 }

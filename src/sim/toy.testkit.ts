@@ -1,4 +1,4 @@
-import { type Actor, type ActorConfig, type Effect, createExplanation } from './actor';
+import { type Actor, type ActorConfig, createExplanation, type Effect } from './actor';
 import type { Address } from './address';
 import type { SimEvent } from './events';
 import { createKernel, type Kernel, type WorldConfig } from './kernel';
@@ -39,9 +39,13 @@ export const toyActor: Actor<ToyState, ToyMessage, ToyRequest> = {
     if (kind === 'ack') {
       return { state: { ...state, heard: [...state.heard, `ack of S${from}`] }, effects: [] };
     }
-    if (count <= state.count) return { state, effects: [createExplanation('toy.old', { from, count })] };
+    if (count <= state.count)
+      return { state, effects: [createExplanation('toy.old', { from, count })] };
     const ack: Effect<ToyMessage> = { type: 'send', to: from, message: { kind: 'ack', count } };
-    return { state: { ...state, count }, effects: [createExplanation('toy.adopt', { from, count }), ack] };
+    return {
+      state: { ...state, count },
+      effects: [createExplanation('toy.adopt', { from, count }), ack],
+    };
   },
   timeout(state, name) {
     return { state: { ...state, heard: [...state.heard, name] }, effects: gossip(state) };

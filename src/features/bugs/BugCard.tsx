@@ -51,7 +51,7 @@ export const BugCard = memo(function BugCard({
         </button>
       </div>
       <p id={`${id}-wrong`} className="lab-wrong">
-        {card.wrong}
+        {card.summary}
       </p>
       <div id={`${id}-more`} className="lab-details" hidden={!open}>
         <BrokenProperty card={card} />

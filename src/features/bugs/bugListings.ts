@@ -73,11 +73,11 @@ function createListing(
 }
 
 function inVocabulary(vocabulary: VocabularyName, card: BugListing): BugListing {
-  const { title, wrong, hint, violatedDescription } = card;
+  const { title, summary, hint, violatedDescription } = card;
   return {
     ...card,
     title: translateVocabulary(title, vocabulary),
-    wrong: translateVocabulary(wrong, vocabulary),
+    summary: translateVocabulary(summary, vocabulary),
     hint: translateVocabulary(hint, vocabulary),
     violatedDescription:
       violatedDescription && translateVocabulary(violatedDescription, vocabulary),
@@ -93,12 +93,12 @@ function getSearchText({
   id,
   alsoKnownAs,
   title,
-  wrong,
+  summary,
   breaks,
   violatedDescription,
   hint,
 }: BugListing): string {
-  return [role, id, ...alsoKnownAs, title, wrong, breaks ?? '', violatedDescription ?? '', hint]
+  return [role, id, ...alsoKnownAs, title, summary, breaks ?? '', violatedDescription ?? '', hint]
     .join(' ')
     .toLowerCase();
 }

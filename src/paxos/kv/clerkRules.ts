@@ -1,12 +1,12 @@
 import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '../../lib/intMap';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { KvMessage } from './messages';
 import type { KvRequest } from './operation';
 import { encodeOperation, type KvOperation } from './operation';
+import { explain } from './ruleFacts';
 
 /** A clerk has at most one outstanding call; later ones are queued. */
 export interface QueuedCall extends KvRequest {
@@ -107,7 +107,7 @@ export function queue(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
 export function retryCall(clerk: ClerkContext): Update {
   const next = { ...clerk, attempt: clerk.attempt + 1 };
   const facts = {
-    operation: writtenOperation(clerk),
+    operation: encodeOutstandingCall(clerk),
     silent: getTargetServers(clerk),
     to: getTargetServers(next),
     attempt: next.attempt,
@@ -116,7 +116,11 @@ export function retryCall(clerk: ClerkContext): Update {
 }
 
 export function finishCall(clerk: ClerkContext, { from, result }: ClerkReplyEvent): Update {
-  const explanation = explain('clerk.return', { operation: writtenOperation(clerk), from, result });
+  const explanation = explain('clerk.return', {
+    operation: encodeOutstandingCall(clerk),
+    from,
+    result,
+  });
   return {
     operation: null,
     servers: [],
@@ -172,6 +176,6 @@ function sendRequests(clerk: ClerkContext): Effect<KvMessage>[] {
   return [...requests, { type: 'setTimer', name: CLERK_RETRY_TIMER, after: [retryMs, retryMs] }];
 }
 
-function writtenOperation({ operation }: ClerkContext): string | null {
+function encodeOutstandingCall({ operation }: ClerkContext): string | null {
   return operation && encodeOperation(operation);
 }

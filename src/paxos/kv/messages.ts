@@ -26,6 +26,10 @@ export function getKvMessageIdentity(message: KvMessage): number {
   return keyedHash(message.kind, id, message.attempt);
 }
 
-export function sendReply({ clerk, id }: OperationId, result: string | null, attempt: number): Effect<KvMessage> {
+export function sendReply(
+  { clerk, id }: OperationId,
+  result: string | null,
+  attempt: number,
+): Effect<KvMessage> {
   return { type: 'send', to: clerk, message: { kind: 'reply', clerk, id, result, attempt } };
 }

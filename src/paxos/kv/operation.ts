@@ -36,8 +36,8 @@ export const decodeOperation = memoize(parse, 100);
 function parse(entry: Value): KvOperation | null {
   const match = ENTRY_PATTERN.exec(entry);
   if (!match) return null;
-  const [, op, inside = '', clerk, id] = match;
-  const list = parseStringArray(`[${inside}]`);
+  const [, op, args = '', clerk, id] = match;
+  const list = parseStringArray(`[${args}]`);
   if (list?.length !== (op === 'get' ? 1 : 2)) return null;
   const [key = '', value = ''] = list;
   return {

@@ -3,10 +3,10 @@ import type { RuleFacts } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
 import { type PhraseOrString, say } from '../phrase';
 import { formatServers, formatShortValue, type RuleDescription, type Sentence } from '../ruleText';
+import type { Value } from '../value';
 import { formatOperation } from './formatOperation';
 import { decodeOperation } from './operation';
 import type { KvRuleFacts } from './ruleFacts';
-import type { Value } from '../value';
 
 // All English descriptions of the rules of clerks and key/value servers.
 
@@ -92,10 +92,16 @@ function describeOldRequest(encoded: Value, me: string): string {
 }
 
 /** Describes which servers a clerk contacts, now and on retries. */
-function describeTargets(to: readonly Address[], among: readonly Address[], clusterSize?: number): string {
+function describeTargets(
+  to: readonly Address[],
+  among: readonly Address[],
+  clusterSize?: number,
+): string {
   const first = formatTargets(to, clusterSize);
   if (to.length > 1) return `${first} at once`;
-  return among.length > 1 ? `${formatTargets(among, clusterSize)} in turn until one answers, ${first} first` : first;
+  return among.length > 1
+    ? `${formatTargets(among, clusterSize)} in turn until one answers, ${first} first`
+    : first;
 }
 
 function formatTargets(targets: readonly Address[], clusterSize?: number): string {

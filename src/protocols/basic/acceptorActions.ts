@@ -1,8 +1,8 @@
 import type { Ballot } from '../../paxos/ballot';
-import { explain } from './ruleFacts';
 import type { Outbox } from '../../sim/stepper';
 import type { AcceptEvent, AcceptorRegisters, AcceptorRules, PrepareEvent } from './acceptorRules';
 import type { BasicRoleMessage } from './messages';
+import { explain } from './ruleFacts';
 
 type Update = Partial<AcceptorRegisters> & Outbox<BasicRoleMessage>;
 

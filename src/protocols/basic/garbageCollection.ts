@@ -1,6 +1,5 @@
 import { deleteKeysBelow, forEachEntry } from '../../lib/intMap';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { BasicMessage } from './messages';
 import type { Peer } from './peer';
@@ -8,6 +7,7 @@ import type { PeerRules } from './peerRules';
 import type { ProposerState } from './proposer';
 import { getRetryTimerName } from './proposerActions';
 import { getUnackedServers } from './resendDecision';
+import { explain } from './ruleFacts';
 
 type Effects = Effect<BasicMessage>[];
 

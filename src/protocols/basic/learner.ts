@@ -1,10 +1,10 @@
 import { assign, setup } from 'xstate';
 import type { Ballot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import { createRoleStepper, type Outbox, type RoleState } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
+import { explain } from './ruleFacts';
 
 /** The decided value of one instance, if this server knows it. */
 export interface LearnerContext {

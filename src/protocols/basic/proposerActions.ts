@@ -1,7 +1,6 @@
 import { type Ballot, maxBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage, RoleMessageOfKind } from './messages';
@@ -16,6 +15,7 @@ import type {
   RetryEvent,
   RetryTimerTrigger,
 } from './proposerRules';
+import { explain } from './ruleFacts';
 
 type Update = Partial<ProposerContext> & Outbox<BasicRoleMessage>;
 

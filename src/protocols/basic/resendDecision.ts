@@ -1,12 +1,12 @@
 import type { Ballot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
 import { RETRY_TIMER } from './proposerActions';
 import type { Announcement, AnsweredEvent, ProposerContext, ProposerRules } from './proposerRules';
+import { explain } from './ruleFacts';
 
 /**
  * Resending state is kept only in memory. If the proposer crashes, a server that missed the

@@ -7,8 +7,13 @@ import {
   routeEffect,
 } from '../../paxos/router';
 import type { Value } from '../../paxos/value';
-import { type Actor, type ActorConfig, type ActorStep, type Effect, createExplanation } from '../../sim/actor';
-import { explain } from './ruleFacts';
+import {
+  type Actor,
+  type ActorConfig,
+  type ActorStep,
+  createExplanation,
+  type Effect,
+} from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { RoleState, RoleStep } from '../../sim/stepper';
 import { type AcceptorRole, createAcceptorRole } from './acceptor';
@@ -30,6 +35,7 @@ import type { PeerRules } from './peerRules';
 import { createProposerRole, type ProposerRole } from './proposer';
 import { getRetryTimerName, RETRY_TIMER } from './proposerActions';
 import type { ProposerEvent } from './proposerRules';
+import { explain } from './ruleFacts';
 import { BASIC_RULES, type BasicRules } from './rules';
 
 /** Calls from the application: Start(seq, value) and Done(seq). */

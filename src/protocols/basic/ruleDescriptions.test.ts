@@ -36,7 +36,7 @@ describe('the descriptions of basic Paxos', () => {
 });
 
 describe('acceptor descriptions', () => {
-  const asked = { from: 1, ballot: ballot('2.S1') };
+  const asked = { from: 1, ballot: ballot('2.S1'), vote: null };
 
   test.each<[BasicRuleId, RuleFacts, string]>([
     [

@@ -1,9 +1,20 @@
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
-import { formatCountOfServers, formatMajority, formatPossessive, formatShortValue, formatTally, type RuleDescriptions, type ContextFacts, formatServers, formatServer, formatValue } from '../../paxos/ruleText';
+import {
+  type ContextFacts,
+  formatCountOfServers,
+  formatMajority,
+  formatPossessive,
+  formatServer,
+  formatServers,
+  formatShortValue,
+  formatTally,
+  formatValue,
+  type RuleDescriptions,
+} from '../../paxos/ruleText';
+import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { BasicRuleFacts } from './ruleFacts';
-import type { Value } from '../../paxos/value';
 
 /**
  * All English descriptions of basic Paxos rules. They keep these terms distinct: promised and
@@ -35,9 +46,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
   'proposer.start': {
     title: 'Start a round',
     sentence: ({ ballot, own, seen, seq = 0 }, me) => {
-      const above = seen
-        ? say`, above ${formatBallot(seen)}, the highest ballot it remembers`
-        : '';
+      const above = seen ? say`, above ${formatBallot(seen)}, the highest ballot it remembers` : '';
       return say`${me} wants ${formatValue(own)} in instance ${seq}: it asks everyone to promise ${formatBallot(ballot)}${above}.`;
     },
   },
@@ -65,7 +74,9 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     title: 'Count an acceptance',
     sentence: (because, me) => {
       const who =
-        formatServer(because.from) === me ? 'it accepted' : say`${formatServer(because.from)} accepted`;
+        formatServer(because.from) === me
+          ? 'it accepted'
+          : say`${formatServer(because.from)} accepted`;
       return say`${me} counts that ${who} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`;
     },
   },
@@ -154,8 +165,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
   'library.done': {
     title: 'Done',
     sentence: ({ seq, before }, me) => {
-      if (seq > before)
-        return say`${me} is done with every instance up to ${seq}.`;
+      if (seq > before) return say`${me} is done with every instance up to ${seq}.`;
       return say`${me} is done up to ${seq}, which changes nothing: it was done up to ${before} already.`;
     },
   },
@@ -215,7 +225,9 @@ function hasVotedAt({ promised, vote }: Facts<'acceptor.rejectPrepare'>): boolea
   return vote !== null && isSameBallot(vote.ballot, promised);
 }
 
-function describeRejectionReason(because: Facts<'acceptor.rejectPrepare' | 'acceptor.rejectAccept'>): string {
+function describeRejectionReason(
+  because: Facts<'acceptor.rejectPrepare' | 'acceptor.rejectAccept'>,
+): string {
   const held = formatBallot(because.promised);
   return hasVotedAt(because)
     ? `it voted at ${held}, and a vote is also a promise`
@@ -262,8 +274,7 @@ function whyIgnored({
   if (phase === 'decided') return say`it knows the decision already`;
   if (phase === 'outvoted') return 'it has given that ballot up';
   if (phase === 'accepting' && reply === 'promise') return 'it already has its majority';
-  if (behind && isSameBallot(behind, present))
-    return 'it is not for a higher ballot';
+  if (behind && isSameBallot(behind, present)) return 'it is not for a higher ballot';
   if (phase === 'preparing' || phase === 'accepting')
     return say`${formatServer(from)} has answered that ballot already`;
   return 'it needs no more answers of this kind';

@@ -3,10 +3,10 @@ import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { MultiMessage, P1A, P1B, P2A, P2B } from './messages';
+import { explain } from './ruleFacts';
 
 /** Each server has one acceptor, with one ballot for all slots and one vote per slot. */
 export interface AcceptorContext {

@@ -8,7 +8,6 @@ import {
 } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
 import type { Effect } from '../../sim/actor';
-import { type ElectionReason, explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type {
@@ -22,6 +21,7 @@ import type {
 import type { LearnerContext } from './learnerRules';
 import type { MultiMessage } from './messages';
 import type { MultiRoleMessage } from './roleMessages';
+import { type ElectionReason, explain } from './ruleFacts';
 import {
   BACKOFF_TIMER,
   DEFAULT_MULTI_SETTINGS,
@@ -298,7 +298,7 @@ export function countPromise(leader: LeaderContext, event: WithLog<P1BEvent>): U
   const { from, ballot } = event;
   return {
     reports,
-    outbox: [explain('leader.countPromise', promises(leader, from, ballot, reports))],
+    outbox: [explain('leader.countPromise', tallyPromises(leader, from, ballot, reports))],
   };
 }
 
@@ -322,7 +322,7 @@ export function withReport(
   return [...leader.reports, { from, accepted, decided, cleared }];
 }
 
-export function promises(
+export function tallyPromises(
   { servers }: LeaderContext,
   from: Address,
   ballot: P1BEvent['ballot'],

@@ -3,11 +3,11 @@ import { type Ballot, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { Explanation } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';
 import type { MultiMessage } from './messages';
+import { explain } from './ruleFacts';
 
 /** A server's log and execution progress. */
 export interface LearnerContext {

@@ -1,6 +1,5 @@
 import { isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
-import { explain } from './ruleFacts';
 import type { Outbox } from '../../sim/stepper';
 import {
   type ElectionRules,
@@ -18,6 +17,7 @@ import type {
   PreVoteRound,
 } from './leaderTypes';
 import type { MultiRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 import { HEARTBEAT_TIMER } from './settings';
 
 type Update = Partial<LeaderContext> & Outbox<MultiRoleMessage>;

@@ -3,11 +3,10 @@ import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';
-import { type ElectionRules, promises, sendToEach, withReport } from './electionRules';
+import { type ElectionRules, sendToEach, tallyPromises, withReport } from './electionRules';
 import type {
   HeartbeatReplyEvent,
   LeaderContext,
@@ -22,6 +21,7 @@ import type { LearnerContext } from './learnerRules';
 import { MERGE_RULES, type MergedReports, type MergeRules, mergeReports } from './mergeReports';
 import type { MultiMessage } from './messages';
 import { LOCAL_ADDRESS, type MultiRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 import { HEARTBEAT_TIMER } from './settings';
 
 export type LeaderRules = ElectionRules & ProposingRules;
@@ -165,7 +165,7 @@ export function becomeLeader(
     (all, { slot, value, reported }) => setAt(all, slot, createProposal(value, reported, 0)),
     emptyIntMap(),
   );
-  const facts = { ...promises(leader, from, ballot, reports), open: open.length, next };
+  const facts = { ...tallyPromises(leader, from, ballot, reports), open: open.length, next };
   return {
     reports,
     proposals,
@@ -220,7 +220,7 @@ export function dropRequest(leader: LeaderContext, { value }: ProposeEvent): Upd
 
 export function countVote(leader: LeaderContext, event: P2BEvent): Update {
   const proposals = withVote(leader, event);
-  return { proposals, outbox: [explain('leader.countVote', votes(leader, proposals, event))] };
+  return { proposals, outbox: [explain('leader.countVote', tallyVotes(leader, proposals, event))] };
 }
 
 /**
@@ -235,14 +235,14 @@ export function decide(leader: LeaderContext, event: P2BEvent): Update {
     proposals,
     preempted: 0,
     outbox: [
-      explain('leader.decide', { ...votes(leader, proposals, event), value }),
+      explain('leader.decide', { ...tallyVotes(leader, proposals, event), value }),
       sendLocal({ kind: 'learn', entries: [{ slot, value }] }),
     ],
   };
 }
 
 export function sendP1A(leader: LeaderContext, event: P2BEvent): Update {
-  return { attempts: leader.attempts + 1, outbox: askToAdopt(leader, event) };
+  return { attempts: leader.attempts + 1, outbox: resendP1ATo(leader, event) };
 }
 
 export function ignoreVote(leader: LeaderContext, event: WithLog<P2BEvent>): Update {
@@ -259,7 +259,7 @@ export function beat(rules: LeaderRules, leader: LeaderContext, { log }: LeaderE
   const [ballot, nth] = [leader.ballot as Ballot, leader.beat + 1];
   const decidedUpTo = rules.decidedUpTo(leader, log);
   const { proposals, asked, effects } = resend(rules, { ...leader, beat: nth }, log);
-  const bound = clearable(rules, leader, log);
+  const bound = getGcBound(rules, leader, log);
   const cleared = Math.max(log.cleared, bound);
   return {
     beat: nth,
@@ -289,14 +289,14 @@ export function handleHeartbeatReply(
     index,
     Math.max(executed, leader.executedBy[index] ?? 0),
   );
-  const bound = clearable(rules, { ...leader, executedBy }, log);
+  const bound = getGcBound(rules, { ...leader, executedBy }, log);
   const unaware = rules.needsP1A(leader, event);
   return {
     executedBy,
     attempts: leader.attempts + (unaware ? 1 : 0),
     outbox: [
       explain('leader.noteExecuted', { from, executed, bound, cleared: log.cleared }),
-      ...(unaware ? askToAdopt(leader, event) : []),
+      ...(unaware ? resendP1ATo(leader, event) : []),
       ...sendMissingDecisions(leader, event),
       ...(bound > log.cleared ? [sendLocal({ kind: 'clear', bound })] : []),
     ],
@@ -372,7 +372,7 @@ function resend(rules: LeaderRules, leader: LeaderContext, log: LearnerContext) 
   return { proposals, asked, effects };
 }
 
-function askToAdopt(
+function resendP1ATo(
   leader: LeaderContext,
   { from, promised }: P2BEvent | HeartbeatReplyEvent,
 ): Effects {
@@ -411,7 +411,7 @@ function sendMissingDecisions(
   ];
 }
 
-function clearable(
+function getGcBound(
   rules: LeaderRules,
   { servers, self, executedBy }: LeaderContext,
   log: LearnerContext,
@@ -440,7 +440,11 @@ function withVote({ proposals }: LeaderContext, { slot, from }: P2BEvent): IntMa
   return setAt(proposals, slot, { ...proposal, votes: [...proposal.votes, from] });
 }
 
-function votes({ servers }: LeaderContext, proposals: IntMap<LeaderProposal>, event: P2BEvent) {
+function tallyVotes(
+  { servers }: LeaderContext,
+  proposals: IntMap<LeaderProposal>,
+  event: P2BEvent,
+) {
   const { from, ballot, slot, accepted } = event;
   const count = getAt(proposals, slot)?.votes.length ?? 0;
   return { from, ballot, slot, accepted, count, majority: majoritySize(servers.length) };

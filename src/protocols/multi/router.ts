@@ -7,7 +7,6 @@ import {
 } from '../../paxos/router';
 import type { Value } from '../../paxos/value';
 import type { Actor, ActorStep } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { RoleStep } from '../../sim/stepper';
 import { type AcceptorRole, acceptorRole, createAcceptorRole } from './acceptor';
@@ -23,6 +22,7 @@ import {
   type MultiMessageOfKind,
 } from './messages';
 import type { MultiRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 import { CORRECT_MULTI_RULES, getCorrectMultiRules, type MultiRules } from './rules';
 import {
   createMultiServer,
@@ -86,7 +86,7 @@ export function createMultiPeerWithRules(rules: MultiRules, settings: MultiSetti
 
 function createActor(settings: MultiSettings, roles: Roles, { toDurable }: MultiRules): MultiActor {
   const handle = (server: MultiServer, begin: (router: Router) => void) =>
-    handleBy(roles, server, begin);
+    handleEvent(roles, server, begin);
   return {
     start(self, durable) {
       const blank = createMultiServer(self, settings);
@@ -111,7 +111,7 @@ function createActor(settings: MultiSettings, roles: Roles, { toDurable }: Multi
   };
 }
 
-function handleBy(
+function handleEvent(
   roles: Roles,
   server: MultiServer,
   begin: (router: Router) => void,

@@ -1,10 +1,20 @@
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say } from '../../paxos/phrase';
-import { formatList, formatMajority, formatPossessive, formatTally, type RuleDescriptions, type ContextFacts, formatServers, formatSlotRange, formatServer, formatValue } from '../../paxos/ruleText';
-import type { MultiRuleFacts } from './ruleFacts';
-import type { Address } from '../../sim/address';
 import type { Tally } from '../../paxos/ruleFacts';
-import type { ElectionReason } from './ruleFacts';
+import {
+  type ContextFacts,
+  formatList,
+  formatMajority,
+  formatPossessive,
+  formatServer,
+  formatServers,
+  formatSlotRange,
+  formatTally,
+  formatValue,
+  type RuleDescriptions,
+} from '../../paxos/ruleText';
+import type { Address } from '../../sim/address';
+import type { ElectionReason, MultiRuleFacts } from './ruleFacts';
 
 /**
  * All English descriptions of Multi-Paxos rules. They keep these terms distinct: accepted (one
@@ -67,8 +77,8 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
     sentence: ({ leader }, me) =>
       say`${me} keeps missing ${silentLeader(leader, me)}: before it runs for leader it asks whether the others hear one.`,
   },
-  'leader.answerFirst': { title: 'Say whether it hears a leader', sentence: answerFirst },
-  'leader.countUnled': { title: 'Count who hears no leader', sentence: countUnled },
+  'leader.answerFirst': { title: 'Say whether it hears a leader', sentence: answerPreVote },
+  'leader.countUnled': { title: 'Count who hears no leader', sentence: countPreVoteReply },
   'leader.countPromise': {
     title: 'Count a promise',
     sentence: (because, me) =>
@@ -164,27 +174,28 @@ function adoptBallot(
   { ballot, before, votes, forgot }: Facts<'acceptor.adopt'>,
   me: string,
 ): PhraseOrString {
-  const first =
-    forgot ? 'it has forgotten which one it followed before' : 'its first ballot';
+  const first = forgot ? 'it has forgotten which one it followed before' : 'its first ballot';
   const why = before ? say`above ${formatBallot(before)}, which it followed until now` : first;
-  const detail =
-    votes === 0
-      ? 'no vote'
-      : say`its ${votes} vote${votes > 1 ? 's' : ''}`;
+  const detail = votes === 0 ? 'no vote' : say`its ${votes} vote${votes > 1 ? 's' : ''}`;
   return say`${me} follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${detail}.`;
 }
 
-function voteFor({ ballot, slot, value, before: earlier }: Facts<'acceptor.vote'>, me: string): PhraseOrString {
+function voteFor(
+  { ballot, slot, value, before: earlier }: Facts<'acceptor.vote'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me} accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
   if (!earlier) return say`${what}: that is the ballot it follows.`;
-  if (isSameBallot(earlier.ballot, ballot))
-    return say`${what} once more: nothing changes.`;
+  if (isSameBallot(earlier.ballot, ballot)) return say`${what} once more: nothing changes.`;
   const instead =
     earlier.value === value ? 'as it did at' : say`in place of ${formatValue(earlier.value)} at`;
   return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 }
 
-function refuseP2A({ ballot, slot, promised }: Facts<'acceptor.refuseP2A'>, me: string): PhraseOrString {
+function refuseP2A(
+  { ballot, slot, promised }: Facts<'acceptor.refuseP2A'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me} does not accept slot ${slot} at ${formatBallot(ballot)}`;
   if (compareBallots(promised, ballot) > 0)
     return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
@@ -204,16 +215,18 @@ function elect({ ballot, seen, why }: Facts<'leader.elect'>, me: string): Phrase
   return why ? reasons[why] : say`${me} runs phase 1: ${asks}${above}.`;
 }
 
-function answerFirst({ from, isLed, leader }: Facts<'leader.answerFirst'>, me: string): PhraseOrString {
+function answerPreVote(
+  { from, isLed, leader }: Facts<'leader.answerFirst'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me} tells ${formatServer(from)} that it`;
   if (!isLed) return say`${what} hears no leader either.`;
   return say`${what} ${formatServer(leader) === me ? 'leads' : say`has not missed ${formatServer(leader)}`}.`;
 }
 
-function countUnled(because: Facts<'leader.countUnled'>, me: string): PhraseOrString {
+function countPreVoteReply(because: Facts<'leader.countUnled'>, me: string): PhraseOrString {
   const other = formatServer(because.from);
-  if (because.isLed)
-    return say`${me} hears that ${other} has a leader, and does not count it.`;
+  if (because.isLed) return say`${me} hears that ${other} has a leader, and does not count it.`;
   if (!because.counts)
     return say`${me} does not count that ${other} hears no leader: the answer comes late.`;
   return say`${me} counts that ${other} hears no leader either: ${formatTally(because)}.`;
@@ -229,8 +242,7 @@ function follow({ ballot: higher, from }: Facts<'leader.follow'>, me: string): P
 function beat({ decidedUpTo, cleared }: Facts<'leader.beat'>, me: string): PhraseOrString {
   const what = say`${me} tells the others that it is alive`;
   if (decidedUpTo === 0) return say`${what}.`;
-  const executed =
-    cleared > 0 ? say`, and that everybody has applied ${upTo(cleared)}` : '';
+  const executed = cleared > 0 ? say`, and that everybody has applied ${upTo(cleared)}` : '';
   return say`${what}, that ${upTo(decidedUpTo)} is decided${executed}.`;
 }
 
@@ -248,11 +260,7 @@ function ignorePromise(because: Facts<'leader.ignorePromise'>, me: string): Phra
   const what = say`${me} ignores ${formatPossessive(from, me)} P1B for ${formatBallot(answered)}`;
   if (!isSameBallot(promised, answered))
     return say`${what}: it is a refusal, ${formatServer(from)} followed ${formatBallot(promised)}.`;
-  if (
-    !isSameBallot(answered, present) ||
-    !isSameBallot(present, seen) ||
-    !isCounted
-  )
+  if (!isSameBallot(answered, present) || !isSameBallot(present, seen) || !isCounted)
     return say`${what}: it comes late, ${me} has given that ballot up.`;
   return say`${what}: ${formatServer(from)} is counted already.`;
 }
@@ -279,11 +287,12 @@ function ignoreVote(because: Facts<'leader.ignoreVote'>, me: string): PhraseOrSt
   return say`${what}: ${formatServer(from)} is counted already.`;
 }
 
-function noteExecuted({ from, executed, bound, cleared }: Facts<'leader.noteExecuted'>, me: string): PhraseOrString {
+function noteExecuted(
+  { from, executed, bound, cleared }: Facts<'leader.noteExecuted'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me} hears that ${formatServer(from)} has applied ${upTo(executed)}`;
-  return bound > cleared
-    ? say`${what}: now everybody has applied ${upTo(bound)}.`
-    : say`${what}.`;
+  return bound > cleared ? say`${what}: now everybody has applied ${upTo(bound)}.` : say`${what}.`;
 }
 
 function learn({ from, slot, value, byVote }: Facts<'learner.decide'>, me: string): PhraseOrString {
@@ -303,19 +312,15 @@ function describeQuorum(because: Tally & ContextFacts): string {
   return `${count} server${count > 1 ? 's' : ''}, which it takes for enough`;
 }
 
-const who = (from: Address, me: string) =>
-  formatServer(from) === me ? 'it' : formatServer(from);
+const who = (from: Address, me: string) => (formatServer(from) === me ? 'it' : formatServer(from));
 
-const upTo = (last: number) =>
-  last > 0 ? `everything up to slot ${last}` : 'nothing yet';
+const upTo = (last: number) => (last > 0 ? `everything up to slot ${last}` : 'nothing yet');
 
-const itOrThem = (first: number, last: number) =>
-  first === last ? 'it' : 'them';
+const itOrThem = (first: number, last: number) => (first === last ? 'it' : 'them');
 
 function silentLeader(leader: Address | null, me: string): string {
-  return leader !== null && formatServer(leader) !== me
-    ? formatServer(leader)
-    : 'any leader';
+  return leader !== null && formatServer(leader) !== me ? formatServer(leader) : 'any leader';
 }
 
-const slotsIn = (slots: readonly number[]) => `slot${slots.length > 1 ? 's' : ''} ${formatList(slots.map(String))}`;
+const slotsIn = (slots: readonly number[]) =>
+  `slot${slots.length > 1 ? 's' : ''} ${formatList(slots.map(String))}`;

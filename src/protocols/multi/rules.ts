@@ -38,10 +38,10 @@ const CORRECT_MULTI_RULES_V2: MultiRules = {
   leader: { ...CORRECT_MULTI_RULES.leader, ...SECOND_EDITION },
 };
 
-const RIGHT_RULES_3: MultiRules = {
+const CORRECT_MULTI_RULES_V3: MultiRules = {
   ...CORRECT_MULTI_RULES_V2,
   leader: { ...CORRECT_MULTI_RULES_V2.leader, checksQuorum: true },
 };
 
 export const getCorrectMultiRules = ({ edition }: Pick<MultiSettings, 'edition'>): MultiRules =>
-  ({ 1: CORRECT_MULTI_RULES, 2: CORRECT_MULTI_RULES_V2, 3: RIGHT_RULES_3 })[edition];
+  ({ 1: CORRECT_MULTI_RULES, 2: CORRECT_MULTI_RULES_V2, 3: CORRECT_MULTI_RULES_V3 })[edition];

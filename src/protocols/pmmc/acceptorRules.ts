@@ -1,12 +1,12 @@
 import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, setAt } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { P1A, P2A } from './messages';
 import { originOf, type P2B, type PmmcMessage, type Pvalue } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 
 /** One ballot for all slots, and the accepted pvalues. */
 export interface AcceptorContext {
@@ -49,7 +49,7 @@ export interface AcceptorRules {
   isHigher(acceptor: AcceptorContext, event: P1AEvent): boolean;
   mayAccept(acceptor: AcceptorContext, event: P2AEvent): boolean;
   acceptedAfterRejection(acceptor: AcceptorContext, event: P2AEvent): IntMap<Pvalue>;
-  /** It answers a P2A for a garbage-collected slot, so that the commander can stop. */
+  /** Whether to answer a P2A for a garbage-collected slot, so that the commander can stop. */
   readonly refusesCleared: boolean;
 }
 

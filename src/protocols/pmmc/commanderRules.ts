@@ -1,7 +1,6 @@
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { PmmcConfiguration } from './configuration';
@@ -9,6 +8,7 @@ import type { P2B } from './messages';
 import { type DecisionMessage, originOf, type PmmcMessage, type WithOrigin } from './messages';
 import { getReplyTally, hasMajorityReplied } from './quorums';
 import { LOCAL_ADDRESS, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 
 /** Phase 2 of one slot in one ballot. */
 export interface CommanderContext extends WithOrigin {
@@ -30,7 +30,7 @@ export interface P2BEvent extends P2B {
   readonly from: Address;
 }
 
-/** From edition 3: its server has learned that the slots from `first` to `last` are decided. */
+/** From edition 3: the local server has learned that the slots from `first` to `last` are decided. */
 export interface DecidedEvent {
   readonly type: 'DECIDED';
   readonly first: number;
@@ -100,14 +100,17 @@ export function resendP2A(commander: CommanderContext): Update {
 
 export function countVote(commander: CommanderContext, event: P2BEvent): Update {
   const waitfor = without(commander, event);
-  return { waitfor, outbox: [explain('commander.count', factsOf(commander, waitfor, event))] };
+  return { waitfor, outbox: [explain('commander.count', tallyVotes(commander, waitfor, event))] };
 }
 
 /** A majority accepted the pvalue, so every replica is sent the decision. */
 export function decide(commander: CommanderContext, event: P2BEvent): Update {
   const { slot, value, replicas } = commander;
   const waitfor = without(commander, event);
-  const explanation = explain('commander.decide', { ...factsOf(commander, waitfor, event), value });
+  const explanation = explain('commander.decide', {
+    ...tallyVotes(commander, waitfor, event),
+    value,
+  });
   const done: PmmcRoleMessage = { kind: 'done', slot, value, ...originOf(commander) };
   return {
     waitfor,
@@ -179,7 +182,7 @@ function sendP2A(commander: CommanderContext) {
 const without = ({ waitfor }: CommanderContext, { from }: P2BEvent) =>
   waitfor.filter((acceptor) => acceptor !== from);
 
-function factsOf(
+function tallyVotes(
   { ballot, slot, configuration }: CommanderContext,
   waitfor: readonly Address[],
   { from }: P2BEvent,

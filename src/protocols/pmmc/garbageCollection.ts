@@ -16,7 +16,7 @@ export function getGcBound(progress: readonly number[], acceptors: number): numb
  * The same, with f taken from each slot's own configuration. The configurations are those that a replica at `slotOut`
  * knows, so the result stays below that slot.
  */
-export function clearableIn(
+export function getGcBoundAcrossConfigurations(
   progress: readonly number[],
   configurations: readonly PmmcConfiguration[],
   slotOut: number,

@@ -9,7 +9,6 @@ import {
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';
@@ -24,6 +23,7 @@ import type {
 } from './messages';
 import { originOf, type PmmcMessage, type Pvalue } from './messages';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 import {
   BACKOFF_TIMER,
   PING_TIMER,
@@ -48,13 +48,13 @@ export interface LeaderContext {
   /** The ballot the leader is using, scouting for, or will try next. */
   readonly ballot: Ballot;
   readonly proposals: IntMap<LeaderProposal>;
-  /** The configurations it was asked to lead in, oldest first. */
+  /** The configurations that replicas have proposed in, oldest first. */
   readonly configurations: readonly PmmcConfiguration[];
   /** The configurations, by first slot, in which a majority has adopted its ballot. */
   readonly adoptedIn: readonly number[];
   /** Enough replicas have performed every slot up to here. */
   readonly cleared: number;
-  /** The latest ballot that preempted it. The leader waits for that ballot's owner. */
+  /** The latest preempting ballot. The leader waits for that ballot's owner. */
   readonly preemptedBy: Ballot | null;
   /** Consecutive preemptions. */
   readonly preempted: number;

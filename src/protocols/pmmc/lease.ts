@@ -29,9 +29,9 @@ const setUpLeaseHolder = (leaseRules: rules.LeaseRules) =>
       events: LeaseHolderEvent;
     },
     guards: {
-      'lease runs out': ({ context }) => rules.runsOut(leaseRules, context),
+      'lease runs out': ({ context }) => rules.expiresNextRound(leaseRules, context),
       'lease runs out, edition 3': ({ context }) =>
-        context.term !== undefined && rules.runsOut(leaseRules, context),
+        context.term !== undefined && rules.expiresNextRound(leaseRules, context),
       'grants may still come': ({ context }) => context.round < (context.term?.lastRound ?? 0),
       'came after the lease ended': ({ context, event }) =>
         rules.isTooLate(context, event as GrantEvent),

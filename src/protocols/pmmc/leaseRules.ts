@@ -1,9 +1,8 @@
 import { majoritySize } from '../../paxos/quorum';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import { hasExpired, newTerm, ROUNDS_PER_LEASE, roundGranted, validGrants } from './leaseTerm';
+import { createTerm, hasExpired, ROUNDS_PER_LEASE, roundGranted, validGrants } from './leaseTerm';
 import type {
   GrantEvent,
   LeaseGranterContext,
@@ -15,20 +14,21 @@ import type {
 } from './leaseTypes';
 import type { PmmcMessage } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 import { LEASE_EXPIRY_TIMER, LEASE_REQUEST_TIMER } from './settings';
 
 type HolderUpdate = Partial<LeaseHolderContext> & Outbox<PmmcRoleMessage>;
 type GranterUpdate = Partial<LeaseGranterContext> & Outbox<PmmcRoleMessage>;
 
 export interface LeaseRules {
-  /** The lease is still good. It counts from the moment of asking. */
-  isValid(tenant: LeaseHolderContext): boolean;
+  /** Whether the lease is still valid, counting from when it was requested. */
+  isValid(holder: LeaseHolderContext): boolean;
 }
 
 export const LEASE_RULES: LeaseRules = {
-  isValid: (tenant) =>
-    tenant.granted > 0 &&
-    (tenant.term ? !hasExpired(tenant, tenant.granted) : tenant.granted >= tenant.round - 1),
+  isValid: (holder) =>
+    holder.granted > 0 &&
+    (holder.term ? !hasExpired(holder, holder.granted) : holder.granted >= holder.round - 1),
 };
 
 // ---- the replica --------------------------------------------------------------------------------------------------
@@ -51,26 +51,26 @@ function withTerm(
 const lengthOf = ({ every, term }: LeaseHolderContext): number =>
   every * (term ? ROUNDS_PER_LEASE : 2);
 
-export function runsOut(rules: LeaseRules, tenant: LeaseHolderContext): boolean {
-  return !rules.isValid({ ...tenant, round: tenant.round + 1 });
+export function expiresNextRound(rules: LeaseRules, holder: LeaseHolderContext): boolean {
+  return !rules.isValid({ ...holder, round: holder.round + 1 });
 }
 
-/** The first request after a pause. From edition 3 it keeps asking for the length of a lease. */
-export function begin(tenant: LeaseHolderContext): HolderUpdate {
-  const { round } = tenant;
+/** The first request after a pause. From edition 3 the replica keeps requesting for one lease length. */
+export function begin(holder: LeaseHolderContext): HolderUpdate {
+  const { round } = holder;
   const rounds = { firstRound: round + 1, lastRound: round + ROUNDS_PER_LEASE };
-  return { ...requestLease({ ...tenant, grants: [] }), ...withTerm(tenant, rounds) };
+  return { ...requestLease({ ...holder, grants: [] }), ...withTerm(holder, rounds) };
 }
 
-export function requestLease(tenant: LeaseHolderContext): HolderUpdate {
-  const { acceptors, every, term, grants } = tenant;
-  const round = tenant.round + 1;
+export function requestLease(holder: LeaseHolderContext): HolderUpdate {
+  const { acceptors, every, term, grants } = holder;
+  const round = holder.round + 1;
   const message: PmmcMessage = { protocol: 'pmmc', kind: 'lease', attempt: round };
   return {
     round,
     grants: term ? grants : [],
     outbox: [
-      explain('lease.ask', { to: acceptors, isHeld: tenant.granted > 0 }),
+      explain('lease.ask', { to: acceptors, isHeld: holder.granted > 0 }),
       ...acceptors.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message })),
       scheduleLeaseRequest(every, every),
     ],
@@ -81,25 +81,25 @@ export function requestLease(tenant: LeaseHolderContext): HolderUpdate {
  * Another replica holds the lease, or several requested it at once, so existing grants must expire
  * first.
  */
-export function pauseRequests(tenant: LeaseHolderContext): HolderUpdate {
-  const length = lengthOf(tenant);
-  if (!tenant.term) return { outbox: [scheduleLeaseRequest(length, 2 * length)] };
+export function pauseRequests(holder: LeaseHolderContext): HolderUpdate {
+  const length = lengthOf(holder);
+  if (!holder.term) return { outbox: [scheduleLeaseRequest(length, 2 * length)] };
   // A round has passed, which matters for the age of late grants. Longer tries need longer pauses for rivals to part.
-  return { round: tenant.round + 1, outbox: [scheduleLeaseRequest(length, 4 * length)] };
+  return { round: holder.round + 1, outbox: [scheduleLeaseRequest(length, 4 * length)] };
 }
 
 /** The holder's own clock expires the lease before any acceptor's does. */
-export function giveUpLease(tenant: LeaseHolderContext): HolderUpdate {
-  const { outbox = [] } = pauseRequests(tenant);
+export function giveUpLease(holder: LeaseHolderContext): HolderUpdate {
+  const { outbox = [] } = pauseRequests(holder);
   return { granted: 0, upTo: null, outbox: [explain('lease.lapse', {}), ...outbox] };
 }
 
-/** Valid grants for its later rounds may still be in flight, so it does not pause. */
-export function lapseAndAsk(tenant: LeaseHolderContext): HolderUpdate {
-  const { outbox = [], ...asked } = requestLease({ ...tenant, granted: 0 });
+/** Does not pause, because valid grants for later rounds may still be in flight. */
+export function lapseAndAsk(holder: LeaseHolderContext): HolderUpdate {
+  const { outbox = [], ...asked } = requestLease({ ...holder, granted: 0 });
   return {
     ...asked,
-    ...withTerm(tenant, { lastRound: tenant.round + ROUNDS_PER_LEASE }),
+    ...withTerm(holder, { lastRound: holder.round + ROUNDS_PER_LEASE }),
     granted: 0,
     upTo: null,
     outbox: [explain('lease.lapse', {}), ...outbox],
@@ -112,14 +112,14 @@ export function lapseAndAsk(tenant: LeaseHolderContext): HolderUpdate {
  * before it reads, and applying it moves that holder on too. Earlier grants end within one lease.
  */
 export function move(
-  tenant: LeaseHolderContext,
+  holder: LeaseHolderContext,
   { configuration }: ReconfiguredEvent,
 ): HolderUpdate {
   const { since, acceptors } = configuration;
-  const length = lengthOf(tenant);
+  const length = lengthOf(holder);
   return {
     acceptors,
-    term: newTerm(since),
+    term: createTerm(since),
     granted: 0,
     grants: [],
     upTo: null,
@@ -135,63 +135,63 @@ export function scheduleLeaseRequest(min: number, max: number): Effect<PmmcRoleM
 }
 
 /** A late refusal shows the length of a round trip as well as a late grant does. */
-export function isTooLate(tenant: LeaseHolderContext, { attempt }: GrantEvent): boolean {
-  return tenant.term !== undefined && hasExpired(tenant, attempt);
+export function isTooLate(holder: LeaseHolderContext, { attempt }: GrantEvent): boolean {
+  return holder.term !== undefined && hasExpired(holder, attempt);
 }
 
-export function reportTooShort(tenant: LeaseHolderContext, { from }: GrantEvent): HolderUpdate {
-  const explanation = explain('lease.tooShort', { from, length: lengthOf(tenant) });
-  return { ...withTerm(tenant, { isTooShort: true }), outbox: [explanation] };
+export function reportTooShort(holder: LeaseHolderContext, { from }: GrantEvent): HolderUpdate {
+  const explanation = explain('lease.tooShort', { from, length: lengthOf(holder) });
+  return { ...withTerm(holder, { isTooShort: true }), outbox: [explanation] };
 }
 
-/** Before edition 3, only answers to its latest request count. */
-export function completesMajority(tenant: LeaseHolderContext, event: GrantEvent): boolean {
+/** Before edition 3, only replies to the latest request count. */
+export function completesMajority(holder: LeaseHolderContext, event: GrantEvent): boolean {
   if (!event.granted) return false;
-  if (tenant.term) return roundGranted(tenant, withGrant(tenant, event)) > tenant.granted;
-  if (event.attempt <= tenant.granted || event.attempt !== tenant.round) return false;
-  return grantsOf(tenant, event).length === majoritySize(tenant.acceptors.length);
+  if (holder.term) return roundGranted(holder, withGrant(holder, event)) > holder.granted;
+  if (event.attempt <= holder.granted || event.attempt !== holder.round) return false;
+  return grantsOf(holder, event).length === majoritySize(holder.acceptors.length);
 }
 
-export function countGrant(tenant: LeaseHolderContext, event: GrantEvent): HolderUpdate {
+export function countGrant(holder: LeaseHolderContext, event: GrantEvent): HolderUpdate {
   const { from, granted } = event;
   const explanation = explain('lease.count', { from, granted });
-  return { ...(granted && { grants: withGrant(tenant, event) }), outbox: [explanation] };
+  return { ...(granted && { grants: withGrant(holder, event) }), outbox: [explanation] };
 }
 
 /**
  * The first grants may predate the last command that the previous holder answered. Only replies to
  * a request made while holding the lease show how far a read must see.
  */
-export function acquireLease(tenant: LeaseHolderContext, event: GrantEvent): HolderUpdate {
-  const grants = withGrant(tenant, event);
+export function acquireLease(holder: LeaseHolderContext, event: GrantEvent): HolderUpdate {
+  const grants = withGrant(holder, event);
   return {
-    ...withTerm(tenant, { heldFrom: tenant.round + 1, isTooShort: false }),
-    granted: tenant.term ? roundGranted(tenant, grants) : event.attempt,
+    ...withTerm(holder, { heldFrom: holder.round + 1, isTooShort: false }),
+    granted: holder.term ? roundGranted(holder, grants) : event.attempt,
     grants,
     upTo: null,
     outbox: [explain('lease.hold', { from: event.from })],
   };
 }
 
-export function extendLease(tenant: LeaseHolderContext, event: GrantEvent): HolderUpdate {
-  const { term } = tenant;
-  const grants = withGrant(tenant, event);
-  const granted = term ? roundGranted(tenant, grants) : event.attempt;
-  const highest = (term ? grants : grantsOf(tenant, event)).map((grant) => grant.highest);
-  const upTo = granted < (term?.heldFrom ?? 0) ? null : Math.max(...highest, tenant.upTo ?? 0);
+export function extendLease(holder: LeaseHolderContext, event: GrantEvent): HolderUpdate {
+  const { term } = holder;
+  const grants = withGrant(holder, event);
+  const granted = term ? roundGranted(holder, grants) : event.attempt;
+  const highest = (term ? grants : grantsOf(holder, event)).map((grant) => grant.highest);
+  const upTo = granted < (term?.heldFrom ?? 0) ? null : Math.max(...highest, holder.upTo ?? 0);
   const explanation = explain('lease.prolong', { from: event.from, upTo });
   return { granted, grants, upTo, outbox: [explanation] };
 }
 
-function withGrant(tenant: LeaseHolderContext, event: GrantEvent): readonly ReceivedGrant[] {
-  if (tenant.term) return validGrants(tenant, tenant.term, event);
+function withGrant(holder: LeaseHolderContext, event: GrantEvent): readonly ReceivedGrant[] {
+  if (holder.term) return validGrants(holder, holder.term, event);
   const { from, attempt: round, highest } = event;
-  const others = tenant.grants.filter((grant) => grant.from !== from || grant.round !== round);
+  const others = holder.grants.filter((grant) => grant.from !== from || grant.round !== round);
   return [...others, { from, round, highest }];
 }
 
-const grantsOf = (tenant: LeaseHolderContext, event: GrantEvent) =>
-  withGrant(tenant, event).filter(({ round }) => round === event.attempt);
+const grantsOf = (holder: LeaseHolderContext, event: GrantEvent) =>
+  withGrant(holder, event).filter(({ round }) => round === event.attempt);
 
 // ---- the acceptor -------------------------------------------------------------------------------------------------
 

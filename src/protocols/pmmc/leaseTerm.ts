@@ -7,7 +7,7 @@ import type { GrantEvent, LeaseHolderContext, ReceivedGrant, Term } from './leas
 /** Asking four times per lease keeps the lease without gaps while a round trip takes less than three quarters of it. */
 export const ROUNDS_PER_LEASE = 4;
 
-export function newTerm(since: number): Term {
+export function createTerm(since: number): Term {
   return { since, firstRound: 0, lastRound: 0, heldFrom: 0, isTooShort: false };
 }
 
@@ -18,13 +18,13 @@ export function hasExpired({ round }: LeaseHolderContext, asked: number): boolea
 
 /** The latest valid grant of each acceptor, including this one; the newest first. */
 export function validGrants(
-  tenant: LeaseHolderContext,
+  holder: LeaseHolderContext,
   { firstRound }: Term,
   { from, attempt: round, highest }: GrantEvent,
 ): readonly ReceivedGrant[] {
-  return [...tenant.grants, { from, round, highest }]
+  return [...holder.grants, { from, round, highest }]
     .filter(
-      ({ round }) => round >= firstRound && round <= tenant.round && !hasExpired(tenant, round),
+      ({ round }) => round >= firstRound && round <= holder.round && !hasExpired(holder, round),
     )
     .sort((a, b) => b.round - a.round)
     .filter((grant, i, all) => all.findIndex((other) => other.from === grant.from) === i);

@@ -2,16 +2,17 @@ import type { Address } from '../../sim/address';
 import type { PmmcConfiguration } from './configuration';
 import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
 
+/** The state of the lease in one configuration, from edition 3. */
 export interface Term {
   /** The first slot of the configuration whose acceptors grant the lease. */
   readonly since: number;
-  /** The first round since it last paused or restarted. It cannot tell the age of earlier rounds. */
+  /** The first round since the last pause or restart. The age of earlier rounds is unknown. */
   readonly firstRound: number;
-  /** Without the lease, it pauses after this round. */
+  /** Without the lease, the replica pauses after this round. */
   readonly lastRound: number;
-  /** The first round that it began while holding the lease. */
+  /** The first round started while holding the lease. */
   readonly heldFrom: number;
-  /** An answer has arrived after its lease ended, and it has not held the lease since. */
+  /** A reply arrived after the requested lease had ended, and no lease was held since. */
   readonly isTooShort: boolean;
 }
 
@@ -24,7 +25,7 @@ export interface LeaseHolderContext {
   readonly round: number;
   /** The latest round that a majority granted; 0 for none. */
   readonly granted: number;
-  /** The grants that came since it last asked; from edition 3, each acceptor's latest one. */
+  /** The grants received since the last request; from edition 3, each acceptor's latest one. */
   readonly grants: readonly ReceivedGrant[];
   /** All slots up to this one must be performed before a local read; null if not known yet. */
   readonly upTo: number | null;
@@ -44,7 +45,7 @@ export interface GrantEvent extends LeaseGrantMessage {
   readonly from: Address;
 }
 
-/** From edition 3: its replica has applied every slot before this configuration. */
+/** From edition 3: the local replica has applied every slot before this configuration. */
 export interface ReconfiguredEvent {
   readonly type: 'RECONFIGURED';
   readonly configuration: PmmcConfiguration;

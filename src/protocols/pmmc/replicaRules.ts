@@ -3,13 +3,13 @@ import { deleteKeysBelow, emptyIntMap, findLastKey, getAt, lastKey, setAt } from
 import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import { NO_OP, type Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import { getConfigurationAt, hasSameMembers, type PmmcConfiguration } from './configuration';
 import type { DecisionMessage, ProgressMessage } from './messages';
 import { originOf, type PmmcMessage } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 
 /** A replica turns requests into proposals and performs decisions in slot order. */
 export interface ReplicaContext {
@@ -29,7 +29,7 @@ export interface ReplicaContext {
   readonly checkedAt: number;
   /** Number of retries so far. */
   readonly attempts: number;
-  /** From edition 3: its own address, and the origin of each decided command that has one. */
+  /** From edition 3: the replica's address, and the origin of each decided command that has one. */
   readonly self?: Address;
   readonly origins?: IntMap<Address>;
 }
@@ -44,7 +44,7 @@ export interface DecisionEvent extends DecisionMessage {
   readonly from: Address;
 }
 
-/** It is time to tell these servers how far it is. */
+/** A progress report to these servers is due. */
 export interface ReportEvent {
   readonly type: 'REPORT_DUE';
   readonly to: readonly Address[];
@@ -80,7 +80,7 @@ export interface ReplicaRules {
   isIdentifiedByText(value: Value): boolean;
   /** Whether a replica that is behind needs to be sent the decisions it lacks. */
   isStuck(report: ProgressEvent): boolean;
-  /** Its progress reports include the configurations that it knows. */
+  /** Whether progress reports include the known configurations. */
   reportsConfigurations: boolean;
 }
 

@@ -4,7 +4,6 @@ import { isSameBallot } from '../../paxos/ballot';
 import { deliverLocalMessages, type RoleDelivery } from '../../paxos/router';
 import type { Value } from '../../paxos/value';
 import type { Actor, ActorStep } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import { createAcceptorRole } from './acceptor';
 import { createCommanderRole } from './commander';
@@ -16,11 +15,13 @@ import { originOf, type PmmcMessage, type PmmcMessageOfKind } from './messages';
 import { receiveProgress } from './progress';
 import { createReplicaRole } from './replica';
 import { isLocalCommand, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
-import { type PmmcRules, rightRulesOf } from './rules';
+import { explain } from './ruleFacts';
+import { getCorrectPmmcRules, type PmmcRules } from './rules';
 import {
-  beLandlord,
   ensureAcceptor,
   ensureLeader,
+  ensureLeaseGranter,
+  notifyCommanders,
   type PmmcRoleSteppers,
   type PmmcRouter,
   runAcceptor,
@@ -30,7 +31,6 @@ import {
   runLeaseHolder,
   runReplica,
   runScout,
-  tellCommanders,
 } from './runRoles';
 import { createScoutRole } from './scout';
 import { createScoutContext } from './scoutRules';
@@ -57,7 +57,7 @@ export type PmmcActor = Actor<PmmcServer, PmmcMessage, PmmcCall>;
  */
 export function createPmmcPeer(
   settings: Partial<PmmcSettings> = {},
-  rules: PmmcRules = rightRulesOf({ ...DEFAULT_PMMC_SETTINGS, ...settings }),
+  rules: PmmcRules = getCorrectPmmcRules({ ...DEFAULT_PMMC_SETTINGS, ...settings }),
 ): PmmcActor {
   const all = { ...DEFAULT_PMMC_SETTINGS, ...settings };
   const roles: PmmcRoleSteppers = {
@@ -66,7 +66,7 @@ export function createPmmcPeer(
     scout: createScoutRole(rules.scout),
     commander: createCommanderRole(rules.commander),
     acceptor: createAcceptorRole(rules.acceptor),
-    tenant: createLeaseHolderRole(rules.lease),
+    leaseHolder: createLeaseHolderRole(rules.lease),
   };
 
   function handle(
@@ -130,7 +130,7 @@ function receive(router: PmmcRouter, from: Address, message: PmmcMessage): void 
         const origin = originOf({ origin: message.origins?.[i] });
         runLeader(router, { type: 'DONE', slot: message.first + i, value, ...origin });
       });
-      tellCommanders(router, message.first, message.first + message.values.length - 1);
+      notifyCommanders(router, message.first, message.first + message.values.length - 1);
       break;
     case 'p1a':
       ensureAcceptor(router);
@@ -162,7 +162,7 @@ function receive(router: PmmcRouter, from: Address, message: PmmcMessage): void 
       receiveProgress(router, from, message);
       break;
     case 'lease':
-      beLandlord(router);
+      ensureLeaseGranter(router);
       runLeaseGranter(router, {
         type: 'LEASE',
         from,
@@ -190,7 +190,7 @@ function handleLocalCommand(router: PmmcRouter, command: LocalCommand): void {
         value: command.value,
         ...originOf(command),
       });
-      tellCommanders(router, command.slot, command.slot);
+      notifyCommanders(router, command.slot, command.slot);
   }
 }
 
@@ -201,11 +201,11 @@ function spawnScout(
   router: PmmcRouter,
   { ballot, configuration }: Extract<LocalCommand, { kind: 'scout' }>,
 ): void {
-  const isOut = router.server.scouts.some(
-    ({ context: its }) =>
-      isSameBallot(its.ballot, ballot) && its.configuration.since === configuration.since,
+  const isRunning = router.server.scouts.some(
+    ({ context }) =>
+      isSameBallot(context.ballot, ballot) && context.configuration.since === configuration.since,
   );
-  if (isOut) return;
+  if (isRunning) return;
   const scout = router.roles.scout.initial(createScoutContext(ballot, configuration));
   router.server = { ...router.server, scouts: [...router.server.scouts, scout] };
   runScout(router, scout, { type: 'BEGIN' });
@@ -218,7 +218,9 @@ function spawnCommander(
 ): void {
   const { ballot, slot } = command;
   const { commanders, replicas } = router.server;
-  if (commanders.some(({ context: its }) => its.slot === slot && isSameBallot(its.ballot, ballot)))
+  if (
+    commanders.some(({ context }) => context.slot === slot && isSameBallot(context.ballot, ballot))
+  )
     return;
   const commander = router.roles.commander.initial(createCommanderContext(command, replicas));
   router.server = { ...router.server, commanders: [...commanders, commander] };
@@ -228,7 +230,7 @@ function spawnCommander(
 function receiveP1B(router: PmmcRouter, from: Address, message: PmmcMessageOfKind<'p1b'>): void {
   const { ballot, since } = message;
   const scout = router.server.scouts.find(
-    ({ context: its }) => isSameBallot(its.ballot, ballot) && its.configuration.since === since,
+    ({ context }) => isSameBallot(context.ballot, ballot) && context.configuration.since === since,
   );
   if (!scout || !runScout(router, scout, { type: 'P1B', from, ...message }))
     router.effects.push(explain('scout.late', { from, ballot }));
@@ -237,7 +239,7 @@ function receiveP1B(router: PmmcRouter, from: Address, message: PmmcMessageOfKin
 function receiveP2B(router: PmmcRouter, from: Address, message: PmmcMessageOfKind<'p2b'>): void {
   const { ballot, slot } = message;
   const commander = router.server.commanders.find(
-    ({ context: its }) => its.slot === slot && isSameBallot(its.ballot, ballot),
+    ({ context }) => context.slot === slot && isSameBallot(context.ballot, ballot),
   );
   if (!commander || !runCommander(router, commander, { type: 'P2B', from, ...message }))
     router.effects.push(explain('commander.late', { from, ballot, slot }));

@@ -13,8 +13,7 @@ import { PMMC_RULE_DESCRIPTIONS, type PmmcRuleId } from './ruleDescriptions';
 /** The ids of all rules that the roles and the router can report. */
 function rulesOfTheProtocol(): string[] {
   const folder = fileURLToPath(new URL('.', import.meta.url));
-  const isSource = (file: string) =>
-    /^\w+\.ts$/.test(file);
+  const isSource = (file: string) => /^\w+\.ts$/.test(file);
   const text = readdirSync(folder)
     .filter(isSource)
     .map((file) => readFileSync(folder + file, 'utf8'))
@@ -34,6 +33,12 @@ describe('the descriptions of PMMC', () => {
   });
 
   test.each<[PmmcRuleId, RuleFacts, string]>([
+    [
+      'replica.ignoreRequest',
+      { value: 'x', slot: -1 },
+      'S3’s replica ignores the request for x: it has it in hand already.',
+    ],
+    ['lease.prolong', { from: 1, upTo: -1 }, 'S3’s replica holds the lease longer.'],
     [
       'replica.windowFull',
       { slotOut: 1, window: 3, waiting: 2 },

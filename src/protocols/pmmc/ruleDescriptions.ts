@@ -1,9 +1,18 @@
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say } from '../../paxos/phrase';
-import { formatPossessive, formatTally, type RuleDescriptions, type ContextFacts, formatServers, formatSlotRange, formatServer, formatValue } from '../../paxos/ruleText';
-import type { PmmcRuleFacts } from './ruleFacts';
-import type { Address } from '../../sim/address';
 import type { Tally } from '../../paxos/ruleFacts';
+import {
+  type ContextFacts,
+  formatPossessive,
+  formatServer,
+  formatServers,
+  formatSlotRange,
+  formatTally,
+  formatValue,
+  type RuleDescriptions,
+} from '../../paxos/ruleText';
+import type { Address } from '../../sim/address';
+import type { PmmcRuleFacts } from './ruleFacts';
 
 /** All English descriptions of PMMC rules. Roles are named by their server, as in "S1’s scout". */
 
@@ -19,7 +28,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.ignoreRequest': {
     title: 'Known request',
     sentence: ({ value, slot }, me) =>
-      slot
+      slot > 0
         ? say`${me}’s replica ignores the request for ${formatValue(value)}: it is decided in slot ${slot}.`
         : say`${me}’s replica ignores the request for ${formatValue(value)}: it has it in hand already.`,
   },
@@ -45,8 +54,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   },
   'replica.ignoreDecision': {
     title: 'Known decision',
-    sentence: ({ slot }, me) =>
-      say`${me}’s replica hears again what is decided in slot ${slot}.`,
+    sentence: ({ slot }, me) => say`${me}’s replica hears again what is decided in slot ${slot}.`,
   },
   'replica.hole': {
     title: 'Wait for an earlier slot',
@@ -268,7 +276,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'lease.prolong': {
     title: 'Prolong the lease',
     sentence: ({ upTo }, me) =>
-      upTo
+      upTo !== null && upTo > 0
         ? say`${me}’s replica holds the lease longer, and answers no read by itself before it has applied slot ${upTo}.`
         : say`${me}’s replica holds the lease longer.`,
   },
@@ -305,21 +313,28 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
 
 // ---- descriptions with several cases ----
 
-function sendScouts({ ballot, preemptedBy }: Facts<'leader.sendScouts'>, me: string): PhraseOrString {
-  const why = preemptedBy
-    ? say`, above ${formatBallot(preemptedBy)}, which preempted it`
-    : '';
+function sendScouts(
+  { ballot, preemptedBy }: Facts<'leader.sendScouts'>,
+  me: string,
+): PhraseOrString {
+  const why = preemptedBy ? say`, above ${formatBallot(preemptedBy)}, which preempted it` : '';
   return say`${me}’s leader sends out a scout for ${formatBallot(ballot)}${why}.`;
 }
 
-function noteProposal({ from, slot, value, kept }: Facts<'leader.note'>, me: string): PhraseOrString {
+function noteProposal(
+  { from, slot, value, kept }: Facts<'leader.note'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me}’s leader hears that ${formatPossessive(from, me)} replica wants ${formatValue(value)} in slot ${slot}`;
   return kept === value
     ? say`${what}, and notes it.`
     : say`${what}, and stays with ${formatValue(kept)}, which it has there already.`;
 }
 
-function preempted({ ballot, higher, next, policy }: Facts<'leader.preempted'>, me: string): PhraseOrString {
+function preempted(
+  { ballot, higher, next, policy }: Facts<'leader.preempted'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me}’s leader is preempted: ${formatBallot(higher)} is above its ${formatBallot(ballot)}`;
   const plans: Record<typeof policy, PhraseOrString> = {
     retry: say`It tries ${formatBallot(next)} at once.`,
@@ -329,7 +344,10 @@ function preempted({ ballot, higher, next, policy }: Facts<'leader.preempted'>, 
   return say`${what}. ${plans[policy]}`;
 }
 
-function followBallot({ ballot, before, pvalues }: Facts<'acceptor.followBallot'>, me: string): PhraseOrString {
+function followBallot(
+  { ballot, before, pvalues }: Facts<'acceptor.followBallot'>,
+  me: string,
+): PhraseOrString {
   const why = before
     ? say`above ${formatBallot(before)}, which it followed`
     : 'it knows of no earlier ballot';
@@ -342,14 +360,16 @@ function acceptPvalue(
 ): PhraseOrString {
   const what = say`${me}’s acceptor accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
   if (!earlier) return say`${what}: that is the ballot it follows.`;
-  if (isSameBallot(earlier.ballot, ballot))
-    return say`${what} once more: nothing changes.`;
+  if (isSameBallot(earlier.ballot, ballot)) return say`${what} once more: nothing changes.`;
   const instead =
     earlier.value === value ? 'as it did at' : say`after ${formatValue(earlier.value)} at`;
   return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 }
 
-function refusePvalue({ ballot, slot, promised }: Facts<'acceptor.refusePvalue'>, me: string): PhraseOrString {
+function refusePvalue(
+  { ballot, slot, promised }: Facts<'acceptor.refusePvalue'>,
+  me: string,
+): PhraseOrString {
   const what = say`${me}’s acceptor does not accept slot ${slot} at ${formatBallot(ballot)}`;
   if (compareBallots(promised, ballot) > 0)
     return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
@@ -378,4 +398,5 @@ function reports(pvalues: number): string {
   return `what is accepted in ${pvalues} slot${pvalues > 1 ? 's' : ''}`;
 }
 
-const leaders = (list: readonly Address[]) => `${list.length > 1 ? 'the leaders' : 'leader'} ${formatServers(list)}`;
+const leaders = (list: readonly Address[]) =>
+  `${list.length > 1 ? 'the leaders' : 'leader'} ${formatServers(list)}`;

@@ -14,7 +14,8 @@ type ClearedSlot = { from: Address; slot: number; cleared: number };
 /** The facts that each rule reports. */
 export type PmmcRuleFacts = {
   'replica.request': { value: Value };
-  'replica.ignoreRequest': { value: Value; slot: number | null };
+  /** `slot` is -1 if the command is not decided yet. */
+  'replica.ignoreRequest': { value: Value; slot: number };
   'replica.leaveRequest': { operation: Value };
   'replica.proposeSlot': SlotValue & { to: Servers; since: number };
   'replica.windowFull': { slotOut: number; window: number; waiting: number };
@@ -35,7 +36,9 @@ export type PmmcRuleFacts = {
   'leader.note': SlotValue & { from: Address; kept: Value };
   'leader.answerDecided': SlotValue & { from: Address };
   'leader.passOverCleared': ClearedSlot;
-  'leader.preempted': Record<'ballot' | 'higher' | 'next', Ballot> & { policy: PmmcPreemptionPolicy };
+  'leader.preempted': Record<'ballot' | 'higher' | 'next', Ballot> & {
+    policy: PmmcPreemptionPolicy;
+  };
   'leader.noteHigher': { higher: Ballot; next: Ballot };
   'leader.ping': { to: Address; misses: number };
   'leader.pong': Received;

@@ -34,7 +34,7 @@ const CORRECT_PMMC_RULES: PmmcRules = {
 };
 
 /** Correct PMMC in the edition of these settings. */
-export function rightRulesOf({ edition, hasClientId }: PmmcSettings): PmmcRules {
+export function getCorrectPmmcRules({ edition, hasClientId }: PmmcSettings): PmmcRules {
   if (edition < 3) return CORRECT_PMMC_RULES;
   return {
     ...CORRECT_PMMC_RULES,

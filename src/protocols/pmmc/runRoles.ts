@@ -16,7 +16,7 @@ import type { ReplicaEvent } from './replicaRules';
 import { isLocalCommand, LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
 import type { ScoutRole, ScoutState } from './scout';
 import type { ScoutEvent } from './scoutRules';
-import { blankLandlord, createAcceptorForSettings, type PmmcServer } from './server';
+import { createAcceptorForSettings, createLeaseGranter, type PmmcServer } from './server';
 import type { PmmcSettings } from './settings';
 
 export interface PmmcRoleSteppers {
@@ -25,7 +25,7 @@ export interface PmmcRoleSteppers {
   readonly scout: ScoutRole;
   readonly commander: CommanderRole;
   readonly acceptor: AcceptorRole;
-  readonly tenant: LeaseHolderRole;
+  readonly leaseHolder: LeaseHolderRole;
 }
 
 export interface PmmcRouter extends RouterState<PmmcServer, PmmcRoleMessage, PmmcMessage> {
@@ -51,7 +51,7 @@ export function runCommander(
 }
 
 /** From edition 3, a commander stops once its slot is known to be decided. */
-export function tellCommanders(router: PmmcRouter, first: number, last: number): void {
+export function notifyCommanders(router: PmmcRouter, first: number, last: number): void {
   if (router.settings.edition < 3 || last < first) return;
   for (const commander of router.server.commanders)
     runCommander(router, commander, { type: 'DECIDED', first, last });
@@ -85,9 +85,9 @@ export function ensureAcceptor(router: PmmcRouter): void {
   };
 }
 
-export function beLandlord(router: PmmcRouter): void {
+export function ensureLeaseGranter(router: PmmcRouter): void {
   const { landlord, pace } = router.server;
-  if (!landlord) router.server = { ...router.server, landlord: blankLandlord(pace) };
+  if (!landlord) router.server = { ...router.server, landlord: createLeaseGranter(pace) };
 }
 
 export function runReplica(router: PmmcRouter, event: ReplicaEvent): void {
@@ -114,7 +114,7 @@ export function runAcceptor(router: PmmcRouter, event: AcceptorEvent): void {
 export function runLeaseHolder(router: PmmcRouter, event: LeaseHolderEvent): void {
   const { tenant } = router.server;
   if (!tenant) return;
-  const step = router.roles.tenant.step(tenant, event);
+  const step = router.roles.leaseHolder.step(tenant, event);
   applyRoleStep(router, tenant, step, { tenant: step.state });
 }
 

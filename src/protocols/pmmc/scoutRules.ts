@@ -1,13 +1,13 @@
 import { emptyIntMap, forEachEntry, getAt, type IntMap, setAt } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Effect } from '../../sim/actor';
-import { explain } from './ruleFacts';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { PmmcConfiguration } from './configuration';
 import type { P1B, PmmcMessage, Pvalue } from './messages';
 import { getReplyTally, hasMajorityReplied } from './quorums';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
+import { explain } from './ruleFacts';
 
 /** Phase 1 of one ballot, for the slots of one configuration. */
 export interface ScoutContext {
@@ -100,7 +100,7 @@ export function resendP1A(scout: ScoutContext): Update {
 
 export function countPromise(rules: ScoutRules, scout: ScoutContext, event: P1BEvent): Update {
   const next = withReport(rules, scout, event);
-  return { ...next, outbox: [explain('scout.count', factsOf({ ...scout, ...next }, event))] };
+  return { ...next, outbox: [explain('scout.count', tallyPromises({ ...scout, ...next }, event))] };
 }
 
 export function reportAdopted(rules: ScoutRules, scout: ScoutContext, event: P1BEvent): Update {
@@ -112,7 +112,7 @@ export function reportAdopted(rules: ScoutRules, scout: ScoutContext, event: P1B
   return {
     ...next,
     outbox: [
-      explain('scout.adopted', { ...factsOf(next, event), pvalues: pvalues.size }),
+      explain('scout.adopted', { ...tallyPromises(next, event), pvalues: pvalues.size }),
       { type: 'send', to: LOCAL_ADDRESS, message: report },
     ],
   };
@@ -146,7 +146,7 @@ function sendP1A({ ballot, configuration, waitfor, attempts: attempt }: ScoutCon
 const without = ({ waitfor }: ScoutContext, { from }: P1BEvent) =>
   waitfor.filter((acceptor) => acceptor !== from);
 
-function factsOf({ ballot, configuration, waitfor }: ScoutContext, { from }: P1BEvent) {
+function tallyPromises({ ballot, configuration, waitfor }: ScoutContext, { from }: P1BEvent) {
   return { from, ballot, ...getReplyTally(configuration, waitfor) };
 }
 

@@ -15,7 +15,7 @@ import {
   leaseHolderRole,
 } from './lease';
 import { createLeaseHolderContext } from './leaseRules';
-import { newTerm, ROUNDS_PER_LEASE } from './leaseTerm';
+import { createTerm, ROUNDS_PER_LEASE } from './leaseTerm';
 import { type ReplicaState, replicaRole } from './replica';
 import { createReplicaContext } from './replicaRules';
 import type { ScoutState } from './scout';
@@ -39,6 +39,7 @@ export interface PmmcServer {
   readonly commanders: readonly CommanderState[];
   readonly acceptor: AcceptorState | null;
   /** With leases: the replica's lease holder and the acceptor's lease granter. */
+  /** The lease holder and granter. Digests cover these field names. */
   readonly tenant: LeaseHolderState | null;
   readonly landlord: LeaseGranterState | null;
   /** Whether the retry timer is running because some role awaits a reply. */
@@ -81,7 +82,7 @@ export function createPmmcServer(
   };
 }
 
-/** The first acceptors grant the lease. Before edition 3 they do so for ever, whoever votes later. */
+/** The first acceptors grant the lease. Before edition 3 they keep doing so after a reconfiguration. */
 function leaseRoles(
   acceptors: readonly Address[],
   replicas: readonly Address[],
@@ -92,11 +93,14 @@ function leaseRoles(
   if (!improvements.includes('lease')) return { tenant: null, landlord: null };
   const tenant =
     edition >= 3
-      ? { ...createLeaseHolderContext(acceptors, pace.lease / ROUNDS_PER_LEASE), term: newTerm(1) }
+      ? {
+          ...createLeaseHolderContext(acceptors, pace.lease / ROUNDS_PER_LEASE),
+          term: createTerm(1),
+        }
       : createLeaseHolderContext(acceptors, Math.floor(pace.lease / 2));
   return {
     tenant: replicas.includes(self) ? leaseHolderRole.initial(tenant) : null,
-    landlord: acceptors.includes(self) ? blankLandlord(pace) : null,
+    landlord: acceptors.includes(self) ? createLeaseGranter(pace) : null,
   };
 }
 
@@ -107,7 +111,7 @@ export function getInitialConfiguration(
   return { since: 1, acceptors, leaders };
 }
 
-export const blankLandlord = ({ lease: length }: PmmcTimeouts): LeaseGranterState =>
+export const createLeaseGranter = ({ lease: length }: PmmcTimeouts): LeaseGranterState =>
   leaseGranterRole.initial({ holder: null, length });
 
 export const createAcceptorForSettings = ({ improvements }: PmmcSettings) =>

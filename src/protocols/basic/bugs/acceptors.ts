@@ -6,7 +6,7 @@ const noPromiseCheck: BasicBug = {
   alsoKnownAs: ['BL-01'],
   title: 'Accept without looking at the promise',
   breaks: 'SD-accept-guard',
-  vary: overrideAcceptor(() => ({
+  applyTo: overrideAcceptor(() => ({
     mayAccept: () => true,
     registersAfterAccept: ({ promised }, vote) => ({
       promised: maxBallot(promised, vote.ballot),
@@ -20,7 +20,7 @@ const acceptKeepsNp: BasicBug = {
   alsoKnownAs: ['BL-02'],
   title: 'Accepting does not raise the promise',
   breaks: 'SD-promise-monotone',
-  vary: overrideAcceptor(() => ({
+  applyTo: overrideAcceptor(() => ({
     registersAfterAccept: ({ promised }, vote) => ({ promised, vote }),
   })),
 };
@@ -30,7 +30,7 @@ const oneRegister: BasicBug = {
   alsoKnownAs: ['BL-15'],
   title: 'One number for promise and vote',
   breaks: 'SD-no-invention',
-  vary: overrideAcceptor((correct) => ({
+  applyTo: overrideAcceptor((correct) => ({
     voteReported(registers) {
       const vote = correct.voteReported(registers);
       return vote && { ...vote, ballot: registers.promised ?? vote.ballot };
@@ -43,7 +43,7 @@ const promiseNeededToAccept: BasicBug = {
   alsoKnownAs: ['BL-17'],
   title: 'No vote without a promise first',
   breaks: null,
-  vary: overrideAcceptor(() => ({
+  applyTo: overrideAcceptor(() => ({
     mayAccept: ({ promised }, { ballot }) => isSameBallot(ballot, promised),
   })),
 };
@@ -53,7 +53,7 @@ const amnesiaNp: BasicBug = {
   alsoKnownAs: ['BL-13'],
   title: 'The promise is not on the disk',
   breaks: 'SD-promise-monotone',
-  vary: overridePeer((correct) => ({
+  applyTo: overridePeer((correct) => ({
     durableRegisters: (registers) => ({ ...correct.durableRegisters(registers), promised: null }),
   })),
 };
@@ -63,7 +63,7 @@ const amnesiaVote: BasicBug = {
   alsoKnownAs: ['BL-14'],
   title: 'The vote is not on the disk',
   breaks: 'SD-promise-monotone',
-  vary: overridePeer((correct) => ({
+  applyTo: overridePeer((correct) => ({
     durableRegisters: (registers) => ({ ...correct.durableRegisters(registers), vote: null }),
   })),
 };

@@ -6,7 +6,7 @@ const stalePromise: BasicBug = {
   alsoKnownAs: ['BL-09'],
   title: 'An old promise counts for the new ballot',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer((correct) => ({
+  applyTo: overrideProposer((correct) => ({
     answersCurrentBallot: (campaign, reply) =>
       reply.type === 'PROMISE' || correct.answersCurrentBallot(campaign, reply),
   })),
@@ -17,7 +17,7 @@ const staleVote: BasicBug = {
   alsoKnownAs: ['BL-10'],
   title: 'An old vote counts for the new ballot',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer((correct) => ({
+  applyTo: overrideProposer((correct) => ({
     answersCurrentBallot: (campaign, reply) =>
       reply.type === 'ACCEPTED' || correct.answersCurrentBallot(campaign, reply),
   })),
@@ -28,7 +28,7 @@ const sameBallots: BasicBug = {
   alsoKnownAs: ['BL-11'],
   title: 'Everybody uses the same ballots',
   breaks: 'SD-number-unique',
-  vary: (rules) => ({
+  applyTo: (rules) => ({
     ...rules,
     acceptor: {
       ...rules.acceptor,
@@ -46,7 +46,7 @@ const ballotReused: BasicBug = {
   alsoKnownAs: ['BL-12'],
   title: 'A restarted proposer begins at 1 again',
   breaks: 'SD-number-unique',
-  vary: overrideProposer(() => ({
+  applyTo: overrideProposer(() => ({
     highestBallotSeen: ({ ballot, highestSeen }) => maxBallot(ballot, highestSeen),
   })),
 };
@@ -56,7 +56,7 @@ const ownCounterOnly: BasicBug = {
   alsoKnownAs: ['BL-22'],
   title: 'Refusals teach nothing',
   breaks: null,
-  vary: overrideProposer(() => ({
+  applyTo: overrideProposer(() => ({
     highestBallotSeen: ({ ballot }, promisedHere) => ballot ?? promisedHere,
   })),
 };

@@ -70,7 +70,7 @@ const promisedIn = ({ instances }: Peer) =>
 
 const KNOWING_A = { value: 'decided', context: { value: 'a' } };
 
-type Row = [id: string, asked: (rules: BasicRules) => unknown, right: unknown, wrong: unknown];
+type Row = [id: string, asked: (rules: BasicRules) => unknown, correct: unknown, buggy: unknown];
 
 const ROWS: readonly Row[] = [
   [
@@ -403,16 +403,16 @@ const ROWS: readonly Row[] = [
 ];
 
 describe('the bug differs from the correct rule:', () => {
-  test.each(ROWS)('%s', (id, asked, right, wrong) => {
+  test.each(ROWS)('%s', (id, asked, correct, buggy) => {
     const rule = BASIC_BUGS.filter((known) => known.id === id);
     expect(rule).toHaveLength(1);
-    expect(asked(BASIC_RULES)).toEqual(right);
-    expect(asked(applyBugs(BASIC_RULES, rule))).toEqual(wrong);
+    expect(asked(BASIC_RULES)).toEqual(correct);
+    expect(asked(applyBugs(BASIC_RULES, rule))).toEqual(buggy);
   });
 
   test('every bug is covered', () => {
     const different = ROWS.filter(
-      ([, , right, wrong]) => JSON.stringify(right) !== JSON.stringify(wrong),
+      ([, , correct, buggy]) => JSON.stringify(correct) !== JSON.stringify(buggy),
     ).map(([id]) => id);
     expect(new Set(different)).toEqual(new Set(BASIC_BUGS.map(({ id }) => id)));
   });
@@ -431,10 +431,10 @@ describe('the catalogue', () => {
       BASIC_BUGS.map(({ id }) => id).sort(),
     );
     for (const { id, title } of BASIC_BUGS) {
-      const { wrong = '', hint = '' } = BASIC_BUG_DESCRIPTIONS[id] ?? {};
+      const { summary = '', hint = '' } = BASIC_BUG_DESCRIPTIONS[id] ?? {};
       expect(title).toMatch(/^[A-Z][^.]+$/);
-      expect(wrong).toMatch(/^[A-Z].* the right |^[A-Z].* right (ballots|instances|handler) /);
-      expect(wrong).toMatch(/\.$/);
+      expect(summary).toMatch(/^[A-Z].* the right |^[A-Z].* right (ballots|instances|handler) /);
+      expect(summary).toMatch(/\.$/);
       expect(hint).toMatch(/^[A-Z].*\.$/);
     }
   });

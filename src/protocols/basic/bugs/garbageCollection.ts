@@ -7,7 +7,7 @@ const forgetAtOwnDone: BasicBug = {
   alsoKnownAs: ['BL-23'],
   title: 'Forget at one’s own Done',
   breaks: 'GC-needed',
-  vary: overridePeer(() => ({ firstRetainedInstance: (peer) => getOwnDone(peer) + 1 })),
+  applyTo: overridePeer(() => ({ firstRetainedInstance: (peer) => getOwnDone(peer) + 1 })),
 };
 
 const minOverHeard: BasicBug = {
@@ -15,7 +15,7 @@ const minOverHeard: BasicBug = {
   alsoKnownAs: ['BL-24'],
   title: 'Min over those heard from',
   breaks: 'GC-min-bound',
-  vary: overridePeer((correct) => ({
+  applyTo: overridePeer((correct) => ({
     minOf(done) {
       const heard = done.filter((known) => known >= 0);
       return heard.length === 0 ? 0 : correct.minOf(heard);
@@ -28,7 +28,7 @@ const doneStartsAt0: BasicBug = {
   alsoKnownAs: ['BL-25 (table)', 'BL-25'],
   title: 'Everybody is done with instance 0 from the start',
   breaks: 'GC-min-bound',
-  vary: overridePeer(() => ({ initialDone: () => 0 })),
+  applyTo: overridePeer(() => ({ initialDone: () => 0 })),
 };
 
 const minWithoutPlusOne: BasicBug = {
@@ -36,7 +36,7 @@ const minWithoutPlusOne: BasicBug = {
   alsoKnownAs: ['BL-25 (Min)'],
   title: 'Min without the plus one',
   breaks: 'GC-min-bound',
-  vary: overridePeer((correct) => ({ minOf: (done) => Math.max(0, correct.minOf(done) - 1) })),
+  applyTo: overridePeer((correct) => ({ minOf: (done) => Math.max(0, correct.minOf(done) - 1) })),
 };
 
 const doneNotMonotone: BasicBug = {
@@ -44,7 +44,7 @@ const doneNotMonotone: BasicBug = {
   alsoKnownAs: ['BL-26'],
   title: 'A later Done may be lower',
   breaks: 'GC-monotone',
-  vary: overridePeer(() => ({ replacesDone: (known, heard) => heard !== known })),
+  applyTo: overridePeer(() => ({ replacesDone: (known, heard) => heard !== known })),
 };
 
 const oldMessagesResurrect: BasicBug = {
@@ -52,7 +52,7 @@ const oldMessagesResurrect: BasicBug = {
   alsoKnownAs: ['BL-27'],
   title: 'Old messages bring instances back',
   breaks: 'GC-forgotten',
-  vary: overridePeer(() => ({ rejectsInstance: () => false })),
+  applyTo: overridePeer(() => ({ rejectsInstance: () => false })),
 };
 
 const maxFromLiveRecords: BasicBug = {
@@ -60,7 +60,7 @@ const maxFromLiveRecords: BasicBug = {
   alsoKnownAs: ['BL-28'],
   title: 'Max read off the records that are left',
   breaks: 'GC-monotone',
-  vary: overridePeer(() => ({
+  applyTo: overridePeer(() => ({
     maxAfterForgetting: ({ instances }) => (instances.size === 0 ? -1 : lastKey(instances)),
   })),
 };
@@ -70,7 +70,7 @@ const serialInstances: BasicBug = {
   alsoKnownAs: ['BL-29'],
   title: 'One instance after the other',
   breaks: null,
-  vary: overridePeer(() => ({
+  applyTo: overridePeer(() => ({
     maySend(peer, seq) {
       for (let lower = peer.min; lower < seq; lower++) {
         if (getInstanceStatus(peer, lower).fate === 'pending') return false;
@@ -85,7 +85,7 @@ const doneOnlyInDecided: BasicBug = {
   alsoKnownAs: ['BL-30'],
   title: 'Done travels only with decisions',
   breaks: null,
-  vary: overridePeer(() => ({
+  applyTo: overridePeer(() => ({
     doneToSend: (peer, { kind }) => (kind === 'decided' ? getOwnDone(peer) : -1),
   })),
 };

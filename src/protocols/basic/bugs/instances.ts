@@ -10,7 +10,7 @@ const onePromiseForAll: BasicBug = {
   alsoKnownAs: [],
   title: 'One promise for all instances',
   breaks: 'LIB-independent',
-  vary: overridePeer(() => ({ updateOtherInstances: promisedEverywhere })),
+  applyTo: overridePeer(() => ({ updateOtherInstances: promisedEverywhere })),
 };
 
 function promisedEverywhere(peer: Peer, seq: number): Peer {
@@ -30,7 +30,7 @@ const newBallotReopens: BasicBug = {
   alsoKnownAs: [],
   title: 'A new ballot opens the instance again',
   breaks: 'SD-stability',
-  vary: overridePeer(() => ({ learnerAfterPrepare: () => INITIAL_LEARNER })),
+  applyTo: overridePeer(() => ({ learnerAfterPrepare: () => INITIAL_LEARNER })),
 };
 
 const maxFromOwnStarts: BasicBug = {
@@ -38,7 +38,7 @@ const maxFromOwnStarts: BasicBug = {
   alsoKnownAs: [],
   title: 'Max of one’s own instances',
   breaks: 'LIB-max',
-  vary: overridePeer(() => ({ maxAfterHearing: ({ max }) => max })),
+  applyTo: overridePeer(() => ({ maxAfterHearing: ({ max }) => max })),
 };
 
 /** Bugs in keeping instances independent and tracking which exist. */

@@ -6,7 +6,7 @@ import type { BasicRules } from '../rules';
 
 export type BasicBug = Bug<BasicRules>;
 
-type RulesOverride = BasicBug['vary'];
+type RulesOverride = BasicBug['applyTo'];
 
 export function overrideAcceptor(
   change: (correct: AcceptorRules) => Partial<AcceptorRules>,

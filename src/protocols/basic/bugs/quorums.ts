@@ -9,7 +9,7 @@ const smallQuorum: BasicBug = {
   alsoKnownAs: ['BL-05 (both phases)'],
   title: 'One too few for a majority',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer(() => ({ promisesNeeded: offByOne, votesNeeded: offByOne })),
+  applyTo: overrideProposer(() => ({ promisesNeeded: offByOne, votesNeeded: offByOne })),
 };
 
 const smallVoteQuorum: BasicBug = {
@@ -17,7 +17,7 @@ const smallVoteQuorum: BasicBug = {
   alsoKnownAs: ['BL-05 (phase 2)', 'BL-05'],
   title: 'One vote too few',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer(() => ({ votesNeeded: offByOne })),
+  applyTo: overrideProposer(() => ({ votesNeeded: offByOne })),
 };
 
 /** At least two, so a proposer that hears only itself keeps waiting. */
@@ -29,7 +29,7 @@ const majorityOfReplies: BasicBug = {
   alsoKnownAs: ['BL-06'],
   title: 'A majority of those who answer',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer(() => ({
+  applyTo: overrideProposer(() => ({
     promisesNeeded: (campaign) =>
       majorityOfAnswers(campaign.promises.length + campaign.rejections.length + 1, campaign),
     votesNeeded: (campaign) =>
@@ -42,7 +42,7 @@ const countRejections: BasicBug = {
   alsoKnownAs: ['BL-07'],
   title: 'A refusal counts as agreement',
   breaks: 'SD-quorum-distinct',
-  vary: overridePeer((correct) => ({
+  applyTo: overridePeer((correct) => ({
     readReply(from, reply) {
       if (reply.kind !== 'reject') return correct.readReply(from, reply);
       const { ballot, phase } = reply;
@@ -58,7 +58,7 @@ const countReplies: BasicBug = {
   alsoKnownAs: ['BL-08'],
   title: 'Replies are counted, not servers',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer(() => ({ hasAnswered: () => false })),
+  applyTo: overrideProposer(() => ({ hasAnswered: () => false })),
 };
 
 const sameValueIsChosen: BasicBug = {
@@ -66,7 +66,7 @@ const sameValueIsChosen: BasicBug = {
   alsoKnownAs: ['BL-16'],
   title: 'The same value counts, whatever its ballot',
   breaks: 'SD-quorum-distinct',
-  vary: overrideProposer(() => ({
+  applyTo: overrideProposer(() => ({
     votesWith({ promises, acceptances, value }, from) {
       const earlier = promises.filter(({ vote }) => vote?.value === value);
       return new Set([...acceptances, from, ...earlier.map((promise) => promise.from)]).size;

@@ -5,7 +5,7 @@ const asksTwice: BasicBug = {
   alsoKnownAs: [],
   title: 'Accepts are sent twice',
   breaks: 'LIB-budget',
-  vary: overrideProposer((correct) => ({
+  applyTo: overrideProposer((correct) => ({
     recipients(campaign, kind) {
       const once = correct.recipients(campaign, kind);
       const again = kind === 'accept' ? once.filter((to) => to !== campaign.self) : [];
@@ -19,7 +19,7 @@ const noBackOff: BasicBug = {
   alsoKnownAs: ['BL-18'],
   title: 'No back-off',
   breaks: null,
-  vary: overrideProposer(() => ({ retryAfter: (retryMs) => [retryMs, retryMs] })),
+  applyTo: overrideProposer(() => ({ retryAfter: (retryMs) => [retryMs, retryMs] })),
 };
 
 const retryOnlyWhenRefused: BasicBug = {
@@ -27,7 +27,7 @@ const retryOnlyWhenRefused: BasicBug = {
   alsoKnownAs: ['BL-19'],
   title: 'A new round only after refusals',
   breaks: null,
-  vary: overrideProposer(() => ({ setsTimer: (occasion) => occasion === 'has lost' })),
+  applyTo: overrideProposer(() => ({ setsTimer: (occasion) => occasion === 'has lost' })),
 };
 
 const givesUp: BasicBug = {
@@ -35,7 +35,7 @@ const givesUp: BasicBug = {
   alsoKnownAs: ['BL-20'],
   title: 'One round and no more',
   breaks: null,
-  vary: overrideProposer(() => ({ setsTimer: () => false })),
+  applyTo: overrideProposer(() => ({ setsTimer: () => false })),
 };
 
 const callsItselfByNetwork: BasicBug = {
@@ -45,7 +45,7 @@ const callsItselfByNetwork: BasicBug = {
   breaks: null,
   // Prepare stays a local call: a ballot missing from the server's own disk would be reused after a
   // restart.
-  vary: overridePeer((correct) => ({
+  applyTo: overridePeer((correct) => ({
     isLocalCall: (peer, to, roleMessage) =>
       roleMessage.kind === 'prepare' && correct.isLocalCall(peer, to, roleMessage),
   })),

@@ -8,7 +8,7 @@ const keepOwnValue: BasicBug = {
   alsoKnownAs: ['BL-03'],
   title: 'The proposer keeps its own value',
   breaks: 'SD-P2c',
-  vary: overrideProposer(() => ({ voteToAdopt: () => null })),
+  applyTo: overrideProposer(() => ({ voteToAdopt: () => null })),
 };
 
 const lowestBallotWins: BasicBug = {
@@ -16,7 +16,7 @@ const lowestBallotWins: BasicBug = {
   alsoKnownAs: ['BL-04 (lowest)'],
   title: 'The lowest ballot wins',
   breaks: 'SD-P2c',
-  vary: overrideProposer(() => ({
+  applyTo: overrideProposer(() => ({
     voteToAdopt: (promises) =>
       votesIn(promises).reduce<Vote | null>(
         (best, vote) => (best && compareBallots(best.ballot, vote.ballot) <= 0 ? best : vote),
@@ -30,7 +30,7 @@ const firstReplyWins: BasicBug = {
   alsoKnownAs: ['BL-04 (first)'],
   title: 'The first report wins',
   breaks: 'SD-P2c',
-  vary: overrideProposer(() => ({ voteToAdopt: (promises) => votesIn(promises)[0] ?? null })),
+  applyTo: overrideProposer(() => ({ voteToAdopt: (promises) => votesIn(promises)[0] ?? null })),
 };
 
 const mostVotesWins: BasicBug = {
@@ -38,7 +38,7 @@ const mostVotesWins: BasicBug = {
   alsoKnownAs: ['BL-04 (most)'],
   title: 'The most frequent value wins',
   breaks: 'SD-P2c',
-  vary: overrideProposer(() => ({ voteToAdopt: mostFrequent })),
+  applyTo: overrideProposer(() => ({ voteToAdopt: mostFrequent })),
 };
 
 const inventedValue: BasicBug = {
@@ -46,7 +46,7 @@ const inventedValue: BasicBug = {
   alsoKnownAs: [],
   title: 'A value that nobody gave',
   breaks: 'SD-validity',
-  vary: overrideProposer(() => ({ valueWhenFree: () => 'nil' })),
+  applyTo: overrideProposer(() => ({ valueWhenFree: () => 'nil' })),
 };
 
 const votesIn = (promises: readonly PromiseReceived[]) =>

@@ -44,7 +44,7 @@ function peer(min: number, decided: Readonly<Record<number, string>>): Peer {
   return { ...blank, min, instances };
 }
 
-type Row = [id: string, asked: (rules: ReplicaRules) => unknown, right: unknown, wrong: unknown];
+type Row = [id: string, asked: (rules: ReplicaRules) => unknown, correct: unknown, buggy: unknown];
 
 const ROWS: readonly Row[] = [
   [
@@ -141,16 +141,16 @@ const ROWS: readonly Row[] = [
 ];
 
 describe('the bug differs from the correct rule:', () => {
-  test.each(ROWS)('%s', (id, asked, right, wrong) => {
+  test.each(ROWS)('%s', (id, asked, correct, buggy) => {
     const rule = BASIC_KV_BUGS.filter((known) => known.id === id);
     expect(rule).toHaveLength(1);
-    expect(asked(REPLICA_RULES)).toEqual(right);
-    expect(asked(applyBugs(REPLICA_RULES, rule))).toEqual(wrong);
+    expect(asked(REPLICA_RULES)).toEqual(correct);
+    expect(asked(applyBugs(REPLICA_RULES, rule))).toEqual(buggy);
   });
 
   test('every bug is covered', () => {
     const different = ROWS.filter(
-      ([, , right, wrong]) => JSON.stringify(right) !== JSON.stringify(wrong),
+      ([, , correct, buggy]) => JSON.stringify(correct) !== JSON.stringify(buggy),
     ).map(([id]) => id);
     expect(new Set(different)).toEqual(new Set(BASIC_KV_BUGS.map(({ id }) => id)));
   });
@@ -169,9 +169,9 @@ describe('the catalogue', () => {
       BASIC_KV_BUGS.map(({ id }) => id).sort(),
     );
     for (const { id, title } of BASIC_KV_BUGS) {
-      const { wrong = '', hint = '' } = BASIC_KV_BUG_DESCRIPTIONS[id] ?? {};
+      const { summary = '', hint = '' } = BASIC_KV_BUG_DESCRIPTIONS[id] ?? {};
       expect(title).toMatch(/^[A-Z][^.]+$/);
-      expect(wrong).toMatch(/^[A-Z].* the right .*\.$/);
+      expect(summary).toMatch(/^[A-Z].* the right .*\.$/);
       expect(hint).toMatch(/^[A-Z].*\.$/);
     }
   });

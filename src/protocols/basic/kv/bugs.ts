@@ -15,7 +15,7 @@ const localRead: BasicKvBug = {
   alsoKnownAs: ['BL-31'],
   title: 'Reads from one’s own map',
   breaks: 'KV-response',
-  vary: (correct) => ({
+  applyTo: (correct) => ({
     ...correct,
     knownAnswer(replica, operation) {
       const { op, key, clerk, id } = operation;
@@ -30,7 +30,7 @@ const decidedIsMine: BasicKvBug = {
   alsoKnownAs: ['BL-32'],
   title: 'Decided, so it must be mine',
   breaks: 'KV-response',
-  vary: (correct) => ({ ...correct, isOutcome: (pending, seq) => pending.seq === seq }),
+  applyTo: (correct) => ({ ...correct, isOutcome: (pending, seq) => pending.seq === seq }),
 };
 
 const appendTwice: BasicKvBug = {
@@ -38,7 +38,7 @@ const appendTwice: BasicKvBug = {
   alsoKnownAs: ['BL-33'],
   title: 'No filter for duplicates',
   breaks: 'KV-at-most-once',
-  vary: (correct) => ({ ...correct, knownAnswer: () => null, isRepeated: () => false }),
+  applyTo: (correct) => ({ ...correct, knownAnswer: () => null, isRepeated: () => false }),
 };
 
 const filterOnArrivalOnly: BasicKvBug = {
@@ -46,7 +46,7 @@ const filterOnArrivalOnly: BasicKvBug = {
   alsoKnownAs: ['BL-34'],
   title: 'Duplicates are filtered on arrival only',
   breaks: 'KV-at-most-once',
-  vary: (correct) => ({ ...correct, isRepeated: () => false }),
+  applyTo: (correct) => ({ ...correct, isRepeated: () => false }),
 };
 
 const notedWhenProposing: BasicKvBug = {
@@ -54,7 +54,7 @@ const notedWhenProposing: BasicKvBug = {
   alsoKnownAs: ['BL-35'],
   title: 'Noted as done when it is proposed',
   breaks: 'KV-response',
-  vary: (correct) => ({
+  applyTo: (correct) => ({
     ...correct,
     knownAnswer(replica, operation) {
       const { clerk, id } = operation;
@@ -71,7 +71,7 @@ const applyOverHoles: BasicKvBug = {
   alsoKnownAs: ['BL-36 (applying)'],
   title: 'Holes are passed over',
   breaks: 'KV-prefix',
-  vary: (correct) => ({
+  applyTo: (correct) => ({
     ...correct,
     entryAt: (peer, seq) =>
       correct.entryAt(peer, seq) ?? (hasLaterDecision(peer, seq) ? NO_OP : null),
@@ -87,7 +87,7 @@ const replyBeforePrefix: BasicKvBug = {
   alsoKnownAs: ['BL-36'],
   title: 'Answered before its turn',
   breaks: 'KV-response',
-  vary: (correct) => ({ ...correct, answersUnapplied: () => true }),
+  applyTo: (correct) => ({ ...correct, answersUnapplied: () => true }),
 };
 
 const doneBeforeApplied: BasicKvBug = {
@@ -95,7 +95,7 @@ const doneBeforeApplied: BasicKvBug = {
   alsoKnownAs: ['BL-37'],
   title: 'Done before it is applied',
   breaks: 'KV-done-applied',
-  vary: (correct) => ({
+  applyTo: (correct) => ({
     ...correct,
     doneAfter: (_applied, { max, beyond = [] }) => beyond.at(-1) ?? max,
   }),
@@ -106,7 +106,7 @@ const realFiller: BasicKvBug = {
   alsoKnownAs: ['BL-40 (real operation)'],
   title: 'A real operation fills the hole',
   breaks: 'KV-at-most-once',
-  vary: (correct) => ({
+  applyTo: (correct) => ({
     ...correct,
     getFillerValue({ pending }) {
       const [first] = pending;
@@ -121,7 +121,7 @@ const answersKeptForEver: BasicKvBug = {
   alsoKnownAs: ['BL-40 (memory)'],
   title: 'Every answer is kept for ever',
   breaks: 'KV-memory',
-  vary: (correct) => ({ ...correct, sessionsWith: (sessions, latest) => [latest, ...sessions] }),
+  applyTo: (correct) => ({ ...correct, sessionsWith: (sessions, latest) => [latest, ...sessions] }),
 };
 
 const applyBelowMinOnly: BasicKvBug = {
@@ -129,7 +129,7 @@ const applyBelowMinOnly: BasicKvBug = {
   alsoKnownAs: ['BL-38'],
   title: 'Only what is forgotten is applied',
   breaks: null,
-  vary: (correct) => ({
+  applyTo: (correct) => ({
     ...correct,
     entryAt: (peer, seq) => (seq < peer.min ? correct.entryAt(peer, seq) : null),
   }),
@@ -140,7 +140,7 @@ const holesNeverFilled: BasicKvBug = {
   alsoKnownAs: ['BL-39'],
   title: 'Holes are never filled',
   breaks: null,
-  vary: (correct) => ({ ...correct, shouldFillHoles: () => false }),
+  applyTo: (correct) => ({ ...correct, shouldFillHoles: () => false }),
 };
 
 const eagerFiller: BasicKvBug = {
@@ -148,7 +148,7 @@ const eagerFiller: BasicKvBug = {
   alsoKnownAs: ['BL-40 (eager)', 'BL-40'],
   title: 'Holes are filled at once',
   breaks: null,
-  vary: (correct) => ({ ...correct, shouldFillHoles: () => true }),
+  applyTo: (correct) => ({ ...correct, shouldFillHoles: () => true }),
 };
 
 /** Bugs that violate safety come first. */

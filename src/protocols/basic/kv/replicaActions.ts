@@ -4,6 +4,7 @@ import {
   isSameOperation,
   type KvOperation,
 } from '../../../paxos/kv/operation';
+import { explain } from '../../../paxos/kv/ruleFacts';
 import {
   EMPTY_KV_STATE,
   executeOperation,
@@ -12,7 +13,6 @@ import {
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
 import type { Effect } from '../../../sim/actor';
-import { explain } from '../../../paxos/kv/ruleFacts';
 import type { Outbox } from '../../../sim/stepper';
 import type {
   InstanceHeardEvent,

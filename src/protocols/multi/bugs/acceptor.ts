@@ -71,7 +71,7 @@ const resurrectCleared: MultiBug = {
   alsoKnownAs: ['BL-53'],
   title: 'Late messages bring cleared slots back',
   breaks: 'GC-no-repropose',
-  vary: (rules) => ({
+  applyTo: (rules) => ({
     ...rules,
     acceptor: { ...rules.acceptor, isCleared: () => false },
     learner: {
@@ -86,7 +86,7 @@ const amnesiaPromise: MultiBug = {
   alsoKnownAs: ['BL-13'],
   title: 'The ballot it follows is not on disk',
   breaks: 'MP-ballots-rise',
-  vary: (rules) => ({
+  applyTo: (rules) => ({
     ...rules,
     toDurable(server) {
       const saved = rules.toDurable(server);
@@ -101,7 +101,7 @@ const amnesiaVote: MultiBug = {
   alsoKnownAs: ['BL-14'],
   title: 'Votes are not on disk',
   breaks: 'SD-promise-monotone',
-  vary: (rules) => ({
+  applyTo: (rules) => ({
     ...rules,
     toDurable(server) {
       const saved = rules.toDurable(server);

@@ -77,7 +77,7 @@ function afterCrash(rules: MultiRules) {
   return [value, left.ballot?.round ?? null, showVotes(left.accepted), kept.seen?.round ?? null];
 }
 
-type Row = [id: string, asked: (rules: MultiRules) => unknown, right: unknown, wrong: unknown];
+type Row = [id: string, asked: (rules: MultiRules) => unknown, correct: unknown, buggy: unknown];
 
 const ROWS: readonly Row[] = [
   [
@@ -332,16 +332,16 @@ const answersOf = (rules: MultiRules) =>
   JSON.stringify(ROWS.map(([, asked]) => asked(rules) ?? null));
 
 describe('the bug differs from the correct rule:', () => {
-  test.each(ROWS)('%s', (id, asked, right, wrong) => {
+  test.each(ROWS)('%s', (id, asked, correct, buggy) => {
     const rule = MULTI_BUGS.filter((known) => known.id === id);
     expect(rule).toHaveLength(1);
-    expect(asked(CORRECT_MULTI_RULES)).toEqual(right);
-    expect(asked(applyBugs(CORRECT_MULTI_RULES, rule))).toEqual(wrong);
+    expect(asked(CORRECT_MULTI_RULES)).toEqual(correct);
+    expect(asked(applyBugs(CORRECT_MULTI_RULES, rule))).toEqual(buggy);
   });
 
   test('every bug is covered', () => {
     const different = ROWS.filter(
-      ([, , right, wrong]) => JSON.stringify(right) !== JSON.stringify(wrong),
+      ([, , correct, buggy]) => JSON.stringify(correct) !== JSON.stringify(buggy),
     ).map(([id]) => id);
     expect(new Set(different)).toEqual(new Set(MULTI_BUGS.map(({ id }) => id)));
   });
@@ -360,9 +360,9 @@ describe('the catalogue', () => {
       MULTI_BUGS.map(({ id }) => id).sort(),
     );
     for (const { id, title } of MULTI_BUGS) {
-      const { wrong = '', hint = '' } = MULTI_BUG_DESCRIPTIONS[id] ?? {};
+      const { summary = '', hint = '' } = MULTI_BUG_DESCRIPTIONS[id] ?? {};
       expect(title).toMatch(/^[A-Z][^.]+$/);
-      expect(wrong).toMatch(/^[A-Z].*\. .*\.$/);
+      expect(summary).toMatch(/^[A-Z].*\. .*\.$/);
       expect(hint).toMatch(/^[A-Z].*[.?]$/);
     }
   });

@@ -3,7 +3,7 @@ import type { MultiRules } from '../rules';
 
 export type MultiBug = Bug<MultiRules>;
 
-type BugMetadata = Omit<MultiBug, 'vary'>;
+type BugMetadata = Omit<MultiBug, 'applyTo'>;
 
 type Role = 'acceptor' | 'learner' | 'leader';
 
@@ -15,6 +15,6 @@ export function defineRoleBug<R extends Role>(
 ): MultiBug {
   return {
     ...metadata,
-    vary: (rules) => ({ ...rules, [role]: { ...rules[role], ...change(rules[role]) } }),
+    applyTo: (rules) => ({ ...rules, [role]: { ...rules[role], ...change(rules[role]) } }),
   };
 }

@@ -83,7 +83,7 @@ const ballotReused: MultiBug = {
   alsoKnownAs: ['BL-12'],
   title: 'A ballot is used again after a restart',
   breaks: 'MP-ballot-own',
-  vary: (rules) => ({
+  applyTo: (rules) => ({
     ...rules,
     toDurable: (server) => ({ ...rules.toDurable(server), seen: null }),
   }),

@@ -27,7 +27,7 @@ const again = (rules: MultiKvRules) => [
   rules.execute(after, ask('append')).database,
 ];
 
-type Row = [id: string, asked: (rules: MultiKvRules) => unknown, right: unknown, wrong: unknown];
+type Row = [id: string, asked: (rules: MultiKvRules) => unknown, correct: unknown, buggy: unknown];
 
 const ROWS: readonly Row[] = [
   [
@@ -53,11 +53,11 @@ const ROWS: readonly Row[] = [
 ];
 
 describe('the bug differs from the correct rule:', () => {
-  test.each(ROWS)('%s', (id, asked, right, wrong) => {
+  test.each(ROWS)('%s', (id, asked, correct, buggy) => {
     const rule = MULTI_KV_BUGS.filter((known) => known.id === id);
     expect(rule).toHaveLength(1);
-    expect(asked(MULTI_KV_RULES)).toEqual(right);
-    expect(asked(applyBugs(MULTI_KV_RULES, rule))).toEqual(wrong);
+    expect(asked(MULTI_KV_RULES)).toEqual(correct);
+    expect(asked(applyBugs(MULTI_KV_RULES, rule))).toEqual(buggy);
   });
 
   test('every bug is covered', () => {

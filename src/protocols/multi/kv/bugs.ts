@@ -14,7 +14,7 @@ const localRead: MultiKvBug = {
   alsoKnownAs: ['BL-31'],
   title: 'Any server answers a get by itself',
   breaks: 'KV-response',
-  vary: (rules) => ({ ...rules, isLocal: ({ op }) => op === 'get' }),
+  applyTo: (rules) => ({ ...rules, isLocal: ({ op }) => op === 'get' }),
 };
 
 const answersEarly: MultiKvBug = {
@@ -22,7 +22,7 @@ const answersEarly: MultiKvBug = {
   alsoKnownAs: ['BL-54a'],
   title: 'The leader answers before the command is chosen',
   breaks: 'KV-response',
-  vary: (rules) => ({ ...rules, answersEarly: () => true }),
+  applyTo: (rules) => ({ ...rules, answersEarly: () => true }),
 };
 
 const appendTwice: MultiKvBug = {
@@ -30,7 +30,7 @@ const appendTwice: MultiKvBug = {
   alsoKnownAs: ['BL-33'],
   title: 'Nobody remembers what was applied',
   breaks: 'KV-fold',
-  vary: (rules) => ({
+  applyTo: (rules) => ({
     ...rules,
     findPriorSession: () => null,
     execute: executeWithoutDedup(rules),
@@ -42,7 +42,7 @@ const filterOnArrivalOnly: MultiKvBug = {
   alsoKnownAs: ['BL-34'],
   title: 'Repetitions are looked for only when a request arrives',
   breaks: 'KV-fold',
-  vary: (rules) => ({ ...rules, execute: executeWithoutDedup(rules) }),
+  applyTo: (rules) => ({ ...rules, execute: executeWithoutDedup(rules) }),
 };
 
 const executeWithoutDedup =
@@ -57,7 +57,7 @@ const dropsRepeated: MultiKvBug = {
   alsoKnownAs: ['BL-65'],
   title: 'A repeated request is dropped',
   breaks: null,
-  vary: (rules) => ({ ...rules, answersAgain: () => false }),
+  applyTo: (rules) => ({ ...rules, answersAgain: () => false }),
 };
 
 export const MULTI_KV_BUGS: readonly MultiKvBug[] = [

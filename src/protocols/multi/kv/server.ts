@@ -1,12 +1,14 @@
 import { getAt } from '../../../lib/intMap';
 import type { Json } from '../../../lib/json';
 import type { KvRequestMessage } from '../../../paxos/kv/messages';
+import { sendReply } from '../../../paxos/kv/messages';
 import {
   decodeOperation,
   encodeOperation,
   type KvOperation,
   type OperationId,
 } from '../../../paxos/kv/operation';
+import { explain } from '../../../paxos/kv/ruleFacts';
 import {
   applyOperation,
   type ClerkSession,
@@ -16,7 +18,6 @@ import {
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
 import type { Actor, ActorStep, Effect } from '../../../sim/actor';
-import { explain } from '../../../paxos/kv/ruleFacts';
 import type { AnyMessage } from '../../basic/kv/server';
 import {
   createMultiPeer,
@@ -26,7 +27,6 @@ import {
   type MultiServer,
   type MultiSettings,
 } from '..';
-import { sendReply } from '../../../paxos/kv/messages';
 
 export interface MultiKvState extends KvState {
   /** The last slot executed; 0 for none. */
@@ -88,7 +88,10 @@ export function createMultiKvServerWithRules(
   paxos: Actor<MultiServer, MultiMessage, MultiCall>,
 ): MultiKvActor {
   /** Reattaches the service state after a Paxos step and executes any newly executable slots. */
-  function after(service: MultiKvState, { state, effects }: ActorStep<MultiServer, MultiMessage>) {
+  function afterPaxosStep(
+    service: MultiKvState,
+    { state, effects }: ActorStep<MultiServer, MultiMessage>,
+  ) {
     const all: Effects = [...effects];
     let next = service;
     for (let slot = next.applied + 1; slot <= state.learner.context.executed; slot++) {
@@ -106,7 +109,10 @@ export function createMultiKvServerWithRules(
       return { state, effects: [sendReply(operation, answer, attempt)] };
     }
     if (!isMultiLeader(state))
-      return after(state.service, paxos.call(state, { type: 'propose', value, isRequest: true }));
+      return afterPaxosStep(
+        state.service,
+        paxos.call(state, { type: 'propose', value, isRequest: true }),
+      );
     const session = rules.findPriorSession(state.service, operation);
     if (session) {
       const isLatest = rules.answersAgain(session, operation);
@@ -115,7 +121,10 @@ export function createMultiKvServerWithRules(
       return { state, effects: [explanation, ...again] };
     }
     const service = addPending(state.service, { ...operation, attempt });
-    const step = after(service, paxos.call(state, { type: 'propose', value, isRequest: true }));
+    const step = afterPaxosStep(
+      service,
+      paxos.call(state, { type: 'propose', value, isRequest: true }),
+    );
     const explanation = explain('service.take', { operation: value });
     const early = rules.answersEarly(operation)
       ? [sendReply(operation, resultOf(rules, state.service, operation), attempt)]
@@ -127,16 +136,16 @@ export function createMultiKvServerWithRules(
     start(self, durable) {
       const saved = durable as unknown as DurableServer | undefined;
       const fresh = { ...EMPTY_KV_STATE, applied: 0, pending: [] };
-      return after(saved?.service ?? fresh, paxos.start(self, saved?.peer));
+      return afterPaxosStep(saved?.service ?? fresh, paxos.start(self, saved?.peer));
     },
     receive(state, from, message) {
       if (message.kind === 'request') return request(state, message);
       // Replies are only sent to clerks.
       if (message.kind === 'reply') return { state, effects: [] };
-      return after(state.service, paxos.receive(state, from, message as MultiMessage));
+      return afterPaxosStep(state.service, paxos.receive(state, from, message as MultiMessage));
     },
-    timeout: (state, name) => after(state.service, paxos.timeout(state, name)),
-    call: (state, call) => after(state.service, paxos.call(state, call)),
+    timeout: (state, name) => afterPaxosStep(state.service, paxos.timeout(state, name)),
+    call: (state, call) => afterPaxosStep(state.service, paxos.call(state, call)),
     // Pending requests are lost in a crash; their clerks retry.
     durable(state) {
       const saved: DurableServer = {

@@ -1,7 +1,7 @@
 import { setAt } from '../../../lib/intMap';
 import { applyBugs, type Bug, type BugGroup } from '../../../paxos/bug';
 import { createPmmcPeer, type PmmcActor } from '../router';
-import { type PmmcRules, rightRulesOf } from '../rules';
+import { getCorrectPmmcRules, type PmmcRules } from '../rules';
 import { DEFAULT_PMMC_SETTINGS, type PmmcSettings } from '../settings';
 
 export type PmmcBug = Bug<PmmcRules>;
@@ -10,9 +10,12 @@ export type PmmcBug = Bug<PmmcRules>;
 function defineRoleBug<R extends keyof PmmcRules>(
   role: R,
   changed: Partial<PmmcRules[R]>,
-  metadata: Omit<PmmcBug, 'vary'>,
+  metadata: Omit<PmmcBug, 'applyTo'>,
 ): PmmcBug {
-  return { ...metadata, vary: (rules) => ({ ...rules, [role]: { ...rules[role], ...changed } }) };
+  return {
+    ...metadata,
+    applyTo: (rules) => ({ ...rules, [role]: { ...rules[role], ...changed } }),
+  };
 }
 
 const noWindow = defineRoleBug(
@@ -137,6 +140,6 @@ export function createPmmcPeerWithBugs(
 ): PmmcActor {
   return createPmmcPeer(
     settings,
-    applyBugs(rightRulesOf({ ...DEFAULT_PMMC_SETTINGS, ...settings }), bugs),
+    applyBugs(getCorrectPmmcRules({ ...DEFAULT_PMMC_SETTINGS, ...settings }), bugs),
   );
 }

@@ -1,7 +1,9 @@
 import { getAt } from '../../../lib/intMap';
 import type { Json } from '../../../lib/json';
 import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
+import { sendReply } from '../../../paxos/kv/messages';
 import { decodeOperation, encodeOperation } from '../../../paxos/kv/operation';
+import { explain as explainKv } from '../../../paxos/kv/ruleFacts';
 import {
   applyOperation,
   EMPTY_KV_STATE,
@@ -11,7 +13,6 @@ import {
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
 import type { Actor, ActorStep, Effect } from '../../../sim/actor';
-import { explain } from '../ruleFacts';
 import {
   mayReadLocally,
   type PmmcActor,
@@ -20,8 +21,7 @@ import {
   type PmmcServer,
   servesClients,
 } from '..';
-import { sendReply } from '../../../paxos/kv/messages';
-import { explain as explainKv } from '../../../paxos/kv/ruleFacts';
+import { explain } from '../ruleFacts';
 
 export interface PmmcKvState extends KvState {
   /** The last slot performed; 0 for none. */
@@ -48,7 +48,7 @@ export type PmmcKvActor = Actor<PmmcKvServer, PmmcMessage | KvMessage, PmmcCall>
  */
 export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
   /** Performs the slots that became ready in this step. */
-  function after(
+  function afterPaxosStep(
     before: PmmcKvState,
     { state, effects }: ActorStep<PmmcServer, PmmcMessage>,
   ): ActorStep<PmmcKvServer, PmmcMessage | KvMessage> {
@@ -70,7 +70,8 @@ export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
       const explanation = explain('replica.readLocally', { operation: value, result });
       return { state, effects: [explanation, sendReply(operation, result, attempt)] };
     }
-    if (!session) return after(state.service, paxos.call(state, { type: 'propose', value }));
+    if (!session)
+      return afterPaxosStep(state.service, paxos.call(state, { type: 'propose', value }));
     const isLatest = session.id === operation.id;
     const explanation = explainKv('service.duplicate', { operation: value, isLatest });
     const again = isLatest ? [sendReply(operation, session.result, attempt)] : [];
@@ -81,16 +82,16 @@ export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
     start(self, durable) {
       const saved = durable as unknown as DurableServer | undefined;
       const fresh = { ...EMPTY_KV_STATE, applied: 0 };
-      return after(saved?.service ?? fresh, paxos.start(self, saved?.peer));
+      return afterPaxosStep(saved?.service ?? fresh, paxos.start(self, saved?.peer));
     },
     receive(state, from, message) {
       if (message.kind === 'request') return request(state, message);
       // Replies are only sent to clerks.
       if (message.kind === 'reply') return { state, effects: [] };
-      return after(state.service, paxos.receive(state, from, message));
+      return afterPaxosStep(state.service, paxos.receive(state, from, message));
     },
-    timeout: (state, name) => after(state.service, paxos.timeout(state, name)),
-    call: (state, call) => after(state.service, paxos.call(state, call)),
+    timeout: (state, name) => afterPaxosStep(state.service, paxos.timeout(state, name)),
+    call: (state, call) => afterPaxosStep(state.service, paxos.call(state, call)),
     durable(state) {
       const saved: DurableServer = {
         protocol: 'pmmc',
