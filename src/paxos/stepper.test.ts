@@ -205,7 +205,7 @@ const odd = made.createMachine({
       entry: 'by property',
       on: { GO: { guard: 'odd', actions: 'by property' }, BACK: 'here', ON: {} },
     },
-    results: { always: [{ guard: 'odd', target: 'there' }, { target: 'here' }] },
+    through: { always: [{ guard: 'odd', target: 'there' }, { target: 'here' }] },
   },
 });
 
