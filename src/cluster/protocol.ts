@@ -7,7 +7,6 @@ import type { MessageCategory } from '../paxos/viewModels';
 import type { Vote } from '../paxos/vote';
 import type { Actor } from '../sim/actor';
 import type { Address } from '../sim/address';
-import type { ProtocolInternals } from './internals';
 import type { ClusterSettings, ProtocolName } from './settings';
 import type {
   ClusterCall,
@@ -58,6 +57,8 @@ export interface ProtocolTraits {
   readonly preemptions: readonly ClusterSettings['preemption'][];
   readonly first: 0 | 1;
   readonly calls: readonly ServerCall[];
+  /** The role that takes a command and finds a slot for it. */
+  readonly commandRole: 'proposer' | 'leader' | 'replica';
   /** Kinds of server-to-server messages, and the request and reply kinds of each phase. */
   readonly messageKinds: readonly PaxosMessage['kind'][];
   readonly phaseMessageKinds: Readonly<Record<'promised' | 'voted', RequestReplyKinds>>;
@@ -67,6 +68,8 @@ export interface ProtocolTraits {
    * The lesson to open when switching to this protocol from a scenario that does not support it.
    */
   readonly firstLesson: string;
+  /** Whether a lesson shows the log if none of its slides says what to show. */
+  readonly showsLogInLessons: boolean;
   /** Settings for new runs that differ from the defaults assumed for files. */
   readonly newRunSettings: Partial<Pick<ClusterSettings, 'announce' | 'tellDone'>>;
 }
@@ -170,10 +173,6 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
   getTouchedSlots(step: ObservedStep, server: Address): readonly number[];
   /** The slots whose leader proposal or vote count changed, ascending. */
   getChangedProposalSlots(step: ObservedStep, server: Address): readonly number[];
-
-  // ---- internals ----
-
-  readonly internals: ProtocolInternals;
 
   // ---- descriptions ----
 

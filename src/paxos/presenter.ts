@@ -2,7 +2,7 @@ import type { RuleFacts } from '../sim/actor';
 import type { Address } from '../sim/address';
 import type { SimEvent, StepOutcome } from '../sim/events';
 import type { Micros } from '../sim/time';
-import type { LeaderView, ServerSlotLists, SlotReport, SlotView } from './leaderViewModels';
+import type { LeaderView, SlotView } from './leaderViewModels';
 import type { PhraseOrString } from './phrase';
 import type { ProtocolLabels } from './protocolLabels';
 import type {
@@ -87,9 +87,6 @@ export interface MessageLegendOptions {
 export interface LeaderPresenter<T extends ProtocolTypes> {
   getLeaderView(server: ServerContext<T>): LeaderView;
   getSlotView(server: ServerContext<T>, slot: number): SlotView;
-  /** The phase 1 reports for a slot, in order of reply. Omit if the leader does not keep them. */
-  getSlotReports?(server: ServerContext<T>, slot: number): readonly SlotReport[];
-  getSlotLists?(server: ServerContext<T>, focus: number): ServerSlotLists;
 }
 
 export interface LogPresenter<T extends ProtocolTypes> {

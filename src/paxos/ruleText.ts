@@ -1,6 +1,7 @@
 import type { Json } from '../lib/json';
 import type { RuleFacts } from '../sim/actor';
 import { type Address, formatAddress } from '../sim/address';
+import { type Micros, microsToMs } from '../sim/time';
 import type { Ballot } from './ballot';
 import type { PhraseOrString } from './phrase';
 import type { Tally } from './ruleFacts';
@@ -58,6 +59,14 @@ export function formatThousands(integer: number): string {
 /** Longer values are truncated well below this, to leave room for their length. */
 const MAX_FULL_LENGTH = 24;
 const TRUNCATED_LENGTH = 12;
+
+/** "1 scout", "0 scouts". */
+export const pluralize = (count: number, noun: string): string =>
+  `${count} ${count === 1 ? noun : `${noun}s`}`;
+
+/** "in 25 ms", rounded up. */
+export const formatCountdown = (delay: Micros): string =>
+  `in ${formatThousands(Math.max(0, Math.ceil(microsToMs(delay))))}\u00a0ms`;
 
 /** "slot 3", "slots 3 to 5". */
 export function formatSlotRange(first: number, last: number): string {

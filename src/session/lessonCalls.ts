@@ -101,7 +101,7 @@ function commandEventOf({ arg }: StepOf<'propose'>, snapshot: Snapshot): CallEve
   const { world, protocol } = snapshot;
   const takers = world.nodes.filter(({ address, status, state }) => {
     if (status !== 'up' || !state) return false;
-    return PROTOCOL_TRAITS[protocol].hasSeparateRoles
+    return PROTOCOL_TRAITS[protocol].commandRole === 'replica'
       ? getServerRoles(snapshot, address).includes('replica')
       : isLeading(state);
   });

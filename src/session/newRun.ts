@@ -11,7 +11,7 @@ export interface NewRunOptions {
   readonly protocol: ProtocolName;
   readonly peers: number;
   readonly clerks: number;
-  /** Ignored by basic Paxos. */
+  /** Ignored by protocols without a leader. */
   readonly preemption: PreemptionPolicy;
   /**
    * The number of servers that initially neither vote nor lead, and can be added by a
@@ -28,11 +28,11 @@ export function createEmptyScenario({
   preemption,
   spare = 0,
 }: NewRunOptions): Scenario {
-  const { newRunSettings, hasLeader, hasSeparateRoles } = PROTOCOL_TRAITS[protocol];
+  const { newRunSettings, hasLeader, calls } = PROTOCOL_TRAITS[protocol];
   const settings: Partial<RawCluster> = {
     ...newRunSettings,
     ...(hasLeader && { preemption }),
-    ...(hasSeparateRoles && spare > 0 && { roles: rolesWithSpares(spare, peers) }),
+    ...(calls.includes('reconfigure') && spare > 0 && { roles: rolesWithSpares(spare, peers) }),
   };
   const cluster = applyClusterDefaults({
     protocol,

@@ -61,7 +61,7 @@ export function lessonShowsLog(
   const shown = slides.flatMap(({ show }) => show ?? []);
   return shown.length > 0
     ? shown.includes('log') || shown.includes('key/value')
-    : !PROTOCOL_TRAITS[cluster.protocol].isPerInstance;
+    : PROTOCOL_TRAITS[cluster.protocol].showsLogInLessons;
 }
 
 export function getHighlightedSlots(slides: readonly Pick<Slide, 'point'>[]): readonly number[] {

@@ -65,14 +65,17 @@ describe('run until', () => {
     expect(state().narration?.details.map(({ rule }) => rule)).toContain('clerk.return');
   });
 
-  test('stops when a ballot is preempted', () => {
-    const duel = getBundledScenarios('multi').load('duel-retry.json');
-    const { state } = until(duel, 'conflict');
+  test.each([
+    ['multi', 'duel-retry.json'],
+    ['pmmc', 'duel.json'],
+  ])('stops when a ballot is preempted in %s', (folder, file) => {
+    const { state } = until(getBundledScenarios(folder).load(file), 'conflict');
+    expect(state().toast?.text).toMatch(/^Stopped at event/);
     expect(
       state()
         .narration?.details.map(({ rule }) => rule)
         .join(),
-    ).toMatch(/refuse|stepDown/);
+    ).toMatch(/refuse|stepDown|preempted/);
   });
 
   test('stops at any safety violation, whatever the condition, and reports it', () => {

@@ -13,6 +13,7 @@ import { formatBallot } from '../paxos/ballot';
 import { type PhraseOrString, say, toPhrase } from '../paxos/phrase';
 import type { ProtocolLabels } from '../paxos/protocolLabels';
 import { formatShortEntry } from '../paxos/valueLabels';
+import { getInspector } from '../protocols/inspectors';
 import { getProtocolOf, PROTOCOL_TRAITS } from '../protocols/registry';
 import type { Snapshot } from '../scenario/run';
 import { type Address, formatAddress } from '../sim/address';
@@ -92,7 +93,8 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
     label: () => 'Ballots in conflict: a refusal',
     noun: () => 'refusal came',
     isAvailable: always,
-    describeIfMet: (step) => describeFiredRule(step, REJECTION_RULES),
+    describeIfMet: (step) =>
+      describeFiredRule(step, getInspector(step.after.protocol).conflictRules),
   },
   {
     id: 'answer',
@@ -167,22 +169,14 @@ function leads({ world }: Snapshot, server: Address): boolean {
   return state !== null && isLeading(state);
 }
 
-const REJECTION_RULES: ReadonlySet<string> = new Set([
-  'acceptor.rejectPrepare',
-  'acceptor.rejectAccept',
-  'acceptor.refuseP1A',
-  'acceptor.refuseP2A',
-  'leader.stepDown',
-]);
-
-const REPLY_RULES: ReadonlySet<string> = new Set(['clerk.return']);
+const REPLY_RULES: readonly string[] = ['clerk.return'];
 
 /** The description of the first of these rules that fired. */
 function describeFiredRule(
   { summary }: StopCheckContext,
-  rules: ReadonlySet<string>,
+  rules: readonly string[],
 ): PhraseOrString | null {
-  const item = summary?.details.find(({ rule }) => rules.has(rule));
+  const item = summary?.details.find(({ rule }) => rules.includes(rule));
   return item ? describeSummaryItem(item) : null;
 }
 

@@ -1,8 +1,6 @@
 import type { ProtocolName } from '../cluster/settings';
 import { LATEST_EDITION } from '../paxos/edition';
 import type { PreemptionPolicy } from '../paxos/preemption';
-import { DEFAULT_RETRY_MS } from '../protocols/basic';
-import { getMultiTimeouts } from '../protocols/multi/settings';
 import { PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../protocols/registry';
 import type { ClusterSettings, Condition, Scenario, ScriptVerb, Step } from '../scenario/format';
 
@@ -79,13 +77,9 @@ const DEFAULT_MAX_DELAY_MS = 15;
 
 function scaleTimersToNetwork({ network }: ClusterSettings) {
   const factor = Math.max(1, network.delay[1] / DEFAULT_MAX_DELAY_MS);
-  const { heartbeat, heartbeatCheck, backoff } = getMultiTimeouts({});
-  return {
-    retry: Math.round(DEFAULT_RETRY_MS * factor),
-    heartbeat: Math.round(heartbeat * factor),
-    heartbeatCheck: Math.round(heartbeatCheck * factor),
-    backoff: Math.round(backoff * factor),
-  };
+  const scale = (ms: number) => Math.round(ms * factor);
+  // Fixed here rather than read from the protocols, because links that switch protocol replay with them.
+  return { retry: scale(40), heartbeat: scale(25), heartbeatCheck: scale(100), backoff: scale(50) };
 }
 
 /** True if the script was written for this protocol or is protocol-independent. */

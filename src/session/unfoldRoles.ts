@@ -1,13 +1,12 @@
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getInspector } from '../protocols/inspectors';
 import type { Snapshot } from '../scenario/run';
 import type { Address } from '../sim/address';
 import { getActiveLeaders } from './selectors/leaderView';
 import type { Session } from './session';
 import type { SessionState } from './state';
 
-/** Only leader-based protocols qualify. In basic Paxos each instance has its own roles. */
 export const canUnfoldRoles = ({ protocol }: Pick<Snapshot, 'protocol'>): boolean =>
-  PROTOCOL_TRAITS[protocol].hasLeader;
+  getInspector(protocol).unfolding !== undefined;
 
 /** The server shown as separate roles; null if there is none or it does not exist in this run. */
 export function getUnfoldedServer({ snapshot, unfolded }: SessionState): Address | null {

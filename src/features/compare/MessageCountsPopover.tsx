@@ -1,8 +1,10 @@
 import { Popover } from 'radix-ui';
+import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
 import type { MessageCategory } from '../../paxos/viewModels';
+import { getInspector } from '../../protocols/inspectors';
 import {
   getMessagePurpose,
   type MessageKind,
@@ -66,6 +68,9 @@ const countsOf = ({ byKind }: RunCounters, purpose: MessagePurpose): readonly Co
 
 function Group({ title, counts }: { title: string; counts: readonly Count[] }) {
   const text = usePhraseFormatter();
+  const { iconByMessageKind } = useSession(({ snapshot }) => getInspector(snapshot.protocol));
+  // Positive and negative replies are counted together, under the positive icon.
+  const iconOf = (kind: MessageKind) => iconByMessageKind?.[kind] ?? (kind as MessageCategory);
   if (counts.length === 0) return null;
   return (
     <table className="kinds-group">
@@ -74,7 +79,7 @@ function Group({ title, counts }: { title: string; counts: readonly Count[] }) {
         {counts.map(([kind, count]) => (
           <tr key={kind}>
             <th scope="row">
-              <InlineMessageIcon sign={signOfKind(kind)} /> {text(toPhrase(kind))}
+              <InlineMessageIcon sign={iconOf(kind)} /> {text(toPhrase(kind))}
             </th>
             <td>{formatThousands(count)}</td>
           </tr>
@@ -83,17 +88,6 @@ function Group({ title, counts }: { title: string; counts: readonly Count[] }) {
     </table>
   );
 }
-
-const SIGNS: Partial<Readonly<Record<MessageKind, MessageCategory>>> = {
-  p1a: 'prepare',
-  p1b: 'promise',
-  p2a: 'accept',
-  p2b: 'accepted',
-  decision: 'decided',
-};
-
-/** Positive and negative replies are counted together, under the positive icon. */
-const signOfKind = (kind: MessageKind): MessageCategory => SIGNS[kind] ?? (kind as MessageCategory);
 
 function isInPlaybackBar(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('.playback') !== null;

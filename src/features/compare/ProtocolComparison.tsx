@@ -4,7 +4,7 @@ import { formatMs } from '../../ui/formatMs';
 import { createBarScale } from './barScale';
 import { COMPARED_VARIANTS, usesVariant } from './compareProtocols';
 import { getComparisonColumns } from './comparisonColumns';
-import { LabVersusPmmcTable } from './LabVersusPmmcTable';
+import { DesignComparisonTable } from './DesignComparisonTable';
 import { useProtocolComparison } from './useProtocolComparison';
 import { VariantLogs } from './VariantLogs';
 import { VariantRow } from './VariantRow';
@@ -53,7 +53,7 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
         </table>
       </section>
       <VariantLogs results={results} />
-      <LabVersusPmmcTable results={results} />
+      <DesignComparisonTable results={results} />
       <p className="compare-note">
         Clients of a leader ask every server; without one they ask one server after the other.
         Messages count as in a script’s <code>sent</code>: lost ones too, copies not.

@@ -2,16 +2,18 @@ import { recordFacts } from '../../check/recordFacts';
 import { getClusterKernel } from '../../cluster/kernels';
 import type { ProtocolName } from '../../cluster/settings';
 import type { ClusterEvent } from '../../cluster/world';
-import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { Value } from '../../paxos/value';
+import { getInspector } from '../../protocols/inspectors';
+import type { ComparedVariantInfo, RoleActivity } from '../../protocols/protocolInspector';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { translateEventToProtocol } from '../../session/externalEvents';
 import { getCountersAt, type RunCounters } from '../../session/selectors/counters';
 import {
   getChosenLog,
+  getFirstElectionTime,
   getRoleActivity,
-  type RoleActivity,
 } from '../../session/selectors/roleActivity';
 import { createRunTraceBuilder, type RunTrace } from '../../session/selectors/runTrace';
 import { withProtocol } from '../../session/switchProtocol';
@@ -19,50 +21,17 @@ import { ImpossibleEvent } from '../../sim/events';
 import type { Micros } from '../../sim/time';
 
 /** A protocol variant that a run can be compared with. */
-export interface ComparedVariant {
-  readonly name: string;
-  /** Its distinguishing feature, in a few words. */
-  readonly description: string;
+export interface ComparedVariant extends ComparedVariantInfo {
   readonly protocol: ProtocolName;
-  readonly preemption: PreemptionPolicy;
 }
 
 /**
  * The variants compared in the CS 505 lecture slides: contention, a stable leader, random backoff,
  * and no remedy at all.
  */
-export const COMPARED_VARIANTS: readonly ComparedVariant[] = [
-  {
-    name: 'One Paxos per instance',
-    description: 'no leader: each command runs both phases',
-    protocol: 'basic',
-    preemption: 'wait',
-  },
-  {
-    name: 'Stable leader',
-    description: 'preempted, it waits for the new leader',
-    protocol: 'multi',
-    preemption: 'wait',
-  },
-  {
-    name: 'Leader with pauses',
-    description: 'preempted, it tries again after a random, growing pause',
-    protocol: 'multi',
-    preemption: 'backoff',
-  },
-  {
-    name: 'Leader without patience',
-    description: 'preempted, it runs phase 1 again at once',
-    protocol: 'multi',
-    preemption: 'retry',
-  },
-  {
-    name: 'PMMC',
-    description: 'replicas propose to every leader; scouts and commanders ask the acceptors',
-    protocol: 'pmmc',
-    preemption: 'wait',
-  },
-];
+export const COMPARED_VARIANTS: readonly ComparedVariant[] = PROTOCOL_NAMES.flatMap((protocol) =>
+  getInspector(protocol).comparedVariants.map((variant) => ({ ...variant, protocol })),
+);
 
 export function usesVariant(
   { protocol, preemption }: ClusterSettings,
@@ -92,6 +61,8 @@ export interface ComparisonResult {
   /** The chosen value of each slot, starting at the first; null where there is none. */
   readonly log: readonly (Value | null)[];
   readonly roleActivity: RoleActivity;
+  /** When a server first ran for leader; null if none did. */
+  readonly firstElection: Micros | null;
   /** Includes outstanding calls. */
   readonly longestWait: Micros;
   /** The number of actions that do not apply to this variant. */
@@ -132,6 +103,7 @@ export function getRunStatistics(
     ...getClientWaitStats(snapshot, until),
     log: getChosenLog(snapshot),
     roleActivity: getRoleActivity(trace, snapshot, eventIndex),
+    firstElection: getFirstElectionTime(trace, eventIndex),
   };
 }
 

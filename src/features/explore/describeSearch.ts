@@ -4,7 +4,7 @@ import type { Violation } from '../../check/properties/property';
 import { type PhraseOrString, renderPhrase, say, toPhrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
 import type { VocabularyName } from '../../paxos/vocabulary';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getInspector } from '../../protocols/inspectors';
 import { findBug } from '../../scenario/bugCatalogue';
 import { getProofSizeWarning, type ProofClusterSize } from '../../scenario/explore/proofs';
 import { describeCaveats, notReproducible, plural } from '../../scenario/explore/scope';
@@ -196,19 +196,8 @@ export function describeProofSize(size: ProofClusterSize): {
   readonly what: string;
   readonly warning: string;
 } {
-  const { protocol, acceptors, proposers, rounds } = size;
-  const who = proposers === 1 ? 'One server' : `${proposers} of ${acceptors} servers`;
-  const { hasLeader, hasSeparateRoles } = PROTOCOL_TRAITS[protocol];
-  const does =
-    hasLeader && !hasSeparateRoles
-      ? `${proposers === 1 ? 'leads and has' : 'have led, one after the other, each with'} a command for slot 1`
-      : `${proposers === 1 ? 'proposes a value' : 'propose a value each'} for ${hasLeader ? 'slot 1' : 'one instance'}`;
-  const ballots =
-    hasSeparateRoles && proposers === 1
-      ? 'Nobody can preempt the only leader, so it uses one ballot.'
-      : `No server uses more than ${plural(rounds, 'ballot')}.`;
   return {
-    what: `${who} ${does}. ${ballots} Messages come in any order, or never.`,
+    what: `${getInspector(size.protocol).describeExhaustiveCheck(size)} Messages come in any order, or never.`,
     warning: getProofSizeWarning(size) ?? '',
   };
 }

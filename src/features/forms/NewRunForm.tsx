@@ -1,7 +1,9 @@
 import { useState } from 'react';
-import type { PmmcImprovement, ProtocolName } from '../../cluster/settings';
+import type { ClusterSettings, ProtocolName } from '../../cluster/settings';
 import { useActions } from '../../page/hooks/useSession';
 import type { PreemptionPolicy } from '../../paxos/preemption';
+import { getInspector } from '../../protocols/inspectors';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { createEmptyScenario } from '../../session/newRun';
 import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/switchProtocol';
@@ -15,7 +17,8 @@ const SPARE_COUNTS = [0, 1, 2];
 export function NewRunForm() {
   const openScenario = useActions('open');
   const { pause } = useActions('playback');
-  const [protocol, setProtocol] = useState<ProtocolName>('basic');
+  const [protocol, setProtocol] = useState(PROTOCOL_NAMES[0] as ProtocolName);
+  const { improvementLabels } = getInspector(protocol);
   return (
     <ActionFormDialog
       title="New run"
@@ -31,7 +34,7 @@ export function NewRunForm() {
           preemption: (data.get('policy') ?? 'wait') as PreemptionPolicy,
           spare: Number(data.get('spare') ?? 0),
         });
-        const improvements = data.getAll('improvements') as PmmcImprovement[];
+        const improvements = data.getAll('improvements') as ClusterSettings['improvements'];
         openScenario({ ...run, cluster: { ...run.cluster, improvements } }, null);
         return null;
       }}
@@ -69,7 +72,7 @@ export function NewRunForm() {
           </select>
         </label>
       )}
-      {PROTOCOL_TRAITS[protocol].hasSeparateRoles && (
+      {PROTOCOL_TRAITS[protocol].calls.includes('reconfigure') && (
         <label>
           Spare servers
           <select name="spare" defaultValue={0}>
@@ -81,10 +84,10 @@ export function NewRunForm() {
           </select>
         </label>
       )}
-      {PROTOCOL_TRAITS[protocol].hasSeparateRoles && (
+      {improvementLabels && (
         <fieldset>
           <legend>The paper’s improvements</legend>
-          {Object.entries(IMPROVEMENT_LABELS).map(([value, label]) => (
+          {Object.entries(improvementLabels).map(([value, label]) => (
             <span key={value} className="form-side-choice">
               <label>
                 <input type="checkbox" name="improvements" value={value} />
@@ -113,10 +116,4 @@ const PREEMPTION_LABELS: Readonly<Record<PreemptionPolicy, string>> = {
   backoff: 'pauses, then tries again',
   retry: 'tries again at once',
   'pre-vote': 'waits, and asks before it runs again',
-};
-
-const IMPROVEMENT_LABELS: Readonly<Record<PmmcImprovement, string>> = {
-  'one-value': 'An acceptor keeps one vote a slot',
-  clearing: 'Acceptors drop what replicas no longer need',
-  lease: 'Reads under a lease take no slot',
 };

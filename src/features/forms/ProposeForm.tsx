@@ -16,7 +16,7 @@ export function ProposeForm({ server: preferred }: { server: number }) {
   const leaders = useSession(({ snapshot }) =>
     getActiveLeaders(snapshot).map(formatAddress).join(', '),
   );
-  const { hasSeparateRoles } = useProtocolTraits();
+  const { commandRole } = useProtocolTraits();
   const [error, setError] = useState<string | null>(null);
   return (
     <ActionFormDialog
@@ -28,7 +28,7 @@ export function ProposeForm({ server: preferred }: { server: number }) {
         callPropose(session, Number(data.get('server') ?? server), String(data.get('value')))
       }
     >
-      {hasSeparateRoles ? (
+      {commandRole === 'replica' ? (
         <p>
           Any replica takes it, gives it the next free slot of its window, and proposes it to the
           leaders of that slot.

@@ -1,8 +1,8 @@
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useNarrationLookup } from '../../page/hooks/useVocabulary';
+import { getInspector } from '../../protocols/inspectors';
 import { getRuleRole } from '../../session/selectors/branchRecords';
 import { getEventServer } from '../../session/selectors/inspector';
-import { getPseudocode } from '../../session/selectors/pseudocode';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
 import { MessageLink } from './MessageLink';
@@ -28,7 +28,7 @@ export function EventInspector({ eventIndex }: { eventIndex: number }) {
   );
   const details = truncateList(narration?.details ?? []);
   const rules = record?.explanations.map(({ rule }) => rule) ?? [];
-  const groups = getPseudocode(protocol).filter(({ role }) =>
+  const groups = getInspector(protocol).pseudocode.filter(({ role }) =>
     rules.some((rule) => getRuleRole(rule) === role),
   );
   return (

@@ -10,7 +10,6 @@ import {
 } from '../../session/selectors/takeoverScripts.testkit';
 import { InspectorPanel } from './InspectorPanel';
 // Normally loaded lazily; imported here so that they are ready.
-import './MultiServerInspector';
 import './SelectionInspector';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });

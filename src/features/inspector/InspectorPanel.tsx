@@ -18,7 +18,7 @@ export function InspectorPanel() {
     <Panel name="Inspector" tools={<FollowControl following={following} />}>
       <div className="inspector">
         {subject.kind === 'server' ? (
-          <ServerInspector seat={subject} following={subject.following} />
+          <ServerInspector subject={subject} following={subject.following} />
         ) : (
           <SelectionInspector subject={subject} />
         )}

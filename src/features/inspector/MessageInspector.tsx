@@ -1,10 +1,11 @@
+import { useMemo } from 'react';
 import { getMessageCategory } from '../../cluster/messages';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getMessageSlot, getMessageTitle } from '../../session/selectors/messageLabels';
-import { isRejectionCountedAsVote } from '../../session/selectors/quorums';
+import { getMessageEvidence } from '../../session/selectors/quorums';
 import { getMessageFateAt, type TracedMessage } from '../../session/selectors/runTrace';
 import { formatAddress } from '../../sim/address';
 import { formatMs } from '../../ui/formatMs';
@@ -28,6 +29,11 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
   const terms = useProtocolTerms();
   const text = usePhraseFormatter();
   const { causes } = useHighlights().selection;
+  const trace = useSession((state) => state.trace);
+  const evidence = useMemo(
+    () => getMessageEvidence(message, causes, trace, session.record),
+    [message, causes, trace, session],
+  );
   const fate = getMessageFateAt(message, eventIndex);
   const held = snapshot.world.held.some(({ id }) => id === message.id);
   const { from, to, sentAt, dueAt, endedAt } = message;
@@ -87,14 +93,14 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
           </dd>
         </div>
       </dl>
-      {isRejectionCountedAsVote(message, session.record) && (
+      {evidence.isCountedRejection && (
         <p className="wrong">
           It says no, and {formatAddress(to)} counted it all the same: a wrong rule.
         </p>
       )}
       <h4>Why</h4>
       <SendingEventLink message={message} />
-      <MessageQuorums message={message} causes={causes} />
+      <MessageQuorums evidence={evidence} />
       <MessageCauses causes={causes} />
     </>
   );

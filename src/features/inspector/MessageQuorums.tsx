@@ -1,39 +1,23 @@
-import { useMemo } from 'react';
-import { useActions, useSession } from '../../page/hooks/useSession';
+import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import { formatCourseValue } from '../../paxos/courseNotation';
 import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
-import { formatShortEntry } from '../../paxos/valueLabels';
-import {
-  getExecutedSlotsForHeartbeat,
-  getQuorumsForMessage,
-  type QuorumMember,
-  type QuorumReport,
-} from '../../session/selectors/quorums';
-import type { TracedMessage } from '../../session/selectors/runTrace';
+import { getInspector } from '../../protocols/inspectors';
+import type {
+  MessageEvidence,
+  QuorumMember,
+  QuorumReport,
+} from '../../protocols/protocolInspector';
 import { formatAddress } from '../../sim/address';
 import { SelectionLink } from './SelectionLink';
 
 const MAX_SLOTS_SHOWN = 3;
 
 /** The quorums that allowed a message to be sent. */
-export function MessageQuorums({
-  message,
-  causes,
-}: {
-  message: TracedMessage;
-  causes: ReadonlySet<number>;
-}) {
-  const record = useActions('record');
+export function MessageQuorums({ evidence }: { evidence: MessageEvidence }) {
   const terms = useProtocolTerms();
-  const trace = useSession((state) => state.trace);
   const servers = useSession((state) => state.snapshot.world.nodes.length);
-  const quorums = useMemo(
-    () => getQuorumsForMessage(message, { trace, records: record, causes }),
-    [message, trace, record, causes],
-  );
-  const executed = useMemo(() => getExecutedSlotsForHeartbeat(message, record), [message, record]);
+  const { quorums, appliedSlots } = evidence;
   const more = quorums.length - MAX_SLOTS_SHOWN;
   return (
     <>
@@ -41,11 +25,11 @@ export function MessageQuorums({
         <Quorum key={quorum.slot} quorum={quorum} servers={servers} terms={terms} />
       ))}
       {more > 0 && <p className="said">… and {more} more slots.</p>}
-      {executed && (
+      {appliedSlots && (
         <>
           <h4>{capitalize(terms.applied)} everywhere, so it may be cleared</h4>
           <p className="said">
-            {executed.map((slot, i) => `${formatAddress(i + 1)} up to ${slot}`).join(', ')}
+            {appliedSlots.map((slot, i) => `${formatAddress(i + 1)} up to ${slot}`).join(', ')}
           </p>
         </>
       )}
@@ -62,7 +46,7 @@ function Quorum({
   servers: number;
   terms: ProtocolLabels;
 }) {
-  const formatValue = quorum.slot === null ? formatShortEntry : formatCourseValue;
+  const { formatValue } = useSession(({ snapshot }) => getInspector(snapshot.protocol));
   return (
     <>
       <h4>{describeQuorum(quorum, servers, terms)}</h4>

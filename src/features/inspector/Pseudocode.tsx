@@ -1,6 +1,6 @@
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { getExecutedLines, type RolePseudocode } from '../../session/selectors/pseudocode';
+import { getExecutedLines, type RolePseudocode } from '../../paxos/pseudocode';
 
 /**
  * One role's pseudocode from the lecture, with the lines that the current event executed

@@ -1,8 +1,8 @@
 import { type ReactNode, useId, useMemo, useState } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { getInspector } from '../../protocols/inspectors';
 import { getRuleRole, type RoleScope } from '../../session/selectors/branchRecords';
 import { findLastActiveRole, getFiredRules } from '../../session/selectors/inspector';
-import { getPseudocode } from '../../session/selectors/pseudocode';
 import {
   type Statechart as Chart,
   getReachableTransitions,
@@ -14,14 +14,14 @@ import { getTabPanelProps, TabBar } from '../../ui/TabBar';
 import { Pseudocode } from './Pseudocode';
 import { Statechart } from './Statechart';
 
-export interface RoleTab {
+interface RoleTab {
   readonly role: string;
   /** The role's state, shown above its pseudocode. */
-  readonly facts?: ReactNode;
+  readonly facts: ReactNode;
 }
 
 interface RoleTabsProps {
-  readonly seat: RoleScope;
+  readonly scope: RoleScope;
   readonly roles: readonly RoleTab[];
   /** The user's choice of tab is discarded when this changes. */
   readonly tabResetKey: string;
@@ -31,17 +31,17 @@ interface RoleTabsProps {
  * A tab for each of a server's roles, with pseudocode and statechart. The role that acted last is
  * open unless the user picked another.
  */
-export function RoleTabs({ seat, roles, tabResetKey }: RoleTabsProps) {
+export function RoleTabs({ scope, roles, tabResetKey }: RoleTabsProps) {
   const record = useActions('record');
   const eventIndex = useSession((state) => state.eventIndex);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);
   const prefix = useId();
   const [picked, setPicked] = useState<{ tabResetKey: string; role: string } | null>(null);
-  const rules = getFiredRules(seat, eventIndex, record);
+  const rules = getFiredRules(scope, eventIndex, record);
   const wanted =
     picked?.tabResetKey === tabResetKey
       ? picked.role
-      : findLastActiveRole(seat, eventIndex, record);
+      : findLastActiveRole(scope, eventIndex, record);
   const open =
     [wanted, 'acceptor'].find((one) => roles.some(({ role }) => role === one)) ?? roles[0]?.role;
   if (!open) return null;
@@ -58,7 +58,7 @@ export function RoleTabs({ seat, roles, tabResetKey }: RoleTabsProps) {
       </>
     ),
   }));
-  const group = getPseudocode(protocol).find(({ role }) => role === open);
+  const group = getInspector(protocol).pseudocode.find(({ role }) => role === open);
   const chart = getStatecharts(protocol).find(({ role }) => role === open);
   return (
     <div className="roles">
@@ -72,7 +72,7 @@ export function RoleTabs({ seat, roles, tabResetKey }: RoleTabsProps) {
       <div className="roles-panel" {...getTabPanelProps(prefix, open)}>
         {roles.find(({ role }) => role === open)?.facts}
         {group && <Pseudocode group={group} rules={rules} />}
-        {chart && <RoleChart chart={chart} seat={seat} eventIndex={eventIndex} />}
+        {chart && <RoleChart chart={chart} scope={scope} eventIndex={eventIndex} />}
       </div>
     </div>
   );
@@ -80,11 +80,11 @@ export function RoleTabs({ seat, roles, tabResetKey }: RoleTabsProps) {
 
 function RoleChart({
   chart,
-  seat,
+  scope,
   eventIndex,
 }: {
   chart: Chart;
-  seat: RoleScope;
+  scope: RoleScope;
   eventIndex: number;
 }) {
   const record = useActions('record');
@@ -96,8 +96,8 @@ function RoleChart({
     () => getReachableTransitions(chart, preemption, announce, `edition ${edition}`),
     [chart, preemption, announce, edition],
   );
-  const down = findServer(snapshot.world, seat.server)?.status === 'crashed';
-  const state = down ? null : getRoleState(snapshot, chart, seat);
-  const taken = down ? [] : getTransitionsTaken(chart, seat, eventIndex, record);
+  const down = findServer(snapshot.world, scope.server)?.status === 'crashed';
+  const state = down ? null : getRoleState(snapshot, chart, scope);
+  const taken = down ? [] : getTransitionsTaken(chart, scope, eventIndex, record);
   return <Statechart chart={chart} state={state} taken={taken} used={used} />;
 }

@@ -1,46 +1,48 @@
-import type { ProtocolName } from '../../cluster/settings';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type { InstanceScope } from '../../session/selectors/inspector';
+import { inspectServer, type ServerSlot } from '../../session/selectors/inspector';
 import { formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { ActionButtons } from './ActionButtons';
-import { BasicServerInspector } from './BasicServerInspector';
-import { MultiServerInspector } from './MultiServerInspector';
-import { PmmcServerInspector } from './PmmcServerInspector';
-
-const INSPECTORS: Readonly<Record<ProtocolName, typeof MultiServerInspector>> = {
-  basic: BasicServerInspector,
-  multi: MultiServerInspector,
-  pmmc: PmmcServerInspector,
-};
+import { DetailBlocks } from './DetailBlocks';
+import { RoleTabs } from './RoleTabs';
 
 /** Details of one server in the focused instance or slot. */
-export function ServerInspector({ seat, following }: { seat: InstanceScope; following: boolean }) {
-  const protocol = useSession((state) => state.snapshot.protocol);
-  const node = useSession(({ snapshot }) => findServer(snapshot.world, seat.server));
+export function ServerInspector({
+  subject,
+  following,
+}: {
+  subject: ServerSlot;
+  following: boolean;
+}) {
+  const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
-  const { position: slot } = useProtocolTerms();
-  const { server, seq } = seat;
-  const ProtocolInspector = INSPECTORS[protocol];
+  const terms = useProtocolTerms();
+  const { server, seq } = subject;
+  const node = findServer(snapshot.world, server);
+  const { summary, roles, roleSlot } = inspectServer(snapshot, subject, terms);
+  // When following the run, the server keeps changing, so a picked tab lasts for only one event.
+  const tabResetKey = following ? `at ${eventIndex}` : `${server}/${seq}`;
   return (
     <>
       <h3 className="subject" style={{ borderInlineStartColor: `var(--server-${server})` }}>
-        {formatAddress(server)} · {slot} {seq}
+        {formatAddress(server)} · {terms.position} {seq}
         <span className="status" data-status={node?.status}>
           {node?.status}
           {node?.deaf && ', deaf'}
         </span>
       </h3>
       <ActionButtons actions={SERVER_COMMANDS} target={server} />
-      {/*
-       * When following the run, the server keeps changing, so a picked tab lasts for only one
-       * event.
-       */}
-      <ProtocolInspector
-        seat={seat}
-        tabResetKey={following ? `at ${eventIndex}` : `${server}/${seq}`}
+      <DetailBlocks blocks={summary} subject={subject} />
+      <RoleTabs
+        key={snapshot.protocol}
+        scope={{ server, seq: roleSlot }}
+        roles={roles.map(({ role, blocks }) => ({
+          role,
+          facts: <DetailBlocks blocks={blocks} subject={subject} />,
+        }))}
+        tabResetKey={tabResetKey}
       />
     </>
   );

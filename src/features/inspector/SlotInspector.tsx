@@ -2,9 +2,10 @@ import { getQuorumSizeAt } from '../../cluster/members';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
-import { formatCourseValue, formatCourseVote } from '../../paxos/courseNotation';
+import { formatCourseVote } from '../../paxos/courseNotation';
 import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatShortEntry } from '../../paxos/valueLabels';
+import { getInspector } from '../../protocols/inspectors';
 import {
   type ChosenValue,
   getServersThatDecided,
@@ -22,8 +23,8 @@ export function SlotInspector({ seq }: { seq: number }) {
   const facts = getSlotFacts(snapshot.facts, seq);
   const { ballots, chosen } = facts;
   const terms = useProtocolTerms();
-  const { isPerInstance } = useProtocolTraits();
-  const value = isPerInstance ? formatShortEntry : formatCourseValue;
+  const { hasLeader } = useProtocolTraits();
+  const value = getInspector(snapshot.protocol).formatValue;
   const servers = snapshot.world.nodes.map(({ address }) => address);
   const learned = getServersThatDecided(snapshot, seq);
   const mistaken = observer ? findWrongDecisions(facts) : [];
@@ -40,7 +41,7 @@ export function SlotInspector({ seq }: { seq: number }) {
       ) : (
         <p className="said">What is {terms.chosen} is hidden (View).</p>
       )}
-      <h4>{isPerInstance ? 'Proposed values' : 'Asked for by leaders'}</h4>
+      <h4>{hasLeader ? 'Asked for by leaders' : 'Proposed values'}</h4>
       <p className="said mono">{formatProposals(facts) || '–'}</p>
       <h4>Votes, by ballot ({majority} make a majority)</h4>
       {ballots.length === 0 ? (

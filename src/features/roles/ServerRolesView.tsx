@@ -1,28 +1,25 @@
 import { Check } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
-import type { ProtocolName } from '../../cluster/settings';
+import { getServerState } from '../../cluster/world';
 import { useCommand } from '../../page/hooks/useCommand';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
+import type { Leadership } from '../../paxos/leaderViewModels';
+import { majoritySize } from '../../paxos/quorum';
+import { pluralize } from '../../paxos/ruleText';
+import type {
+  QuorumProgress,
+  UnfoldedAcceptor,
+  UnfoldedReplica,
+  UnfoldedRoles,
+} from '../../paxos/unfoldedRoles';
 import { formatShortEntry } from '../../paxos/valueLabels';
-import {
-  getUnfoldedRoles,
-  type QuorumProgress,
-  type UnfoldedAcceptor,
-  type UnfoldedLeader,
-  type UnfoldedReplica,
-} from '../../session/selectors/unfoldedRoles';
+import { getInspector } from '../../protocols/inspectors';
+import { getLeaderView } from '../../session/selectors/leaderView';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import './serverRolesView.css';
-
-/** How each protocol maps onto this diagram. */
-const PROTOCOL_NOTES: Readonly<Record<ProtocolName, string>> = {
-  basic: '',
-  multi: 'In the lab one server is all of this. What it counts are fields of its leader.',
-  pmmc: 'In PMMC each of these is a machine of its own, and could live on another server.',
-};
 
 /** In a narrow panel the view is below the servers and may be out of sight. */
 const bringIntoView = (element: HTMLElement | null) =>
@@ -33,7 +30,10 @@ export function ServerRolesView({ server }: { readonly server: Address }) {
   const snapshot = useSession((state) => state.snapshot);
   const slot = useSession((state) => state.focus);
   const fold = useCommand('fold');
-  const roles = getUnfoldedRoles(snapshot, server, slot);
+  const { unfolding } = getInspector(snapshot.protocol);
+  const state = getServerState(snapshot.world, server);
+  const roles = state && unfolding?.getRoles(state, slot);
+  const { leadership } = getLeaderView(snapshot, server);
   const name = formatAddress(server);
   return (
     <section
@@ -51,7 +51,9 @@ export function ServerRolesView({ server }: { readonly server: Address }) {
       {roles ? (
         <>
           <Role name="Replica">{roles.replica && <Replica {...roles.replica} />}</Role>
-          <Role name="Leader">{roles.leader && <Leader {...roles.leader} />}</Role>
+          <Role name="Leader">
+            {leadership && <Leader leadership={leadership} roles={roles} />}
+          </Role>
           <Role name="Acceptor">
             {roles.acceptor && <Acceptor {...roles.acceptor} slot={slot} />}
           </Role>
@@ -61,7 +63,7 @@ export function ServerRolesView({ server }: { readonly server: Address }) {
           It is down. Scout and commanders are gone with it; what its disk kept stands in the log.
         </p>
       )}
-      <p className="unfolded-note">{PROTOCOL_NOTES[snapshot.protocol]}</p>
+      <p className="unfolded-note">{unfolding?.note}</p>
     </section>
   );
 }
@@ -75,7 +77,7 @@ function Role({ name, children }: { readonly name: string; readonly children: Re
   );
 }
 
-function Replica({ applied, open, waiting }: UnfoldedReplica) {
+function Replica({ applied, window, waiting }: UnfoldedReplica) {
   const terms = useProtocolTerms();
   return (
     <>
@@ -83,7 +85,9 @@ function Replica({ applied, open, waiting }: UnfoldedReplica) {
         {applied === 0 ? `nothing ${terms.applied} yet` : `${terms.applied} up to slot ${applied}`}
       </p>
       <p>
-        {open ? `may propose in slots ${open[0]} to ${open[1]}` : 'the leader hands out the slots'}
+        {window
+          ? `may propose in slots ${window[0]} to ${window[1]}`
+          : 'the leader hands out the slots'}
         {waiting > 0 && `; ${waiting} waiting`}
       </p>
     </>
@@ -93,21 +97,22 @@ function Replica({ applied, open, waiting }: UnfoldedReplica) {
 /** Space is reserved for this many commanders. */
 const MAX_COMMANDERS = 3;
 
-function Leader({ scouts, commanders, ...status }: UnfoldedLeader) {
+function Leader({ leadership, roles }: { leadership: Leadership; roles: UnfoldedRoles }) {
+  const { scouts, commanders } = roles;
   const more = commanders.length - MAX_COMMANDERS;
   return (
     <>
-      <p>{describeLeaderStatus(status)}</p>
+      <p>{describeLeaderStatus(leadership)}</p>
       <ul className="unfolded-errands">
         {scouts.length === 0 && <EmptyItem name="Scout" what="the promises that it counts" />}
         {scouts.map((scout) => (
-          <QuorumRequest key={scout.acceptors.join()} name="Scout" errand={scout}>
+          <QuorumRequest key={scout.acceptors.join()} name="Scout" progress={scout}>
             promises for {formatBallot(scout.ballot)}
           </QuorumRequest>
         ))}
         {commanders.length === 0 && <EmptyItem name="Commander" what="the votes of one slot" />}
         {commanders.slice(0, MAX_COMMANDERS).map((one) => (
-          <QuorumRequest key={one.slot} name="Commander" errand={one}>
+          <QuorumRequest key={one.slot} name="Commander" progress={one}>
             votes in slot {one.slot}: <b>{formatShortEntry(one.value)}</b>
           </QuorumRequest>
         ))}
@@ -117,11 +122,7 @@ function Leader({ scouts, commanders, ...status }: UnfoldedLeader) {
   );
 }
 
-function describeLeaderStatus({
-  leaderStatus,
-  own,
-  believedLeader,
-}: Pick<UnfoldedLeader, 'leaderStatus' | 'own' | 'believedLeader'>) {
+function describeLeaderStatus({ leaderStatus, own, believedLeader }: Leadership) {
   switch (leaderStatus) {
     case 'leading':
       return `leads with ${formatBallot(own)}`;
@@ -147,11 +148,11 @@ function EmptyItem({ name, what }: { readonly name: string; readonly what: strin
 /** A scout or commander, with the acceptors that have agreed so far. */
 function QuorumRequest({
   name,
-  errand: { acceptors, agreed, majority },
+  progress: { acceptors, agreed },
   children,
 }: {
   readonly name: string;
-  readonly errand: QuorumProgress;
+  readonly progress: QuorumProgress;
   readonly children: ReactNode;
 }) {
   return (
@@ -174,13 +175,18 @@ function QuorumRequest({
             </span>
           );
         })}
-        <small>needs {majority}</small>
+        <small>needs {majoritySize(acceptors.length)}</small>
       </span>
     </li>
   );
 }
 
-function Acceptor({ promised, vote, kept, slot }: UnfoldedAcceptor & { readonly slot: number }) {
+function Acceptor({
+  promised,
+  vote,
+  storedVotes,
+  slot,
+}: UnfoldedAcceptor & { readonly slot: number }) {
   const terms = useProtocolTerms();
   return (
     <>
@@ -197,7 +203,7 @@ function Acceptor({ promised, vote, kept, slot }: UnfoldedAcceptor & { readonly 
           `${terms.accepted} nothing`
         )}
       </p>
-      <p>keeps {kept === 1 ? '1 vote' : `${kept} votes`} in all</p>
+      <p>keeps {pluralize(storedVotes, 'vote')} in all</p>
     </>
   );
 }

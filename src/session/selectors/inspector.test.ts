@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { renderPhrase } from '../../paxos/phrase';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { type Branch, createBranch } from '../branch';
@@ -7,9 +8,10 @@ import {
   findLastActiveRole,
   getEventServer,
   getInspectorSubject,
-  inspectBasicServer,
+  inspectServer,
 } from './inspector';
-import { getQuorumsForMessage } from './quorums';
+import { getProtocolLabels } from './protocolLabels';
+import { getMessageEvidence } from './quorums';
 import {
   STEP_SLOT_1_DECIDED,
   STEP_SLOT_2_DECIDED,
@@ -34,15 +36,36 @@ const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, v
 const deliver = (from: string, to: string, kind: string) => ({ deliver: { from, to, kind } });
 const manual = (...script: readonly unknown[]) => branchOf({ delivery: 'manual' }, script);
 
-describe('a server', () => {
-  test('that was never called has an empty report', () => {
-    const report = inspectBasicServer(manual(start('S1', 'x')).snapshot, { server: 2, seq: 0 });
-    expect(report.acceptor).toEqual({ state: 'untouched', promised: null, vote: null });
-    expect(report.learner).toEqual({ state: 'unaware', value: null });
-    expect(report.proposer).toMatchObject({ state: 'idle', ballot: null, retryAt: null });
+describe('a basic Paxos server', () => {
+  function inspect({ snapshot }: Branch, server: number) {
+    const { summary, roles } = inspectServer(
+      snapshot,
+      { server, seq: 0 },
+      getProtocolLabels('basic'),
+    );
+    const blocks = [...summary, ...(roles.find(({ role }) => role === 'proposer')?.blocks ?? [])];
+    const table = blocks.find((block) => block.kind === 'table');
+    const footnote = blocks.find((block) => block.kind === 'footnote');
+    return {
+      registers: blocks
+        .find((block) => block.kind === 'registers')
+        ?.registers.map(({ text }) => text),
+      columns: table?.columns.map(({ label, count }) => count ?? label),
+      replies: table?.rows.map((cells) => cells.map(({ text }) => text).join(' | ')),
+      retry: footnote && 'text' in footnote && renderPhrase(footnote.text),
+    };
+  }
+
+  test('that was never called is blank', () => {
+    expect(inspect(manual(start('S1', 'x')), 2)).toEqual({
+      registers: ['–', '–', '–', '–'],
+      columns: ['needs 2', 0, 0],
+      replies: ['– | –', '– | –', '– | –'],
+      retry: 'No retry timer is running.',
+    });
   });
 
-  test('that proposes reports each reply and its retry time', () => {
+  test('that proposes shows each reply', () => {
     const branch = manual(
       start('S1', 'x'),
       deliver('S1', 'S2', 'prepare'),
@@ -50,21 +73,12 @@ describe('a server', () => {
       deliver('S1', 'S2', 'accept'),
       deliver('S2', 'S1', 'accepted'),
     );
-    const { proposer } = inspectBasicServer(branch.snapshot, { server: 1, seq: 0 });
-    expect(proposer).toMatchObject({
-      state: 'decided',
-      majority: 2,
-      promises: 2,
-      acceptances: 2,
-      retryAt: null,
+    expect(inspect(branch, 1)).toEqual({
+      registers: ['1.S1', '1.S1', 'x', 'x'],
+      columns: ['needs 2', 2, 2],
+      replies: ['no vote | accepted', 'no vote | accepted', '… | …'],
+      retry: 'No retry timer is running.',
     });
-    expect(
-      proposer?.answers.map(({ promised, accepted }) => [promised !== null, accepted]),
-    ).toEqual([
-      [true, true],
-      [true, true],
-      [false, false],
-    ]);
   });
 
   test('distinguishes phase 1 rejections from phase 2 rejections', () => {
@@ -75,12 +89,7 @@ describe('a server', () => {
       deliver('S1', 'S3', 'prepare'),
       deliver('S3', 'S1', 'reject'),
     );
-    expect(
-      inspectBasicServer(first.snapshot, { server: 1, seq: 0 }).proposer?.answers[2]?.rejected,
-    ).toEqual({
-      phase: 1,
-      promised: { round: 1, server: 2 },
-    });
+    expect(inspect(first, 1).replies?.[2]).toBe('✕ has 1.S2 | –');
     const second = manual(
       start('S1', 'x'),
       deliver('S1', 'S2', 'prepare'),
@@ -90,23 +99,15 @@ describe('a server', () => {
       deliver('S1', 'S2', 'accept'),
       deliver('S2', 'S1', 'reject'),
     );
-    expect(
-      inspectBasicServer(second.snapshot, { server: 1, seq: 0 }).proposer?.answers[1],
-    ).toMatchObject({
-      promised: { vote: null },
-      rejected: { phase: 2, promised: { round: 1, server: 3 } },
-    });
-    expect(
-      inspectBasicServer(second.snapshot, { server: 1, seq: 0 }).proposer?.retryAt,
-    ).toBeGreaterThan(0);
+    expect(inspect(second, 1).replies?.[1]).toBe('no vote | ✕ has 1.S3');
+    expect(inspect(second, 1).retry).toMatch(/^Tries again when you let it/);
   });
 
-  test('that has crashed reports its persisted state and no proposer', () => {
-    const branch = manual(start('S1', 'x'), { kill: 'S1' });
-    const report = inspectBasicServer(branch.snapshot, { server: 1, seq: 0 });
-    expect(report.status).toBe('crashed');
-    expect(report.acceptor.state).toBe('promised');
-    expect(report.proposer).toBeNull();
+  test('that has crashed shows its persisted state and no proposer', () => {
+    expect(inspect(manual(start('S1', 'x'), { kill: 'S1' }), 1)).toMatchObject({
+      registers: ['1.S1', '–', '–', '–'],
+      columns: ['needs –', 0, 0],
+    });
   });
 });
 
@@ -200,8 +201,7 @@ test('every accept and every decision is backed by a majority', () => {
       branch.trace,
       branch.eventAt,
     );
-    const evidence = { trace: branch.trace, records: branch, causes };
-    const [quorum] = getQuorumsForMessage(message, evidence);
+    const [quorum] = getMessageEvidence(message, causes, branch.trace, branch).quorums;
     if (!quorum) continue;
     found++;
     expect(quorum.members).toHaveLength(3);

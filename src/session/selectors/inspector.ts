@@ -1,26 +1,19 @@
 import { getSlotFacts } from '../../check/recordFacts';
 import { findHeadlineRule } from '../../cluster/describeRule';
-import { getQuorumSizeAt } from '../../cluster/members';
-import type { BasicServerData } from '../../cluster/world';
-import { getAt } from '../../lib/intMap';
-import type { Ballot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { AcceptorRegisters, PaxosInstance, ProposerContext } from '../../protocols/basic';
-import { getInstance } from '../../protocols/basic/adapter/getInstance';
+import type { Vocabulary } from '../../paxos/vocabulary';
+import { getInspector } from '../../protocols/inspectors';
+import type { ServerInspection } from '../../protocols/protocolInspector';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, CLERK_ADDRESS_BASE } from '../../sim/address';
-import type { Micros } from '../../sim/time';
-import { findServer } from '../../sim/world';
 import {
   type BranchRecords,
   getRuleRole,
   getScopeExplanations,
   type RoleScope,
 } from './branchRecords';
-import { getServerData } from './logCells';
 import type { RunTrace, TracedMessage } from './runTrace';
 import type { SelectionTarget } from './selectionTarget';
+import { getServerContext } from './serverView';
 
 export type { BallotVotes, ChosenValue, SlotFacts } from '../../check/recordFacts';
 export { getSlotFacts } from '../../check/recordFacts';
@@ -115,115 +108,18 @@ export function getEventServer(
 
 const isServer = (address: Address) => address > 0 && address < CLERK_ADDRESS_BASE;
 
-/** In basic Paxos, each instance has its own roles. */
-export type InstanceScope = RoleScope & { readonly seq: number };
-
-export interface BasicServerReport {
-  readonly status: 'up' | 'crashed' | 'paused';
-  readonly deaf: boolean;
-  /** The instance is below Min and has been garbage-collected. */
-  readonly forgotten: boolean;
-  readonly acceptor: { readonly state: string } & AcceptorRegisters;
-  readonly learner: { readonly state: string; readonly value: Value | null };
-  /** Null while the server is down, because proposer state is not stored on disk. */
-  readonly proposer: ProposerReport | null;
-  readonly library: {
-    readonly min: number;
-    readonly max: number;
-    readonly done: readonly number[];
-  };
-}
-
-export interface ProposerReport {
-  readonly state: string;
-  readonly ballot: Ballot | null;
-  readonly own: Value | null;
-  readonly value: Value | null;
-  readonly rounds: number;
-  readonly majority: number;
-  /** The number of replies counted so far. */
-  readonly promises: number;
-  readonly acceptances: number;
-  readonly answers: readonly AcceptorReply[];
-  readonly retryAt: Micros | null;
-}
-
-/** One acceptor's reply to the current ballot. */
-export interface AcceptorReply {
+export interface ServerSlot {
   readonly server: Address;
-  /** The promise, with the vote it reported. */
-  readonly promised: { readonly vote: Vote | null } | null;
-  readonly accepted: boolean;
-  readonly rejected: { readonly phase: 1 | 2; readonly promised: Ballot } | null;
+  readonly seq: number;
 }
 
-/** Only for basic Paxos. See `leaderView.ts` for Multi-Paxos. */
-export function inspectBasicServer(
+export function inspectServer(
   snapshot: Snapshot,
-  { server, seq }: InstanceScope,
-): BasicServerReport {
-  const { world } = snapshot;
-  const node = findServer(world, server);
-  const serverData = getServerData(snapshot, server) as BasicServerData | null;
-  const record = serverData ? getAt(serverData.instances, seq) : undefined;
-  const instance = getInstance(node?.state, seq);
-  const registers = record?.acceptor.context;
-  return {
-    status: node?.status ?? 'up',
-    deaf: node?.deaf ?? false,
-    forgotten: serverData !== null && seq < serverData.min,
-    acceptor: {
-      state: record?.acceptor.value ?? 'untouched',
-      promised: registers?.promised ?? null,
-      vote: registers?.vote ?? null,
-    },
-    learner: {
-      state: record?.learner.value ?? 'unaware',
-      value: record?.learner.context.value ?? null,
-    },
-    proposer: node?.state ? reportProposer(instance, snapshot, { server, seq }) : null,
-    library: {
-      min: serverData?.min ?? 0,
-      max: serverData?.max ?? -1,
-      done: serverData?.done ?? world.nodes.map(() => -1),
-    },
-  };
-}
-
-function reportProposer(
-  instance: PaxosInstance | undefined,
-  { world }: Snapshot,
-  scope: InstanceScope,
-): ProposerReport {
-  const campaign = instance?.proposer.context;
-  const retry = world.timers.find(
-    ({ node, name }) => node === scope.server && name.endsWith(` ${scope.seq}`),
-  );
-  return {
-    state: instance?.proposer.value ?? 'idle',
-    ballot: campaign?.ballot ?? null,
-    own: campaign?.own ?? null,
-    value: campaign?.value ?? null,
-    rounds: campaign?.rounds ?? 0,
-    majority: getQuorumSizeAt(world, scope.seq),
-    promises: campaign?.promises.length ?? 0,
-    acceptances: campaign?.acceptances.length ?? 0,
-    answers: world.nodes.map(({ address }) => getAcceptorReply(campaign, address)),
-    retryAt: retry?.at ?? null,
-  };
-}
-
-function getAcceptorReply(campaign: ProposerContext | undefined, server: Address): AcceptorReply {
-  const promise = campaign?.promises.find(({ from }) => from === server);
-  const rejection = campaign?.rejections.find(({ from }) => from === server);
-  // Phase 1 rejections are discarded when phase 2 begins.
-  const phase = campaign && campaign.value !== null ? 2 : 1;
-  return {
-    server,
-    promised: promise ? { vote: promise.vote } : null,
-    accepted: campaign?.acceptances.includes(server) ?? false,
-    rejected: rejection ? { phase, promised: rejection.promised } : null,
-  };
+  { server, seq: slot }: ServerSlot,
+  terms: Vocabulary,
+): ServerInspection {
+  const context = { ...getServerContext(snapshot, server), world: snapshot.world, slot, terms };
+  return getInspector(snapshot.protocol).inspectServer(context);
 }
 
 export function getFiredRules(
@@ -235,8 +131,8 @@ export function getFiredRules(
 }
 
 /**
- * In basic Paxos, the first role that the event reached, with bookkeeping last. If every message
- * reaches several roles, the one in the event's headline.
+ * Among the roles of one slot, the first that the event reached, with bookkeeping last. Roles that
+ * cover all slots often act together, so among those it is the one in the event's headline.
  */
 function roleThatActed(rules: readonly string[], { seq }: RoleScope): string | null {
   if (seq === null) {

@@ -1,16 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '../../paxos/phrase';
+import type { QuorumMember } from '../../protocols/protocolInspector';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { type Branch, createBranch } from '../branch';
 import { getHighlight } from './highlight';
 import { getMessageAccessibleName } from './messageLabels';
-import {
-  getExecutedSlotsForHeartbeat,
-  getQuorumsForMessage,
-  isRejectionCountedAsVote,
-  type QuorumMember,
-} from './quorums';
+import { getMessageEvidence } from './quorums';
 import type { TracedMessage } from './runTrace';
 import { CATCH_UP_SCRIPT, LATE_REJECTION_SCRIPT } from './takeoverScripts.testkit';
 
@@ -27,11 +23,13 @@ function played(cluster: object, script: readonly unknown[], max = 3000): Branch
   return branch;
 }
 
-function behind(branch: Branch, message: TracedMessage) {
+function evidenceFor(branch: Branch, message: TracedMessage) {
   const { trace } = branch;
   const { causes } = getHighlight({ kind: 'message', id: message.id }, trace, branch.eventAt);
-  return getQuorumsForMessage(message, { trace, records: branch, causes });
+  return getMessageEvidence(message, causes, trace, branch);
 }
+
+const behind = (branch: Branch, message: TracedMessage) => evidenceFor(branch, message).quorums;
 
 function named({ trace }: Branch, name: string): TracedMessage {
   const found = trace.messages.find(
@@ -50,7 +48,7 @@ describe('the quorums behind a leader’s message', () => {
   test('a P2A after a takeover: the leader’s P1Bs, with what they reported for the slot', () => {
     const [quorum, ...more] = behind(branch, named(branch, 'p2a 1.S3, S3 to S2, slot 2'));
     expect(more).toEqual([]);
-    expect(quorum).toMatchObject({ kind: 'promise', majority: 2, slot: 2 });
+    expect(quorum).toMatchObject({ kind: 'promise', slot: 2 });
     expect(quorum?.members.map(saidBy)).toEqual(['S3 itself', 'S2 p1b']);
     expect(quorum?.members.map(({ report }) => report)).toEqual([
       { vote: null, decided: null },
@@ -88,14 +86,16 @@ test('with the bug enabled, shows the counted replies and which were rejections'
   expect(quorum?.members.map(saidBy)).toEqual(['S4 itself', 'S2 p2b no', 'S1 p2b']);
   const no = named(branch, 'p2b 1.S4, S2 to S4, slot 1, refused');
   expect(quorum?.members[1]?.message?.id).toBe(no.id);
-  expect(isRejectionCountedAsVote(no, branch)).toBe(true);
-  expect(isRejectionCountedAsVote(named(branch, 'p2b 2.S4, S1 to S4, slot 1'), branch)).toBe(false);
+  expect(evidenceFor(branch, no).isCountedRejection).toBe(true);
+  expect(evidenceFor(branch, named(branch, 'p2b 2.S4, S1 to S4, slot 1')).isCountedRejection).toBe(
+    false,
+  );
 });
 
 test('with the correct protocol, a late rejection is never counted', () => {
   const branch = played({ peers: 5, delivery: 'manual' }, LATE_REJECTION_SCRIPT);
   const no = named(branch, 'p2b 1.S4, S2 to S4, slot 1, refused');
-  expect(isRejectionCountedAsVote(no, branch)).toBe(false);
+  expect(evidenceFor(branch, no).isCountedRejection).toBe(false);
 });
 
 test('every P2A is backed by a majority of promises, and every decision by a majority of votes', () => {
@@ -117,9 +117,9 @@ test('every P2A is backed by a majority of promises, and every decision by a maj
     if (message.uncounted) continue;
     const quorums = behind(branch, message);
     if (message.message.kind === 'p2a') expect(quorums).toHaveLength(1);
-    for (const { kind, members, majority, ballot } of quorums) {
+    for (const { kind, members, ballot } of quorums) {
       found[kind]++;
-      expect(members.length).toBeGreaterThanOrEqual(majority);
+      expect(members.length).toBeGreaterThanOrEqual(2);
       expect(new Set(members.map(({ server }) => server)).size).toBe(members.length);
       for (const member of members) {
         expect(member.isRejection).toBe(false);
@@ -128,7 +128,7 @@ test('every P2A is backed by a majority of promises, and every decision by a maj
         else expect(member.server).toBe(message.from);
       }
     }
-    const executed = getExecutedSlotsForHeartbeat(message, branch);
+    const executed = evidenceFor(branch, message).appliedSlots;
     if (!executed) continue;
     found.executed++;
     const really = branch.snapshotAt(message.sentEventIndex)?.facts.executed ?? [];

@@ -8,10 +8,12 @@ import {
   formatCourseVoters,
 } from '../../paxos/courseNotation';
 import { getEntriesAroundSlot, getSlotEntries, type SlotList } from '../../paxos/slotLists';
+import { getSlotLists } from '../../protocols/multi/presenter/leader';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
 import { createBranch } from '../branch';
-import { getLeaderView, getServerSlotLists, getSlotView } from './leaderView';
+import { getLeaderView, getSlotView } from './leaderView';
+import { getServerContext } from './serverView';
 import {
   LATE_REJECTION_SCRIPT,
   STEP_S3_LEADS,
@@ -42,7 +44,7 @@ describe('the lecture slide notation for a server that takes over', () => {
     const snapshot = branch.snapshotAt(eventIndex) as NonNullable<
       ReturnType<typeof branch.snapshotAt>
     >;
-    const { proposals, votes, accepted, log } = getServerSlotLists(snapshot, server, 1);
+    const { proposals, votes, accepted, log } = getSlotLists(getServerContext(snapshot, server), 1);
     return [
       getLeaderView(snapshot, server).leadership?.active,
       words(proposals, formatCourseProposal),

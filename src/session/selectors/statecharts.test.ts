@@ -3,12 +3,12 @@ import type { AnyStateMachine } from 'xstate';
 import * as basic from '../../protocols/basic';
 import { getInstance } from '../../protocols/basic/adapter/getInstance';
 import { BASIC_RULE_DESCRIPTIONS } from '../../protocols/basic/ruleDescriptions';
+import { getInspector } from '../../protocols/inspectors';
 import * as multi from '../../protocols/multi';
 import { acceptorRole } from '../../protocols/multi/acceptor';
 import { leaderRole } from '../../protocols/multi/leader';
 import { learnerRole } from '../../protocols/multi/learner';
 import { MULTI_RULE_DESCRIPTIONS } from '../../protocols/multi/ruleDescriptions';
-import { getProtocol } from '../../protocols/registry';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
 import { createBranch } from '../branch';
@@ -97,12 +97,12 @@ describe.each(ALL_CHARTS)('the chart of %s, %s', (protocol, role, chart) => {
       protocol === 'basic' ? BASIC_RULE_DESCRIPTIONS : MULTI_RULE_DESCRIPTIONS,
     ).filter((rule) => getRuleRole(rule) === role || rule === 'log.clear');
     const ruled = new Set(
-      rules.flatMap((rule) => getProtocol(protocol).internals.actionsByRule[rule] ?? []),
+      rules.flatMap((rule) => getInspector(protocol).statecharts.actionsByRule[rule] ?? []),
     );
     expect([...actions].filter((action) => !SILENT.includes(action)).toSorted()).toEqual(
       [...ruled].filter((action) => actions.has(action)).toSorted(),
     );
-    const idle = rules.filter((rule) => !getProtocol(protocol).internals.actionsByRule[rule]);
+    const idle = rules.filter((rule) => !getInspector(protocol).statecharts.actionsByRule[rule]);
     expect(idle).toEqual(IDLE[`${protocol} ${role}`] ?? []);
   });
 });

@@ -1,5 +1,5 @@
 import type { AnyStateMachine } from 'xstate';
-import { getProtocol } from '../../protocols/registry';
+import { getInspector } from '../../protocols/inspectors';
 import type { ClusterSettings } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 
@@ -30,7 +30,7 @@ const charts = new Map<Snapshot['protocol'], readonly Statechart[]>();
 export function getStatecharts(protocol: Snapshot['protocol']): readonly Statechart[] {
   let known = charts.get(protocol);
   if (!known) {
-    const { machines } = getProtocol(protocol).internals;
+    const { machines } = getInspector(protocol).statecharts;
     known = Object.entries(machines).map(([role, machine]) => chartOf(protocol, role, machine));
     charts.set(protocol, known);
   }

@@ -24,7 +24,6 @@ import { BASIC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { getEventInstance } from './getEventInstance';
 import { getInstance } from './getInstance';
 import { BASIC_HEADLINE_PRIORITY } from './headlinePriority';
-import { basicInternals } from './internals';
 
 const selectBasicBugs = selectById(BASIC_BUGS);
 
@@ -41,12 +40,13 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   preemptions: [],
   first: 0,
   calls: ['start', 'done'],
+  commandRole: 'proposer',
   messageKinds: BASIC_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['prepare', 'promise'], voted: ['accept', 'accepted'] },
   appendAnswer: 'nothing',
   firstLesson: 'opening',
+  showsLogInLessons: false,
   newRunSettings: { announce: 'until-answered', tellDone: 'all' },
-  internals: basicInternals,
 
   server({ clerks, edition, announce, tellDone }, bugIds = []) {
     const settings = { edition, announce, tellDone };

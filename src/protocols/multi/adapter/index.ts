@@ -36,7 +36,6 @@ import { MULTI_MESSAGE_KINDS } from '../messages';
 import { MULTI_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { EMPTY_SLOT_MAP, getChangedSlots } from './getChangedSlots';
 import { MULTI_HEADLINE_PRIORITY } from './headlinePriority';
-import { multiInternals } from './internals';
 
 const selectMultiBugs = selectById(MULTI_BUGS);
 const selectServiceBugs = selectById(MULTI_KV_BUGS);
@@ -54,12 +53,13 @@ export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMes
   preemptions: ['wait', 'backoff', 'retry', 'pre-vote'],
   first: 1,
   calls: ['propose'],
+  commandRole: 'leader',
   messageKinds: MULTI_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },
   appendAnswer: 'value',
   firstLesson: 'multi/stable-leader',
+  showsLogInLessons: true,
   newRunSettings: {},
-  internals: multiInternals,
 
   server({ clerks, preemption, toSelf, edition }, bugIds) {
     const settings = { preemption, toSelf, edition };

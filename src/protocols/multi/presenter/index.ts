@@ -8,7 +8,7 @@ import {
 } from '../../../paxos/leaderPresenter';
 import type { Presenter } from '../../../paxos/presenter';
 import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
-import { getLeaderView, getSlotLists, getSlotReports, getSlotView } from './leader';
+import { getLeaderView, getSlotView } from './leader';
 import { describeMessage, getMessageFields } from './messages';
 import type { MultiTypes } from './types';
 
@@ -28,7 +28,7 @@ export const multiPresenter: Presenter<MultiTypes> = {
     { id: 'propose', label: 'Propose…' },
     { id: 'heartbeatCheck', label: 'Check' },
   ],
-  leader: { getLeaderView, getSlotView, getSlotReports, getSlotLists },
+  leader: { getLeaderView, getSlotView },
 
   log: {
     getMarkers: getLeaderLogMarkers,

@@ -30,7 +30,6 @@ import { createPmmcKvServer } from '../kv/server';
 import { PMMC_MESSAGE_KINDS } from '../messages';
 import { PMMC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { PMMC_HEADLINE_PRIORITY } from './headlinePriority';
-import { pmmcInternals } from './internals';
 import { getPmmcAcceptorsAt, getPmmcConfigurations } from './membership';
 
 const selectPmmcBugs = selectById(PMMC_BUGS);
@@ -48,12 +47,13 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   preemptions: ['wait', 'backoff', 'retry'],
   first: 1,
   calls: ['propose', 'reconfigure'],
+  commandRole: 'replica',
   messageKinds: PMMC_MESSAGE_KINDS,
   phaseMessageKinds: { promised: ['p1a', 'p1b'], voted: ['p2a', 'p2b'] },
   appendAnswer: 'value',
   firstLesson: 'pmmc/roles',
+  showsLogInLessons: true,
   newRunSettings: {},
-  internals: pmmcInternals,
 
   server({ clerks, window, roles, preemption, toSelf, improvements, edition }, bugIds = []) {
     const policy = preemption === 'pre-vote' ? 'wait' : preemption;

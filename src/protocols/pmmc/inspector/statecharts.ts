@@ -1,4 +1,4 @@
-import type { ActionsByRule, ProtocolInternals } from '../../../cluster/internals';
+import type { ActionsByRule, RoleStatecharts } from '../../protocolInspector';
 import {
   acceptorMachine,
   commanderMachine,
@@ -7,7 +7,6 @@ import {
   replicaMachine,
   scoutMachine,
 } from '..';
-import { PMMC_PSEUDOCODE } from '../pseudocode';
 import type { PmmcRuleId } from '../ruleDescriptions';
 
 const ACTIONS_BY_RULE: ActionsByRule<PmmcRuleId> = {
@@ -58,8 +57,7 @@ const ACTIONS_BY_RULE: ActionsByRule<PmmcRuleId> = {
   'lease.tooShort': ['report that the lease is too short'],
 };
 
-export const pmmcInternals: ProtocolInternals = {
-  pseudocode: PMMC_PSEUDOCODE,
+export const statecharts: RoleStatecharts = {
   machines: {
     replica: replicaMachine,
     leader: leaderMachine,
@@ -69,4 +67,5 @@ export const pmmcInternals: ProtocolInternals = {
     lease: leaseMachine,
   },
   actionsByRule: ACTIONS_BY_RULE,
+  followUpRules: { 'lease.ask': 'lease.lapse' },
 };

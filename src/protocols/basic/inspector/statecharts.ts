@@ -1,6 +1,5 @@
-import type { ActionsByRule, ProtocolInternals } from '../../../cluster/internals';
+import type { ActionsByRule, RoleStatecharts } from '../../protocolInspector';
 import { acceptorMachine, learnerMachine, proposerMachine } from '..';
-import { BASIC_PSEUDOCODE } from '../pseudocode';
 import type { BasicRuleId } from '../ruleDescriptions';
 
 const ACTIONS_BY_RULE: ActionsByRule<BasicRuleId> = {
@@ -26,12 +25,13 @@ const ACTIONS_BY_RULE: ActionsByRule<BasicRuleId> = {
   'learner.hearAgain': ['hear again'],
 };
 
-export const basicInternals: ProtocolInternals = {
-  pseudocode: BASIC_PSEUDOCODE,
+export const statecharts: RoleStatecharts = {
   machines: {
     proposer: proposerMachine,
     acceptor: acceptorMachine,
     learner: learnerMachine,
   },
   actionsByRule: ACTIONS_BY_RULE,
+  getMachineEvent: ({ because }) =>
+    typeof because.reply === 'string' ? because.reply.toUpperCase() : null,
 };

@@ -1,6 +1,6 @@
-import type { ActionsByRule, ProtocolInternals } from '../../../cluster/internals';
+import type { ActionsByRule, RoleStatecharts } from '../../protocolInspector';
+import type { MultiServer } from '..';
 import { acceptorMachine, leaderMachine, learnerMachine } from '..';
-import { MULTI_PSEUDOCODE } from '../pseudocode';
 import type { MultiRuleId } from '../ruleDescriptions';
 
 /**
@@ -41,12 +41,43 @@ const ACTIONS_BY_RULE: ActionsByRule<MultiRuleId> = {
   'log.clear': ['clear'],
 };
 
-export const multiInternals: ProtocolInternals = {
-  pseudocode: MULTI_PSEUDOCODE,
+const EVENT_BY_ELECTION_REASON: Readonly<Record<string, string>> = {
+  alone: 'BEGIN',
+  silence: 'CHECK',
+  preempted: 'SEEN',
+  'pause over': 'BACKOFF',
+  unled: 'PRE_VOTE_REPLY',
+};
+
+/** These rules already record that the leader is alive. */
+const LIVENESS_RULES: readonly string[] = ['leader.follow', 'leader.stepDown'];
+
+export const statecharts: RoleStatecharts<MultiServer> = {
   machines: {
     leader: leaderMachine,
     acceptor: acceptorMachine,
     learner: learnerMachine,
   },
   actionsByRule: ACTIONS_BY_RULE,
+  followUpRules: { 'leader.sendP1A': 'leader.noteExecuted' },
+  getMachineEvent({ rule, because }, previous) {
+    if (rule === 'leader.elect') return EVENT_BY_ELECTION_REASON[String(because.why)] ?? null;
+    if (rule !== 'learner.execute' && rule !== 'learner.hole') return null;
+    return previous?.because.byVote === true ? 'DECIDED_UP_TO' : 'DECIDED';
+  },
+  // The leader sees a message's ballot before anything else.
+  getUnexplainedAction({ role, event, before, after, explanations }) {
+    if (role !== 'leader') return null;
+    if (event.type === 'restart') return explanations.length === 0 ? 'begin to listen' : null;
+    const [was, is] = [before?.leader, after?.leader];
+    const checksQuorum = was?.value === 'leading' && was.context.answered !== undefined;
+    if (event.type === 'fire') {
+      if (event.timer !== 'heartbeatCheck' || explanations.length > 0) return null;
+      return checksQuorum ? 'check for a majority' : 'listen on';
+    }
+    if (checksQuorum && was.context.answered !== is?.context.answered) return 'note who answers';
+    const heard = !was?.context.heard && is?.context.heard;
+    const isExplained = explanations.some(({ rule }) => LIVENESS_RULES.includes(rule));
+    return heard && !isExplained ? 'note a sign of life' : null;
+  },
 };

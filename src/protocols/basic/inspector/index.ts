@@ -1,0 +1,31 @@
+import { pluralize } from '../../../paxos/ruleText';
+import { formatShortEntry } from '../../../paxos/valueLabels';
+import type { ProtocolInspector } from '../../protocolInspector';
+import type { BasicTypes } from '../presenter/types';
+import { BASIC_PSEUDOCODE } from '../pseudocode';
+import { inspectServer } from './inspectServer';
+import { getMessageEvidence } from './messageEvidence';
+import { statecharts } from './statecharts';
+
+export const basicInspector: ProtocolInspector<BasicTypes> = {
+  pseudocode: BASIC_PSEUDOCODE,
+  statecharts,
+  inspectServer,
+  getMessageEvidence,
+  formatValue: formatShortEntry,
+  conflictRules: ['acceptor.rejectPrepare', 'acceptor.rejectAccept'],
+  describeExhaustiveCheck({ acceptors, proposers, rounds }) {
+    const proposals =
+      proposers === 1
+        ? 'One server proposes a value'
+        : `${proposers} of ${acceptors} servers propose a value each`;
+    return `${proposals} for one instance. No server uses more than ${pluralize(rounds, 'ballot')}.`;
+  },
+  comparedVariants: [
+    {
+      name: 'One Paxos per instance',
+      description: 'no leader: each command runs both phases',
+      preemption: 'wait',
+    },
+  ],
+};

@@ -1,0 +1,182 @@
+import { getAt } from '../../../lib/intMap';
+import { formatBallot } from '../../../paxos/ballot';
+import { type DetailBlock, factsBlock, type TableCell } from '../../../paxos/detailBlocks';
+import { type PhraseOrString, say } from '../../../paxos/phrase';
+import { capitalize } from '../../../paxos/protocolLabels';
+import { majoritySize } from '../../../paxos/quorum';
+import { formatCountdown } from '../../../paxos/ruleText';
+import type { Value } from '../../../paxos/value';
+import { formatShortEntry } from '../../../paxos/valueLabels';
+import type { Address } from '../../../sim/address';
+import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
+import type { ProposerContext } from '..';
+import type { BasicTypes } from '../presenter/types';
+
+type Server = InspectedServer<BasicTypes>;
+
+const KV_REPLICA: RoleDetails = { role: 'replica', blocks: [{ kind: 'keyValue' }] };
+
+/** A server in one instance: its registers and its roles. */
+export function inspectServer(server: Server): ServerInspection {
+  return {
+    summary: [describeRegisters(server)],
+    roles: [
+      { role: 'proposer', blocks: describeProposer(server) },
+      { role: 'acceptor', blocks: [] },
+      { role: 'learner', blocks: [describeLearner(server)] },
+      { role: 'library', blocks: describeGarbageCollection(server) },
+      ...(server.world.clerks.length > 0 ? [KV_REPLICA] : []),
+    ],
+    roleSlot: server.slot,
+  };
+}
+
+const formatOptional = (value: Value | null = null): string =>
+  value === null ? '–' : formatShortEntry(value);
+
+function readInstance({ data, slot }: Server) {
+  const instance = data ? getAt(data.instances, slot) : undefined;
+  return {
+    promised: instance?.acceptor.context.promised ?? null,
+    vote: instance?.acceptor.context.vote ?? null,
+    decided: instance?.learner.context.value ?? null,
+    isForgotten: data !== null && slot < data.min,
+  };
+}
+
+function describeRegisters(server: Server): DetailBlock {
+  const { promised, vote, decided, isForgotten } = readInstance(server);
+  const { terms } = server;
+  const valueCell = (value: Value, state: TableCell['state']): TableCell => ({
+    text: formatShortEntry(value),
+    tooltip: formatShortEntry(value),
+    state,
+  });
+  return {
+    kind: 'registers',
+    caption: `Acceptor’s registers, and what is ${terms.decided}`,
+    registers: [
+      {
+        name: 'n_p',
+        meaning: `The highest ballot it ${terms.promised}`,
+        text: formatBallot(promised),
+        state: promised ? 'promised' : undefined,
+      },
+      {
+        name: 'n_a',
+        meaning: `The ballot at which it last ${terms.accepted}`,
+        text: formatBallot(vote?.ballot ?? null),
+        state: vote ? 'accepted' : undefined,
+      },
+      {
+        name: 'v_a',
+        meaning: `The value it last ${terms.accepted}`,
+        ...(vote ? valueCell(vote.value, 'accepted') : { text: '–' }),
+      },
+      {
+        name: terms.decided,
+        meaning: `What it knows to be ${terms.chosen}`,
+        ...(decided === null
+          ? { text: isForgotten ? 'forgotten' : '–' }
+          : valueCell(decided, 'decided')),
+      },
+    ],
+  };
+}
+
+function describeLearner(server: Server): DetailBlock {
+  const { decided, isForgotten } = readInstance(server);
+  const { terms } = server;
+  if (isForgotten) return { kind: 'text', text: 'Forgotten: the instance is below Min here.' };
+  return decided === null
+    ? { kind: 'text', text: `Not ${terms.decided} here, whatever may be ${terms.chosen}.` }
+    : { kind: 'text', text: capitalize(terms.decided), value: formatShortEntry(decided) };
+}
+
+/** Proposer state is not stored on disk, so it is blank while the server is down. */
+function describeProposer(server: Server): readonly DetailBlock[] {
+  const { state, slot, world } = server;
+  const proposer = state ? getAt(state.instances, slot)?.proposer : undefined;
+  const context = proposer?.context;
+  return [
+    factsBlock(
+      ['wants', formatOptional(context?.own)],
+      ['ballot', formatBallot(context?.ballot ?? null)],
+      ['asks for', formatOptional(context?.value)],
+      ['round', context?.rounds || '–'],
+    ),
+    {
+      kind: 'table',
+      columns: [
+        { label: `needs ${state ? majoritySize(world.nodes.length) : '–'}` },
+        { label: 'promises', count: context?.promises.length ?? 0 },
+        { label: 'acceptances', count: context?.acceptances.length ?? 0 },
+      ],
+      rows: world.nodes.map(({ address }) => getReplyCells(context, address)),
+    },
+    { kind: 'footnote', text: describeRetry(server, proposer?.value === 'decided') },
+  ];
+}
+
+const NOT_ASKED: TableCell = { text: '–', state: 'none' };
+const NO_REPLY: TableCell = { text: '…', state: 'none', tooltip: 'no answer yet' };
+
+/** One acceptor's replies to the current ballot, in phase 1 and phase 2. */
+function getReplyCells(proposer: ProposerContext | undefined, acceptor: Address): TableCell[] {
+  if (!proposer?.ballot) return [NOT_ASKED, NOT_ASKED];
+  const promise = proposer.promises.find(({ from }) => from === acceptor);
+  const rejection = proposer.rejections.find(({ from }) => from === acceptor);
+  const higher = rejection && formatBallot(rejection.promised);
+  const withoutConsent: TableCell = higher
+    ? { text: `✕ has ${higher}`, state: 'rejected', tooltip: `rejected: it had promised ${higher}` }
+    : NO_REPLY;
+  const promiseCell = promise && getPromiseCell(promise);
+  // Phase 1 rejections are discarded when phase 2 begins.
+  if (proposer.value === null) return [promiseCell ?? withoutConsent, NOT_ASKED];
+  const hasAccepted = proposer.acceptances.includes(acceptor);
+  return [
+    promiseCell ?? NO_REPLY,
+    hasAccepted ? { text: 'accepted', state: 'accepted' } : withoutConsent,
+  ];
+}
+
+function getPromiseCell({ vote }: ProposerContext['promises'][number]): TableCell {
+  if (!vote) return { text: 'no vote', state: 'promised', tooltip: 'promised; it had no vote' };
+  const text = `${formatBallot(vote.ballot)}: ${formatShortEntry(vote.value)}`;
+  return { text, state: 'promised', tooltip: `promised, and reported its vote ${text}` };
+}
+
+function describeRetry(
+  { world, address, slot, state }: Server,
+  isDecided: boolean,
+): PhraseOrString {
+  const timer = world.timers.find(
+    ({ node, name }) => node === address && name.endsWith(` ${slot}`),
+  );
+  if (!timer || !state) return 'No retry timer is running.';
+  const action = isDecided ? say`Tells the decision again` : 'Tries again';
+  if (world.delivery === 'manual')
+    return say`${action} when you let it: here no timer fires by itself.`;
+  const unless = isDecided ? 'everyone has answered' : say`it is decided`;
+  return say`${action} ${formatCountdown(timer.at - world.now)} unless ${unless}.`;
+}
+
+/** Min follows the lowest Done value that this server has heard from all servers. */
+function describeGarbageCollection({ data, world }: Server): readonly DetailBlock[] {
+  const { min = 0, max = -1, done = world.nodes.map(() => -1) } = data ?? {};
+  const [lowest, highest] = [Math.min(...done), Math.max(...done)];
+  return [
+    factsBlock(['Min', min], ['Max', max < 0 ? '–' : max]),
+    {
+      kind: 'table',
+      columns: [{ label: 'server' }, { label: 'Done, as heard here' }],
+      rows: done.map((seq) => {
+        const text = seq < 0 ? 'never' : seq;
+        const holdsBackMin = seq === lowest && lowest < highest;
+        return [
+          holdsBackMin ? { text: `${text} · the least: holds Min`, state: 'least' } : { text },
+        ];
+      }),
+    },
+  ];
+}

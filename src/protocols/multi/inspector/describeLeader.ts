@@ -1,0 +1,119 @@
+import { formatBallot } from '../../../paxos/ballot';
+import { formatCourseValue } from '../../../paxos/courseNotation';
+import { type DetailBlock, factsBlock, type TableCell } from '../../../paxos/detailBlocks';
+import { getKnownExecutedSlots } from '../../../paxos/leaderPresenter';
+import type { Leadership, LeaderView, SlotReport, SlotView } from '../../../paxos/leaderViewModels';
+import { formatCountdown } from '../../../paxos/ruleText';
+import type { Vocabulary } from '../../../paxos/vocabulary';
+import { type Address, formatAddress } from '../../../sim/address';
+import type { InspectedServer } from '../../protocolInspector';
+import { getSlotReports } from '../presenter/leader';
+import type { MultiTypes } from '../presenter/types';
+
+type Server = InspectedServer<MultiTypes>;
+
+const COUNTS_REJECTIONS: DetailBlock = {
+  kind: 'bug',
+  text: 'A wrong rule is on: a P2B that names its ballot counts, yes or no.',
+};
+
+/** The leader that a server believes in, its next timer and the replies it received. */
+export function describeLeader(
+  server: Server,
+  view: LeaderView,
+  slot: SlotView,
+): readonly DetailBlock[] {
+  const { address, world } = server;
+  const { leadership } = view;
+  const timer = leadership ? getNextTimer(leadership) : { name: 'check', at: null };
+  return [
+    factsBlock(
+      ['leader', leadership ? describeBelievedLeader(leadership, address) : '–'],
+      ['seen', formatBallot(leadership?.seen ?? null)],
+      [timer.name, timer.at === null ? '–' : formatCountdown(timer.at - world.now)],
+      leadership && leadership.nextSlot !== null
+        ? ['next slot', leadership.nextSlot]
+        : ['misses', leadership ? `${leadership.misses} of 2` : '–'],
+    ),
+    ...describeReplies(server, view, slot),
+    ...(world.broken?.includes('late-rejections') ? [COUNTS_REJECTIONS] : []),
+  ];
+}
+
+/** Also says whether the server has heard from that leader since its last check. */
+function describeBelievedLeader({ believedLeader, heard }: Leadership, self: Address): string {
+  if (believedLeader === null) return 'nobody';
+  if (believedLeader === self) return 'itself';
+  return `${formatAddress(believedLeader)}, ${heard ? 'heard' : 'silent'}`;
+}
+
+function getNextTimer({ leaderStatus, heartbeatAt, checkAt, backoffAt }: Leadership) {
+  return {
+    leading: { name: 'heartbeat', at: heartbeatAt },
+    electing: { name: 'asks again', at: checkAt },
+    'backing off': { name: 'runs again', at: backoffAt },
+    following: { name: 'check', at: checkAt },
+  }[leaderStatus];
+}
+
+/** Each server's promise and vote for the focused slot, and how far it has applied the log. */
+function describeReplies(
+  server: Server,
+  view: LeaderView,
+  { slot, proposal }: SlotView,
+): readonly DetailBlock[] {
+  const { terms, world } = server;
+  const reports = getSlotReports(server, slot);
+  const applied = getKnownExecutedSlots(view);
+  const lowest = applied && Math.min(...applied);
+  const noPromise: TableCell = { text: view.leadership?.own ? '…' : '–', state: 'none' };
+  const table: DetailBlock = {
+    kind: 'table',
+    columns: [
+      { label: `needs ${view.leadership?.majority ?? '–'}`, tooltip: 'A majority of all servers' },
+      { label: 'P1B', count: reports.length, tooltip: `What a P1B reported of slot ${slot}` },
+      { label: 'P2B', count: proposal?.votes.length ?? 0, tooltip: `The P2Bs for slot ${slot}` },
+      { label: terms.applied, tooltip: `The latest slot that it told to have ${terms.applied}` },
+    ],
+    rows: world.nodes.map(({ address }, i) => {
+      const report = reports.find(({ from }) => from === address);
+      return [
+        report ? getPromiseCell(report, terms) : noPromise,
+        getVoteCell(proposal, address),
+        applied
+          ? { text: applied[i] || 'none', state: applied[i] === lowest ? 'least' : undefined }
+          : { text: '–' },
+      ];
+    }),
+  };
+  return [table, { kind: 'footnote', text: describeGarbageCollection(lowest) }];
+}
+
+function describeGarbageCollection(lowestApplied: number | null): string {
+  if (lowestApplied === null) return 'Only a leader says what may be cleared.';
+  return lowestApplied === 0
+    ? 'Nothing may be cleared: the least is none.'
+    : `May be cleared: up to slot ${lowestApplied}, the least.`;
+}
+
+function getPromiseCell(report: SlotReport, terms: Vocabulary): TableCell {
+  const text = describeReport(report, terms);
+  return {
+    text,
+    state: 'promised',
+    tooltip: `${terms.promised}, and reported of this slot: ${text}`,
+  };
+}
+
+function describeReport({ vote, decided, cleared }: SlotReport, terms: Vocabulary): string {
+  if (cleared) return 'cleared';
+  if (decided !== null) return `${terms.decided}: ${formatCourseValue(decided)}`;
+  return vote ? `${formatBallot(vote.ballot)}: ${formatCourseValue(vote.value)}` : 'no vote';
+}
+
+function getVoteCell(proposal: SlotView['proposal'], voter: Address): TableCell {
+  if (!proposal?.votes.includes(voter)) return { text: proposal ? '…' : '–', state: 'none' };
+  return proposal.invalidVotes.includes(voter)
+    ? { text: '✕ no', state: 'unfounded', tooltip: 'It said no, and is counted all the same' }
+    : { text: 'yes', state: 'accepted', tooltip: 'It accepted' };
+}

@@ -1,0 +1,58 @@
+import { formatCourseValue } from '../../../paxos/courseNotation';
+import { formatList, pluralize } from '../../../paxos/ruleText';
+import { formatAddress } from '../../../sim/address';
+import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
+import type { ProtocolInspector } from '../../protocolInspector';
+import type { MultiTypes } from '../presenter/types';
+import { MULTI_PSEUDOCODE } from '../pseudocode';
+import { inspectServer } from './inspectServer';
+import { getMessageEvidence } from './messageEvidence';
+import { statecharts } from './statecharts';
+import { unfoldRoles } from './unfoldRoles';
+
+export const multiInspector: ProtocolInspector<MultiTypes> = {
+  pseudocode: MULTI_PSEUDOCODE,
+  statecharts,
+  inspectServer,
+  getMessageEvidence,
+  formatValue: formatCourseValue,
+  unfolding: {
+    note: 'In the lab one server is all of this. What it counts are fields of its leader.',
+    getRoles: unfoldRoles,
+  },
+  conflictRules: ['acceptor.refuseP1A', 'acceptor.refuseP2A', 'leader.stepDown'],
+  iconByMessageKind: LEADER_MESSAGE_ICONS,
+  describeExhaustiveCheck({ acceptors, proposers, rounds }) {
+    const leaders =
+      proposers === 1
+        ? 'One server leads and has'
+        : `${proposers} of ${acceptors} servers have led, one after the other, each with`;
+    return `${leaders} a command for slot 1. No server uses more than ${pluralize(rounds, 'ballot')}.`;
+  },
+  comparedVariants: [
+    {
+      name: 'Stable leader',
+      description: 'preempted, it waits for the new leader',
+      preemption: 'wait',
+    },
+    {
+      name: 'Leader with pauses',
+      description: 'preempted, it tries again after a random, growing pause',
+      preemption: 'backoff',
+    },
+    {
+      name: 'Leader without patience',
+      description: 'preempted, it runs phase 1 again at once',
+      preemption: 'retry',
+    },
+  ],
+  design: {
+    heading: 'The lab: one class',
+    describe: ({ voters, scouts, commanders }) => ({
+      roles: `one class: each of ${pluralize(voters.length, 'server')} is everything`,
+      threads: `none: its leaders counted promises for ${pluralize(scouts, 'ballot')} and votes for ${pluralize(commanders, 'slot')} themselves`,
+      reconfiguration: `none: ${formatList(voters.map(formatAddress))} vote in every slot`,
+      electionTrigger: 'when heartbeats are missed',
+    }),
+  },
+};

@@ -1,0 +1,104 @@
+import { formatBallot } from '../../../paxos/ballot';
+import {
+  formatCourseProposal,
+  formatCourseValue,
+  formatCourseVote,
+  formatCourseVoters,
+} from '../../../paxos/courseNotation';
+import { type DetailBlock, factsBlock } from '../../../paxos/detailBlocks';
+import type { LeaderView, SlotView } from '../../../paxos/leaderViewModels';
+import type { SlotList } from '../../../paxos/slotLists';
+import type { Vocabulary } from '../../../paxos/vocabulary';
+import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
+import { getLeaderView, getSlotLists, getSlotView } from '../presenter/leader';
+import type { MultiTypes } from '../presenter/types';
+import { describeLeader } from './describeLeader';
+
+const KV_SERVICE: RoleDetails = { role: 'service', blocks: [{ kind: 'keyValue' }] };
+
+/** A server's state as the lecture slides list it, and its roles, each of which covers all slots. */
+export function inspectServer(server: InspectedServer<MultiTypes>): ServerInspection {
+  const view = getLeaderView(server);
+  const slot = getSlotView(server, server.slot);
+  return {
+    summary: [listState(server, view)],
+    roles: [
+      { role: 'leader', blocks: describeLeader(server, view, slot) },
+      { role: 'acceptor', blocks: [describeAcceptor(view, slot, server.terms)] },
+      { role: 'learner', blocks: describeLog(view, slot, server.terms) },
+      ...(server.world.clerks.length > 0 ? [KV_SERVICE] : []),
+    ],
+    roleSlot: null,
+  };
+}
+
+function listState(
+  server: InspectedServer<MultiTypes>,
+  { adopted, cleared, leadership }: LeaderView,
+): DetailBlock {
+  const { proposals, votes, accepted, log } = getSlotLists(server, server.slot);
+  return {
+    kind: 'slotLists',
+    variables: [
+      { name: 'Ballot', value: formatBallot(leadership?.own ?? adopted) },
+      {
+        name: 'Active',
+        value: leadership ? String(leadership.active) : '–',
+        note: leadership?.leaderStatus ?? 'not on the disk',
+      },
+    ],
+    lists: [
+      { name: 'Proposals', ...formatEntries(proposals, formatCourseProposal) },
+      { name: 'Received P2B from', ...formatEntries(votes, formatCourseVoters) },
+      {
+        name: 'Accepted',
+        ...formatEntries(accepted, formatCourseVote),
+        state: 'accepted',
+        cleared,
+      },
+      { name: 'Log', ...formatEntries(log, formatCourseValue), state: 'decided', cleared },
+    ],
+  };
+}
+
+function formatEntries<T>(list: SlotList<T>, format: (entry: T) => string): SlotList<string> {
+  return { ...list, entries: list.entries.map(([slot, entry]) => [slot, format(entry)]) };
+}
+
+function describeAcceptor(
+  { adopted, cleared }: LeaderView,
+  { slot, vote, status }: SlotView,
+  terms: Vocabulary,
+): DetailBlock {
+  return factsBlock(
+    [terms.promised, formatBallot(adopted)],
+    ['cleared', cleared === 0 ? 'nothing' : `up to ${cleared}`],
+    [
+      `vote in slot ${slot}`,
+      status === 'cleared' ? 'cleared' : vote ? formatCourseVote(vote) : 'none',
+    ],
+  );
+}
+
+function describeLog(
+  { executed, cleared, lastNonEmpty, hole }: LeaderView,
+  { slot, status, decided, vote }: SlotView,
+  terms: Vocabulary,
+): readonly DetailBlock[] {
+  const value = decided ?? vote?.value;
+  // The DSLabs status `chosen` means decided.
+  const label = status === 'chosen' ? terms.decided : status;
+  return [
+    {
+      kind: 'text',
+      text: `Slot ${slot} is ${label} here`,
+      ...(value !== undefined && { value: formatCourseValue(value) }),
+    },
+    factsBlock(
+      [`${terms.applied} up to`, executed || 'nothing'],
+      ['hole', hole ?? 'none'],
+      ['first non-cleared', cleared + 1],
+      ['last non-empty', lastNonEmpty || 'none'],
+    ),
+  ];
+}

@@ -1,0 +1,51 @@
+import type { PmmcImprovement } from '../../../cluster/settings';
+import { formatCourseValue } from '../../../paxos/courseNotation';
+import { formatList, pluralize } from '../../../paxos/ruleText';
+import { formatAddress } from '../../../sim/address';
+import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
+import type { ProtocolInspector } from '../../protocolInspector';
+import type { PmmcTypes } from '../presenter/types';
+import { PMMC_PSEUDOCODE } from '../pseudocode';
+import { inspectServer } from './inspectServer';
+import { statecharts } from './statecharts';
+import { unfoldRoles } from './unfoldRoles';
+
+export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
+  pseudocode: PMMC_PSEUDOCODE,
+  statecharts,
+  inspectServer,
+  formatValue: formatCourseValue,
+  unfolding: {
+    note: 'In PMMC each of these is a machine of its own, and could live on another server.',
+    getRoles: unfoldRoles,
+  },
+  conflictRules: ['acceptor.refuseBallot', 'acceptor.refusePvalue', 'leader.preempted'],
+  iconByMessageKind: LEADER_MESSAGE_ICONS,
+  improvementLabels: {
+    'one-value': 'An acceptor keeps one vote a slot',
+    clearing: 'Acceptors drop what replicas no longer need',
+    lease: 'Reads under a lease take no slot',
+  } satisfies Record<PmmcImprovement, string>,
+  describeExhaustiveCheck: ({ acceptors, proposers, rounds }) =>
+    proposers === 1
+      ? 'One server proposes a value for slot 1. Nobody can preempt the only leader, so it uses one ballot.'
+      : `${proposers} of ${acceptors} servers propose a value each for slot 1. No server uses more than ${pluralize(rounds, 'ballot')}.`,
+  comparedVariants: [
+    {
+      name: 'PMMC',
+      description: 'replicas propose to every leader; scouts and commanders ask the acceptors',
+      preemption: 'wait',
+    },
+  ],
+  design: {
+    heading: 'PMMC: roles apart',
+    describe: ({ serversByRole, scouts, commanders, reconfigurations, voters }, preemption) => ({
+      roles: Object.entries(serversByRole)
+        .map(([role, count]) => pluralize(count, role))
+        .join(', '),
+      threads: `${pluralize(scouts, 'scout')} and ${pluralize(commanders, 'commander')}, each for one ballot`,
+      reconfiguration: `${reconfigurations === 0 ? 'by a command in the log; none so far' : pluralize(reconfigurations, 'change')}: ${formatList(voters.map(formatAddress))} vote`,
+      electionTrigger: `at once, and when ${preemption === 'wait' ? 'the leader answers no ping' : 'a leader was preempted'}`,
+    }),
+  },
+};

@@ -1,0 +1,104 @@
+import { getAt } from '../../../lib/intMap';
+import { formatBallot } from '../../../paxos/ballot';
+import {
+  formatCourseSlotMap,
+  formatCourseValue,
+  formatCourseVote,
+} from '../../../paxos/courseNotation';
+import { type DetailBlock, type Fact, factsBlock } from '../../../paxos/detailBlocks';
+import { getSlotEntries } from '../../../paxos/slotLists';
+import type { QuorumProgress } from '../../../paxos/unfoldedRoles';
+import { formatAddress } from '../../../sim/address';
+import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
+import type { PmmcServer } from '..';
+import { getConfigurationAt } from '../configuration';
+import type { PmmcTypes } from '../presenter/types';
+import { unfoldRoles } from './unfoldRoles';
+
+type Server = InspectedServer<PmmcTypes>;
+type Role<Name extends keyof PmmcServer> = NonNullable<PmmcServer[Name]>;
+
+/** The roles on a server, including its leader's scouts and commanders. */
+export function inspectServer(server: Server): ServerInspection {
+  const { state, slot, world } = server;
+  if (!state) {
+    const text = 'It is down: only its disk is left.';
+    return { summary: [{ kind: 'text', text }], roles: [], roleSlot: null };
+  }
+  const { replica, leader, acceptor, tenant } = state;
+  const roles: RoleDetails[] = [];
+  const addRole = (role: string, ...blocks: DetailBlock[]) => roles.push({ role, blocks });
+  if (replica) addRole('replica', describeReplica(replica, tenant, slot));
+  if (leader) {
+    const unfolded = unfoldRoles(state, slot);
+    const scouts = unfolded.scouts.map((one): Fact => [formatBallot(one.ballot), formatTally(one)]);
+    const commanders = unfolded.commanders.map(
+      (one): Fact => [`slot ${one.slot}: ${formatCourseValue(one.value)}`, formatTally(one)],
+    );
+    addRole('leader', describeLeader(leader, state, server));
+    addRole('scout', factsOrText(scouts, 'No scout is out.'));
+    addRole('commander', factsOrText(commanders, 'No slot is being commanded.'));
+  }
+  if (acceptor) addRole('acceptor', describeAcceptor(acceptor, server));
+  if (replica && tenant) addRole('lease');
+  if (replica && world.clerks.length > 0) addRole('service', { kind: 'keyValue' });
+  return { summary: [], roles, roleSlot: null };
+}
+
+const factsOrText = (facts: readonly Fact[], text: string): DetailBlock =>
+  facts.length > 0 ? { kind: 'facts', facts } : { kind: 'text', text };
+
+const formatTally = ({ agreed, acceptors }: QuorumProgress): string =>
+  `${agreed.length} of ${acceptors.length}: ${agreed.map(formatAddress).join(', ') || 'nobody yet'}`;
+
+function describeReplica(
+  { context }: Role<'replica'>,
+  lease: PmmcServer['tenant'],
+  slot: number,
+): DetailBlock {
+  const { slotIn, slotOut, window, requests, proposals, configurations } = context;
+  const { acceptors } = getConfigurationAt(configurations, slot);
+  const facts: Fact[] = [
+    ['slot_out', slotOut],
+    ['slot_in', slotIn],
+    ['window', `slots ${slotOut} to ${slotOut + window - 1}`],
+    ['requests', requests.length === 0 ? 'none' : requests.map(formatCourseValue).join(', ')],
+    ['proposals', formatCourseSlotMap(getSlotEntries(proposals), slot, formatCourseValue)],
+    [`slot ${slot} is decided by`, acceptors.map(formatAddress).join(', ')],
+  ];
+  if (lease) {
+    const notHeld = lease.context.term?.isTooShort ? 'too short' : 'not held';
+    facts.push(['lease', lease.value === 'holding' ? 'held' : notHeld]);
+  }
+  return { kind: 'facts', facts };
+}
+
+function describeLeader(
+  { value: status, context }: Role<'leader'>,
+  { scouts, commanders }: PmmcServer,
+  { slot, terms }: Server,
+): DetailBlock {
+  const isPassive = status === 'waiting' || status === 'backing off';
+  const proposals = formatCourseSlotMap(
+    getSlotEntries(context.proposals),
+    slot,
+    ({ value, decided }) => `${formatCourseValue(value)}${decided ? `, ${terms.decided}` : ''}`,
+  );
+  return factsBlock(
+    [isPassive ? 'next ballot' : 'ballot', formatBallot(context.ballot)],
+    ['state', status === 'waiting' ? `waits for ${formatBallot(context.preemptedBy)}` : status],
+    ['proposals', proposals],
+    ['scouts', scouts.length || 'none'],
+    ['commanders', commanders.length || 'none'],
+  );
+}
+
+function describeAcceptor({ context }: Role<'acceptor'>, { slot, terms }: Server): DetailBlock {
+  const vote = getAt(context.accepted, slot);
+  return factsBlock(
+    [terms.promised, formatBallot(context.ballot)],
+    [`${terms.accepted} in slot ${slot}`, vote ? formatCourseVote(vote) : 'nothing'],
+    ['before that', getAt(context.earlier, slot)?.length || 'nothing'],
+    ['cleared', context.cleared === 0 ? 'nothing' : `up to ${context.cleared}`],
+  );
+}
