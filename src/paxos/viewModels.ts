@@ -43,6 +43,8 @@ export interface MessageView {
   readonly reports: readonly (SlotValue & Vote)[];
   /** The higher ballot that caused a rejection. */
   readonly higherBallot: Ballot | null;
+  /** The acceptors of its slot, if the message names them because membership can change. */
+  readonly acceptors?: readonly Address[];
   /** Set for periodic messages and for resends, which a diagram may fold away. */
   readonly routine: 'heartbeat' | 'retry' | null;
   /** The kind of reply that the sender collected from a majority before sending this message. */

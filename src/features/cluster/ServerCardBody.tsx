@@ -21,13 +21,13 @@ export function ServerCardBody({ label, labels, seq, kind }: ServerCardBodyProps
         {labels.status === 'crashed' && <Unplug className="card-sign" />}
         {labels.status === 'paused' && <Pause className="card-sign" />}
         {labels.deaf && <EarOff className="card-sign" />}
-        {labels.of === 'library' ? (
+        {labels.of === 'proposer' ? (
           <BasicCardHeadline labels={labels} kind={kind} />
         ) : (
           <LeaderCardHeadline labels={labels} kind={kind} />
         )}
       </span>
-      {labels.of === 'library' ? (
+      {labels.of === 'proposer' ? (
         <BasicCardRows labels={labels} seq={seq} kind={kind} />
       ) : (
         <LeaderCardRows labels={labels} seq={seq} kind={kind} />

@@ -14,7 +14,7 @@ export type CardLabels = BasicCardLabels | LeaderCardLabels;
 
 /** A basic Paxos server in the focused instance. */
 export interface BasicCardLabels extends CommonCardLabels {
-  readonly of: 'library';
+  readonly of: 'proposer';
   readonly promised: string;
   readonly voted: string;
   readonly value: string | null;
@@ -34,7 +34,7 @@ export function getCardLabels(snapshot: Snapshot, server: Address, seq: number):
 function getBasicCardLabels(view: ServerView): BasicCardLabels {
   const { address, status, deaf, promised, accepted, decided, round } = view;
   return {
-    of: 'library',
+    of: 'proposer',
     ...getCommonCardLabels(address, status, deaf),
     state: stateOf(view),
     promised: formatBallot(promised),
@@ -63,7 +63,7 @@ export const TALLY_LABEL_BY_PHASE = {
 
 /** The whole card as one sentence, for its tooltip and for screen readers. */
 export function describeCard(card: CardLabels, seq: number, terms: ProtocolLabels): string {
-  return card.of === 'library'
+  return card.of === 'proposer'
     ? describeBasicCard(card, seq, terms)
     : describeLeaderCard(card, seq, terms);
 }

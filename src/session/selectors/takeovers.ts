@@ -1,7 +1,8 @@
-import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
+import { getMessageBallot, getMessageCategory, isPaxosMessage } from '../../cluster/messages';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
+import { describeMessage } from '../../protocols/presenters';
 import type { Address } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import type { RunTrace, TracedMessage, TraceMark } from './runTrace';
@@ -101,10 +102,10 @@ function lastMajorityContact(
     );
   const leaderMessages = during.filter((message) => isLeaderMessage(message, term));
   const proposal = messages.findLast(
-    (one) => one.message.kind === 'propose' && one.sentEventIndex <= eventIndex,
+    (one) => one.sentEventIndex <= eventIndex && isReplicaProposal(one),
   )?.message;
-  if (proposal?.kind === 'propose')
-    return lastFollowed(term, during, proposal.configuration.acceptors);
+  const acceptors = proposal && describeMessage(proposal).acceptors;
+  if (acceptors) return lastFollowed(term, during, acceptors);
   const left = departures(term, during, ballotOf(leaderMessages[0]));
   const heard = new Map<Address, Micros>();
   for (const { to, endedAt, endEventIndex } of leaderMessages) {
@@ -136,6 +137,9 @@ function departures({ rivals }: LeaderTerm, during: Messages, ballot: Ballot | n
   }
   return left;
 }
+
+const isReplicaProposal = ({ message }: TracedMessage): boolean =>
+  isPaxosMessage(message) && getMessageCategory(message) === 'request';
 
 function isLeaderMessage({ from, to, message }: TracedMessage, { leader }: LeaderTerm): boolean {
   return from === leader && to !== leader && ballotOf({ message }) !== null;

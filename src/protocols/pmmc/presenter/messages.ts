@@ -39,7 +39,11 @@ export function describeMessage(message: PmmcMessage): MessageView {
   };
   switch (message.kind) {
     case 'propose':
-      return { ...view, values: [{ slot: message.slot, value: message.value }] };
+      return {
+        ...view,
+        values: [{ slot: message.slot, value: message.value }],
+        acceptors: message.configuration.acceptors,
+      };
     case 'p1b':
       return isRejected
         ? { ...view, higherBallot: message.promised }
