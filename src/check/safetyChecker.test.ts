@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { SAFETY_PROPERTIES } from './properties/all';
+import { getClusterProperties, SAFETY_PROPERTIES } from './properties/all';
 import {
   type BasicMutant,
   createFactsBefore,
   createMutantStep,
 } from './properties/basicMutants.testkit';
-import { findPropertyById, getClusterProperties, propertyHasName } from './properties/lookup';
+import { findPropertyById, propertyHasName } from './properties/lookup';
 import { parseVote } from './properties/mutants.testkit';
 import { recordFacts } from './recordFacts';
 import { type CheckState, createSafetyChecker } from './safetyChecker';
@@ -78,7 +78,8 @@ test('a property is also found by its aliases', () => {
 });
 
 test('basic Paxos alone is checked by every property that applies to it', () => {
-  const told = (all: typeof SAFETY_PROPERTIES) => all.map(({ id, says }) => [id, says]);
+  const told = (all: readonly { id: string; says: string }[]) =>
+    all.map(({ id, says }) => [id, says]);
   const ofLibrary = SAFETY_PROPERTIES.filter(
     (one) => one.protocols.includes('basic') && !one.needsClerks,
   );

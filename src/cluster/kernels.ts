@@ -3,7 +3,7 @@ import { getProtocol } from '../protocols/registry';
 import type { Actor } from '../sim/actor';
 import { createKernel, type Kernel } from '../sim/kernel';
 import { CLUSTER_MESSAGE_TRAITS } from './messages';
-import type { ClusterSettings } from './settings';
+import type { ClusterSettings, ProtocolOptions } from './settings';
 import type { ClusterCall, ClusterMessage, ServerState } from './world';
 
 export type ClusterKernel = Kernel<ServerState, ClusterMessage, ClusterCall, ClerkState>;
@@ -17,10 +17,11 @@ const kernelCache = new Map<string, ClusterKernel>();
  * has clerks.
  */
 export function getClusterKernel(cluster: ClusterSettings): ClusterKernel {
-  const { protocol, preemption, toSelf, edition, announce, tellDone } = cluster;
-  const settings = [protocol, preemption, toSelf, edition, announce, tellDone, cluster.clerks > 0];
-  const { window, roles, improvements } = cluster;
-  const key = JSON.stringify([...settings, window, roles, improvements]);
+  const { protocol, preemption, toSelf, edition, clerks } = cluster;
+  const options = Object.keys(getProtocol(protocol).options).map(
+    (name) => cluster[name as keyof ProtocolOptions],
+  );
+  const key = JSON.stringify([protocol, preemption, toSelf, edition, clerks > 0, options]);
   return getOrCreate(kernelCache, key, () => createClusterKernel(cluster));
 }
 

@@ -51,9 +51,10 @@ export const getRejectionLabel = (message: ClusterMessage): string | null =>
 /** "instance 3", "slot 3" or "slots 3 to 5"; null if the message concerns no slot or all slots. */
 export function formatMessageSlots(message: ClusterMessage): string | null {
   if (!isPaxosMessage(message)) return null;
-  const { getMessageSlots: slots, isPerInstance } = getProtocolOf(message);
-  const about = slots(message);
-  return about && (isPerInstance ? `instance ${about[0]}` : formatSlotRange(...about));
+  const protocol = getProtocolOf(message);
+  const slots = protocol.getMessageSlots(message);
+  if (!slots) return null;
+  return slots[0] === slots[1] ? `${protocol.slotName} ${slots[0]}` : formatSlotRange(...slots);
 }
 
 export const CLUSTER_MESSAGE_TRAITS: MessageTraits<ClusterMessage> = {

@@ -1,5 +1,7 @@
+import type { FactRecorder } from '../check/factRecorder';
+import type { SafetyProperty } from '../check/properties/property';
 import type { Ballot } from '../paxos/ballot';
-import type { BugInfo } from '../paxos/bug';
+import type { BugDescriptions, BugInfo } from '../paxos/bug';
 import type { AppendAnswer, KvOperation, KvState } from '../paxos/kv';
 import type { RuleDescription } from '../paxos/ruleText';
 import type { Value } from '../paxos/value';
@@ -7,7 +9,8 @@ import type { MessageCategory } from '../paxos/viewModels';
 import type { Vote } from '../paxos/vote';
 import type { Actor } from '../sim/actor';
 import type { Address } from '../sim/address';
-import type { ClusterSettings, ProtocolName } from './settings';
+import type { OptionDefinition } from './optionDefinitions';
+import type { ClusterSettings, ProtocolName, ProtocolOptions } from './settings';
 import type {
   ClusterCall,
   ClusterMessage,
@@ -41,6 +44,14 @@ export interface ProtocolTraits {
   readonly name: ProtocolName;
   /** Display name. */
   readonly label: string;
+  /** A few words that explain the name in the JSON schema of scenario files. */
+  readonly summary: string;
+  /** The catalogue's heading for the lessons in `public/scenarios/NAME/`. */
+  readonly catalogueHeading?: string;
+  /** The protocol's word for a log index. */
+  readonly slotName: 'instance' | 'slot';
+  /** Whether a ballot and its promises cover one slot or the whole log. */
+  readonly promiseScope: 'slot' | 'log';
   /**
    * Each slot is an independent instance with its own roles and ballots. Otherwise one ballot
    * covers the whole log.
@@ -71,7 +82,9 @@ export interface ProtocolTraits {
   /** Whether a lesson shows the log if none of its slides says what to show. */
   readonly showsLogInLessons: boolean;
   /** Settings for new runs that differ from the defaults assumed for files. */
-  readonly newRunSettings: Partial<Pick<ClusterSettings, 'announce' | 'tellDone'>>;
+  readonly newRunSettings: Partial<ProtocolOptions>;
+  /** The options that only this protocol has. */
+  readonly options: Readonly<Record<string, OptionDefinition>>;
 }
 
 /**
@@ -81,6 +94,12 @@ export interface ProtocolTraits {
  */
 export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
   extends ProtocolTraits {
+  /**
+   * Whether this is one of the protocol's server states, disks or messages. A new protocol should tag
+   * them with its name. Tags cannot be added later, because digests cover all fields.
+   */
+  recognizes(value: object): boolean;
+
   // ---- running ----
 
   /** Includes the key/value service if the cluster has clerks. @param bugIds the enabled bugs */
@@ -88,12 +107,24 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
     cluster: ClusterSettings,
     bugIds?: readonly string[],
   ): Actor<S, ClusterMessage, ClusterCall>;
+
+  // ---- bugs and checks ----
+
   /** The protocol's bugs grouped by role, excluding those of the key/value service. */
   readonly bugs: readonly {
     readonly role: string;
     readonly rules: readonly BugInfo[];
   }[];
-  getServiceBugs(): readonly BugInfo[];
+  readonly serviceBugs: readonly BugInfo[];
+  /** Covers both kinds of bug. */
+  readonly bugDescriptions: BugDescriptions;
+  /** By property id, the bugs to suggest for a violation in an imported trace; most common first. */
+  readonly likelyBugs: Readonly<Record<string, readonly string[]>>;
+  /** Checked in addition to the single-decree and key/value properties that all protocols share. */
+  readonly invariants: readonly SafetyProperty[];
+  readonly factRecorder: FactRecorder;
+  /** The shortest setup for an exhaustive search, in which each proposer has proposed its value. */
+  createProofSetup(acceptors: number, proposers: readonly ProofProposer[]): ProofSetup;
 
   // ---- messages ----
 
@@ -164,6 +195,8 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
 
   /** The servers whose votes count for a slot. Omit if all servers always vote. */
   getAcceptorsAt?(world: ClusterWorld, slot: number): readonly Address[];
+  /** A slot's acceptors as far as this server knows; null if it does not track membership. */
+  getAcceptorsKnownTo?(state: S, slot: number): readonly Address[] | null;
   /** The known membership configurations, oldest first. Omit if membership is fixed. */
   getConfigurations?(world: ClusterWorld): readonly MembershipConfiguration[];
 
@@ -173,6 +206,8 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
   getTouchedSlots(step: ObservedStep, server: Address): readonly number[];
   /** The slots whose leader proposal or vote count changed, ascending. */
   getChangedProposalSlots(step: ObservedStep, server: Address): readonly number[];
+  /** Whether the ballot or value of the slot's own proposer changed. Omit if slots have none. */
+  changesSlotProposer?(was: S | null, is: S | null, slot: number): boolean;
 
   // ---- descriptions ----
 
@@ -182,6 +217,18 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
   readonly headlinePriority: readonly string[];
   /** Describes a timer that fired without triggering a rule; null for no specific text. */
   describeIdleTimer(state: S, timer: string): string | null;
+}
+
+/** Proposers are the first servers: S1, S2, … */
+export interface ProofProposer {
+  readonly peer: string;
+  readonly value: Value;
+}
+
+/** Parts of a scenario, as they are written in a file. */
+export interface ProofSetup {
+  readonly options?: Partial<ProtocolOptions>;
+  readonly script: readonly object[];
 }
 
 /** The acceptors and possible leaders from slot `since` on. */

@@ -1,6 +1,8 @@
 import type { Json } from '../lib/json';
+import type { Address } from '../sim/address';
 import type { SimNode } from '../sim/world';
-import type { ServerData, ServerState } from './world';
+import { findServer } from '../sim/world';
+import type { ClusterWorld, ServerData, ServerState } from './world';
 
 /** A running server's state, or a crashed server's disk contents; null if it has neither. */
 export function getServerData({ state, disk }: SimNode<ServerState>): ServerData | null {
@@ -11,4 +13,10 @@ export function getServerData({ state, disk }: SimNode<ServerState>): ServerData
 export function readDiskData(disk: Json): ServerData | null {
   const saved = disk as unknown as ServerData | { readonly peer: ServerData } | null;
   return saved && 'peer' in saved ? saved.peer : saved;
+}
+
+/** A server's data from memory or disk; null if it has none. */
+export function getServerDataAt(world: ClusterWorld, server: Address): ServerData | null {
+  const node = findServer(world, server);
+  return node ? getServerData(node) : null;
 }

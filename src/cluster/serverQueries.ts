@@ -1,29 +1,16 @@
 import type { DslabsSlotStatus, InstanceStatus } from '../paxos/slotStatus';
 import { getProtocolOf } from '../protocols/registry';
-import type { Address } from '../sim/address';
-import { findServer, type SimNode } from '../sim/world';
+import type { SimNode } from '../sim/world';
 import type { AppliedKvState, SlotState } from './protocol';
-import { getServerData, readDiskData } from './serverData';
-import {
-  type ClusterWorld,
-  getServerState,
-  type ObservedStep,
-  type ServerData,
-  type ServerState,
-} from './world';
+import { readDiskData } from './serverData';
+import { getServerState, type ObservedStep, type ServerData, type ServerState } from './world';
 
-export { getServerData } from './serverData';
+export { getServerData, getServerDataAt } from './serverData';
 
 /**
  * Protocol-independent queries on servers. Properties, facts and views use these instead of reading
  * protocol state directly.
  */
-
-/** A server's data from memory or disk; null if it has none. */
-export function getServerDataAt(world: ClusterWorld, server: Address): ServerData | null {
-  const node = findServer(world, server);
-  return node ? getServerData(node) : null;
-}
 
 /** Undefined if the slot is unknown or garbage-collected. */
 export function getSlotState(

@@ -1,19 +1,19 @@
 import type { Edition } from '../paxos/edition';
+import type { PreemptionPolicy } from '../paxos/preemption';
+import type { ProtocolName, ProtocolTypes } from '../protocols/registry';
 
-export type ProtocolName = 'basic' | 'multi' | 'pmmc';
+export type { ProtocolName };
 
-/**
- * PMMC's practical additions: one value per slot at acceptors, log garbage collection, and lease
- * reads.
- */
-export type PmmcImprovement = 'one-value' | 'clearing' | 'lease';
+export type PmmcImprovement = ClusterSettings['improvements'][number];
 
-/** Server names. An absent list means all servers. */
-export interface RoleAssignment {
-  readonly replicas?: readonly string[];
-  readonly leaders?: readonly string[];
-  readonly acceptors?: readonly string[];
-}
+type Intersection<U> = (U extends unknown ? (member: U) => void : never) extends (
+  all: infer I,
+) => void
+  ? I
+  : never;
+
+/** The options that protocols define for themselves. A cluster has those of all protocols. */
+export type ProtocolOptions = Intersection<ProtocolTypes[ProtocolName]['options']>;
 
 export interface NetworkSettings {
   /** Minimum and maximum, in milliseconds. */
@@ -24,7 +24,7 @@ export interface NetworkSettings {
 }
 
 /** A cluster's initial settings, with all defaults filled in. */
-export interface ClusterSettings {
+export interface ClusterSettings extends ProtocolOptions {
   readonly protocol: ProtocolName;
   readonly peers: number;
   readonly clerks: number;
@@ -34,26 +34,12 @@ export interface ClusterSettings {
   readonly storage: 'durable' | 'volatile';
   readonly timers: Readonly<Record<string, number>>;
   readonly broken: readonly string[];
-  /** How a leader or candidate reacts to a higher ballot (multi, pmmc). */
-  readonly preemption: 'wait' | 'retry' | 'backoff' | 'pre-vote';
+  /** How a leader or candidate reacts to a higher ballot (protocols with a leader). */
+  readonly preemption: PreemptionPolicy;
   /**
-   * Whether a server's messages to itself are function calls or go over the network (multi, pmmc).
+   * Whether a server's messages to itself are function calls or go over the network (protocols with a leader).
    */
   readonly toSelf: 'call' | 'message';
   /** Version of the correct protocol; 1 is the behaviour of the first release. */
   readonly edition: Edition;
-  /** Whether a decision is sent once, or again until everyone has answered (basic). */
-  readonly announce: 'once' | 'until-answered';
-  /**
-   * Whether messages carry only the sender's Done, or also what it knows about all servers (basic).
-   */
-  readonly tellDone: 'own' | 'all';
-  /**
-   * The number of slots that may be undecided at once, and the delay before a new configuration
-   * takes effect (pmmc).
-   */
-  readonly window: number;
-  /** The initial role assignment (pmmc). */
-  readonly roles: RoleAssignment;
-  readonly improvements: readonly PmmcImprovement[];
 }

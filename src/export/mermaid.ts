@@ -3,7 +3,7 @@ import { isReplyMessage } from '../cluster/messages';
 import { changedKeys } from '../lib/intMap';
 import { formatBallot } from '../paxos/ballot';
 import { formatOperation } from '../paxos/kv';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import { formatAddress } from '../sim/address';
 import type { DeliveryResult, LossReason } from '../sim/events';
 import { createBoundedBuffer, type ExportResult } from './boundedBuffer';
@@ -92,7 +92,7 @@ function arrow({ from, to, message }: Envelope, how: DeliveryResult | LossReason
 
 /** Notes for values newly chosen or decided. */
 function factsIn({ before, after }: StepWithBefore, whole: string): string[] {
-  const place = PROTOCOL_TRAITS[after.protocol].isPerInstance ? 'instance' : 'slot';
+  const place = getProtocol(after.protocol).slotName;
   return changedKeys(before.facts.instances, after.facts.instances).flatMap((position) => {
     const [was, is] = [getSlotFacts(before.facts, position), getSlotFacts(after.facts, position)];
     const chosen = is.chosen.slice(was.chosen.length).map(({ ballot, value }) => {

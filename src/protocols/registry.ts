@@ -1,9 +1,20 @@
 import type { Protocol } from '../cluster/protocol';
-import type { ProtocolName } from '../cluster/settings';
 import type { PaxosMessage, ServerData } from '../cluster/world';
 import { basicProtocol } from './basic/adapter';
+import type { BasicTypes } from './basic/adapter/types';
 import { multiProtocol } from './multi/adapter';
+import type { MultiTypes } from './multi/adapter/types';
 import { pmmcProtocol } from './pmmc/adapter';
+import type { PmmcTypes } from './pmmc/adapter/types';
+
+/** The types of each protocol's server state, stored data, messages, calls and options. */
+export interface ProtocolTypes {
+  readonly basic: BasicTypes;
+  readonly multi: MultiTypes;
+  readonly pmmc: PmmcTypes;
+}
+
+export type ProtocolName = keyof ProtocolTypes;
 
 export const PROTOCOL_TRAITS: Readonly<Record<ProtocolName, Protocol>> = {
   basic: basicProtocol,
@@ -11,21 +22,15 @@ export const PROTOCOL_TRAITS: Readonly<Record<ProtocolName, Protocol>> = {
   pmmc: pmmcProtocol,
 };
 
-export const PROTOCOL_NAMES = Object.keys(PROTOCOL_TRAITS) as readonly ProtocolName[];
-
+/** In display order. */
 export const PROTOCOLS: readonly Protocol[] = Object.values(PROTOCOL_TRAITS);
+
+export const PROTOCOL_NAMES: readonly ProtocolName[] = PROTOCOLS.map(({ name }) => name);
 
 export const getProtocol = (name: ProtocolName): Protocol => PROTOCOL_TRAITS[name];
 
 /** The protocol that a server state, disk or message belongs to. */
-export function getProtocolOf(data: ServerData | PaxosMessage): Protocol {
-  return getProtocol(detectProtocolName(data));
-}
-
-/**
- * Newer protocols tag their data with a name. Those from the first release are recognized by shape.
- */
-function detectProtocolName(data: ServerData | PaxosMessage): ProtocolName {
-  if ('protocol' in data) return data.protocol as ProtocolName;
-  return 'seq' in data || 'instances' in data ? 'basic' : 'multi';
+export function getProtocolOf(value: ServerData | PaxosMessage): Protocol {
+  for (const protocol of PROTOCOLS) if (protocol.recognizes(value)) return protocol;
+  throw new Error(`No protocol recognizes a value with the keys ${Object.keys(value).join(', ')}`);
 }

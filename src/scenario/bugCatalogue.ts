@@ -15,9 +15,9 @@ export function getAvailableBugs({
   protocol,
   clerks,
 }: Pick<ClusterSettings, 'protocol' | 'clerks'>): readonly BugCard[] {
-  const { bugs, getServiceBugs } = getProtocol(protocol);
+  const { bugs, serviceBugs } = getProtocol(protocol);
   const alone = bugs.flatMap(({ role, rules }) => cardsOf(role, rules));
-  return clerks > 0 ? [...alone, ...cardsOf('Key/value service', getServiceBugs())] : alone;
+  return clerks > 0 ? [...alone, ...cardsOf('Key/value service', serviceBugs)] : alone;
 }
 
 export function isKnownBug(protocol: Protocol, id: string): boolean {
@@ -26,10 +26,7 @@ export function isKnownBug(protocol: Protocol, id: string): boolean {
 
 /** Searches the bugs of both the protocol and the key/value service. */
 export function findBug(protocol: Protocol, id: string): BugCard | undefined {
-  const among = (clerks: number) =>
-    getAvailableBugs({ protocol, clerks }).find((card) => card.id === id);
-  // Tries the protocol first, to avoid loading the service unnecessarily.
-  return among(0) ?? among(1);
+  return getAvailableBugs({ protocol, clerks: 1 }).find((card) => card.id === id);
 }
 
 /** Resolves aliases to bug ids and removes duplicates. Unknown names are returned unchanged. */

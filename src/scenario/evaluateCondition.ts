@@ -20,7 +20,7 @@ import { type ClusterWorld, getServerState, type ServerState } from '../cluster/
 import { formatBallot } from '../paxos/ballot';
 import { lookUpKey, NO_OP } from '../paxos/kv';
 import type { InstanceStatus } from '../paxos/slotStatus';
-import { getAcceptorsKnownTo } from '../protocols/pmmc/adapter/membership';
+import { getProtocolOf } from '../protocols/registry';
 import { CLERK_ADDRESS_BASE, formatAddress, parseAddress } from '../sim/address';
 import { appendsAreOrdered, getLongestWaitMs, haveSameResults } from './clientConditions';
 import type { AllowedValues, Condition, NumberTest, PeerName } from './format';
@@ -173,7 +173,9 @@ function configurationHolds(
   { peer, slot, acceptors }: NonNullable<Condition['configuration']>,
   world: ClusterWorld,
 ): boolean {
-  const known = queryServer(world, peer, (state) => getAcceptorsKnownTo(state, slot));
+  const known = queryServer(world, peer, (state) =>
+    getProtocolOf(state).getAcceptorsKnownTo?.(state, slot),
+  );
   return known?.map(formatAddress).join() === [...acceptors].sort().join();
 }
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { MultiServerState } from '../cluster/world';
 import { forEachEntry, type IntMap } from '../lib/intMap';
 import { formatBallot } from '../paxos/ballot';
 import type { Value } from '../paxos/value';
 import type { Vote } from '../paxos/vote';
+import type { MultiServerState } from '../protocols/multi/adapter/types';
 import { formatAddress } from '../sim/address';
 import { decodeScenario } from './format';
 import { createRun, type Snapshot } from './run';

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalizeFacts, getTimeAfterFacts } from '../check/canonicalFacts';
-import { SAFETY_PROPERTIES } from '../check/properties/all';
+import { getClusterProperties } from '../check/properties/all';
+import { KEY_VALUE_PROPERTIES } from '../check/properties/keyValue';
 import type { SafetyProperty } from '../check/properties/property';
 import { type GhostFacts, recordFacts } from '../check/recordFacts';
 import { type ClusterWorld, getServerState, type ObservedStep } from '../cluster/world';
@@ -119,12 +120,10 @@ function inRuns(protocol: 'basic' | 'multi', clerks: number, see: See) {
 /** The properties that apply to a step of this node. */
 function judges({ outcome: { node }, after }: ObservedStep): readonly SafetyProperty[] {
   if (node === null) return [];
-  if (node > 100) return SAFETY_PROPERTIES.filter(({ of }) => of === 'clerk');
+  if (node > 100) return KEY_VALUE_PROPERTIES.filter(({ of }) => of === 'clerk');
   const state = getServerState(after, node);
-  const name = state && getProtocolOf(state).name;
-  return SAFETY_PROPERTIES.filter(({ of, protocols }) => {
-    return of === 'server' && name !== null && protocols.includes(name);
-  });
+  if (!state) return [];
+  return getClusterProperties(getProtocolOf(state).name, true).filter(({ of }) => of === 'server');
 }
 
 /** "SD-agreement broken" or "SD-future holds" for each property that the step tests. */
@@ -152,11 +151,10 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
   });
 
   test('a single-node property reads no other node, no message in flight and no time', () => {
-    const ofOne = SAFETY_PROPERTIES.filter(({ scope }) => scope === 'server');
     const { steps } = inRuns(protocol, clerks, (step, before, after) => {
       const own = judges(step);
       const alone = { ...step, before: onlyOf(step, 'before'), after: onlyOf(step, 'after') };
-      const mine = own.filter((property) => ofOne.includes(property));
+      const mine = own.filter(({ scope }) => scope === 'server');
       const { facts } = after;
       expect(verdicts(alone, facts, mine)).toEqual(verdicts(step, facts, mine));
       for (const property of own)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { PmmcServerState } from '../cluster/world';
+import type { PmmcServerState } from '../protocols/pmmc/adapter/types';
 import { playUntil, scenario } from './cluster.testkit';
 import { createRun } from './run';
 import { runToVerdict } from './verdict';

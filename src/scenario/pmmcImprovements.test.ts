@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PmmcImprovement } from '../cluster/settings';
-import type { PmmcServerState } from '../cluster/world';
 import { emptyIntMap, forEachEntry } from '../lib/intMap';
+import type { PmmcServerState } from '../protocols/pmmc/adapter/types';
 import type { Pvalue } from '../protocols/pmmc/messages';
 import { scenario } from './cluster.testkit';
 import type { Snapshot } from './run';

@@ -5,7 +5,7 @@ import { checkLinearizability } from '../check/linearizability/check';
 import { getKvState } from '../cluster/serverQueries';
 import { forEachEntry } from '../lib/intMap';
 import { type AppendAnswer, decodeOperation } from '../paxos/kv';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import { CLERK_ADDRESS_BASE } from '../sim/address';
 import type { UntimedClusterEvent } from './cluster.testkit';
 import { arbitraryNetwork, arbitraryTurn, pickItem } from './randomRun.testkit';
@@ -51,7 +51,7 @@ export function createUniqueCall(
   const value = op === 'get' ? '' : `${facts.calls.length}.${pick}.${other} `;
   // Only a leader serves requests, so a clerk that never contacts it gets no reply.
   const count = world.nodes.length;
-  const servers = PROTOCOL_TRAITS[protocol].hasLeader
+  const servers = getProtocol(protocol).hasLeader
     ? world.nodes.map(({ address }) => address)
     : serversFor(count, other);
   return { type: 'call', node, request: { type: 'call', call: { op, key, value, servers } } };
@@ -59,7 +59,7 @@ export function createUniqueCall(
 
 /** One entry per slot, from the first; undefined where nothing is chosen. */
 export function getChosenValues({ facts, protocol }: Snapshot): (string | undefined)[] {
-  const { first } = PROTOCOL_TRAITS[protocol];
+  const { first } = getProtocol(protocol);
   const log: (string | undefined)[] = [];
   forEachEntry(facts.instances, ({ chosen }, position) => {
     if (chosen[0]) log[position - first] = chosen[0].value;
@@ -110,10 +110,10 @@ export function expectLogAppliedEverywhere(
   replicas = world.nodes,
 ): void {
   expect(log.every((entry) => entry !== undefined)).toBe(true);
-  const { map, results } = meaningOf(log, PROTOCOL_TRAITS[protocol].appendAnswer);
+  const { map, results } = meaningOf(log, getProtocol(protocol).appendAnswer);
   for (const { state } of replicas) {
     const service = getKvState(state);
-    expect(service?.applied).toBe(log.length - 1 + PROTOCOL_TRAITS[protocol].first);
+    expect(service?.applied).toBe(log.length - 1 + getProtocol(protocol).first);
     expect(new Map(service?.database)).toEqual(map);
   }
   for (const call of facts.calls) expect(call.result).toBe(results.get(tagOf(call)));

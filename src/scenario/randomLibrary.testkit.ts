@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { BasicServerState, ClusterEvent } from '../cluster/world';
+import type { ClusterEvent } from '../cluster/world';
 import { forEachEntry, getAt } from '../lib/intMap';
 import type { InstanceStatus } from '../paxos/slotStatus';
 import { getInstanceStatus, type PaxosInstance } from '../protocols/basic';
 import { getEventInstance } from '../protocols/basic/adapter/getEventInstance';
+import type { BasicServerState } from '../protocols/basic/adapter/types';
 import { done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
 import {
   arbitraryNetwork,

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getSlotFacts } from '../check/recordFacts';
-import type { ClusterWorld, MultiServerState } from '../cluster/world';
+import type { ClusterWorld } from '../cluster/world';
 import { getAt, lastKey } from '../lib/intMap';
 import { majoritySize } from '../paxos/quorum';
 import { isMultiLeader } from '../protocols/multi';
+import type { MultiServerState } from '../protocols/multi/adapter/types';
 import { scenario, type UntimedClusterEvent } from './cluster.testkit';
 import {
   arbitraryClerkPlan,

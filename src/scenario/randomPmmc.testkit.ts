@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { PmmcServerState } from '../cluster/world';
+import type { PmmcServerState } from '../protocols/pmmc/adapter/types';
 import { isWaitingForDecision } from '../protocols/pmmc/replicaRules';
 import { formatAddress } from '../sim/address';
 import { scenario } from './cluster.testkit';

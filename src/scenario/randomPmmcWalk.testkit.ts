@@ -1,8 +1,8 @@
 import { getServerDataAt } from '../cluster/serverQueries';
-import type { PmmcServerState } from '../cluster/world';
 import { forEachEntry } from '../lib/intMap';
 import { decodeReconfiguration, encodeReconfiguration } from '../paxos/reconfiguration';
 import { NO_OP } from '../paxos/value';
+import type { PmmcServerState } from '../protocols/pmmc/adapter/types';
 import { getConfigurationAt } from '../protocols/pmmc/configuration';
 import type { ReplicaContext } from '../protocols/pmmc/replicaRules';
 import { propose } from './cluster.testkit';

@@ -4,7 +4,7 @@ import { type CheckState, createSafetyChecker } from '../check/safetyChecker';
 import { getClusterKernel } from '../cluster/kernels';
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../cluster/world';
 import { isJsonEqual, type Json } from '../lib/json';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { HistoryStep } from '../sim/history';
 import type { WorldConfig } from '../sim/kernel';
 import { isKnownBug } from './bugCatalogue';
@@ -90,7 +90,7 @@ const PROTOCOL_SPECIFIC_VERBS: readonly string[] = ['start', 'done', 'propose', 
 
 const isUnsupportedVerb = (verb: ScriptVerb, protocol: ClusterSettings['protocol']): boolean =>
   PROTOCOL_SPECIFIC_VERBS.includes(verb) &&
-  !PROTOCOL_TRAITS[protocol].calls.some((call) => call === verb);
+  !getProtocol(protocol).calls.some((call) => call === verb);
 
 /** @param lenient see {@link createScriptRunner}; used where a user can interfere with the run */
 export function createRun(scenario: Scenario, lenient = false): Run {

@@ -1,4 +1,5 @@
 import { getMessageBallot, isMessageAboutSlot } from '../cluster/messages';
+import { getProposalWindow } from '../cluster/serverQueries';
 import type { ClusterEvent, ClusterMessage, ClusterWorld } from '../cluster/world';
 import { formatBallot } from '../paxos/ballot';
 import type { QueuedCall } from '../paxos/kv';
@@ -99,7 +100,7 @@ function reconfigureAction(
   { peers, leaders }: StepArgs['reconfigure'],
 ): StepAction {
   const replica = world.nodes.find(({ status, state }) => {
-    return status === 'up' && state !== null && 'replica' in state && state.replica;
+    return status === 'up' && state !== null && getProposalWindow(state) !== null;
   });
   if (!replica) return reject('no replica is up: nobody can take a reconfiguration');
   const value = encodeReconfiguration({

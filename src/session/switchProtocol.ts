@@ -3,6 +3,7 @@ import { LATEST_EDITION } from '../paxos/edition';
 import type { PreemptionPolicy } from '../paxos/preemption';
 import { PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../protocols/registry';
 import type { ClusterSettings, Condition, Scenario, ScriptVerb, Step } from '../scenario/format';
+import { PROTOCOL_OPTION_DEFAULTS } from '../scenario/format/clusterSchema';
 
 export const PROTOCOL_OPTIONS: readonly { readonly value: ProtocolName; readonly label: string }[] =
   PROTOCOL_NAMES.map((value) => ({ value, label: PROTOCOL_TRAITS[value].label }));
@@ -55,11 +56,7 @@ export function withProtocol(
 const PROTOCOL_SPECIFIC_DEFAULTS = {
   edition: LATEST_EDITION,
   toSelf: 'call',
-  announce: 'once',
-  tellDone: 'own',
-  window: 5,
-  roles: {},
-  improvements: [],
+  ...PROTOCOL_OPTION_DEFAULTS,
 } as const;
 
 /**

@@ -1,5 +1,5 @@
 import type { ProtocolName } from '../cluster/settings';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { ImportedAction } from './trace';
 
 /** A kind of line in an imported trace. */
@@ -14,7 +14,7 @@ export interface LineKind {
 
 /** If so, phase 1 messages carry no slot. */
 export const usesOneBallotForAllSlots = (protocol: ProtocolName | null): boolean =>
-  protocol !== null && !PROTOCOL_TRAITS[protocol].isPerInstance;
+  protocol !== null && getProtocol(protocol).promiseScope === 'log';
 
 type Row = readonly [name: string, act: ImportedAction, hasSlot: boolean];
 

@@ -1,7 +1,6 @@
 import type { ProtocolName } from '../cluster/settings';
 import { type Ballot, formatBallot } from '../paxos/ballot';
 import type { Value } from '../paxos/value';
-import type { BasicRoleMessage } from '../protocols/basic/messages';
 import type { Address } from '../sim/address';
 import type { Micros } from '../sim/time';
 
@@ -57,7 +56,12 @@ export type ImportedBallot = Ballot & { readonly text?: string };
 
 /** The protocol-independent meaning of a line. */
 export type ImportedAction =
-  | Exclude<BasicRoleMessage['kind'], 'ack'>
+  | 'prepare'
+  | 'promise'
+  | 'accept'
+  | 'accepted'
+  | 'reject'
+  | 'decided'
   | 'heartbeat'
   | 'heartbeat-reply'
   /** A peer learns the decision. */

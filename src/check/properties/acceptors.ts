@@ -1,32 +1,31 @@
 import type { SlotState } from '../../cluster/protocol';
 import { getFirstRetainedVote, getSlotState } from '../../cluster/serverQueries';
-import { type ClusterMessage, getServerState, type ObservedStep } from '../../cluster/world';
+import { getServerState, type ObservedStep } from '../../cluster/world';
 import { forEachEntry } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../paxos/ballot';
 import type { Vote } from '../../paxos/vote';
-import type { BasicMessage } from '../../protocols/basic';
-import { getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
+import { isSameVote } from '../../paxos/vote';
+import { getProtocolOf } from '../../protocols/registry';
 import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { type GhostFacts, getSlotFacts, type SlotFacts } from '../recordFacts';
 import { getPromiseQuorum, getVoteQuorum, type ServerEvidence } from './proof';
 import type { SafetyProperty } from './property';
-import { isSameVote, type SlotStep, slotProperty } from './slotStep';
+import { type SlotStep, slotProperty } from './slotStep';
 
 const promiseMonotonePerSlot = slotProperty(
   {
     id: 'SD-promise-monotone',
     alsoKnownAs: ['A3'],
     says: 'An acceptor never goes back on a promise: n_p and n_a only grow, over restarts too, and n_a is never above n_p.',
-    protocols: PROTOCOL_NAMES,
   },
   {
-    concerns: (scene) =>
-      scene.is !== undefined &&
-      (votesOrPromises(scene) || (scene.previous?.vote ?? null) !== scene.is.vote),
-    check(scene) {
-      const { previous, is, seq, server, step } = scene;
+    concerns: (view) =>
+      view.is !== undefined &&
+      (votesOrPromises(view) || (view.previous?.vote ?? null) !== view.is.vote),
+    check(view) {
+      const { previous, is, seq, server, step } = view;
       const state = getServerState(step.after, server);
       if (!is || !state || seq < getFirstRetainedVote(state)) return null;
       const lowered = compareBallots(is.promised, previous?.promised ?? null) < 0;
@@ -35,8 +34,8 @@ const promiseMonotonePerSlot = slotProperty(
       const ahead = compareBallots(is.vote?.ballot ?? null, is.promised) > 0;
       if (lowered || overwritten || ahead)
         return { promised: is.promised, before: previous?.promised ?? null };
-      return votesOrPromises(scene)
-        ? checkAgainstHistory(scene.known, server, is, scene.roles !== undefined)
+      return votesOrPromises(view)
+        ? checkAgainstHistory(view.known, server, is, view.hasOwnBallots)
         : null;
     },
     prove: (step, facts, { seq, server, before }) => {
@@ -57,9 +56,9 @@ const promiseMonotonePerSlot = slotProperty(
   },
 );
 
-/** A Multi-Paxos promise covers all slots and is checked by MP-ballots-rise instead. */
-function votesOrPromises({ voted, previous, is, roles }: SlotStep): boolean {
-  return voted || (roles !== undefined && (is?.promised ?? null) !== (previous?.promised ?? null));
+/** A promise that covers the whole log is checked by MP-ballots-rise instead. */
+function votesOrPromises({ voted, previous, is, hasOwnBallots }: SlotStep): boolean {
+  return voted || (hasOwnBallots && (is?.promised ?? null) !== (previous?.promised ?? null));
 }
 
 /**
@@ -70,10 +69,10 @@ function checkAgainstHistory(
   known: SlotFacts,
   server: Address,
   is: SlotState,
-  ofOneInstance: boolean,
+  hasOwnBallots: boolean,
 ) {
   const [promised, vote] = [highestPromise(known, server), highestVote(known, server)];
-  const low = ofOneInstance && compareBallots(is.promised, promised) < 0;
+  const low = hasOwnBallots && compareBallots(is.promised, promised) < 0;
   const lost = compareBallots(is.vote?.ballot ?? null, vote?.ballot ?? null) < 0;
   return low || lost
     ? { promised: is.promised, before: promised, vote: is.vote, voted: vote }
@@ -129,7 +128,12 @@ function checkRestart(
   forEachEntry(facts.instances, (known, seq) => {
     if (broken.length > 0 || seq < getFirstRetainedVote(state)) return;
     const is = getSlotState(state, seq) ?? EMPTY_SLOT;
-    const because = checkAgainstHistory(known, server, is, getProtocolOf(state).isPerInstance);
+    const because = checkAgainstHistory(
+      known,
+      server,
+      is,
+      getProtocolOf(state).promiseScope === 'slot',
+    );
     if (because) broken.push({ seq, server, ...because });
   });
   return broken[0] ?? null;
@@ -141,7 +145,6 @@ export const acceptGuardProperty = slotProperty(
   {
     id: 'SD-accept-guard',
     says: 'A vote is only given at or above what was promised just before.',
-    protocols: PROTOCOL_NAMES,
   },
   {
     concerns: ({ voted }) => voted,
@@ -166,63 +169,7 @@ export const acceptGuardProperty = slotProperty(
   },
 );
 
-export const noInventionProperty = slotProperty(
-  {
-    id: 'SD-no-invention',
-    says: 'An acceptor votes only for what a proposer asked for, and says only what it did: with a promise the vote that it holds.',
-    protocols: ['basic'],
-  },
-  {
-    concerns: (scene) => scene.voted || sendsReply(scene),
-    check(scene) {
-      const { is, voted, known } = scene;
-      const vote = is?.vote ?? null;
-      if (voted && vote && !known.asked.some((asked) => isSameVote(asked, vote))) return { vote };
-      for (const message of getSentReplies(scene)) {
-        const { kind, ballot } = message;
-        if (message.kind === 'promise') {
-          if (!isSameVote(message.vote, vote)) return { kind, ballot, said: message.vote, vote };
-        } else if (compareBallots(vote?.ballot ?? null, ballot) < 0) return { kind, ballot, vote };
-      }
-      return null;
-    },
-    prove: (_step, _facts, { server, vote, ballot, said }) => {
-      const node = server as number;
-      const held = (vote ?? null) as Vote | null;
-      const deeds: ServerEvidence[] = [
-        { node, did: 'voted', ballot: held?.ballot ?? null, value: held?.value ?? null },
-      ];
-      if (ballot !== undefined)
-        deeds.push({ node, did: 'promised', ballot: ballot as Ballot, value: null });
-      const other = (said ?? null) as Vote | null;
-      if (other) deeds.push({ node, did: 'voted', ...other });
-      return { deeds };
-    },
-  },
-);
-
-/** The promise and accepted messages sent for this slot. */
-function getSentReplies({ step, seq }: SlotStep): readonly AcceptorReply[] {
-  const said: AcceptorReply[] = [];
-  for (const { wire: envelope } of step.outcome.posted)
-    if (isAcceptorReply(envelope.message, seq)) said.push(envelope.message);
-  return said;
-}
-
-function sendsReply({ step, seq }: SlotStep): boolean {
-  for (const { wire: envelope } of step.outcome.posted)
-    if (isAcceptorReply(envelope.message, seq)) return true;
-  return false;
-}
-
-type AcceptorReply = Extract<BasicMessage, { kind: 'promise' | 'accepted' }>;
-
-function isAcceptorReply(message: ClusterMessage, seq: number): message is AcceptorReply {
-  return (message.kind === 'promise' || message.kind === 'accepted') && message.seq === seq;
-}
-
 export const ACCEPTOR_PROPERTIES: readonly SafetyProperty[] = [
   promiseMonotoneProperty,
   acceptGuardProperty,
-  noInventionProperty,
 ];

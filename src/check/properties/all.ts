@@ -1,19 +1,52 @@
-import { PEER_PROPERTIES } from '../../protocols/basic/invariants/peer';
-import { LOG_PROPERTIES } from '../../protocols/multi/invariants/logs';
-import { PMMC_PROPERTIES } from '../../protocols/pmmc/invariants/properties';
-import { GC_PROPERTIES } from './garbageCollection';
+import type { ProtocolName } from '../../cluster/settings';
+import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { KEY_VALUE_PROPERTIES } from './keyValue';
-import { LEADER_BASED_PROPERTIES } from './leaderBased';
-import type { SafetyProperty } from './property';
+import { PROPERTY_ORDER } from './order';
+import type { PropertyInfo, SafetyProperty } from './property';
 import { SINGLE_DECREE_PROPERTIES } from './singleDecree';
 
-/** `docs/rules.md` lists these with their sources. */
-export const SAFETY_PROPERTIES: readonly SafetyProperty[] = [
+/** A property's description and the protocols that are checked for it. */
+export interface ListedProperty extends PropertyInfo {
+  readonly protocols: readonly ProtocolName[];
+}
+
+const propertiesOf = (protocol: ProtocolName): readonly SafetyProperty[] => [
   ...SINGLE_DECREE_PROPERTIES,
-  ...PEER_PROPERTIES,
-  ...LEADER_BASED_PROPERTIES,
-  ...LOG_PROPERTIES,
-  ...GC_PROPERTIES,
-  ...PMMC_PROPERTIES,
+  ...getProtocol(protocol).invariants,
   ...KEY_VALUE_PROPERTIES,
 ];
+
+/** Protocols may check one property in different ways. The first protocol's description is used. */
+function listProperties(): readonly ListedProperty[] {
+  const byId = new Map<string, ListedProperty>();
+  for (const protocol of PROTOCOL_NAMES)
+    for (const { concerns, check, prove, ...info } of propertiesOf(protocol)) {
+      const listed = byId.get(info.id) ?? { ...info, protocols: [] };
+      byId.set(info.id, { ...listed, protocols: [...listed.protocols, protocol] });
+    }
+  return [...new Set([...PROPERTY_ORDER, ...byId.keys()])].flatMap((id) => byId.get(id) ?? []);
+}
+
+/** `docs/rules.md` lists these with their sources. */
+export const SAFETY_PROPERTIES = listProperties();
+
+const propertiesByProtocol = new Map(
+  PROTOCOL_NAMES.map((protocol) => {
+    const own = propertiesOf(protocol);
+    const properties = SAFETY_PROPERTIES.flatMap(({ protocols, ...info }) =>
+      own
+        .filter(({ id }) => id === info.id)
+        .map((variant) => ({ ...info, ...variant, says: info.says })),
+    );
+    return [protocol, properties];
+  }),
+);
+
+/** The properties that a cluster is checked for, in order. */
+export function getClusterProperties(
+  protocol: ProtocolName,
+  hasClerks: boolean,
+): readonly SafetyProperty[] {
+  const properties = propertiesByProtocol.get(protocol) ?? [];
+  return properties.filter(({ needsClerks }) => hasClerks || !needsClerks);
+}

@@ -1,13 +1,13 @@
-import { getServerState, type ObservedStep, type ServerData } from '../../cluster/world';
+import { getServerState, type ServerData } from '../../cluster/world';
 import { changedKeys, emptyIntMap, getAt, type IntMap } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Vote } from '../../paxos/vote';
+import { isSameVote } from '../../paxos/vote';
 import type { Address } from '../../sim/address';
-import { type GhostFacts, wasIssued } from '../recordFacts';
+import { type GhostFacts, wasIssued } from '../ghostFacts';
 import { keptBefore } from './keptBefore';
 import { getVoteQuorum, type ServerEvidence } from './proof';
 import type { PropertyInfo, SafetyProperty } from './property';
-import { isSameVote } from './slotStep';
 import { checksFromStepView, type StepChecks } from './stepChecks';
 
 // Properties of acceptors that have one promised ballot for all slots.
@@ -26,26 +26,14 @@ interface AcceptorStep {
   readonly facts: GhostFacts;
 }
 
-function acceptorIn(serverData: ServerData | null): Acceptor | null {
-  return serverData && 'acceptor' in serverData ? (serverData.acceptor?.context ?? null) : null;
-}
-
-const createChecks = checksFromStepView((step: ObservedStep, facts): AcceptorStep | null => {
-  const server = step.outcome.node;
-  const is = server === null ? null : acceptorIn(getServerState(step.after, server));
-  if (server === null || !is) return null;
-  return { server, is, kept: acceptorIn(keptBefore(step, server)), facts };
-});
-
 function acceptorProperty(
-  about: Pick<PropertyInfo, 'id' | 'alsoKnownAs' | 'says'>,
-  rules: StepChecks<AcceptorStep>,
-): SafetyProperty {
-  const protocols = ['multi', 'pmmc'] as const;
-  return { ...about, protocols, scope: 'server', of: 'server', ...createChecks(rules) };
+  info: Omit<PropertyInfo, 'scope' | 'of'>,
+  checks: StepChecks<AcceptorStep>,
+) {
+  return { info, checks };
 }
 
-export const ballotMonotoneProperty = acceptorProperty(
+const ballotMonotoneProperty = acceptorProperty(
   {
     id: 'MP-ballots-rise',
     alsoKnownAs: ['A1', 'SD-promise-monotone'],
@@ -87,7 +75,7 @@ const votes = ({ kept, is }: AcceptorStep) =>
   is.accepted !== kept?.accepted && is.accepted.size > 0;
 
 /** The strict form of A2: a P2A alone does not make an acceptor adopt its ballot. */
-export const strictAcceptGuardProperty = acceptorProperty(
+const strictAcceptGuardProperty = acceptorProperty(
   {
     id: 'MP-accept-guard',
     alsoKnownAs: ['A2'],
@@ -121,7 +109,7 @@ export const strictAcceptGuardProperty = acceptorProperty(
   },
 );
 
-export const voteRequestedProperty = acceptorProperty(
+const voteRequestedProperty = acceptorProperty(
   {
     id: 'MP-no-invention',
     alsoKnownAs: ['SD-no-invention'],
@@ -140,8 +128,18 @@ export const voteRequestedProperty = acceptorProperty(
   },
 );
 
-export const FOLLOWER_PROPERTIES: readonly SafetyProperty[] = [
-  ballotMonotoneProperty,
-  strictAcceptGuardProperty,
-  voteRequestedProperty,
-];
+/** @param getAcceptor reads the acceptor from a server's state or disk; null if it has none */
+export function createFollowerProperties<R extends ServerData>(
+  getAcceptor: (serverData: R) => Acceptor | null,
+): readonly SafetyProperty[] {
+  const acceptorIn = (serverData: ServerData | null) => serverData && getAcceptor(serverData as R);
+  const createChecks = checksFromStepView((step, facts): AcceptorStep | null => {
+    const server = step.outcome.node;
+    const is = server === null ? null : acceptorIn(getServerState(step.after, server));
+    if (server === null || !is) return null;
+    return { server, is, kept: acceptorIn(keptBefore(step, server)), facts };
+  });
+  return [ballotMonotoneProperty, strictAcceptGuardProperty, voteRequestedProperty].map(
+    ({ info, checks }) => ({ ...info, scope: 'server', of: 'server', ...createChecks(checks) }),
+  );
+}

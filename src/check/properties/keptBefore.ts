@@ -1,4 +1,4 @@
-import { getServerDataAt } from '../../cluster/serverQueries';
+import { getServerDataAt } from '../../cluster/serverData';
 import type { ObservedStep, ServerData } from '../../cluster/world';
 import type { Address } from '../../sim/address';
 

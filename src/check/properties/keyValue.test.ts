@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { CLUSTER_MESSAGE_TRAITS } from '../../cluster/messages';
 import { getKvState } from '../../cluster/serverQueries';
 import type {
-  BasicServerState,
   ClusterCall,
   ClusterMessage,
   ClusterWorld,
@@ -13,6 +12,7 @@ import { forEachEntry, setAt } from '../../lib/intMap';
 import type { ClerkState, KvRequest } from '../../paxos/kv';
 import { createClerkActor } from '../../paxos/kv';
 import { DEFAULT_BASIC_SETTINGS } from '../../protocols/basic';
+import type { BasicServerState } from '../../protocols/basic/adapter/types';
 import { createBasicKvServer } from '../../protocols/basic/kv/bugs';
 import type { ReplicaContext } from '../../protocols/basic/kv/replicaRules';
 import type { Actor } from '../../sim/actor';
@@ -20,7 +20,7 @@ import type { Address } from '../../sim/address';
 import { createKernel } from '../../sim/kernel';
 import { createInitialFacts, type GhostFacts, recordFacts } from '../recordFacts';
 import { checkStep } from '../safetyChecker.testkit';
-import { KEY_VALUE_PROPERTIES } from './keyValue';
+import { getClusterProperties } from './all';
 import type { Violation } from './property';
 
 // Takes a correct run, falsifies one step, and expects the matching property to report it.
@@ -164,6 +164,10 @@ function withResult({ step, facts }: Told, result: string): Told {
   });
   return { step, facts: { ...facts, calls } };
 }
+
+const KEY_VALUE_PROPERTIES = getClusterProperties('basic', true).filter(
+  ({ needsClerks }) => needsClerks,
+);
 
 /** The violations that the safety checker reports for the step. */
 const judgedToo = ({ step, facts }: Told): string[] =>

@@ -1,11 +1,9 @@
 import type { AppliedKvState } from '../../cluster/protocol';
-import type { BasicServerState, ServerState } from '../../cluster/world';
 import { isJsonEqual, type Json } from '../../lib/json';
 import { applyOperation, decodeOperation, type KvState, lookUpKey } from '../../paxos/kv';
 import type { Value } from '../../paxos/value';
-import { getOwnDone } from '../../protocols/basic';
 import { getProtocolOf } from '../../protocols/registry';
-import { getFirstChosenSlot, getSlotFacts } from '../recordFacts';
+import { getFirstChosenSlot } from '../recordFacts';
 import { linearizableProperty } from './linearizable';
 import { getChosenQuorums } from './proof';
 import type { SafetyProperty } from './property';
@@ -177,49 +175,6 @@ export const kvMajorityProperty = replicaProperty(
   },
 );
 
-// ---- Done ----
-
-/** Only basic Paxos has Done, so the properties that use this apply to it alone. */
-const doneAt = (state: ServerState): number => getOwnDone(state as BasicServerState);
-
-const changesDoneOrApplied = ({ peer, peerBefore, is, previous }: ReplicaStep) =>
-  (peer as BasicServerState).done !== (peerBefore as BasicServerState | null)?.done ||
-  is.applied !== previous?.applied;
-
-export const doneAppliedProperty = replicaProperty(
-  {
-    id: 'KV-done-applied',
-    says: 'A replica says Done only of what it has applied.',
-    protocols: ['basic'],
-  },
-  {
-    concerns: changesDoneOrApplied,
-    check({ peer, is }) {
-      const done = doneAt(peer);
-      return done > is.applied ? { done, applied: is.applied } : null;
-    },
-  },
-);
-
-export const doneDecidedProperty = replicaProperty(
-  {
-    id: 'LIB-done-sane',
-    says: 'A server is done only with instances whose decision it has learned.',
-    protocols: ['basic'],
-  },
-  {
-    concerns: changesDoneOrApplied,
-    check({ peer, peerBefore, server, facts }) {
-      if (!peerBefore) return null;
-      const done = doneAt(peer);
-      for (let seq = doneAt(peerBefore) + 1; seq <= done; seq++)
-        if (!getSlotFacts(facts, seq).learned.some((one) => one.server === server))
-          return { seq, done };
-      return null;
-    },
-  },
-);
-
 export const kvMemoryProperty = replicaProperty(
   {
     id: 'KV-memory',
@@ -245,8 +200,6 @@ export const KEY_VALUE_PROPERTIES: readonly SafetyProperty[] = [
   kvAtMostOnceProperty,
   kvResponseProperty,
   kvMajorityProperty,
-  doneAppliedProperty,
-  doneDecidedProperty,
   kvMemoryProperty,
   linearizableProperty,
 ];

@@ -1,5 +1,4 @@
 import type { ObservedStep } from '../../cluster/world';
-import { PROTOCOL_NAMES } from '../../protocols/registry';
 import type { RuleFacts } from '../../sim/actor';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import { type ClerkCall, isClerk, toLinearizabilityHistory } from '../clerkCalls';
@@ -24,7 +23,6 @@ const MAX_RETURNS_ALWAYS_CHECKED = 25;
 export const linearizableProperty: SafetyProperty = {
   id: 'KV-linearizable',
   says: 'There is one order of all calls that explains every answer and keeps to real time.',
-  protocols: PROTOCOL_NAMES,
   needsClerks: true,
   scope: 'server',
   of: 'clerk',

@@ -1,6 +1,6 @@
 import { describe } from 'vitest';
 import { NO_OP } from '../../paxos/value';
-import { ELECTION_PROPERTIES } from './election';
+import { ELECTION_PROPERTIES } from '../../protocols/multi/invariants/election';
 import {
   CAMPAIGNING,
   CHOSEN_X,

@@ -1,6 +1,6 @@
 import { describe } from 'vitest';
 import { ballot } from '../../paxos/ballot.testkit';
-import { LEADER_PROPERTIES } from './leaders';
+import { LEADER_PROPERTIES } from '../../protocols/multi/invariants/leaders';
 import {
   CAMPAIGNING,
   CHOSEN_X,

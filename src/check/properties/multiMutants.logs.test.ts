@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { NO_OP } from '../../paxos/value';
+import { executionOrderProperty } from '../../protocols/multi/invariants/execution';
+import { GC_PROPERTIES } from '../../protocols/multi/invariants/garbageCollection';
 import { LOG_PROPERTIES } from '../../protocols/multi/invariants/logs';
 import { recordFacts } from '../recordFacts';
 import { checkStep } from '../safetyChecker.testkit';
-import { GC_PROPERTIES } from './garbageCollection';
-import { executionOrderProperty } from './leaderBased';
 import {
   CHOSEN_X,
   createFactsBefore,

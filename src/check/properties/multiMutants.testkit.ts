@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClusterWorld, MultiServerState, ObservedStep } from '../../cluster/world';
+import type { ClusterWorld, ObservedStep } from '../../cluster/world';
 import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
 import type { Ballot } from '../../paxos/ballot';
 import { ballot } from '../../paxos/ballot.testkit';
@@ -9,6 +9,7 @@ import {
   isMultiReply,
   type MultiMessage,
 } from '../../protocols/multi';
+import type { MultiServerState } from '../../protocols/multi/adapter/types';
 import type { MultiKvState } from '../../protocols/multi/kv/server';
 import {
   createInitialFacts,
@@ -18,6 +19,7 @@ import {
   type SlotFacts,
 } from '../recordFacts';
 import { checkStep } from '../safetyChecker.testkit';
+import { getClusterProperties } from './all';
 import {
   chosen,
   createLossyWorld,
@@ -256,7 +258,9 @@ export function testMutants(
   );
 
   test('every property has a faulty step', () => {
-    const ids = properties.filter(({ protocols }) => protocols.includes('multi'));
+    const ids = properties.filter(({ id }) =>
+      getClusterProperties('multi', true).some((one) => one.id === id),
+    );
     expect(new Set(rows.map(({ breaks }) => breaks))).toEqual(new Set(ids.map(({ id }) => id)));
   });
 

@@ -1,14 +1,10 @@
-import { getMessageBallot, getMessageSlots, isPaxosMessage } from '../../cluster/messages';
-import type { ProtocolTraits } from '../../cluster/protocol';
-import { type ClusterMessage, getServerState, type ObservedStep } from '../../cluster/world';
+import type { ClusterMessage } from '../../cluster/world';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, renderPhrase, say } from '../../paxos/phrase';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import { getProtocolOf } from '../../protocols/registry';
-import type { RuleFacts } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
-import { type BallotVotes, type GhostFacts, getSlotFacts } from '../recordFacts';
+import { type BallotVotes, type GhostFacts, getSlotFacts } from '../ghostFacts';
 
 /**
  * Evidence for a violation, as plain data from which a view can highlight servers, messages and
@@ -61,84 +57,6 @@ export type PartialProof = Partial<Omit<ViolationProof, 'nodes' | 'messages'>> &
   /** Nodes not already named in the other fields. */
   readonly nodes?: readonly Address[];
 };
-
-/**
- * Completes a property's partial proof with the acting node, the message it received, and the
- * messages behind each quorum.
- */
-export function buildProof(
-  step: ObservedStep,
-  because: RuleFacts,
-  part: PartialProof,
-): ViolationProof {
-  const { position: slot = slotIn(because), quorums = [], deeds = [], calls = [] } = part;
-  const node = step.outcome.node ?? 0;
-  const server = getServerState(step.after, node);
-  const carried = server
-    ? quorums.flatMap((quorum) => getQuorumMessages(quorum, getProtocolOf(server), slot))
-    : [];
-  const received = step.outcome.ended?.how === 'received' ? step.outcome.ended.wire : null;
-  const messages = received ? [toMessagePattern(received.message, received), ...carried] : carried;
-  const nodes = new Set([
-    node,
-    ...(part.nodes ?? []),
-    ...quorums.flatMap(({ acceptors }) => acceptors),
-    ...deeds.map((evidence) => evidence.node),
-    ...calls.map(({ clerk }) => clerk),
-  ]);
-  return {
-    nodes: sortAscending([...nodes]),
-    position: slot,
-    quorums,
-    deeds,
-    messages: distinct(messages),
-    calls,
-  };
-}
-
-/** The slot named in a check's facts, as `seq` or `slot`. */
-function slotIn({ seq, slot }: RuleFacts): number | null {
-  const position = seq ?? slot;
-  return typeof position === 'number' ? position : null;
-}
-
-/** The requests and replies behind a quorum. A server sends no messages to itself. */
-function getQuorumMessages(
-  { did, ballot, acceptors }: ProofQuorum,
-  { phaseMessageKinds, isPerInstance }: ProtocolTraits,
-  slot: number | null,
-): MessagePattern[] {
-  const [question, answer] = phaseMessageKinds[did];
-  const at = did === 'promised' && !isPerInstance ? null : slot;
-  const owner = ballot.server;
-  return acceptors
-    .filter((acceptor) => acceptor !== owner)
-    .flatMap((acceptor) => [
-      { kind: question, ballot, position: at, from: owner, to: acceptor },
-      { kind: answer, ballot, position: at, from: acceptor, to: owner },
-    ]);
-}
-
-export function toMessagePattern(
-  message: ClusterMessage,
-  { from, to }: { readonly from: Address; readonly to: Address },
-): MessagePattern {
-  const [first, last] = getMessageSlots(message) ?? [null, null];
-  const ballot = isPaxosMessage(message) ? getMessageBallot(message) : null;
-  return { kind: message.kind, ballot, position: first === last ? first : null, from, to };
-}
-
-function distinct(patterns: readonly MessagePattern[]): MessagePattern[] {
-  const isSame = (a: MessagePattern, b: MessagePattern) =>
-    a.kind === b.kind &&
-    a.from === b.from &&
-    a.to === b.to &&
-    a.position === b.position &&
-    isSameBallot(a.ballot, b.ballot);
-  return patterns.filter(
-    (pattern, i) => patterns.findIndex((other) => isSame(pattern, other)) === i,
-  );
-}
 
 const sortAscending = (addresses: readonly Address[]) => [...addresses].sort((a, b) => a - b);
 
@@ -234,3 +152,7 @@ function formatValue(value: Value | null): string {
   if (value === null) return 'nothing';
   return value.length > MAX_SHOWN ? `${value.slice(0, MAX_SHOWN)}…` : value;
 }
+
+export const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {
+  return { node: ballot.server, did: 'asked', ballot, value };
+};

@@ -1,7 +1,6 @@
-import type { ProtocolName } from '../../cluster/settings';
 import type { ClusterEvent, ObservedStep } from '../../cluster/world';
 import type { RuleFacts } from '../../sim/actor';
-import type { GhostFacts } from '../recordFacts';
+import type { GhostFacts } from '../ghostFacts';
 import type { PartialProof, ViolationProof } from './proof';
 
 export interface PropertyInfo {
@@ -11,8 +10,6 @@ export interface PropertyInfo {
   readonly says: string;
   /** Aliases: the names of PMMC's invariants, or of equivalent properties in other protocols. */
   readonly alsoKnownAs?: readonly string[];
-  /** The protocols it applies to. */
-  readonly protocols: readonly ProtocolName[];
   /** Applies to the key/value service, so it can be exercised only with clerks. */
   readonly needsClerks?: true;
   /**

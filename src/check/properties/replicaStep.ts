@@ -3,7 +3,6 @@ import { getKvState } from '../../cluster/serverQueries';
 import { getServerState, type ObservedStep, type ServerState } from '../../cluster/world';
 import { compareBallots } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { type GhostFacts, getSlotFacts } from '../recordFacts';
 import type { PropertyInfo, SafetyProperty } from './property';
 import { checksFromStepView, type StepChecks } from './stepChecks';
@@ -15,7 +14,6 @@ export interface ReplicaStep {
   readonly is: AppliedKvState;
   /** Null when the server starts. */
   readonly previous: AppliedKvState | null;
-  readonly peerBefore: ServerState | null;
   readonly step: ObservedStep;
   /** After the step. */
   readonly facts: GhostFacts;
@@ -23,12 +21,10 @@ export interface ReplicaStep {
 
 /** Defines a property of the replica that took the step. */
 export function replicaProperty(
-  info: Omit<PropertyInfo, 'protocols' | 'scope' | 'of' | 'needsClerks'> &
-    Partial<Pick<PropertyInfo, 'protocols'>>,
+  info: Omit<PropertyInfo, 'scope' | 'of' | 'needsClerks'>,
   rules: StepChecks<ReplicaStep>,
 ): SafetyProperty {
   return {
-    protocols: PROTOCOL_NAMES,
     ...info,
     needsClerks: true,
     scope: 'server',
@@ -44,8 +40,8 @@ function createReplicaStep(step: ObservedStep, facts: GhostFacts): ReplicaStep |
   const peer = server === null ? null : getServerState(step.after, server);
   const is = getKvState(peer);
   if (!peer || !is || server === null) return null;
-  const peerBefore = getServerState(step.before, server);
-  return { server, peer, is, previous: getKvState(peerBefore), peerBefore, step, facts };
+  const previous = getKvState(getServerState(step.before, server));
+  return { server, peer, is, previous, step, facts };
 }
 
 /**

@@ -1,8 +1,6 @@
 import { compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import { PROPOSER_PROPERTIES } from '../../protocols/basic/invariants/proposers';
-import { PROTOCOL_NAMES } from '../../protocols/registry';
 import type { RuleFacts } from '../../sim/actor';
 import { type GhostFacts, getSlotFacts, type SlotFacts } from '../recordFacts';
 import { ACCEPTOR_PROPERTIES } from './acceptors';
@@ -10,6 +8,7 @@ import {
   getChosenQuorums,
   getVoteQuorum,
   type PartialProof,
+  proposalEvidence,
   type ServerEvidence,
   toVoteQuorum,
 } from './proof';
@@ -37,7 +36,6 @@ export const agreementProperty = slotProperty(
     id: 'SD-agreement',
     alsoKnownAs: ['R1'],
     says: 'At most one value is ever chosen in an instance, and all who learn learn the same.',
-    protocols: PROTOCOL_NAMES,
   },
   {
     concerns: ({ chose, learned }) => chose || learned,
@@ -55,7 +53,6 @@ export const validityProperty = slotProperty(
   {
     id: 'SD-validity',
     says: 'Only a value that somebody proposed is chosen or learned.',
-    protocols: PROTOCOL_NAMES,
   },
   {
     concerns: ({ chose, learned }) => chose || learned,
@@ -71,7 +68,6 @@ export const learnedIsChosenProperty = slotProperty(
   {
     id: 'SD-learned-chosen',
     says: 'What a server believes decided has been chosen by a majority.',
-    protocols: PROTOCOL_NAMES,
   },
   {
     concerns: ({ learned }) => learned,
@@ -92,7 +88,7 @@ export const learnedIsChosenProperty = slotProperty(
 );
 
 export const stabilityProperty = slotProperty(
-  { id: 'SD-stability', says: 'A decided value never changes.', protocols: PROTOCOL_NAMES },
+  { id: 'SD-stability', says: 'A decided value never changes.' },
   {
     concerns: ({ previous, is }) => (previous?.decided ?? null) !== null && is !== undefined,
     check({ previous, is }) {
@@ -108,13 +104,11 @@ export const oneValuePerBallotProperty = slotProperty(
     id: 'SD-one-value-per-n',
     alsoKnownAs: ['A4'],
     says: 'One ballot carries one value, whoever asks for it and whoever accepts it.',
-    protocols: PROTOCOL_NAMES,
   },
   {
     concerns: ({ voted, proposed }) => voted || proposed,
-    check({ known, roles }) {
-      const twice =
-        secondValue(known.ballots) ?? (roles === undefined ? null : secondValue(known.asked));
+    check({ known, hasOwnBallots }) {
+      const twice = secondValue(known.ballots) ?? (hasOwnBallots ? secondValue(known.asked) : null);
       return twice && { ballot: twice.ballot };
     },
     prove: (_step, facts, { seq, ballot }) => {
@@ -125,10 +119,6 @@ export const oneValuePerBallotProperty = slotProperty(
     },
   },
 );
-
-const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {
-  return { node: ballot.server, did: 'asked', ballot, value };
-};
 
 /** A vote whose ballot already appears earlier in the list. */
 function secondValue(votes: readonly Vote[]): Vote | null {
@@ -145,15 +135,15 @@ export const chosenIsAdoptedProperty = slotProperty(
     id: 'SD-future',
     alsoKnownAs: ['A5'],
     says: 'Once a value is chosen, all that is asked for or accepted at a higher ballot is that value.',
-    protocols: PROTOCOL_NAMES,
   },
   {
     concerns: ({ voted, proposed, known }) => (voted || proposed) && known.chosen.length > 0,
-    check({ known, roles }) {
+    check({ known, hasOwnBallots }) {
       for (const choice of known.chosen) {
-        // Proposals of Multi-Paxos leaders are covered by MP-safe-command.
+        // A leader's proposals are covered by MP-safe-command.
         const other =
-          otherAbove(known.ballots, choice) ?? (roles && otherAbove(known.asked, choice));
+          otherAbove(known.ballots, choice) ??
+          (hasOwnBallots ? otherAbove(known.asked, choice) : null);
         if (other)
           return {
             chosen: choice.value,
@@ -188,5 +178,4 @@ export const SINGLE_DECREE_PROPERTIES: readonly SafetyProperty[] = [
   ...ACCEPTOR_PROPERTIES,
   oneValuePerBallotProperty,
   chosenIsAdoptedProperty,
-  ...PROPOSER_PROPERTIES,
 ];

@@ -1,13 +1,14 @@
 import type { SlotState } from '../../cluster/protocol';
-import { getSlotState, getTouchedSlots } from '../../cluster/serverQueries';
+import { getSlotState } from '../../cluster/serverQueries';
 import { getServerState, type ObservedStep } from '../../cluster/world';
 import { isSameBallot } from '../../paxos/ballot';
 import type { Vote } from '../../paxos/vote';
-import type { PaxosInstance } from '../../protocols/basic';
-import { getInstance } from '../../protocols/basic/adapter/getInstance';
+import { isSameVote } from '../../paxos/vote';
+import { getProtocolOf } from '../../protocols/registry';
 import type { Address } from '../../sim/address';
 import { type GhostFacts, getSlotFacts, type SlotFacts } from '../recordFacts';
 import type { PropertyInfo, SafetyProperty } from './property';
+import { cacheLatestView, checksFromSlotViews, type StepChecks } from './stepChecks';
 
 /** One step's effect on one slot at one server, with the slot's facts. */
 export interface SlotStep {
@@ -16,24 +17,18 @@ export interface SlotStep {
   readonly previous: SlotState | undefined;
   readonly is: SlotState | undefined;
   readonly known: SlotFacts;
-  /** The server's roles in this instance (basic Paxos only). */
-  readonly rolesBefore: PaxosInstance | undefined;
-  readonly roles: PaxosInstance | undefined;
+  /** The slot has ballots and promises of its own, rather than sharing them with the whole log. */
+  readonly hasOwnBallots: boolean;
   readonly step: ObservedStep;
   /** The acceptor cast a vote. */
   readonly voted: boolean;
   /** That vote is part of a quorum that chose a value. */
   readonly chose: boolean;
   readonly learned: boolean;
-  /** The proposer's value or ballot changed. */
+  /** The value or ballot of the slot's own proposer changed. */
   readonly proposed: boolean;
   /** The acceptor's promised ballot changed. */
   readonly promised: boolean;
-}
-
-export function isSameVote(a: Vote | null, b: Vote | null): boolean {
-  if (a === null || b === null) return a === b;
-  return a === b || (a.value === b.value && isSameBallot(a.ballot, b.ballot));
 }
 
 /** One entry for each slot the step touches. */
@@ -41,23 +36,22 @@ function createSlotSteps(step: ObservedStep, facts: GhostFacts): readonly SlotSt
   const server = step.outcome.node;
   if (server === null) return [];
   const [before, after] = [getServerState(step.before, server), getServerState(step.after, server)];
-  return getTouchedSlots(step, server).map((seq) => {
+  const state = after ?? before;
+  if (!state) return [];
+  const protocol = getProtocolOf(state);
+  return protocol.getTouchedSlots(step, server).map((seq) => {
     const [was, is] = [getSlotState(before, seq), getSlotState(after, seq)];
-    const [rolesBefore, roles] = [getInstance(before, seq), getInstance(after, seq)];
+    const hasOwnBallots = is !== undefined && protocol.promiseScope === 'slot';
     const known = getSlotFacts(facts, seq);
     const vote = is?.vote ?? null;
     const voted = vote !== null && !isSameVote(vote, was?.vote ?? null);
     const chose = voted && isInChosenQuorum(known, vote, server);
     const decided = is?.decided ?? null;
     const learned = decided !== null && decided !== was?.decided;
-    const proposed =
-      roles !== undefined &&
-      roles.proposer !== rolesBefore?.proposer &&
-      (roles.proposer.context.value !== rolesBefore?.proposer.context.value ||
-        roles.proposer.context.ballot !== rolesBefore?.proposer.context.ballot);
+    const proposed = protocol.changesSlotProposer?.(before, after, seq) ?? false;
     const promised = is !== undefined && is.promised !== (was?.promised ?? null);
     const what = { voted, chose, learned, proposed, promised };
-    return { seq, server, previous: was, is, known, rolesBefore, roles, step, ...what };
+    return { seq, server, previous: was, is, known, hasOwnBallots, step, ...what };
   });
 }
 
@@ -67,42 +61,14 @@ function isInChosenQuorum({ chosen }: SlotFacts, { ballot }: Vote, server: Addre
   );
 }
 
-/** Cached, because all properties request the same step in turn. */
-let latest: { step: ObservedStep; facts: GhostFacts; scenes: readonly SlotStep[] } | null = null;
+export const getSlotSteps = cacheLatestView(createSlotSteps);
 
-export function getSlotSteps(step: ObservedStep, facts: GhostFacts): readonly SlotStep[] {
-  if (latest?.step !== step || latest.facts !== facts) {
-    latest = { step, facts, scenes: createSlotSteps(step, facts) };
-  }
-  return latest.scenes;
-}
-
-interface SlotChecks {
-  concerns(view: SlotStep): boolean;
-  check(view: SlotStep): ReturnType<SafetyProperty['check']>;
-  readonly prove?: SafetyProperty['prove'];
-}
+const createChecks = checksFromSlotViews(getSlotSteps);
 
 /** Defines a property that is checked for each slot a step touches. */
 export function slotProperty(
   info: Omit<PropertyInfo, 'scope' | 'of'>,
-  { concerns, check, prove }: SlotChecks,
+  checks: StepChecks<SlotStep>,
 ): SafetyProperty {
-  return {
-    ...info,
-    scope: 'server',
-    of: 'server',
-    concerns(step, facts) {
-      for (const view of getSlotSteps(step, facts)) if (concerns(view)) return true;
-      return false;
-    },
-    check(step, facts) {
-      for (const view of getSlotSteps(step, facts)) {
-        const broken = concerns(view) ? check(view) : null;
-        if (broken) return { seq: view.seq, server: view.server, ...broken };
-      }
-      return null;
-    },
-    ...(prove && { prove }),
-  };
+  return { ...info, scope: 'server', of: 'server', ...createChecks(checks) };
 }

@@ -1,4 +1,5 @@
 import { getFirstRetainedSlot, getKvState, isLeading } from '../../cluster/serverQueries';
+import type { ProtocolName } from '../../cluster/settings';
 import {
   type ClusterMessage,
   getServerState,
@@ -9,7 +10,7 @@ import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import { getProtocolOf, PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol, getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
 import type { Address } from '../../sim/address';
 import { findServer, type SimNode } from '../../sim/world';
 import { isClerk } from '../clerkCalls';
@@ -22,8 +23,9 @@ import { getSlotSteps, type SlotStep } from './slotStep';
  * A coverage condition that should hold now and then. If it never does, the absence of violations
  * means little. Unlike a safety property, it is not an error for it to stay false.
  */
-export interface SometimesProperty
-  extends Pick<PropertyInfo, 'id' | 'says' | 'protocols' | 'needsClerks'> {
+export interface SometimesProperty extends Pick<PropertyInfo, 'id' | 'says' | 'needsClerks'> {
+  /** The protocols it applies to. */
+  readonly protocols: readonly ProtocolName[];
   /** Whether it holds for this step, or for the run up to it. `facts` are those after the step. */
   holds(step: ObservedStep, facts: GhostFacts): boolean;
 }
@@ -181,7 +183,7 @@ function isCopy({ wire: { message, to } }: Posted[number], i: number, posted: Po
 const twoLeaders: SometimesProperty = {
   id: 'two leaders',
   says: 'Two servers believed at once that they lead.',
-  protocols: PROTOCOL_NAMES.filter((name) => PROTOCOL_TRAITS[name].hasLeader),
+  protocols: PROTOCOL_NAMES.filter((name) => getProtocol(name).hasLeader),
   holds({ outcome: { node }, after }) {
     const acting = node === null ? undefined : findServer(after, node);
     return acting !== undefined && leads(acting) && after.nodes.filter(leads).length > 1;

@@ -1,7 +1,7 @@
 import type { ObservedStep } from '../../cluster/world';
 import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
-import type { GhostFacts } from '../recordFacts';
+import type { GhostFacts } from '../ghostFacts';
 import type { SafetyProperty } from './property';
 
 /** A property's checks, written against a view of one step at one server. */
@@ -13,22 +13,26 @@ export interface StepChecks<S> {
 
 type PropertyChecks = Pick<SafetyProperty, 'concerns' | 'check' | 'prove'>;
 
-/**
- * Adapts checks on a step view to the Property interface. `createView` returns null for steps at
- * other kinds of server. The latest view is cached, because all properties request it for the same
- * step in turn.
- */
-export function checksFromStepView<S extends { readonly server: Address }>(
-  createView: (step: ObservedStep, facts: GhostFacts) => S | null,
-): (rules: StepChecks<S>) => PropertyChecks {
-  let latest: { step: ObservedStep; facts: GhostFacts; scene: S | null } | null = null;
+/** Turns checks on a view of a step into a property's methods. */
+export type ChecksAdapter<S> = (checks: StepChecks<S>) => PropertyChecks;
 
-  function getView(step: ObservedStep, facts: GhostFacts): S | null {
+type CreateView<V> = (step: ObservedStep, facts: GhostFacts) => V;
+
+/** Caches the latest view, because all properties request it for the same step in turn. */
+export function cacheLatestView<V>(createView: CreateView<V>): CreateView<V> {
+  let latest: { step: ObservedStep; facts: GhostFacts; view: V } | null = null;
+  return (step, facts) => {
     if (latest?.step !== step || latest.facts !== facts)
-      latest = { step, facts, scene: createView(step, facts) };
-    return latest.scene;
-  }
+      latest = { step, facts, view: createView(step, facts) };
+    return latest.view;
+  };
+}
 
+/** For checks on the server that took the step. `createView` returns null to skip a step. */
+export function checksFromStepView<S extends { readonly server: Address }>(
+  createView: CreateView<S | null>,
+): ChecksAdapter<S> {
+  const getView = cacheLatestView(createView);
   return ({ concerns, check, prove }) => ({
     concerns(step, facts) {
       const view = getView(step, facts);
@@ -38,6 +42,26 @@ export function checksFromStepView<S extends { readonly server: Address }>(
       const view = getView(step, facts);
       const broken = view && check(view);
       return broken ? { server: view.server, ...broken } : null;
+    },
+    ...(prove && { prove }),
+  });
+}
+
+/** For checks on each slot that a step touches. */
+export function checksFromSlotViews<S extends { readonly seq: number; readonly server: Address }>(
+  getViews: CreateView<readonly S[]>,
+): ChecksAdapter<S> {
+  return ({ concerns, check, prove }) => ({
+    concerns(step, facts) {
+      for (const view of getViews(step, facts)) if (concerns(view)) return true;
+      return false;
+    },
+    check(step, facts) {
+      for (const view of getViews(step, facts)) {
+        const broken = concerns(view) ? check(view) : null;
+        if (broken) return { seq: view.seq, server: view.server, ...broken };
+      }
+      return null;
     },
     ...(prove && { prove }),
   });

@@ -1,16 +1,10 @@
 import { SAFETY_PROPERTIES } from '../../check/properties/all';
 import { propertyHasName } from '../../check/properties/lookup';
 import type { CatalogueEntry } from '../../page/loadScenario';
-import type { BugDescription, BugDescriptions } from '../../paxos/bug';
-import {
-  BASIC_KV_BUG_DESCRIPTIONS,
-  MULTI_KV_BUG_DESCRIPTIONS,
-} from '../../paxos/kv/bugDescriptions';
+import type { BugDescription } from '../../paxos/bug';
 import { translateVocabulary } from '../../paxos/translateVocabulary';
 import type { VocabularyName } from '../../paxos/vocabulary';
-import { BASIC_BUG_DESCRIPTIONS } from '../../protocols/basic/bugs/descriptions';
-import { MULTI_BUG_DESCRIPTIONS } from '../../protocols/multi/bugs/descriptions';
-import { PMMC_BUG_DESCRIPTIONS } from '../../protocols/pmmc/bugs/descriptions';
+import { getProtocol } from '../../protocols/registry';
 import { type BugCard, getAvailableBugs } from '../../scenario/bugCatalogue';
 import { getBugLessonId } from '../../scenario/bugLesson';
 import type { ClusterSettings } from '../../scenario/format';
@@ -26,12 +20,6 @@ export interface BugListing extends BugCard, BugDescription {
   /** Id of the bug's lesson; null if it has none. */
   readonly lesson: string | null;
 }
-
-const BUG_DESCRIPTIONS: Readonly<Record<Protocol, BugDescriptions>> = {
-  basic: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
-  multi: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
-  pmmc: PMMC_BUG_DESCRIPTIONS,
-};
 
 /** The bugs of one role. */
 export interface BugListingGroup {
@@ -65,7 +53,7 @@ function createListing(
   const lesson = getBugLessonId(protocol, rule.id);
   return {
     ...rule,
-    ...(BUG_DESCRIPTIONS[protocol][rule.id] as BugDescription),
+    ...(getProtocol(protocol).bugDescriptions[rule.id] as BugDescription),
     number: rule.alsoKnownAs.find((name) => name.startsWith('BL-')) ?? '',
     violatedDescription: rule.breaks && describeProperty(rule.breaks),
     lesson: catalogue.some(({ id }) => id === lesson) ? lesson : null,

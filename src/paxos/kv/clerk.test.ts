@@ -4,19 +4,19 @@ import {
   getFiredRules,
   getSentMessages,
 } from '../../protocols/basic/effects.testkit';
-import type { AnyMessage } from '../../protocols/basic/kv/server';
 import type { ActorStep, Effect } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { ClerkState } from './clerk';
 import { createClerkActor } from './clerkActor';
 import type { QueuedCall } from './clerkRules';
+import type { KvMessage } from './messages';
 import type { OperationKind } from './operation';
 
 /** Clerk C1 and the effects of its latest handler. */
 class Caller {
   readonly actor: ReturnType<typeof createClerkActor>;
   state: ClerkState;
-  effects: readonly Effect<AnyMessage>[] = [];
+  effects: readonly Effect<KvMessage>[] = [];
 
   constructor(timers: Record<string, number> = {}, asksAll = false) {
     this.actor = createClerkActor(asksAll);
@@ -54,7 +54,7 @@ class Caller {
     return getFiredRules(this.effects);
   }
 
-  private after({ state, effects }: ActorStep<ClerkState, AnyMessage>): this {
+  private after({ state, effects }: ActorStep<ClerkState, KvMessage>): this {
     this.state = state;
     this.effects = effects;
     return this;

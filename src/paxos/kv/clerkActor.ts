@@ -1,9 +1,9 @@
 import type { Json } from '../../lib/json';
-import type { AnyMessage } from '../../protocols/basic/kv/server';
 import type { Actor, ActorStep } from '../../sim/actor';
 import { type ClerkState, clerkRole } from './clerk';
 import type { ClerkEvent, QueuedCall } from './clerkRules';
 import { CLERK_RETRY_TIMER, createIdleClerk } from './clerkRules';
+import type { KvMessage } from './messages';
 
 /** Tells a clerk to make one call, or a workload of calls in sequence. */
 export type ClerkCommand =
@@ -13,7 +13,7 @@ export type ClerkCommand =
 const DEFAULT_RETRY_MS = 100;
 
 /** @param asksAll send to all servers at once (DSLabs) rather than in turn (MIT) */
-export function createClerkActor(asksAll: boolean): Actor<ClerkState, AnyMessage, ClerkCommand> {
+export function createClerkActor(asksAll: boolean): Actor<ClerkState, KvMessage, ClerkCommand> {
   return {
     start(self, durable) {
       const retryMs = self.timers[CLERK_RETRY_TIMER] ?? DEFAULT_RETRY_MS;
@@ -27,7 +27,7 @@ export function createClerkActor(asksAll: boolean): Actor<ClerkState, AnyMessage
     timeout: (state) => run(state, { type: 'TIMEOUT' }),
     call(state, request) {
       const calls = request.type === 'call' ? [request.call] : request.calls;
-      return calls.reduce<ActorStep<ClerkState, AnyMessage>>(
+      return calls.reduce<ActorStep<ClerkState, KvMessage>>(
         ({ state: present, effects }, call) => {
           const step = run(present, { type: 'CALL', call });
           return { state: step.state, effects: [...effects, ...step.effects] };
@@ -39,6 +39,6 @@ export function createClerkActor(asksAll: boolean): Actor<ClerkState, AnyMessage
   };
 }
 
-function run(state: ClerkState, event: ClerkEvent): ActorStep<ClerkState, AnyMessage> {
+function run(state: ClerkState, event: ClerkEvent): ActorStep<ClerkState, KvMessage> {
   return clerkRole.step(state, event);
 }

@@ -1,10 +1,10 @@
-import type { AnyMessage } from '../../protocols/basic/kv/server';
+import type { ClusterMessage } from '../../cluster/world';
 import type { Address } from '../../sim/address';
 import { type TestEnvelope, TestNetwork } from '../../sim/testNetwork.testkit';
 import type { KvOperation, OperationKind } from './operation';
 
 /** Key/value servers under test. Replies to clerks are recorded instead of being sent. */
-export class KvTestCluster<S, C> extends TestNetwork<S, AnyMessage, C> {
+export class KvTestCluster<S, C> extends TestNetwork<S, ClusterMessage, C> {
   /** "S1 to C1.1: x", every answer given so far. */
   readonly answers: string[] = [];
   private readonly calls = new Map<number, number>();
@@ -21,7 +21,7 @@ export class KvTestCluster<S, C> extends TestNetwork<S, AnyMessage, C> {
     return this.deliver({ from: operation.clerk, to: address, message });
   }
 
-  protected override post(posted: TestEnvelope<AnyMessage>): void {
+  protected override post(posted: TestEnvelope<ClusterMessage>): void {
     const { from, to, message } = posted;
     if (message.kind === 'reply')
       this.answers.push(`S${from} to C${to - 100}.${message.id}: ${message.result}`);

@@ -1,7 +1,7 @@
 import { canonicalizeFacts, getTimeAfterFacts } from '../../check/canonicalFacts';
 import { isClerk } from '../../check/clerkCalls';
 import type { ActorSystem, NodeMove } from '../../check/explorer/actorSystem';
-import { SAFETY_PROPERTIES } from '../../check/properties/all';
+import { getClusterProperties } from '../../check/properties/all';
 import type { SafetyProperty } from '../../check/properties/property';
 import { type GhostFacts, recordFacts } from '../../check/recordFacts';
 import { getClusterKernel } from '../../cluster/kernels';
@@ -138,10 +138,9 @@ function createPropertyChecks(
   asked: string | undefined,
   worldOf: (nodes: readonly ExplorerNodeState[]) => ClusterWorld,
 ): PropertyChecks {
-  const open = SAFETY_PROPERTIES.filter(({ id, protocols }) => {
-    const isAsked = (asked ?? id) === id && protocols.some((one) => one === protocol);
-    return isAsked && !violations.some(({ property }) => property === id);
-  });
+  const open = getClusterProperties(protocol, true).filter(
+    ({ id }) => (asked ?? id) === id && !violations.some(({ property }) => property === id),
+  );
   const alone = open.filter(({ scope }) => scope === 'server');
   const together = open.filter(({ scope }) => scope === 'cluster');
   return {

@@ -4,7 +4,7 @@ import { forEachEntry } from '../../lib/intMap';
 import type { ClerkState } from '../../paxos/kv';
 import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
 import { formatList, formatThousands } from '../../paxos/ruleText';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { findBug } from '../bugCatalogue';
 import type { Snapshot } from '../run';
@@ -54,7 +54,7 @@ export function describeWorkload({ protocol, world, facts }: Snapshot): string {
     return `${servers} and ${plural(calls, 'call')}`;
   }
   let proposals = facts.commands.length;
-  if (PROTOCOL_TRAITS[protocol].isPerInstance)
+  if (getProtocol(protocol).calls.includes('start'))
     forEachEntry(facts.instances, ({ proposed }) => {
       proposals += proposed.length;
     });

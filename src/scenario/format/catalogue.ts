@@ -1,4 +1,4 @@
-import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { PROTOCOL_NAMES, PROTOCOLS } from '../../protocols/registry';
 import { type BugCard, getAvailableBugs } from '../bugCatalogue';
 import { getBugLessonId } from '../bugLesson';
 import { decodeScenario } from './decode';
@@ -30,8 +30,11 @@ export type BugImpact = 'safety' | 'progress' | 'nothing';
 /** Group titles by folder, in display order. */
 const GROUPS: Readonly<Record<string, string>> = {
   '': 'Start here',
-  multi: 'A stable leader (Multi-Paxos)',
-  pmmc: 'Every role by itself (PMMC)',
+  ...Object.fromEntries(
+    PROTOCOLS.flatMap(({ name, catalogueHeading }) =>
+      catalogueHeading ? [[name, catalogueHeading]] : [],
+    ),
+  ),
   bugs: 'The bug lab: wrong on purpose',
   'mit-paxos': 'MIT 6.824 library tests',
   'mit-kvpaxos': 'MIT 6.824 key/value tests',

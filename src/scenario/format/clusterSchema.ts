@@ -1,5 +1,9 @@
 import * as v from 'valibot';
-import { MAX_CLERKS, MAX_ENABLED_BUGS, MAX_PEERS, MAX_WINDOW } from './limits';
+import type { SchemaBuilders } from '../../cluster/optionDefinitions';
+import type { ProtocolName, ProtocolOptions } from '../../cluster/settings';
+import { formatList } from '../../paxos/ruleText';
+import { getProtocol, PROTOCOL_NAMES, PROTOCOLS } from '../../protocols/registry';
+import { MAX_CLERKS, MAX_ENABLED_BUGS, MAX_PEERS } from './limits';
 import { validateNodeNames } from './nodeNames';
 import { ParseError } from './parseError';
 import { fineMs, name, object, optional, peer, ratio, timerMs } from './primitiveSchemas';
@@ -50,22 +54,58 @@ export const bugIdsSchema = v.pipe(
   v.maxLength(MAX_ENABLED_BUGS, `expected at most ${MAX_ENABLED_BUGS} rule ids`),
 );
 
-const IMPROVEMENT = 'expected "one-value", "clearing" or "lease"';
-
-const players = v.pipe(
+const serverList = v.pipe(
   v.array(peer, 'expected a list of peers, such as ["S1"]'),
   v.minLength(1, 'expected at least one peer'),
   v.maxLength(MAX_PEERS, `expected at most ${MAX_PEERS} peers`),
   v.check((names) => new Set(names).size === names.length, 'expected each name once'),
 );
 
+const SCHEMA_BUILDERS: SchemaBuilders = {
+  wholeNumber: count,
+  serverLists: (keys) =>
+    object(Object.fromEntries(keys.map((key) => [key, optional(serverList)]))) as ReturnType<
+      SchemaBuilders['serverLists']
+    >,
+};
+
+/** The options that all protocols with a leader share. */
+const LEADER_OPTIONS: readonly string[] = ['preemption', 'toSelf'];
+
+const OPTION_DEFINITIONS = new Map(PROTOCOLS.flatMap(({ options }) => Object.entries(options)));
+
+export const PROTOCOL_OPTION_DEFAULTS = Object.fromEntries(
+  [...OPTION_DEFINITIONS].map(([key, option]) => [key, option.default]),
+) as unknown as ProtocolOptions;
+
+function protocolsWithOption(key: string): readonly ProtocolName[] {
+  return PROTOCOLS.filter(({ options, hasLeader }) =>
+    LEADER_OPTIONS.includes(key) ? hasLeader : Object.hasOwn(options, key),
+  ).map(({ name }) => name);
+}
+
+type ProtocolOptionSchemas = {
+  [Key in keyof ProtocolOptions]: v.ExactOptionalSchema<
+    v.GenericSchema<ProtocolOptions[Key]>,
+    undefined
+  >;
+};
+
+function protocolOptionSchemas(): ProtocolOptionSchemas {
+  const entries = [...OPTION_DEFINITIONS].map(([key, { createSchema, description }]) => {
+    const text = `${protocolsWithOption(key).join(', ')}: ${description}`;
+    return [key, optional(v.pipe(createSchema(SCHEMA_BUILDERS), v.description(text)))];
+  });
+  return Object.fromEntries(entries);
+}
+
+const quotedList = (names: readonly string[]) => formatList(names.map((one) => `"${one}"`));
+
 export const cluster = v.pipe(
   object({
     protocol: v.pipe(
-      v.picklist(['basic', 'multi', 'pmmc'], 'expected "basic", "multi" or "pmmc"'),
-      v.description(
-        'basic: one Paxos per instance (MIT lab); multi: a stable leader (DSLabs); pmmc: Paxos Made Moderately Complex.',
-      ),
+      v.picklist(PROTOCOL_NAMES, `expected ${quotedList(PROTOCOL_NAMES).replace(' and ', ' or ')}`),
+      v.description(`${PROTOCOLS.map(({ name, summary }) => `${name}: ${summary}`).join('; ')}.`),
     ),
     peers: v.pipe(count(1, MAX_PEERS), v.description('How many peers; they are called S1, S2, …')),
     clerks: optional(
@@ -107,7 +147,7 @@ export const cluster = v.pipe(
           'expected "wait", "retry", "backoff" or "pre-vote"',
         ),
         v.description(
-          'multi, pmmc: what a leader or candidate does when it sees a higher ballot. wait (default): waits for its owner to lead, which pmmc finds out by pings; retry: runs phase 1 again at once; backoff: runs it again after a pause drawn by chance, which grows; pre-vote (multi): waits, and whoever misses the leader asks first whether a majority hears none either.',
+          `${protocolsWithOption('preemption').join(', ')}: what a leader or candidate does when it sees a higher ballot. wait (default): waits for its owner to lead, which pmmc finds out by pings; retry: runs phase 1 again at once; backoff: runs it again after a pause drawn by chance, which grows; pre-vote (multi): waits, and whoever misses the leader asks first whether a majority hears none either.`,
         ),
       ),
     ),
@@ -115,7 +155,7 @@ export const cluster = v.pipe(
       v.pipe(
         v.picklist(['call', 'message'], 'expected "call" or "message"'),
         v.description(
-          'multi, pmmc: whether what a server says to itself is a function call (default) or travels as a message, as on the CS 505 slides.',
+          `${protocolsWithOption('toSelf').join(', ')}: whether what a server says to itself is a function call (default) or travels as a message, as on the CS 505 slides.`,
         ),
       ),
     ),
@@ -127,53 +167,7 @@ export const cluster = v.pipe(
         ),
       ),
     ),
-    announce: optional(
-      v.pipe(
-        v.picklist(['once', 'until-answered'], 'expected "once" or "until-answered"'),
-        v.description(
-          'basic: whether a decision is sent once (default), as in the lecture’s pseudo-code, or again until everyone has answered, as in the notes of the hand-out.',
-        ),
-      ),
-    ),
-    tellDone: optional(
-      v.pipe(
-        v.picklist(['own', 'all'], 'expected "own" or "all"'),
-        v.description(
-          'basic: whether a message carries its sender’s own Done (default, the lab’s rule), or what it knows of everybody’s.',
-        ),
-      ),
-    ),
-    window: optional(
-      v.pipe(
-        count(1, MAX_WINDOW),
-        v.description(
-          'pmmc: how far ahead of the first slot not applied a replica may propose, and how many slots later a new configuration takes effect. Default: 5.',
-        ),
-      ),
-    ),
-    roles: optional(
-      v.pipe(
-        object({
-          replicas: optional(players),
-          leaders: optional(players),
-          acceptors: optional(players),
-        }),
-        v.description(
-          'pmmc: who plays which role at first; a list that is absent means everybody.',
-        ),
-      ),
-    ),
-    improvements: optional(
-      v.pipe(
-        v.array(
-          v.picklist(['one-value', 'clearing', 'lease'], IMPROVEMENT),
-          'expected a list of improvements',
-        ),
-        v.description(
-          'pmmc: what makes the protocol practical. one-value: acceptors keep one value a slot; clearing: leaders and acceptors forget what enough replicas have applied; lease: one replica at a time answers reads by itself.',
-        ),
-      ),
-    ),
+    ...protocolOptionSchemas(),
     broken: optional(
       v.pipe(
         bugIdsSchema,
@@ -191,30 +185,29 @@ export type RawCluster = v.InferOutput<typeof cluster>;
  * Rejects options that the protocol does not support, which would otherwise be silently ignored.
  */
 export function validateClusterOptions(raw: RawCluster): void {
-  for (const [key, ...protocols] of PROTOCOL_SPECIFIC_OPTIONS) {
-    if (raw[key] === undefined || protocols.some((one) => one === raw.protocol)) continue;
-    const named = protocols.map((one) => `"${one}"`).join(' and ');
-    const which = protocols.length > 1 ? 'protocols' : 'protocol';
-    throw new ParseError(`/cluster/${key}`, `"${key}" is for the ${which} ${named} only`);
+  function requireProtocol(key: string, what: string, protocols: readonly ProtocolName[]): void {
+    if (protocols.includes(raw.protocol)) return;
+    const noun = protocols.length > 1 ? 'protocols' : 'protocol';
+    throw new ParseError(
+      `/cluster/${key}`,
+      `"${what}" is for the ${noun} ${quotedList(protocols)} only`,
+    );
   }
-  if (raw.protocol === 'pmmc' && raw.preemption === 'pre-vote')
-    throw new ParseError('/cluster/preemption', '"pre-vote" is for the protocol "multi" only');
+  for (const key of [...LEADER_OPTIONS, ...OPTION_DEFINITIONS.keys()])
+    if (Object.hasOwn(raw, key)) requireProtocol(key, key, protocolsWithOption(key));
+  const { preemption } = raw;
+  if (preemption) {
+    const supporting = PROTOCOL_NAMES.filter((one) =>
+      getProtocol(one).preemptions.includes(preemption),
+    );
+    requireProtocol('preemption', preemption, supporting);
+  }
   if (raw.roles)
     validateNodeNames(raw.roles, 'roles', '/cluster/roles', {
       peers: raw.peers,
       clerks: raw.clerks ?? 0,
     });
 }
-
-const PROTOCOL_SPECIFIC_OPTIONS = [
-  ['preemption', 'multi', 'pmmc'],
-  ['toSelf', 'multi', 'pmmc'],
-  ['announce', 'basic'],
-  ['tellDone', 'basic'],
-  ['window', 'pmmc'],
-  ['roles', 'pmmc'],
-  ['improvements', 'pmmc'],
-] as const;
 
 const DEFAULT_NETWORK: NetworkSettings = { delay: [5, 15], loss: 0, replyLoss: 0, duplicate: 0 };
 
@@ -232,10 +225,7 @@ export function applyClusterDefaults(raw: RawCluster): ClusterSettings {
     preemption: raw.preemption ?? 'wait',
     toSelf: raw.toSelf ?? 'call',
     edition: raw.edition ?? 1,
-    announce: raw.announce ?? 'once',
-    tellDone: raw.tellDone ?? 'own',
-    window: raw.window ?? 5,
-    roles: raw.roles ?? {},
-    improvements: raw.improvements ?? [],
+    ...PROTOCOL_OPTION_DEFAULTS,
+    ...Object.fromEntries(Object.entries(raw).filter(([key]) => OPTION_DEFINITIONS.has(key))),
   };
 }

@@ -8,8 +8,6 @@ export const MAX_SCRIPT_STEPS = 100_000;
 export const MAX_UNROLLED_PARTS = 1_000_000;
 export const MAX_INTERPOLATED_CHARS = 4_000_000;
 export const MAX_PEERS = 9;
-/** Slots that a PMMC replica may have in flight. */
-export const MAX_WINDOW = 100;
 export const MAX_CLERKS = 30;
 export const MAX_WORKLOAD_CALLS = 1000;
 export const MAX_SEQ = 1_000_000_000;

@@ -1,6 +1,6 @@
 import type { ClusterCall } from '../../cluster/world';
 import type { QueuedCall } from '../../paxos/kv';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { isKnownBug } from '../bugCatalogue';
 import type { ClusterSettings } from '../format';
@@ -75,7 +75,7 @@ function findCallError(
   { node, request }: { readonly node: Address; readonly request: ClusterCall },
   cluster: ClusterSettings,
 ): string | null {
-  const known = node > CLERK_ADDRESS_BASE ? CLERK_CALLS : PROTOCOL_TRAITS[cluster.protocol].calls;
+  const known = node > CLERK_ADDRESS_BASE ? CLERK_CALLS : getProtocol(cluster.protocol).calls;
   if (!known.some((call) => call === request.type))
     return `nobody can call ${request.type} at ${formatAddress(node)}`;
   return findNotServerError(

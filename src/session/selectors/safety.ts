@@ -1,4 +1,5 @@
-import { findPropertyById, getClusterProperties } from '../../check/properties/lookup';
+import { getClusterProperties } from '../../check/properties/all';
+import { findPropertyById } from '../../check/properties/lookup';
 import type { PropertyInfo, Violation } from '../../check/properties/property';
 import { SOMETIMES_PROPERTIES } from '../../check/properties/sometimes';
 import { type PhraseOrString, toPhrase } from '../../paxos/phrase';
@@ -90,7 +91,7 @@ export function getPropertyStatement(property: string): PhraseOrString {
   return known ? toPhrase(known.says) : property;
 }
 
-type Applying = Pick<PropertyInfo, 'protocols' | 'needsClerks'>;
+type Applying = (typeof SOMETIMES_PROPERTIES)[number];
 
 function appliesTo({ protocols, needsClerks }: Applying, { protocol, world }: Snapshot): boolean {
   return protocols.some((one) => one === protocol) && (!needsClerks || world.clerks.length > 0);

@@ -1,11 +1,6 @@
+import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
-import {
-  type BasicServerData,
-  type BasicServerState,
-  getServerState,
-  type ObservedStep,
-} from '../../../cluster/world';
 import { findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
 import { type Ballot, formatBallot } from '../../../paxos/ballot';
 import type { Value } from '../../../paxos/value';
@@ -18,12 +13,18 @@ import {
   isBasicReply,
   type PaxosInstance,
 } from '..';
+import { BASIC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
+import { BASIC_LIKELY_BUGS } from '../bugs/likelyBugs';
+import { BASIC_INVARIANTS } from '../invariants';
+import { BASIC_FACT_RECORDER } from '../invariants/facts';
 import { BASIC_KV_BUGS, createBasicKvServer } from '../kv/bugs';
 import { BASIC_MESSAGE_KINDS } from '../messages';
 import { BASIC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
-import { getEventInstance } from './getEventInstance';
 import { getInstance } from './getInstance';
 import { BASIC_HEADLINE_PRIORITY } from './headlinePriority';
+import { changesProposer, getTouchedInstances } from './instanceChanges';
+import { BASIC_OPTIONS } from './options';
+import type { BasicServerData, BasicServerState } from './types';
 
 const selectBasicBugs = selectById(BASIC_BUGS);
 
@@ -34,6 +35,9 @@ const selectBasicBugs = selectById(BASIC_BUGS);
 export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMessage> = {
   name: 'basic',
   label: 'One Paxos per instance',
+  summary: 'one Paxos per instance (MIT lab)',
+  slotName: 'instance',
+  promiseScope: 'slot',
   isPerInstance: true,
   hasLeader: false,
   hasSeparateRoles: false,
@@ -47,6 +51,9 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   firstLesson: 'opening',
   showsLogInLessons: false,
   newRunSettings: { announce: 'until-answered', tellDone: 'all' },
+  options: BASIC_OPTIONS,
+
+  recognizes: (value) => 'seq' in value || 'instances' in value,
 
   server({ clerks, edition, announce, tellDone }, bugIds = []) {
     const settings = { edition, announce, tellDone };
@@ -58,7 +65,14 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
     );
   },
   bugs: BASIC_BUG_GROUPS,
-  getServiceBugs: () => BASIC_KV_BUGS,
+  serviceBugs: BASIC_KV_BUGS,
+  bugDescriptions: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
+  likelyBugs: BASIC_LIKELY_BUGS,
+  invariants: BASIC_INVARIANTS,
+  factRecorder: BASIC_FACT_RECORDER,
+  createProofSetup: (_acceptors, proposers) => ({
+    script: proposers.map(({ peer, value }) => ({ start: { peer, seq: 0, value } })),
+  }),
 
   isReply: isBasicReply,
   identityOf: getBasicMessageIdentity,
@@ -126,10 +140,9 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
     requests: replica?.context.pending.map(({ operation }) => operation) ?? [],
   }),
 
-  getTouchedSlots(step, server) {
-    const seq = getEventInstance(step);
-    return seq === null ? getStartedInstances(step, server) : [seq];
-  },
+  getTouchedSlots: getTouchedInstances,
+  changesSlotProposer: (was, is, seq) =>
+    changesProposer(getInstance(was, seq), getInstance(is, seq)),
   getChangedProposalSlots: () => [],
 
   rules: BASIC_RULE_DESCRIPTIONS,
@@ -152,13 +165,4 @@ function lastDecidedIn(instances: BasicServerData['instances']): number {
 function isDriving(instance: PaxosInstance | undefined): boolean {
   const phase = instance?.proposer.value;
   return phase !== undefined && phase !== 'idle' && phase !== 'decided';
-}
-
-/** The instances changed by the replica's own calls to Start in this step. */
-function getStartedInstances({ before, after, outcome }: ObservedStep, server: number): number[] {
-  const seqs = outcome.explanations.flatMap(({ rule, because: { seq } }) =>
-    rule === 'proposer.start' && typeof seq === 'number' ? [seq] : [],
-  );
-  const [was, is] = [getServerState(before, server), getServerState(after, server)];
-  return seqs.filter((seq) => getInstance(was, seq) !== getInstance(is, seq));
 }

@@ -1,19 +1,20 @@
+import type { GhostFacts } from '../../../check/ghostFacts';
 import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
 import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
-import type { GhostFacts } from '../../../check/recordFacts';
 import { getServerState, type ObservedStep } from '../../../cluster/world';
 import type { IntMap } from '../../../lib/intMap';
 import { changedKeys, getAt } from '../../../lib/intMap';
 import { isSameBallot } from '../../../paxos/ballot';
 import { type BasicMessage, getOwnDone, type PaxosInstance, type Peer } from '..';
 import { getEventInstance } from '../adapter/getEventInstance';
+import type { BasicServerState } from '../adapter/types';
 
 /** One step at one basic Paxos peer. */
-interface PeerStep {
+export interface PeerStep {
   readonly server: number;
-  readonly peer: Peer;
+  readonly peer: BasicServerState;
   /** Null when the peer starts. */
-  readonly before: Peer | null;
+  readonly before: BasicServerState | null;
   readonly step: ObservedStep;
   /** After the step. */
   readonly facts: GhostFacts;
@@ -21,10 +22,10 @@ interface PeerStep {
 
 /** Defines a property of the peer that took the step. */
 export function peerProperty(
-  about: Omit<PropertyInfo, 'protocols' | 'scope' | 'of'>,
+  about: Omit<PropertyInfo, 'scope' | 'of'>,
   rules: StepChecks<PeerStep>,
 ): SafetyProperty {
-  return { ...about, protocols: ['basic'], scope: 'server', of: 'server', ...createChecks(rules) };
+  return { ...about, scope: 'server', of: 'server', ...createChecks(rules) };
 }
 
 const createChecks = checksFromStepView(createPeerStep);
@@ -32,8 +33,8 @@ const createChecks = checksFromStepView(createPeerStep);
 function createPeerStep(step: ObservedStep, facts: GhostFacts): PeerStep | null {
   const server = step.outcome.node;
   if (server === null) return null;
-  const peer = getServerState(step.after, server) as Peer | null;
-  const before = getServerState(step.before, server) as Peer | null;
+  const peer = getServerState(step.after, server) as BasicServerState | null;
+  const before = getServerState(step.before, server) as BasicServerState | null;
   return peer ? { server, peer, before, step, facts } : null;
 }
 
@@ -308,10 +309,6 @@ export const PEER_PROPERTIES: readonly SafetyProperty[] = [
   independentInstancesProperty,
   statusFinalProperty,
   messageBudgetProperty,
-];
-
-/** The basic Paxos variants of the shared garbage collection properties. */
-export const BASIC_GC_PROPERTIES: readonly SafetyProperty[] = [
   basicGcNeededProperty,
   basicGcMonotoneProperty,
 ];

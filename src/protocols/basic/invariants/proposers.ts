@@ -1,23 +1,20 @@
+import { getSlotFacts, type PromiseFact, type SlotFacts } from '../../../check/ghostFacts';
 import {
   getPromiseQuorum,
   getVoteQuorum,
   type ServerEvidence,
 } from '../../../check/properties/proof';
 import type { SafetyProperty } from '../../../check/properties/property';
-import { type SlotStep, slotProperty } from '../../../check/properties/slotStep';
-import { getSlotFacts, type PromiseFact, type SlotFacts } from '../../../check/recordFacts';
-import { getQuorumSizeAt } from '../../../cluster/members';
 import { type Ballot, compareBallots, isSameBallot } from '../../../paxos/ballot';
+import { majoritySize } from '../../../paxos/quorum';
 import type { Vote } from '../../../paxos/vote';
 import type { Address } from '../../../sim/address';
+import { type InstanceStep, instanceProperty } from './instanceStep';
 
-const BASIC_ONLY = ['basic'] as const;
-
-export const uniqueBallotProperty = slotProperty(
+export const uniqueBallotProperty = instanceProperty(
   {
     id: 'SD-number-unique',
     says: 'A proposer’s ballots are its own and strictly increase, over restarts too.',
-    protocols: BASIC_ONLY,
   },
   {
     concerns: (view) => getStartedBallot(view) !== null,
@@ -45,7 +42,13 @@ export const uniqueBallotProperty = slotProperty(
 );
 
 /** The ballot the proposer starts in this step, whether new or repeated. */
-function getStartedBallot({ seq, roles, rolesBefore, proposed, step }: SlotStep): Ballot | null {
+function getStartedBallot({
+  seq,
+  roles,
+  rolesBefore,
+  proposed,
+  step,
+}: InstanceStep): Ballot | null {
   if (!roles || !proposed) return null;
   const { ballot } = roles.proposer.context;
   if (!isSameBallot(ballot, rolesBefore?.proposer.context.ballot ?? null)) return ballot;
@@ -57,14 +60,14 @@ function getStartedBallot({ seq, roles, rolesBefore, proposed, step }: SlotStep)
 }
 
 /** The proposal issued in this step, if any. */
-function getIssuedProposal({ roles, proposed }: SlotStep): Vote | null {
+function getIssuedProposal({ roles, proposed }: InstanceStep): Vote | null {
   if (!roles || !proposed) return null;
   const { ballot, value } = roles.proposer.context;
   return ballot && value !== null ? { ballot, value } : null;
 }
 
 /** The acceptors that the proposer counted as a majority to decide in this step. */
-function getDecidingVoters({ roles, rolesBefore }: SlotStep): readonly Address[] | null {
+function getDecidingVoters({ roles, rolesBefore }: InstanceStep): readonly Address[] | null {
   if (roles?.proposer.value !== 'decided') return null;
   const { acceptances } = roles.proposer.context;
   return acceptances.length > 0 && acceptances !== rolesBefore?.proposer.context.acceptances
@@ -72,17 +75,16 @@ function getDecidingVoters({ roles, rolesBefore }: SlotStep): readonly Address[]
     : null;
 }
 
-export const distinctQuorumProperty = slotProperty(
+export const distinctQuorumProperty = instanceProperty(
   {
     id: 'SD-quorum-distinct',
     says: 'Whoever goes on has a majority behind it: different acceptors, each of which said yes to this very ballot.',
-    protocols: BASIC_ONLY,
   },
   {
     concerns: (view) => getIssuedProposal(view) !== null || getDecidingVoters(view) !== null,
     check(view) {
       const { known, roles, step } = view;
-      const majority = getQuorumSizeAt(step.after, view.seq);
+      const majority = majoritySize(step.after.nodes.length);
       const asked = getIssuedProposal(view);
       if (asked) {
         const counted = roles?.proposer.context.promises.map(({ from }) => from) ?? [];
@@ -132,11 +134,10 @@ function isQuorum(
   );
 }
 
-export const safeProposalProperty = slotProperty(
+export const safeProposalProperty = instanceProperty(
   {
     id: 'SD-P2c',
     says: 'A proposer asks for the value of the highest vote that a majority of promises tells of, for its own only if they tell of none.',
-    protocols: BASIC_ONLY,
   },
   {
     concerns: (view) => getIssuedProposal(view) !== null,
@@ -144,7 +145,7 @@ export const safeProposalProperty = slotProperty(
       const asked = getIssuedProposal(view);
       if (!asked) return null;
       const promises = view.known.promises.filter((one) => isSameBallot(one.ballot, asked.ballot));
-      const majority = getQuorumSizeAt(view.step.after, view.seq);
+      const majority = majoritySize(view.step.after.nodes.length);
       return isSafe(asked.value, promises, majority) ? null : { ...asked };
     },
     prove: (_step, facts, { seq, server, ballot, value }) => {

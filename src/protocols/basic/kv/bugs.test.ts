@@ -1,7 +1,7 @@
+import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions';
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, setAt } from '../../../lib/intMap';
 import { applyBugs } from '../../../paxos/bug';
-import { BASIC_KV_BUG_DESCRIPTIONS } from '../../../paxos/kv/bugDescriptions';
 import {
   encodeOperation,
   type KvOperation,

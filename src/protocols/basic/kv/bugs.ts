@@ -1,12 +1,14 @@
 import { findLastKey } from '../../../lib/intMap';
 import { applyBugs, type Bug } from '../../../paxos/bug';
+import type { KvMessage } from '../../../paxos/kv/messages';
 import { encodeOperation, isSameOperation, NO_OP } from '../../../paxos/kv/operation';
 import { lookUpKey } from '../../../paxos/kv/store';
 import type { Actor } from '../../../sim/actor';
 import type { BasicBug } from '..';
 import { type BasicCall, type BasicSettings, createBasicPeer, type Peer } from '..';
+import type { BasicMessage } from '../messages';
 import { getReplicaRules, type ReplicaRules } from './replicaRules';
-import { type AnyMessage, type BasicKvServer, createKvServerWithRules } from './server';
+import { type BasicKvServer, createKvServerWithRules } from './server';
 
 export type BasicKvBug = Bug<ReplicaRules>;
 
@@ -173,7 +175,7 @@ export function createBasicKvServer(
   settings: BasicSettings,
   paxosBugs: readonly BasicBug[] = [],
   kvBugs: readonly BasicKvBug[] = [],
-): Actor<BasicKvServer, AnyMessage, BasicCall> {
+): Actor<BasicKvServer, BasicMessage | KvMessage, BasicCall> {
   const library = createBasicPeer(settings, paxosBugs);
   return createKvServerWithRules(library, applyBugs(getReplicaRules(settings.edition), kvBugs));
 }

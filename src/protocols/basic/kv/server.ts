@@ -1,8 +1,6 @@
 import type { Json } from '../../../lib/json';
 import type { KvMessage } from '../../../paxos/kv/messages';
 import type { Actor, ActorStep, Effect } from '../../../sim/actor';
-import type { MultiMessage } from '../../multi';
-import type { PmmcMessage } from '../../pmmc';
 import { type BasicCall, type BasicMessage, defaultPeer, type Peer } from '..';
 import { pollStatus } from './pollStatus';
 import { createReplicaRole, type ReplicaRole, type ReplicaState } from './replica';
@@ -15,13 +13,10 @@ export interface BasicKvServer extends Peer {
   readonly replica: ReplicaState;
 }
 
-/** A message of any protocol. A cluster never mixes protocols. */
-export type AnyMessage = BasicMessage | MultiMessage | PmmcMessage | KvMessage;
-
 /** A slow agreement gets this many retry timeouts before its hole is filled. */
 const PATIENCE_IN_RETRIES = 20;
 
-type Effects = Effect<AnyMessage>[];
+type Effects = Effect<BasicMessage | KvMessage>[];
 
 interface DurableServer {
   readonly peer: Json;
@@ -38,7 +33,7 @@ interface ServerParts {
 export function createKvServerWithRules(
   library: Actor<Peer, BasicMessage, BasicCall>,
   rules: ReplicaRules,
-): Actor<BasicKvServer, AnyMessage, BasicCall> {
+): Actor<BasicKvServer, BasicMessage | KvMessage, BasicCall> {
   const parts: ServerParts = { library, replica: createReplicaRole(rules), rules };
   return {
     start(self, durable) {
@@ -58,7 +53,7 @@ export function createKvServerWithRules(
       }
       // Replies are only sent to clerks.
       if (message.kind === 'reply') return { state, effects: [] };
-      return afterPeerStep(parts, state, library.receive(state, from, message as BasicMessage));
+      return afterPeerStep(parts, state, library.receive(state, from, message));
     },
 
     timeout(state, name) {
@@ -97,7 +92,7 @@ function afterPeerStep(
   parts: ServerParts,
   before: BasicKvServer,
   step: ActorStep<Peer, BasicMessage>,
-): ActorStep<BasicKvServer, AnyMessage> {
+): ActorStep<BasicKvServer, BasicMessage | KvMessage> {
   return wakeReplica(parts, step.state as BasicKvServer, [...step.effects], before);
 }
 
@@ -107,7 +102,7 @@ function wakeReplica(
   state: BasicKvServer,
   effects: Effects,
   before: BasicKvServer | null,
-): ActorStep<BasicKvServer, AnyMessage> {
+): ActorStep<BasicKvServer, BasicMessage | KvMessage> {
   const { value, context } = state.replica;
   const max =
     value === 'resting' ? parts.rules.findNewInstance(state, before, context.applied) : null;
@@ -120,7 +115,7 @@ function runReplica(
   state: BasicKvServer,
   event: ReplicaEvent,
   effects: Effects,
-): ActorStep<BasicKvServer, AnyMessage> {
+): ActorStep<BasicKvServer, BasicMessage | KvMessage> {
   const step = parts.replica.step(state.replica, event);
   let next: BasicKvServer = { ...state, replica: step.state };
   for (const effect of step.effects) next = routeEffect(parts, next, effect, effects);

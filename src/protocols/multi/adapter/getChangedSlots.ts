@@ -1,7 +1,9 @@
+import { getServerState, type ObservedStep } from '../../../cluster/world';
 import { changedKeys, type IntMap } from '../../../lib/intMap';
-import type { MultiRecords } from '..';
+import type { Address } from '../../../sim/address';
+import type { MultiRecords, MultiServer } from '..';
 
-export const EMPTY_SLOT_MAP: IntMap<never> = { size: 0, chunks: [] };
+const EMPTY_SLOT_MAP: IntMap<never> = { size: 0, chunks: [] };
 const EMPTY = {
   acceptor: { context: { accepted: EMPTY_SLOT_MAP } },
   learner: { context: { decided: EMPTY_SLOT_MAP } },
@@ -14,4 +16,16 @@ export function getChangedSlots(was: MultiRecords | null, is: MultiRecords): rea
   const learned = changedKeys(before.learner.context.decided, is.learner.context.decided);
   if (voted.length === 0 || learned.length === 0) return voted.length === 0 ? learned : voted;
   return [...new Set([...voted, ...learned])].sort((a, b) => a - b);
+}
+
+/** The slots whose proposal or vote count changed at the leader, ascending. */
+export function getChangedProposalSlots(
+  { before, after }: ObservedStep,
+  server: Address,
+): readonly number[] {
+  const was = getServerState(before, server) as MultiServer | null;
+  const is = getServerState(after, server) as MultiServer | null;
+  return is
+    ? changedKeys(was?.leader.context.proposals ?? EMPTY_SLOT_MAP, is.leader.context.proposals)
+    : [];
 }

@@ -1,18 +1,9 @@
+import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
+import { LEADER_FACT_RECORDER } from '../../../check/leaderFacts';
 import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
-import {
-  getServerState,
-  type MultiServerData,
-  type MultiServerState,
-} from '../../../cluster/world';
-import {
-  changedKeys,
-  forEachEntry,
-  getAt,
-  type IntMap,
-  keysFrom,
-  lastKey,
-} from '../../../lib/intMap';
+import { getServerState } from '../../../cluster/world';
+import { forEachEntry, getAt, type IntMap, keysFrom, lastKey } from '../../../lib/intMap';
 import { formatBallot, isSameBallot } from '../../../paxos/ballot';
 import type { Value } from '../../../paxos/value';
 import type { MessageCategory } from '../../../paxos/viewModels';
@@ -30,13 +21,20 @@ import {
   MULTI_BUGS,
   type MultiMessage,
 } from '..';
+import { MULTI_BUG_DESCRIPTIONS } from '../bugs/descriptions';
+import { MULTI_LIKELY_BUGS } from '../bugs/likelyBugs';
+import { MULTI_INVARIANTS } from '../invariants';
 import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
 import { createMultiKvServer } from '../kv/server';
 import { MULTI_MESSAGE_KINDS } from '../messages';
 import { MULTI_RULE_DESCRIPTIONS } from '../ruleDescriptions';
-import { EMPTY_SLOT_MAP, getChangedSlots } from './getChangedSlots';
+import type { MultiRecords } from '../slots';
+import { getChangedProposalSlots, getChangedSlots } from './getChangedSlots';
 import { MULTI_HEADLINE_PRIORITY } from './headlinePriority';
+import { createProofSetup } from './proofSetup';
+import type { MultiServerState } from './types';
 
+const MESSAGE_KINDS: ReadonlySet<unknown> = new Set(MULTI_MESSAGE_KINDS);
 const selectMultiBugs = selectById(MULTI_BUGS);
 const selectServiceBugs = selectById(MULTI_KV_BUGS);
 
@@ -44,9 +42,13 @@ const selectServiceBugs = selectById(MULTI_KV_BUGS);
  * Multi-Paxos with a stable leader (CS 505, DSLabs lab 3). With clerks, each server also runs the
  * key/value service.
  */
-export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMessage> = {
+export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessage> = {
   name: 'multi',
   label: 'Multi-Paxos, a leader',
+  summary: 'a stable leader (DSLabs)',
+  catalogueHeading: 'A stable leader (Multi-Paxos)',
+  slotName: 'slot',
+  promiseScope: 'log',
   isPerInstance: false,
   hasLeader: true,
   hasSeparateRoles: false,
@@ -60,6 +62,13 @@ export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMes
   firstLesson: 'multi/stable-leader',
   showsLogInLessons: true,
   newRunSettings: {},
+  options: {},
+
+  // Only running servers are tagged.
+  recognizes(value) {
+    if ('protocol' in value) return value.protocol === multiProtocol.name;
+    return 'kind' in value ? MESSAGE_KINDS.has(value.kind) : 'learner' in value;
+  },
 
   server({ clerks, preemption, toSelf, edition }, bugIds) {
     const settings = { preemption, toSelf, edition };
@@ -72,7 +81,12 @@ export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMes
       : createMultiKvServer(settings);
   },
   bugs: MULTI_BUG_GROUPS,
-  getServiceBugs: () => MULTI_KV_BUGS,
+  serviceBugs: MULTI_KV_BUGS,
+  bugDescriptions: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
+  likelyBugs: MULTI_LIKELY_BUGS,
+  invariants: MULTI_INVARIANTS,
+  factRecorder: LEADER_FACT_RECORDER,
+  createProofSetup,
 
   isReply: isMultiReply,
   identityOf: getMultiMessageIdentity,
@@ -153,15 +167,7 @@ export const multiProtocol: Protocol<MultiServerState, MultiServerData, MultiMes
       ? getChangedSlots(getServerState(step.before, server) as MultiServerState | null, is)
       : [];
   },
-  getChangedProposalSlots({ before, after }, server) {
-    const [was, is] = [
-      getServerState(before, server),
-      getServerState(after, server),
-    ] as (MultiServerState | null)[];
-    return is
-      ? changedKeys(was?.leader.context.proposals ?? EMPTY_SLOT_MAP, is.leader.context.proposals)
-      : [];
-  },
+  getChangedProposalSlots,
 
   rules: MULTI_RULE_DESCRIPTIONS,
   headlinePriority: MULTI_HEADLINE_PRIORITY,

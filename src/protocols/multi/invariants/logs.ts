@@ -1,7 +1,6 @@
-import { leaderServerProperty } from '../../../check/properties/leaderStep';
 import { getChosenQuorums, type ServerEvidence } from '../../../check/properties/proof';
 import type { SafetyProperty } from '../../../check/properties/property';
-import { getServerData } from '../../../cluster/serverQueries';
+import { getServerData } from '../../../cluster/serverData';
 import type { ObservedStep } from '../../../cluster/world';
 import { firstKey, getAt, type IntMap } from '../../../lib/intMap';
 import { majoritySize } from '../../../paxos/quorum';
@@ -15,6 +14,7 @@ import {
   lastNonEmpty,
   type MultiRecords,
 } from '../slots';
+import { leaderServerProperty } from './leaderStep';
 
 /** Every server's records, from memory or disk; null for a lost disk. */
 function recordsIn(world: ObservedStep['after']): readonly (MultiRecords | null)[] {

@@ -1,6 +1,6 @@
 import { getAt } from '../../../lib/intMap';
 import type { Json } from '../../../lib/json';
-import type { KvRequestMessage } from '../../../paxos/kv/messages';
+import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
 import { sendReply } from '../../../paxos/kv/messages';
 import {
   decodeOperation,
@@ -18,7 +18,6 @@ import {
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
 import type { Actor, ActorStep, Effect } from '../../../sim/actor';
-import type { AnyMessage } from '../../basic/kv/server';
 import {
   createMultiPeer,
   isMultiLeader,
@@ -44,14 +43,14 @@ export interface MultiKvServer extends MultiServer {
   readonly service: MultiKvState;
 }
 
-type Effects = Effect<AnyMessage>[];
+type Effects = Effect<MultiMessage | KvMessage>[];
 
 interface DurableServer {
   readonly peer: Json;
   readonly service: MultiKvState;
 }
 
-export type MultiKvActor = Actor<MultiKvServer, AnyMessage, MultiCall>;
+export type MultiKvActor = Actor<MultiKvServer, MultiMessage | KvMessage, MultiCall>;
 
 /** The decisions that the service's correctness depends on. Bugs override them. */
 export interface MultiKvRules {
@@ -142,7 +141,7 @@ export function createMultiKvServerWithRules(
       if (message.kind === 'request') return request(state, message);
       // Replies are only sent to clerks.
       if (message.kind === 'reply') return { state, effects: [] };
-      return afterPaxosStep(state.service, paxos.receive(state, from, message as MultiMessage));
+      return afterPaxosStep(state.service, paxos.receive(state, from, message));
     },
     timeout: (state, name) => afterPaxosStep(state.service, paxos.timeout(state, name)),
     call: (state, call) => afterPaxosStep(state.service, paxos.call(state, call)),

@@ -1,15 +1,7 @@
+import { LEADER_FACT_RECORDER } from '../../../check/leaderFacts';
 import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
-import type { ClusterSettings } from '../../../cluster/settings';
-import { getServerState, type PmmcServerState } from '../../../cluster/world';
-import {
-  changedKeys,
-  forEachEntry,
-  getAt,
-  type IntMap,
-  keysFrom,
-  lastKey,
-} from '../../../lib/intMap';
+import { forEachEntry, getAt, type IntMap, keysFrom, lastKey } from '../../../lib/intMap';
 import { formatBallot, isSameBallot } from '../../../paxos/ballot';
 import { decodeOperation } from '../../../paxos/kv';
 import type { Value } from '../../../paxos/value';
@@ -26,11 +18,19 @@ import {
   type PmmcRecords,
   type PmmcRoleAssignment,
 } from '..';
+import { PMMC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
+import { PMMC_LIKELY_BUGS } from '../bugs/likelyBugs';
+import { getConfigurationAt } from '../configuration';
+import { PMMC_INVARIANTS } from '../invariants';
 import { createPmmcKvServer } from '../kv/server';
 import { PMMC_MESSAGE_KINDS } from '../messages';
 import { PMMC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
+import { getChangedProposalSlots, getTouchedSlots } from './changedSlots';
 import { PMMC_HEADLINE_PRIORITY } from './headlinePriority';
 import { getPmmcAcceptorsAt, getPmmcConfigurations } from './membership';
+import type { PmmcOptions } from './options';
+import { PMMC_OPTIONS } from './options';
+import type { PmmcServerState } from './types';
 
 const selectPmmcBugs = selectById(PMMC_BUGS);
 const NONE: IntMap<never> = { size: 0, chunks: [] };
@@ -41,6 +41,10 @@ const hasClientId = (value: Value): boolean => decodeOperation(value) !== null;
 export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> = {
   name: 'pmmc',
   label: 'PMMC, roles apart',
+  summary: 'Paxos Made Moderately Complex',
+  catalogueHeading: 'Every role by itself (PMMC)',
+  slotName: 'slot',
+  promiseScope: 'log',
   isPerInstance: false,
   hasLeader: true,
   hasSeparateRoles: true,
@@ -54,6 +58,9 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   firstLesson: 'pmmc/roles',
   showsLogInLessons: true,
   newRunSettings: {},
+  options: PMMC_OPTIONS,
+
+  recognizes: (value) => 'protocol' in value && value.protocol === pmmcProtocol.name,
 
   server({ clerks, window, roles, preemption, toSelf, improvements, edition }, bugIds = []) {
     const policy = preemption === 'pre-vote' ? 'wait' : preemption;
@@ -71,7 +78,19 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
     return clerks === 0 ? peer : createPmmcKvServer(peer);
   },
   bugs: PMMC_BUG_GROUPS,
-  getServiceBugs: () => [],
+  serviceBugs: [],
+  bugDescriptions: PMMC_BUG_DESCRIPTIONS,
+  likelyBugs: PMMC_LIKELY_BUGS,
+  invariants: PMMC_INVARIANTS,
+  factRecorder: LEADER_FACT_RECORDER,
+  // Every leader starts with a running scout and knows its proposal for slot 1.
+  createProofSetup(_acceptors, proposers) {
+    const peers = proposers.map(({ peer }) => peer);
+    return {
+      options: { roles: { replicas: peers, leaders: peers } },
+      script: proposers.map((propose) => ({ propose })),
+    };
+  },
 
   isReply: isPmmcReply,
   identityOf: getPmmcMessageIdentity,
@@ -177,35 +196,12 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   },
 
   getAcceptorsAt: getPmmcAcceptorsAt,
+  getAcceptorsKnownTo: ({ replica }, slot) =>
+    replica && getConfigurationAt(replica.context.configurations, slot).acceptors,
   getConfigurations: getPmmcConfigurations,
 
-  getTouchedSlots({ before, after }, server) {
-    const [was, is] = [
-      getServerState(before, server),
-      getServerState(after, server),
-    ] as (PmmcServerState | null)[];
-    if (!is) return [];
-    const voted = changedKeys<unknown>(
-      was?.acceptor?.context.accepted ?? NONE,
-      is.acceptor?.context.accepted ?? NONE,
-    );
-    const learned = changedKeys<unknown>(
-      was?.replica?.context.decisions ?? NONE,
-      is.replica?.context.decisions ?? NONE,
-    );
-    if (voted.length === 0 || learned.length === 0) return voted.length === 0 ? learned : voted;
-    return [...new Set([...voted, ...learned])].sort((a, b) => a - b);
-  },
-  getChangedProposalSlots({ before, after }, server) {
-    const [was, is] = [
-      getServerState(before, server),
-      getServerState(after, server),
-    ] as (PmmcServerState | null)[];
-    return changedKeys<unknown>(
-      was?.leader?.context.proposals ?? NONE,
-      is?.leader?.context.proposals ?? NONE,
-    );
-  },
+  getTouchedSlots,
+  getChangedProposalSlots,
 
   rules: PMMC_RULE_DESCRIPTIONS,
   headlinePriority: PMMC_HEADLINE_PRIORITY,
@@ -216,7 +212,7 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   },
 };
 
-function parseRoleAddresses(roles: ClusterSettings['roles']): PmmcRoleAssignment {
+function parseRoleAddresses(roles: PmmcOptions['roles']): PmmcRoleAssignment {
   const lists = Object.entries(roles).map(([role, names]) => [
     role,
     (names as readonly string[]).flatMap((name) => parseAddress(name) ?? []),

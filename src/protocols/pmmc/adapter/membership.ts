@@ -1,5 +1,5 @@
 import { getServerData } from '../../../cluster/serverData';
-import type { ClusterWorld, ServerState } from '../../../cluster/world';
+import type { ClusterWorld } from '../../../cluster/world';
 import { getAt } from '../../../lib/intMap';
 import type { Address } from '../../../sim/address';
 import { getConfigurationAt, type PmmcConfiguration } from '../configuration';
@@ -33,10 +33,4 @@ function configurationsOf(records: readonly PmmcRecords[]): readonly PmmcConfigu
   for (const { replica } of records)
     if (replica && replica.context.slotOut > (furthest?.slotOut ?? 0)) furthest = replica.context;
   return furthest?.configurations ?? [];
-}
-
-/** A slot's acceptors according to this server's replica; null if it has no replica. */
-export function getAcceptorsKnownTo(state: ServerState, slot: number): readonly Address[] | null {
-  if (!('protocol' in state) || state.protocol !== 'pmmc' || !state.replica) return null;
-  return getConfigurationAt(state.replica.context.configurations, slot).acceptors;
 }

@@ -1,9 +1,10 @@
+import type { GhostFacts } from '../../../check/ghostFacts';
+import { createFollowerProperties } from '../../../check/properties/followers';
 import { keptBefore } from '../../../check/properties/keptBefore';
 import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
+import { createProposalProperties, type ProposalStep } from '../../../check/properties/proposals';
 import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
-import type { GhostFacts } from '../../../check/recordFacts';
-import { getConfigurations as configurationsKnown, getAcceptorsAt } from '../../../cluster/members';
-import { getServerState, type ObservedStep, type PmmcServerState } from '../../../cluster/world';
+import { getServerState, type ObservedStep } from '../../../cluster/world';
 import { getAt, type IntMap } from '../../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../../paxos/ballot';
 import { majoritySize } from '../../../paxos/quorum';
@@ -11,6 +12,9 @@ import { decodeReconfiguration } from '../../../paxos/reconfiguration';
 import type { RuleFacts } from '../../../sim/actor';
 import type { Address } from '../../../sim/address';
 import { mayReadLocally, type PmmcRecords } from '..';
+import { getChangedProposalSlots, getTouchedSlots } from '../adapter/changedSlots';
+import { getPmmcAcceptorsAt, getPmmcConfigurations } from '../adapter/membership';
+import type { PmmcServerState } from '../adapter/types';
 import type { CommanderState } from '../commander';
 import { getConfigurationAt, hasSameMembers, type PmmcConfiguration } from '../configuration';
 import { getGcBound } from '../garbageCollection';
@@ -18,14 +22,13 @@ import { getGcBound } from '../garbageCollection';
 // Properties unique to PMMC, and its variants of shared properties.
 
 /** One step at one PMMC server. */
-interface PmmcStep {
+interface PmmcStep extends ProposalStep {
   readonly server: Address;
   readonly is: PmmcServerState;
   /** The state before the step, from memory or disk; null if there was none. */
   readonly kept: PmmcRecords | null;
   readonly previous: PmmcServerState | null;
   readonly step: ObservedStep;
-  readonly facts: GhostFacts;
 }
 
 function createPmmcStep(step: ObservedStep, facts: GhostFacts): PmmcStep | null {
@@ -35,16 +38,18 @@ function createPmmcStep(step: ObservedStep, facts: GhostFacts): PmmcStep | null 
   if (!is) return null;
   const was = getServerState(step.before, server) as PmmcServerState | null;
   const kept = keptBefore(step, server) as PmmcRecords | null;
-  return { server, is, previous: was, kept, step, facts };
+  const changed = getTouchedSlots(step, server);
+  const proposalSlots = getChangedProposalSlots(step, server);
+  return { server, is, previous: was, kept, changed, proposalSlots, step, facts };
 }
 
 const createChecks = checksFromStepView(createPmmcStep);
 
 function pmmcProperty(
-  info: Omit<PropertyInfo, 'protocols' | 'scope' | 'of'> & Partial<Pick<PropertyInfo, 'scope'>>,
+  info: Omit<PropertyInfo, 'scope' | 'of'> & Partial<Pick<PropertyInfo, 'scope'>>,
   rules: StepChecks<PmmcStep>,
 ): SafetyProperty {
-  return { scope: 'server', ...info, protocols: ['pmmc'], of: 'server', ...createChecks(rules) };
+  return { scope: 'server', ...info, of: 'server', ...createChecks(rules) };
 }
 
 const NONE: IntMap<never> = { size: 0, chunks: [] };
@@ -77,7 +82,7 @@ function followedBy({ server, is, facts }: PmmcStep, acceptor: Address): Ballot 
 }
 
 /** The PMMC variant of MP-quorum. */
-export const pmmcLeaderQuorumProperty = pmmcProperty(
+const pmmcLeaderQuorumProperty = pmmcProperty(
   {
     id: 'MP-quorum',
     says: 'A leader commands slots only once a majority of their acceptors has adopted its ballot.',
@@ -102,7 +107,7 @@ export const pmmcLeaderQuorumProperty = pmmcProperty(
 // ---- replicas -----------------------------------------------------------------------------------------------------
 
 /** The PMMC variant of MP-exec-order. */
-export const pmmcExecutionOrderProperty = pmmcProperty(
+const pmmcExecutionOrderProperty = pmmcProperty(
   {
     id: 'MP-exec-order',
     says: 'A replica applies slot after slot from the first on, each only when it knows what is decided there.',
@@ -230,7 +235,7 @@ const clearedIn = (records: PmmcRecords | null) => records?.acceptor?.context.cl
  * The PMMC variant of GC-needed. Replicas can catch up from each other, so not all of them need to
  * have performed a slot.
  */
-export const pmmcGcNeededProperty = pmmcProperty(
+const pmmcGcNeededProperty = pmmcProperty(
   {
     id: 'GC-needed',
     says: 'A slot is cleared only when so many replicas have applied it that one of them survives.',
@@ -239,11 +244,11 @@ export const pmmcGcNeededProperty = pmmcProperty(
     concerns: ({ kept, is }) => clearedIn(is) !== clearedIn(kept),
     check({ kept, is, step, facts }): RuleFacts | null {
       const progress = is.replicas.map((replica) => (facts.executed[replica - 1] ?? 0) + 1);
-      const [first] = configurationsKnown(step.before);
+      const [first] = getPmmcConfigurations(step.before);
       const cleared = clearedIn(is);
       for (let slot = clearedIn(kept) + 1; slot <= cleared; slot++) {
         // Before edition 3, the first configuration says how many crashes must be survived.
-        const acceptors = is.edition ? getAcceptorsAt(step.before, slot) : first?.acceptors;
+        const acceptors = is.edition ? getPmmcAcceptorsAt(step.before, slot) : first?.acceptors;
         const bound = getGcBound(progress, acceptors?.length ?? 1);
         if (slot > bound) return { cleared, bound };
       }
@@ -252,8 +257,12 @@ export const pmmcGcNeededProperty = pmmcProperty(
   },
 );
 
-/** Properties that no other protocol has. */
-export const PMMC_PROPERTIES: readonly SafetyProperty[] = [
+export const PMMC_INVARIANTS: readonly SafetyProperty[] = [
+  ...createFollowerProperties<PmmcRecords>(({ acceptor }) => acceptor?.context ?? null),
+  pmmcLeaderQuorumProperty,
+  ...createProposalProperties(createChecks),
+  pmmcExecutionOrderProperty,
+  pmmcGcNeededProperty,
   windowProperty,
   configurationProperty,
   oneLeaseProperty,

@@ -1,22 +1,30 @@
-import type { ClusterMessage, ObservedStep } from '../../cluster/world';
-import { getAt } from '../../lib/intMap';
-import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
-import { decodeOperation, encodeOperation, isSameOperation } from '../../paxos/kv';
-import { NO_OP, type Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { RuleFacts } from '../../sim/actor';
-import { type GhostFacts, getSlotFacts, wasIssued } from '../recordFacts';
-import { type LeaderStep, leaderServerProperty, sendsMessageOfKind } from './leaderStep';
-import { getChosenQuorums, getVoteQuorum, type PartialProof, type ServerEvidence } from './proof';
-import type { SafetyProperty } from './property';
+import { type GhostFacts, getSlotFacts, wasIssued } from '../../../check/ghostFacts';
+import {
+  getChosenQuorums,
+  getVoteQuorum,
+  type PartialProof,
+} from '../../../check/properties/proof';
+import type { SafetyProperty } from '../../../check/properties/property';
+import { createProposalProperties } from '../../../check/properties/proposals';
+import type { ObservedStep } from '../../../cluster/world';
+import { getAt } from '../../../lib/intMap';
+import { type Ballot, isSameBallot } from '../../../paxos/ballot';
+import { decodeOperation, encodeOperation, isSameOperation } from '../../../paxos/kv';
+import { NO_OP, type Value } from '../../../paxos/value';
+import type { Vote } from '../../../paxos/vote';
+import type { RuleFacts } from '../../../sim/actor';
+import {
+  createLeaderChecks,
+  getSentMessages,
+  leaderServerProperty,
+  type SentMessage,
+  sendsMessageOfKind,
+} from './leaderStep';
 
 // Properties of what a leader proposes, counts and announces.
 
 const LEADER_MESSAGE_KINDS = ['p1a', 'p2a', 'heartbeat', 'decision'] as const;
-type LeaderMessage = Exclude<
-  Extract<ClusterMessage, { kind: (typeof LEADER_MESSAGE_KINDS)[number] }>,
-  { protocol: 'pmmc' }
->;
+type LeaderMessage = Extract<SentMessage, { kind: (typeof LEADER_MESSAGE_KINDS)[number] }>;
 
 export const uniqueLeaderProperty = leaderServerProperty(
   {
@@ -27,8 +35,7 @@ export const uniqueLeaderProperty = leaderServerProperty(
     concerns: (view) => sendsMessageOfKind(view, LEADER_MESSAGE_KINDS),
     check({ is, server, step, facts }) {
       const leads = is.leader.value === 'leading';
-      for (const { wire: envelope } of step.outcome.posted) {
-        const { message } = envelope;
+      for (const message of getSentMessages(step)) {
         if (!isLeaderMessage(message)) continue;
         const { kind, ballot } = message;
         const own = ballot.server === server && isSameBallot(ballot, is.leader.context.ballot);
@@ -41,85 +48,9 @@ export const uniqueLeaderProperty = leaderServerProperty(
   },
 );
 
-function isLeaderMessage(message: ClusterMessage): message is LeaderMessage {
+function isLeaderMessage(message: SentMessage): message is LeaderMessage {
   return (LEADER_MESSAGE_KINDS as readonly string[]).includes(message.kind);
 }
-
-/** The slots whose proposal, vote or decision changed in this step. */
-function slotsOf({ changed, proposalSlots }: LeaderStep): readonly number[] {
-  return [...changed, ...proposalSlots];
-}
-
-const anySlot = ({ changed, proposalSlots }: LeaderStep) =>
-  changed.length > 0 || proposalSlots.length > 0;
-
-const proposalEvidence = ({ ballot, value }: Vote): ServerEvidence => {
-  return { node: ballot.server, did: 'asked', ballot, value };
-};
-
-/** PMMC's invariant C1. */
-export const oneCommandPerBallotProperty = leaderServerProperty(
-  {
-    id: 'MP-one-command',
-    alsoKnownAs: ['C1', 'L1'],
-    says: 'A leader asks for one command a slot in one ballot.',
-    protocols: ['multi', 'pmmc'],
-  },
-  {
-    concerns: ({ proposalSlots }) => proposalSlots.length > 0,
-    check(view) {
-      for (const slot of slotsOf(view)) {
-        const { asked } = getSlotFacts(view.facts, slot);
-        const twice = asked.find(({ ballot }, i) =>
-          asked.some((other, j) => j < i && isSameBallot(other.ballot, ballot)),
-        );
-        if (twice) return { slot, ...twice };
-      }
-      return null;
-    },
-    prove: (_step, facts, { slot, ballot }) => {
-      const { asked } = getSlotFacts(facts, slot as number);
-      return {
-        deeds: asked
-          .filter((vote) => isSameBallot(vote.ballot, ballot as Ballot))
-          .map(proposalEvidence),
-      };
-    },
-  },
-);
-
-/**
- * PMMC's invariant C2, checked in both orders: the lower ballot may also reach its majority later.
- */
-export const safeCommandProperty = leaderServerProperty(
-  {
-    id: 'MP-safe-command',
-    alsoKnownAs: ['C2', 'L2', 'SD-P2c'],
-    says: 'Where a value is chosen, a leader of a higher ballot asks for that value.',
-    protocols: ['multi', 'pmmc'],
-  },
-  {
-    concerns: anySlot,
-    check(view) {
-      for (const slot of slotsOf(view)) {
-        const { asked, chosen } = getSlotFacts(view.facts, slot);
-        for (const choice of chosen) {
-          const unsafe = asked.find((vote) => isUnsafe(vote, choice));
-          if (unsafe) return { slot, ...unsafe, chosen: choice.value, at: choice.ballot };
-        }
-      }
-      return null;
-    },
-    prove: (_step, facts, { slot, ballot, value, chosen, at }) => {
-      const choice = { ballot: at, value: chosen } as Vote;
-      const quorums = [getVoteQuorum(facts, slot as number, choice)];
-      return { quorums, deeds: [proposalEvidence({ ballot, value } as Vote)] };
-    },
-  },
-);
-
-const isUnsafe = (asked: Vote, choice: Vote) =>
-  compareBallots(asked.ballot, choice.ballot) > 0 && asked.value !== choice.value;
 
 export const voteMatchProperty = leaderServerProperty(
   {
@@ -185,13 +116,9 @@ export const announcedIsChosenProperty = leaderServerProperty(
   {
     concerns: (view) => sendsMessageOfKind(view, ['p2a', 'heartbeat', 'decision']),
     check({ is, step, facts }) {
-      for (const { wire: envelope } of step.outcome.posted) {
-        const untrue = findFalselyAnnouncedSlot(
-          envelope.message,
-          is.learner.context.executed,
-          facts,
-        );
-        if (untrue !== null) return { kind: envelope.message.kind, slot: untrue };
+      for (const message of getSentMessages(step)) {
+        const untrue = findFalselyAnnouncedSlot(message, is.learner.context.executed, facts);
+        if (untrue !== null) return { kind: message.kind, slot: untrue };
       }
       return null;
     },
@@ -205,11 +132,10 @@ function proveByChosen(_step: ObservedStep, facts: GhostFacts, { slot }: RuleFac
 
 /** The first slot that the message wrongly announces as decided, or null. */
 function findFalselyAnnouncedSlot(
-  message: ClusterMessage,
+  message: SentMessage,
   executed: number,
   facts: GhostFacts,
 ): number | null {
-  if ('protocol' in message) return null;
   const isChosen = (slot: number, value: Value) =>
     getSlotFacts(facts, slot).chosen.some((choice) => choice.value === value);
   switch (message.kind) {
@@ -227,8 +153,7 @@ function findFalselyAnnouncedSlot(
 
 export const LEADER_PROPERTIES: readonly SafetyProperty[] = [
   uniqueLeaderProperty,
-  oneCommandPerBallotProperty,
-  safeCommandProperty,
+  ...createProposalProperties(createLeaderChecks),
   voteMatchProperty,
   commandValidityProperty,
   announcedIsChosenProperty,

@@ -1,19 +1,26 @@
-import { getSlotState } from '../../cluster/serverQueries';
-import { getServerState, type MultiServerState, type ObservedStep } from '../../cluster/world';
-import { changedKeys, getAt, lastKey } from '../../lib/intMap';
-import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
-import { majoritySize } from '../../paxos/quorum';
-import { NO_OP, type Value } from '../../paxos/value';
-import type { Vote } from '../../paxos/vote';
-import type { LeaderContext } from '../../protocols/multi';
-import { pmmcLeaderQuorumProperty } from '../../protocols/pmmc/invariants/properties';
-import type { RuleFacts } from '../../sim/actor';
-import type { Address } from '../../sim/address';
-import { type BallotVotes, type GhostFacts, getSlotFacts } from '../recordFacts';
-import { combineByProtocol } from './combineProperties';
-import { type LeaderStep, leaderServerProperty, sendsMessageOfKind } from './leaderStep';
-import { type PartialProof, type ServerEvidence, toVoteQuorum } from './proof';
-import type { SafetyProperty } from './property';
+import { type BallotVotes, type GhostFacts, getSlotFacts } from '../../../check/ghostFacts';
+import {
+  type PartialProof,
+  type ServerEvidence,
+  toVoteQuorum,
+} from '../../../check/properties/proof';
+import type { SafetyProperty } from '../../../check/properties/property';
+import { getServerState, type ObservedStep } from '../../../cluster/world';
+import { changedKeys, getAt, lastKey } from '../../../lib/intMap';
+import { type Ballot, compareBallots, isSameBallot } from '../../../paxos/ballot';
+import { majoritySize } from '../../../paxos/quorum';
+import { NO_OP, type Value } from '../../../paxos/value';
+import type { Vote } from '../../../paxos/vote';
+import type { RuleFacts } from '../../../sim/actor';
+import type { Address } from '../../../sim/address';
+import type { LeaderContext } from '..';
+import type { MultiServerState } from '../adapter/types';
+import {
+  getSentMessages,
+  type LeaderStep,
+  leaderServerProperty,
+  sendsMessageOfKind,
+} from './leaderStep';
 
 export const ownBallotProperty = leaderServerProperty(
   {
@@ -53,17 +60,11 @@ export const promiseReportProperty = leaderServerProperty(
     says: 'With its promise a server reports every vote it holds, every decision it knows, and how far it has cleared.',
   },
   {
-    concerns: (scene) => sendsMessageOfKind(scene, ['p1b']),
+    concerns: (view) => sendsMessageOfKind(view, ['p1b']),
     check: ({ is, step }) => {
       const { acceptor, learner } = is;
-      for (const { wire: envelope } of step.outcome.posted) {
-        const { message } = envelope;
-        if (
-          message.kind !== 'p1b' ||
-          'protocol' in message ||
-          !isSameBallot(message.ballot, message.promised)
-        )
-          continue;
+      for (const message of getSentMessages(step)) {
+        if (message.kind !== 'p1b' || !isSameBallot(message.ballot, message.promised)) continue;
         const slots = [
           ...changedKeys(message.accepted, acceptor.context.accepted),
           ...changedKeys(message.decided, learner.context.decided),
@@ -82,8 +83,8 @@ export const promiseReportProperty = leaderServerProperty(
         { node, did: 'promised', ballot: ballot as Ballot, value: null },
         { node, did: 'promised', ballot: follows as Ballot | null, value: null },
       ];
-      const vote =
-        slot === undefined ? null : getSlotState(getServerState(step.after, node), slot)?.vote;
+      const { acceptor } = getServerState(step.after, node) as MultiServerState;
+      const vote = slot === undefined ? null : getAt(acceptor.context.accepted, slot);
       if (vote) deeds.push({ node, did: 'voted', ...vote });
       return { position: slot ?? null, deeds };
     },
@@ -106,25 +107,20 @@ const LEADER_QUORUM_INFO = {
   says: 'Whoever leads has promises for its very ballot from a majority of different servers.',
 } as const;
 
-const multiLeaderQuorumProperty = leaderServerProperty(LEADER_QUORUM_INFO, {
-  concerns: (scene) => beginsToLead(scene) !== null,
-  check: (scene) => {
-    const leader = beginsToLead(scene);
+const leaderQuorumProperty = leaderServerProperty(LEADER_QUORUM_INFO, {
+  concerns: (view) => beginsToLead(view) !== null,
+  check: (view) => {
+    const leader = beginsToLead(view);
     if (!leader) return null;
-    const promisers = scene.facts.campaigns[scene.server - 1]?.promisers ?? [];
+    const promisers = view.facts.campaigns[view.server - 1]?.promisers ?? [];
     const counted = [...new Set(leader.reports.map(({ from }) => from))];
     const liars = counted.filter((from) => !promisers.includes(from));
-    return counted.length < majoritySize(scene.is.servers.length) || liars.length > 0
+    return counted.length < majoritySize(view.is.servers.length) || liars.length > 0
       ? { ballot: leader.ballot, promisers: counted, liars }
       : null;
   },
   prove: proveByPromises,
 });
-
-export const leaderQuorumProperty = combineByProtocol(LEADER_QUORUM_INFO, [
-  multiLeaderQuorumProperty,
-  pmmcLeaderQuorumProperty,
-]);
 
 /** The acceptors that really promised the leader's ballot, and those it counted. */
 function proveByPromises(
@@ -153,12 +149,12 @@ export const mergeReportsProperty = leaderServerProperty(
     says: 'A new leader asks for the value of the highest ballot reported in each slot, for a no-op in each gap, and for nothing above.',
   },
   {
-    concerns: (scene) => beginsToLead(scene) !== null,
-    check: (scene) => {
-      const leader = beginsToLead(scene);
+    concerns: (view) => beginsToLead(view) !== null,
+    check: (view) => {
+      const leader = beginsToLead(view);
       const ballot = leader?.ballot;
       if (!leader || !ballot) return null;
-      const { is, kept, facts } = scene;
+      const { is, kept, facts } = view;
       const { nextSlot, reports, proposals } = leader;
       const promisers = reports.map(({ from }) => from);
       const executed = kept?.learner.context.executed ?? 0;

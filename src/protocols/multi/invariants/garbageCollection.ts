@@ -1,17 +1,11 @@
-import { firstKey, type IntMap } from '../../lib/intMap';
-import {
-  basicGcMonotoneProperty,
-  basicGcNeededProperty,
-} from '../../protocols/basic/invariants/peer';
-import { pmmcGcNeededProperty } from '../../protocols/pmmc/invariants/properties';
-import { combineByProtocol } from './combineProperties';
+import type { SafetyProperty } from '../../../check/properties/property';
+import { firstKey, type IntMap } from '../../../lib/intMap';
 import { type LeaderStep, leaderServerProperty } from './leaderStep';
-import type { SafetyProperty } from './property';
 
-const multiGcNeededProperty = leaderServerProperty(
+const gcNeededProperty = leaderServerProperty(
   { id: 'GC-needed', says: 'A slot is cleared only when every server has applied it.' },
   {
-    concerns: (scene) => clears(scene) || announces(scene),
+    concerns: (view) => clears(view) || announces(view),
     check({ is, facts, step }) {
       const bound = Math.min(...facts.executed);
       const { executed } = facts;
@@ -37,13 +31,7 @@ const announces = ({ step }: LeaderStep) =>
       (message.kind === 'heartbeat' || message.kind === 'p1b') && message.cleared > 0,
   );
 
-export const gcNeededProperty = combineByProtocol(basicGcNeededProperty, [
-  basicGcNeededProperty,
-  multiGcNeededProperty,
-  pmmcGcNeededProperty,
-]);
-
-const multiGcMonotoneProperty = leaderServerProperty(
+const gcMonotoneProperty = leaderServerProperty(
   { id: 'GC-monotone', says: 'The slot up to which a log is cleared never goes down.' },
   {
     concerns: clears,
@@ -54,25 +42,20 @@ const multiGcMonotoneProperty = leaderServerProperty(
   },
 );
 
-export const gcMonotoneProperty = combineByProtocol(basicGcMonotoneProperty, [
-  basicGcMonotoneProperty,
-  multiGcMonotoneProperty,
-]);
-
 export const gcNoReproposeProperty = leaderServerProperty(
   {
     id: 'GC-no-repropose',
     says: 'Nothing of a cleared slot is kept, voted for or proposed, and no slot comes back.',
   },
   {
-    concerns: (scene) => {
-      const { is, changed, proposalSlots } = scene;
+    concerns: (view) => {
+      const { is, changed, proposalSlots } = view;
       const { cleared } = is.learner.context;
-      if (clears(scene) || is.acceptor.context.cleared !== cleared) return true;
+      if (clears(view) || is.acceptor.context.cleared !== cleared) return true;
       const hasChanges = changed.length > 0 || proposalSlots.length > 0;
       return (
         cleared > 0 &&
-        (hasChanges || is.leader.context.reports !== scene.previous?.leader.context.reports)
+        (hasChanges || is.leader.context.reports !== view.previous?.leader.context.reports)
       );
     },
     check({ kept, is }) {

@@ -1,0 +1,60 @@
+import type { ServerEvidence } from '../../../check/properties/proof';
+import type { ClusterMessage } from '../../../cluster/world';
+import { type Ballot, compareBallots } from '../../../paxos/ballot';
+import type { Vote } from '../../../paxos/vote';
+import { isSameVote } from '../../../paxos/vote';
+import type { BasicMessage } from '..';
+import { type InstanceStep, instanceProperty } from './instanceStep';
+
+export const noInventionProperty = instanceProperty(
+  {
+    id: 'SD-no-invention',
+    says: 'An acceptor votes only for what a proposer asked for, and says only what it did: with a promise the vote that it holds.',
+  },
+  {
+    concerns: (view) => view.voted || sendsReply(view),
+    check(view) {
+      const { vote, voted, known } = view;
+      if (voted && vote && !known.asked.some((asked) => isSameVote(asked, vote))) return { vote };
+      for (const message of getSentReplies(view)) {
+        const { kind, ballot } = message;
+        if (message.kind === 'promise') {
+          if (!isSameVote(message.vote, vote)) return { kind, ballot, said: message.vote, vote };
+        } else if (compareBallots(vote?.ballot ?? null, ballot) < 0) return { kind, ballot, vote };
+      }
+      return null;
+    },
+    prove: (_step, _facts, { server, vote, ballot, said }) => {
+      const node = server as number;
+      const held = (vote ?? null) as Vote | null;
+      const deeds: ServerEvidence[] = [
+        { node, did: 'voted', ballot: held?.ballot ?? null, value: held?.value ?? null },
+      ];
+      if (ballot !== undefined)
+        deeds.push({ node, did: 'promised', ballot: ballot as Ballot, value: null });
+      const other = (said ?? null) as Vote | null;
+      if (other) deeds.push({ node, did: 'voted', ...other });
+      return { deeds };
+    },
+  },
+);
+
+/** The promise and accepted messages sent for this slot. */
+function getSentReplies({ step, seq }: InstanceStep): readonly AcceptorReply[] {
+  const said: AcceptorReply[] = [];
+  for (const { wire: envelope } of step.outcome.posted)
+    if (isAcceptorReply(envelope.message, seq)) said.push(envelope.message);
+  return said;
+}
+
+function sendsReply({ step, seq }: InstanceStep): boolean {
+  for (const { wire: envelope } of step.outcome.posted)
+    if (isAcceptorReply(envelope.message, seq)) return true;
+  return false;
+}
+
+type AcceptorReply = Extract<BasicMessage, { kind: 'promise' | 'accepted' }>;
+
+function isAcceptorReply(message: ClusterMessage, seq: number): message is AcceptorReply {
+  return (message.kind === 'promise' || message.kind === 'accepted') && message.seq === seq;
+}

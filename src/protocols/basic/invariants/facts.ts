@@ -1,0 +1,141 @@
+import {
+  type FactRecorder,
+  withAcceptRequest,
+  withProposedValue,
+} from '../../../check/factRecorder';
+import type {
+  BallotVotes,
+  GhostFacts,
+  PromiseFact,
+  SlotFacts,
+  StartedBallot,
+} from '../../../check/ghostFacts';
+import { getServerState, type ObservedStep } from '../../../cluster/world';
+import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../../paxos/ballot';
+import type { Value } from '../../../paxos/value';
+import type { Vote } from '../../../paxos/vote';
+import type { Address } from '../../../sim/address';
+import type { PaxosInstance } from '..';
+import { getInstance } from '../adapter/getInstance';
+
+export const BASIC_FACT_RECORDER: FactRecorder = {
+  recordServer: recordDone,
+  recordSlot: (known, step, node, seq) =>
+    getStartValues(step, node, seq).reduce(
+      withProposedValue,
+      recordProposer(known, step, node, seq),
+    ),
+};
+
+function recordDone(facts: GhostFacts, { outcome }: ObservedStep, node: Address): GhostFacts {
+  let done = facts.done[node - 1] ?? -1;
+  for (const { rule, because } of outcome.explanations)
+    if (rule === 'library.done' && typeof because.seq === 'number')
+      done = Math.max(done, because.seq);
+  return done === facts.done[node - 1]
+    ? facts
+    : { ...facts, done: facts.done.with(node - 1, done) };
+}
+
+/** The values that the application or the replica passed to Start in this step. */
+function getStartValues(
+  { before, after, event }: ObservedStep,
+  node: Address,
+  seq: number,
+): readonly Value[] {
+  const called =
+    event.type === 'call' && event.request.type === 'start' ? [event.request.value] : [];
+  const own = getInstance(getServerState(after, node), seq)?.proposer.context.own ?? null;
+  if (own === null) return called;
+  const earlier = getInstance(getServerState(before, node), seq)?.proposer.context.own ?? null;
+  return own === earlier ? called : [...called, own];
+}
+
+/**
+ * Records a proposer's ballots, the promises made in this step, and the values issued, from both
+ * state and sent messages.
+ */
+function recordProposer(before: SlotFacts, step: ObservedStep, node: Address, at: number) {
+  const was = getInstance(getServerState(step.before, node), at);
+  const is = getInstance(getServerState(step.after, node), at);
+  if (!is) return before;
+  let known = before;
+  if (is.proposer !== was?.proposer) {
+    const { ballot, value } = is.proposer.context;
+    if (ballot && !isSameBallot(ballot, was?.proposer.context.ballot ?? null))
+      known = recordStartedBallot(known, ballot, node);
+    known = withAcceptRequest(known, ballot, value);
+  }
+  if (isOwnPromise(is, was)) known = withPromise(known, is.acceptor.context.promised, node);
+  for (const { wire: envelope } of step.outcome.posted) {
+    const { message } = envelope;
+    if (!('seq' in message) || message.seq !== at) continue;
+    if (message.kind === 'promise') known = withPromise(known, message.ballot, node);
+    else if (message.kind === 'accept')
+      known = withAcceptRequest(known, message.ballot, message.value);
+  }
+  return known;
+}
+
+/** A server's promise to itself is not sent as a message. */
+function isOwnPromise(
+  { acceptor, proposer }: PaxosInstance,
+  was: PaxosInstance | undefined,
+): boolean {
+  const { promised } = acceptor.context;
+  return (
+    promised !== null &&
+    promised !== was?.acceptor.context.promised &&
+    isSameBallot(promised, proposer.context.ballot)
+  );
+}
+
+function recordStartedBallot(known: SlotFacts, ballot: Ballot, proposer: Address): SlotFacts {
+  const index = known.begun.findIndex((begun) => begun.proposer === proposer);
+  const before = known.begun[index];
+  if (!before) return { ...known, begun: [...known.begun, { proposer, ballot, again: false }] };
+  const begun: StartedBallot = {
+    proposer,
+    ballot: maxBallot(ballot, before.ballot),
+    again: before.again || compareBallots(ballot, before.ballot) <= 0,
+  };
+  return { ...known, begun: known.begun.with(index, begun) };
+}
+
+function withPromise(known: SlotFacts, ballot: Ballot | null, acceptor: Address): SlotFacts {
+  if (ballot === null) return known;
+  for (const given of known.promises)
+    if (given.acceptor === acceptor && isSameBallot(given.ballot, ballot)) return known;
+  const vote = highestVoteBelow(known, acceptor, ballot);
+  const kept = known.promises.filter((given) => !isSuperseded(given, known, acceptor, ballot));
+  return { ...known, promises: [...kept, { ballot, acceptor, vote }] };
+}
+
+/**
+ * Whether this is a promise to the same proposer for a lower ballot in which no value was issued.
+ * It can no longer matter, and dropping it stops an endlessly retrying proposer from adding one
+ * record per round.
+ */
+function isSuperseded(
+  given: PromiseFact,
+  { asked }: SlotFacts,
+  acceptor: Address,
+  ballot: Ballot,
+): boolean {
+  return (
+    given.acceptor === acceptor &&
+    given.ballot.server === ballot.server &&
+    compareBallots(given.ballot, ballot) < 0 &&
+    !asked.some((vote) => isSameBallot(vote.ballot, given.ballot))
+  );
+}
+
+/** The highest vote the acceptor ever cast below this ballot. */
+function highestVoteBelow(known: SlotFacts, acceptor: Address, ballot: Ballot): Vote | null {
+  let highest: BallotVotes | null = null;
+  for (const votes of known.ballots) {
+    if (compareBallots(votes.ballot, ballot) >= 0 || !votes.acceptors.includes(acceptor)) continue;
+    if (compareBallots(votes.ballot, highest?.ballot ?? null) > 0) highest = votes;
+  }
+  return highest && { ballot: highest.ballot, value: highest.value };
+}

@@ -1,0 +1,53 @@
+import { type GhostFacts, getSlotFacts, type SlotFacts } from '../../../check/ghostFacts';
+import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
+import {
+  cacheLatestView,
+  checksFromSlotViews,
+  type StepChecks,
+} from '../../../check/properties/stepChecks';
+import { getServerState, type ObservedStep } from '../../../cluster/world';
+import { isSameVote, type Vote } from '../../../paxos/vote';
+import type { Address } from '../../../sim/address';
+import type { PaxosInstance } from '..';
+import { getInstance } from '../adapter/getInstance';
+import { changesProposer, getTouchedInstances } from '../adapter/instanceChanges';
+
+/** One step's effect on one instance at one peer, with the instance's facts. */
+export interface InstanceStep {
+  readonly seq: number;
+  readonly server: Address;
+  readonly known: SlotFacts;
+  readonly rolesBefore: PaxosInstance | undefined;
+  readonly roles: PaxosInstance | undefined;
+  readonly step: ObservedStep;
+  /** The acceptor's vote after the step. */
+  readonly vote: Vote | null;
+  /** The acceptor cast that vote in this step. */
+  readonly voted: boolean;
+  /** The proposer's value or ballot changed. */
+  readonly proposed: boolean;
+}
+
+function createInstanceSteps(step: ObservedStep, facts: GhostFacts): readonly InstanceStep[] {
+  const server = step.outcome.node;
+  if (server === null) return [];
+  const [before, after] = [getServerState(step.before, server), getServerState(step.after, server)];
+  return getTouchedInstances(step, server).map((seq) => {
+    const [rolesBefore, roles] = [getInstance(before, seq), getInstance(after, seq)];
+    const vote = roles?.acceptor.context.vote ?? null;
+    const voted = vote !== null && !isSameVote(vote, rolesBefore?.acceptor.context.vote ?? null);
+    const proposed = changesProposer(rolesBefore, roles);
+    const known = getSlotFacts(facts, seq);
+    return { seq, server, known, rolesBefore, roles, step, vote, voted, proposed };
+  });
+}
+
+const createChecks = checksFromSlotViews(cacheLatestView(createInstanceSteps));
+
+/** Defines a property that is checked for each instance a step touches. */
+export function instanceProperty(
+  info: Omit<PropertyInfo, 'scope' | 'of'>,
+  checks: StepChecks<InstanceStep>,
+): SafetyProperty {
+  return { ...info, scope: 'server', of: 'server', ...createChecks(checks) };
+}

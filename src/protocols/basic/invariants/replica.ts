@@ -1,0 +1,50 @@
+import { getSlotFacts } from '../../../check/ghostFacts';
+import type { SafetyProperty } from '../../../check/properties/property';
+import { getOwnDone } from '..';
+import { type PeerStep, peerProperty } from './peer';
+
+// Properties of how the key/value replica calls Done.
+
+const changesDoneOrApplied = ({ peer, before }: PeerStep) =>
+  peer.replica !== undefined &&
+  (peer.done !== before?.done || peer.replica.context.applied !== before.replica?.context.applied);
+
+const doneAppliedProperty = peerProperty(
+  {
+    id: 'KV-done-applied',
+    says: 'A replica says Done only of what it has applied.',
+    needsClerks: true,
+  },
+  {
+    concerns: changesDoneOrApplied,
+    check({ peer }) {
+      if (!peer.replica) return null;
+      const [done, { applied }] = [getOwnDone(peer), peer.replica.context];
+      return done > applied ? { done, applied } : null;
+    },
+  },
+);
+
+const doneDecidedProperty = peerProperty(
+  {
+    id: 'LIB-done-sane',
+    says: 'A server is done only with instances whose decision it has learned.',
+    needsClerks: true,
+  },
+  {
+    concerns: changesDoneOrApplied,
+    check({ peer, before, server, facts }) {
+      if (!before || !peer.replica) return null;
+      const done = getOwnDone(peer);
+      for (let seq = getOwnDone(before) + 1; seq <= done; seq++)
+        if (!getSlotFacts(facts, seq).learned.some((one) => one.server === server))
+          return { seq, done };
+      return null;
+    },
+  },
+);
+
+export const REPLICA_PROPERTIES: readonly SafetyProperty[] = [
+  doneAppliedProperty,
+  doneDecidedProperty,
+];

@@ -1,0 +1,13 @@
+import type { MultiCall, MultiMessage, MultiRecords, MultiServer } from '..';
+import type { MultiKvState } from '../kv/server';
+
+/** Has a key/value service if the cluster has clerks. */
+export type MultiServerState = MultiServer & { readonly service?: MultiKvState };
+
+export interface MultiTypes {
+  readonly state: MultiServerState;
+  readonly data: MultiRecords;
+  readonly message: MultiMessage;
+  readonly call: MultiCall;
+  readonly options: object;
+}

@@ -1,0 +1,28 @@
+import { getAt } from '../../../lib/intMap';
+import { leaderServerProperty } from './leaderStep';
+
+/** R2, R4, and the half of R3 that is not KV-fold. */
+const EXECUTION_ORDER_INFO = {
+  id: 'MP-exec-order',
+  alsoKnownAs: ['R2', 'R3', 'R4'],
+  says: 'A server applies slot after slot from the first on, each only when it knows what is decided there.',
+} as const;
+
+export const executionOrderProperty = leaderServerProperty(EXECUTION_ORDER_INFO, {
+  concerns: ({ kept, is }) => {
+    const { executed } = is.learner.context;
+    return (
+      executed !== (kept?.learner.context.executed ?? 0) ||
+      (is.service !== undefined && is.service.applied !== executed)
+    );
+  },
+  check({ kept, is }) {
+    const { executed, decided } = is.learner.context;
+    const before = kept?.learner.context.executed ?? 0;
+    if (executed < before) return { executed, before };
+    for (let slot = before + 1; slot <= executed; slot++)
+      if (getAt(decided, slot) === undefined) return { executed, slot };
+    const applied = is.service?.applied ?? executed;
+    return applied === executed ? null : { executed, applied };
+  },
+});

@@ -1,0 +1,59 @@
+import type { GhostFacts } from '../../../check/ghostFacts';
+import { keptBefore } from '../../../check/properties/keptBefore';
+import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
+import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
+import { getServerState, type ObservedStep } from '../../../cluster/world';
+import type { KvMessage } from '../../../paxos/kv';
+import { getChangedProposalSlots, getChangedSlots } from '../adapter/getChangedSlots';
+import type { MultiServerState } from '../adapter/types';
+import type { MultiMessage } from '../messages';
+import type { MultiRecords } from '../slots';
+
+/** One step at one Multi-Paxos server. */
+export interface LeaderStep {
+  readonly server: number;
+  readonly is: MultiServerState;
+  /** Null when the server starts. */
+  readonly previous: MultiServerState | null;
+  /** The state before the step, from memory or disk; null if there was none. */
+  readonly kept: MultiRecords | null;
+  /** Slots whose vote or decision changed, ascending. */
+  readonly changed: readonly number[];
+  /** Slots whose leader proposal or vote count changed, ascending. */
+  readonly proposalSlots: readonly number[];
+  readonly step: ObservedStep;
+  /** After the step. */
+  readonly facts: GhostFacts;
+}
+
+function createLeaderStep(step: ObservedStep, facts: GhostFacts): LeaderStep | null {
+  const server = step.outcome.node;
+  if (server === null) return null;
+  const is = getServerState(step.after, server) as MultiServerState | null;
+  const was = getServerState(step.before, server) as MultiServerState | null;
+  if (!is) return null;
+  const kept = keptBefore(step, server) as MultiRecords | null;
+  const changed = getChangedSlots(kept, is);
+  const proposalSlots = getChangedProposalSlots(step, server);
+  return { server, is, previous: was, kept, changed, proposalSlots, step, facts };
+}
+
+export const createLeaderChecks = checksFromStepView(createLeaderStep);
+
+/** Defines a property of the server that took the step. */
+export function leaderServerProperty(
+  info: Omit<PropertyInfo, 'scope' | 'of'> & Partial<Pick<PropertyInfo, 'scope'>>,
+  rules: StepChecks<LeaderStep>,
+): SafetyProperty {
+  return { scope: 'server', ...info, of: 'server', ...createLeaderChecks(rules) };
+}
+
+export function sendsMessageOfKind({ step }: LeaderStep, kinds: readonly string[]): boolean {
+  return step.outcome.posted.some(({ wire: envelope }) => kinds.includes(envelope.message.kind));
+}
+
+export type SentMessage = MultiMessage | KvMessage;
+
+export function getSentMessages({ outcome }: ObservedStep): readonly SentMessage[] {
+  return outcome.posted.map(({ wire }) => wire.message as SentMessage);
+}
