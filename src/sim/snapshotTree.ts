@@ -1,3 +1,5 @@
+import { binarySearchFirst } from '../lib/binarySearch';
+
 export type SnapshotId = number;
 
 export const ROOT_SNAPSHOT_ID: SnapshotId = 0;
@@ -24,13 +26,11 @@ export function createSnapshotTree() {
   let size = 1;
 
   function segmentOf(snapshot: SnapshotId): Segment {
-    let [low, high] = [0, segments.length - 1];
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if ((segments[middle] as Segment).first <= snapshot) low = middle;
-      else high = middle - 1;
-    }
-    return segments[low] as Segment;
+    const next = binarySearchFirst(
+      segments.length,
+      (i) => (segments[i] as Segment).first > snapshot,
+    );
+    return segments[Math.max(0, next - 1)] as Segment;
   }
 
   function parentOf(snapshot: SnapshotId): SnapshotId | null {
