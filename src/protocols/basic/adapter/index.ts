@@ -1,4 +1,3 @@
-import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
 import { findLastKey, forEachEntry, getAt, keysFrom } from '../../../lib/intMap';
@@ -17,6 +16,7 @@ import { BASIC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import { BASIC_LIKELY_BUGS } from '../bugs/likelyBugs';
 import { BASIC_INVARIANTS } from '../invariants';
 import { BASIC_FACT_RECORDER } from '../invariants/facts';
+import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { BASIC_KV_BUGS, createBasicKvServer } from '../kv/bugs';
 import { BASIC_MESSAGE_KINDS } from '../messages';
 import { BASIC_RULE_DESCRIPTIONS } from '../ruleDescriptions';

@@ -67,4 +67,3 @@ export const BASIC_KV_BUG_DESCRIPTIONS: BugDescriptions = {
     hint: 'Make an operation’s accepts slow.',
   },
 };
-

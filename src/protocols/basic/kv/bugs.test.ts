@@ -1,4 +1,3 @@
-import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions';
 import { describe, expect, test } from 'vitest';
 import { emptyIntMap, setAt } from '../../../lib/intMap';
 import { applyBugs } from '../../../paxos/bug';
@@ -10,6 +9,7 @@ import {
 } from '../../../paxos/kv/operation';
 import type { ClerkSession } from '../../../paxos/kv/store';
 import { BASIC_BUGS, type Peer } from '..';
+import { BASIC_KV_BUG_DESCRIPTIONS } from './bugDescriptions';
 import { BASIC_KV_BUGS } from './bugs';
 import { createReplicaContext } from './replicaActions';
 import type { ReplicaContext } from './replicaRules';

@@ -1,4 +1,3 @@
-import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { LEADER_FACT_RECORDER } from '../../../check/leaderFacts';
 import type { Protocol } from '../../../cluster/protocol';
 import { selectById } from '../../../cluster/selectById';
@@ -24,6 +23,7 @@ import {
 import { MULTI_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import { MULTI_LIKELY_BUGS } from '../bugs/likelyBugs';
 import { MULTI_INVARIANTS } from '../invariants';
+import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
 import { createMultiKvServer } from '../kv/server';
 import { MULTI_MESSAGE_KINDS } from '../messages';
