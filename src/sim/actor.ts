@@ -68,3 +68,5 @@ export type Explain<Facts extends Record<string, RuleFacts>> = <Rule extends key
 export function createExplanation(rule: string, because: RuleFacts): Explanation {
   return { type: 'explain', rule, because };
 }
+
+export const send = <M>(to: Address, message: M): Effect<M> => ({ type: 'send', to, message });

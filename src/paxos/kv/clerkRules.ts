@@ -1,6 +1,6 @@
 import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, getAt, setAt } from '../../lib/intMap';
-import type { Effect } from '../../sim/actor';
+import { type Effect, send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { KvMessage } from './messages';
@@ -170,9 +170,9 @@ export function ignoreReply(clerk: ClerkContext, { from, id }: ClerkReplyEvent):
 function sendRequests(clerk: ClerkContext): Effect<KvMessage>[] {
   const { operation, attempt, retryMs } = clerk;
   if (!operation) return [];
-  const requests = getTargetServers(clerk).map((to): Effect<KvMessage> => {
-    return { type: 'send', to, message: { kind: 'request', operation, attempt } };
-  });
+  const requests = getTargetServers(clerk).map((to) =>
+    send(to, { kind: 'request', operation, attempt } as const),
+  );
   return [...requests, { type: 'setTimer', name: CLERK_RETRY_TIMER, after: [retryMs, retryMs] }];
 }
 

@@ -1,6 +1,6 @@
 import type { Ballot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import type { Effect } from '../../sim/actor';
+import { send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
@@ -32,9 +32,7 @@ export function resendDecision(rules: ProposerRules, proposer: ProposerContext):
   const [ballot, value] = [proposer.ballot as Ballot, proposer.value as Value];
   const attempt = before + 1;
   const silent = getUnackedServers(proposer);
-  const again = silent.map((to): Effect<BasicRoleMessage> => {
-    return { type: 'send', to, message: { kind: 'decided', ballot, value, attempt } };
-  });
+  const again = silent.map((to) => send(to, { kind: 'decided', ballot, value, attempt } as const));
   return {
     announcement: { answered, attempt },
     outbox: [

@@ -13,6 +13,7 @@ import {
   type ActorStep,
   createExplanation,
   type Effect,
+  send,
 } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { RoleState, RoleStep } from '../../sim/stepper';
@@ -284,12 +285,7 @@ function deliver(router: Router, { from, roleMessage }: RoleDelivery<BasicRoleMe
       router.instance = { ...instance, learner: dispatch(router, step) };
       stepProposer(router, { type: 'LEARNED' });
       const answer = from === server.self ? null : ackFor(roleMessage);
-      if (answer)
-        router.effects.push({
-          type: 'send',
-          to: from,
-          message: addHeader(library, server, seq, answer),
-        });
+      if (answer) router.effects.push(send(from, addHeader(library, server, seq, answer)));
       break;
     }
     case 'ack':

@@ -11,6 +11,7 @@ import {
   formatTally,
   formatValue,
   type RuleDescriptions,
+  type Sentence,
 } from '../../paxos/ruleText';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
@@ -24,6 +25,51 @@ import type { BasicRuleFacts } from './ruleFacts';
 export type BasicRuleId = keyof BasicRuleFacts;
 
 type Facts<Rule extends BasicRuleId> = BasicRuleFacts[Rule] & ContextFacts;
+type SentenceFor<Rule extends BasicRuleId> = Sentence<BasicRuleFacts[Rule]>;
+
+// ---- descriptions with several cases ----
+
+const describePromise: SentenceFor<'acceptor.promise'> = (
+  { ballot, promised, vote, forgot },
+  me,
+) => {
+  const why = promised
+    ? say`: it is above ${formatBallot(promised)}, its promise until now`
+    : forgot
+      ? ': it has forgotten what it promised before'
+      : ': it had promised nothing before';
+  if (!vote) return say`${me} promises ${formatBallot(ballot)}${why}.`;
+  const last = say`${formatShortValue(vote.value)} at ${formatBallot(vote.ballot)}`;
+  return say`${me} promises ${formatBallot(ballot)}${why}, and reports its vote: it accepted ${last}.`;
+};
+
+const describeAccept: SentenceFor<'acceptor.accept'> = (because, me) => {
+  const { ballot, value, promised, vote: earlier, forgot } = because;
+  const what = say`${me} accepts ${formatValue(value)} at ${formatBallot(ballot)}`;
+  if (earlier && isSameBallot(earlier.ballot, ballot))
+    return say`${what} once more: nothing changes.`;
+  const instead = earlier ? insteadOf(earlier, value) : '';
+  if (!promised) {
+    const why = forgot ? 'has forgotten what it promised' : 'has promised nothing at all';
+    return say`${what}${instead} without having promised it: it ${why}.`;
+  }
+  if (isSameBallot(promised, ballot))
+    return say`${what}${instead}: it has promised nothing higher.`;
+  return say`${what}${instead} without having promised it: its promise, ${formatBallot(promised)}, is lower.`;
+};
+
+const describeAdoption: SentenceFor<'proposer.adoptHighest'> = (because, me) => {
+  const { highest } = because;
+  const [value, own] = [formatValue(because.value), formatValue(because.own)];
+  const found = highest ? say`${value} at ${formatBallot(highest.ballot)}` : value;
+  const must =
+    value === own
+      ? say`so it must ask for ${value}, as it wants anyway`
+      : say`so it must ask for ${value}, not its own ${own}`;
+  return say`${me} has promises from ${formatMajority(because)}; their highest vote is ${found}, ${must}.`;
+};
+
+// ---- all rules ----
 
 export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
   'acceptor.promise': { title: 'Promise', sentence: describePromise },
@@ -189,36 +235,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
   },
 };
 
-// ---- descriptions with several cases ----
-
-function describePromise(
-  { ballot, promised, vote, forgot }: Facts<'acceptor.promise'>,
-  me: string,
-): PhraseOrString {
-  const why = promised
-    ? say`: it is above ${formatBallot(promised)}, its promise until now`
-    : forgot
-      ? ': it has forgotten what it promised before'
-      : ': it had promised nothing before';
-  if (!vote) return say`${me} promises ${formatBallot(ballot)}${why}.`;
-  const last = say`${formatShortValue(vote.value)} at ${formatBallot(vote.ballot)}`;
-  return say`${me} promises ${formatBallot(ballot)}${why}, and reports its vote: it accepted ${last}.`;
-}
-
-function describeAccept(because: Facts<'acceptor.accept'>, me: string): PhraseOrString {
-  const { ballot, value, promised, vote: earlier, forgot } = because;
-  const what = say`${me} accepts ${formatValue(value)} at ${formatBallot(ballot)}`;
-  if (earlier && isSameBallot(earlier.ballot, ballot))
-    return say`${what} once more: nothing changes.`;
-  const instead = earlier ? insteadOf(earlier, value) : '';
-  if (!promised) {
-    const why = forgot ? 'has forgotten what it promised' : 'has promised nothing at all';
-    return say`${what}${instead} without having promised it: it ${why}.`;
-  }
-  if (isSameBallot(promised, ballot))
-    return say`${what}${instead}: it has promised nothing higher.`;
-  return say`${what}${instead} without having promised it: its promise, ${formatBallot(promised)}, is lower.`;
-}
+// ---- helpers ----
 
 /** Whether the promise was last raised by a vote: n_a = n_p. */
 function hasVotedAt({ promised, vote }: Facts<'acceptor.rejectPrepare'>): boolean {
@@ -238,17 +255,6 @@ function insteadOf(earlier: Vote, value: Value): string {
   const before = formatBallot(earlier.ballot);
   if (earlier.value === value) return `, as it did at ${before}`;
   return `, in place of ${formatShortValue(earlier.value)} at ${before}`;
-}
-
-function describeAdoption(because: Facts<'proposer.adoptHighest'>, me: string): PhraseOrString {
-  const { highest } = because;
-  const [value, own] = [formatValue(because.value), formatValue(because.own)];
-  const found = highest ? say`${value} at ${formatBallot(highest.ballot)}` : value;
-  const must =
-    value === own
-      ? say`so it must ask for ${value}, as it wants anyway`
-      : say`so it must ask for ${value}, not its own ${own}`;
-  return say`${me} has promises from ${formatMajority(because)}; their highest vote is ${found}, ${must}.`;
 }
 
 function describeReply({ reply, ballot: answered }: Facts<'proposer.ignoreReply'>): string {

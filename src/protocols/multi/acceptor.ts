@@ -89,9 +89,7 @@ export type AcceptorRole = RoleStepper<AcceptorContext, MultiMessage, AcceptorEv
  * adopted.
  */
 export const createAcceptorRole = (acceptorRules: rules.AcceptorRules): AcceptorRole =>
-  createRoleStepper<AcceptorContext, MultiMessage, AcceptorEvent>(
-    createAcceptorMachine(acceptorRules),
-  );
+  createRoleStepper(createAcceptorMachine(acceptorRules));
 
 export const acceptorRole = createAcceptorRole(rules.ACCEPTOR_RULES);
 export const acceptorMachine = acceptorRole.machine;

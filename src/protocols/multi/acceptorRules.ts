@@ -2,7 +2,7 @@ import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, setAt } from '../../l
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import type { Effect } from '../../sim/actor';
+import { type Effect, send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { MultiMessage, P1A, P1B, P2A, P2B } from './messages';
@@ -106,7 +106,7 @@ export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
   return {
     outbox: [
       explain('acceptor.refuseP1A', { from, ballot, promised }),
-      answer(from, { kind: 'p1b', ballot, promised, ...nothing, cleared, attempt }),
+      send(from, { kind: 'p1b', ballot, promised, ...nothing, cleared, attempt }),
     ],
   };
 }
@@ -125,7 +125,7 @@ export function accept(rules: AcceptorRules, acceptor: AcceptorContext, event: P
       : setAt(acceptor.accepted, slot, rules.voteFor(acceptor, event)),
     outbox: [
       explain('acceptor.vote', { from, ballot, slot, value, before }),
-      answer(from, answerTo(acceptor, event, true)),
+      send(from, answerTo(acceptor, event, true)),
     ],
   };
 }
@@ -141,7 +141,7 @@ export function rejectP2A(
     accepted: rules.votesAfterRejection(acceptor, event),
     outbox: [
       explain('acceptor.refuseP2A', { from, ballot, slot, value, promised: acceptor.ballot }),
-      answer(from, answerTo(acceptor, event, false)),
+      send(from, answerTo(acceptor, event, false)),
     ],
   };
 }
@@ -171,7 +171,7 @@ function promise(
     cleared,
     attempt,
   };
-  return answer(from, report);
+  return send(from, report);
 }
 
 function answerTo(
@@ -180,8 +180,4 @@ function answerTo(
   accepted: boolean,
 ): P2B {
   return { kind: 'p2b', ballot, slot, accepted, promised: acceptor.ballot, attempt };
-}
-
-function answer(to: Address, message: MultiMessage): Effect<MultiMessage> {
-  return { type: 'send', to, message };
 }

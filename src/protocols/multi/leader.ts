@@ -277,7 +277,7 @@ export type LeaderRole = RoleStepper<LeaderContext, MultiRoleMessage, LeaderEven
  * while leading. It combines PMMC's leader, scout and commanders, as DSLabs requires.
  */
 export const createLeaderRole = (leaderRules: proposing.LeaderRules): LeaderRole =>
-  createRoleStepper<LeaderContext, MultiRoleMessage, LeaderEvent>(createLeaderMachine(leaderRules));
+  createRoleStepper(createLeaderMachine(leaderRules));
 
 export const leaderRole = createLeaderRole({
   ...election.ELECTION_RULES,

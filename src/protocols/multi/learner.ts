@@ -50,7 +50,7 @@ export type LearnerRole = RoleStepper<LearnerContext, MultiMessage, LearnerEvent
  * and R3).
  */
 export const createLearnerRole = (learnerRules: rules.LearnerRules): LearnerRole =>
-  createRoleStepper<LearnerContext, MultiMessage, LearnerEvent>(createLearnerMachine(learnerRules));
+  createRoleStepper(createLearnerMachine(learnerRules));
 
 export const learnerRole = createLearnerRole(rules.LEARNER_RULES);
 export const learnerMachine = learnerRole.machine;

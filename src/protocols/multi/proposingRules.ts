@@ -2,8 +2,7 @@ import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, lastKey, setAt } from
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
-import type { Effect } from '../../sim/actor';
-import type { Address } from '../../sim/address';
+import { type Effect, send } from '../../sim/actor';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';
 import { type ElectionRules, sendToEach, tallyPromises, withReport } from './electionRules';
@@ -450,11 +449,7 @@ function tallyVotes(
   return { from, ballot, slot, accepted, count, majority: majoritySize(servers.length) };
 }
 
-const sendLocal = (message: MultiRoleMessage): Effect<MultiRoleMessage> => ({
-  type: 'send',
-  to: LOCAL_ADDRESS as Address,
-  message,
-});
+const sendLocal = (message: MultiRoleMessage) => send(LOCAL_ADDRESS, message);
 
 function scheduleHeartbeat({ pace: { heartbeat } }: LeaderContext): Effect<MultiRoleMessage> {
   return { type: 'setTimer', name: HEARTBEAT_TIMER, after: [heartbeat, heartbeat] };

@@ -6,7 +6,7 @@ import {
   routeEffect,
 } from '../../paxos/router';
 import type { Value } from '../../paxos/value';
-import type { Actor, ActorStep } from '../../sim/actor';
+import { type Actor, type ActorStep, send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { RoleStep } from '../../sim/stepper';
 import { type AcceptorRole, acceptorRole, createAcceptorRole } from './acceptor';
@@ -183,11 +183,10 @@ function receiveHeartbeat(router: Router, from: Address, message: Heartbeat): vo
   const promised = router.server.acceptor.context.ballot;
   const now = router.server.learner.context.executed;
   if (message.cleared > now) router.effects.push(explain('learner.lost', { from, slot: now + 1 }));
-  router.effects.push(explain('learner.report', { from, ballot, executed: now, decidedUpTo }), {
-    type: 'send',
-    to: from,
-    message: { kind: 'heartbeat-reply', ballot, promised, executed: now, decidedUpTo, beat },
-  });
+  router.effects.push(
+    explain('learner.report', { from, ballot, executed: now, decidedUpTo }),
+    send(from, { kind: 'heartbeat-reply', ballot, promised, executed: now, decidedUpTo, beat }),
+  );
 }
 
 function learnUpTo(

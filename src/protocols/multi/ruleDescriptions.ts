@@ -12,6 +12,7 @@ import {
   formatTally,
   formatValue,
   type RuleDescriptions,
+  type Sentence,
 } from '../../paxos/ruleText';
 import type { Address } from '../../sim/address';
 import type { ElectionReason, MultiRuleFacts } from './ruleFacts';
@@ -23,7 +24,132 @@ import type { ElectionReason, MultiRuleFacts } from './ruleFacts';
 
 export type MultiRuleId = keyof MultiRuleFacts;
 
-type Facts<Rule extends MultiRuleId> = MultiRuleFacts[Rule] & ContextFacts;
+type SentenceFor<Rule extends MultiRuleId> = Sentence<MultiRuleFacts[Rule]>;
+
+// ---- descriptions with several cases ----
+
+const adoptBallot: SentenceFor<'acceptor.adopt'> = ({ ballot, before, votes, forgot }, me) => {
+  const first = forgot ? 'it has forgotten which one it followed before' : 'its first ballot';
+  const why = before ? say`above ${formatBallot(before)}, which it followed until now` : first;
+  const detail = votes === 0 ? 'no vote' : say`its ${votes} vote${votes > 1 ? 's' : ''}`;
+  return say`${me} follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${detail}.`;
+};
+
+const voteFor: SentenceFor<'acceptor.vote'> = ({ ballot, slot, value, before: earlier }, me) => {
+  const what = say`${me} accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
+  if (!earlier) return say`${what}: that is the ballot it follows.`;
+  if (isSameBallot(earlier.ballot, ballot)) return say`${what} once more: nothing changes.`;
+  const instead =
+    earlier.value === value ? 'as it did at' : say`in place of ${formatValue(earlier.value)} at`;
+  return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
+};
+
+const refuseP2A: SentenceFor<'acceptor.refuseP2A'> = ({ ballot, slot, promised }, me) => {
+  const what = say`${me} does not accept slot ${slot} at ${formatBallot(ballot)}`;
+  if (compareBallots(promised, ballot) > 0)
+    return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
+  return say`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
+};
+
+const elect: SentenceFor<'leader.elect'> = ({ ballot, seen, why }, me) => {
+  const asks = say`it asks everyone to follow ${formatBallot(ballot)}`;
+  const above = seen ? say`, above ${formatBallot(seen)}, the highest it has seen` : '';
+  const reasons: Record<ElectionReason, PhraseOrString> = {
+    alone: say`${me} is alone, and runs for leader at once with ${formatBallot(ballot)}.`,
+    silence: say`${me} has twice heard nothing from a leader: ${asks}${above}.`,
+    preempted: say`${me} is preempted by ${formatBallot(seen)} and tries again at once: ${asks}.`,
+    unled: say`${me} knows a majority that hears no leader: ${asks}${above}.`,
+    'pause over': say`${me} has paused long enough: ${asks}${above}.`,
+  };
+  return why ? reasons[why] : say`${me} runs phase 1: ${asks}${above}.`;
+};
+
+const answerPreVote: SentenceFor<'leader.answerFirst'> = ({ from, isLed, leader }, me) => {
+  const what = say`${me} tells ${formatServer(from)} that it`;
+  if (!isLed) return say`${what} hears no leader either.`;
+  return say`${what} ${formatServer(leader) === me ? 'leads' : say`has not missed ${formatServer(leader)}`}.`;
+};
+
+const countPreVoteReply: SentenceFor<'leader.countUnled'> = (because, me) => {
+  const other = formatServer(because.from);
+  if (because.isLed) return say`${me} hears that ${other} has a leader, and does not count it.`;
+  if (!because.counts)
+    return say`${me} does not count that ${other} hears no leader: the answer comes late.`;
+  return say`${me} counts that ${other} hears no leader either: ${formatTally(because)}.`;
+};
+
+const follow: SentenceFor<'leader.follow'> = ({ ballot: higher, from }, me) => {
+  const owner = higher.server;
+  const detail = owner === from ? '' : say`, as ${formatServer(from)} tells`;
+  return say`${me} takes ${formatServer(owner)} for the leader: ${formatBallot(higher)} is the highest ballot it has seen${detail}.`;
+};
+
+/** Mentions log progress only once something is decided. */
+const beat: SentenceFor<'leader.beat'> = ({ decidedUpTo, cleared }, me) => {
+  const what = say`${me} tells the others that it is alive`;
+  if (decidedUpTo === 0) return say`${what}.`;
+  const executed = cleared > 0 ? say`, and that everybody has applied ${upTo(cleared)}` : '';
+  return say`${what}, that ${upTo(decidedUpTo)} is decided${executed}.`;
+};
+
+const lead: SentenceFor<'leader.lead'> = (because, me) => {
+  const { open } = because;
+  const rest =
+    open === 0
+      ? say`It has nothing to finish; the next command goes to slot ${because.next}.`
+      : say`It has ${open} open slot${open > 1 ? 's' : ''} to finish first.`;
+  return say`${me} leads with ${formatBallot(because.ballot)}: ${describeQuorum(because)}, promised to follow it. ${rest}`;
+};
+
+const ignorePromise: SentenceFor<'leader.ignorePromise'> = (because, me) => {
+  const { from, ballot: answered, promised, present, seen, isCounted } = because;
+  const what = say`${me} ignores ${formatPossessive(from, me)} P1B for ${formatBallot(answered)}`;
+  if (!isSameBallot(promised, answered))
+    return say`${what}: it is a refusal, ${formatServer(from)} followed ${formatBallot(promised)}.`;
+  if (!isSameBallot(answered, present) || !isSameBallot(present, seen) || !isCounted)
+    return say`${what}: it comes late, ${me} has given that ballot up.`;
+  return say`${what}: ${formatServer(from)} is counted already.`;
+};
+
+const dropRequest: SentenceFor<'leader.dropRequest'> = ({ value, seen }, me) => {
+  const owner = seen?.server ?? null;
+  const leader =
+    owner === null
+      ? ' and knows of no leader'
+      : say`, it takes ${formatServer(owner)} for the leader`;
+  return say`${me} drops the request for ${formatValue(value)}: it does not lead${formatServer(owner) === me ? '' : leader}.`;
+};
+
+const ignoreVote: SentenceFor<'leader.ignoreVote'> = (because, me) => {
+  const { from, ballot: answered, slot, accepted, promised, present, seen, cleared } = because;
+  const what = say`${me} does not count ${formatPossessive(from, me)} P2B for slot ${slot}`;
+  if (!present || !isSameBallot(present, seen))
+    return say`${what}: it answers ${formatBallot(answered)}, which ${me} has given up.`;
+  if (!isSameBallot(answered, present))
+    return say`${what}: it answers the P2A of ${formatBallot(answered)}, and the ballot is ${formatBallot(present)} now.`;
+  if (!accepted)
+    return say`${what}: it is a refusal, ${formatServer(from)} followed ${promised ? formatBallot(promised) : 'no ballot'}.`;
+  if (slot <= cleared) return say`${what}: that slot is cleared.`;
+  return say`${what}: ${formatServer(from)} is counted already.`;
+};
+
+const noteExecuted: SentenceFor<'leader.noteExecuted'> = (
+  { from, executed, bound, cleared },
+  me,
+) => {
+  const what = say`${me} hears that ${formatServer(from)} has applied ${upTo(executed)}`;
+  return bound > cleared ? say`${what}: now everybody has applied ${upTo(bound)}.` : say`${what}.`;
+};
+
+const learn: SentenceFor<'learner.decide'> = ({ from, slot, value, byVote }, me) => {
+  const what = say`${me} knows that ${formatValue(value)} is decided in slot ${slot}`;
+  if (formatServer(from) === me) return say`${what}.`;
+  if (byVote)
+    return say`${what}: ${formatServer(from)} says it is, and ${me} voted in that ballot.`;
+  return say`${what}: ${formatServer(from)} tells it so.`;
+};
+
+// ---- all rules ----
 
 export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
   'acceptor.adopt': { title: 'Adopt a ballot', sentence: adoptBallot },
@@ -167,141 +293,6 @@ export const MULTI_RULE_DESCRIPTIONS: RuleDescriptions<MultiRuleFacts> = {
       say`${me} clears ${formatSlotRange(first, last)}: every server has applied ${itOrThem(first, last)}.`,
   },
 };
-
-// ---- descriptions with several cases ----
-
-function adoptBallot(
-  { ballot, before, votes, forgot }: Facts<'acceptor.adopt'>,
-  me: string,
-): PhraseOrString {
-  const first = forgot ? 'it has forgotten which one it followed before' : 'its first ballot';
-  const why = before ? say`above ${formatBallot(before)}, which it followed until now` : first;
-  const detail = votes === 0 ? 'no vote' : say`its ${votes} vote${votes > 1 ? 's' : ''}`;
-  return say`${me} follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${detail}.`;
-}
-
-function voteFor(
-  { ballot, slot, value, before: earlier }: Facts<'acceptor.vote'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me} accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
-  if (!earlier) return say`${what}: that is the ballot it follows.`;
-  if (isSameBallot(earlier.ballot, ballot)) return say`${what} once more: nothing changes.`;
-  const instead =
-    earlier.value === value ? 'as it did at' : say`in place of ${formatValue(earlier.value)} at`;
-  return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
-}
-
-function refuseP2A(
-  { ballot, slot, promised }: Facts<'acceptor.refuseP2A'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me} does not accept slot ${slot} at ${formatBallot(ballot)}`;
-  if (compareBallots(promised, ballot) > 0)
-    return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
-  return say`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
-}
-
-function elect({ ballot, seen, why }: Facts<'leader.elect'>, me: string): PhraseOrString {
-  const asks = say`it asks everyone to follow ${formatBallot(ballot)}`;
-  const above = seen ? say`, above ${formatBallot(seen)}, the highest it has seen` : '';
-  const reasons: Record<ElectionReason, PhraseOrString> = {
-    alone: say`${me} is alone, and runs for leader at once with ${formatBallot(ballot)}.`,
-    silence: say`${me} has twice heard nothing from a leader: ${asks}${above}.`,
-    preempted: say`${me} is preempted by ${formatBallot(seen)} and tries again at once: ${asks}.`,
-    unled: say`${me} knows a majority that hears no leader: ${asks}${above}.`,
-    'pause over': say`${me} has paused long enough: ${asks}${above}.`,
-  };
-  return why ? reasons[why] : say`${me} runs phase 1: ${asks}${above}.`;
-}
-
-function answerPreVote(
-  { from, isLed, leader }: Facts<'leader.answerFirst'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me} tells ${formatServer(from)} that it`;
-  if (!isLed) return say`${what} hears no leader either.`;
-  return say`${what} ${formatServer(leader) === me ? 'leads' : say`has not missed ${formatServer(leader)}`}.`;
-}
-
-function countPreVoteReply(because: Facts<'leader.countUnled'>, me: string): PhraseOrString {
-  const other = formatServer(because.from);
-  if (because.isLed) return say`${me} hears that ${other} has a leader, and does not count it.`;
-  if (!because.counts)
-    return say`${me} does not count that ${other} hears no leader: the answer comes late.`;
-  return say`${me} counts that ${other} hears no leader either: ${formatTally(because)}.`;
-}
-
-function follow({ ballot: higher, from }: Facts<'leader.follow'>, me: string): PhraseOrString {
-  const owner = higher.server;
-  const detail = owner === from ? '' : say`, as ${formatServer(from)} tells`;
-  return say`${me} takes ${formatServer(owner)} for the leader: ${formatBallot(higher)} is the highest ballot it has seen${detail}.`;
-}
-
-/** Mentions log progress only once something is decided. */
-function beat({ decidedUpTo, cleared }: Facts<'leader.beat'>, me: string): PhraseOrString {
-  const what = say`${me} tells the others that it is alive`;
-  if (decidedUpTo === 0) return say`${what}.`;
-  const executed = cleared > 0 ? say`, and that everybody has applied ${upTo(cleared)}` : '';
-  return say`${what}, that ${upTo(decidedUpTo)} is decided${executed}.`;
-}
-
-function lead(because: Facts<'leader.lead'>, me: string): PhraseOrString {
-  const { open } = because;
-  const rest =
-    open === 0
-      ? say`It has nothing to finish; the next command goes to slot ${because.next}.`
-      : say`It has ${open} open slot${open > 1 ? 's' : ''} to finish first.`;
-  return say`${me} leads with ${formatBallot(because.ballot)}: ${describeQuorum(because)}, promised to follow it. ${rest}`;
-}
-
-function ignorePromise(because: Facts<'leader.ignorePromise'>, me: string): PhraseOrString {
-  const { from, ballot: answered, promised, present, seen, isCounted } = because;
-  const what = say`${me} ignores ${formatPossessive(from, me)} P1B for ${formatBallot(answered)}`;
-  if (!isSameBallot(promised, answered))
-    return say`${what}: it is a refusal, ${formatServer(from)} followed ${formatBallot(promised)}.`;
-  if (!isSameBallot(answered, present) || !isSameBallot(present, seen) || !isCounted)
-    return say`${what}: it comes late, ${me} has given that ballot up.`;
-  return say`${what}: ${formatServer(from)} is counted already.`;
-}
-
-function dropRequest({ value, seen }: Facts<'leader.dropRequest'>, me: string): PhraseOrString {
-  const owner = seen?.server ?? null;
-  const leader =
-    owner === null
-      ? ' and knows of no leader'
-      : say`, it takes ${formatServer(owner)} for the leader`;
-  return say`${me} drops the request for ${formatValue(value)}: it does not lead${formatServer(owner) === me ? '' : leader}.`;
-}
-
-function ignoreVote(because: Facts<'leader.ignoreVote'>, me: string): PhraseOrString {
-  const { from, ballot: answered, slot, accepted, promised, present, seen, cleared } = because;
-  const what = say`${me} does not count ${formatPossessive(from, me)} P2B for slot ${slot}`;
-  if (!present || !isSameBallot(present, seen))
-    return say`${what}: it answers ${formatBallot(answered)}, which ${me} has given up.`;
-  if (!isSameBallot(answered, present))
-    return say`${what}: it answers the P2A of ${formatBallot(answered)}, and the ballot is ${formatBallot(present)} now.`;
-  if (!accepted)
-    return say`${what}: it is a refusal, ${formatServer(from)} followed ${promised ? formatBallot(promised) : 'no ballot'}.`;
-  if (slot <= cleared) return say`${what}: that slot is cleared.`;
-  return say`${what}: ${formatServer(from)} is counted already.`;
-}
-
-function noteExecuted(
-  { from, executed, bound, cleared }: Facts<'leader.noteExecuted'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me} hears that ${formatServer(from)} has applied ${upTo(executed)}`;
-  return bound > cleared ? say`${what}: now everybody has applied ${upTo(bound)}.` : say`${what}.`;
-}
-
-function learn({ from, slot, value, byVote }: Facts<'learner.decide'>, me: string): PhraseOrString {
-  const what = say`${me} knows that ${formatValue(value)} is decided in slot ${slot}`;
-  if (formatServer(from) === me) return say`${what}.`;
-  if (byVote)
-    return say`${what}: ${formatServer(from)} says it is, and ${me} voted in that ballot.`;
-  return say`${what}: ${formatServer(from)} tells it so.`;
-}
 
 // ---- helpers ----
 

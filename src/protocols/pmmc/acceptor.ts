@@ -96,9 +96,7 @@ export type AcceptorRole = RoleStepper<AcceptorContext, PmmcRoleMessage, Accepto
 
 /** The acceptor of figure 4. It only responds to scouts and commanders. */
 export const createAcceptorRole = (acceptorRules: rules.AcceptorRules): AcceptorRole =>
-  createRoleStepper<AcceptorContext, PmmcRoleMessage, AcceptorEvent>(
-    createAcceptorMachine(acceptorRules),
-  );
+  createRoleStepper(createAcceptorMachine(acceptorRules));
 
 export const acceptorRole = createAcceptorRole(rules.ACCEPTOR_RULES);
 export const acceptorMachine = acceptorRole.machine;

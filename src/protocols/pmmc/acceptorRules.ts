@@ -1,6 +1,6 @@
 import { deleteKeysBelow, emptyIntMap, getAt, type IntMap, setAt } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
-import type { Effect } from '../../sim/actor';
+import { send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { P1A, P2A } from './messages';
@@ -91,7 +91,7 @@ export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
   return {
     outbox: [
       explain('acceptor.refuseBallot', { from, ballot, promised }),
-      answer(from, reportOf({ ...acceptor, ...nothing }, event, promised)),
+      send(from, reportOf({ ...acceptor, ...nothing }, event, promised)),
     ],
   };
 }
@@ -100,7 +100,7 @@ export function accept(acceptor: AcceptorContext, event: P2AEvent): Update {
   const { from, ballot, slot, value, configuration } = event;
   const before = getAt(acceptor.accepted, slot) ?? null;
   const explanation = explain('acceptor.acceptPvalue', { from, ballot, slot, value, before });
-  const outbox = [explanation, answer(from, answerTo(acceptor, event, true))];
+  const outbox = [explanation, send(from, answerTo(acceptor, event, true))];
   if (before && isSameBallot(before.ballot, ballot)) return { outbox };
   const accepted = setAt(acceptor.accepted, slot, {
     ballot,
@@ -124,7 +124,7 @@ export function rejectP2A(
     accepted: rules.acceptedAfterRejection(acceptor, event),
     outbox: [
       explain('acceptor.refusePvalue', { from, ballot, slot, value, promised: acceptor.ballot }),
-      answer(from, answerTo(acceptor, event, false)),
+      send(from, answerTo(acceptor, event, false)),
     ],
   };
 }
@@ -141,7 +141,7 @@ export function refuseCleared(acceptor: AcceptorContext, event: P2AEvent): Updat
   return {
     outbox: [
       explain('acceptor.refuseCleared', { from, slot, cleared }),
-      answer(from, { ...answerTo(acceptor, event, false), cleared }),
+      send(from, { ...answerTo(acceptor, event, false), cleared }),
     ],
   };
 }
@@ -159,7 +159,7 @@ export function garbageCollect(acceptor: AcceptorContext, { bound }: ClearEvent)
 // ---- helpers ----
 
 const promise = (acceptor: AcceptorContext, event: P1AEvent) =>
-  answer(event.from, reportOf(acceptor, event, event.ballot));
+  send(event.from, reportOf(acceptor, event, event.ballot));
 
 function reportOf(
   { accepted, earlier, cleared }: AcceptorContext,
@@ -176,8 +176,4 @@ function answerTo(
   accepted: boolean,
 ): P2B {
   return { protocol: 'pmmc', kind: 'p2b', ballot, slot, accepted, promised, attempt };
-}
-
-function answer(to: Address, message: PmmcMessage): Effect<PmmcRoleMessage> {
-  return { type: 'send', to, message };
 }

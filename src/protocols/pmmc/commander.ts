@@ -84,9 +84,7 @@ export type CommanderRole = RoleStepper<CommanderContext, PmmcRoleMessage, Comma
 
 /** The commander of figure 6a. It handles one pvalue, then exits. */
 export const createCommanderRole = (commanderRules: rules.CommanderRules): CommanderRole =>
-  createRoleStepper<CommanderContext, PmmcRoleMessage, CommanderEvent>(
-    createCommanderMachine(commanderRules),
-  );
+  createRoleStepper(createCommanderMachine(commanderRules));
 
 export const commanderRole = createCommanderRole(rules.COMMANDER_RULES);
 export const commanderMachine = commanderRole.machine;

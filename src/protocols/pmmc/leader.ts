@@ -172,7 +172,7 @@ export type LeaderRole = RoleStepper<LeaderContext, PmmcRoleMessage, LeaderEvent
 
 /** The leader of figure 7. Its scouts and commanders are separate machines. */
 export const createLeaderRole = (leaderRules: rules.LeaderRules): LeaderRole =>
-  createRoleStepper<LeaderContext, PmmcRoleMessage, LeaderEvent>(createLeaderMachine(leaderRules));
+  createRoleStepper(createLeaderMachine(leaderRules));
 
 export const leaderRole = createLeaderRole(rules.LEADER_RULES);
 export const leaderMachine = leaderRole.machine;

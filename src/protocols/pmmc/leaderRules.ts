@@ -8,7 +8,7 @@ import {
 } from '../../lib/intMap';
 import { type Ballot, compareBallots, isSameBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
-import type { Effect } from '../../sim/actor';
+import { type Effect, send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';
@@ -21,7 +21,7 @@ import type {
   ProposeMessage,
   WithOrigin,
 } from './messages';
-import { originOf, type PmmcMessage, type Pvalue } from './messages';
+import { originOf, type Pvalue } from './messages';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
 import { explain } from './ruleFacts';
 import {
@@ -426,17 +426,7 @@ function withProposal(leader: LeaderContext, event: ProposeEvent) {
   return { proposals, configurations };
 }
 
-const sendLocal = (message: PmmcRoleMessage): Effect<PmmcRoleMessage> => ({
-  type: 'send',
-  to: LOCAL_ADDRESS,
-  message,
-});
-
-const send = (to: Address, message: PmmcMessage): Effect<PmmcRoleMessage> => ({
-  type: 'send',
-  to,
-  message,
-});
+const sendLocal = (message: PmmcRoleMessage) => send(LOCAL_ADDRESS, message);
 
 /** Randomized, so that leaders waiting for a crashed one do not preempt each other. */
 function schedulePing({ pace: { ping: every } }: LeaderContext): Effect<PmmcRoleMessage> {

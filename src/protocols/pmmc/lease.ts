@@ -116,9 +116,7 @@ const createLeaseHolderMachine = (leaseRules: rules.LeaseRules) =>
 export type LeaseHolderRole = RoleStepper<LeaseHolderContext, PmmcRoleMessage, LeaseHolderEvent>;
 
 export const createLeaseHolderRole = (leaseRules: rules.LeaseRules): LeaseHolderRole =>
-  createRoleStepper<LeaseHolderContext, PmmcRoleMessage, LeaseHolderEvent>(
-    createLeaseHolderMachine(leaseRules),
-  );
+  createRoleStepper(createLeaseHolderMachine(leaseRules));
 
 export const leaseHolderRole = createLeaseHolderRole(rules.LEASE_RULES);
 export const leaseMachine = leaseHolderRole.machine;

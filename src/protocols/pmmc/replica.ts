@@ -84,9 +84,7 @@ export type ReplicaRole = RoleStepper<ReplicaContext, PmmcRoleMessage, ReplicaEv
 
 /** The replica of figure 1. The application state lives in the key/value service instead. */
 export const createReplicaRole = (replicaRules: rules.ReplicaRules): ReplicaRole =>
-  createRoleStepper<ReplicaContext, PmmcRoleMessage, ReplicaEvent>(
-    createReplicaMachine(replicaRules),
-  );
+  createRoleStepper(createReplicaMachine(replicaRules));
 
 export const replicaRole = createReplicaRole(rules.REPLICA_RULES);
 export const replicaMachine = replicaRole.machine;

@@ -2,7 +2,6 @@ import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, say } from '../../paxos/phrase';
 import type { Tally } from '../../paxos/ruleFacts';
 import {
-  type ContextFacts,
   formatPossessive,
   formatServer,
   formatServers,
@@ -10,6 +9,7 @@ import {
   formatTally,
   formatValue,
   type RuleDescriptions,
+  type Sentence,
 } from '../../paxos/ruleText';
 import type { Address } from '../../sim/address';
 import type { PmmcRuleFacts } from './ruleFacts';
@@ -18,7 +18,59 @@ import type { PmmcRuleFacts } from './ruleFacts';
 
 export type PmmcRuleId = keyof PmmcRuleFacts;
 
-type Facts<Rule extends PmmcRuleId> = PmmcRuleFacts[Rule] & ContextFacts;
+type SentenceFor<Rule extends PmmcRuleId> = Sentence<PmmcRuleFacts[Rule]>;
+
+// ---- descriptions with several cases ----
+
+const sendScouts: SentenceFor<'leader.sendScouts'> = ({ ballot, preemptedBy }, me) => {
+  const why = preemptedBy ? say`, above ${formatBallot(preemptedBy)}, which preempted it` : '';
+  return say`${me}’s leader sends out a scout for ${formatBallot(ballot)}${why}.`;
+};
+
+const noteProposal: SentenceFor<'leader.note'> = ({ from, slot, value, kept }, me) => {
+  const what = say`${me}’s leader hears that ${formatPossessive(from, me)} replica wants ${formatValue(value)} in slot ${slot}`;
+  return kept === value
+    ? say`${what}, and notes it.`
+    : say`${what}, and stays with ${formatValue(kept)}, which it has there already.`;
+};
+
+const preempted: SentenceFor<'leader.preempted'> = ({ ballot, higher, next, policy }, me) => {
+  const what = say`${me}’s leader is preempted: ${formatBallot(higher)} is above its ${formatBallot(ballot)}`;
+  const plans: Record<typeof policy, PhraseOrString> = {
+    retry: say`It tries ${formatBallot(next)} at once.`,
+    backoff: say`It pauses, and then tries ${formatBallot(next)}.`,
+    wait: say`It stays passive as long as ${formatServer(higher.server)} answers its pings.`,
+  };
+  return say`${what}. ${plans[policy]}`;
+};
+
+const followBallot: SentenceFor<'acceptor.followBallot'> = ({ ballot, before, pvalues }, me) => {
+  const why = before
+    ? say`above ${formatBallot(before)}, which it followed`
+    : 'it knows of no earlier ballot';
+  return say`${me}’s acceptor follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${reports(pvalues)}.`;
+};
+
+const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (
+  { ballot, slot, value, before: earlier },
+  me,
+) => {
+  const what = say`${me}’s acceptor accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
+  if (!earlier) return say`${what}: that is the ballot it follows.`;
+  if (isSameBallot(earlier.ballot, ballot)) return say`${what} once more: nothing changes.`;
+  const instead =
+    earlier.value === value ? 'as it did at' : say`after ${formatValue(earlier.value)} at`;
+  return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
+};
+
+const refusePvalue: SentenceFor<'acceptor.refusePvalue'> = ({ ballot, slot, promised }, me) => {
+  const what = say`${me}’s acceptor does not accept slot ${slot} at ${formatBallot(ballot)}`;
+  if (compareBallots(promised, ballot) > 0)
+    return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
+  return say`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
+};
+
+// ---- all rules ----
 
 export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.request': {
@@ -310,71 +362,6 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
       say`${me} may grant the lease anew: ${formatPossessive(holder, me)} is over by ${me}’s clock.`,
   },
 };
-
-// ---- descriptions with several cases ----
-
-function sendScouts(
-  { ballot, preemptedBy }: Facts<'leader.sendScouts'>,
-  me: string,
-): PhraseOrString {
-  const why = preemptedBy ? say`, above ${formatBallot(preemptedBy)}, which preempted it` : '';
-  return say`${me}’s leader sends out a scout for ${formatBallot(ballot)}${why}.`;
-}
-
-function noteProposal(
-  { from, slot, value, kept }: Facts<'leader.note'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me}’s leader hears that ${formatPossessive(from, me)} replica wants ${formatValue(value)} in slot ${slot}`;
-  return kept === value
-    ? say`${what}, and notes it.`
-    : say`${what}, and stays with ${formatValue(kept)}, which it has there already.`;
-}
-
-function preempted(
-  { ballot, higher, next, policy }: Facts<'leader.preempted'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me}’s leader is preempted: ${formatBallot(higher)} is above its ${formatBallot(ballot)}`;
-  const plans: Record<typeof policy, PhraseOrString> = {
-    retry: say`It tries ${formatBallot(next)} at once.`,
-    backoff: say`It pauses, and then tries ${formatBallot(next)}.`,
-    wait: say`It stays passive as long as ${formatServer(higher.server)} answers its pings.`,
-  };
-  return say`${what}. ${plans[policy]}`;
-}
-
-function followBallot(
-  { ballot, before, pvalues }: Facts<'acceptor.followBallot'>,
-  me: string,
-): PhraseOrString {
-  const why = before
-    ? say`above ${formatBallot(before)}, which it followed`
-    : 'it knows of no earlier ballot';
-  return say`${me}’s acceptor follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${reports(pvalues)}.`;
-}
-
-function acceptPvalue(
-  { ballot, slot, value, before: earlier }: Facts<'acceptor.acceptPvalue'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me}’s acceptor accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
-  if (!earlier) return say`${what}: that is the ballot it follows.`;
-  if (isSameBallot(earlier.ballot, ballot)) return say`${what} once more: nothing changes.`;
-  const instead =
-    earlier.value === value ? 'as it did at' : say`after ${formatValue(earlier.value)} at`;
-  return say`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
-}
-
-function refusePvalue(
-  { ballot, slot, promised }: Facts<'acceptor.refusePvalue'>,
-  me: string,
-): PhraseOrString {
-  const what = say`${me}’s acceptor does not accept slot ${slot} at ${formatBallot(ballot)}`;
-  if (compareBallots(promised, ballot) > 0)
-    return say`${what}: it follows ${formatBallot(promised)}, which is higher.`;
-  return say`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
-}
 
 // ---- helpers ----
 

@@ -86,7 +86,7 @@ export type ScoutRole = RoleStepper<ScoutContext, PmmcRoleMessage, ScoutEvent>;
 
 /** The scout of figure 6b. It handles one ballot, then exits. */
 export const createScoutRole = (scoutRules: rules.ScoutRules): ScoutRole =>
-  createRoleStepper<ScoutContext, PmmcRoleMessage, ScoutEvent>(createScoutMachine(scoutRules));
+  createRoleStepper(createScoutMachine(scoutRules));
 
 export const scoutRole = createScoutRole(rules.SCOUT_RULES);
 export const scoutMachine = scoutRole.machine;

@@ -12,7 +12,7 @@ import {
   type KvState,
 } from '../../../paxos/kv/store';
 import type { Value } from '../../../paxos/value';
-import type { Effect } from '../../../sim/actor';
+import { type Effect, send } from '../../../sim/actor';
 import type { Outbox } from '../../../sim/stepper';
 import type {
   InstanceHeardEvent,
@@ -301,16 +301,13 @@ function nextFree(
 const firstOpen = ({ applied }: ReplicaContext, { undecided }: PollResult) =>
   undecided[0] ?? applied + 1;
 
-const start = (seq: number, value: Value): Effect<ReplicaRoleMessage> => {
-  return { type: 'send', to: LOCAL_ADDRESS, message: { kind: 'start', seq, value } };
-};
+const start = (seq: number, value: Value): Effect<ReplicaRoleMessage> =>
+  send(LOCAL_ADDRESS, { kind: 'start', seq, value });
 
 const reply = (
   { operation: { clerk, id }, attempt }: PendingRequest,
   result: string | null,
-): Effect<ReplicaRoleMessage> => {
-  return { type: 'send', to: clerk, message: { kind: 'reply', clerk, id, result, attempt } };
-};
+): Effect<ReplicaRoleMessage> => send(clerk, { kind: 'reply', clerk, id, result, attempt });
 
 const schedulePoll = (ms: number): Effect<ReplicaRoleMessage> => ({
   type: 'setTimer',
