@@ -54,7 +54,7 @@ describe('a saved session', () => {
     const { scenario } = state();
     const shared = await encodeSessionForAutosave(session, { id: 'opening', scenario }, 7);
     const back = await openTestPage('', drawer(shared.ok ? shared.text : null).outside);
-    expect(back.state()).toMatchObject({ length: 7, depth: 7, problem: null });
+    expect(back.state()).toMatchObject({ length: 7, eventIndex: 7, problem: null });
   });
 
   test('tracks the current state', async () => {

@@ -9,7 +9,7 @@ test('an unexpected error pauses playback and keeps the run', async () => {
   await session.reportError(new Error('a bad day'));
   expect(state()).toMatchObject({
     playing: false,
-    depth: 1,
+    eventIndex: 1,
     problem: { title: 'Something in the page failed', reason: 'a bad day', recovery: 'saving' },
   });
 });

@@ -50,8 +50,8 @@ describe('the page', () => {
   test('begins with the introduction, paused at its first slide', async () => {
     const { session, state } = await openTestPage('', bare);
     expect(session.layout.getState().view).toBe('stage');
-    expect(state()).toMatchObject({ scenarioId: 'introduction', depth: 0, playing: false });
-    expect(state().lesson).toMatchObject({ stepping: 'beats', beat: 0, isAtSlideStart: true });
+    expect(state()).toMatchObject({ scenarioId: 'introduction', eventIndex: 0, playing: false });
+    expect(state().lesson).toMatchObject({ stepping: 'beats', slide: 0, isAtSlideStart: true });
   });
 
   test('restores a lesson’s slide after a reload, without a notice', async () => {
@@ -78,7 +78,7 @@ describe('the page', () => {
       });
     const { session: inPresentation, state } = await again('stage');
     expect(inPresentation.layout.getState().view).toBe('stage');
-    expect(state()).toMatchObject({ lesson: { beat: 2 }, toast: null });
+    expect(state()).toMatchObject({ lesson: { slide: 2 }, toast: null });
     expect((await again('bench')).state().toast?.text).toContain('Your last session is back');
   });
 

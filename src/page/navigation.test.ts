@@ -99,7 +99,7 @@ describe('Back and Forward', () => {
     expect(session.order.getState()).toBeNull();
     history.go(1);
     await expect.poll(() => session.order.getState()?.at).toBe(1);
-    expect(state()).toMatchObject({ scenarioId: 'who-may-forget', lesson: { beat: 1 } });
+    expect(state()).toMatchObject({ scenarioId: 'who-may-forget', lesson: { slide: 1 } });
   });
 
   test('reach the lesson of the bare address after a reload', async () => {
@@ -123,9 +123,9 @@ describe('a link entered in the same tab', () => {
     '#scenario=introduction',
   ])('opens as in a new tab: %s', async (hash) => {
     const seen = ({ state, layout }) => {
-      const { scenario, depth: eventIndex, playing, lesson, preferences } = state();
+      const { scenario, eventIndex, playing, lesson, preferences } = state();
       const { view, full, columns } = layout();
-      return { scenario, depth: eventIndex, playing, lesson, preferences, view, full, columns };
+      return { scenario, eventIndex, playing, lesson, preferences, view, full, columns };
     };
     const fresh = seen(await tabAt(hash));
     const tab = await tabAt('#scenario=try-it&full=log');

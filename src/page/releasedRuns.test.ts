@@ -16,7 +16,7 @@ const RECORDINGS = released.flatMap(({ recording, ...kept }) =>
 );
 
 function expectAt({ state }, { about: _about, ...recorded }) {
-  const { depth: eventIndex, snapshot, scenario, problem } = state();
+  const { eventIndex, snapshot, scenario, problem } = state();
   expect(problem).toBeNull();
   expect({
     event: eventIndex,

@@ -16,7 +16,7 @@ test.each(lessons)('a link to %s presents its first slide, and can be shared', a
   const [first] = getSlides(state().scenario);
   expect(state()).toMatchObject({
     playing: false,
-    lesson: { beat: 0, isAtSlideStart: true, text: first.text },
+    lesson: { slide: 0, isAtSlideStart: true, text: first.text },
     // The script checks what a caption claims about its picture.
     snapshot: { cue: { failure: null, remark: null } },
   });
@@ -25,5 +25,5 @@ test.each(lessons)('a link to %s presents its first slide, and can be shared', a
   const shared = await session.sharing.share();
   expect(shared).toMatchObject({ ok: true });
   await session.sharing.openRun(shared.text);
-  expect(state()).toMatchObject({ scenarioId: id, depth: eventIndex, problem: null });
+  expect(state()).toMatchObject({ scenarioId: id, eventIndex, problem: null });
 });

@@ -12,7 +12,7 @@ test.each([
   const begun = createEmptyScenario(asked);
   expect(begun.cluster).toMatchObject({ edition: 3, peers: asked.peers, ...settings });
   const { state } = createTestSession(begun);
-  expect(state()).toMatchObject({ playing: false, depth: 0 });
+  expect(state()).toMatchObject({ playing: false, eventIndex: 0 });
   expect(state().snapshot.world.nodes).toHaveLength(asked.peers);
   const read = decodeScenario(encodeScenario(begun));
   expect(read).toMatchObject({ ok: true, scenario: begun });

@@ -36,7 +36,7 @@ test('opening another run cancels the work in progress', () => {
   session.playback.goToEnd();
   session.open(scenario([]), null);
   frames(2);
-  expect(state()).toMatchObject({ depth: 0, work: null });
+  expect(state()).toMatchObject({ eventIndex: 0, work: null });
 });
 
 test.each([

@@ -142,7 +142,7 @@ describe('throttled parts of the page', () => {
       return ring.store.getState();
     }
     expect(dragTo(195)).toBe(state());
-    expect(dragTo(20)).toMatchObject({ depth: 20, isFastForwarding: true });
+    expect(dragTo(20)).toMatchObject({ eventIndex: 20, isFastForwarding: true });
     frames(8);
     expect(ring.store.getState()).toBe(state());
   });

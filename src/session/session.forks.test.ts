@@ -29,7 +29,15 @@ describe('acting in the past', () => {
     const old = session.record.snapshotAt(end);
     expect(drop(session)).toBe(true);
     expect(state().branches).toEqual([
-      { id: 0, name: 'main', parent: null, forkEventIndex: 0, by: null, length: end, shown: false },
+      {
+        id: 0,
+        name: 'main',
+        parent: null,
+        forkEventIndex: 0,
+        by: null,
+        length: end,
+        isCurrent: false,
+      },
       {
         id: 1,
         name: 'what if 1',
@@ -37,10 +45,10 @@ describe('acting in the past', () => {
         forkEventIndex: 1,
         by: 'Dropped message 1.',
         length: 2,
-        shown: true,
+        isCurrent: true,
       },
     ]);
-    expect(state()).toMatchObject({ depth: 2, length: 2 });
+    expect(state()).toMatchObject({ eventIndex: 2, length: 2 });
     expect(state().trace.messages[0]?.fate).toBe('dropped');
     expect(session.branches.read(0)?.snapshotAt(end)).toEqual(old);
     expect(session.branches.sharedEventIndex(0, 1)).toBe(1);
@@ -56,7 +64,7 @@ describe('acting in the past', () => {
   test('does not fork if the action is impossible', () => {
     const { session, state, end } = inThePast();
     expect(drop(session, 999)).toBe(false);
-    expect(state()).toMatchObject({ depth: 1, length: end });
+    expect(state()).toMatchObject({ eventIndex: 1, length: end });
     expect(state().branches).toHaveLength(1);
   });
 
@@ -70,7 +78,7 @@ describe('acting in the past', () => {
     drop(session);
     expect(state().branches).toHaveLength(2);
     expect(shownIn(session)).toBe(1);
-    expect(state()).toMatchObject({ depth: 2, length });
+    expect(state()).toMatchObject({ eventIndex: 2, length });
   });
 
   test('with a different action creates another branch', () => {
@@ -91,12 +99,12 @@ describe('switching branches', () => {
     const messages = JSON.stringify(state().trace.messages);
     drop(session);
     session.branches.show(0);
-    expect(state()).toMatchObject({ depth: 2, length: end });
+    expect(state()).toMatchObject({ eventIndex: 2, length: end });
     session.playback.seek(end);
     expect(state().snapshot).toEqual(there);
     expect(JSON.stringify(state().trace.messages)).toBe(messages);
     session.branches.show(1);
-    expect(state()).toMatchObject({ depth: 2, length: 2 });
+    expect(state()).toMatchObject({ eventIndex: 2, length: 2 });
   });
 
   test('gives the same data as reading the branch without switching', () => {
@@ -140,10 +148,10 @@ describe('undoing an action that forked', () => {
     const { length } = state();
     session.actions.undo();
     expect(names(session)).toEqual(['main']);
-    expect(state()).toMatchObject({ depth: 1, length: end });
+    expect(state()).toMatchObject({ eventIndex: 1, length: end });
     session.actions.redo();
     expect(names(session)).toEqual(['main', 'what if 1']);
-    expect(state()).toMatchObject({ depth: length, length });
+    expect(state()).toMatchObject({ eventIndex: length, length });
   });
 
   test('keeps branch names given in the meantime', () => {

@@ -35,7 +35,7 @@ test('applies all events as a new branch, leaves the cursor before them, and is 
     forkEventIndex: 1,
     length: 3,
   });
-  expect(state()).toMatchObject({ depth: 1, length: 3, undoable: 1 });
+  expect(state()).toMatchObject({ eventIndex: 1, length: 3, undoable: 1 });
   expect(state().toast).toMatchObject({ text: 'Opened it.', undo: true });
   session.playback.step();
   session.playback.step();
@@ -47,7 +47,7 @@ test('applies all events as a new branch, leaves the cursor before them, and is 
 
   session.actions.undo();
   expect(state().branches).toHaveLength(1);
-  expect(state()).toMatchObject({ depth: 1, length: end });
+  expect(state()).toMatchObject({ eventIndex: 1, length: end });
   session.actions.redo();
   expect(shown(session)?.name).toBe(NAME);
 });
@@ -84,7 +84,7 @@ test('places the cursor after events that only lead up to it', () => {
   const first = session.record.eventAt(1) as ClusterEvent;
   const events = [first, ...drops(session, 1)];
   session.actions.applyAsBranch(beginning, { events, leadUp: 1, name: NAME }, 'Opened it.');
-  expect(state()).toMatchObject({ depth: 1, length: 2 });
+  expect(state()).toMatchObject({ eventIndex: 1, length: 2 });
   // Only the last event differs from main.
   expect(shown(session)).toMatchObject({ parent: 0, forkEventIndex: 1 });
 });
@@ -105,7 +105,7 @@ test('an impossible event changes nothing and reports why', () => {
   const { session, state } = createTestSession(ONE);
   session.playback.goToEnd();
   session.playback.seek(1);
-  const before = { depth: state().eventIndex, length: state().length };
+  const before = { eventIndex: state().eventIndex, length: state().length };
   const events = [...drops(session, 1), ...drops(session, 999)];
   expect(
     session.actions.applyAsBranch(here(session), { events, leadUp: 0, name: NAME }, 'Opened it.'),

@@ -42,7 +42,7 @@ const RACE = lesson(
 /** A session's caption, event index and world. */
 function place({ store }: Session) {
   const { lesson, eventIndex, snapshot } = store.getState();
-  return { text: lesson.text, beat: lesson.slide, depth: eventIndex, world: snapshot.world };
+  return { text: lesson.text, slide: lesson.slide, eventIndex, world: snapshot.world };
 }
 
 type Place = ReturnType<typeof place>;
@@ -54,7 +54,7 @@ function walk(session: Session, press: () => void, max = 40): Place[] {
     press();
     const next = place(session);
     const last = seen.at(-1) as Place;
-    if (next.depth === last.depth && next.beat === last.beat) return seen;
+    if (next.eventIndex === last.eventIndex && next.slide === last.slide) return seen;
     seen.push(next);
   }
   throw new Error(`still moving after ${max} presses`);
@@ -107,7 +107,7 @@ describe('the event indexes of slides', () => {
 describe('a lesson', () => {
   test('steps through its slides to the end of the script, and reports that it is over', () => {
     const { session, state } = createTestSession(RACE);
-    expect(state()).toMatchObject({ lesson: { stepping: 'beats', beats: 3, beat: 0, text: 'A' } });
+    expect(state()).toMatchObject({ lesson: { stepping: 'beats', slides: 3, slide: 0, text: 'A' } });
     const forth = walk(session, session.lesson.nextSlide);
     expect(texts(forth)).toBe('A B C C');
     expect(state().snapshot.cue.step).toBe(RACE.script.length);
@@ -128,7 +128,7 @@ describe('a lesson', () => {
     expect(state().lesson.isAtSlideStart).toBe(true);
     session.playback.stepBack();
     expect(state()).toMatchObject({
-      depth: eventIndex - 1,
+      eventIndex - 1,
       lesson: { text: 'A', isAtSlideStart: false },
     });
   });
@@ -139,11 +139,11 @@ describe('a lesson', () => {
     const begin = place(session);
     session.playback.step();
     session.playback.step();
-    expect(state()).toMatchObject({ lesson: { beat: 1, isAtSlideStart: false } });
+    expect(state()).toMatchObject({ lesson: { slide: 1, isAtSlideStart: false } });
     session.lesson.previousSlide();
     expect(place(session)).toEqual(begin);
     session.lesson.previousSlide();
-    expect(state()).toMatchObject({ depth: 0, lesson: { text: 'A' } });
+    expect(state()).toMatchObject({ eventIndex: 0, lesson: { text: 'A' } });
   });
 
   test('pauses when stepped, and does not start playing when opened', () => {
@@ -159,19 +159,19 @@ describe('a lesson', () => {
     session.playback.play();
     session.open(RACE, null);
     frames(5);
-    expect(state()).toMatchObject({ playing: false, depth: 0, lesson: { text: 'A' } });
+    expect(state()).toMatchObject({ playing: false, eventIndex: 0, lesson: { text: 'A' } });
   });
 
   test('follows the cursor wherever it goes', () => {
     const { session, state } = createTestSession(RACE);
     session.playback.goToEnd();
-    expect(state()).toMatchObject({ lesson: { beat: 2, text: 'C' } });
+    expect(state()).toMatchObject({ lesson: { slide: 2, text: 'C' } });
     session.playback.goToStart();
-    expect(state()).toMatchObject({ lesson: { beat: 0, text: 'A' } });
+    expect(state()).toMatchObject({ lesson: { slide: 0, text: 'A' } });
     session.lesson.goToSlide(1);
-    expect(state()).toMatchObject({ lesson: { beat: 1, text: 'B', isAtSlideStart: true } });
+    expect(state()).toMatchObject({ lesson: { slide: 1, text: 'B', isAtSlideStart: true } });
     session.lesson.goToSlide(99);
-    expect(state()).toMatchObject({ lesson: { beat: 2, text: 'C', isAtSlideStart: true } });
+    expect(state()).toMatchObject({ lesson: { slide: 2, text: 'C', isAtSlideStart: true } });
     session.lesson.goToSlide(-1);
     expect(state().eventIndex).toBe(0);
   });
@@ -180,7 +180,7 @@ describe('a lesson', () => {
     const { session, state } = createTestSession(
       lesson({ run: 5 }, say('A'), { run: 5 }, say('B')),
     );
-    expect(state()).toMatchObject({ lesson: { beat: -1, text: null } });
+    expect(state()).toMatchObject({ lesson: { slide: -1, text: null } });
     const forth = walk(session, session.lesson.nextSlide);
     expect(forth.map(({ text }) => text)).toEqual([null, 'A', 'B']);
     expect(walk(session, session.lesson.previousSlide)).toEqual(forth.toReversed());
@@ -195,7 +195,7 @@ describe('slides that start at the same event', () => {
     const { session } = createTestSession(together);
     const forth = walk(session, session.lesson.nextSlide);
     expect(texts(forth)).toBe('A B C D E F G');
-    expect(forth.map(({ depth: eventIndex }) => eventIndex)).toEqual([0, 0, 1, 1, 1, 2, 2]);
+    expect(forth.map(({ eventIndex }) => eventIndex)).toEqual([0, 0, 1, 1, 1, 2, 2]);
     expect(walk(session, session.lesson.previousSlide)).toEqual(forth.toReversed());
   });
 
@@ -232,9 +232,9 @@ describe('a user action', () => {
     session.lesson.goToSlide(1);
     const begin = place(session);
     expect(session.actions.perform(kill as never, 'Killed S3.')).toBe(true);
-    expect(state()).toMatchObject({ lesson: { beat: 1, text: 'B', isAtSlideStart: false } });
+    expect(state()).toMatchObject({ lesson: { slide: 1, text: 'B', isAtSlideStart: false } });
     session.lesson.nextSlide();
-    expect(state()).toMatchObject({ lesson: { beat: 2, text: 'C', isAtSlideStart: true } });
+    expect(state()).toMatchObject({ lesson: { slide: 2, text: 'C', isAtSlideStart: true } });
     session.lesson.previousSlide();
     expect(place(session)).toEqual(begin);
     session.lesson.previousSlide();
@@ -260,9 +260,9 @@ describe('a user action', () => {
     session.actions.perform({ type: 'crash', node: 1 } as never, 'Killed S1.');
     expect(state().snapshot.cue.remark).not.toBeNull();
     session.lesson.nextSlide();
-    expect(state()).toMatchObject({ lesson: { beat: 1, text: 'B', isAtSlideStart: true } });
+    expect(state()).toMatchObject({ lesson: { slide: 1, text: 'B', isAtSlideStart: true } });
     session.lesson.nextSlide();
-    expect(state()).toMatchObject({ lesson: { beat: 2, text: 'C', isAtSlideStart: true } });
+    expect(state()).toMatchObject({ lesson: { slide: 2, text: 'C', isAtSlideStart: true } });
     session.lesson.previousSlide();
     session.lesson.previousSlide();
     expect(state().lesson.text).toBe('A');
@@ -283,12 +283,12 @@ describe('a distant slide', () => {
   test('is approached in one chunk per frame, and drawn when reached', () => {
     const { session, frames, state } = createTestSession(far, 1);
     session.lesson.nextSlide();
-    expect(state()).toMatchObject({ depth: 0, work: { event: 12 }, toast: null });
+    expect(state()).toMatchObject({ eventIndex: 0, work: { event: 12 }, toast: null });
     frames(1);
-    expect(state()).toMatchObject({ depth: 0, work: { event: 24 } });
+    expect(state()).toMatchObject({ eventIndex: 0, work: { event: 24 } });
     expect(session.actions.perform({ type: 'crash', node: 1 }, 'Killed S1.')).toBe(false);
     frames(50);
-    expect(state()).toMatchObject({ work: null, lesson: { beat: 0, isAtSlideStart: true } });
+    expect(state()).toMatchObject({ work: null, lesson: { slide: 0, isAtSlideStart: true } });
   });
 
   test('can be interrupted', () => {
@@ -296,7 +296,7 @@ describe('a distant slide', () => {
     session.lesson.nextSlide();
     session.playback.pause();
     frames(3);
-    expect(state()).toMatchObject({ depth: 12, work: null, lesson: { beat: -1 } });
+    expect(state()).toMatchObject({ eventIndex: 12, work: null, lesson: { slide: -1 } });
   });
 });
 
@@ -318,13 +318,13 @@ describe('a scenario’s keys step', () => {
     session.lesson.nextSlide();
     const { eventIndex } = state();
     session.lesson.setSteppingMode('events');
-    expect(state()).toMatchObject({ depth: eventIndex, lesson: { stepping: 'events', text: 'B' } });
+    expect(state()).toMatchObject({ eventIndex, lesson: { stepping: 'events', text: 'B' } });
     session.lesson.setSteppingMode('beats');
-    expect(state()).toMatchObject({ depth: eventIndex, lesson: { stepping: 'beats', text: 'B' } });
+    expect(state()).toMatchObject({ eventIndex, lesson: { stepping: 'beats', text: 'B' } });
     session.open(scenario([start('S1', 0)]), null);
     session.lesson.setSteppingMode('beats');
     expect(state()).toMatchObject({
-      lesson: { stepping: 'events', beats: 0, beat: -1, text: null },
+      lesson: { stepping: 'events', slides: 0, slide: -1, text: null },
     });
   });
 });

@@ -98,10 +98,10 @@ describe('run until', () => {
     const { session, frames, state } = createTestSession(LEADER, 1);
     session.playback.runUntil({ condition: 'violation' });
     frames(1);
-    expect(state()).toMatchObject({ playing: true, depth: 12 });
+    expect(state()).toMatchObject({ playing: true, eventIndex: 12 });
     session.playback.pause();
     frames(3);
-    expect(state()).toMatchObject({ playing: false, goal: null, depth: 12, toast: null });
+    expect(state()).toMatchObject({ playing: false, goal: null, eventIndex: 12, toast: null });
   });
 
   test('gives up after a bounded number of events', () => {
@@ -205,9 +205,9 @@ describe('a jump', () => {
     const { session, frames, state } = createTestSession(LEADER);
     session.playback.jumpTo({ event: 40 });
     frames(3);
-    expect(state()).toMatchObject({ depth: 40, length: 40, playing: false });
+    expect(state()).toMatchObject({ eventIndex: 40, length: 40, playing: false });
     session.playback.jumpTo({ event: 7 });
-    expect(state()).toMatchObject({ depth: 7, length: 40, playing: false, goal: null });
+    expect(state()).toMatchObject({ eventIndex: 7, length: 40, playing: false, goal: null });
   });
 
   test('goes beyond the limit of run until', () => {

@@ -81,7 +81,7 @@ describe('a history', () => {
     for (const ask of [
       'stateAt',
       'parentOf',
-      'depthOf',
+      'eventIndexOf',
       'eventOf',
       'recordOf',
       'childrenOf',

@@ -253,7 +253,7 @@ test('all objects on a line are parsed, and a malformed one is reported', () => 
   expect(runsIn(parseLogText(text))).toMatchObject([{ steps: RIGHT.length, broken: [] }]);
   const read = parseLogText(`${rows(RIGHT).join('\n').slice(0, -1)},}`);
   expect(read).toMatchObject({
-    account: {
+    lineStats: {
       read: RIGHT.length - 1,
       unread: [{ line: RIGHT.length, reason: expect.stringContaining('a comma with') }],
     },

@@ -163,7 +163,9 @@ describe('a single reply type accepts or rejects', () => {
   });
 
   test('by a status code, whose meaning is not guessed', () => {
-    expect(readAs(NAMED, named('Status:1'))).toMatchObject({ account: { unread: [{ line: 3 }] } });
+    expect(readAs(NAMED, named('Status:1'))).toMatchObject({
+      lineStats: { unread: [{ line: 3 }] },
+    });
   });
 
   test('by a named group, also in Go’s syntax', () => {

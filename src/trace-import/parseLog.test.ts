@@ -161,7 +161,7 @@ describe('an invalid line is reported with a reason, and the others are parsed:'
     expect(answer).toMatchObject({
       ok: true,
       runs: [{ trace: { steps: { length: 2 }, shows: 'some' } }],
-      account: {
+      lineStats: {
         lines: 3,
         read: 2,
         unread: [{ line: 2, reason: expect.stringContaining(reason) }],
@@ -387,7 +387,7 @@ test('the documentation’s examples parse, and it covers every kind of line', (
   expect(examples.length).toBeGreaterThan(1);
   for (const example of examples) {
     const answer = parseLogText(example);
-    expect(answer).toMatchObject({ ok: true, account: { unread: [] } });
+    expect(answer).toMatchObject({ ok: true, lineStats: { unread: [] } });
     if (example.includes('"prepare"'))
       expect(checkImportedTrace(expectSingleTrace(answer)).violations).toEqual([]);
   }

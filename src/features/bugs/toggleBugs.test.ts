@@ -68,7 +68,7 @@ describe('toggling a bug', () => {
     });
     expect(state().narration?.headline).toBe(state().toast?.text);
     expect(state().trace.rules).toEqual([
-      { depth: 2, at: state().snapshot.world.now, broken: ['no-promise-check'] },
+      { eventIndex: 2, at: state().snapshot.world.now, broken: ['no-promise-check'] },
     ]);
     session.actions.undo();
     expect(state().snapshot.world.broken).toBeUndefined();

@@ -43,8 +43,8 @@ describe('a lost message', () => {
   test('travels almost halfway, becomes a cross and fades', () => {
     const [lost] = getRecentDrops(1, world(100_000), records(sent('lost')));
     if (!lost) throw new Error('nothing is lost');
-    expect(getDropFrame(lost, 120_000)).toEqual({ place: 0.2, cross: 0 });
-    expect(getDropFrame(lost, 145_000)).toEqual({ place: 0.45, cross: 1 });
+    expect(getDropFrame(lost, 120_000)).toEqual({ progress: 0.2, crossOpacity: 0 });
+    expect(getDropFrame(lost, 145_000)).toEqual({ progress: 0.45, crossOpacity: 1 });
     expect(getDropFrame(lost, 195_000)?.crossOpacity).toBeCloseTo(0.5);
     expect(getDropFrame(lost, 300_000)).toBeNull();
     expect(getDropFrame(lost, 0)).toBeNull();
@@ -73,7 +73,7 @@ describe('a dropped message', () => {
 
   test('leaves its cross where it was', () => {
     const [lost] = getRecentDrops(2, world(180_000), records(sent('underWay'), drop));
-    expect(lost && getDropFrame(lost, 180_000)).toEqual({ place: 0.8, cross: 1 });
+    expect(lost && getDropFrame(lost, 180_000)).toEqual({ progress: 0.8, crossOpacity: 1 });
   });
 
   test('or where it was held', () => {

@@ -20,13 +20,25 @@ describe('a Multi-Paxos server’s card', () => {
   });
 
   test('shows whether the server leads, is electing or follows', () => {
-    expect(cardOf(1, elected)).toMatchObject({ part: 'leading', own: '1.S1', promised: '1.S1' });
-    expect(cardOf(2, elected)).toMatchObject({ part: 'following', leader: 'S1', promised: '1.S1' });
-    expect(cardOf(3, elected)).toMatchObject({ part: 'alone', promised: '–', missed: false });
-    expect(cardOf(3, [check('S3')])).toMatchObject({ part: 'alone', missed: true });
+    expect(cardOf(1, elected)).toMatchObject({
+      leaderStatus: 'leading',
+      ownBallot: '1.S1',
+      promised: '1.S1',
+    });
+    expect(cardOf(2, elected)).toMatchObject({
+      leaderStatus: 'following',
+      leader: 'S1',
+      promised: '1.S1',
+    });
+    expect(cardOf(3, elected)).toMatchObject({
+      leaderStatus: 'alone',
+      promised: '–',
+      missed: false,
+    });
+    expect(cardOf(3, [check('S3')])).toMatchObject({ leaderStatus: 'alone', missed: true });
     expect(cardOf(1, elected.slice(0, 2))).toMatchObject({
-      part: 'electing',
-      own: '1.S1',
+      leaderStatus: 'electing',
+      ownBallot: '1.S1',
       counted: 'promises',
       tally: '1 of 2',
     });

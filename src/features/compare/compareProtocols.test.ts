@@ -52,9 +52,9 @@ describe('the same protocol variant gives the same run', () => {
     const same = COMPARED_VARIANTS.filter((one) => usesVariant(run.scenario.cluster, one));
     expect(same).toHaveLength(1);
     expect(runVariantToEnd(courseOf(branch), same[0] as ComparedVariant)).toEqual({
-      contender: same[0],
+      variant: same[0],
       ...getRunStatistics(trace, snapshot, eventIndex, snapshot.world.now),
-      leftOut: 0,
+      skippedActions: 0,
       until: snapshot.world.now,
     });
   });
@@ -107,7 +107,7 @@ describe('what is carried over', () => {
       'call 300',
     ]);
     for (const one of COMPARED_VARIANTS) {
-      expect(runVariantToEnd(courseOf(branch), one)).toMatchObject({ calls: 3, leftOut: 0 });
+      expect(runVariantToEnd(courseOf(branch), one)).toMatchObject({ calls: 3, skippedActions: 0 });
     }
     for (const one of [LIBRARY, WAITS, PAUSES])
       expect(runVariantToEnd(courseOf(branch), one).answered).toBe(3);

@@ -23,7 +23,7 @@ async function written(address = 'scenario=multi/hole-takeover') {
 const slides = (session: Awaited<ReturnType<typeof written>>['session']) =>
   session.record
     .getCaptionedBranch()
-    .beats.map(({ eventIndex, text, point }) => ({ depth: eventIndex, text, point }));
+    .beats.map(({ eventIndex, text, point }) => ({ eventIndex, text, point }));
 
 describe('a lesson written in the editor', () => {
   test('is saved to a file with the same events, captions and highlights', async () => {
@@ -40,7 +40,7 @@ describe('a lesson written in the editor', () => {
     await other.session.scenarios.openText(text);
     other.session.playback.goToEnd();
     expect(slides(other.session)).toEqual(
-      wanted.map(({ eventIndex, text, point }) => ({ depth: eventIndex, text, point })),
+      wanted.map(({ eventIndex, text, point }) => ({ eventIndex, text, point })),
     );
     expect(other.state().lesson.stepping).toBe('beats');
     expect(other.session.record.eventAt(6)).toEqual(session.record.eventAt(6));
@@ -60,7 +60,10 @@ describe('a lesson written in the editor', () => {
     say(3, 'It begins');
     const { text } = await recordDraftAsLesson(session, session.draft.getState());
     await session.scenarios.openText(text);
-    expect(state()).toMatchObject({ depth: 3, lesson: { beat: 0, beats: 1, text: 'It begins' } });
+    expect(state()).toMatchObject({
+      eventIndex: 3,
+      lesson: { slide: 0, slides: 1, text: 'It begins' },
+    });
   });
 
   test('is shared by link at the same snapshot', async () => {
@@ -85,7 +88,7 @@ describe('a lesson written in the editor', () => {
     session.layout.setState({ view: 'stage' });
     await expect.poll(() => state().scenarioId).toBeNull();
     expect(state()).toMatchObject({
-      depth: eventIndex,
+      eventIndex,
       lesson: { stepping: 'beats', leftAt: null },
     });
     expect(slides(session).map(({ text }) => text)).toContain('A word of mine');

@@ -69,7 +69,7 @@ describe('exploring', () => {
     listener.found(
       createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run: [dropOf(1)] }),
     );
-    expect(state()).toMatchObject({ depth: 3, length: 4 });
+    expect(state()).toMatchObject({ eventIndex: 3, length: 4 });
     expect(state().snapshot.world).toEqual(request.snapshot.world);
   });
 
@@ -100,7 +100,7 @@ describe('exploring', () => {
     exploring.choose({ bounds: { ...told().choices.bounds, ...change } });
     exploring.explore();
     expect(hand.asked).toHaveLength(0);
-    expect(told()).toMatchObject({ status: 'idle', refused: { field } });
+    expect(told()).toMatchObject({ status: 'idle', formError: { field } });
     expect(told().formError?.reason).toMatch(reason);
     exploring.choose({ shortest: false });
     expect(told().formError).toBeNull();
@@ -134,7 +134,7 @@ describe('exploring', () => {
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(told().status).toBe('found');
-    expect(state()).toMatchObject({ depth: 2, length: 4, undoable: 1 });
+    expect(state()).toMatchObject({ eventIndex: 2, length: 4, undoable: 1 });
     expect(state().branches.find(({ isCurrent }) => isCurrent)?.name).toMatch(
       /^Counterexample: At most one value is ever chosen/,
     );
@@ -145,7 +145,7 @@ describe('exploring', () => {
     );
     session.branches.show(0);
     exploring.openFound();
-    expect(state()).toMatchObject({ depth: 2, length: 4 });
+    expect(state()).toMatchObject({ eventIndex: 2, length: 4 });
     expect(state().branches).toHaveLength(2);
   });
 
@@ -160,9 +160,9 @@ describe('exploring', () => {
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(told()).toMatchObject({ status: 'found', shown: null });
-    expect(state()).toMatchObject({ depth: 3, undoable: 0 });
+    expect(state()).toMatchObject({ eventIndex: 3, undoable: 0 });
     exploring.openFound();
-    expect(state()).toMatchObject({ depth: 2, length: 4 });
+    expect(state()).toMatchObject({ eventIndex: 2, length: 4 });
   });
 
   test('from the beginning, the setup events are before the cursor', () => {
@@ -173,7 +173,7 @@ describe('exploring', () => {
     hand
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
-    expect(state()).toMatchObject({ depth: 2, length: 3 });
+    expect(state()).toMatchObject({ eventIndex: 2, length: 3 });
   });
 
   test('a crashed search loses nothing, and the next one starts fresh', () => {
@@ -221,7 +221,7 @@ describe('an uninformative search', () => {
     const { exploring, hand, told, state } = lab(BY_HAND);
     exploring.explore();
     hand.latest().listener.found(createSearchResult(NOTHING));
-    expect(told()).toMatchObject({ status: 'found', elsewhere: null });
+    expect(told()).toMatchObject({ status: 'found', alternative: null });
     const nearest = hand.latest().request;
     expect(nearest.snapshot.world.wires).toHaveLength(4);
     expect(nearest.bounds.states).toBeLessThan(50_000);
@@ -229,21 +229,21 @@ describe('an uninformative search', () => {
     expect(hand.latest().request.snapshot.facts).not.toEqual(nearest.snapshot.facts);
     hand.latest().listener.found(createSearchResult({ transitions: 7 }));
     expect(told().alternative).toMatchObject({ kind: 'start', start: { words: 'event 4' } });
-    expect(state()).toMatchObject({ depth: 0, length: 0 });
+    expect(state()).toMatchObject({ eventIndex: 0, length: 0 });
 
     await exploring.searchAlternative();
     const { request } = hand.latest();
     expect(request.snapshot.cue.step).toBe(BY_HAND.script.length);
     expect(request.bounds.states).toBe(2_000_000);
     expect(told()).toMatchObject({
-      elsewhere: null,
+      alternative: null,
       question: { from: 'event 4', covers: '3 servers and 3 proposals' },
     });
     const run = [dropOf(request.snapshot.world.wires[0]?.id ?? 0)];
     hand
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
-    expect(state()).toMatchObject({ depth: 4, length: 5 });
+    expect(state()).toMatchObject({ eventIndex: 4, length: 5 });
   });
 
   test('with a bug also tries earlier points, enabling the bug there', () => {
@@ -280,7 +280,7 @@ describe('an uninformative search', () => {
     exploring.explore();
     const asked = hand.asked.length;
     small.listener.found(createSearchResult({}));
-    expect(told()).toMatchObject({ status: 'searching', elsewhere: null });
+    expect(told()).toMatchObject({ status: 'searching', alternative: null });
     expect(hand.asked).toHaveLength(asked);
   });
 });
@@ -324,7 +324,7 @@ describe('a shorter counterexample', () => {
         run: [dropOf(request.snapshot.world.wires[0]?.id ?? 0, request.snapshot.world.now)],
       }),
     );
-    expect(state()).toMatchObject({ depth: 3, length: 4 });
+    expect(state()).toMatchObject({ eventIndex: 3, length: 4 });
   });
 
   test('is not searched for if the property holds', () => {

@@ -45,7 +45,7 @@ describe('the scenario library', () => {
   test('has the recent ones first, unless something is searched for', () => {
     const recent = ['multi/split-leader', 'gone-since', 'opening'];
     const [first] = getCatalogueSections(catalogue, '', recent);
-    expect(first).toMatchObject({ part: 'Recent' });
+    expect(first).toMatchObject({ category: 'Recent' });
     expect(first?.entries.map(({ id }) => id)).toEqual(['multi/split-leader', 'opening']);
     expect(getCatalogueSections(catalogue, 'leader', recent)[0]?.category).not.toBe('Recent');
   });

@@ -27,7 +27,7 @@ describe('an arrow', () => {
       { x: 100, y: y1 },
       { x: 180, y: y3 },
     ]);
-    expect(arrow).toMatchObject({ sign: 'mark', complete: true });
+    expect(arrow).toMatchObject({ headKind: 'mark', complete: true });
   });
 
   test('grows with the clock while in flight', () => {
@@ -80,7 +80,7 @@ describe('an arrow', () => {
   test('of a lost message is animated until it is lost', () => {
     const lost = createMessageFlight({ fate: 'lost', endedAt: 100_000 });
     expect(getArrowShape(lost, 120_000, scale, lanes)).toMatchObject({
-      sign: 'mark',
+      headKind: 'mark',
       complete: false,
     });
     expect(getArrowEndTime(lost, lanes)).toBe(145_000);
@@ -94,7 +94,7 @@ describe('an arrow', () => {
       scale,
       lanes,
     );
-    expect(arrow).toMatchObject({ head: { x: 200, y: y3 }, sign: 'cross' });
+    expect(arrow).toMatchObject({ head: { x: 200, y: y3 }, headKind: 'cross' });
   });
 
   test('has no duration if the network has no delay', () => {
@@ -161,7 +161,7 @@ describe('a message to oneself', () => {
   test('that is dropped or lost ends partway', () => {
     expect(at({ fate: 'dropped', endedAt: 150_000 }, 500_000)).toMatchObject({
       head: { x: 150, y: y3 + sag },
-      sign: 'cross',
+      headKind: 'cross',
     });
     const lost = at({ fate: 'lost', endedAt: 100_000 }, 500_000);
     expect(lost.head.x).toBeCloseTo(145);

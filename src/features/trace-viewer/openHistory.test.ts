@@ -25,8 +25,8 @@ describe('a history of client calls', () => {
     );
     expect([title, reason]).toEqual(['This history is linearizable', '2 calls were judged.']);
     expect(calls).toMatchObject([
-      { words: 'put = a', number: 1 },
-      { words: 'get → a', number: 2, told: 'P1 get → a: took effect as number 2.' },
+      { label: 'put = a', number: 1 },
+      { label: 'get → a', number: 2, description: 'P1 get → a: took effect as number 2.' },
     ]);
     expect([...clients.values()]).toEqual(['P0', 'P1']);
   });
@@ -80,5 +80,5 @@ it('histories, traces and scenarios are distinguished', () => {
     '[FINEST] no more than text',
     '{"format":"paxoscope/1"}',
   ].map((text) => Object.keys(openTraceOrHistory([{ name: '', text }]) ?? { scenario: 1 })[0]);
-  expect(kinds).toEqual(['history', 'history', 'history', 'foreign', 'problem', 'scenario']);
+  expect(kinds).toEqual(['history', 'history', 'history', 'imported', 'problem', 'scenario']);
 });

@@ -26,7 +26,7 @@ function shown(opened: OpenTraceResult): OpenedTrace['runs'][number] {
 
 describe('an imported trace', () => {
   it('is distinguished from an invalid scenario', () => {
-    expect(openTraceOrHistory([{ name: '', text: sample('right') }])).toHaveProperty('foreign');
+    expect(openTraceOrHistory([{ name: '', text: sample('right') }])).toHaveProperty('imported');
     expect(
       openTraceOrHistory([{ name: '', text: '{"format":"paxoscope/1","kind":1}' }]),
     ).toBeNull();
@@ -138,7 +138,7 @@ describe('structs that are printed with %v', () => {
   it('are not parsed if fields are missing, even though a preset would match', () => {
     expect(openTraceFiles(log('1 4 5'), kept)).toMatchObject({
       imported: {
-        account: { unread: [{ line: 2, reason: expect.stringContaining('the 6 fields') }] },
+        lineStats: { unread: [{ line: 2, reason: expect.stringContaining('the 6 fields') }] },
       },
     });
   });

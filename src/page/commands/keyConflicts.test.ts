@@ -36,7 +36,7 @@ function hiddenBy(ofTargets: readonly Keyed[], ofPage: readonly Keyed[]): string
     const heard = ofTargets.flatMap((one) => getCommandKeys(one, stepping));
     return ofPage.flatMap((one) =>
       getCommandKeys(one, stepping)
-        .filter((key) => heard.includes(key) && !one.yields)
+        .filter((key) => heard.includes(key) && !one.yieldsToFocus)
         .map((key) => `${key}: ${one.id}`),
     );
   });

@@ -34,7 +34,7 @@ describe('the arrows and the keys of a clicker', () => {
     expect(press(session, forth)).toBe(true);
     expect(state()).toMatchObject({ lesson: { text: 'B', isAtSlideStart: true } });
     expect(press(session, back)).toBe(true);
-    expect(state()).toMatchObject({ lesson: { text: 'A' }, depth: 0 });
+    expect(state()).toMatchObject({ lesson: { text: 'A' }, eventIndex: 0 });
   });
 
   test.each([
@@ -55,7 +55,7 @@ describe('the arrows and the keys of a clicker', () => {
     press(session, 'ArrowRight', { shiftKey: true });
     expect(state().eventIndex).toBe(2);
     press(session, 'ArrowLeft', { shiftKey: true });
-    expect(state()).toMatchObject({ depth: 1, lesson: { text: 'A' } });
+    expect(state()).toMatchObject({ eventIndex: 1, lesson: { text: 'A' } });
   });
 
   test('Home and End go to the start and to the end, Space plays and pauses', () => {
@@ -113,7 +113,7 @@ describe('Escape', () => {
     press(session, 'PageDown');
     const { eventIndex } = state();
     press(session, 'Escape');
-    expect(state()).toMatchObject({ depth: eventIndex, lesson: { stepping: 'events', text: 'B' } });
+    expect(state()).toMatchObject({ eventIndex, lesson: { stepping: 'events', text: 'B' } });
     expect(state().toast?.text).toMatch(/event by event/);
     press(session, 'ArrowRight');
     expect(state().eventIndex).toBe(eventIndex + 1);

@@ -35,10 +35,10 @@ describe('the help', () => {
       const keys = group.rows.flatMap((row) => row.keys);
       expect(new Set(keys).size, group.title).toBe(keys.length);
     }
-    expect(rows('Everywhere')).toContainEqual({ keys: ['Space'], does: 'Play or pause' });
+    expect(rows('Everywhere')).toContainEqual({ keys: ['Space'], description: 'Play or pause' });
     expect(rows('At a server that Tab has led to')).toContainEqual({
       keys: ['X'],
-      does: 'Kill or restart',
+      description: 'Kill or restart',
     });
   });
 
@@ -46,7 +46,7 @@ describe('the help', () => {
     const lesson = rows('While a story is told');
     expect(lesson).toContainEqual({
       keys: ['→', 'PageDown'],
-      does: 'To the next beat of the story',
+      description: 'To the next beat of the story',
     });
     expect(lesson.flatMap(({ keys }) => keys)).not.toContain('Home');
   });

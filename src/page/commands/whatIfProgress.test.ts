@@ -16,18 +16,18 @@ function whatIfIn({ session, state }) {
       for (const server of servers) getServerClickAction(state().snapshot, server).perform(session);
     },
     next(times) {
-      for (let i = 0; i < times; i++) session.telling.next();
+      for (let i = 0; i < times; i++) session.lessonPlayer.next();
     },
     /** Presses Next until nothing new happens, and returns the reported outcome. */
     finish() {
       for (let i = 0; i < 200; i++) {
-        const { depth: eventIndex } = state();
-        session.telling.next();
-        if (state().depth === eventIndex) return state().toast.text;
+        const { eventIndex } = state();
+        session.lessonPlayer.next();
+        if (state().eventIndex === eventIndex) return state().toast.text;
       }
       throw new Error('the what-if does not end');
     },
-    calls: () => session.record.acts().filter(({ type }) => type === 'call'),
+    calls: () => session.record.externalEvents().filter(({ type }) => type === 'call'),
   };
 }
 
@@ -36,7 +36,7 @@ const open = async (address) =>
 
 async function lesson(id, slide = 1) {
   const page = await open(`scenario=${id}`);
-  page.session.telling.goToSlide(slide - 1);
+  page.session.lessonPlayer.goToSlide(slide - 1);
   return page;
 }
 
@@ -68,7 +68,9 @@ describe('a what-if ends with its outcome', () => {
     const page = await lesson(id, slide);
     page.click(...servers);
     expect(page.finish()).toBe(outcome);
-    expect(page.session.telling.describeActions()).toEqual(servers.map((one) => `S${one} crashes`));
+    expect(page.session.lessonPlayer.describeActions()).toEqual(
+      servers.map((one) => `S${one} crashes`),
+    );
     expect(page.state().snapshot.violations).toEqual([]);
   });
 
@@ -93,7 +95,7 @@ describe('a what-if ends with its outcome', () => {
   ])('the only proposer crashes after %j', (steps, reached) => {
     const script = [start('S1', 'x'), ...steps, { say: 'A' }];
     const page = whatIfIn(createLessonFixture(script, { delivery: 'manual' }));
-    page.session.telling.goToSlide(0);
+    page.session.lessonPlayer.goToSlide(0);
     page.click(1);
     expect(page.finish()).toBe(`Nothing is decided. ${reached}: S1, the only proposer, is down.`);
   });
@@ -105,7 +107,7 @@ describe('a what-if ends with its outcome', () => {
     const others = ['S2', 'S3', 'S4', 'S5'].slice(0, peers - 1);
     const script = [{ partition: [['S1'], others] }, { say: 'A' }, start('S1', 'x')];
     const page = whatIfIn(createLessonFixture(script, { peers }));
-    page.session.telling.goToSlide(0);
+    page.session.lessonPlayer.goToSlide(0);
     page.click(2);
     expect(page.finish()).toBe(`Nothing is decided. ${reason}`);
   });
@@ -167,7 +169,7 @@ describe('the calls of the lesson', () => {
       const link = await page.session.sharing.share();
       const copy = await open(`run=${link.text}`);
       const seen = ({ state }) => [
-        state().depth,
+        state().eventIndex,
         state().problem,
         digestSnapshot(state().snapshot),
       ];

@@ -4,7 +4,7 @@ import { getBundledScenarios } from '../bundledScenarios.testkit';
 // Runs that once failed, with the correct behaviour asserted in each script: two values in one
 // slot, an undetected stale read, a client that never got a reply.
 
-const { files, play } = getBundledScenarios('../../src/scenarios/regressions');
+const { files, play } = getBundledScenarios('../../src/scenario/regressions');
 
 test('the scenarios exist', () => expect(files).toHaveLength(27));
 

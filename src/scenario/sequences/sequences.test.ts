@@ -3,7 +3,7 @@ import { getBundledScenarios } from '../bundledScenarios.testkit';
 
 // PMMC message by message, with what every role must hold at each point.
 
-const { files, play } = getBundledScenarios('../../src/scenarios/sequences');
+const { files, play } = getBundledScenarios('../../src/scenario/sequences');
 
 test('the scenarios exist', () => expect(files).toHaveLength(3));
 

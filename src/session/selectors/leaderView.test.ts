@@ -20,32 +20,43 @@ describe('a server’s view of leadership', () => {
     const view = viewOf(2, check('S1'));
     expect(view).toMatchObject({ status: 'up', adopted: null, executed: 0, cleared: 0 });
     expect(view.leadership).toMatchObject({
-      part: 'following',
+      leaderStatus: 'following',
       active: false,
-      believes: null,
+      believedLeader: null,
       own: null,
       misses: 0,
     });
   });
 
   test('the first silent check is a miss, and the second starts an election', () => {
-    expect(viewOf(1, check('S1')).leadership).toMatchObject({ part: 'following', misses: 1 });
+    expect(viewOf(1, check('S1')).leadership).toMatchObject({
+      leaderStatus: 'following',
+      misses: 1,
+    });
     const { leadership } = viewOf(1, check('S1'), check('S1'));
-    expect(leadership).toMatchObject({ part: 'electing', active: false, promises: [1], misses: 0 });
+    expect(leadership).toMatchObject({
+      leaderStatus: 'electing',
+      active: false,
+      promises: [1],
+      misses: 0,
+    });
     expect(formatBallot(leadership?.own ?? null)).toBe('1.S1');
   });
 
   test('it leads after a majority of promises, and those that promised follow it', () => {
     const { snapshot } = playToEnd(elect('S1', 'S2'));
     expect(getLeaderView(snapshot, 1).leadership).toMatchObject({
-      part: 'leading',
+      leaderStatus: 'leading',
       active: true,
-      believes: 1,
+      believedLeader: 1,
       promises: [1, 2],
       majority: 2,
       nextSlot: 1,
     });
-    expect(getLeaderView(snapshot, 2).leadership).toMatchObject({ part: 'following', believes: 1 });
+    expect(getLeaderView(snapshot, 2).leadership).toMatchObject({
+      leaderStatus: 'following',
+      believedLeader: 1,
+    });
     expect(formatBallot(getLeaderView(snapshot, 2).adopted)).toBe('1.S1');
     expect(getLeaderView(snapshot, 3).leadership?.believedLeader).toBeNull();
   });
@@ -63,7 +74,11 @@ describe('a server’s view of leadership', () => {
       { kill: 'S1' },
       { restart: 'S1' },
     );
-    expect(leadership).toMatchObject({ part: 'following', believes: null, own: null });
+    expect(leadership).toMatchObject({
+      leaderStatus: 'following',
+      believedLeader: null,
+      own: null,
+    });
     expect(formatBallot(adopted)).toBe('1.S1');
   });
 

@@ -92,7 +92,7 @@ test('marks a wrongly counted vote in the tally', () => {
   const branch = played(LATE_REJECTION_SCRIPT, { peers: 5, broken: ['late-rejections'] });
   expect(getSlotView(branch.snapshot, 4, 1).proposal).toMatchObject({
     votes: [4, 2, 1],
-    unfounded: [2],
+    invalidVotes: [2],
     majority: 3,
   });
 });

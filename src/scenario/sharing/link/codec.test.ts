@@ -70,7 +70,7 @@ describe('released links keep opening:', () => {
 
   test('a bug toggle is included', async () => {
     const happening = { type: 'rules', broken: ['late-rejections'] } as const;
-    const course = { deviations: [{ depth: 0, late: 0, happening }], length: 1 };
+    const course = { deviations: [{ eventIndex: 0, late: 0, happening }], length: 1 };
     const shared = { ...LINK_WITH_EVERY_FEATURE, course, cursor: 1 };
     const packed = await encodeRunLink(shared, testSelectionSchema);
     const link = packed.ok && (await decodeRunLink(packed.text, testSelectionSchema));

@@ -246,7 +246,7 @@ const OF_EDITION_3 = [
   'commander-hears-no-replica',
   'scout-of-retired-acceptors',
   'pre-vote-leader-without-majority',
-].map((name) => getBundledScenarios('../../src/scenarios/regressions').load(`${name}.json`));
+].map((name) => getBundledScenarios('../../src/scenario/regressions').load(`${name}.json`));
 
 export const RARE_SCENARIOS: readonly Scenario[] = [
   ...BASIC_SCENARIOS,
