@@ -128,7 +128,7 @@ describe('a lesson', () => {
     expect(state().lesson.isAtSlideStart).toBe(true);
     session.playback.stepBack();
     expect(state()).toMatchObject({
-      eventIndex - 1,
+      eventIndex: eventIndex - 1,
       lesson: { text: 'A', isAtSlideStart: false },
     });
   });

@@ -21,23 +21,23 @@ describe('a Multi-Paxos server’s card', () => {
 
   test('shows whether the server leads, is electing or follows', () => {
     expect(cardOf(1, elected)).toMatchObject({
-      leaderStatus: 'leading',
+      part: 'leading',
       ownBallot: '1.S1',
       promised: '1.S1',
     });
     expect(cardOf(2, elected)).toMatchObject({
-      leaderStatus: 'following',
+      part: 'following',
       leader: 'S1',
       promised: '1.S1',
     });
     expect(cardOf(3, elected)).toMatchObject({
-      leaderStatus: 'alone',
+      part: 'alone',
       promised: '–',
       missed: false,
     });
-    expect(cardOf(3, [check('S3')])).toMatchObject({ leaderStatus: 'alone', missed: true });
+    expect(cardOf(3, [check('S3')])).toMatchObject({ part: 'alone', missed: true });
     expect(cardOf(1, elected.slice(0, 2))).toMatchObject({
-      leaderStatus: 'electing',
+      part: 'electing',
       ownBallot: '1.S1',
       counted: 'promises',
       tally: '1 of 2',

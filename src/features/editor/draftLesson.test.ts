@@ -89,7 +89,7 @@ describe('a lesson written in the editor', () => {
     await expect.poll(() => state().scenarioId).toBeNull();
     expect(state()).toMatchObject({
       eventIndex,
-      lesson: { stepping: 'beats', leftAt: null },
+      lesson: { stepping: 'beats', leftAtSlide: null },
     });
     expect(slides(session).map(({ text }) => text)).toContain('A word of mine');
   });

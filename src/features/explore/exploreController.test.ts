@@ -228,7 +228,7 @@ describe('an uninformative search', () => {
     hand.latest().listener.found(createSearchResult(NOTHING));
     expect(hand.latest().request.snapshot.facts).not.toEqual(nearest.snapshot.facts);
     hand.latest().listener.found(createSearchResult({ transitions: 7 }));
-    expect(told().alternative).toMatchObject({ kind: 'start', start: { words: 'event 4' } });
+    expect(told().alternative).toMatchObject({ kind: 'start', start: { label: 'event 4' } });
     expect(state()).toMatchObject({ eventIndex: 0, length: 0 });
 
     await exploring.searchAlternative();
@@ -256,7 +256,7 @@ describe('an uninformative search', () => {
     expect(snapshot.cue.step).toBe(2);
     expect(snapshot.world.broken).toEqual(['keep-own-value']);
     hand.latest().listener.found(createSearchResult({}));
-    expect(told().alternative).toMatchObject({ kind: 'start', start: { words: 'event 2' } });
+    expect(told().alternative).toMatchObject({ kind: 'start', start: { label: 'event 2' } });
   });
 
   test('offers the bug’s lesson if no starting point is better', async () => {
