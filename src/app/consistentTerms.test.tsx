@@ -6,14 +6,12 @@ import { ClusterPanel } from '../features/cluster/ClusterPanel';
 import { EventsPanel } from '../features/events/EventsPanel';
 import { ExploreTab } from '../features/explore/ExploreTab';
 import { InspectorPanel } from '../features/inspector/InspectorPanel';
-import { getAllPageText, renderWithSession, stepTimes } from '../page/renderPage.testkit';
-import type { VocabularyName } from '../paxos/vocabulary';
-// Normally loaded lazily with the first run that has a leader; imported here so that it is ready.
-import '../features/inspector/MultiServerInspector';
 import { KeyValuePanel } from '../features/key-value/KeyValuePanel';
 import { LogPanel } from '../features/log/LogPanel';
 import { PropertyList } from '../features/safety/PropertyList';
 import { TimelinePanel } from '../features/timeline/TimelinePanel';
+import { getAllPageText, renderWithSession, stepTimes } from '../page/renderPage.testkit';
+import type { VocabularyName } from '../paxos/vocabulary';
 
 const PANELS: readonly (readonly [string, ReactElement])[] = [
   ['Timeline', <TimelinePanel key="timeline" />],

@@ -62,8 +62,6 @@ export interface ProtocolTraits {
    * every server.
    */
   readonly hasLeader: boolean;
-  /** Roles can run on different servers, and their assignment can change. */
-  readonly hasSeparateRoles: boolean;
   /** The supported reactions of a leader to a higher ballot; empty without leaders. */
   readonly preemptions: readonly ClusterSettings['preemption'][];
   readonly first: 0 | 1;

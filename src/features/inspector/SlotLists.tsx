@@ -10,7 +10,9 @@ export function SlotLists({ block, subject }: { block: SlotListsBlock; subject: 
       <dl className="slides-pair">
         {block.variables.map(({ name, value, note }) => (
           <Line key={name} name={name}>
-            <b className="mono">{value}</b> {note && <span className="slides-word">{note}</span>}
+            <b className="mono">{value}</b>
+            {note && ' '}
+            {note && <span className="slides-word">{note}</span>}
           </Line>
         ))}
       </dl>

@@ -40,7 +40,6 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   promiseScope: 'slot',
   isPerInstance: true,
   hasLeader: false,
-  hasSeparateRoles: false,
   preemptions: [],
   first: 0,
   calls: ['start', 'done'],

@@ -51,7 +51,6 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
   promiseScope: 'log',
   isPerInstance: false,
   hasLeader: true,
-  hasSeparateRoles: false,
   preemptions: ['wait', 'backoff', 'retry', 'pre-vote'],
   first: 1,
   calls: ['propose'],

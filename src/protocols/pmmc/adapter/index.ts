@@ -47,7 +47,6 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   promiseScope: 'log',
   isPerInstance: false,
   hasLeader: true,
-  hasSeparateRoles: true,
   preemptions: ['wait', 'backoff', 'retry'],
   first: 1,
   calls: ['propose', 'reconfigure'],
