@@ -53,11 +53,6 @@ export interface ProtocolTraits {
   /** Whether a ballot and its promises cover one slot or the whole log. */
   readonly promiseScope: 'slot' | 'log';
   /**
-   * Each slot is an independent instance with its own roles and ballots. Otherwise one ballot
-   * covers the whole log.
-   */
-  readonly isPerInstance: boolean;
-  /**
    * Has a leader that can time out, be preempted and be followed. Clients find it by sending to
    * every server.
    */

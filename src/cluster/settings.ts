@@ -4,8 +4,6 @@ import type { ProtocolName, ProtocolTypes } from '../protocols/registry';
 
 export type { ProtocolName };
 
-export type PmmcImprovement = ClusterSettings['improvements'][number];
-
 type Intersection<U> = (U extends unknown ? (member: U) => void : never) extends (
   all: infer I,
 ) => void

@@ -4,12 +4,6 @@ import type { Address } from '../sim/address';
 import type { SimEvent, StepOutcome } from '../sim/events';
 import { findServer, type World } from '../sim/world';
 
-export type BasicServerState = ProtocolTypes['basic']['state'];
-export type BasicServerData = ProtocolTypes['basic']['data'];
-export type MultiServerState = ProtocolTypes['multi']['state'];
-export type MultiServerData = ProtocolTypes['multi']['data'];
-export type PmmcServerState = ProtocolTypes['pmmc']['state'];
-
 /** All servers in a cluster run the same protocol. */
 export type ServerState = ProtocolTypes[ProtocolName]['state'];
 /** The data available from both a running server and a crashed server's disk. */

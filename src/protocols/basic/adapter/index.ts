@@ -38,7 +38,6 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   summary: 'one Paxos per instance (MIT lab)',
   slotName: 'instance',
   promiseScope: 'slot',
-  isPerInstance: true,
   hasLeader: false,
   preemptions: [],
   first: 0,

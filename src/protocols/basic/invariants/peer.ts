@@ -42,7 +42,7 @@ const changesDone = ({ peer, before }: PeerStep) => peer.done !== before?.done;
 const movesMin = ({ peer, before }: PeerStep) => peer.min !== (before?.min ?? 0);
 const movesMax = ({ peer, before }: PeerStep) => peer.max !== (before?.max ?? -1);
 
-export const knownDoneProperty = peerProperty(
+const knownDoneProperty = peerProperty(
   {
     id: 'LIB-known-le-true',
     says: 'What a server believes others are done with, they are done with; and it knows what itself is done with.',
@@ -69,7 +69,7 @@ function getDoneArgument({ step }: PeerStep): number | null {
   return event.type === 'call' && event.request.type === 'done' ? event.request.seq : null;
 }
 
-export const minBoundProperty = peerProperty(
+const minBoundProperty = peerProperty(
   {
     id: 'GC-min-bound',
     says: 'Min is one more than the least Done known, and never passes an instance that some server is not done with.',
@@ -90,7 +90,7 @@ export const minBoundProperty = peerProperty(
 );
 
 /** The basic Paxos variant of GC-monotone. */
-export const basicGcMonotoneProperty = peerProperty(
+const basicGcMonotoneProperty = peerProperty(
   { id: 'GC-monotone', says: 'Done, Min and Max, and the bound of a cleared log, never decrease.' },
   {
     concerns: (view) => changesDone(view) || movesMin(view) || movesMax(view),
@@ -105,7 +105,7 @@ export const basicGcMonotoneProperty = peerProperty(
 );
 
 /** The basic Paxos variant of GC-needed. */
-export const basicGcNeededProperty = peerProperty(
+const basicGcNeededProperty = peerProperty(
   {
     id: 'GC-needed',
     says: 'Nothing is forgotten, or said to be forgettable, while somebody may still need it.',
@@ -130,7 +130,7 @@ export const basicGcNeededProperty = peerProperty(
 const dropsInstances = ({ peer, before }: PeerStep) =>
   before !== null && peer.instances.size < before.instances.size;
 
-export const gcForgottenProperty = peerProperty(
+const gcForgottenProperty = peerProperty(
   {
     id: 'GC-forgotten',
     says: 'No record of an instance below Min is kept, and every record at or above it is.',
@@ -156,7 +156,7 @@ export const gcForgottenProperty = peerProperty(
   },
 );
 
-export const maxInstanceProperty = peerProperty(
+const maxInstanceProperty = peerProperty(
   {
     id: 'LIB-max',
     says: 'Max is at least every instance the server started or heard of.',
@@ -178,7 +178,7 @@ function getHeardInstance({ peer, step }: PeerStep): number | null {
   return seq === null || ownDone || seq < peer.min ? null : seq;
 }
 
-export const independentInstancesProperty = peerProperty(
+const independentInstancesProperty = peerProperty(
   {
     id: 'LIB-independent',
     says: 'A message about one instance changes what no acceptor holds in another.',
@@ -220,7 +220,7 @@ function otherChanged(
   return null;
 }
 
-export const statusFinalProperty = peerProperty(
+const statusFinalProperty = peerProperty(
   {
     id: 'LIB-status-local',
     says: 'What Status once said to be decided stays decided until it is forgotten.',
@@ -248,7 +248,7 @@ function isDecided({ instances }: Peer, seq: number): boolean {
   return (getAt(instances, seq)?.learner.context.value ?? null) !== null;
 }
 
-export const messageBudgetProperty = peerProperty(
+const messageBudgetProperty = peerProperty(
   {
     id: 'LIB-budget',
     says: 'A round asks each other server once to promise, once to accept, and tells it once, or until it answers.',

@@ -11,7 +11,7 @@ import type { Vote } from '../../../paxos/vote';
 import type { Address } from '../../../sim/address';
 import { type InstanceStep, instanceProperty } from './instanceStep';
 
-export const uniqueBallotProperty = instanceProperty(
+const uniqueBallotProperty = instanceProperty(
   {
     id: 'SD-number-unique',
     says: 'A proposer’s ballots are its own and strictly increase, over restarts too.',
@@ -75,7 +75,7 @@ function getDecidingVoters({ roles, rolesBefore }: InstanceStep): readonly Addre
     : null;
 }
 
-export const distinctQuorumProperty = instanceProperty(
+const distinctQuorumProperty = instanceProperty(
   {
     id: 'SD-quorum-distinct',
     says: 'Whoever goes on has a majority behind it: different acceptors, each of which said yes to this very ballot.',
@@ -134,7 +134,7 @@ function isQuorum(
   );
 }
 
-export const safeProposalProperty = instanceProperty(
+const safeProposalProperty = instanceProperty(
   {
     id: 'SD-P2c',
     says: 'A proposer asks for the value of the highest vote that a majority of promises tells of, for its own only if they tell of none.',

@@ -1,4 +1,4 @@
-import type { BasicServerData } from '../../../cluster/world';
+import type { BasicServerData } from '../adapter/types';
 import type { BasicMessage } from '../messages';
 import type { Peer } from '../peer';
 import type { BasicCall } from '../router';

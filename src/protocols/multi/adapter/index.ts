@@ -49,7 +49,6 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
   catalogueHeading: 'A stable leader (Multi-Paxos)',
   slotName: 'slot',
   promiseScope: 'log',
-  isPerInstance: false,
   hasLeader: true,
   preemptions: ['wait', 'backoff', 'retry', 'pre-vote'],
   first: 1,

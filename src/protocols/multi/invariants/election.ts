@@ -22,7 +22,7 @@ import {
   sendsMessageOfKind,
 } from './leaderStep';
 
-export const ownBallotProperty = leaderServerProperty(
+const ownBallotProperty = leaderServerProperty(
   {
     id: 'MP-ballot-own',
     alsoKnownAs: ['SD-number-unique'],
@@ -53,7 +53,7 @@ export const ownBallotProperty = leaderServerProperty(
   },
 );
 
-export const promiseReportProperty = leaderServerProperty(
+const promiseReportProperty = leaderServerProperty(
   {
     id: 'MP-report',
     alsoKnownAs: ['SD-no-invention'],
@@ -142,7 +142,7 @@ function proveByPromises(
  * promise, so it held its highest votes below the new ballot. Only known decisions are read from
  * the report itself.
  */
-export const mergeReportsProperty = leaderServerProperty(
+const mergeReportsProperty = leaderServerProperty(
   {
     id: 'MP-merge',
     alsoKnownAs: ['SD-P2c'],

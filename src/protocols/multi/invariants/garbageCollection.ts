@@ -42,7 +42,7 @@ const gcMonotoneProperty = leaderServerProperty(
   },
 );
 
-export const gcNoReproposeProperty = leaderServerProperty(
+const gcNoReproposeProperty = leaderServerProperty(
   {
     id: 'GC-no-repropose',
     says: 'Nothing of a cleared slot is kept, voted for or proposed, and no slot comes back.',

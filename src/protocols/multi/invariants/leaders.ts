@@ -26,7 +26,7 @@ import {
 const LEADER_MESSAGE_KINDS = ['p1a', 'p2a', 'heartbeat', 'decision'] as const;
 type LeaderMessage = Extract<SentMessage, { kind: (typeof LEADER_MESSAGE_KINDS)[number] }>;
 
-export const uniqueLeaderProperty = leaderServerProperty(
+const uniqueLeaderProperty = leaderServerProperty(
   {
     id: 'MP-leader-unique-per-ballot',
     says: 'Only the owner of a ballot speaks in its name, and asks for votes only while it leads.',
@@ -52,7 +52,7 @@ function isLeaderMessage(message: SentMessage): message is LeaderMessage {
   return (LEADER_MESSAGE_KINDS as readonly string[]).includes(message.kind);
 }
 
-export const voteMatchProperty = leaderServerProperty(
+const voteMatchProperty = leaderServerProperty(
   {
     id: 'MP-vote-match',
     alsoKnownAs: ['SD-quorum-distinct'],
@@ -83,7 +83,7 @@ export const voteMatchProperty = leaderServerProperty(
   },
 );
 
-export const commandValidityProperty = leaderServerProperty(
+const commandValidityProperty = leaderServerProperty(
   {
     id: 'MP-validity',
     says: 'A leader asks only for commands that a client gave, and for no-ops.',
@@ -108,7 +108,7 @@ function wasSubmitted(value: Value, { commands, calls }: GhostFacts): boolean {
 }
 
 /** Covers messages. A server's own decisions are covered by SD-learned-chosen. */
-export const announcedIsChosenProperty = leaderServerProperty(
+const announcedIsChosenProperty = leaderServerProperty(
   {
     id: 'MP-learned-chosen',
     says: 'What a server tells others to be decided has been chosen.',

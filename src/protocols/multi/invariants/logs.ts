@@ -99,7 +99,7 @@ function firstIn(map: IntMap<unknown>): number {
 /**
  * Checks only the slots that changed in each step, since no other slot's validity can have changed.
  */
-export const logsConsistentProperty = leaderServerProperty(
+const logsConsistentProperty = leaderServerProperty(
   {
     id: 'LOGS_CONSISTENT',
     alsoKnownAs: ['MP-slotValid'],
@@ -141,7 +141,7 @@ const RANK: Readonly<Record<DslabsSlotStatus, number>> = {
   cleared: 3,
 };
 
-export const statusMonotoneProperty = leaderServerProperty(
+const statusMonotoneProperty = leaderServerProperty(
   {
     id: 'MP-log-status-monotone',
     says: 'A slot goes from empty to accepted to chosen to cleared, and never back.',
@@ -159,7 +159,7 @@ export const statusMonotoneProperty = leaderServerProperty(
   },
 );
 
-export const logMarkersProperty = leaderServerProperty(
+const logMarkersProperty = leaderServerProperty(
   {
     id: 'MP-markers',
     says: 'Every log is cleared up to one slot, empty from another on, and neither in between.',

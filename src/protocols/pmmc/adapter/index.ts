@@ -45,7 +45,6 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   catalogueHeading: 'Every role by itself (PMMC)',
   slotName: 'slot',
   promiseScope: 'log',
-  isPerInstance: false,
   hasLeader: true,
   preemptions: ['wait', 'backoff', 'retry'],
   first: 1,

@@ -1,4 +1,3 @@
-import type { PmmcImprovement } from '../../../cluster/settings';
 import { formatCourseValue } from '../../../paxos/courseNotation';
 import { formatList, pluralize } from '../../../paxos/ruleText';
 import { formatAddress } from '../../../sim/address';
@@ -6,6 +5,7 @@ import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
 import type { ProtocolInspector } from '../../protocolInspector';
 import type { PmmcTypes } from '../presenter/types';
 import { PMMC_PSEUDOCODE } from '../pseudocode';
+import type { PmmcImprovement } from '../settings';
 import { inspectServer } from './inspectServer';
 import { statecharts } from './statecharts';
 import { unfoldRoles } from './unfoldRoles';

@@ -1,9 +1,9 @@
-import type { MultiServerState } from '../../../cluster/world';
 import { getAt } from '../../../lib/intMap';
 import { compareBallots } from '../../../paxos/ballot';
 import { ballot as ballotOf } from '../../../paxos/ballot.testkit';
 import { NO_OP } from '../../../paxos/value';
 import type { LeaderProposal } from '../../../protocols/multi';
+import type { MultiServerState } from '../../../protocols/multi/adapter/types';
 import type { MultiRuleId } from '../../../protocols/multi/ruleDescriptions';
 import type { Address } from '../../../sim/address';
 import {

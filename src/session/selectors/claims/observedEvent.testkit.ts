@@ -1,12 +1,6 @@
 import { getSlotFacts, type SlotFacts } from '../../../check/recordFacts';
 import { getKvState, getServerData } from '../../../cluster/serverQueries';
-import type {
-  BasicServerState,
-  ClusterMessage,
-  ClusterOutcome,
-  MultiServerData,
-  MultiServerState,
-} from '../../../cluster/world';
+import type { ClusterMessage, ClusterOutcome } from '../../../cluster/world';
 import { type Ballot, compareBallots, formatBallot } from '../../../paxos/ballot';
 import { ballotOrNone } from '../../../paxos/ballot.testkit';
 import { type ClerkContext, decodeOperation, formatOperation } from '../../../paxos/kv';
@@ -14,6 +8,9 @@ import { majoritySize } from '../../../paxos/quorum';
 import { formatShortValue } from '../../../paxos/ruleText';
 import type { Vote } from '../../../paxos/vote';
 import { getOrCreateInstance, type PaxosInstance } from '../../../protocols/basic';
+import type { BasicServerState } from '../../../protocols/basic/adapter/types';
+import type { MultiServerState } from '../../../protocols/multi/adapter/types';
+import type { MultiRecords } from '../../../protocols/multi/slots';
 import type { Snapshot } from '../../../scenario/run';
 import type { RuleFacts } from '../../../sim/actor';
 import { type Address, formatAddress } from '../../../sim/address';
@@ -125,7 +122,7 @@ export class ObservedEvent {
   get serverBefore(): MultiServerState {
     const node = this.before.world.nodes[this.node - 1];
     if (node?.state) return node.state as MultiServerState;
-    return { ...this.server, ...(node ? (getServerData(node) as MultiServerData) : {}) };
+    return { ...this.server, ...(node ? (getServerData(node) as MultiRecords) : {}) };
   }
 
   // ---- key/value service ----

@@ -1,6 +1,7 @@
 import { getServerData } from '../../../../cluster/serverQueries';
-import type { ClusterMessage, PmmcServerState } from '../../../../cluster/world';
+import type { ClusterMessage } from '../../../../cluster/world';
 import { formatBallot } from '../../../../paxos/ballot';
+import type { PmmcServerState } from '../../../../protocols/pmmc/adapter/types';
 import type { PmmcRuleId } from '../../../../protocols/pmmc/ruleDescriptions';
 import type { Snapshot } from '../../../../scenario/run';
 import type { Address } from '../../../../sim/address';
