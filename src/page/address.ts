@@ -1,5 +1,5 @@
 import { isJsonEqual } from '../lib/json';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { ClusterSettings } from '../scenario/format';
 import type { PageLayout, PageView } from './layout';
 import { optionsIn, parseUrlOptions, type UrlOptions } from './urlHash';
@@ -19,7 +19,7 @@ export function scenarioOptions(
   if (seed !== original?.seed) options.push(`seed=${seed}`);
   if (protocol === original?.protocol && preemption === original.preemption) return options;
   options.push(`protocol=${protocol}`);
-  if (PROTOCOL_TRAITS[protocol].hasLeader) options.push(`preemption=${preemption}`);
+  if (getProtocol(protocol).hasLeader) options.push(`preemption=${preemption}`);
   return options;
 }
 

@@ -1,6 +1,6 @@
 import type { ProtocolName } from '../cluster/settings';
 import type { PreemptionPolicy } from '../paxos/preemption';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import type { Session } from '../session/session';
 import { canRunWithProtocol, withProtocol } from '../session/switchProtocol';
@@ -30,7 +30,7 @@ export async function applyProtocolVariant(
   if (!variant) return chosen;
   if (canRunWithProtocol(chosen.scenario, variant.protocol))
     return { ...chosen, scenario: withProtocol(chosen.scenario, variant) };
-  const other = PROTOCOL_TRAITS[variant.protocol].firstLesson;
+  const other = getProtocol(variant.protocol).firstLesson;
   const lesson = await loadScenario(other);
   if ('problem' in lesson) return chosen;
   return { scenario: withProtocol(lesson.scenario, variant), id: other, isSubstitute: true };
@@ -55,7 +55,7 @@ export function getVariantFromUrl(
   { protocol, preemption }: UrlOptions,
   { cluster }: Scenario,
 ): ProtocolVariant | null {
-  if (protocol === null && (preemption === null || !PROTOCOL_TRAITS[cluster.protocol].hasLeader))
+  if (protocol === null && (preemption === null || !getProtocol(cluster.protocol).hasLeader))
     return null;
   return {
     protocol: protocol ?? cluster.protocol,

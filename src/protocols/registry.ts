@@ -16,18 +16,18 @@ export interface ProtocolTypes {
 
 export type ProtocolName = keyof ProtocolTypes;
 
-export const PROTOCOL_TRAITS: Readonly<Record<ProtocolName, Protocol>> = {
+const PROTOCOLS_BY_NAME: Readonly<Record<ProtocolName, Protocol>> = {
   basic: basicProtocol,
   multi: multiProtocol,
   pmmc: pmmcProtocol,
 };
 
 /** In display order. */
-export const PROTOCOLS: readonly Protocol[] = Object.values(PROTOCOL_TRAITS);
+export const PROTOCOLS: readonly Protocol[] = Object.values(PROTOCOLS_BY_NAME);
 
 export const PROTOCOL_NAMES: readonly ProtocolName[] = PROTOCOLS.map(({ name }) => name);
 
-export const getProtocol = (name: ProtocolName): Protocol => PROTOCOL_TRAITS[name];
+export const getProtocol = (name: ProtocolName): Protocol => PROTOCOLS_BY_NAME[name];
 
 /** The protocol that a server state, disk or message belongs to. */
 export function getProtocolOf(value: ServerData | PaxosMessage): Protocol {

@@ -1,6 +1,6 @@
 import type { ClusterEvent, ClusterWorld } from '../cluster/world';
 import type { QueuedCall } from '../paxos/kv';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { ClusterSettings } from '../scenario/format';
 import type { Address } from '../sim/address';
 import { findEnvelope, isHeld } from '../sim/world';
@@ -42,7 +42,7 @@ export function translateEventToProtocol(
   // Clients of a leader-based protocol find the leader by asking every server. Only basic Paxos
   // clients know a subset.
   const adapt = (call: QueuedCall): QueuedCall =>
-    !PROTOCOL_TRAITS[from].hasLeader && PROTOCOL_TRAITS[to].hasLeader ? { ...call, servers } : call;
+    !getProtocol(from).hasLeader && getProtocol(to).hasLeader ? { ...call, servers } : call;
   switch (request.type) {
     case 'call':
       return { ...action, request: { ...request, call: adapt(request.call) } };

@@ -1,7 +1,7 @@
 import { getSlotStatus, isLeading } from '../cluster/serverQueries';
 import { type ClusterEvent, type ClusterWorld, getServerState } from '../cluster/world';
 import { isJsonEqual, type Json } from '../lib/json';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { ScriptVerb, Step, StepOf } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
 import { getStepAction } from '../scenario/stepEvents';
@@ -101,7 +101,7 @@ function commandEventOf({ arg }: StepOf<'propose'>, snapshot: Snapshot): CallEve
   const { world, protocol } = snapshot;
   const takers = world.nodes.filter(({ address, status, state }) => {
     if (status !== 'up' || !state) return false;
-    return PROTOCOL_TRAITS[protocol].commandRole === 'replica'
+    return getProtocol(protocol).commandRole === 'replica'
       ? getServerRoles(snapshot, address).includes('replica')
       : isLeading(state);
   });

@@ -1,7 +1,7 @@
 import type { ProtocolName } from '../cluster/settings';
 import { LATEST_EDITION } from '../paxos/edition';
 import type { PreemptionPolicy } from '../paxos/preemption';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { Scenario } from '../scenario/format';
 import { applyClusterDefaults, type RawCluster } from '../scenario/format/clusterSchema';
 import { formatAddress } from '../sim/address';
@@ -28,7 +28,7 @@ export function createEmptyScenario({
   preemption,
   spare = 0,
 }: NewRunOptions): Scenario {
-  const { newRunSettings, hasLeader, calls } = PROTOCOL_TRAITS[protocol];
+  const { newRunSettings, hasLeader, calls } = getProtocol(protocol);
   const settings: Partial<RawCluster> = {
     ...newRunSettings,
     ...(hasLeader && { preemption }),
@@ -68,7 +68,7 @@ export function getFirstStepHints({
     clerks > 0
       ? 'Let a client call, in the region Key/value.'
       : `Choose ${getProposeCallLabel(protocol)}… at a server.`;
-  return PROTOCOL_TRAITS[protocol].hasLeader
+  return getProtocol(protocol).hasLeader
     ? ['Press Play until a server leads.', ask]
     : [ask, 'Then press Play.'];
 }

@@ -1,4 +1,4 @@
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol } from '../protocols/registry';
 import type { Scenario, ScriptHighlightTarget, ScriptPanelName } from '../scenario/format';
 import type { QuizQuestion } from './questions';
 
@@ -61,7 +61,7 @@ export function lessonShowsLog(
   const shown = slides.flatMap(({ show }) => show ?? []);
   return shown.length > 0
     ? shown.includes('log') || shown.includes('key/value')
-    : PROTOCOL_TRAITS[cluster.protocol].showsLogInLessons;
+    : getProtocol(cluster.protocol).showsLogInLessons;
 }
 
 export function getHighlightedSlots(slides: readonly Pick<Slide, 'point'>[]): readonly number[] {

@@ -14,7 +14,7 @@ import { type PhraseOrString, say, toPhrase } from '../paxos/phrase';
 import type { ProtocolLabels } from '../paxos/protocolLabels';
 import { formatShortEntry } from '../paxos/valueLabels';
 import { getInspector } from '../protocols/inspectors';
-import { getProtocolOf, PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol, getProtocolOf } from '../protocols/registry';
 import type { Snapshot } from '../scenario/run';
 import { type Address, formatAddress } from '../sim/address';
 import { type Micros, microsToMs, msToMicros } from '../sim/time';
@@ -85,7 +85,7 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
     id: 'leader',
     label: () => 'Another server leads',
     noun: () => 'change of leader came',
-    isAvailable: ({ protocol }) => PROTOCOL_TRAITS[protocol].hasLeader,
+    isAvailable: ({ protocol }) => getProtocol(protocol).hasLeader,
     describeIfMet: describeNewLeader,
   },
   {
@@ -189,7 +189,7 @@ export interface Breakpoint {
 
 /** The current protocol's message kinds, plus faults. */
 export function getBreakpointKinds({ protocol, world }: Snapshot): readonly string[] {
-  const { messageKinds, hasLeader } = PROTOCOL_TRAITS[protocol];
+  const { messageKinds, hasLeader } = getProtocol(protocol);
   const messages = hasLeader ? [...messageKinds, 'reject'] : messageKinds;
   const clerks = world.clerks.length > 0 ? ['request', 'reply'] : [];
   return [...messages, ...clerks, 'crash', 'restart'];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PROTOCOL_TRAITS } from '../protocols/registry';
+import { PROTOCOLS } from '../protocols/registry';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { scenario } from '../scenario/cluster.testkit';
 import type { Scenario } from '../scenario/format';
@@ -151,11 +151,12 @@ describe('under another protocol variant', () => {
   });
 });
 
-test.each(
-  Object.entries(PROTOCOL_TRAITS).map(([name, { firstLesson }]) => [name, firstLesson] as const),
-)('a lesson exists for %s: %s', (protocol, id) => {
-  const [folder, name] = id.includes('/') ? id.split('/') : ['.', id];
-  expect(getBundledScenarios(folder as string).load(`${name}.json`).cluster.protocol).toBe(
-    protocol,
-  );
-});
+test.each(PROTOCOLS.map(({ name, firstLesson }) => [name, firstLesson] as const))(
+  'a lesson exists for %s: %s',
+  (protocol, id) => {
+    const [folder, name] = id.includes('/') ? id.split('/') : ['.', id];
+    expect(getBundledScenarios(folder as string).load(`${name}.json`).cluster.protocol).toBe(
+      protocol,
+    );
+  },
+);

@@ -1,12 +1,12 @@
 import type { ProtocolName } from '../cluster/settings';
 import { LATEST_EDITION } from '../paxos/edition';
 import type { PreemptionPolicy } from '../paxos/preemption';
-import { PROTOCOL_NAMES, PROTOCOL_TRAITS } from '../protocols/registry';
+import { getProtocol, PROTOCOL_NAMES } from '../protocols/registry';
 import type { ClusterSettings, Condition, Scenario, ScriptVerb, Step } from '../scenario/format';
 import { PROTOCOL_OPTION_DEFAULTS } from '../scenario/format/clusterSchema';
 
 export const PROTOCOL_OPTIONS: readonly { readonly value: ProtocolName; readonly label: string }[] =
-  PROTOCOL_NAMES.map((value) => ({ value, label: PROTOCOL_TRAITS[value].label }));
+  PROTOCOL_NAMES.map((value) => ({ value, label: getProtocol(value).label }));
 
 export const PREEMPTION_OPTIONS: readonly {
   readonly value: PreemptionPolicy;
@@ -20,7 +20,7 @@ export const PREEMPTION_OPTIONS: readonly {
 
 /** Empty for leaderless protocols. */
 export const getPreemptionOptions = (protocol: ProtocolName) =>
-  PREEMPTION_OPTIONS.filter(({ value }) => PROTOCOL_TRAITS[protocol].preemptions.includes(value));
+  PREEMPTION_OPTIONS.filter(({ value }) => getProtocol(protocol).preemptions.includes(value));
 
 /**
  * The same scenario with another protocol or preemption policy. Bugs are dropped with their
@@ -31,7 +31,7 @@ export function withProtocol(
   { protocol, preemption }: Pick<ClusterSettings, 'protocol' | 'preemption'>,
 ): Scenario {
   const { cluster } = scenario;
-  const { hasLeader } = PROTOCOL_TRAITS[protocol];
+  const { hasLeader } = getProtocol(protocol);
   const scaled = scaleTimersToNetwork(cluster);
   if (cluster.protocol !== protocol) {
     const timers = { ...scaled, ...cluster.timers };

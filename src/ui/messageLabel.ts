@@ -4,7 +4,7 @@ import type { Value } from '../paxos/value';
 import type { Snapshot } from '../scenario/run';
 import { getMessageTag, sharesBallotAcrossSlots } from '../session/selectors/messageLabels';
 import { getSingleCarriedValue } from '../session/selectors/presentationViews';
-import { PROTOCOL_TRAITS } from '../session/selectors/protocolLabels';
+import { getProtocol } from '../session/selectors/protocolLabels';
 import { formatValueLabel } from '../session/selectors/valueBadges';
 
 /**
@@ -24,7 +24,7 @@ export function formatBallotLabel(message: ClusterMessage, focus: number): strin
 
 /** The number of characters to reserve for a label. A leader's messages add their slot. */
 export const getMaxLabelLength = (protocol: Snapshot['protocol']): number =>
-  PROTOCOL_TRAITS[protocol].hasLeader ? 7 : 5;
+  getProtocol(protocol).hasLeader ? 7 : 5;
 
 export const CHAR_WIDTH_EM = 0.6;
 export const BADGE_PADDING_EM = 0.35;

@@ -1,7 +1,7 @@
 import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { ServerView } from '../../paxos/viewModels';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { getServerView } from '../../session/selectors/serverView';
 import { formatValueLabel } from '../../session/selectors/valueBadges';
@@ -26,7 +26,7 @@ export interface BasicCardLabels extends CommonCardLabels {
 }
 
 export function getCardLabels(snapshot: Snapshot, server: Address, seq: number): CardLabels {
-  return PROTOCOL_TRAITS[snapshot.protocol].hasLeader
+  return getProtocol(snapshot.protocol).hasLeader
     ? getLeaderCardLabels(snapshot, server, seq)
     : getBasicCardLabels(getServerView(snapshot, server, seq));
 }

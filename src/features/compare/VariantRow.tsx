@@ -1,6 +1,6 @@
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol } from '../../session/selectors/protocolLabels';
 import { canRunWithProtocol } from '../../session/switchProtocol';
 import { formatMs } from '../../ui/formatMs';
 import type { BarScale } from './barScale';
@@ -59,7 +59,7 @@ function Remarks({ result, until }: RemarksProps) {
   const { variant, counters, skippedActions, until: reached } = result;
   return (
     <>
-      {PROTOCOL_TRAITS[variant.protocol].hasLeader && counters.phaseOneRuns === 0 && (
+      {getProtocol(variant.protocol).hasLeader && counters.phaseOneRuns === 0 && (
         <span className="compare-remark">too short a run: nobody has missed a leader yet</span>
       )}
       {skippedActions > 0 && (

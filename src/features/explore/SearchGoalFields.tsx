@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { getProtocolLabels, PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol, getProtocolLabels } from '../../session/selectors/protocolLabels';
 import {
   type ExploreFormValues,
   formatGoalCondition,
@@ -53,7 +53,7 @@ function GoalFields() {
   const choose = (change: Partial<GoalFormValues>) =>
     exploring.choose({ goal: { ...goal, ...change } });
   const kinds = GOAL_OPTIONS.filter(
-    ({ requiresLeader }) => !requiresLeader || PROTOCOL_TRAITS[cluster.protocol].hasLeader,
+    ({ requiresLeader }) => !requiresLeader || getProtocol(cluster.protocol).hasLeader,
   );
   const parameters = GOAL_OPTIONS.find(({ kind }) => kind === goal.kind)?.fields ?? [];
   return (

@@ -1,5 +1,5 @@
 import { formatThousands } from '../../paxos/ruleText';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import { parseCondition } from '../../scenario/explore/parseCondition';
 import type { ProofClusterSize } from '../../scenario/explore/proofs';
 import type { SearchBounds } from '../../scenario/explore/types';
@@ -62,7 +62,7 @@ export function getFaultBoundFields({
   protocol,
   clerks,
 }: Pick<ClusterSettings, 'protocol' | 'clerks'>): readonly BoundField[] {
-  const allowsDoneCalls = clerks === 0 && PROTOCOL_TRAITS[protocol].calls.includes('done');
+  const allowsDoneCalls = clerks === 0 && getProtocol(protocol).calls.includes('done');
   return FAULT_BOUND_FIELDS.filter(
     ({ requiresDoneCalls }) => allowsDoneCalls || !requiresDoneCalls,
   );
@@ -158,16 +158,14 @@ export function getDefaultExploreForm({
     goal: {
       kind: 'decided',
       server: 'S1',
-      position: String(PROTOCOL_TRAITS[protocol].first),
+      position: String(getProtocol(protocol).first),
       value: '',
       text: '',
     },
     prune: '',
     shortest: true,
     // A follower must miss two heartbeat checks before it runs for leader.
-    bounds: PROTOCOL_TRAITS[protocol].hasLeader
-      ? { ...DEFAULT_BOUNDS, timeouts: '4' }
-      : DEFAULT_BOUNDS,
+    bounds: getProtocol(protocol).hasLeader ? { ...DEFAULT_BOUNDS, timeouts: '4' } : DEFAULT_BOUNDS,
   };
 }
 
@@ -259,7 +257,7 @@ export function getDefaultProofSize(protocol: ClusterSettings['protocol']): Proo
   return {
     protocol,
     acceptors: 3,
-    proposers: PROTOCOL_TRAITS[protocol].hasLeader ? 2 : 3,
+    proposers: getProtocol(protocol).hasLeader ? 2 : 3,
     rounds: 1,
   };
 }

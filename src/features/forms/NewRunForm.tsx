@@ -5,7 +5,7 @@ import type { PreemptionPolicy } from '../../paxos/preemption';
 import { getInspector } from '../../protocols/inspectors';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { createEmptyScenario } from '../../session/newRun';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol } from '../../session/selectors/protocolLabels';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/switchProtocol';
 import { ActionFormDialog } from './ActionFormDialog';
 
@@ -60,7 +60,7 @@ export function NewRunForm() {
           ))}
         </select>
       </label>
-      {PROTOCOL_TRAITS[protocol].hasLeader && (
+      {getProtocol(protocol).hasLeader && (
         <label>
           A leader that is overtaken
           <select name="policy" defaultValue="wait">
@@ -72,7 +72,7 @@ export function NewRunForm() {
           </select>
         </label>
       )}
-      {PROTOCOL_TRAITS[protocol].calls.includes('reconfigure') && (
+      {getProtocol(protocol).calls.includes('reconfigure') && (
         <label>
           Spare servers
           <select name="spare" defaultValue={0}>

@@ -1,7 +1,7 @@
 import { Image } from 'lucide-react';
 import { useState } from 'react';
 import { useActions } from '../../page/hooks/useSession';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol } from '../../session/selectors/protocolLabels';
 import type { SessionState } from '../../session/state';
 import { formatMs } from '../../ui/formatMs';
 import type { ExportablePanel } from './captureImage';
@@ -123,7 +123,7 @@ function getImageCaptions({
   narration,
   eventIndex,
 }: SessionState): ImageCaptions {
-  const { label } = PROTOCOL_TRAITS[scenario.cluster.protocol];
+  const { label } = getProtocol(scenario.cluster.protocol);
   const time = `t = ${formatMs(snapshot.world.now)}`;
   return {
     title: scenario.title,

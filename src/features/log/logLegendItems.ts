@@ -1,7 +1,7 @@
 import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
 import type { LogLegendItem } from '../../paxos/viewModels';
 import { getPresenter } from '../../protocols/presenters';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol } from '../../session/selectors/protocolLabels';
 import type { SessionState } from '../../session/state';
 
 type Protocol = SessionState['snapshot']['protocol'];
@@ -16,7 +16,7 @@ export function getLogLegendItems(
   terms: ProtocolLabels,
   { clerks, observer }: LegendOptions,
 ): readonly LogLegendItem[] {
-  const { hasLeader } = PROTOCOL_TRAITS[protocol];
+  const { hasLeader } = getProtocol(protocol);
   const { log } = getPresenter(protocol);
   const isApplied = clerks || log.getMarkers(terms).some(({ of }) => of === 'applied');
   return [

@@ -8,7 +8,7 @@ import {
   getPresentationServerView,
   type PresentationServerView as Report,
 } from '../../session/selectors/presentationViews';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol } from '../../session/selectors/protocolLabels';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import type { Point, Size } from './sceneLayout';
@@ -25,7 +25,7 @@ interface ServerProps {
 
 /** A server's name, current activity and labelled acceptor registers. */
 export function PresentationServer({ snapshot, ...props }: ServerProps) {
-  const slot = PROTOCOL_TRAITS[snapshot.protocol].hasLeader ? props.seq : null;
+  const slot = getProtocol(snapshot.protocol).hasLeader ? props.seq : null;
   return (
     <Card
       {...props}

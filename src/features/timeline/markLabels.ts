@@ -1,7 +1,7 @@
 import { formatBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Snapshot } from '../../scenario/run';
-import { PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol } from '../../session/selectors/protocolLabels';
 import type { TraceMark } from '../../session/selectors/runTrace';
 import { formatAddress } from '../../sim/address';
 import type { LaneMark } from './laneMarks';
@@ -76,7 +76,7 @@ function getMarkLabel({ mark, last }: LaneMark, protocol: Protocol): string {
   if (kind === 'start') return String(seq);
   if (kind === 'lead' || kind === 'elect') return formatBallot(ballot);
   // Without a leader, the start mark already names the instance.
-  if (kind !== 'decide' || !PROTOCOL_TRAITS[protocol].hasLeader) return '';
+  if (kind !== 'decide' || !getProtocol(protocol).hasLeader) return '';
   return seq === last ? String(seq) : `${seq}–${last}`;
 }
 

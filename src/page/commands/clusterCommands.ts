@@ -2,7 +2,7 @@ import type { ServerCall } from '../../cluster/protocol';
 import type { ClusterCall, ClusterMessage } from '../../cluster/world';
 import type { LeaderView } from '../../paxos/leaderViewModels';
 import { type PhraseOrString, say } from '../../paxos/phrase';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { getLeaderView } from '../../session/selectors/leaderView';
 import { getMessageTitle } from '../../session/selectors/messageLabels';
@@ -103,7 +103,7 @@ function serverCommand(
 }
 
 const hasCall = ({ protocol }: Snapshot, call: ServerCall) =>
-  PROTOCOL_TRAITS[protocol].calls.includes(call);
+  getProtocol(protocol).calls.includes(call);
 const hasPendingTimer = ({ world }: Snapshot, server: Address, timer: string) =>
   world.timers.some(({ node, name }) => node === server && name === timer);
 
@@ -121,7 +121,7 @@ function timerCommand(
     label,
     hint,
     (snapshot, server) =>
-      PROTOCOL_TRAITS[snapshot.protocol].hasLeader &&
+      getProtocol(snapshot.protocol).hasLeader &&
       isUp(snapshot, server) &&
       hasPendingTimer(snapshot, server, timer) &&
       matters(getLeaderView(snapshot, server)),

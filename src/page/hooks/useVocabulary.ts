@@ -2,7 +2,7 @@ import type { ProtocolTraits } from '../../cluster/protocol';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { renderPhrase } from '../../paxos/phrase';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
-import { getProtocolLabels, PROTOCOL_TRAITS } from '../../session/selectors/protocolLabels';
+import { getProtocol, getProtocolLabels } from '../../session/selectors/protocolLabels';
 import type { CurrentBranchReader } from '../../session/session';
 import { useActions, useSession } from './useSession';
 
@@ -14,7 +14,7 @@ export function useProtocolTerms(): ProtocolLabels {
 }
 
 export function useProtocolTraits(): ProtocolTraits {
-  return useSession(({ snapshot }) => PROTOCOL_TRAITS[snapshot.protocol]);
+  return useSession(({ snapshot }) => getProtocol(snapshot.protocol));
 }
 
 /** Returns a function that turns a phrase into text in the selected vocabulary. */

@@ -4,7 +4,7 @@ import type { Value } from '../../paxos/value';
 import type { ServerView } from '../../paxos/viewModels';
 import type { Vote } from '../../paxos/vote';
 import { describeMessage } from '../../protocols/presenters';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
@@ -66,7 +66,7 @@ export function getPresentationMessageView(message: ClusterMessage): Presentatio
 
 /** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
 const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
-  !PROTOCOL_TRAITS[protocol].hasLeader && facts.instances.size < 2;
+  !getProtocol(protocol).hasLeader && facts.instances.size < 2;
 
 /** The accessible name, matching the visible label: "accept 1.S1, S1 to S3, slot 2". */
 export function getPresentationMessageName(

@@ -6,7 +6,7 @@ import { forEachEntry } from '../../lib/intMap';
 import { type PhraseOrString, say } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import { formatShortEntry } from '../../paxos/valueLabels';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import type { Step } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
@@ -55,7 +55,7 @@ function canCall(world: ClusterWorld, from: Address, to: Address): boolean {
 
 /** The acceptors of the first slot in which nothing is chosen yet. */
 function currentAcceptors({ world, facts, protocol }: Snapshot) {
-  let slot: number = PROTOCOL_TRAITS[protocol].first;
+  let slot: number = getProtocol(protocol).first;
   while (getSlotFacts(facts, slot).chosen.length > 0) slot++;
   return { acceptors: getAcceptorsAt(world, slot), majority: getQuorumSizeAt(world, slot) };
 }

@@ -1,6 +1,6 @@
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 
-export { PROTOCOL_TRAITS } from '../../protocols/registry';
+export { getProtocol } from '../../protocols/registry';
 
 import { capitalize, type ProtocolLabels } from '../../paxos/protocolLabels';
 import type { VocabularyName } from '../../paxos/vocabulary';
@@ -16,4 +16,4 @@ export function getProtocolLabels(
 
 /** "Start" or "Propose". */
 export const getProposeCallLabel = (protocol: Snapshot['protocol']): string =>
-  capitalize(PROTOCOL_TRAITS[protocol].calls[0] ?? '');
+  capitalize(getProtocol(protocol).calls[0] ?? '');

@@ -6,7 +6,7 @@ import { formatBallot } from '../../paxos/ballot';
 import type { Value } from '../../paxos/value';
 import type { ServerRole } from '../../paxos/viewModels';
 import type { RoleActivity } from '../../protocols/protocolInspector';
-import { PROTOCOL_TRAITS } from '../../protocols/registry';
+import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
 import type { RunTrace } from './runTrace';
@@ -51,7 +51,7 @@ export function getFirstElectionTime({ marks }: RunTrace, eventIndex: number): M
 
 /** The chosen value of each slot, starting at the first; null where there is none. */
 export function getChosenLog({ facts, protocol }: Snapshot): readonly (Value | null)[] {
-  const { first } = PROTOCOL_TRAITS[protocol];
+  const { first } = getProtocol(protocol);
   return Array.from({ length: Math.max(0, lastKey(facts.instances) - first + 1) }, (_, i) => {
     return getSlotFacts(facts, first + i).chosen[0]?.value ?? null;
   });

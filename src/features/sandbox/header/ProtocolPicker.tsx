@@ -1,7 +1,7 @@
 import type { ProtocolName } from '../../../cluster/settings';
 import { useActions, useSession } from '../../../page/hooks/useSession';
 import type { PreemptionPolicy } from '../../../paxos/preemption';
-import { PROTOCOL_TRAITS } from '../../../session/selectors/protocolLabels';
+import { getProtocol } from '../../../session/selectors/protocolLabels';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../../session/switchProtocol';
 
 const PROTOCOL_HINT =
@@ -27,7 +27,7 @@ export function ProtocolPicker() {
           </option>
         ))}
       </select>
-      {PROTOCOL_TRAITS[protocol].hasLeader && (
+      {getProtocol(protocol).hasLeader && (
         <select
           className="select header-policy"
           aria-label="When preempted"
