@@ -1,7 +1,7 @@
 import type { SavedPlaylist } from '../features/lecture/playlistPlayer';
+import { randomId } from '../page/browser';
 import type { BrowserHistory, HistoryEntry } from '../page/navigation';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
-import { randomId } from './browser';
 
 /** In local storage the latest session of all tabs, in session storage this tab's. What earlier releases kept here still opens. */
 const SESSION = 'paxoscope.session';

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
+import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
 import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import type { PageOptions, PageSession } from '../page/pageSession';
 import { parseUrlOptions } from '../page/urlHash';
-import { fakeDrafts, fakeHistory } from './browser.testkit';
 import { createPageSession } from './createPageSession';
 
 /**

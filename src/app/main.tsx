@@ -4,11 +4,6 @@ import '@fontsource-variable/jetbrains-mono/index.css';
 import '../ui/index.css';
 import { createPairedExplorer } from '../features/explore/pairedExplorer';
 import { createWorkerExplorer, type WorkerLike } from '../features/explore/workerExplorer';
-import { browserDrafts } from '../page/browserDrafts';
-import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
-import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/urlHash';
-import type { Explorer } from '../scenario/explore/types';
-import { DEFAULT_PREFERENCES } from '../session/preferences';
 import {
   browserFrameScheduler,
   browserLayoutStorage,
@@ -17,7 +12,12 @@ import {
   isBrowserMemoryTight,
   isNewVersionDeployed,
   startBrowserTimer,
-} from './browser';
+} from '../page/browser';
+import { browserDrafts } from '../page/browserDrafts';
+import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
+import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/urlHash';
+import type { Explorer } from '../scenario/explore/types';
+import { DEFAULT_PREFERENCES } from '../session/preferences';
 import {
   browserHistory,
   browserPlaylistStorage,

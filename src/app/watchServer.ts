@@ -1,5 +1,5 @@
 import type { WatchedFileSource } from '../features/trace-viewer/followFiles';
-import { yieldToBrowser } from './browser';
+import { yieldToBrowser } from '../page/browser';
 
 const RECONNECT_MS = 1_000;
 

@@ -1,4 +1,4 @@
-import { randomId } from '../app/browser';
+import { randomId } from './browser';
 import { createDraftStorage } from './draftStorage';
 import type { DraftEnvironment } from './drafts';
 

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
-import { fakeDrafts, fakeStorage } from '../app/browser.testkit';
 import { browserSessionStorage } from '../app/browserSessionStorage';
 import { openTestPage } from '../app/createPageSession.testkit';
 import { createEmptySlide, setDraftSlide } from '../features/editor/editDraft';
 import { getDraftForBranch, getDraftSlides } from '../session/lessonDraft';
+import { fakeDrafts, fakeStorage } from './browser.testkit';
 
 /** A tab on this local storage. */
 async function tabAt(address: string, local = fakeStorage(), outside = {}, tab = fakeStorage()) {

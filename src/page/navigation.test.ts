@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { fakeHistory } from '../app/browser.testkit';
 import { openTestPage } from '../app/createPageSession.testkit';
 import { setDraftSlide } from '../features/editor/editDraft';
+import { fakeHistory } from './browser.testkit';
 import { parseUrlOptions } from './urlHash';
 
 async function tabAt(hash: string, history = fakeHistory(hash)) {

@@ -1,8 +1,8 @@
 import { act, type ReactElement } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
-import { fakeDrafts, fakeHistory } from '../app/browser.testkit';
 import { createPageSession } from '../app/createPageSession';
 import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
+import { fakeDrafts, fakeHistory } from './browser.testkit';
 import { SessionProvider } from './hooks/useSession';
 import { loadScenarioFromText } from './loadScenario';
 import type { PageSession } from './pageSession';

@@ -1,4 +1,4 @@
-import { yieldToBrowser } from '../../app/browser';
+import { yieldToBrowser } from '../../page/browser';
 import { startSessionRecording } from '../../page/sessionExport';
 import { selectionTargetSchema } from '../../page/sessionLink';
 import { createRun } from '../../scenario/run';

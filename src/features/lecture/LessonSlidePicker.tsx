@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { ScenarioOptions } from '../../page/components/ScenarioOptions';
 import { usePageSession } from '../../page/hooks/useSession';
-import { ScenarioOptions } from '../../ui/ScenarioOptions';
 import { getCatalogueSections } from '../library/catalogueSections';
 import type { LoadedPlaylist, LoadedSlide } from './playlistPlayer';
 import { loadLessonSlides } from './playlists';

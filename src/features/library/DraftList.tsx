@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { DownloadDraft } from '../../page/components/DownloadDraft';
 import type { StoredDraft } from '../../page/draftStorage';
-import { DownloadDraft } from '../../ui/DownloadDraft';
 
 interface DraftListProps {
   readonly drafts: readonly StoredDraft[];

@@ -1,4 +1,4 @@
-import { layoutLocalStorage } from '../../app/browser';
+import { layoutLocalStorage } from '../../page/browser';
 
 const MAX_RECENT = 4;
 

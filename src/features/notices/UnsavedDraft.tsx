@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { DownloadDraft } from '../../page/components/DownloadDraft';
 import { useActions, useSession } from '../../page/hooks/useSession';
-import { DownloadDraft } from '../../ui/DownloadDraft';
 import './notices.css';
 
 /** Warns that the browser refused to store a draft. It stays, whatever is opened, until it is dismissed. */

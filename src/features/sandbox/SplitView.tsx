@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
-import { panelSizeStorage } from '../../app/browser';
+import { panelSizeStorage } from '../../page/browser';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import './splitView.css';
 

@@ -1,9 +1,9 @@
 import { CirclePlus, FolderOpen, TableOfContents } from 'lucide-react';
 import { useStore } from 'zustand';
 import { OpenFileButton } from '../../../page/components/OpenFileButton';
+import { ScenarioOptions } from '../../../page/components/ScenarioOptions';
 import { useActions, useSession } from '../../../page/hooks/useSession';
 import type { CatalogueEntry } from '../../../page/loadScenario';
-import { ScenarioOptions } from '../../../ui/ScenarioOptions';
 
 function byGroup(
   entries: readonly CatalogueEntry[],

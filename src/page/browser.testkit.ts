@@ -1,6 +1,6 @@
-import { createDraftStorage } from '../page/draftStorage';
-import type { DraftEnvironment } from '../page/drafts';
-import type { BrowserHistory, HistoryEntry } from '../page/navigation';
+import { createDraftStorage } from './draftStorage';
+import type { DraftEnvironment } from './drafts';
+import type { BrowserHistory, HistoryEntry } from './navigation';
 
 let counter = 0;
 

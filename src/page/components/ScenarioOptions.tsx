@@ -1,4 +1,4 @@
-import type { CatalogueEntry } from '../page/loadScenario';
+import type { CatalogueEntry } from '../loadScenario';
 
 /** Grouped `<option>` elements for a scenario `<select>`. */
 export function ScenarioOptions({

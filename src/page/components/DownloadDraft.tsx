@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
-import type { StoredDraft } from '../page/draftStorage';
-import { createExportFileName } from '../page/sessionExport';
-import { downloadFile } from './downloadFile';
+import { downloadFile } from '../../ui/downloadFile';
+import type { StoredDraft } from '../draftStorage';
+import { createExportFileName } from '../sessionExport';
 
 /** Saves a draft as a scenario file. */
 export function DownloadDraft({ draft: { title, text } }: { readonly draft: StoredDraft }) {
