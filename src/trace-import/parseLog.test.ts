@@ -382,7 +382,7 @@ describe('the samples', () => {
 });
 
 test('the documentation’s examples parse, and it covers every kind of line', () => {
-  const text = readFileSync(new URL('../../docs/foreign-trace.md', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../docs/importing-traces.md', import.meta.url), 'utf8');
   const examples = [...text.matchAll(/```jsonl\n(.*?)```/gs)].map(([, example]) => example ?? '');
   expect(examples.length).toBeGreaterThan(1);
   for (const example of examples) {
