@@ -2,6 +2,7 @@ import type { SavedPlaylist } from '../features/lecture/playlistPlayer';
 import { randomId } from '../page/browser';
 import type { BrowserHistory, HistoryEntry } from '../page/navigation';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
+import { getPageUrl } from '../page/pageUrl';
 
 /** In local storage the latest session of all tabs, in session storage this tab's. What earlier releases kept here still opens. */
 const SESSION = 'paxoscope.session';
@@ -82,7 +83,7 @@ export const browserHistory: BrowserHistory = {
 
 function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: HistoryEntry): void {
   try {
-    history[method](entry, '', location.href.replace(/#.*$/, '') + hash);
+    history[method](entry, '', getPageUrl(hash));
   } catch {
     // Safari and Firefox throw when the history changes too often. The address then lags behind.
   }

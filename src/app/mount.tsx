@@ -3,14 +3,12 @@ import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from '../page/components/ErrorBoundary';
 import { SessionProvider } from '../page/hooks/useSession';
 import type { PageSession } from '../page/pageSession';
-import { normalizeKeysToLatin } from '../ui/latinKeys';
 import { App } from './App';
 import { StartupError } from './StartupError';
 
 export { preloadView } from './App';
 
 export function mountApp(element: HTMLElement, session: PageSession): void {
-  normalizeKeysToLatin();
   createRoot(element).render(
     <StrictMode>
       <SessionProvider value={session}>

@@ -10,3 +10,11 @@ export interface Size {
 
 /** A rectangle, positioned by its top left corner. */
 export interface Box extends Point, Size {}
+
+/** A rectangle, given by its edges. */
+export interface Bounds {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}

@@ -1,4 +1,5 @@
 import { type CSSProperties, useCallback, useMemo, useRef, useState } from 'react';
+import type { Point } from '../../lib/geometry';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { partitionNetwork } from '../../session/partitionActions';
@@ -15,7 +16,6 @@ import { EmptyHint } from './EmptyHint';
 import { computeClusterLayout } from './geometry/clusterLayout';
 import { getDragZone, getPartitionAfterDrag } from './geometry/dragging';
 import { createMessageRoutes } from './geometry/messageRoutes';
-import type { Point } from './geometry/vectors';
 import { HighlightedRoutes } from './HighlightedRoutes';
 import { LostMessages } from './LostMessages';
 import { LoopbackLinks, NetworkLinks } from './NetworkLinks';

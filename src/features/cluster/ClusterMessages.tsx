@@ -1,4 +1,5 @@
 import type { ClusterMessage } from '../../cluster/world';
+import type { Point } from '../../lib/geometry';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import type { Preferences } from '../../session/preferences';
@@ -16,7 +17,6 @@ import type { LabelOffset } from './geometry/labelOffsets';
 import type { MessageRoute, MessageRoutes } from './geometry/messageRoutes';
 import { placeMessageLabels } from './geometry/placeMessageLabels';
 import { spreadAlongRoute } from './geometry/spreadAlongRoute';
-import type { Point } from './geometry/vectors';
 import { MessageButton } from './MessageButton';
 import { MessageCaption } from './MessageCaption';
 import { MessageHitArea } from './MessageHitArea';

@@ -1,8 +1,8 @@
+import type { Point } from '../../lib/geometry';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import type { ClusterLayout } from './geometry/clusterLayout';
 import { getDragThresholds, getDragZone, getPartitionAfterDrag } from './geometry/dragging';
-import type { Point } from './geometry/vectors';
 
 export interface CardDrag {
   readonly server: Address;

@@ -1,7 +1,7 @@
+import type { Point } from '../../lib/geometry';
 import { useSession } from '../../page/hooks/useSession';
 import { getFirstStepHints } from '../../session/newRun';
 import { getProposeCallLabel } from '../../session/selectors/protocolLabels';
-import type { Point } from './geometry/vectors';
 
 /** Suggests a first action before anything has happened. */
 export function EmptyHint({ at }: { at: Point }) {

@@ -1,5 +1,6 @@
 import { Plug, Unplug } from 'lucide-react';
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, memo } from 'react';
+import type { Point } from '../../lib/geometry';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
@@ -8,7 +9,7 @@ import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { areCardLabelsEqual, type CardLabels, describeCard } from './cardLabels';
 import type { CardShape } from './geometry/clusterLayout';
-import { type Point, subtractVectors } from './geometry/vectors';
+import { subtractVectors } from './geometry/vectors';
 import { ServerCardActions } from './ServerCardActions';
 import { ServerCardBody } from './ServerCardBody';
 import { useCardDrag } from './useCardDrag';

@@ -1,5 +1,5 @@
+import { bisector } from 'd3-array';
 import type { ClusterMessage, ClusterWorld } from '../../cluster/world';
-import { binarySearchFirst } from '../../lib/binarySearch';
 import type { EventLookup } from '../../session/selectors/highlight';
 import type { TracedMessage } from '../../session/selectors/runTrace';
 import type { CurrentBranchReader } from '../../session/session';
@@ -76,9 +76,9 @@ export function getRecentDrops(
   const manual = world.delivery === 'manual';
   const first = manual ? eventIndex - MANUAL_LOOK_BACK_EVENTS : 0;
   const since = world.now - lookBack(world);
-  let sent = binarySearchFirst(
-    messages.length,
-    (i) => (messages[i]?.sentEventIndex ?? 0) > eventIndex,
+  let sent = bisector((message: TracedMessage) => message.sentEventIndex).right(
+    messages,
+    eventIndex,
   );
   for (let at = eventIndex; at > Math.max(0, first) && losses.length < MAX_DROPS_SHOWN; at--) {
     const event = eventAt(at);

@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Size } from './geometry/vectors';
+import type { Size } from '../../lib/geometry';
 
 export interface CanvasMetrics {
   readonly canvas: Size;

@@ -1,5 +1,6 @@
 import { type MouseEvent, type PointerEvent, useRef } from 'react';
-import { addVectors, type Point, subtractVectors, vectorLength } from './geometry/vectors';
+import type { Point } from '../../lib/geometry';
+import { addVectors, subtractVectors, vectorLength } from './geometry/vectors';
 
 /** A shorter movement counts as a click. */
 const DRAG_THRESHOLD_PX = 6;

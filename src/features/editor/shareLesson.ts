@@ -1,4 +1,5 @@
 import type { PageSession } from '../../page/pageSession';
+import { getPageUrl } from '../../page/pageUrl';
 import { downloadScenario } from '../../page/saveRecording';
 import { createRunHash } from '../../page/urlHash';
 import { getDraftSlides } from '../../session/lessonDraft';
@@ -21,7 +22,7 @@ export async function copyLessonLink(
   const encoded = await encodeDraftLessonLink(session, draft, first?.eventIndex ?? 0);
   if (!encoded.ok)
     return { link: null, status: `There is no link to this story: ${encoded.reason}` };
-  const link = `${location.href.replace(/#.*$/, '')}${createRunHash(encoded.text, 'stage')}`;
+  const link = getPageUrl(createRunHash(encoded.text, 'stage'));
   const isCopied = await copyText(link, null);
   return {
     link,

@@ -1,9 +1,9 @@
+import { bisectRight } from 'd3-array';
 import { ChevronsDown } from 'lucide-react';
 import { type KeyboardEvent, type MouseEvent, useId, useLayoutEffect } from 'react';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useNarrationLookup } from '../../page/hooks/useVocabulary';
-import { countMatchesUpTo } from '../../session/selectors/eventSearch';
 import type { SelectionTarget } from '../../session/selectors/selectionTarget';
 import { EventRow } from './EventRow';
 import type { EventRows } from './eventRows';
@@ -72,8 +72,7 @@ export function EventList() {
   const isMatch = (first: number, last: number) =>
     !showOnlyMatches &&
     matches !== null &&
-    countMatchesUpTo(matches.eventIndexes, last) >
-      countMatchesUpTo(matches.eventIndexes, first - 1);
+    bisectRight(matches.eventIndexes, last) > bisectRight(matches.eventIndexes, first - 1);
 
   return (
     <div className="events-frame">

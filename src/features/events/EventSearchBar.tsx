@@ -1,9 +1,9 @@
+import { bisectRight } from 'd3-array';
 import { ChevronDown, ChevronUp, Filter } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
 import { CommandButton } from '../../page/components/CommandButton';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
-import { countMatchesUpTo } from '../../session/selectors/eventSearch';
 import { BreakpointList } from './BreakpointList';
 
 /** Searches events and steps through the matches. Escape clears the field, then closes the bar. */
@@ -77,7 +77,7 @@ function MatchCount() {
   const { eventIndexes = [] } = matches ?? {};
   const label =
     matches &&
-    `${countMatchesUpTo(eventIndexes, eventIndex)} of ${eventIndexes.length}${complete ? '' : '…'}`;
+    `${bisectRight(eventIndexes, eventIndex)} of ${eventIndexes.length}${complete ? '' : '…'}`;
   return (
     <span
       className="search-count"

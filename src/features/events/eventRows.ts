@@ -1,4 +1,4 @@
-import { countMatchesUpTo } from '../../session/selectors/eventSearch';
+import { bisectRight } from 'd3-array';
 
 /**
  * A row of the event list: one event, or a run of routine events. `first` and `last` are inclusive
@@ -35,16 +35,16 @@ export const createPlainEventRows = (eventIndex: number): EventRows => ({
 
 /** One row per event in `matches`. */
 export function createMatchingEventRows(matches: readonly number[], eventIndex: number): EventRows {
-  const count = countMatchesUpTo(matches, eventIndex);
+  const count = bisectRight(matches, eventIndex);
   return {
     count,
     at(rowIndex) {
       const match = matches[rowIndex] ?? 0;
       return { first: match, last: match, folded: false, routine: false };
     },
-    indexOf: (at) => Math.max(0, countMatchesUpTo(matches, at) - 1),
+    indexOf: (at) => Math.max(0, bisectRight(matches, at) - 1),
     moveBy(at, by) {
-      const upTo = countMatchesUpTo(matches, at);
+      const upTo = bisectRight(matches, at);
       const from = matches[upTo - 1] === at || by > 0 ? upTo - 1 : upTo;
       return matches[Math.max(0, Math.min(count - 1, from + by))] ?? at;
     },
@@ -75,7 +75,7 @@ export function createFoldedEventRows(
   isRoutineAt: (eventIndex: number) => boolean,
 ): EventRows {
   const { starts, routine: routines } = getFolds(branch, eventIndex, isRoutineAt);
-  const within = (at: number) => findRunIndex(starts, at);
+  const within = (at: number) => Math.max(0, bisectRight(starts, at) - 1);
   function folded(rowIndex: number): EventRowRange {
     const first = starts[rowIndex] ?? 1;
     const last = Math.min(eventIndex, (starts[rowIndex + 1] ?? Number.POSITIVE_INFINITY) - 1);
@@ -119,15 +119,4 @@ function getFolds(
     folds.routine.push(routine);
   }
   return folds;
-}
-
-/** The index of the last of the ascending `starts` that is at most `eventIndex`. */
-function findRunIndex(starts: readonly number[], eventIndex: number): number {
-  let [low, high] = [0, starts.length - 1];
-  while (low < high) {
-    const middle = (low + high + 1) >>> 1;
-    if ((starts[middle] ?? 0) <= eventIndex) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }

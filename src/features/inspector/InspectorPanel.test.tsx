@@ -9,8 +9,6 @@ import {
   TAKEOVER_SCRIPT,
 } from '../../session/selectors/takeoverScripts.testkit';
 import { InspectorPanel } from './InspectorPanel';
-// Normally loaded lazily; imported here so that they are ready.
-import './SelectionInspector';
 
 const start = (peer: string, value: string, seq = 0) => ({ start: { peer, seq, value } });
 const deliver = (from: string, to: string, kind: string) => ({ deliver: { from, to, kind } });

@@ -1,9 +1,5 @@
+import type { Point } from '../../lib/geometry';
 import type { Statechart, StatechartTransition } from '../../session/selectors/statecharts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 /** `x` and `y` are the state's centre. */
 export interface StatechartNode extends Point {

@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp, Check, Link, Plus, Save, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
+import { getPageUrl } from '../../page/pageUrl';
 import { createExportFileName } from '../../page/sessionExport';
 import { createPlaylistHash } from '../../page/urlHash';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
@@ -177,7 +178,7 @@ function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist 
       setStatus(`No link: ${encoded.reason}.`);
       return;
     }
-    const address = location.href.replace(/#.*$/, '') + createPlaylistHash(encoded.text);
+    const address = getPageUrl(createPlaylistHash(encoded.text));
     setLink(address);
     const isCopied = await copyText(address, field.current);
     setStatus(isCopied ? 'Copied.' : 'Copy it here:');

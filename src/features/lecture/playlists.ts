@@ -14,7 +14,7 @@ import { getDefaultSteppingMode, getSlides } from '../../session/slides';
 import type { Problem } from '../../session/state';
 import type { LoadedPlaylist, LoadedSlide, SavedPlaylist } from './playlistPlayer';
 
-/** Loading, editing and saving playlists. This module is loaded on demand. */
+/** Loading, editing and saving playlists. */
 
 type PlaylistLoadResult = { readonly programme: LoadedPlaylist } | { readonly problem: Problem };
 type LoadScenario = (id: string) => Promise<ScenarioLoadResult>;

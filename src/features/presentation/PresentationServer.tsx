@@ -1,5 +1,6 @@
 import { Crown } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
+import type { Point, Size } from '../../lib/geometry';
 import { InlineValueBadge } from '../../page/components/InlineValueBadge';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
@@ -11,7 +12,6 @@ import {
 import { getProtocol } from '../../session/selectors/protocolLabels';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
-import type { Point, Size } from './sceneLayout';
 import { getBoxStyle, toSceneLength } from './sceneStyles';
 
 interface ServerProps {

@@ -1,4 +1,5 @@
 import type { ClusterMessage, ClusterOutcome } from '../../cluster/world';
+import type { Box, Point, Size } from '../../lib/geometry';
 import type { Snapshot } from '../../scenario/run';
 import { isHeartbeat } from '../../session/selectors/messageLabels';
 import { getPresentationMessageView } from '../../session/selectors/presentationViews';
@@ -6,14 +7,7 @@ import { formatValueLabel } from '../../session/selectors/valueBadges';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
 import { findServer } from '../../sim/world';
-import {
-  getBoxEdgePoint,
-  type Point,
-  type PresentationScene,
-  placeRestingMessages,
-  type SceneBox,
-  type Size,
-} from './sceneLayout';
+import { getBoxEdgePoint, type PresentationScene, placeRestingMessages } from './sceneLayout';
 
 /** A lost message stays where it was, crossed out, until the next event. */
 export type FlightPhase = 'sent' | 'resting' | 'ending' | 'lost';
@@ -103,7 +97,7 @@ function getRestingPositions(
   return placeRestingMessages(messages, [...servers, ...clerks], scene.size);
 }
 
-function boxOf({ servers, card, clerks, clerk }: PresentationScene, address: number): SceneBox {
+function boxOf({ servers, card, clerks, clerk }: PresentationScene, address: number): Box {
   const isClerk = address > CLERK_ADDRESS_BASE;
   const position = isClerk ? clerks[address - CLERK_ADDRESS_BASE - 1] : servers[address - 1];
   return { ...(position ?? { x: 0, y: 0 }), ...(isClerk ? clerk : card) };

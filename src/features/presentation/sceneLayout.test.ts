@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
+import type { Box } from '../../lib/geometry';
 import {
   boxesOverlap,
   getConvexHull,
   getMessageAnimationFrame,
   layoutPresentationScene,
   placeRestingMessages,
-  type SceneBox,
   type SceneShape,
 } from './sceneLayout';
 
 const SHAPES: readonly SceneShape[] = ['wide', 'half', 'tall', 'low'];
 const SIZES = SHAPES.flatMap((shape) => [1, 2, 3, 4, 5, 6, 7, 9].map((n) => [shape, n] as const));
 
-const boxes = (shape: SceneShape, servers: number): SceneBox[] => {
+const boxes = (shape: SceneShape, servers: number): Box[] => {
   const scene = layoutPresentationScene(shape, servers, 0);
   return scene.servers.map((place) => ({ ...place, ...scene.card }));
 };
@@ -38,10 +38,10 @@ describe('resting messages', () => {
   const label = { width: 170, height: 62 };
 
   /** Requests from one server to all others, and their replies. */
-  const asked = (servers: readonly SceneBox[]) =>
+  const asked = (servers: readonly Box[]) =>
     servers.slice(1).flatMap((to, i) => [
-      { id: 2 * i, from: servers[0] as SceneBox, to, label },
-      { id: 2 * i + 1, from: to, to: servers[0] as SceneBox, label },
+      { id: 2 * i, from: servers[0] as Box, to, label },
+      { id: 2 * i + 1, from: to, to: servers[0] as Box, label },
     ]);
 
   test.each([['wide', 3, 4] as const, ['wide', 5, 4] as const, ['half', 3, 4] as const])(
@@ -61,12 +61,12 @@ describe('resting messages', () => {
 
   test('a message to oneself sits beside its server', () => {
     const servers = boxes('wide', 3);
-    const self = servers[1] as SceneBox;
+    const self = servers[1] as Box;
     const places = placeRestingMessages([{ id: 1, from: self, to: self, label }], servers, {
       width: 1184,
       height: 446,
     });
-    expect(boxesOverlap({ ...(places.get(1) as SceneBox), ...label }, self)).toBe(false);
+    expect(boxesOverlap({ ...(places.get(1) as Box), ...label }, self)).toBe(false);
   });
 });
 

@@ -1,16 +1,4 @@
-/** Coordinates are in scene units, which CSS scales to the screen. */
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** `x` and `y` are the centre. */
-export type SceneBox = Point & Size;
+import type { Box, Point, Size } from '../../lib/geometry';
 
 /**
  * `wide`: the cluster alone. `half`: beside the log. On a phone in portrait, `tall` is alone and
@@ -142,7 +130,7 @@ function normalize(values: readonly number[]): readonly number[] {
 }
 
 /** The corners of the boxes' convex hull, in order. */
-export function getConvexHull(boxes: readonly SceneBox[]): readonly Point[] {
+export function getConvexHull(boxes: readonly Box[]): readonly Point[] {
   const corners = boxes
     .flatMap(({ x, y, width, height }) =>
       [-0.5, 0.5].flatMap((across) =>
@@ -171,13 +159,13 @@ const crossProduct = (a: Point, b: Point, c: Point): number =>
 /** An in-flight message that is parked between its endpoints. */
 export interface RestingMessage {
   readonly id: number;
-  readonly from: SceneBox;
-  readonly to: SceneBox;
+  readonly from: Box;
+  readonly to: Box;
   readonly label: Size;
 }
 
 /** `overlaps` is set if there was no free position. */
-type Placement = SceneBox & { readonly overlaps?: true };
+type Placement = Box & { readonly overlaps?: true };
 
 const GAP = 8;
 /** The grid size of the search for a free position. */
@@ -189,7 +177,7 @@ const SEARCH_STEP = 12;
  */
 export function placeRestingMessages(
   messages: readonly RestingMessage[],
-  obstacles: readonly SceneBox[],
+  obstacles: readonly Box[],
   size: Size,
 ): ReadonlyMap<number, Placement> {
   const taken = [...obstacles];
@@ -207,11 +195,7 @@ export function placeRestingMessages(
   );
 }
 
-function nearestFree(
-  preferred: SceneBox,
-  taken: readonly SceneBox[],
-  { width, height }: Size,
-): Placement {
+function nearestFree(preferred: Box, taken: readonly Box[], { width, height }: Size): Placement {
   let best: Placement = { ...preferred, overlaps: true };
   let nearest = Number.POSITIVE_INFINITY;
   const [across, down] = [preferred.width / 2, preferred.height / 2];
@@ -238,19 +222,19 @@ function getCandidateCoordinates(preferred: number, min: number, max: number): r
 }
 
 /** A message to oneself sits above its server, or below if the server is at the top. */
-function getSelfMessagePosition(box: SceneBox, label: Size): Point {
+function getSelfMessagePosition(box: Box, label: Size): Point {
   const away = (box.height + label.height) / 2 + GAP;
   return { x: box.x, y: box.y - away < label.height / 2 ? box.y + away : box.y - away };
 }
 
 /** The middle of the gap between two boxes. */
-function halfway(from: SceneBox, to: SceneBox): Point {
+function halfway(from: Box, to: Box): Point {
   const [a, b] = [getBoxEdgePoint(from, to), getBoxEdgePoint(to, from)];
   return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }
 
 /** Where the line from a box's centre towards a point leaves the box. */
-export function getBoxEdgePoint(box: SceneBox, towards: Point): Point {
+export function getBoxEdgePoint(box: Box, towards: Point): Point {
   const [dx, dy] = [towards.x - box.x, towards.y - box.y];
   const share = Math.min(
     box.width / 2 / Math.max(1e-6, Math.abs(dx)),
@@ -260,7 +244,7 @@ export function getBoxEdgePoint(box: SceneBox, towards: Point): Point {
   return { x: box.x + dx * share, y: box.y + dy * share };
 }
 
-export function boxesOverlap(a: SceneBox, b: SceneBox): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return (
     Math.abs(a.x - b.x) < (a.width + b.width) / 2 + GAP - 0.5 &&
     Math.abs(a.y - b.y) < (a.height + b.height) / 2 + GAP - 0.5

@@ -1,12 +1,15 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
+import { normalizeKeyPress, withoutShift } from '../../page/commands/command';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { getPageUrl } from '../../page/pageUrl';
 import { createRunHash } from '../../page/urlHash';
 import { Dialog } from '../../ui/Dialog';
+import { useWindowKeys } from '../../ui/useWindowKeys';
 import { encodeQrCode, isLocalUrl } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
-import { getPageUrl, useShareLink } from './useShareLink';
+import { useShareLink } from './useShareLink';
 import './share.css';
 
 /** A full-screen QR code of the link to the current event, for a lecture hall to scan. */
@@ -19,17 +22,15 @@ export function QrCodeDialog() {
   const [fromStart, setFromStart] = useState(false);
 
   const inPresentation = view === 'stage' ? 'stage' : undefined;
-  const run = encoded?.ok ? getPageUrl() + createRunHash(encoded.text, inPresentation) : null;
-  const start = id && `${getPageUrl()}#${inPresentation ? 'view=stage&' : ''}scenario=${id}`;
+  const run = encoded?.ok ? getPageUrl(createRunHash(encoded.text, inPresentation)) : null;
+  const start = id && getPageUrl(`#${inPresentation ? 'view=stage&' : ''}scenario=${id}`);
   const link = fromStart ? start : run;
   const code = link ? encodeQrCode(link) : null;
 
   // The shortcut that opens the dialog also closes it.
-  useEffect(() => {
-    const onKeyDown = ({ key }: KeyboardEvent) => key.toLowerCase() === 'q' && openForm(null);
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [openForm]);
+  useWindowKeys((event) => {
+    if (withoutShift(normalizeKeyPress(event) ?? '') === 'q') openForm(null);
+  });
 
   return (
     <Dialog title={title} className="code-dialog" onClose={() => openForm(null)}>

@@ -1,3 +1,4 @@
+import { getPageUrl } from '../../page/pageUrl';
 import { createRunHash } from '../../page/urlHash';
 import { Dialog } from '../../ui/Dialog';
 import { ImageExportMenu } from '../image-export/ImageExportMenu';
@@ -5,7 +6,7 @@ import { ExportSection } from './ExportSection';
 import { LinkSection } from './LinkSection';
 import { RecordingSection } from './RecordingSection';
 import { SavedSessionSection } from './SavedSessionSection';
-import { getPageUrl, useShareLink } from './useShareLink';
+import { useShareLink } from './useShareLink';
 import './share.css';
 
 /** Offers a link, a recording, exports and images, and a way to discard the session. */
@@ -19,7 +20,7 @@ export function ShareDialog({ onClose }: { onClose(): void }) {
           There is no link to this run: {encoded.reason}
         </p>
       )}
-      {encoded?.ok && <LinkSection link={getPageUrl() + createRunHash(encoded.text)} />}
+      {encoded?.ok && <LinkSection link={getPageUrl(createRunHash(encoded.text))} />}
       <RecordingSection />
       <ExportSection />
       <ImageExportMenu />

@@ -2,9 +2,6 @@ import { useEffect, useState } from 'react';
 import { useActions } from '../../page/hooks/useSession';
 import type { EncodedLink } from '../../scenario/sharing/link/codec';
 
-/** Without the hash. */
-export const getPageUrl = () => location.href.replace(/#.*$/, '');
-
 /** Encodes a link to the current event once, on mount. Null until it is ready. */
 export function useShareLink(): EncodedLink | null {
   const { share } = useActions('sharing');

@@ -1,3 +1,4 @@
+import type { Point } from '../../lib/geometry';
 import type { TracedMessage } from '../../session/selectors/runTrace';
 import type { Micros } from '../../sim/time';
 import { type LaneLayout, laneY } from './lanes';
@@ -14,11 +15,6 @@ export interface MessageFlight {
   readonly arrivesAt: Micros;
   /** When it was put on hold; null if it is not held. */
   readonly heldAt: Micros | null;
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 export interface ArrowShape {

@@ -1,3 +1,4 @@
+import type { Bounds } from '../../lib/geometry';
 import type { Micros } from '../../sim/time';
 import { getBadgeWidthEm } from '../../ui/messageLabel';
 import {
@@ -11,7 +12,6 @@ import {
   type ArrowLabelOffset,
   type ArrowLabelRequest,
   getMovingLabelOffset,
-  type LabelBox,
   type LabelMetrics,
   placeLabels,
 } from './labelPlacement';
@@ -62,7 +62,7 @@ export function placeArrowLabels(
 }
 
 /** This area is never visible, so a label that reached into it would be cut off. */
-function getBoxBeforeTimeZero(scale: TimeScale, { height }: LaneLayout): LabelBox {
+function getBoxBeforeTimeZero(scale: TimeScale, { height }: LaneLayout): Bounds {
   const right = timeToX(scale, 0) - START_PADDING_PX;
   return { left: right - MAX_LABEL_WIDTH, right, top: 0, bottom: height };
 }
@@ -106,7 +106,7 @@ function getLabelRequest(
   return { id: message.id, head: arrow.head, side: message.to >= message.from ? 1 : -1, width };
 }
 
-function markBox({ x: markX, y, offsetX, text }: LabelledMark, lanes: LaneLayout): LabelBox {
+function markBox({ x: markX, y, offsetX, text }: LabelledMark, lanes: LaneLayout): Bounds {
   const size = getMarkScale(lanes.gap, lanes.textScale);
   const x = markX + offsetX;
   const labelWidth = text ? 10 * size + getMarkLabelWidth(text, lanes) : 0;

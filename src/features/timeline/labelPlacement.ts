@@ -1,12 +1,5 @@
-import type { Point } from './arrowGeometry';
+import type { Bounds, Point } from '../../lib/geometry';
 import type { ArrowSegment } from './nearestSegment';
-
-export interface LabelBox {
-  readonly left: number;
-  readonly top: number;
-  readonly right: number;
-  readonly bottom: number;
-}
 
 /** An arrowhead that needs a label. */
 export interface ArrowLabelRequest {
@@ -35,14 +28,14 @@ export interface LabelMetrics {
  */
 export function placeLabels(
   requests: readonly ArrowLabelRequest[],
-  taken: readonly LabelBox[],
+  taken: readonly Bounds[],
   lines: readonly ArrowSegment[],
   metrics: LabelMetrics,
 ): ReadonlyMap<number, ArrowLabelOffset> {
   const labels = createGrid();
   const heads = createGrid();
   for (const box of taken) labels.add(box);
-  const placed = new Map<number, { place: ArrowLabelOffset; box: LabelBox }>();
+  const placed = new Map<number, { place: ArrowLabelOffset; box: Bounds }>();
   for (const request of requests) {
     const best = findBestOffset(request, metrics, (box) => {
       if (labels.hits(box) || heads.hits(box)) return Number.POSITIVE_INFINITY;
@@ -62,9 +55,9 @@ const MAX_CROSSED = 1;
 function findBestOffset(
   request: ArrowLabelRequest,
   metrics: LabelMetrics,
-  getPenalty: (box: LabelBox) => number,
+  getPenalty: (box: Bounds) => number,
 ) {
-  let best: { place: ArrowLabelOffset; box: LabelBox } | null = null;
+  let best: { place: ArrowLabelOffset; box: Bounds } | null = null;
   let lowestPenalty = MAX_CROSSED + 1;
   for (const place of candidates(request, metrics)) {
     const box = getLabelBox(request, place, metrics);
@@ -104,7 +97,7 @@ export function getMovingLabelOffset(
   return { dx: iconRadius + 4 + iconWidth, dy: height / 3 };
 }
 
-function headBox({ head }: ArrowLabelRequest, { iconRadius }: LabelMetrics): LabelBox {
+function headBox({ head }: ArrowLabelRequest, { iconRadius }: LabelMetrics): Bounds {
   return {
     left: head.x - iconRadius,
     right: head.x + iconRadius,
@@ -117,7 +110,7 @@ export function getLabelBox(
   { head, width }: Pick<ArrowLabelRequest, 'head' | 'width'>,
   { dx, dy }: ArrowLabelOffset,
   { height }: LabelMetrics,
-): LabelBox {
+): Bounds {
   const left = head.x + dx;
   const bottom = head.y + dy + 2;
   return { left, right: left + width, top: bottom - height, bottom };
@@ -127,8 +120,8 @@ const GRID_COLUMN_WIDTH = 64;
 
 /** A spatial index by column, so that each box is compared only with its neighbours. */
 function createGrid() {
-  const columns = new Map<number, LabelBox[]>();
-  function columnsOf({ left, right }: LabelBox): number[] {
+  const columns = new Map<number, Bounds[]>();
+  function columnsOf({ left, right }: Bounds): number[] {
     const first = Math.floor(left / GRID_COLUMN_WIDTH);
     return Array.from(
       { length: Math.floor(right / GRID_COLUMN_WIDTH) - first + 1 },
@@ -136,25 +129,25 @@ function createGrid() {
     );
   }
   return {
-    add(box: LabelBox) {
+    add(box: Bounds) {
       for (const column of columnsOf(box)) {
         const others = columns.get(column);
         if (others) others.push(box);
         else columns.set(column, [box]);
       }
     },
-    hits: (box: LabelBox) =>
+    hits: (box: Bounds) =>
       columnsOf(box).some((column) => columns.get(column)?.some((other) => overlap(box, other))),
   };
 }
 
-function overlap(a: LabelBox, b: LabelBox): boolean {
+function overlap(a: Bounds, b: Bounds): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
 export function segmentCrossesBox(
   { from, to }: ArrowSegment,
-  { left, right, top, bottom }: LabelBox,
+  { left, right, top, bottom }: Bounds,
 ): boolean {
   if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
   if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
@@ -166,7 +159,7 @@ export function segmentCrossesBox(
 }
 
 /** Stops counting once the limit is exceeded. */
-function countCrossings(box: LabelBox, own: number, lines: readonly ArrowSegment[]): number {
+function countCrossings(box: Bounds, own: number, lines: readonly ArrowSegment[]): number {
   let count = 0;
   for (const line of lines) {
     if (line.id === own || !segmentCrossesBox(line, box)) continue;

@@ -1,4 +1,4 @@
-import type { Point } from './arrowGeometry';
+import type { Point } from '../../lib/geometry';
 
 /** A straight piece of the arrow of message `id`, for hit testing. */
 export interface ArrowSegment {

@@ -1,3 +1,4 @@
+import { bisector } from 'd3-array';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import {
   countIndexesBelow,
@@ -10,19 +11,19 @@ import type { Micros } from '../../sim/time';
 
 type Messages = readonly TracedMessage[];
 
+const bySentEvent = bisector((message: TracedMessage) => message.sentEventIndex);
+const bySentTime = bisector((message: TracedMessage) => message.sentAt);
+
 /**
  * The number of messages sent up to an event index. They are a prefix, because messages are stored
  * in sending order.
  */
 export const countMessagesSentBy = (messages: Messages, eventIndex: number): number =>
-  binarySearchFirst(
-    messages.length,
-    (i) => (messages[i] as TracedMessage).sentEventIndex > eventIndex,
-  );
+  bySentEvent.right(messages, eventIndex);
 
 /** How many of the first `count` messages were sent before `time`. */
 export const countMessagesSentBefore = (messages: Messages, count: number, time: Micros): number =>
-  binarySearchFirst(count, (i) => (messages[i] as TracedMessage).sentAt >= time);
+  bySentTime.left(messages, time, 0, count);
 
 /** Independent of the cursor. A message in flight lasts until it is due. */
 const endOf = ({ endedAt, dueAt }: TracedMessage): Micros => Math.max(endedAt ?? dueAt, dueAt);

@@ -1,5 +1,6 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import type { ImportedContent } from '../../page/pageSession';
+import { getPageUrl } from '../../page/pageUrl';
 import { formatThousands } from '../../paxos/ruleText';
 import { copyText } from '../../ui/copyText';
 import {
@@ -48,9 +49,7 @@ export function UnrecognizedLogPage({ open, onChange, onClose }: Props) {
   }
 
   async function copyLink() {
-    setCopied(
-      await copyText(location.origin + location.pathname + createLineRulesHash(rules), null),
-    );
+    setCopied(await copyText(getPageUrl(createLineRulesHash(rules)), null));
   }
 
   return (

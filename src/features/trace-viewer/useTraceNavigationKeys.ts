@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useWindowKeys } from '../../ui/useWindowKeys';
 
 const KEY_HANDLING_ELEMENTS =
   'input:not([type="checkbox"]), select, textarea, [tabindex="0"].foreign-scroll, dialog, [role="menu"]';
@@ -19,18 +19,13 @@ export function useTraceNavigationKeys(
   count: number,
   onSelect: (step: number) => void,
 ): void {
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      const { key, target, ctrlKey, metaKey, altKey } = event;
-      const by = KEY_OFFSETS[key];
-      const isHandledByTarget =
-        target instanceof Element && target.closest(KEY_HANDLING_ELEMENTS) !== null;
-      if (by === undefined || ctrlKey || metaKey || altKey || isHandledByTarget) return;
-      event.preventDefault();
-      const next = Math.max(0, Math.min(count - 1, selectedStep + by));
-      if (next !== selectedStep) onSelect(next);
-    };
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [selectedStep, count, onSelect]);
+  function onKeyDown(event: KeyboardEvent): void {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    const by = KEY_OFFSETS[key];
+    if (by === undefined || ctrlKey || metaKey || altKey) return;
+    event.preventDefault();
+    const next = Math.max(0, Math.min(count - 1, selectedStep + by));
+    if (next !== selectedStep) onSelect(next);
+  }
+  useWindowKeys(onKeyDown, { ignoreIn: KEY_HANDLING_ELEMENTS });
 }

@@ -34,6 +34,8 @@ export function getCommandKeys(
 
 export interface KeyPress {
   readonly key: string;
+  /** The physical key, as in `KeyboardEvent.code`. */
+  readonly code?: string;
   readonly ctrlKey: boolean;
   readonly metaKey: boolean;
   readonly shiftKey: boolean;
@@ -46,17 +48,25 @@ export interface KeyPress {
  */
 export function normalizeKeyPress({
   key,
+  code,
   ctrlKey,
   metaKey,
   shiftKey,
   altKey,
 }: KeyPress): string | null {
   if (altKey) return null;
-  const name = key === ' ' ? 'Space' : isCharacter(key) ? key.toLowerCase() : key;
+  const name = key === ' ' ? 'Space' : isCharacter(key) ? toLatinLowerCase(key, code) : key;
   const command = ctrlKey || metaKey ? 'Ctrl+' : '';
   // Symbols such as "?" need Shift on some keyboard layouts but not on others.
   const shift = shiftKey && (!isCharacter(name) || isLetter(name)) ? 'Shift+' : '';
   return command + shift + name;
+}
+
+/** On a Russian or Greek keyboard, a letter counts as the Latin letter on the same physical key. */
+function toLatinLowerCase(character: string, code = ''): string {
+  const isNonLatin = isLetter(character) && !/\p{Script=Latin}/u.test(character);
+  const latin = isNonLatin ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
+  return (latin ?? character).toLowerCase();
 }
 
 /** Single-character shortcuts can be turned off, because speech input triggers them. */

@@ -152,8 +152,8 @@ export const PRESENTATION_COMMANDS: readonly PresentationCommand[] = COMMANDS;
 /** Shift is ignored, because clickers do not have it. */
 type Press = Omit<Parameters<typeof normalizeKeyPress>[0], 'shiftKey'>;
 
-const keyOfPress = ({ key, ctrlKey, metaKey, altKey }: Press) =>
-  normalizeKeyPress({ key, ctrlKey, metaKey, altKey, shiftKey: false });
+const keyOfPress = ({ key, code = '', ctrlKey, metaKey, altKey }: Press) =>
+  normalizeKeyPress({ key, code, ctrlKey, metaKey, altKey, shiftKey: false });
 
 const commandAt = (key: string) =>
   PRESENTATION_COMMANDS.find((one) => one.keys.split(' ').includes(key));

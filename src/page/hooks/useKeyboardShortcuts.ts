@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { isFocusedByPointer, trackFocusOrigin } from '../../ui/focusTracking';
+import { isInside, useWindowKeys } from '../../ui/useWindowKeys';
 import { normalizeKeyPress } from '../commands/command';
 import { handleClickerKey, handleGlobalKey } from '../commands/keyDispatch';
 import { getCommandContext } from './useCommand';
@@ -26,63 +27,53 @@ const NAVIGATION_KEY = /^(Shift\+)?(Arrow|Page|Home|End)/;
 export function useKeyboardShortcuts(): void {
   const session = usePageSession();
   useEffect(trackFocusOrigin, []);
-  useEffect(() => {
-    const press = (event: KeyboardEvent) => {
-      if (event.repeat) session.renderScheduler.markRapidStep();
-      if (handleGlobalKey(session, getCommandContext(session), event)) event.preventDefault();
-    };
 
-    /** Presentation clicker keys take priority, except in dialogs, menus and multi-line text. */
-    function onClicker(event: KeyboardEvent): void {
-      if (isIn(event.target, `${OVERLAY}, textarea, [contenteditable]`)) return;
-      if (!handleClickerKey(session, getCommandContext(session), event)) return;
-      event.preventDefault();
-      event.stopImmediatePropagation();
-    }
+  const press = (event: KeyboardEvent) => {
+    if (event.repeat) session.renderScheduler.markRapidStep();
+    if (handleGlobalKey(session, getCommandContext(session), event)) event.preventDefault();
+  };
 
-    /** After a click, focus remains on the clicked element or its replacement. */
-    function onKeyAfterClick(event: KeyboardEvent): void {
-      const { activeElement: element } = document;
-      if (
-        !isFocusedByPointer(element) ||
-        isIn(element, `${OVERLAY}, ${TEXT_INPUT}`) ||
-        isOpenSelect(element)
-      )
-        return;
-      const key = normalizeKeyPress(event) ?? '';
-      const isControl = element?.matches(CONTROL);
-      if (!ACTION_KEY.test(key) && !(isControl && NAVIGATION_KEY.test(key))) return;
-      // In a list or grid, Enter jumps to the clicked item and changes nothing, so it is let
-      // through.
-      if (key === 'Enter' && !isIn(element, PRESSABLE)) return;
-      event.stopPropagation();
-      press(event);
-      if (ACTIVATION_KEY.test(key) || element?.matches(CHOICE_INPUT)) event.preventDefault();
-      // Some browsers activate the element on keyup.
-      if (ACTIVATION_KEY.test(key)) (element as HTMLElement | SVGElement).blur();
-    }
+  function onClicker(event: KeyboardEvent): void {
+    if (!handleClickerKey(session, getCommandContext(session), event)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  }
 
-    function onKeyDown(event: KeyboardEvent): void {
-      const { target } = event;
-      if (event.defaultPrevented || isIn(target, `${OVERLAY}, ${TEXT_INPUT}`)) return;
-      if (isIn(target, CHOICE_INPUT) && !isFocusedByPointer(document.activeElement)) return;
-      if (ACTIVATION_KEY.test(normalizeKeyPress(event) ?? '') && isIn(target, PRESSABLE)) return;
-      press(event);
-    }
+  /** After a click, focus remains on the clicked element or its replacement. */
+  function onKeyAfterClick(event: KeyboardEvent): void {
+    const { activeElement: element } = document;
+    if (
+      !isFocusedByPointer(element) ||
+      isInside(element, `${OVERLAY}, ${TEXT_INPUT}`) ||
+      isOpenSelect(element)
+    )
+      return;
+    const key = normalizeKeyPress(event) ?? '';
+    const isControl = element?.matches(CONTROL);
+    if (!ACTION_KEY.test(key) && !(isControl && NAVIGATION_KEY.test(key))) return;
+    // In a list or grid, Enter jumps to the clicked item and changes nothing, so it is let
+    // through.
+    if (key === 'Enter' && !isInside(element, PRESSABLE)) return;
+    event.stopPropagation();
+    press(event);
+    if (ACTIVATION_KEY.test(key) || element?.matches(CHOICE_INPUT)) event.preventDefault();
+    // Some browsers activate the element on keyup.
+    if (ACTIVATION_KEY.test(key)) (element as HTMLElement | SVGElement).blur();
+  }
 
-    window.addEventListener('keydown', onClicker, { capture: true });
-    window.addEventListener('keydown', onKeyAfterClick, { capture: true });
-    window.addEventListener('keydown', onKeyDown);
-    return () => {
-      window.removeEventListener('keydown', onClicker, { capture: true });
-      window.removeEventListener('keydown', onKeyAfterClick, { capture: true });
-      window.removeEventListener('keydown', onKeyDown);
-    };
-  }, [session]);
+  function onKeyDown(event: KeyboardEvent): void {
+    const { target } = event;
+    if (event.defaultPrevented) return;
+    if (isInside(target, CHOICE_INPUT) && !isFocusedByPointer(document.activeElement)) return;
+    if (ACTIVATION_KEY.test(normalizeKeyPress(event) ?? '') && isInside(target, PRESSABLE)) return;
+    press(event);
+  }
+
+  // Presentation clicker keys take priority, except in dialogs, menus and multi-line text.
+  useWindowKeys(onClicker, { capture: true, ignoreIn: `${OVERLAY}, textarea, [contenteditable]` });
+  useWindowKeys(onKeyAfterClick, { capture: true });
+  useWindowKeys(onKeyDown, { ignoreIn: `${OVERLAY}, ${TEXT_INPUT}` });
 }
-
-const isIn = (target: EventTarget | null, where: string): boolean =>
-  target instanceof Element && target.closest(where) !== null;
 
 /** An open select uses the keys to choose an option. */
 const isOpenSelect = (element: Element | null): boolean =>

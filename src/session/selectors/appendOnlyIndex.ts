@@ -1,4 +1,4 @@
-import { binarySearchFirst } from '../../lib/binarySearch';
+import { bisectLeft } from 'd3-array';
 
 /** In ascending order. */
 export type ListIndexes = readonly number[];
@@ -30,7 +30,7 @@ export const getItemsAt = <T>(list: readonly T[], indexes: ListIndexes = []): T[
   indexes.map((position) => list[position] as T);
 
 export const countIndexesBelow = (indexes: ListIndexes, end: number): number =>
-  binarySearchFirst(indexes.length, (i) => (indexes[i] as number) >= end);
+  bisectLeft(indexes, end);
 
 /**
  * A filter for append-only lists whose cost depends on the number of matches, not on the list's

@@ -1,6 +1,6 @@
+import { bisectRight } from 'd3-array';
 import type { GhostFacts } from '../../check/recordFacts';
 import type { ClusterMessage } from '../../cluster/world';
-import { binarySearchFirst } from '../../lib/binarySearch';
 import { NO_OP } from '../../paxos/kv';
 import type { Micros } from '../../sim/time';
 import { isHeartbeat } from './messageLabels';
@@ -72,7 +72,7 @@ export function createCounterReader(): CounterReader {
         heartbeats: sum('heartbeat'),
         byKind,
         commands: commandsDecided(facts),
-        phaseOneRuns: countUpTo(index.phaseOneRuns, eventIndex),
+        phaseOneRuns: bisectRight(index.phaseOneRuns, eventIndex),
         takeovers: index.takeovers
           .filter((one) => one.eventIndex <= eventIndex)
           .map(({ duration }) => duration),
@@ -116,7 +116,7 @@ function createIndex(of: RunTrace | null) {
     },
     sentUpTo(eventIndex: number): ReadonlyMap<MessageKind, number> {
       const counts = [...sent].map(
-        ([kind, eventIndexes]) => [kind, countUpTo(eventIndexes, eventIndex)] as const,
+        ([kind, eventIndexes]) => [kind, bisectRight(eventIndexes, eventIndex)] as const,
       );
       return new Map(counts.filter(([, count]) => count > 0));
     },
@@ -134,9 +134,4 @@ function commandsDecided({ instances }: GhostFacts): number {
     commandCountCache.set(chunk, count);
     return all + count;
   }, 0);
-}
-
-/** Counts the entries of a sorted list that are at most `eventIndex`. */
-function countUpTo(eventIndexes: readonly number[], eventIndex: number): number {
-  return binarySearchFirst(eventIndexes.length, (i) => (eventIndexes[i] as number) > eventIndex);
 }

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { Branch } from '../branch';
 import { playToEnd } from '../branch.testkit';
 import {
-  countMatchesUpTo,
   createEventSearcher,
   type EventQuery,
   findAdjacentMatch,
@@ -138,8 +137,5 @@ describe('an incremental search', () => {
     expect(
       [3, 4, 5, 10].map((eventIndex) => findAdjacentMatch(finds, eventIndex, 'previous')),
     ).toEqual([undefined, 3, 3, 9]);
-    expect(
-      [2, 3, 8, 9].map((eventIndex) => countMatchesUpTo(finds.eventIndexes, eventIndex)),
-    ).toEqual([0, 1, 2, 3]);
   });
 });

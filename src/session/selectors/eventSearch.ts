@@ -1,6 +1,6 @@
+import { bisector, bisectRight } from 'd3-array';
 import { getMessageBallot, getMessageCategory, isMessageAboutSlot } from '../../cluster/messages';
 import type { ClusterEvent } from '../../cluster/world';
-import { binarySearchFirst } from '../../lib/binarySearch';
 import { formatBallot } from '../../paxos/ballot';
 import { translateVocabulary } from '../../paxos/translateVocabulary';
 import type { VocabularyName } from '../../paxos/vocabulary';
@@ -119,10 +119,7 @@ interface Subject {
 
 /** Marks are sorted by event index. */
 function marksAt(marks: readonly TraceMark[], eventIndex: number): readonly TraceMark[] {
-  const from = binarySearchFirst(
-    marks.length,
-    (i) => (marks[i] as TraceMark).eventIndex >= eventIndex,
-  );
+  const from = bisector((mark: TraceMark) => mark.eventIndex).left(marks, eventIndex);
   let to = from;
   while (marks[to]?.eventIndex === eventIndex) to++;
   return marks.slice(from, to);
@@ -228,18 +225,13 @@ export function createEventSearcher(query: EventQuery, vocabulary: VocabularyNam
   return { goOn: searchMore, matches: (): EventMatches => ({ eventIndexes, searched }) };
 }
 
-/** Counts the entries of a sorted list that are at most `eventIndex`. */
-export function countMatchesUpTo(eventIndexes: readonly number[], eventIndex: number): number {
-  return binarySearchFirst(eventIndexes.length, (i) => (eventIndexes[i] as number) > eventIndex);
-}
-
 /** The nearest match before or after the cursor. */
 export function findAdjacentMatch(
   { eventIndexes }: EventMatches,
   eventIndex: number,
   direction: 'next' | 'previous',
 ): number | undefined {
-  const upTo = countMatchesUpTo(eventIndexes, eventIndex);
+  const upTo = bisectRight(eventIndexes, eventIndex);
   if (direction === 'next') return eventIndexes[upTo];
   return eventIndexes[upTo - (eventIndexes[upTo - 1] === eventIndex ? 2 : 1)];
 }

@@ -1,5 +1,5 @@
+import { bisector } from 'd3-array';
 import { getMessageBallot, getMessageCategory, isPaxosMessage } from '../../cluster/messages';
-import { binarySearchFirst } from '../../lib/binarySearch';
 import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { majoritySize } from '../../paxos/quorum';
 import { describeMessage } from '../../protocols/presenters';
@@ -93,9 +93,9 @@ function lastMajorityContact(
   servers: number,
   eventIndex: number,
 ): Micros {
-  const sentEventIndex = (i: number) => (messages[i] as TracedMessage).sentEventIndex;
+  const bySentEvent = bisector((message: TracedMessage) => message.sentEventIndex);
   const during = messages
-    .slice(binarySearchFirst(messages.length, (i) => sentEventIndex(i) >= term.begun))
+    .slice(bySentEvent.left(messages, term.begun))
     .filter(
       ({ fate, endEventIndex }) =>
         fate === 'received' && endEventIndex !== null && endEventIndex <= eventIndex,

@@ -1,3 +1,4 @@
+import type { Point, Size } from '../../../lib/geometry';
 import type { Address } from '../../../sim/address';
 import { type ClerkSpot, layoutClerkRow } from './clerkRow';
 import { getRingOrder, type PartitionSides } from './partitionSides';
@@ -7,8 +8,6 @@ import {
   areBoxesApart,
   centroid,
   normalizeVector,
-  type Point,
-  type Size,
   scaleVector,
   subtractVectors,
 } from './vectors';

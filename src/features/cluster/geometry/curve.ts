@@ -1,3 +1,4 @@
+import type { Point, Size } from '../../../lib/geometry';
 import type { Address } from '../../../sim/address';
 import { CLERK_ADDRESS_BASE } from '../../../sim/address';
 import type { ClusterLayout } from './clusterLayout';
@@ -8,8 +9,6 @@ import {
   interpolatePoints,
   moveAlongBoxEdge,
   normalizeVector,
-  type Point,
-  type Size,
   scaleVector,
   subtractVectors,
   vectorLength,

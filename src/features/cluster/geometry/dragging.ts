@@ -1,7 +1,8 @@
+import type { Point } from '../../../lib/geometry';
 import type { Address } from '../../../sim/address';
 import type { ClusterLayout } from './clusterLayout';
 import type { PartitionSides } from './partitionSides';
-import { type Point, subtractVectors, vectorLength } from './vectors';
+import { subtractVectors, vectorLength } from './vectors';
 
 /** A dragged card's position relative to the ring. */
 export type DragZone = 'outside' | 'home' | 'inside';

@@ -1,6 +1,6 @@
+import type { Bounds, Point, Size } from '../../../lib/geometry';
 import type { ClusterLayout } from './clusterLayout';
 import { type Curve, getPointOnCurve } from './curve';
-import type { Point, Size } from './vectors';
 
 /** A label's position relative to the centre of its message's icon. Constant along the route. */
 export interface LabelOffset extends Point {
@@ -54,14 +54,7 @@ function getCandidateOffsets(
   return [first[0], second[0], first[1], second[1]] as LabelOffset[];
 }
 
-interface Box {
-  readonly left: number;
-  readonly top: number;
-  readonly right: number;
-  readonly bottom: number;
-}
-
-function boxOf({ x, y, anchor }: LabelOffset, { width, height }: Size): Box {
+function boxOf({ x, y, anchor }: LabelOffset, { width, height }: Size): Bounds {
   const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2;
   return { left, right: left + width, top: y - height / 2, bottom: y + height / 2 };
 }
@@ -73,7 +66,7 @@ function boxOf({ x, y, anchor }: LabelOffset, { width, height }: Size): Box {
 function getObscuredArea(
   { centers, card, canvas }: ClusterLayout,
   curve: Curve,
-  text: Box,
+  text: Bounds,
 ): number {
   const cards = centers.map(({ x, y }) => ({
     left: x - card.width / 2,
@@ -97,7 +90,7 @@ function getObscuredArea(
   return hidden;
 }
 
-function overlap(a: Box, b: Box): number {
+function overlap(a: Bounds, b: Bounds): number {
   const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
   const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
   return width > 0 && height > 0 ? width * height : 0;

@@ -1,5 +1,6 @@
+import type { Point, Size } from '../../../lib/geometry';
 import type { LabelOffset } from './labelOffsets';
-import { addVectors, type Point, type Size } from './vectors';
+import { addVectors } from './vectors';
 
 export interface LabelRequest {
   readonly id: number;

@@ -1,4 +1,4 @@
-import type { Point } from './vectors';
+import type { Point } from '../../../lib/geometry';
 
 /**
  * Positions for `count` servers on a ring, stretched to fill the square from -1 to 1. They run

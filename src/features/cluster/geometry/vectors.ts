@@ -1,12 +1,4 @@
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Point, Size } from '../../../lib/geometry';
 
 export const addVectors = (a: Point, b: Point): Point => ({ x: a.x + b.x, y: a.y + b.y });
 export const subtractVectors = (a: Point, b: Point): Point => ({ x: a.x - b.x, y: a.y - b.y });

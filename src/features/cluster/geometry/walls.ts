@@ -1,13 +1,8 @@
+import type { Point } from '../../../lib/geometry';
 import type { ClusterLayout } from './clusterLayout';
 import { formatSvgPoint } from './curve';
 import { findSideBoundaries } from './partitionSides';
-import {
-  getCanvasExitPoint,
-  interpolatePoints,
-  type Point,
-  subtractVectors,
-  vectorLength,
-} from './vectors';
+import { getCanvasExitPoint, interpolatePoints, subtractVectors, vectorLength } from './vectors';
 
 /** SVG paths that separate the sides of a partition, running through the gaps in the ring. */
 export function getPartitionWallPaths(layout: ClusterLayout): readonly string[] {

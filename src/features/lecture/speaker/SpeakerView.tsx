@@ -1,10 +1,10 @@
 import { ArrowLeft, ArrowRight, MonitorOff } from 'lucide-react';
-import { useLayoutEffect } from 'react';
 import {
   findRemoteCommand,
   type RemoteCommandId,
 } from '../../../page/commands/presentationCommands';
 import { formatList } from '../../../paxos/ruleText';
+import { useWindowKeys } from '../../../ui/useWindowKeys';
 import type { LoadedPlaylist, LoadedSlide } from '../playlistPlayer';
 import { LessonTextScope, SlideText, SlideThumbnail } from '../SlideThumbnail';
 import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras';
@@ -140,15 +140,11 @@ function CurrentSlide({
  * focus.
  */
 function useSpeakerKeys(sendCommand: SendSpeakerCommand): void {
-  useLayoutEffect(() => {
-    function onKeyDown(event: KeyboardEvent): void {
-      const command: RemoteCommandId | null = findRemoteCommand(event);
-      const isOnButton = event.key === ' ' && event.target instanceof HTMLButtonElement;
-      if (!command || isOnButton) return;
-      event.preventDefault();
-      sendCommand(command);
-    }
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [sendCommand]);
+  useWindowKeys((event) => {
+    const command: RemoteCommandId | null = findRemoteCommand(event);
+    const isOnButton = event.key === ' ' && event.target instanceof HTMLButtonElement;
+    if (!command || isOnButton) return;
+    event.preventDefault();
+    sendCommand(command);
+  });
 }
