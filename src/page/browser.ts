@@ -123,7 +123,7 @@ function areSizes(text: string): boolean {
   }
 }
 
-const isPerCent = (size: unknown) => typeof size === 'number' && size >= 0 && size <= 100;
+const isPerCent = (size: unknown) => typeof size === 'number' && size > 0 && size <= 100;
 
 /** Saves which panels the user has hidden. */
 export const browserLayoutStorage: LayoutStorage = {
