@@ -30,7 +30,6 @@ export {
   EMPTY_SLOT_FACTS,
   getFirstChosenSlot,
   getSlotFacts,
-  wasIssued,
 } from './ghostFacts';
 
 /** Updates the facts after a step: proposals, votes, chosen and decided values, and Done. */
