@@ -4,9 +4,9 @@ import { RichText } from '../../page/components/RichText';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { useSession } from '../../page/hooks/useSession';
 import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
-import { lessonShowsLog } from '../../session/slides';
-import { PresentationCluster } from '../presentation/PresentationCluster';
-import { PresentationLog } from '../presentation/PresentationLog';
+import { SlideDiagrams } from '../presentation/SlideDiagrams';
+import { getSlideDiagrams } from '../presentation/slideLayout';
+import '../presentation/presentation.css';
 
 interface OffscreenSlideProps {
   /** Everything the lesson shows, or only the servers and messages. */
@@ -30,10 +30,13 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
     () => resolveSlideHighlight(snapshot, slide.point ?? null),
     [snapshot, slide.point],
   );
-  const hasLog = what === 'Stage' && lessonShowsLog(lesson, scenario);
+  const current = lesson.findLast(({ eventIndex }) => eventIndex <= slide.eventIndex);
+  const diagrams =
+    what === 'Stage'
+      ? getSlideDiagrams(slide.show ?? current?.show, lesson, scenario)
+      : (['cluster'] as const);
   const seq = spotlight?.seq ?? focus;
-  const caption =
-    slide.text || lesson.findLast(({ eventIndex }) => eventIndex <= slide.eventIndex)?.text;
+  const caption = slide.text || current?.text;
   const onReadyRef = useRef(onReady);
   useEffect(() => {
     let isMounted = true;
@@ -45,15 +48,19 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
     };
   }, []);
   return createPortal(
-    <div ref={sheet} className="stage picture-sheet" data-log={hasLog} aria-hidden="true">
+    <div
+      ref={sheet}
+      className="stage picture-sheet"
+      data-log={diagrams.includes('log')}
+      aria-hidden="true"
+    >
       {hasCaption && caption && (
         <p className="st-caption">
           <RichText text={caption} />
         </p>
       )}
       <div className="st-regions">
-        <PresentationCluster shape={hasLog ? 'half' : 'wide'} spotlight={spotlight} seq={seq} />
-        {hasLog && <PresentationLog seq={seq} spotlight={spotlight} />}
+        <SlideDiagrams diagrams={diagrams} spotlight={spotlight} seq={seq} />
       </div>
     </div>,
     document.body,

@@ -2,8 +2,7 @@ import { memo, type ReactNode, useMemo } from 'react';
 import { RichText } from '../../page/components/RichText';
 import { SessionProvider, useSession } from '../../page/hooks/useSession';
 import type { Snapshot } from '../../scenario/run';
-import { PresentationCluster } from '../presentation/PresentationCluster';
-import { PresentationLog } from '../presentation/PresentationLog';
+import { SlideDiagrams } from '../presentation/SlideDiagrams';
 import { useSlideDisplay } from '../presentation/useSlideDisplay';
 import type { LoadedSlide } from './playlistPlayer';
 import { createThumbnailSession, getSlideState } from './thumbnailSessions';
@@ -34,12 +33,12 @@ export const SlideThumbnail = memo(function SlideThumbnail({
 });
 
 function ThumbnailContent() {
-  const { spotlight, seq, hasLog } = useSlideDisplay();
+  const display = useSlideDisplay();
+  const isWide = display.diagrams.join() !== 'cluster';
   return (
-    <div className="still" data-log={hasLog} inert aria-hidden="true">
+    <div className="still" data-wide={isWide} inert aria-hidden="true">
       <div className="still-regions">
-        <PresentationCluster shape="half" spotlight={spotlight} seq={seq} />
-        {hasLog && <PresentationLog seq={seq} spotlight={spotlight} />}
+        <SlideDiagrams {...display} isNarrow />
       </div>
     </div>
   );

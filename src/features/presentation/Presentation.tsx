@@ -14,13 +14,12 @@ import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LectureTools } from '../lecture/LectureTools';
 import { ServerRolesView } from '../roles/ServerRolesView';
 import { PresentationCaption } from './PresentationCaption';
-import { PresentationCluster } from './PresentationCluster';
 import { PresentationControls } from './PresentationControls';
 import { PresentationHelp } from './PresentationHelp';
-import { PresentationLog } from './PresentationLog';
 import { PresentationQuestion } from './PresentationQuestion';
 import { PresentationTitle } from './PresentationTitle';
 import { QuizSwitch } from './QuizSwitch';
+import { SlideDiagrams } from './SlideDiagrams';
 import { usePresentationKeys } from './usePresentationKeys';
 import { useSlideDisplay } from './useSlideDisplay';
 import { useSpeakerWindow } from './useSpeakerWindow';
@@ -31,10 +30,8 @@ export function Presentation() {
   const layout = useActions('layout');
   const openForm = useActions('openForm');
   const scenario = useSession((state) => state.scenario);
-  const { spotlight, seq, hasLog: lessonShowsLog } = useSlideDisplay();
+  const display = useSlideDisplay();
   const expandedServer = useSession(getUnfoldedServer);
-  // The roles view takes the log's place in the layout.
-  const hasLog = lessonShowsLog || expandedServer !== null;
   const quizMe = useSession((state) => state.preferences.quizMe);
   const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
   const [speaker, openSpeakerWindow] = useSpeakerWindow();
@@ -43,18 +40,21 @@ export function Presentation() {
     () => ({ ui: uiStore, layout, openSpeakerWindow }),
     [uiStore, layout, openSpeakerWindow],
   );
+  // The roles view takes the log's place in the layout.
+  const diagrams = expandedServer === null ? display.diagrams : (['cluster', 'log'] as const);
   const isHelpOpen = useSession(({ form }) => form?.kind === 'help');
   usePresentationKeys(presentation);
   useClearHoverOnStep();
   const hasQuestions = getQuestionsToAsk(scenario, quizMe).length > 0;
-  // Three servers leave a corner free for questions. The space is reserved from the first slide, so
-  // that the layout does not shift.
-  const isAside = hasQuestions && !hasLog && (isTall || scenario.cluster.peers > 3);
+  // Beside a lone cluster, the space for questions is reserved from the first slide, so that the
+  // servers do not move. Three servers leave a corner free.
+  const placeByCluster = isTall || scenario.cluster.peers > 3 ? 'aside' : 'in-corner';
+  const questionPlace = diagrams.join() === 'cluster' ? placeByCluster : 'below';
   return (
     <div
       className="stage"
-      data-log={hasLog}
-      data-asks={hasQuestions ? (isAside ? 'aside' : hasLog ? 'by-log' : 'in-corner') : undefined}
+      data-log={diagrams.includes('log')}
+      data-asks={hasQuestions ? questionPlace : undefined}
     >
       <header className="st-top">
         <PresentationTitle />
@@ -89,22 +89,15 @@ export function Presentation() {
       </header>
       <PresentationCaption />
       <main className="st-regions">
-        <PresentationCluster
-          shape={hasLog || isAside ? (isTall ? 'low' : 'half') : isTall ? 'tall' : 'wide'}
-          spotlight={spotlight}
-          seq={seq}
+        <SlideDiagrams
+          {...display}
+          diagrams={diagrams}
+          isTall={isTall}
+          isNarrow={hasQuestions && questionPlace === 'aside'}
+          logReplacement={
+            expandedServer === null ? null : <ServerRolesView server={expandedServer} />
+          }
         />
-        {expandedServer !== null ? (
-          <ServerRolesView server={expandedServer} />
-        ) : (
-          hasLog && (
-            <PresentationLog
-              seq={seq}
-              spotlight={spotlight}
-              maxColumns={isTall || hasQuestions ? 3 : 4}
-            />
-          )
-        )}
         <div className="st-questions">
           <PresentationQuestion />
         </div>
@@ -113,7 +106,9 @@ export function Presentation() {
       <BlankScreen presentation={presentation} />
       {isHelpOpen && (
         <PresentationHelp
-          showsMaps={lessonShowsLog && getStatusRowTopics(scenario).includes('map')}
+          showsMaps={
+            display.diagrams.includes('log') && getStatusRowTopics(scenario).includes('map')
+          }
         />
       )}
       <LectureTools presentation={presentation} speaker={speaker} />

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { isRightToLeft } from '../../lib/textDirection';
 import { RichText } from '../../page/components/RichText';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { formatList } from '../../paxos/ruleText';
@@ -15,11 +16,23 @@ export function PresentationCaption() {
   const { text, question, leftAtSlide } = useSession((state) => state.lesson);
   if (leftAtSlide !== null) return <WhatIfCaption />;
   const caption = question?.question ?? text;
-  const length =
-    caption && caption.length > 230 ? 'long' : caption && caption.length > 130 ? 'medium' : 'short';
+  const shown = caption ?? (scenario.summary || scenario.title);
+  const length = getLengthClass(shown);
+  const canScroll = length === 'long' || length === 'very-long';
   return (
-    <p className="st-caption" role="status" aria-live="polite" data-length={length}>
-      {caption === null ? scenario.summary || scenario.title : <RichText text={caption} />}
+    <p
+      // A new caption starts scrolled to the top.
+      ref={(element) => {
+        if (element && canScroll) element.scrollTop = 0;
+      }}
+      className="st-caption"
+      role="status"
+      aria-live="polite"
+      dir={isRightToLeft(shown) ? 'rtl' : undefined}
+      data-length={length}
+      tabIndex={canScroll ? 0 : undefined}
+    >
+      {caption === null ? shown : <RichText text={caption} />}
       {ballot && caption === ballot.text && (
         <small>
           {ballot.name} is a ballot: round {ballot.round}, by {ballot.server}. The higher one wins.
@@ -27,6 +40,12 @@ export function PresentationCaption() {
       )}
     </p>
   );
+}
+
+function getLengthClass({ length }: string): 'short' | 'medium' | 'long' | 'very-long' {
+  if (length > 280) return 'very-long';
+  if (length > 230) return 'long';
+  return length > 130 ? 'medium' : 'short';
 }
 
 /** With more, the latest action would be cut off. */

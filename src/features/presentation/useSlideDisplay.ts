@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { useSession } from '../../page/hooks/useSession';
 import { resolveSlideHighlight, type SlideHighlight } from '../../session/selectors/slideHighlight';
-import { getSlides, lessonShowsLog } from '../../session/slides';
+import { getSlides } from '../../session/slides';
+import { getSlideDiagrams, type SlideDiagram } from './slideLayout';
 
 /** The settings for drawing the current slide's diagrams. */
 export interface SlideDisplay {
   readonly spotlight: SlideHighlight | null;
   /** The slot that the slide is about. */
   readonly seq: number;
-  /** Whether the log is shown beside the cluster. */
-  readonly hasLog: boolean;
+  readonly diagrams: readonly SlideDiagram[];
 }
 
 export function useSlideDisplay(): SlideDisplay {
@@ -19,7 +19,11 @@ export function useSlideDisplay(): SlideDisplay {
   const point = useSession(({ lesson }) => (lesson.isAtSlideStart ? lesson.point : null));
   const isWhatIf = useSession(({ lesson }) => lesson.leftAtSlide !== null);
   const spotlight = useMemo(() => resolveSlideHighlight(snapshot, point), [snapshot, point]);
-  const hasLog = useMemo(() => lessonShowsLog(getSlides(scenario), scenario), [scenario]);
+  const show = useSession(({ lesson }) => lesson.show);
+  const diagrams = useMemo(
+    () => getSlideDiagrams(show, getSlides(scenario), scenario),
+    [show, scenario],
+  );
   // During a what-if the slide's highlights no longer apply, but its slot stays.
-  return { spotlight: isWhatIf ? null : spotlight, seq: spotlight?.seq ?? focus, hasLog };
+  return { spotlight: isWhatIf ? null : spotlight, seq: spotlight?.seq ?? focus, diagrams };
 }

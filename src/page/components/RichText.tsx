@@ -1,15 +1,18 @@
+import { isolateNames, isRightToLeft } from '../../lib/textDirection';
 import { findBadgeForWord } from '../../session/selectors/valueBadges';
 import { useSession } from '../hooks/useSession';
 import { StyledValueBadge } from './InlineValueBadge';
 
 /**
  * Renders **bold**, *emphasis* and `code`. A marked word that names a value becomes that value's
- * badge. Everything else stays plain text.
+ * badge. Everything else stays plain text. Right-to-left text becomes a block of its own.
  */
 export function RichText({ text }: { readonly text: string }) {
   const scenario = useSession((state) => state.scenario);
-  return parseRichText(text).map(({ mark, content, offset }) => {
-    const badge = mark === '' ? null : findBadgeForWord(scenario, content);
+  const isRtl = isRightToLeft(text);
+  const spans = parseRichText(text).map(({ mark, content: word, offset }) => {
+    const content = isRtl ? isolateNames(word) : word;
+    const badge = mark === '' ? null : findBadgeForWord(scenario, word);
     if (badge) return <StyledValueBadge key={offset} face={badge} />;
     if (mark === '**') return <strong key={offset}>{content}</strong>;
     if (mark === '*') return <em key={offset}>{content}</em>;
@@ -21,6 +24,13 @@ export function RichText({ text }: { readonly text: string }) {
       );
     return <span key={offset}>{content}</span>;
   });
+  return isRtl ? (
+    <span dir="rtl" style={{ display: 'block' }}>
+      {spans}
+    </span>
+  ) : (
+    spans
+  );
 }
 
 type Mark = '' | '**' | '*' | '`';

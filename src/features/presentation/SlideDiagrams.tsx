@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react';
+import { PresentationCluster } from './PresentationCluster';
+import { PresentationLog } from './PresentationLog';
+import type { SlideDisplay } from './useSlideDisplay';
+import './slideLayout.css';
+
+interface SlideDiagramsProps extends SlideDisplay {
+  /** The screen is in portrait, so the diagrams are stacked. */
+  readonly isTall?: boolean;
+  /** Something else takes part of the width. */
+  readonly isNarrow?: boolean;
+  /** Shown in place of the log. */
+  readonly logReplacement?: ReactNode;
+}
+
+/** The diagrams of a slide, on screen, in thumbnails and in exported images. */
+export function SlideDiagrams(props: SlideDiagramsProps) {
+  const { diagrams, spotlight, seq, isTall = false, isNarrow = false, logReplacement } = props;
+  const isAlone = diagrams.length === 1;
+  const isShared = isNarrow || !isAlone;
+  return (
+    <div className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
+      {diagrams.includes('cluster') && (
+        <PresentationCluster
+          shape={isShared ? (isTall ? 'low' : 'half') : isTall ? 'tall' : 'wide'}
+          spotlight={spotlight}
+          seq={seq}
+        />
+      )}
+      {diagrams.includes('log') &&
+        (logReplacement ?? (
+          <PresentationLog
+            seq={seq}
+            spotlight={spotlight}
+            maxColumns={isTall ? 3 : isAlone ? 8 : 4}
+          />
+        ))}
+    </div>
+  );
+}
