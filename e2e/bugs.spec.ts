@@ -5,7 +5,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const TITLE = 'Accept without looking at the promise';
 
-test('a switch is an act: told on screen, in the events and on the timeline, and taken back @slow', async ({
+test('toggling a bug appears on screen, in the events and on the timeline, and can be undone @slow', async ({
   page,
 }) => {
   const lab = new BugLab(page);
@@ -69,7 +69,7 @@ test('the bug list can be filtered, shows what each bug violates, and plays its 
   await expect(lab.badge).toContainText(LATE_REJECTIONS_TITLE);
 });
 
-test('the badge is seen on a phone, whatever is open, and leads to the lab @slow', async ({
+test('the bug badge is visible in every phone tab and opens the bug lab @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

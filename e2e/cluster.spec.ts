@@ -14,7 +14,7 @@ test('the page opens on a running cluster, and an instance is decided without in
   await expect(scope.narration).not.toBeEmpty();
 });
 
-test('stepping forward and back finds the very same picture @slow', async ({ page }) => {
+test('stepping forward and back restores the same diagram @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(14);
@@ -52,7 +52,7 @@ test('one key undoes an action, and the message is in flight again', async ({ pa
   await expect(message).toHaveCount(1);
 });
 
-test('with a minority dead an instance is still decided @slow', async ({ page }) => {
+test('an instance is decided with a minority crashed @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step();
@@ -64,7 +64,7 @@ test('with a minority dead an instance is still decided @slow', async ({ page })
   await expect(scope.decidedCells(5)).toHaveCount(3);
 });
 
-test('with a majority dead nothing is decided, until one comes back', async ({ page }) => {
+test('nothing is decided with a majority crashed, until one server restarts', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step();
@@ -111,7 +111,7 @@ test('Done at every peer makes cells forgotten and Min advance @slow', async ({ 
     await expect(scope.cell(`${name}, instance 0, forgotten`)).toBeVisible();
 });
 
-test('a server can be called by hand: Start(seq, value) @slow', async ({ page }) => {
+test('Start(seq, value) can be called on a server @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.server('S2, up').focus();
@@ -124,7 +124,7 @@ test('a server can be called by hand: Start(seq, value) @slow', async ({ page })
   await expect(scope.message('prepare 1.S2, S2 to S1, instance 20')).toHaveCount(1);
 });
 
-test('a partition is made from the menu, seen, and healed', async ({ page }) => {
+test('a partition is created from the menu, drawn and healed', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope
@@ -158,9 +158,7 @@ test('an invalid scenario is rejected with its location and reason, and the curr
   expect(await scope.picture()).toEqual(picture);
 });
 
-test('a peer dragged away from the ring stands on the other side of a partition @slow', async ({
-  page,
-}) => {
+test('dragging a peer away from the ring partitions it from the others @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const box = await scope.server('S5, up').boundingBox();

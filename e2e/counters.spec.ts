@@ -103,7 +103,7 @@ test('the counters match the script’s own expectation', async ({ page }) => {
   ]);
 });
 
-test('they follow the cursor and keep their places @slow', async ({ page }) => {
+test('the counters follow the cursor without shifting the layout @slow', async ({ page }) => {
   const costs = new Costs(page);
   await costs.scope.openPaused(LESSON);
   const compare = costs.counters.getByRole('button', { name: 'Compare…' });
@@ -132,7 +132,7 @@ test('they follow the cursor and keep their places @slow', async ({ page }) => {
   expect(await costs.said()).toEqual(saidAtEnd);
 });
 
-test('the same run in five ways: without a leader a command needs more messages @slow', async ({
+test('comparing five variants shows that a command needs more messages without a leader @slow', async ({
   page,
 }) => {
   const costs = new Costs(page);
@@ -163,7 +163,7 @@ test('the same run in five ways: without a leader a command needs more messages 
   expect(violations.map(({ id }) => id)).toEqual([]);
 });
 
-test('another way runs here from its row @slow', async ({ page }) => {
+test('a variant can be opened from its row @slow', async ({ page }) => {
   const costs = new Costs(page);
   await costs.scope.openPaused(LESSON);
   await costs.scope.toEnd();
@@ -178,7 +178,7 @@ test('another way runs here from its row @slow', async ({ page }) => {
   expect(await costs.messages()).toBe(0);
 });
 
-test('where no client calls, a story can be opened that has some @slow', async ({ page }) => {
+test('a run without client calls offers a lesson that has some @slow', async ({ page }) => {
   const costs = new Costs(page);
   await costs.scope.openPaused();
   await costs.scope.step(30);

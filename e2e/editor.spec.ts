@@ -56,7 +56,7 @@ async function expectTold(page: Page, words: string, lit: RegExp): Promise<void>
   await expect(page.locator('[data-light="lit"]')).toHaveAttribute('aria-label', lit);
 }
 
-test('a story written in the page stands at its beat with its words: as a file, changed by hand, as a link, after a reload @slow', async ({
+test('a lesson written in the editor keeps its slide and caption as a file, an edited file, a link and after a reload @slow', async ({
   page,
   browser,
 }) => {
@@ -112,7 +112,7 @@ test('a draft survives a reload and appears in the presentation', async ({ page 
   await expectTold(page, 'S1 begins.', /^S1/);
 });
 
-test('a beat is moved, deleted and put back @slow', async ({ page }) => {
+test('a slide is moved, deleted and restored @slow', async ({ page }) => {
   // Axe scans the whole page.
   test.slow();
   const writing = new Writing(page);

@@ -76,7 +76,7 @@ test('nothing is proved before any message is sent, and one click leads to where
   await expect(lab.branches).toHaveAccessibleName(/shown: Counterexample: /);
 });
 
-test('a wrong rule that makes no difference is not proved safe: its story shows what it does @slow', async ({
+test('a bug that has no effect is not proved safe, and its lesson is offered @slow', async ({
   page,
 }) => {
   const lab = new BugLab(page);
@@ -107,7 +107,7 @@ async function searchForLong(page: Page, lab: BugLab): Promise<void> {
   await expect(page.locator('.explore-figures dd').first()).not.toHaveText('0');
 }
 
-test('the worker dies in mid-search: it is said, nothing else is lost, and exploring works again @slow', async ({
+test('a worker crash during a search is reported, loses nothing, and exploring works again @slow', async ({
   page,
 }) => {
   const lab = new BugLab(page);
@@ -132,7 +132,7 @@ test('the worker dies in mid-search: it is said, nothing else is lost, and explo
   expect(await standing(lab)).toEqual(before);
 });
 
-test('a run in which … : a ready-made condition, one that is written, and one that makes no sense @slow', async ({
+test('a search goal can be a preset or a typed condition, and an invalid one is rejected @slow', async ({
   page,
 }) => {
   const lab = new BugLab(page);
@@ -160,7 +160,7 @@ test('a run in which … : a ready-made condition, one that is written, and one 
   await expect(lab.branches).toHaveAccessibleName(/shown: Found: /);
 });
 
-test('prove it: all that can happen in a small cluster, and what breaks it with a wrong rule @slow', async ({
+test('an exhaustive check covers a small cluster, and finds a violation with a bug enabled @slow', async ({
   page,
 }) => {
   const lab = new BugLab(page);
@@ -188,7 +188,7 @@ test('prove it: all that can happen in a small cluster, and what breaks it with 
   await expect(lab.badge).toContainText('Accept without looking at the promise');
 });
 
-test('a break that a story shows: the shortest way to it is looked for from its proof @slow', async ({
+test('a violation in a lesson offers a search for the shortest counterexample @slow', async ({
   page,
 }) => {
   const lab = new BugLab(page);

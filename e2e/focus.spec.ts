@@ -26,7 +26,7 @@ test.describe('shortcuts still work after clicking a control', () => {
     await spacePlaysAndArrowsStep(scope);
   });
 
-  test('a list to choose from @slow', async ({ page }) => {
+  test('a select @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     const speed = page.getByRole('combobox', { name: 'Speed' });
@@ -67,7 +67,7 @@ test.describe('shortcuts still work after clicking a control', () => {
   });
 });
 
-test('whoever comes to a control by keyboard has its own keys there @slow', async ({ page }) => {
+test('a control focused by keyboard keeps its own keys @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.button('Go to end').focus();
@@ -154,7 +154,7 @@ test.describe('closing an overlay restores the focus', () => {
     });
   }
 
-  test('a form that is filled in, opened by a key at a server @slow', async ({ page }) => {
+  test('a submitted form, opened by a shortcut on a server @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     const server = scope.server('S2, up');
@@ -205,7 +205,7 @@ test.describe('closing an overlay restores the focus', () => {
   });
 });
 
-test('a region fills the page by its name, by key and by pointer, and goes back the same ways @slow', async ({
+test('a panel is maximized and restored by its title, by key and by pointer @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

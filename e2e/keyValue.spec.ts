@@ -41,7 +41,7 @@ test('put, append and get through different servers', async ({ page }) => {
   await expect(service.panel.getByText('get(m) → onetwo')).toBeVisible();
 });
 
-test('a clerk whose reply is dropped by a click asks again, and the append happens once @slow', async ({
+test('a clerk retries after its reply is dropped, and the append happens once @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -78,9 +78,7 @@ test('a server in a minority does not answer a get until it is healed @slow', as
   await expect(service.panel.getByText('get(k) → x')).toBeVisible();
 });
 
-test('a hole appears, application visibly waits, the no-op fills it, the map moves on @slow', async ({
-  page,
-}) => {
+test('a hole blocks execution until a no-op fills it @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   test.slow();
   await scope.openPaused('hole-and-no-op');
@@ -97,7 +95,9 @@ test('a hole appears, application visibly waits, the no-op fills it, the map mov
   await expect(scope.cell('S2, instance 0, decided: no-op')).toBeVisible();
 });
 
-test('what every replica has applied is forgotten on every peer @slow', async ({ page }) => {
+test('instances that every replica has applied are forgotten on every peer @slow', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('mit-kvpaxos/t-k01-basic');
   await scope.toEnd();

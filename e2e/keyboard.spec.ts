@@ -65,7 +65,7 @@ test('the keyboard alone: drop prepares, see the stub, the retry and the decisio
   await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
 });
 
-test('the keyboard alone: a minority dead decides, a majority does not, undo brings them back @slow', async ({
+test('the keyboard alone: crash a minority and decide, crash a majority and stall, then undo @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -148,7 +148,7 @@ test.describe('after a click, keys do not act on the invisibly focused element',
     await expect(left).toHaveCount(3);
   });
 
-  test('a server that was killed: Space plays, and nobody is revived @slow', async ({ page }) => {
+  test('after crashing a server, Space plays and does not restart it @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
     await scope.server('S2, up').click();
@@ -161,7 +161,7 @@ test.describe('after a click, keys do not act on the invisibly focused element',
     await expect(scope.server('S2, crashed')).toBeVisible();
   });
 
-  test('a leader that was selected: letters leave the run alone, until Tab leads to it @slow', async ({
+  test('after selecting a leader, letter keys do nothing until Tab focuses it @slow', async ({
     page,
   }) => {
     const scope = new Paxoscope(page);
@@ -200,9 +200,7 @@ test.describe('after a click, keys do not act on the invisibly focused element',
   });
 });
 
-test('the keys beside the words of the Inspector work where they are shown @slow', async ({
-  page,
-}) => {
+test('the shortcuts shown in the Inspector work there @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const kill = scope.panel('Inspector').getByRole('button', { name: 'Kill' });

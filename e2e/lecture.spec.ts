@@ -133,7 +133,7 @@ test('the speaker window may be a tab, opened by its address @slow', async ({ pa
   await expect(at(page, 2, 8)).toBeVisible();
 });
 
-test('where pages share no channel, the windows know each other by who opened whom @slow', async ({
+test('without a shared channel, the windows connect through their opener @slow', async ({
   page,
   context,
 }) => {
@@ -187,9 +187,7 @@ test('two lectures in one browser do not mix, nor does a copy of a tab @slow', a
 test.describe('a hidden presentation window', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('shows what the speaker window asks for, without a frame to move in @slow', async ({
-    page,
-  }) => {
+  test('follows the speaker window without animation frames @slow', async ({ page }) => {
     await openLesson(page);
     const speaker = await openSpeaker(page);
     await page.evaluate(() => {
@@ -202,7 +200,7 @@ test.describe('a hidden presentation window', () => {
   });
 });
 
-test('the overview leads to a beat, and makes a running order for a file and a link @slow', async ({
+test('the overview opens a slide and builds a playlist for a file and a link @slow', async ({
   page,
   context,
 }) => {
@@ -248,7 +246,7 @@ test('the overview leads to a beat, and makes a running order for a file and a l
   await expect(caption(elsewhere)).toContainText('S1 crashes before it hears of that');
 });
 
-test('axe finds nothing in the overview, where it is arranged, or in the speaker window @slow', async ({
+test('axe finds nothing in the overview, the playlist editor or the speaker window @slow', async ({
   page,
 }) => {
   async function faults(of: Page): Promise<string[]> {
@@ -265,7 +263,7 @@ test('axe finds nothing in the overview, where it is arranged, or in the speaker
   expect(await faults(page)).toEqual([]);
 });
 
-test('a hand-out has each beat with its picture, and the answers at the end @slow', async ({
+test('a handout has each slide with its diagram, and the answers at the end @slow', async ({
   page,
 }) => {
   await page.addInitScript(() => {

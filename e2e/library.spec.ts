@@ -105,7 +105,7 @@ test('a lesson is followed by the next one in the course', async ({ page }) => {
   await expect(slide(page, 1)).toBeVisible();
 });
 
-test('on the bench a button beside the drop-down opens it, and gets the focus back @slow', async ({
+test('in the sandbox, a button beside the picker opens the library and regains focus @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -172,7 +172,9 @@ test('each view loads without the code of the other', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
-  test('it is told and chosen by tapping, and nothing is cut @slow', async ({ page }) => {
+  test('the introduction and the library work by tapping, and nothing is clipped @slow', async ({
+    page,
+  }) => {
     await page.goto('./');
     await tellAll(page, (next) => next.tap());
     const doors = page.getByRole('button', { name: /^(Stories|Try it yourself|Your own lab)$/ });
@@ -189,7 +191,7 @@ test.describe('on a phone', () => {
 });
 
 for (const theme of ['light', 'dark', 'projector'])
-  test(`axe finds nothing where one chooses, ${theme} @slow`, async ({ page }) => {
+  test(`axe finds nothing in the library, ${theme} @slow`, async ({ page }) => {
     await page.goto(`./#scenario=introduction&view=stage&theme=${theme}`);
     await page.getByRole('button', { name: 'Start here' }).click();
     await expect(chosen(page)).toBeVisible();

@@ -39,7 +39,7 @@ test('a student’s own patterns are entered, previewed, checked and saved', asy
   await expect(patterns).toHaveValue(/^promise .*\naccepted /);
 });
 
-test('fields of %v that are named take an accusation back, and stay with their file @slow', async ({
+test('naming the fields of %v clears a false violation, and the names stay with their file @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -82,7 +82,7 @@ test('a link includes its patterns, and a DSLabs log needs none', async ({ page 
   await expect(page.getByText('although it has promised 2.server3 (line 2)')).toBeVisible();
 });
 
-test('a history in EDN is drawn with the call that has no place @slow', async ({ page }) => {
+test('an EDN history is drawn with the call that cannot be linearized @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const history = `{:type :invoke, :process 0, :f :write, :value 1}
@@ -97,7 +97,7 @@ test('a history in EDN is drawn with the call that has no place @slow', async ({
   await expect(page.getByRole('button', { name: /no order has a place for it/ })).toBeVisible();
 });
 
-test('a verdict says what it leaves out, and such a log cannot be called complete @slow', async ({
+test('a verdict lists its omissions, and such a log cannot be marked complete @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

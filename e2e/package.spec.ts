@@ -59,7 +59,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         expect(await installed.paxoscope(['scenario', OPENING])).toEqual(told);
       });
 
-      await test.step('what can happen', async () => {
+      await test.step('the state space of a scenario', async () => {
         const told = { status: 0, output: expect.stringMatching(/^bounded /) };
         const explore = ['explore', TWO_PROPOSALS, '--depth', '2'];
         expect(await installed.paxoscope(explore)).toMatchObject(told);
@@ -72,7 +72,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         expect(await installed.paxoscope(['linearizable', 'history.jsonl'])).toMatchObject(told);
       });
 
-      await test.step('its reference says what it says', async () => {
+      await test.step('its --help output matches the command reference', async () => {
         const reference = readFileSync(join(CHECKOUT_DIR, 'docs/commands.md'), 'utf8');
         for (const command of [[], ['watch'], ['scenario'], ['explore'], ['linearizable']]) {
           const { status, output } = await installed.paxoscope([...command, '--help']);
@@ -81,7 +81,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         }
       });
 
-      await test.step('what is wrong is said in a plain line', () => plainLines(installed));
+      await test.step('an error is reported in one plain line', () => plainLines(installed));
     });
   });
 }

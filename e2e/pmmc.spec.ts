@@ -67,7 +67,7 @@ test('one key expands a server into its roles and collapses it again, also for M
   await expect(roles).toHaveCount(0);
 });
 
-test('a server is taken in by hand: the window moves on, and passes the line from which it votes @slow', async ({
+test('adding a server by reconfiguration moves the window past the first slot in which it votes @slow', async ({
   page,
 }) => {
   test.slow();
@@ -152,7 +152,7 @@ test('on a phone no role is cut off its card @slow', async ({ page }) => {
   });
 });
 
-test('what is asked at an acceptor goes to a replica @slow', async ({ page }) => {
+test('a request made at an acceptor goes to a replica @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('pmmc/roles');
   const form = page.getByRole('dialog');
@@ -168,7 +168,7 @@ test('what is asked at an acceptor goes to a replica @slow', async ({ page }) =>
   await expect(scope.panel('Events')).toContainText('S1’s replica proposes z');
 });
 
-test('clearing is a switch of a new run, and the unfolded acceptor counts what it saves @slow', async ({
+test('garbage collection is an option of a new run, and the expanded acceptor counts its savings @slow', async ({
   page,
 }) => {
   test.slow();
@@ -180,7 +180,7 @@ test('clearing is a switch of a new run, and the unfolded acceptor counts what i
   await stepTo(page, apart(page, 'S2').getByText('keeps 0 votes in all'));
 });
 
-test('the comparison says why a leader did nothing, and when this PMMC elects @slow', async ({
+test('the comparison explains an idle leader, and when this PMMC variant elects one @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -191,7 +191,7 @@ test('the comparison says why a leader did nothing, and when this PMMC elects @s
   await expect(page.getByRole('row', { name: /^An election begins/ })).toContainText('preempted');
 });
 
-test('a search for PMMC finds its wrong rules, too @slow', async ({ page }) => {
+test('a search also finds PMMC bugs @slow', async ({ page }) => {
   await page.goto('./#scenario=pmmc/roles&view=stage');
   await page.getByRole('button', { name: 'Every role a process of its own' }).click();
   await page.getByRole('combobox', { name: 'Search' }).fill('pmmc');

@@ -107,7 +107,7 @@ test('one key steps through the introduction, and the diagrams match the caption
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the introduction is told by tapping @slow', async ({ page }) => {
+  test('the introduction advances by tapping @slow', async ({ page }) => {
     const presentation = new Presentation(page);
     await presentation.open();
     await follow(presentation, () => presentation.button('Next').tap());

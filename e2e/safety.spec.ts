@@ -68,7 +68,7 @@ test('properties show their status and link to the event that last exercised the
   ).toContainText(/reached at event \d+/);
 });
 
-test('the history of an append is bars with the points where they took effect @slow', async ({
+test('the history of an append shows bars with their linearization points @slow', async ({
   page,
 }) => {
   const scope = new Safety(page);
@@ -89,7 +89,7 @@ test('the history of an append is bars with the points where they took effect @s
   await expect(scope.safety.locator('.hist-told')).toContainText('took effect as number 2');
 });
 
-test('a property that breaks stops the run; its proof is shown, lit, and left again @slow', async ({
+test('a violation stops the run; its proof is shown, highlighted and closed @slow', async ({
   page,
 }) => {
   test.slow();
@@ -123,7 +123,7 @@ test('a property that breaks stops the run; its proof is shown, lit, and left ag
 });
 
 for (const theme of THEMES) {
-  test(`axe finds nothing in the safety region, ${theme} @slow`, async ({ page }) => {
+  test(`axe finds nothing in the safety panel, ${theme} @slow`, async ({ page }) => {
     test.slow();
     const scope = new Safety(page);
     await page.goto(`./#paused&theme=${theme}&scenario=life-of-an-append`);

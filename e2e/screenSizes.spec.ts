@@ -95,7 +95,7 @@ for (const [name, { size, theme = 'light', scenario, translated, read }] of Obje
 
 for (const scenario of ['try-it', 'dslabs/d02-single-client'])
   for (const width of [1280, 1440])
-    test(`on a laptop the sentence of every event is whole: ${scenario}, ${width} @slow`, async ({
+    test(`no event narration is truncated on a laptop: ${scenario}, ${width} @slow`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height: 720 });
@@ -108,7 +108,7 @@ for (const scenario of ['try-it', 'dslabs/d02-single-client'])
       }
     });
 
-test('a sheet of paper shows the moment, held upright or not @slow', async ({ page }) => {
+test('printing shows the current snapshot in portrait and landscape @slow', async ({ page }) => {
   await page.goto('./#paused&theme=dark');
   const scope = new Paxoscope(page);
   await scope.step(16);
@@ -129,9 +129,7 @@ test('a sheet of paper shows the moment, held upright or not @slow', async ({ pa
   await expect(scope.button('Play')).toBeVisible();
 });
 
-test('the tab that is open can be told where the system chooses the colours @slow', async ({
-  page,
-}) => {
+test('the open tab is distinguishable with forced colours @slow', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await new Paxoscope(page).openPaused();
   const ground = (name: string) =>

@@ -8,7 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const SLIDES = 8;
 
-test('the clicker alone: a story forth and back, the same words and the same pictures @slow', async ({
+test('the clicker alone: stepping a lesson forwards and backwards shows the same captions and diagrams @slow', async ({
   page,
 }) => {
   // Compares every slide of the lesson in both directions.
@@ -109,7 +109,7 @@ for (const [theme, width, height] of [
   ['dark', 1024, 768],
   ['light', 390, 844],
 ] as const) {
-  test(`nothing jumps between beats, and axe finds nothing: ${theme}, ${width}x${height} @slow`, async ({
+  test(`the layout is stable between slides, and axe finds nothing: ${theme}, ${width}x${height} @slow`, async ({
     page,
   }) => {
     // Axe scans the whole page and measures every contrast.

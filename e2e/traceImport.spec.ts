@@ -47,7 +47,7 @@ test('a faulty trace opens at the line that violates a promise', async ({ page }
   await expect(scope.position).toHaveValue(position);
 });
 
-test('in a long log the instance of the chosen line is in sight @slow', async ({ page }) => {
+test('in a long log, the instance of the selected line is visible @slow', async ({ page }) => {
   const answer = (kind: string, seq: number, ballot: string) =>
     JSON.stringify({ peer: 'S2', kind, from: 'S2', to: 'S1', seq, ballot, value: 'a' });
   const votes = Array.from({ length: 90 }, (_, seq) => answer('accepted', seq, '1.S1'));
@@ -94,7 +94,7 @@ test('a pasted correct trace has no violations; a malformed one names the bad li
   await expect(page.getByText(/^line 100: "kind": expected one of/)).toBeVisible();
 });
 
-test('what only a whole log can show is a doubt, until a person says that it is whole @slow', async ({
+test('a violation that needs a complete log is only possible until the user marks the log complete @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -114,7 +114,7 @@ test('what only a whole log can show is a doubt, until a person says that it is 
   await expect(verdict.getByRole('alert')).toContainText('nobody of the 2 it needs');
 });
 
-test('the logs of three servers are one run, and a person can say who votes @slow', async ({
+test('the logs of three servers merge into one run, and the user can choose the acceptors @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -132,7 +132,7 @@ test('the logs of three servers are one run, and a person can say who votes @slo
   await expect(page.getByText('2 acceptors of 3 peers', { exact: true })).toBeVisible();
 });
 
-test('opened from the stage, a trace has its legend and follows a clicker @slow', async ({
+test('a trace opened from the presentation has its legend and follows a clicker @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
@@ -150,7 +150,7 @@ test('opened from the stage, a trace has its legend and follows a clicker @slow'
   }
 });
 
-test('on a phone, the verdict is in sight and tells long commands apart @slow', async ({
+test('on a phone, the verdict is visible and distinguishes long commands @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);

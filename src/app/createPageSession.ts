@@ -81,7 +81,10 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     originalCluster,
   });
 
-  /** What the user opens gets a history entry. A link has one already, and says in which view it opens. */
+  /**
+   * Adds a history entry for content the user opens. A link already has an entry and names its
+   * view.
+   */
   const openChosen: Session['open'] = (scenario, id) =>
     navigation.visit(() => {
       session.open(scenario, id);

@@ -66,13 +66,13 @@ export interface ProtocolTraits {
   /** Kinds of server-to-server messages, and the request and reply kinds of each phase. */
   readonly messageKinds: readonly PaxosMessage['kind'][];
   readonly phaseMessageKinds: Readonly<Record<'promised' | 'voted', RequestReplyKinds>>;
-  /** What the key/value service returns for an append. */
+  /** The result of an append in the key/value service. */
   readonly appendAnswer: AppendAnswer;
   /**
    * The lesson to open when switching to this protocol from a scenario that does not support it.
    */
   readonly firstLesson: string;
-  /** Whether a lesson shows the log if none of its slides says what to show. */
+  /** Whether a lesson shows the log if none of its slides lists the panels to show. */
   readonly showsLogInLessons: boolean;
   /** Settings for new runs that differ from the defaults assumed for files. */
   readonly newRunSettings: Partial<ProtocolOptions>;

@@ -40,7 +40,7 @@ test('a run as a sequence diagram', () => {
 `);
 });
 
-test('what becomes chosen is noted, and who knows it', () => {
+test('notes each chosen value and the servers that learn it', () => {
   const { text } = writeMermaid(createStartRun('x'));
   expect(text).toContain('  Note over S1,S3: chosen in instance 0: x, at 1.S1\n');
   for (const name of ['S1', 'S2', 'S3'])

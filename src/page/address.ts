@@ -4,7 +4,7 @@ import type { ClusterSettings } from '../scenario/format';
 import type { PageLayout, PageView } from './layout';
 import { optionsIn, parseUrlOptions, type UrlOptions } from './urlHash';
 
-/** Whether a link says what to open, and not only how to show it. */
+/** Whether a link names content to open, rather than only display options. */
 export const namesContent = ({ scenario, run, order, draft }: UrlOptions): boolean =>
   [scenario, run, order, draft].some((option) => option !== null);
 

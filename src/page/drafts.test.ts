@@ -135,7 +135,7 @@ describe('a draft', () => {
     expect(reloaded.slides()[0]).toBe('Newer');
   });
 
-  test('that cannot be recorded says so, and keeps its last version', async () => {
+  test('that cannot be recorded reports an error and keeps its last version', async () => {
     const tab = await introductionWith('Good');
     tab.wait();
     tab.type('x'.repeat(10_001));
@@ -182,7 +182,7 @@ test('two tabs that edit one draft keep both versions', async () => {
 });
 
 describe('when storage is full', () => {
-  test('both versions are kept, closing is questioned, and making room saves it', async () => {
+  test('both versions are kept, closing asks for confirmation, and freeing storage saves it', async () => {
     const tab = await introductionWith('Fits');
     tab.wait();
     tab.local.isFull = true;

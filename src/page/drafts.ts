@@ -11,7 +11,7 @@ import { getSlides } from '../session/slides';
 import type { DraftContent, DraftStorage, StoredDraft } from './draftStorage';
 import { loadScenarioFromText } from './loadScenario';
 
-/** What saving drafts needs from the browser. */
+/** The browser services needed to save drafts. */
 export interface DraftEnvironment {
   readonly storage: DraftStorage;
   newId(): string;
@@ -177,7 +177,7 @@ export function createDrafts(
       (key) => now[key] !== before[key],
     );
     if (targets.length === 0 || !changed || now.playing || !isEdited()) return;
-    // What happens in the run after an edit belongs to the lesson too.
+    // Events that follow an edit are also part of the lesson.
     const target = shownTarget();
     if (target) queueSave(target);
     publish();
@@ -211,7 +211,7 @@ export function createDrafts(
       storage.remove(id);
       targets = targets.filter((target) => target.id !== id);
       if (source?.id === id) source = null;
-      // There may be room for the unsaved ones now.
+      // Storage may now have space for the unsaved drafts.
       for (const draft of storage.list()) if (!draft.isSaved) storage.put(draft.id, draft);
       publish(storage.list());
     },

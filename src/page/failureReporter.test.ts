@@ -33,13 +33,16 @@ test('an exception in a frame does not end playback for good', async () => {
 test.each([
   [true, 'The page has to be reloaded first.', 'reloading'],
   [false, 'The search broke down.', undefined],
-])('a search that fails while the page was updated (%s) says so', async (updated, told, by) => {
-  const { session, state, explorer } = await openTestPage('scenario=opening', {
-    isUpdated: async () => updated,
-  });
-  const exploring = getExploreController(session);
-  exploring.explore();
-  explorer.latest().listener.failed('The search broke down.');
-  await expect.poll(() => exploring.store.getState().failure).toBe(told);
-  expect(state().problem?.recovery).toBe(by);
-});
+])(
+  'a search that fails while the page was updated (%s) reports the update',
+  async (updated, told, by) => {
+    const { session, state, explorer } = await openTestPage('scenario=opening', {
+      isUpdated: async () => updated,
+    });
+    const exploring = getExploreController(session);
+    exploring.explore();
+    explorer.latest().listener.failed('The search broke down.');
+    await expect.poll(() => exploring.store.getState().failure).toBe(told);
+    expect(state().problem?.recovery).toBe(by);
+  },
+);

@@ -4,7 +4,7 @@ import type { Session } from '../session/session';
 /** Reports unexpected errors, telling the user how to continue without losing the run. */
 export interface FailureReporter {
   report(error: Error): Promise<void>;
-  /** Makes a failed search say so if the cause is a new deployment. */
+  /** Reports a new deployment if it is the cause of a failed search. */
   wrapExplorer(explorer: Explorer): Explorer;
 }
 

@@ -67,7 +67,7 @@ describe('Back and Forward', () => {
     }
   });
 
-  test('return to what was done by hand, to the view, and to a file', async () => {
+  test('restore the user’s actions, the view and an opened file', async () => {
     const { session, history, state, shows, layout } = await tabAt(INTRO);
     await session.scenarios.openById('opening');
     session.playback.step();

@@ -3,7 +3,7 @@ import { displayOptions, hashOf, namesContent, scenarioOptions, withView } from 
 import { capturePlace, type Place, type PlaceHolder, restorePlace } from './place';
 import { parseUrlOptions, type UrlOptions } from './urlHash';
 
-/** What the page stores with an entry of the browser's history. */
+/** The state stored with a browser history entry. */
 export interface HistoryEntry {
   readonly key: string;
   /** An address that opens what the entry showed, for when its own address names nothing; null if there is none. */

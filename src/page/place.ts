@@ -7,7 +7,7 @@ import type { Drafts } from './drafts';
 import type { LayoutStore, PageLayout } from './layout';
 import type { ImportedContent } from './pageSession';
 
-/** The stores that together say what is on the screen. */
+/** The stores that determine the page's content. */
 export interface PlaceHolder {
   readonly session: Session;
   readonly layout: LayoutStore;
@@ -16,7 +16,7 @@ export interface PlaceHolder {
   readonly drafts: Drafts;
 }
 
-/** Where the user was: what Back and Forward return to. It holds the actions of the run, not its snapshots. */
+/** The page state that Back and Forward restore. It holds the run's actions, not its snapshots. */
 export interface Place
   extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'> {
   readonly course: RunPath;

@@ -4,8 +4,9 @@ import type { SavedSessionStorage } from './pageSession';
 import { selectionTargetSchema } from './sessionLink';
 
 /**
- * Earlier releases kept a written lesson only in the saved session. Copies it to the drafts before the session is overwritten.
- * Such a session cannot be told from one in which a lesson file was open, so that becomes a draft too.
+ * Earlier releases kept an edited lesson only in the saved session. Copies it to the drafts before
+ * the session is overwritten. Such a session is indistinguishable from one in which a lesson file
+ * was open, so that becomes a draft too.
  */
 export async function rescueDrafts(
   sessions: SavedSessionStorage,

@@ -6,7 +6,7 @@ import { parseUrlOptions } from './urlHash';
 
 const { scenarios } = JSON.parse(readFileSync('public/scenarios/index.json', 'utf8'));
 
-// The lab tests have no slides to speak of, and long runs before their first remark.
+// The lab tests have few slides, and long runs before their first note.
 const lessons = scenarios.map(({ id }) => id).filter((id) => !/^(mit-|dslabs)/.test(id));
 
 test.each(lessons)('a link to %s presents its first slide, and can be shared', async (id) => {

@@ -16,7 +16,7 @@ export interface Bug<R> {
 
 /** Kept separate from the bug itself, because only the bug list needs these texts. */
 export interface BugDescription {
-  /** What the bug does, compared with the correct protocol. */
+  /** How the bug differs from the correct protocol. */
   readonly summary: string;
   /** How to trigger it. */
   readonly hint: string;

@@ -7,7 +7,7 @@ import type { Value } from './value';
 import type { LegendEntry, LogMarker, MessageView } from './viewModels';
 import type { Vote } from './vote';
 
-// What the presenters of leader-based protocols share.
+// Helpers shared by the presenters of leader-based protocols.
 
 export const LEADER_LABELS = createProtocolLabels({
   position: 'slot',

@@ -21,7 +21,9 @@ export type ContextFacts = {
   forgot?: boolean;
 };
 
-/** Says what happened and which comparison caused it. `me` is the server's name, such as "S3". */
+/**
+ * Describes the rule and the comparison that triggered it. `me` is the server's name, such as "S3".
+ */
 export type Sentence<Facts> = (because: Facts & ContextFacts, me: string) => PhraseOrString;
 
 /** A description for every rule in `Facts`, a map from rule id to that rule's facts. */

@@ -39,11 +39,13 @@ export interface MessageView {
   readonly coversAllSlots: boolean;
   /** The values that the message proposes or announces as decided. */
   readonly values: readonly SlotValue[];
-  /** What a promise reports as already accepted, and in which ballot. */
+  /** The accepted value that a promise reports, with its ballot. */
   readonly reports: readonly (SlotValue & Vote)[];
   /** The higher ballot that caused a rejection. */
   readonly higherBallot: Ballot | null;
-  /** The acceptors of its slot, if the message names them because membership can change. */
+  /**
+   * The acceptors for the message's slot. Present only if the protocol supports reconfiguration.
+   */
   readonly acceptors?: readonly Address[];
   /** Set for periodic messages and for resends, which a diagram may fold away. */
   readonly routine: 'heartbeat' | 'retry' | null;
@@ -149,9 +151,9 @@ export interface LogMarker {
   readonly title: string;
 }
 
-/** What one server knows about garbage collection. */
+/** One server's view of garbage collection. */
 export interface GarbageCollectionView {
-  /** How far each server is, as far as this one has heard; empty if it is not told. */
+  /** Each server's progress as known to this one; empty if it receives no progress reports. */
   readonly heardProgress: readonly ServerProgress[];
   /** The servers that, as far as this one knows, hold up garbage collection. */
   readonly blockers: readonly Address[];

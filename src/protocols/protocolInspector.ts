@@ -115,7 +115,7 @@ export interface MessageHistory<T extends ProtocolTypes = ProtocolTypes> {
   explanationsAt(eventIndex: number): readonly Explanation[];
 }
 
-/** What allowed a server to send a message. */
+/** The evidence that allowed a server to send a message. */
 export interface MessageEvidence {
   /** Empty for a message that needs no quorum. One that covers several slots may have several. */
   readonly quorums: readonly QuorumReport[];

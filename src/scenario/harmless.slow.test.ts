@@ -16,7 +16,7 @@ import {
 } from './randomRun.testkit';
 import { createRun, type Snapshot } from './run';
 
-// Bugs that are said only to slow or stall a cluster must violate no property in random runs, with
+// Bugs documented as only slowing or stalling a cluster must violate no property in random runs, with
 // random network conditions, user actions, restarts and early elections.
 
 const VERBS = [

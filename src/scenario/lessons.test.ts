@@ -67,7 +67,7 @@ describe.each(LESSONS)('%s/%s', (_folder, name, { load, play }) => {
   });
 });
 
-test('a returning server deposes nobody with pre-votes, and takes the lead without them', () => {
+test('a returning server does not depose the leader with pre-votes, but does without them', () => {
   const lesson = load('returning-server.json');
   // The captions describe the pre-vote variant.
   const script = lesson.script.filter(({ verb }) => verb !== 'say');

@@ -90,7 +90,7 @@ export function testKeyValue(effort: Effort): void {
     },
   );
 
-  test('edition 2: a Start far ahead holds up nobody', () => {
+  test('edition 2: a Start far ahead blocks no server', () => {
     fc.assert(
       fc.property(plan, fc.nat({ max: 9 }), ({ turns, ...cluster }, when) => {
         const walk = new CheckedWalk(createRun(scenario([], { ...cluster, edition: 2 })));

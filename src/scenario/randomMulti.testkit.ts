@@ -272,7 +272,7 @@ export function testMultiPaxos(effort: Effort): void {
       effort.expectAtLeast(counts.of('leader.stepDown'), 100);
     });
 
-    test('runs in which whoever misses the leader asks the others first', () => {
+    test('runs with pre-votes', () => {
       const counts = inRuns(effort, 50, { preemption: 'pre-vote' }, (walk) => {
         expectHealed(walk, isSettled);
         expectStable(walk);
@@ -306,7 +306,7 @@ export function testMultiPaxos(effort: Effort): void {
     });
   });
 
-  test('runs in which a server comes back without its disk, and another one dies', () => {
+  test('runs in which a server restarts without its disk, and another one crashes', () => {
     const counts = new RuleCounts();
     const drawn = fc.record({
       peers: fc.integer({ min: 3, max: 5 }),

@@ -109,7 +109,7 @@ const serversUp = ({ world }: Snapshot) =>
 const replicasUp = (snapshot: Snapshot) =>
   serversUp(snapshot).flatMap(({ replica }) => replica?.context ?? []);
 
-/** What the cluster has still to do. */
+/** The cluster's outstanding work. */
 function unfinished(snapshot: Snapshot): string[] {
   const furthest = Math.max(...replicasUp(snapshot).map(({ slotOut }) => slotOut));
   const atServers = serversUp(snapshot).flatMap(({ self, replica, scouts, commanders }) =>
@@ -144,7 +144,7 @@ function expectRecovery(walk: PmmcWalk): void {
   const replicas = snapshot.world.nodes.filter(
     ({ state }) => (state as PmmcServerState | null)?.replica,
   );
-  // A read under a lease is not in the log; linearizability judges it.
+  // A read under a lease is not in the log; the linearizability check covers it.
   const hasLease = serversUp(snapshot).some(({ tenant }) => tenant);
   const calls = snapshot.facts.calls.filter(({ op }) => !hasLease || op !== 'get');
   expectLogAppliedEverywhere({ ...snapshot, facts: { ...snapshot.facts, calls } }, log, replicas);

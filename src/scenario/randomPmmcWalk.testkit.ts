@@ -72,7 +72,10 @@ export class PmmcWalk extends RuleCountingWalk {
     if (replica) this.act(propose(replica, value));
   }
 
-  /** Reconfigures while one replica is down, fills the window, and switches off whoever is no longer needed. */
+  /**
+   * Reconfigures while one replica is down, fills the window, and shuts down the servers that are
+   * no longer needed.
+   */
   replaceMembers(pick: number, other: number): void {
     this.heal(this.retired);
     const absent = pickItem(this.replicas().slice(1), other);

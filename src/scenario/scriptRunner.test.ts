@@ -92,7 +92,7 @@ describe('time', () => {
 });
 
 describe('until', () => {
-  test('goes on as soon as the condition holds', () => {
+  test('continues as soon as the condition holds', () => {
     const { verdict: passed, virtualMs } = verdict([
       START,
       { until: { when: DECIDED, within: 5000 } },
@@ -146,7 +146,7 @@ describe('expect and never', () => {
     expect(verdict([never, START, { run: 1 }])).toMatchObject({ verdict: 'pass' });
   });
 
-  test('never says nothing about what was before', () => {
+  test('a never step does not apply to earlier events', () => {
     const never = { never: { decided: { seq: 0, peers: { is: 1 } } } };
     expect(
       verdict([START, { until: { when: DECIDED, within: 500 } }, never, { run: 500 }]),
@@ -176,7 +176,7 @@ describe('expect and never', () => {
     expect(judged).toBe(5_000);
   });
 
-  test('a failure ends the run: what follows does not happen', () => {
+  test('a failure ends the run and skips the remaining steps', () => {
     const it = play([{ expect: { safe: false } }, START]);
     expect(it.run.isFinished(it.snapshot)).toBe(true);
     expect(it.snapshot.cue.failure).toMatchObject({ step: 0 });
@@ -200,7 +200,7 @@ describe('sent', () => {
     [{ seq: 0, atLeast: 10, atMost: 10 }],
     [{ seq: 1, is: 0 }],
     [{ kind: 'reject', is: 0 }],
-  ])('%j counts what a quiet agreement of three sends', (sent) => {
+  ])('%j counts the messages of an uncontended agreement among three', (sent) => {
     expect(sentAfter(sent)).toBe('pass');
   });
 

@@ -38,7 +38,7 @@ export interface PostedMessage<M> {
 /** How an in-flight message ended. `crashed` means that its receiver was down. */
 export type DeliveryResult = 'received' | 'dropped' | 'crashed';
 
-/** What one event did. Traces, narration and exports are built from this. */
+/** The effects of one event. Traces, narration and exports are built from this. */
 export interface StepOutcome<M> {
   /** The node whose handler ran; null for environment events. */
   readonly node: Address | null;

@@ -213,7 +213,7 @@ describe('crash and restart', () => {
     expect(world.timers.map(({ name }) => name)).toEqual(['b']);
   });
 
-  test('what it sent stays in flight; what arrives meanwhile is dropped', () => {
+  test('its sent messages stay in flight, and arriving messages are dropped', () => {
     const world = applyActions(createToyWorld(), addAction(1), addAction(2, 2), {
       type: 'crash',
       node: 1,
@@ -241,7 +241,7 @@ describe('pause and resume', () => {
     node: 2,
   });
 
-  test('nothing is handled meanwhile, everything else goes on', () => {
+  test('handles nothing while the other nodes continue', () => {
     expect(toyKernel.enabled(paused).map(({ type }) => type)).toEqual(['deliver']);
     const still = getIdleWorld(paused);
     expect(getCounts(still)).toEqual([1, 0, 1]);
@@ -249,7 +249,7 @@ describe('pause and resume', () => {
     expect(still.timers.map(({ name }) => name)).toEqual(['a']);
   });
 
-  test('nothing is lost: what is overdue happens at once, in its order', () => {
+  test('nothing is lost: overdue events happen at once, in order', () => {
     const resumed = applyActions(getIdleWorld(paused), { type: 'resume', node: 2 });
     const steps = playUntilIdle(resumed);
     expect(steps.slice(0, 2).map(({ event }) => [event.type, event.at])).toEqual([
@@ -325,7 +325,7 @@ describe('links', () => {
     ]);
   });
 
-  test('heal: every link is back and nobody is deaf, with network conditions unchanged', () => {
+  test('heal: restores every link and deaf server, with network conditions unchanged', () => {
     const networkConditions = { ...RELIABLE_NETWORK, loss: 0.5 };
     const before = createToyWorld({ weather: networkConditions });
     const world = applyActions(
@@ -382,7 +382,7 @@ describe('network conditions', () => {
     expect(getHeardAt(world, 1)).toEqual([]);
   });
 
-  test('a change holds for what is sent from then on', () => {
+  test('a change applies to messages sent afterwards', () => {
     const networkConditions = { ...RELIABLE_NETWORK, delay: [100, 100] as const };
     const world = applyActions(
       createToyWorld(),
@@ -478,7 +478,7 @@ describe('timers', () => {
     expect(getHeardAt(getIdleWorld(world), 2)).toEqual(['a']);
   });
 
-  test('fired by hand: now, and not again', () => {
+  test('a manually fired timer fires immediately and only once', () => {
     const fired = applyActions(createToyWorld(), setTimerAction(1, 'a'), {
       type: 'fire',
       node: 1,
@@ -587,7 +587,7 @@ function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[])
   return { world, steps };
 }
 
-describe('whatever happens,', () => {
+describe('for any sequence of events,', () => {
   test('a world that went through JSON has the same future', () => {
     fc.assert(
       fc.property(fc.nat(), networkConditions, turns, turns, (seed, sky, past, future) => {
@@ -617,7 +617,7 @@ describe('whatever happens,', () => {
     );
   });
 
-  test('what is enabled is possible, and next is the earliest of it', () => {
+  test('every enabled event is possible, and next is the earliest one', () => {
     fc.assert(
       fc.property(fc.nat(), networkConditions, turns, (seed, sky, plan) => {
         const { world } = worldsOf(createToyWorld({ seed, weather: sky }), plan);

@@ -11,7 +11,7 @@ import { findRelatedBugs } from './relatedBugs';
 
 const load = (lesson: string) => getBundledScenarios('.').load(`${lesson}.json`);
 
-/** What the trace checker finds in a run, written down as a student's servers would. */
+/** The trace checker's findings for a run, logged as a student's servers would log it. */
 function foundInTrace(played: Scenario): readonly string[] {
   const [, ...lines] = runToLogLines(recordRun(played));
   const text = toJsonLines([{ kind: 'cluster', complete: true }, ...lines]);
@@ -20,7 +20,7 @@ function foundInTrace(played: Scenario): readonly string[] {
   );
 }
 
-/** What the simulator finds, which also sees the servers' state. */
+/** The findings of the simulator, which also sees the servers' state. */
 function foundInSimulator(played: Scenario): readonly string[] {
   return (
     recordRun(played)
@@ -36,7 +36,7 @@ const linksOf = (protocol) =>
 
 const isAmnesia = ([id, lesson]) => id === 'SD-promise-monotone' && lesson === 'bugs/amnesia-np';
 
-test.each(['basic', 'multi'] as const)('%s: every property links to a story', (protocol) => {
+test.each(['basic', 'multi'] as const)('%s: every property links to a lesson', (protocol) => {
   expect(
     IMPORTED_PROPERTIES.filter(({ id }) => findRelatedBugs(protocol, id).length === 0),
   ).toEqual([]);
@@ -61,7 +61,7 @@ test.each(linksOf('pmmc'))('%s is violated in %s', (id, lesson) => {
   expect(foundInSimulator(load(lesson))).toContain(WITH_LEADER[id] ?? id);
 });
 
-// A trace shows a forgotten promise only through what the acceptor does next. In the story it accepts a lower ballot.
+// A trace shows a forgotten promise only through the acceptor's next action. In the lesson it accepts a lower ballot.
 test('a forgotten promise is found as SD-promise-monotone once a lower ballot is promised', () => {
   const lesson = load('bugs/amnesia-np');
   expect(foundInSimulator(lesson)).toContain('SD-promise-monotone');

@@ -73,8 +73,8 @@ function beginningsOf(statements: readonly LogStatement[], marks: readonly RunMa
 }
 
 /**
- * A marker does not always start a run: a test may reuse the previous cluster, and servers that
- * share a file each declare it.
+ * Whether a marker (a test title or a cluster declaration) starts a new run. It may not: a test can
+ * reuse the previous cluster, and servers that share a log file each declare the cluster.
  */
 function startsNewRun(
   run: Head,

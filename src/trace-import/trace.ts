@@ -23,7 +23,7 @@ export interface ImportedTrace {
   readonly names: readonly string[];
   /** The file numbers peers from 0, so its peer 0 is S1. */
   readonly isFromZero?: boolean;
-  /** What a step's `line` counts: lines of a file, or states of a model checker's trace. */
+  /** The unit of a step's `line`: lines of a file, or states of a model checker's trace. */
   readonly unit: 'line' | 'state';
   /** The merged files, with their line number offsets. Empty for a single file. */
   readonly files: readonly ImportedFile[];

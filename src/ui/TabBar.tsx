@@ -32,7 +32,7 @@ export function TabBar({ name, tabs, open, onOpen, prefix }: TabBarProps) {
             className="tab-bar-tab"
             id={`${prefix}-tab-${id}`}
             aria-controls={`${prefix}-panel`}
-            // Radix reports only changes, but choosing the open tab can pin it.
+            // Radix reports only tab changes, but `onOpen` must also run for a click on the open tab.
             onClick={() => onOpen(id)}
           >
             {label}

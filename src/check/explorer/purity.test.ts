@@ -54,7 +54,7 @@ describe('the purity check', () => {
   });
 });
 
-describe('what an ignored message must not do', () => {
+describe('restrictions on ignored messages', () => {
   const counting = counter(({ count }) => ({ count: count + 1 }));
 
   test('does not happen in model E', () => {

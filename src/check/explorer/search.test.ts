@@ -317,7 +317,7 @@ describe('a path is reordered for readability', () => {
   });
 });
 
-/** What the last step of a path violates. Every step must be enabled. */
+/** The property that the last step of a path violates. Every step must be enabled. */
 function endOf<M>(
   space: StateSpace<SystemAction<M>>,
   path: readonly SystemAction<M>[],

@@ -77,7 +77,7 @@ describe('a long history', () => {
       return append(`C${i % 10}`, 'x', `${i} `, [i, i + 9], told.join(''));
     });
 
-    test('and tell the truth', () => {
+    test('and get the correct verdict', () => {
       const answer = soonJudged(appends);
       expect(answer.verdict).toBe('linearizable');
     });

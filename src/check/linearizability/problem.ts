@@ -9,7 +9,6 @@ import {
 import { getObservablePending } from './pending';
 import { createTextTable, type TextTable } from './textTable';
 
-/** An operation and its index in the history. */
 export interface IndexedOperation {
   readonly operation: HistoryOperation;
   readonly index: number;

@@ -2,7 +2,10 @@ import { getServerDataAt } from '../../cluster/serverData';
 import type { ObservedStep, ServerData } from '../../cluster/world';
 import type { Address } from '../../sim/address';
 
-/** What a server held before a step, in memory or on disk. A disk that the step's restart discards does not count. */
+/**
+ * A server's data before a step, in memory or on disk. A disk that the step's restart discards does
+ * not count.
+ */
 export function keptBefore({ before, event }: ObservedStep, server: Address): ServerData | null {
   return event.type === 'restart' && event.storage === 'lost'
     ? null

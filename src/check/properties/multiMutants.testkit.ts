@@ -39,7 +39,7 @@ interface BySlot<T = string> {
   readonly [slot: number]: T;
 }
 
-/** What a promise reported. */
+/** The votes that a promise reported. */
 interface Report {
   /** "1.S1:x" */
   readonly votes?: BySlot;
@@ -82,7 +82,7 @@ export interface MultiMutant {
   /** The step is a restart with `was` on disk. */
   readonly restart?: true;
   readonly others?: { readonly [server: number]: ServerSketch };
-  /** What it sends to S2 in the step. */
+  /** The messages sent to S2 in the step. */
   readonly says?: readonly MultiMessage[];
   /** Each slot's facts before the step. */
   readonly known?: BySlot<Partial<SlotFacts>>;

@@ -76,7 +76,7 @@ describe('a history written as Jepsen’s JSON', () => {
     );
   });
 
-  test('gives the checker what the run gave it', () => {
+  test('gives the checker the same history as the run', () => {
     const run = createKvRun('v', 'multi');
     const operations = operationsIn(writeJepsenJson(run).text);
     expect(operations.map(({ op }) => op)).toEqual(['put', 'append', 'get']);

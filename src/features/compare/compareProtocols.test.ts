@@ -89,7 +89,7 @@ describe('the scenarios from the lecture slides', () => {
   });
 });
 
-describe('what is carried over', () => {
+describe('actions that are carried over', () => {
   const cluster = { clerks: 2, seed: 3 };
   const call = (clerk: string, at: number, to?: string[]) => ({
     at,
@@ -154,7 +154,7 @@ describe('what is carried over', () => {
   });
 });
 
-describe('what is omitted and counted', () => {
+describe('actions that are omitted and counted', () => {
   test('actions on single messages, and calls specific to one protocol', () => {
     const told = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }]);
     const branch = played(told);

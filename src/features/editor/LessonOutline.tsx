@@ -76,7 +76,7 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
   );
 }
 
-/** Says whether the lesson is saved, and where to find it again. */
+/** Shows whether the lesson is saved, and where to find it again. */
 function DraftStatus() {
   const { all, openId } = useStore(usePageSession().drafts.store);
   const draft = all.find(({ id }) => id === openId);

@@ -47,7 +47,7 @@ describe('summarizing a search result', () => {
     expect(headline).not.toContain('safe');
   });
 
-  test('a run that needs a wrong clock says so', () => {
+  test('reports when a run needs a faulty clock', () => {
     const earlyExpiry = { acceptor: 'S2', holder: 'S1' };
     const found = createSearchResult({
       verdict: 'violation',
@@ -80,7 +80,7 @@ describe('summarizing a search result', () => {
     );
   });
 
-  test('a bug that only slows the cluster is not said to violate anything', () => {
+  test('a bug that only slows the cluster is not reported as a violation', () => {
     const verdict = summarizeSearchResult(createSearchResult({}), {
       ...ASKED,
       broken: ['no-back-off'],
@@ -193,7 +193,7 @@ test('a proof is described in advance', () => {
   });
 });
 
-describe('what a search covers', () => {
+describe('search scope', () => {
   const covered = (script: readonly unknown[], cluster: object = {}) => {
     const run = createRun(scenario(script, cluster), true);
     return describeWorkload(playUntil(run, run.initial, 50));

@@ -51,7 +51,7 @@ export interface SearchQuery {
   readonly goal: string | null;
   /** The one property that is checked; null for all of them, or for a condition. */
   readonly property: string | null;
-  /** What it looks for has happened before its start, so no search is run. */
+  /** The target was reached before the starting point, so no search is run. */
   readonly priorViolation: Violation | null;
   readonly scope: Scope;
   readonly isPruned: boolean;

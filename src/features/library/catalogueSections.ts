@@ -50,7 +50,7 @@ export function getCatalogueSections(
   return [{ category: 'Recent', title: 'Recent', entries: latest }, ...all];
 }
 
-/** The drafts whose titles have all words of a search. */
+/** The drafts whose titles contain every word of the search text. */
 export const draftsMatching = (drafts: readonly StoredDraft[], text: string): StoredDraft[] =>
   drafts.filter(({ title }) =>
     wordsOf(text).every((word) => `${title} drafts`.toLowerCase().includes(word)),

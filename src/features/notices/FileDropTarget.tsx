@@ -9,7 +9,7 @@ const isField = (target: EventTarget | null) =>
   target instanceof HTMLTextAreaElement ||
   target instanceof HTMLSelectElement;
 
-/** Captures the hash of a pasted link, which says what to open. */
+/** Captures the hash of a pasted link. */
 const APP_LINK_PATTERN = /^https?:\/\/\S+?(#\S+)$/;
 
 /** Opens a scenario or trace that is dropped or pasted anywhere on the page. */

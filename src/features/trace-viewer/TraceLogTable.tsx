@@ -15,8 +15,7 @@ import {
 } from '../../trace-import/trace';
 
 /**
- * What each peer had promised, accepted and decided at the selected line, as far as the trace
- * reports it.
+ * Each peer's promise, vote and decision at the selected line, as far as the trace reports them.
  */
 export function TraceLogTable({
   trace,

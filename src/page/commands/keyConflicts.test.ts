@@ -49,7 +49,7 @@ test('two commands on one key are detected, also in a lesson', () => {
   expect(conflictsOf([step, kill], 'beats')).toEqual([]);
 });
 
-describe('a key means one thing', () => {
+describe('key bindings do not conflict', () => {
   const LESSON = scenario([{ say: 'A' }, { run: 30 }, { say: 'B' }, { run: 100 }]);
   const layout = createLayoutStore();
   const place = { layout, panel: 'Cluster' } as const;

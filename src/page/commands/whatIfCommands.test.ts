@@ -48,7 +48,7 @@ describe('a message that has arrived', () => {
     expect(forkOf('Deliver it first')).toBe(late.sentEventIndex);
   });
 
-  test('can find its receiver dead', () => {
+  test('can find its receiver crashed', () => {
     const { session, state, late, endEventIndex } = atTheEnd();
     const row = getWhatIfCommands(session, 'message', late.id).find(({ label }) =>
       label.startsWith('Kill'),

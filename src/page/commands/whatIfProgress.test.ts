@@ -112,7 +112,7 @@ describe('a what-if ends with its outcome', () => {
     expect(page.finish()).toBe(`Nothing is decided. ${reason}`);
   });
 
-  test('an election is held where messages are delivered by hand and take no time', () => {
+  test('an election is held with manual, instant delivery', () => {
     const script = [{ say: 'A' }, { propose: { peer: 'S1', value: 'x' } }];
     const page = whatIfIn(createLessonFixture(script, { protocol: 'multi', delivery: 'manual' }));
     page.click(1);
@@ -138,7 +138,7 @@ describe('the calls of the lesson', () => {
     expect(page.calls().map(({ request }) => request.call.value)).toEqual(['x', 'y']);
   });
 
-  test('are retried by their client where messages are delivered by hand', () => {
+  test('are retried by their client with manual delivery', () => {
     const script = [{ say: 'A' }, { call: { clerk: 'C1', op: 'put', key: 'k', value: 'x' } }];
     const page = whatIfIn(
       createLessonFixture(script, { protocol: 'multi', clerks: 1, delivery: 'manual' }),

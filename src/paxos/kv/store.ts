@@ -51,7 +51,7 @@ export function findAnsweringSession(
   return session && session.id >= id ? session : null;
 }
 
-/** What an append returns: nothing in the MIT lab, the new value in DSLabs. */
+/** The result of an append: nothing in the MIT lab, the new value in DSLabs. */
 export type AppendAnswer = 'nothing' | 'value';
 
 /** Applies an operation at most once; a repeated log entry changes nothing. */

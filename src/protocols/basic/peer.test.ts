@@ -27,7 +27,7 @@ describe('Start and Status', () => {
     expect(office.statuses(0)).toEqual(['decided x', 'decided x', 'decided x']);
   });
 
-  test('Start joins an instance that somebody else has started', () => {
+  test('Start joins an instance that another peer has started', () => {
     const office = new BasicTestCluster(3).start(1, 0, 'x').start(2, 0, 'y').start(3, 0, 'z').run();
     for (let seq = 0; office.status(1, 0) === 'pending'; seq = (seq + 1) % 3)
       office.retry(seq + 1, 0).run();

@@ -65,7 +65,10 @@ export function raiseMax(peer: Peer, seq: number): Peer {
   return seq > peer.max ? { ...peer, max: seq } : peer;
 }
 
-/** What survives a crash: acceptor registers, decisions and Done values. Proposers are lost. */
+/**
+ * The state that survives a crash: acceptor registers, decisions and Done values. Proposers are
+ * lost.
+ */
 export interface DurablePeer {
   readonly instances: IntMap<Pick<PaxosInstance, 'acceptor' | 'learner'>>;
   readonly done: readonly number[];

@@ -155,7 +155,7 @@ describe('the value of phase 2', () => {
   });
 });
 
-describe('what does not count', () => {
+describe('replies that do not count', () => {
   const late = { rule: 'proposer.ignoreReply', to: [], timers: [] };
 
   test('a promise of an earlier ballot', () => {

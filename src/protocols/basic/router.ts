@@ -173,9 +173,7 @@ function updateMax(rules: PeerRules, peer: Peer, seq: number): Peer {
   return max === peer.max ? peer : { ...peer, max };
 }
 
-/**
- * Done(seq) speaks only for this application. Nothing is forgotten until every peer has called it.
- */
+/** Done(seq) applies only to this peer. Nothing is forgotten until every peer has called it. */
 function done(rules: PeerRules, peer: Peer, seq: number): ActorStep<Peer, BasicMessage> {
   const effects: Effects = [explain('library.done', { seq, before: getOwnDone(peer) })];
   return { state: receiveDone(rules, peer, peer.self, { done: seq }, effects), effects };

@@ -209,7 +209,7 @@ describe('two candidates', () => {
     expect(cluster.state(1).leader.context.ballot?.round).toBeGreaterThan(10);
   });
 
-  test.each(['wait', 'backoff'] as const)('one of them gives way: %s', (preemption) => {
+  test.each(['wait', 'backoff'] as const)('one of them yields: %s', (preemption) => {
     const cluster = rivals(preemption);
     for (let i = 0; i < 4; i++)
       cluster.deliver(cluster.take(({ message }) => message.kind === 'p1a'));

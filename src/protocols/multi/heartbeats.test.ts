@@ -103,7 +103,7 @@ describe('a server that has applied less than was announced', () => {
     expect(leading().reply(3, 5, { of: 4 }).said).toEqual([]);
   });
 
-  test('gets sixty-four at once, and asks for more with its next reply', () => {
+  test('gets sixty-four at once, and requests more with its next reply', () => {
     const chair = new LeaderHarness(3).lead().knows(slots(1, 200), 200).reply(3, 10, { of: 200 });
     expect(chair.said).toEqual([`S3: decision 1.S1 from 11: ${alphabet(11, 74).join()} #1`]);
   });

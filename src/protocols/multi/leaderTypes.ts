@@ -9,7 +9,7 @@ import type { LearnerContext } from './learnerRules';
 import type { HeartbeatReply, P1B, P2B, PreVote, PreVoteReply } from './messages';
 import type { MultiSettings, MultiTimeouts } from './settings';
 
-/** What one acceptor reported with its promise for the current ballot. */
+/** One acceptor's report in its promise for the current ballot. */
 export interface PromiseReport {
   readonly from: Address;
   readonly accepted: IntMap<Vote>;

@@ -141,7 +141,7 @@ describe('the leader announces decisions up to a slot', () => {
     expect(step.told).toEqual(['decide 1=a by its vote', 'decide 3=c by its vote', 'apply 1..1']);
   });
 
-  test('what is decided already keeps its value', () => {
+  test('a decided slot keeps its value', () => {
     const step = take(holding('2=b', 0), upTo(2, '1=1.S1:a 2=1.S1:b'));
     expect(step.told).toEqual(['decide 1=a by its vote', 'apply 1..2']);
   });

@@ -33,12 +33,12 @@ function merge([decided, executed = 0, cleared = 0]: [string, number?, number?],
   };
 }
 
-describe('what a majority reports of a slot (PMMC 2.4, pmax):', () => {
+describe('the reports of a majority for one slot (PMMC 2.4, pmax):', () => {
   test('nothing at all: nothing is open', () => {
     expect(merge([''], {}, {})).toEqual({ known: '', open: '', last: 0 });
   });
 
-  test('a vote is taken over, whoever reports it', () => {
+  test('a vote is adopted from any acceptor that reports it', () => {
     const taken = { known: '', open: '1=a of 1.S2', last: 1 };
     expect(merge([''], { votes: '1=1.S2:a' }, {})).toEqual(taken);
     expect(merge([''], {}, { votes: '1=1.S2:a' })).toEqual(taken);
@@ -62,7 +62,7 @@ describe('what a majority reports of a slot (PMMC 2.4, pmax):', () => {
     );
   });
 
-  test('known to be chosen: it is learned, and not proposed, whatever the votes say', () => {
+  test('a value reported as chosen is learned and not proposed, regardless of the votes', () => {
     expect(merge([''], { votes: '1=3.S3:z' }, { decided: '1=a' })).toEqual({
       known: '1=a',
       open: '',
@@ -96,7 +96,7 @@ describe('what a majority reports of a slot (PMMC 2.4, pmax):', () => {
   });
 });
 
-describe('what the server itself knows', () => {
+describe('a local decision', () => {
   test('is neither learned nor proposed again', () => {
     const own = { votes: '1=1.S1:a 2=1.S1:b 3=1.S1:c', decided: '1=a 3=c' };
     expect(merge(['1=a 3=c', 1], own, { votes: '1=1.S1:a', decided: '1=a' })).toEqual({
@@ -106,7 +106,7 @@ describe('what the server itself knows', () => {
     });
   });
 
-  test('counts for the next free slot, even if nobody reports it', () => {
+  test('counts for the next free slot, even if no acceptor reports it', () => {
     expect(merge(['1=a 2=b', 2], {}, {})).toEqual({ known: '', open: '', last: 2 });
   });
 
@@ -116,7 +116,7 @@ describe('what the server itself knows', () => {
   });
 });
 
-describe('what another server has garbage-collected', () => {
+describe('slots that another server has garbage-collected', () => {
   test('is applied by everybody: no gap, and no no-op', () => {
     // S2 has garbage-collected slots 1 to 3. S1 has executed them but not yet heard that all others
     // have.

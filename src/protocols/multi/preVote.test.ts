@@ -17,7 +17,7 @@ function miss(cluster: ReturnType<typeof five>, server: number, checks: number) 
 }
 
 describe('the only server that cannot hear the leader', () => {
-  test('asks, learns that there is a leader, and deposes nobody', () => {
+  test('asks, learns that there is a leader, and does not depose it', () => {
     const cluster = miss(five(), 5, 3);
     expect(cluster.said).toEqual([1, 2, 3, 4].map((to) => `S${to}: pre-vote 1.S5 #1`));
     cluster.run();

@@ -30,7 +30,7 @@ describe('the normal case', () => {
     expect(cluster.log(1)).toBe('1=a 2=b 3=c');
   });
 
-  test('nobody sends anything to itself', () => {
+  test('no server sends a message to itself', () => {
     const cluster = createClusterWithLeader(5).propose(1, 'a').run().beat(1).run();
     expect(cluster.sent.filter(({ from, to }) => from === to)).toEqual([]);
   });
@@ -66,7 +66,7 @@ describe('the normal case', () => {
     expect(counts(cluster).decision).toBeUndefined();
   });
 
-  test('what arrives twice changes nothing', () => {
+  test('a duplicate message changes nothing', () => {
     const once = createClusterWithLeader().propose(1, 'a', 'b').run().beat(1).run().beat(1).run();
     const twice = createClusterWithLeader().propose(1, 'a', 'b').run().beat(1).run().beat(1).run();
     for (const envelope of twice.sent.slice()) twice.deliver(envelope).run();

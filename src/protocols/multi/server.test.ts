@@ -32,7 +32,7 @@ describe("DSLabs' status of a slot", () => {
     expect([firstNonCleared(blank), lastNonEmpty(blank)]).toEqual([1, 0]);
   });
 
-  test('says what is accepted, what is known to be chosen, and what is cleared', () => {
+  test('reports slots as accepted, chosen or garbage-collected', () => {
     const server = holding('3=1.S1:c 4=1.S2:z 6=1.S1:f', '4=d 5=e', 2);
     const slots = [1, 2, 3, 4, 5, 6, 7];
     expect(slots.map((slot) => getMultiSlotStatus(server, slot))).toEqual([
@@ -135,7 +135,7 @@ describe('a crash with the disk intact', () => {
     expect(cluster.log(1)).toBe('1=a 2=b');
   });
 
-  test('neither does a candidate whose P1As nobody got', () => {
+  test('neither does a candidate whose P1As were all lost', () => {
     const cluster = new MultiTestCluster(3, { toSelf: 'message' }).campaign(1);
     expect(highest(cluster, 1)).toBe('1.S1');
     cluster

@@ -35,7 +35,7 @@ export function createMultiServer(
   };
 }
 
-/** What survives a crash. A leader restarts as a follower and never reuses a ballot. */
+/** The state that survives a crash. A leader restarts as a follower and never reuses a ballot. */
 export interface DurableMultiServer {
   readonly acceptor: AcceptorState;
   readonly learner: LearnerState;

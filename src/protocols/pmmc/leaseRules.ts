@@ -107,9 +107,11 @@ export function lapseAndAsk(holder: LeaseHolderContext): HolderUpdate {
 }
 
 /**
- * Waiting for one lease is enough, and the old acceptors need not be asked. Every slot of the old configuration is chosen
- * by now. Any majority of later grants by its acceptors therefore reports its last slot, which their holder must apply
- * before it reads, and applying it moves that holder on too. Earlier grants end within one lease.
+ * Moves the lease to a new configuration. The replica waits one lease length, so that earlier
+ * grants expire, and need not ask the old acceptors. Every slot of the old configuration is chosen
+ * by now, so any later majority of grants by the old acceptors reports its last slot. A replica
+ * holding those grants must apply that slot before it reads, which moves it to the new
+ * configuration too.
  */
 export function move(
   holder: LeaseHolderContext,

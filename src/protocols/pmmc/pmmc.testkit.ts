@@ -112,7 +112,7 @@ export class PmmcTestCluster extends TestNetwork<PmmcServer, PmmcMessage, PmmcCa
     );
   }
 
-  /** What a replica has performed: "a b". */
+  /** The commands a replica has performed: "a b". */
   performed(server: Address): string {
     const { decisions, slotOut = 1 } = this.state(server).replica?.context ?? {};
     const values: Value[] = [];

@@ -120,7 +120,7 @@ export const createAcceptorForSettings = ({ improvements }: PmmcSettings) =>
 /** The data available from both a running server and a crashed server's disk. */
 export type PmmcRecords = Pick<PmmcServer, 'protocol' | 'replica' | 'acceptor'>;
 
-/** What survives a crash. Scouts, commanders and the leader's proposals are lost. */
+/** The state that survives a crash. Scouts, commanders and the leader's proposals are lost. */
 export interface DurablePmmcServer {
   readonly protocol: 'pmmc';
   readonly replica: ReplicaState | null;

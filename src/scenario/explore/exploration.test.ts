@@ -56,7 +56,7 @@ describe('a bug', () => {
   });
 });
 
-describe('what may happen is bounded by', () => {
+describe('a search is bounded by', () => {
   const hard = { kind: 'goal', condition: { decided: { seq: 0, peers: { atLeast: 1 } } } } as const;
   const stuck = [{ start: { peer: 'S1', seq: 0, value: 'a' } }];
 
@@ -110,7 +110,7 @@ describe('what may happen is bounded by', () => {
     });
   });
 
-  test('losses: a message that may be lost is one more thing that can happen', () => {
+  test('losses: allowing a loss adds a possible step', () => {
     const at = (losses: number) =>
       runExploration(createExploreRequest(stuck, {}, { bounds: { losses } })).states;
     expect(at(1)).toBeGreaterThan(at(0));

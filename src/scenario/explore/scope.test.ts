@@ -54,7 +54,7 @@ describe('PMMC rounds start at 0', () => {
     expect(runExploration(request, NO_WALKS).states).toBe(unbounded.states);
   });
 
-  test('a round that nobody reaches is reported as untested', () => {
+  test('a round that no server reaches is reported as untested', () => {
     const bounds = { rounds: 1 };
     const finding = runExploration({ ...createProofRequest(size, []), bounds }, NO_WALKS);
     expect(describeCaveats(finding, bounds)).toEqual([
@@ -73,7 +73,7 @@ test('a round that is reached is not reported as untested', () => {
   expect(describeCaveats(finding, bounds)).toEqual([]);
 });
 
-test('the correct lease breaks only with a wrong clock, and the verdict says so', () => {
+test('the correct lease fails only with a faulty clock, and the verdict reports that', () => {
   const { scenario } = decodeScenario(readFileSync('public/scenarios/pmmc/lease.json', 'utf8'));
   const run = createRun(scenario);
   let snapshot = run.initial;

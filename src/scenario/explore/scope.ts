@@ -11,7 +11,7 @@ import type { Snapshot } from '../run';
 import { roundOf } from './clusterSystem';
 import type { ExploreRequest, SearchBounds, SearchResult } from './types';
 
-/** What a verdict is about. The page and the command line show it with every verdict. */
+/** The scope of a search. The page and the command line show it with every verdict. */
 export interface Scope {
   readonly start: string;
   readonly bounds: string;
@@ -27,7 +27,7 @@ export function describeScope(request: ExploreRequest, from: string): Scope {
   };
 }
 
-/** What the search learned that changes how its verdict must be read. */
+/** Caveats found during the search that qualify its verdict. */
 export function describeCaveats(
   { earlyExpiry, highestRound }: Pick<SearchResult, 'earlyExpiry' | 'highestRound'>,
   { rounds }: SearchBounds,

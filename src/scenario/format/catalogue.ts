@@ -10,7 +10,7 @@ export interface CatalogueEntry {
   readonly id: string;
   readonly title: string;
   readonly group: string;
-  /** What it is about, in one sentence; for a lab test, preceded by how it differs from the lab’s. */
+  /** A one-sentence summary; for a lab test, preceded by how it differs from the lab’s. */
   readonly says: string;
   /** Length: the number of slides for a lesson, otherwise the approximate number of events. */
   readonly beats?: number;

@@ -58,7 +58,9 @@ const atomDefinitions = {
   kind,
 };
 
-/** Placeholder for a step inside a repeat, replaced by {@link withRepeated}. */
+/**
+ * Placeholder for the schema of a step inside a `repeat` step. {@link withRepeated} replaces it.
+ */
 const repeatedStep = v.unknown();
 
 const step = v.pipe(

@@ -49,7 +49,7 @@ describe('a repeat is expanded', () => {
     ]);
   });
 
-  test('as often as an outer counter says', () => {
+  test('uses an outer counter as its count', () => {
     expect(notes([times(3, [times('$i', [{ note: '$i.$j' }], 'j')])])).toEqual([
       '1.0',
       '2.0',

@@ -199,7 +199,7 @@ export const NO_MATCHES: EventMatches = { eventIndexes: [], searched: 0 };
 export function createEventSearcher(query: EventQuery, vocabulary: VocabularyName = 'papers') {
   let eventIndexes: number[] = [];
   let searched = 0;
-  // The message array grows in place and is replaced on a fork, so it identifies the branch.
+  // Detects a branch switch: a branch appends to its own message array, and a fork gets a new one.
   let branch: RunTrace['messages'] | null = null;
 
   /** Searches at most `max` more events. Returns true when all have been searched. */

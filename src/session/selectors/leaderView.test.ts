@@ -16,7 +16,7 @@ const viewOf = (server: number, ...script: readonly unknown[]) =>
   getLeaderView(playToEnd(script).snapshot, server);
 
 describe('a server’s view of leadership', () => {
-  test('a new server follows nobody and has no state', () => {
+  test('a new server has no leader and no state', () => {
     const view = viewOf(2, check('S1'));
     expect(view).toMatchObject({ status: 'up', adopted: null, executed: 0, cleared: 0 });
     expect(view.leadership).toMatchObject({

@@ -27,7 +27,7 @@ export function obstacleToProgress(snapshot: Snapshot): string | null {
 }
 
 /**
- * What a run has decided and what it has left open, for when nothing new happens any more.
+ * Describes the decided and undecided parts of a run that has settled.
  * @param pending the script's calls that were not made
  */
 export function describeOutcome(snapshot: Snapshot, pending: readonly Step[]): PhraseOrString {

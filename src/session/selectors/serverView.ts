@@ -9,7 +9,7 @@ import type { Address } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { getServerRoles } from './serverRoles';
 
-/** What a presenter may read about a server. */
+/** The server data available to a presenter. */
 export function getServerContext(
   { world, facts }: Snapshot,
   address: Address,

@@ -119,7 +119,7 @@ describe('there is no takeover', () => {
     expect(takeoversOf(played([...led('S1')]))).toEqual([]);
   });
 
-  test('while the leader is gone and nobody leads yet', () => {
+  test('while the leader is down and has no successor yet', () => {
     const branch = played([...led('S1'), { kill: 'S1' }, { run: 20 }]);
     expect(takeoversOf(branch)).toEqual([]);
   });

@@ -32,7 +32,7 @@ interface Querying {
   readonly type: 'querying';
   readonly request: number;
   readonly client: number;
-  /** What is to be written; null for a read. */
+  /** The value to write; null for a read. */
   readonly write: string | null;
   readonly copies: Readonly<Record<number, Copy>>;
 }
@@ -41,7 +41,7 @@ interface Recording {
   readonly type: 'recording';
   readonly request: number;
   readonly client: number;
-  /** What was read; null for a write. */
+  /** The value read; null for a write. */
   readonly read: string | null;
   readonly acks: readonly number[];
 }

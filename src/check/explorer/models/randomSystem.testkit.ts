@@ -25,7 +25,7 @@ const node = fc.nat({ max: NODES - 1 });
 const place = fc.nat({ max: PLACES - 1 });
 const sent = fc.array(fc.tuple(place, fc.nat({ max: MESSAGES - 1 })), { maxLength: 2 });
 const reaction = fc.record({ node, sent });
-/** What each node does with each message. */
+/** Each node's reaction to each message. */
 const handlers = fc.array(fc.option(reaction, { freq: 3 }), {
   minLength: PLACES * NODES * MESSAGES,
   maxLength: PLACES * NODES * MESSAGES,

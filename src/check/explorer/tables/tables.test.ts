@@ -75,7 +75,7 @@ describe('the frontier', () => {
   test.each<[name: string, make: () => Frontier, next: (all: unknown[]) => unknown]>([
     ['queue', createQueueFrontier, (all) => all.shift()],
     ['stack', createStackFrontier, (all) => all.pop()],
-  ])('as a %s gives back what was put in', (_name, make, next) => {
+  ])('as a %s returns the entries that were added', (_name, make, next) => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 600, size: 'max' }), (acts) => {
         const frontier = make();

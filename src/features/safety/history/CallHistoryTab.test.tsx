@@ -23,12 +23,12 @@ const chip = (page: HTMLElement, text: string) => {
 };
 
 describe('the history', () => {
-  test('without clients says what to do', async () => {
+  test('without clients shows instructions', async () => {
     const { page } = await renderWithSession(<CallHistoryTab />, {}, []);
     expect(page.textContent).toContain('This scenario has no clients');
   });
 
-  test('before the first call says what to do', async () => {
+  test('before the first call shows instructions', async () => {
     const { page } = await renderWithSession(<CallHistoryTab />, SERVICE, CALLS);
     expect(page.textContent).toContain('No client has called yet: press Play');
   });

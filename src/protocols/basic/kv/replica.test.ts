@@ -124,7 +124,7 @@ describe('a Status poll', () => {
     expect(replica.state.value).toBe('resting');
   });
 
-  test('answers nobody before everything below is applied', () => {
+  test('sends no reply before all earlier instances are applied', () => {
     const replica = new Upstairs().request(A, 0).poll(null, inA);
     expect(replica.said).toEqual(['+poll 20..20']);
     expect(replica.state.context.applied).toBe(-1);

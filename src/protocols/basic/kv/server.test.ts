@@ -94,7 +94,7 @@ describe('a server that was away', () => {
     expect(shop.server(3).replica.value).toBe('resting');
   });
 
-  test('fills with a no-op what nobody has ever decided', () => {
+  test('fills an undecided instance with a no-op', () => {
     const shop = new BasicKvTestCluster(3);
     // S1 starts instance 0, whose messages are all lost, and instance 1, which is decided.
     shop.ask(1, shop.operation(1, 'append', 'k', 'x')).run(onlyBetween(1));

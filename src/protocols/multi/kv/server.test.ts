@@ -56,7 +56,7 @@ describe('the leader', () => {
     ]);
   });
 
-  test('answers nobody before all earlier slots are applied', () => {
+  test('sends no reply before all earlier slots are applied', () => {
     const shop = led();
     shop
       .ask(1, shop.operation(1, 'append', 'k', 'x'))
@@ -68,7 +68,7 @@ describe('the leader', () => {
     expect(shop.answers).toEqual(['S1 to C1.1: x', 'S1 to C2.1: xy']);
   });
 
-  test('answers nobody without a majority, not even a get', () => {
+  test('sends no reply without a majority, even to a get', () => {
     const shop = led(5);
     shop.ask(1, shop.operation(1, 'get', 'k')).run(onlyBetween(1, 2));
     for (let i = 0; i < 10; i++) shop.beat(1).run(onlyBetween(1, 2));
@@ -141,7 +141,7 @@ describe('a follower', () => {
     expect(shop.answers).toEqual(['S1 to C1.1: x']);
   });
 
-  test('applies what is decided, in order, and answers nobody', () => {
+  test('applies decided commands in order without replying', () => {
     const shop = led();
     for (const value of ['x', 'y', 'z'])
       shop.ask(1, shop.operation(1, 'append', 'k', value)).run(onlyBetween(1, 2));

@@ -127,7 +127,10 @@ const pmmcExecutionOrderProperty = pmmcProperty(
   },
 );
 
-/** R5 as intended: the paper's guard, checked after slot_in has advanced. */
+/**
+ * PMMC's invariant R5 (proposals stay within the window). It is checked after slot_in has advanced,
+ * so slot_in may equal slot_out + WINDOW.
+ */
 const windowProperty = pmmcProperty(
   {
     id: 'PM-window',
@@ -247,7 +250,7 @@ const pmmcGcNeededProperty = pmmcProperty(
       const [first] = getPmmcConfigurations(step.before);
       const cleared = clearedIn(is);
       for (let slot = clearedIn(kept) + 1; slot <= cleared; slot++) {
-        // Before edition 3, the first configuration says how many crashes must be survived.
+        // Before edition 3, the first configuration determines how many crashes must be tolerated.
         const acceptors = is.edition ? getPmmcAcceptorsAt(step.before, slot) : first?.acceptors;
         const bound = getGcBound(progress, acceptors?.length ?? 1);
         if (slot > bound) return { cleared, bound };

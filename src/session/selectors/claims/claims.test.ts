@@ -155,8 +155,8 @@ function lessons() {
     });
 }
 
-// Whether every phrase was said can only be judged together with the random runs, so the stories are judged there again.
-test('every sentence in the stories and the rare cases is true', () => {
+// Phrase coverage can only be checked together with the random runs, so the lessons are checked there again.
+test('every sentence in the lessons and the rare cases is true', () => {
   const judge = new SentenceChecker();
   for (const scenario of [...lessons(), ...RARE_SCENARIOS])
     for (const told of collectRuleSentences(scenario)) judge.judge(told);
