@@ -4,9 +4,12 @@ import type { BrowserHistory, HistoryEntry } from '../page/navigation';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
 import { getPageUrl } from '../page/pageUrl';
 
-/** In local storage the latest session of all tabs, in session storage this tab's. What earlier releases kept here still opens. */
+/**
+ * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved
+ * by earlier releases still open.
+ */
 const SESSION = 'paxoscope.session';
-/** The address at which this tab showed its session. */
+/** The URL at which this tab showed its session. */
 const TAB_HASH_KEY = 'paxoscope.session.address';
 /** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
 const MIGRATED = 'paxoscope.session.migrated';

@@ -243,7 +243,10 @@ function createPageSafetyStore(layout: LayoutStore): SafetyPanelStore {
   return safety;
 }
 
-/** Remembers the cluster of each built-in scenario that is loaded, so that an address names only what differs from it. */
+/**
+ * Remembers the cluster of each loaded built-in scenario, so that the URL lists only the settings
+ * that differ.
+ */
 function rememberingClusters(load: PageOptions['loadScenario']) {
   const clusters = new Map<string, ClusterSettings>();
   return {

@@ -23,7 +23,7 @@ export function scenarioOptions(
   return options;
 }
 
-/** The display options of an address that are still in effect. */
+/** The URL's display options that are still in effect. */
 export function displayOptions(hash: string, layout: PageLayout, theme: string): string[] {
   const link = parseUrlOptions(hash);
   const inEffect = new Map([
@@ -35,7 +35,7 @@ export function displayOptions(hash: string, layout: PageLayout, theme: string):
   return optionsIn(hash).filter((option) => inEffect.get(nameOf(option)));
 }
 
-/** The same address in another view. */
+/** The same URL hash with another view. */
 export const withView = (hash: string, view: PageView): string =>
   hashOf(
     view,

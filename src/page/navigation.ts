@@ -6,13 +6,15 @@ import { parseUrlOptions, type UrlOptions } from './urlHash';
 /** The state stored with a browser history entry. */
 export interface HistoryEntry {
   readonly key: string;
-  /** An address that opens what the entry showed, for when its own address names nothing; null if there is none. */
+  /**
+   * A URL that reopens the entry's content if its own URL names none; null if there is no such URL.
+   */
   readonly reopen: string | null;
 }
 
 export interface BrowserHistory {
   hash(): string;
-  /** Null for an address that was just entered. */
+  /** Null for a URL that was just entered. */
   entry(): HistoryEntry | null;
   newKey(): string;
   push(hash: string, entry: HistoryEntry): void;
@@ -29,9 +31,11 @@ interface NavigationOptions {
   originalCluster(id: string): ClusterSettings | undefined;
 }
 
-/** Keeps the address on what is open, and makes Back and Forward return to where the user was. */
+/**
+ * Keeps the URL in sync with the open content, and makes Back and Forward restore the page state.
+ */
 export interface Navigation {
-  /** Runs what opens the first address of the page. */
+  /** Runs the callback that opens the page's initial URL. */
   start(open: () => Promise<void>): Promise<void>;
   /** Runs `open`, which must replace the open run before it returns, and adds a history entry for the new one. */
   visit<T>(open: () => T): T;
@@ -40,14 +44,14 @@ export interface Navigation {
 export function createNavigation(options: NavigationOptions): Navigation {
   const { page, history, follow, originalCluster } = options;
   const { session, layout, order, drafts } = page;
-  /** Where the user was in each entry. After a reload, only the addresses are left. */
+  /** The page state of each history entry. Only the URLs survive a reload. */
   const places = new Map<string, Place>();
   let key = history.entry()?.key ?? history.newKey();
   /** False while the screen does not yet show the current entry. */
   let isSettled = false;
   let arrivals = Promise.resolve();
 
-  /** Empty for what no address can name: a file, a new run, an edited playlist. */
+  /** Empty for content that has no URL: a file, a new run, an edited playlist. */
   function contentOptions(): readonly string[] {
     const { scenario, scenarioId } = session.store.getState();
     const { openId } = drafts.store.getState();
@@ -121,7 +125,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
   });
 
   layout.subscribe(({ view }, before) => {
-    // The bare address stays bare: it is the one that people bookmark for the page itself.
+    // A URL without a hash is left unchanged, because people bookmark it for the page itself.
     if (view !== before.view) replace(history.hash() && withView(history.hash(), view));
   });
   order.subscribe((now, before) => now?.file !== before?.file && replace(address()));

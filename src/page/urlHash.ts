@@ -78,7 +78,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
   };
 }
 
-/** The options of an address, each as it is written: `seed=3`, `paused`. */
+/** The raw options of a URL hash: `seed=3`, `paused`. */
 export const optionsIn = (hash: string): readonly string[] =>
   repairHash(hash).split('&').filter(Boolean);
 

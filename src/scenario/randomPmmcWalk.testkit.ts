@@ -8,7 +8,7 @@ import type { ReplicaContext } from '../protocols/pmmc/replicaRules';
 import { propose } from './cluster.testkit';
 import { pickItem, RuleCountingWalk } from './randomRun.testkit';
 
-/** The command that is proposed by hand, again and again. */
+/** The command that is repeatedly proposed without a client. */
 export const BY_HAND = 'inc';
 
 /** A non-empty subset. */
@@ -28,7 +28,10 @@ function namedBy({ requests, proposals }: ReplicaContext): readonly number[] {
 export class PmmcWalk extends RuleCountingWalk {
   /** Switched off for good. */
   readonly retired = new Set<number>();
-  /** For each command proposed by hand, the replica that took it; null once that one has lost its disk. */
+  /**
+   * For each command proposed without a client, the replica that received it; null once that
+   * replica has lost its disk.
+   */
   byHand: readonly (number | null)[] = [];
   /** Named by a reconfiguration that may be in flight, although its replica has forgotten it. */
   private readonly named = new Set<number>();

@@ -55,8 +55,8 @@ export function priorViolation({
 }
 
 /**
- * Where to start a search for the violation at event `end`: after the last call, or change of the network or the rules,
- * before it. The bounds are those that the known run keeps to.
+ * The starting point of a search for the violation at event `end`: just after the last call,
+ * network change or bug toggle before it. The bounds are derived from the known run.
  * @param eventAt counts from 1
  */
 export function beforeViolation(

@@ -82,9 +82,11 @@ export interface SearchResult extends SearchProgress {
    * Bugs are enabled, but never behaved differently from the correct protocol during the search.
    */
   readonly asIfRight?: true;
-  /** Where rounds are bounded: no state that was visited has a higher one. */
+  /** If rounds are bounded, the highest round in any visited state. */
   readonly highestRound?: number;
-  /** `run` needs a wrong clock: this acceptor's grant expires while the holder still relies on it. */
+  /**
+   * `run` needs a faulty clock: this acceptor's grant expires while the holder still relies on it.
+   */
   readonly earlyExpiry?: { readonly acceptor: string; readonly holder: string };
   readonly bytes: number;
   /** Approximate probability that two states had the same fingerprint. */
