@@ -172,3 +172,11 @@ test('dragging a peer away from the ring partitions it from the others @slow', a
   await expect(page.getByText(/^Partition: /)).toBeVisible();
   await expect(scope.server('S5, up')).toBeVisible();
 });
+
+test('a labelled button on each card opens the server’s actions', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  await scope.button('Actions for S2').click();
+  await page.getByRole('menuitem', { name: /^Cut off from all/ }).click();
+  await expect(scope.panel('Cluster').locator('[data-cut="true"]')).toHaveCount(4);
+});

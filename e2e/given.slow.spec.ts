@@ -9,13 +9,13 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, trace: 'off' });
 
 /** Each entry has the what-if target, its slide and the lesson's final caption. */
 const LESSONS: readonly (readonly [id: string, about: RegExp, beat: number, last: RegExp])[] = [
-  ['hole-takeover', /^accept .*S1 to S2, slot 1: lose it/, 3, /^And A\?/],
-  ['late-rejections', /^promise .*S1 to S5: lose it/, 3, /what is chosen stays/],
-  ['late-rejections-wrong', /^refusal .*S2 to S4.*: lose it/, 6, /the end of agreement/],
-  ['duel-retry', /^prepare .*S3 to S2: lose it/, 2, /a livelock/],
-  ['duel-wait', /^prepare .*S3 to S2: lose it/, 2, /asked to lead since/],
-  ['duel-backoff', /^prepare .*S3 to S2: lose it/, 2, /costs less/],
-  ['clearing-3', /^decided .*: lose it/, 4, /nobody will ask for/],
+  ['hole-takeover', /^accept .*S1 to S2, slot 1: drop it/, 3, /^And A\?/],
+  ['late-rejections', /^promise .*S1 to S5: drop it/, 3, /what is chosen stays/],
+  ['late-rejections-wrong', /^refusal .*S2 to S4.*: drop it/, 6, /the end of agreement/],
+  ['duel-retry', /^prepare .*S3 to S2: drop it/, 2, /a livelock/],
+  ['duel-wait', /^prepare .*S3 to S2: drop it/, 2, /asked to lead since/],
+  ['duel-backoff', /^prepare .*S3 to S2: drop it/, 2, /costs less/],
+  ['clearing-3', /^decided .*: drop it/, 4, /nobody will ask for/],
   // Only heartbeats are in flight on this slide.
   ['clearing-5', /^S1: crash it/, 6, /grown for ever/],
 ];

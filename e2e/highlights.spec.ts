@@ -174,7 +174,7 @@ function faultsOf(pointed: Locator): Promise<string[]> {
 
 /** Messages that overlap another message or a server. */
 function piledUp(page: Page): Promise<(string | null)[]> {
-  return page.locator('.st-says, .st-server').evaluateAll((all) => {
+  return page.locator('.cluster-message, .cluster-server').evaluateAll((all) => {
     const meet = (a: DOMRect, b: DOMRect) =>
       a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     const boxes = all.map((one) => one.getBoundingClientRect());

@@ -30,18 +30,18 @@ export async function findLayoutProblems(page: Page): Promise<string[]> {
     const controls = 'button, select, input, [role="tab"], [role^="menuitem"]';
     const menu = document.querySelector('[role="menu"]') ? '[role="menu"] ' : '';
     for (const control of all(`${menu}:is(${controls})`)) {
-      if (control.closest('.visually-hidden, .message')) continue;
+      if (control.closest('.visually-hidden, .cluster-label')) continue;
       control.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
       const { left, right, top, bottom } = control.getBoundingClientRect();
       if (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1)
         fail('outside', control, `${left},${top} to ${right},${bottom}`);
       const [x, y] = [(left + right) / 2, (top + bottom) / 2];
-      const there = document.elementsFromPoint(x, y).find((one) => !one.closest('.stage-messages'));
+      const there = document.elementsFromPoint(x, y).find((one) => !one.closest('.cluster-label'));
       if (there && !control.contains(there) && !there.closest('label')?.contains(control))
         fail('covered', control, `by ${there.tagName} ${there.className}`);
     }
 
-    const boxes = all('.card, .clerk rect, .clerk-group').map((one) => ({
+    const boxes = all('.cluster-node, .cluster-client').map((one) => ({
       one,
       box: one.getBoundingClientRect(),
     }));
@@ -55,8 +55,9 @@ export async function findLayoutProblems(page: Page): Promise<string[]> {
         )
           fail('touch', a.one, `and ${nameOf(b.one)}`);
 
-    for (const text of all('.narration, .tab-bar-tab, .card-face, .card-face *')) {
-      if (getComputedStyle(text).overflow === 'visible') continue;
+    for (const text of all('.narration, .tab-bar-tab, .cluster-server, .cluster-server *')) {
+      const isCard = text.matches('.cluster-server');
+      if (!isCard && getComputedStyle(text).overflow === 'visible') continue;
       if (text.scrollWidth > text.clientWidth + 1 || text.scrollHeight > text.clientHeight + 1)
         fail('cut', text);
     }

@@ -75,7 +75,7 @@ test('adding a server by reconfiguration moves the window past the first slot in
   await expect(scope.server('S4, up')).toContainText('replica');
   await scope.server('S1, up').focus();
   await page.keyboard.press('v');
-  await stepTo(page, scope.panel('Cluster').getByText('leads'));
+  await stepTo(page, scope.panel('Cluster').getByText('leads', { exact: true }));
 
   await scope.panel('Inspector').getByRole('button', { name: 'Reconfigure…' }).click();
   const form = page.getByRole('dialog', { name: 'Reconfigure at S1' });
@@ -126,14 +126,14 @@ test('the bug list opens in a page that has loaded no other protocol', async ({ 
 });
 
 for (const [lesson, slide, server, says] of [
-  ['roles', 1, 'S2, up', /leader$/],
+  ['roles', 1, 'S2, up', /^S2leader.*scout0\.S2/],
   ['same-slot', 1, 'S2, up', /^S2replica/],
   ['reconfiguration', 1, 'S5, up', /spare/],
   ['duel-backoff', 3, 'S1, up', /pauses/],
   ['lease', 3, 'S1, up', /has the lease/],
-  ['lease', 4, 'S1, up', /replica, acceptor/],
+  ['lease', 4, 'S1, up', /replica,acceptor/],
   // Crashing does not make it look like an acceptor.
-  ['duel-pings', 3, 'S2, crashed', /^S2crashed✓ decided/],
+  ['duel-pings', 3, 'S2, crashed', /^S2crashedreplica,leaderslot \d✓decided/],
 ] as const) {
   test(`${lesson}, beat ${slide}: the card of ${server} shows what is told of it @slow`, async ({
     page,

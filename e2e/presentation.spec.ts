@@ -152,7 +152,7 @@ test('a lesson is presented with clicker keys, a blank screen, a jump and a what
   await expect(presentation.caption).toContainText('S1 crashes');
 
   const lost = 'prepare 1.S3, S3 to S2';
-  await presentation.button(`${lost}: lose it`).click();
+  await presentation.button(`${lost}: drop it`).click();
   await expect(presentation.caption).toContainText('What if the prepare from S3 to S2 is lost?');
   await expect(presentation.message(lost)).toBeHidden();
   await page.keyboard.press('PageDown');

@@ -67,3 +67,12 @@ function nthResponse(page: Page, url: RegExp, nth: number) {
   let count = 0;
   return page.waitForResponse((response) => url.test(response.url()) && ++count === nth);
 }
+
+test('a message of the user’s choice can be delivered first', async ({ page }) => {
+  await page.goto('./#scenario=two-proposals&view=stage');
+  const message = 'prepare 1.S2, S2 to S3';
+  await page.getByRole('button', { name: `${message}: drop it` }).hover();
+  await page.getByRole('button', { name: `${message}: deliver it` }).click();
+  await expect(caption(page)).toContainText('What if the prepare from S2 to S3 arrives now?');
+  await expect(server(page, 'S3, up')).toContainText('promised1.S2');
+});

@@ -1,6 +1,7 @@
 import type { IntMap } from '../lib/intMap';
 import type { Leadership, LeaderView, SlotView } from './leaderViewModels';
 import type { MessageLegendOptions } from './presenter';
+import { formatTally } from './presenterHelpers';
 import { capitalize, createProtocolLabels, type ProtocolLabels } from './protocolLabels';
 import { getSlotEntries } from './slotLists';
 import type { Value } from './value';
@@ -78,18 +79,18 @@ export const listReports = (votes: IntMap<Vote>): MessageView['reports'] =>
 export const listDecisions = (first: number, values: readonly Value[]): MessageView['values'] =>
   values.map((value, i) => ({ slot: first + i, value }));
 
-/** Empty for a follower. */
+/** Empty for a follower and for an idle leader. */
 export function describeLeaderActivity(
   leadership: Leadership | null,
   { proposal, decided }: SlotView,
 ): string {
   switch (leadership?.leaderStatus) {
     case 'electing':
-      return `${leadership.promises.length} of ${leadership.majority} promises`;
+      return formatTally(leadership.promises.length, 'promise', leadership.majority);
     case 'leading':
       return proposal && decided === null
-        ? `${proposal.votes.length} of ${proposal.majority} votes`
-        : 'leads';
+        ? formatTally(proposal.votes.length, 'vote', proposal.majority)
+        : '';
     case 'backing off':
       return 'pauses';
     default:

@@ -39,9 +39,9 @@ export const getAttemptField = (attempt: number): readonly MessageField[] =>
 
 export const ALL_SERVER_ROLES: readonly ServerRole[] = ['replica', 'leader', 'acceptor'];
 
-/** "acceptor", "replica, leader" or "spare"; empty for a server with all roles. */
-export const formatServerRoles = (roles: readonly ServerRole[]): string =>
-  roles.length === ALL_SERVER_ROLES.length ? '' : roles.join(', ') || 'spare';
+/** Progress towards a majority, such as "has 1 promise, needs 2". */
+export const formatTally = (count: number, noun: 'promise' | 'vote', majority: number): string =>
+  `has ${count} ${noun}${count === 1 ? '' : 's'}, needs ${majority}`;
 
 export const NO_PROGRESS_HEARD: GarbageCollectionView = { heardProgress: [], blockers: [] };
 

@@ -88,7 +88,7 @@ export interface ServerView extends ServerDetails {
 /** The part of a server's view that depends on its protocol. */
 export interface ServerDetails {
   readonly promised: Ballot | null;
-  /** Two or three words; empty if the server only replies. */
+  /** A few words; empty if the server only replies or is an idle leader. */
   readonly activity: string;
   /** The round that its proposer runs in this slot. Null where a leader proposes instead. */
   readonly round: ProposerRound | null;

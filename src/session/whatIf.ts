@@ -4,7 +4,7 @@ import type { UntimedEvent } from '../sim/events';
 import { getManualEventTime } from '../sim/manualEventTime';
 import { getNode } from '../sim/world';
 import { dueCall, type LessonCalls, lessonCallsOf } from './lessonCalls';
-import { describeWhatIfEvent } from './selectors/describeWhatIf';
+import { describeChosenDelivery, describeWhatIfEvent } from './selectors/describeWhatIf';
 import { isRoutineHeartbeat } from './selectors/heartbeats';
 import { isHeartbeat } from './selectors/messageLabels';
 import { describeOutcome } from './selectors/progress';
@@ -172,7 +172,20 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     const { madeAt } = lessonCalls();
     return departures
       .filter((at) => at <= eventIndex && !madeAt.includes(at))
-      .flatMap((at) => describeActionAt(at) ?? []);
+      .flatMap((at) => describeActionAt(at) ?? describeDeliveryAt(at) ?? []);
+  }
+
+  /** Null unless the user chose a message, instead of letting the next one arrive. */
+  function describeDeliveryAt(eventIndex: number): string | null {
+    const { eventAt, snapshotAt, run, departures } = branch();
+    const event = eventAt(eventIndex);
+    if (event?.type !== 'deliver') return null;
+    const before = snapshotAt(eventIndex - 1) as Snapshot;
+    const natural = run.nextUnscripted(before) ?? nextManualEvent(before);
+    const isNatural = natural?.type === 'deliver' && natural.wire === event.wire;
+    return isNatural && eventIndex !== departures[0]
+      ? null
+      : describeChosenDelivery(event.wire, before);
   }
 
   /** Null for an event that was not a user action. */

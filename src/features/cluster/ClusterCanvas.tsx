@@ -1,137 +1,154 @@
-import { type CSSProperties, useCallback, useMemo, useRef, useState } from 'react';
-import type { Point } from '../../lib/geometry';
+import { type ButtonHTMLAttributes, useEffect, useMemo } from 'react';
+import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import { normalizeKeyPress } from '../../page/commands/command';
+import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { partitionNetwork } from '../../session/partitionActions';
-import type { Address } from '../../sim/address';
-import { getMaxLabelLength } from '../../ui/messageLabel';
-import { useMediaQuery } from '../../ui/useMediaQuery';
-import { Clerks } from './Clerks';
-import { ClusterMessages } from './ClusterMessages';
-import { CollapsedClerks } from './CollapsedClerks';
-import { CutLinks } from './CutLinks';
-import { getCardLabels } from './cardLabels';
-import { type CardDrag, DragHint, DragThresholds } from './DragHint';
-import { EmptyHint } from './EmptyHint';
-import { computeClusterLayout } from './geometry/clusterLayout';
-import { getDragZone, getPartitionAfterDrag } from './geometry/dragging';
-import { createMessageRoutes } from './geometry/messageRoutes';
-import { HighlightedRoutes } from './HighlightedRoutes';
-import { LostMessages } from './LostMessages';
-import { LoopbackLinks, NetworkLinks } from './NetworkLinks';
-import { PartitionWalls } from './PartitionWalls';
-import { ServerCard } from './ServerCard';
-import type { CanvasMetrics } from './useCanvasMetrics';
-import { usePartitionSides } from './usePartitionSides';
+import {
+  useActions,
+  usePageSession,
+  useRenderClock,
+  useSession,
+} from '../../page/hooks/useSession';
+import { renderPhrase } from '../../paxos/phrase';
+import { getMessageAccessibleName, isHeartbeat } from '../../session/selectors/messageLabels';
+import type { Session } from '../../session/session';
+import { findEnvelope, findServer } from '../../sim/world';
+import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
+import type { ClusterModel, ClusterTarget, MessageMotion } from '../../ui/diagrams/cluster/model';
+import { buildClusterModel } from './clusterModel';
+import { type DrawnMessage, getDroppedMessages, getPendingMessages } from './messageModels';
+import { createProgressAtTime } from './messageProgress';
+import { ServerCardActions } from './ServerCardActions';
+import { useCardDrag } from './useCardDrag';
+import { useMessageFocusRecovery } from './useMessageFocusRecovery';
 
-/** Draws the ring of servers, their links and the messages in flight. */
-export function ClusterCanvas({ canvas, scale }: CanvasMetrics) {
+/** The sandbox's cluster diagram. A click drops a message, or kills or restarts a server. */
+export function ClusterCanvas() {
   const session = usePageSession();
-  const snapshot = useSession((state) => state.snapshot);
-  const focus = useSession((state) => state.focus);
-  const trace = useSession((state) => state.trace);
-  const selection = useSession((state) => state.selection);
-  const highlight = useHighlights();
-  const touch = useMediaQuery('(hover: none)');
-  const [drag, setDrag] = useState<CardDrag | null>(null);
-  const [firstClerk, setFirstClerk] = useState(1);
+  const protocol = useSession(({ snapshot }) => snapshot.protocol);
+  const model = useClusterModel();
+  const motion = useMessageMotion();
+  const { hover, selection } = useHighlights();
+  const drag = useCardDrag();
+  const ids = model.messages.filter(({ state }) => state !== 'dropped').map(({ id }) => id);
+  const container = useMessageFocusRecovery(ids);
 
-  const { nodes, clerks, cuts } = snapshot.world;
-  const sides = usePartitionSides();
-  const count = nodes.length;
-  const layout = useMemo(
-    () =>
-      computeClusterLayout({
-        count,
-        clerks: clerks.length,
-        firstClerk,
-        canvas,
-        scale,
-        sides,
-        touch,
-      }),
-    [count, clerks.length, firstClerk, canvas, scale, sides, touch],
-  );
-  const loops = useSession(({ scenario }) => scenario.cluster.toSelf === 'message');
-  const labelLength = getMaxLabelLength(snapshot.protocol);
-  const routes = useMemo(
-    () => createMessageRoutes(layout, scale, labelLength),
-    [layout, scale, labelLength],
-  );
-
-  const layoutRef = useRef(layout);
-  layoutRef.current = layout;
-  const onDrag = useCallback(
-    (server: Address, at: Point | null) => setDrag(at && { server, at }),
-    [],
-  );
-  const onDrop = useCallback(
-    (server: Address, at: Point) => {
-      const currentLayout = layoutRef.current;
-      const zone = getDragZone(currentLayout, server, at);
-      const groups = getPartitionAfterDrag(
-        currentLayout.centers.length,
-        currentLayout.sides,
-        server,
-        zone,
-      );
-      if (groups) partitionNetwork(session, groups);
-    },
-    [session],
-  );
+  // A hovered message that arrives disappears without a pointer event.
+  const hovered = useSession((state) => state.hover);
+  const isHoverInside = hovered?.kind === 'message' && ids.includes(hovered.id);
+  useEffect(() => {
+    if (!isHoverInside) return;
+    return () => {
+      const { hover: current, snapshot } = session.store.getState();
+      if (current === hovered && !findEnvelope(snapshot.world, hovered.id)) session.hover(null);
+    };
+  }, [isHoverInside, hovered, session]);
 
   return (
-    <>
-      <svg className="stage-links" aria-hidden width={canvas.width} height={canvas.height}>
-        <title>Links</title>
-        <NetworkLinks layout={layout} />
-        {loops && <LoopbackLinks layout={layout} />}
-        <Clerks layout={layout} />
-        <PartitionWalls layout={layout} />
-        <CutLinks layout={layout} cuts={cuts} />
-        <HighlightedRoutes ways={routes} light={highlight.selection} trace={trace} />
-        <HighlightedRoutes ways={routes} light={highlight.hover} trace={trace} />
-        {drag && <DragThresholds layout={layout} drag={drag} />}
-      </svg>
-      <CollapsedClerks layout={layout} onOpen={setFirstClerk} />
-      <EmptyHint at={layout.hub} />
-      {nodes.map(({ address }) => (
-        <ServerCard
-          key={address}
-          server={address}
-          labels={getCardLabels(snapshot, address, focus)}
-          seq={focus}
-          shape={layout.card}
-          home={layout.homes[address - 1] ?? layout.hub}
-          center={layout.centers[address - 1] ?? layout.hub}
-          dragPosition={drag?.server === address ? drag.at : null}
-          highlightClass={
-            selection?.kind === 'server' && selection.server === address
-              ? 'is-selected'
-              : highlight.hover.servers.has(address) || highlight.selection.servers.has(address)
-                ? 'is-lit'
-                : ''
-          }
-          movable={count > 1}
-          onDrag={onDrag}
-          onDrop={onDrop}
-        />
-      ))}
-      <svg
-        className="stage-messages"
-        width={canvas.width}
-        height={canvas.height}
-        style={getZoomStyle(routes.zoom)}
-      >
-        <title>Messages under way</title>
-        <LostMessages ways={routes} />
-        <ClusterMessages routes={routes} {...highlight} />
-      </svg>
-      {drag && <DragHint layout={layout} drag={drag} />}
-    </>
+    <div ref={container} className="cluster-canvas">
+      <ClusterDiagram
+        model={model}
+        density="compact"
+        highlight={{
+          servers: new Set([...hover.servers, ...selection.servers]),
+          messages: new Set(
+            [hover, selection].flatMap((h) => [
+              ...ids.filter((id) => h.messages.has(id) || h.causes.has(id)),
+            ]),
+          ),
+        }}
+        motion={motion}
+        getButtonProps={(target) => ({
+          ...getButtonProps(session, target),
+          ...(target.kind === 'server' && drag.getHandlers(target.server)),
+        })}
+        renderControls={(target) =>
+          target.kind === 'server' && (
+            <ServerCardActions server={target.server} protocol={protocol} />
+          )
+        }
+      />
+      {drag.hint && <p className="drag-hint">{drag.hint}</p>}
+    </div>
   );
 }
 
-function getZoomStyle(zoom: number): CSSProperties {
-  return { '--message-zoom': zoom } as CSSProperties;
+function useClusterModel(): ClusterModel {
+  const { eventAt } = useActions('record');
+  const scenario = useSession((state) => state.scenario);
+  const snapshot = useSession((state) => state.snapshot);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const traced = useSession(({ trace }) => trace.messages);
+  const slot = useSession((state) => state.focus);
+  const preferences = useSession((state) => state.preferences);
+  return useMemo(() => {
+    const { heartbeats, words } = preferences;
+    const isMinor = ({ message }: DrawnMessage) => heartbeats !== 'full' && isHeartbeat(message);
+    const pending = getPendingMessages(snapshot);
+    const major = [...pending, ...getDroppedMessages(traced, eventAt, eventIndex)]
+      .filter((message) => !isMinor(message))
+      // A dropped message keeps its place, so that the others do not move.
+      .sort((a, b) => a.id - b.id);
+    return buildClusterModel({
+      scenario,
+      snapshot,
+      slot,
+      density: 'compact',
+      preferences,
+      messages: heartbeats === 'hidden' ? major : [...major, ...pending.filter(isMinor)],
+      getMessageName: (message) => renderPhrase(getMessageAccessibleName(message), words),
+      isMinor,
+    });
+  }, [scenario, snapshot, eventIndex, eventAt, traced, slot, preferences]);
+}
+
+/** A dot on each arrow follows the playback clock. */
+function useMessageMotion(): MessageMotion {
+  const { eventAt } = useActions('record');
+  const clock = useRenderClock();
+  const world = useSession(({ snapshot }) => snapshot.world);
+  const eventIndex = useSession((state) => state.eventIndex);
+  return useMemo(() => {
+    const progress = new Map(
+      [...world.wires, ...world.held].map((envelope) => [
+        envelope.id,
+        createProgressAtTime(envelope, world, eventIndex, eventAt),
+      ]),
+    );
+    return {
+      moves: 'dot',
+      getProgress: (id, rest) => progress.get(id)?.(clock.now()) ?? rest,
+      subscribe: (onFrame) => clock.subscribe(onFrame),
+    };
+  }, [world, eventIndex, eventAt, clock]);
+}
+
+function getButtonProps(
+  session: Session,
+  target: ClusterTarget,
+): ButtonHTMLAttributes<HTMLElement> {
+  return {
+    onClick: ({ shiftKey }) => (shiftKey ? session.select(target) : activate(session, target)),
+    onKeyDown(event) {
+      if (target.kind === 'message' && ['Enter', 'Space'].includes(normalizeKeyPress(event) ?? ''))
+        activate(session, target);
+      else if (!handleKeyOnTarget(session, target, event)) return;
+      event.preventDefault();
+    },
+    onPointerEnter: () => session.hover(target),
+    onPointerLeave: () => session.hover(null),
+    onFocus: ({ currentTarget }) =>
+      currentTarget.matches(':focus-visible') && session.hover(target),
+    onBlur: () => session.hover(null),
+  };
+}
+
+function activate(session: Session, target: ClusterTarget): void {
+  if (target.kind === 'message') {
+    MESSAGE_COMMANDS.find(({ id }) => id === 'drop')?.perform(session, target.id);
+    return;
+  }
+  const { status } = findServer(session.store.getState().snapshot.world, target.server) ?? {};
+  const command = status === 'crashed' ? 'restart' : 'kill';
+  SERVER_COMMANDS.find(({ id }) => id === command)?.perform(session, target.server);
 }

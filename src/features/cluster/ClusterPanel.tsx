@@ -4,18 +4,13 @@ import { getUnfoldedServer } from '../../session/unfoldRoles';
 import { ServerRolesView } from '../roles/ServerRolesView';
 import { ClusterCanvas } from './ClusterCanvas';
 import { ClusterContextMenu } from './ClusterContextMenu';
-import { ClusterLegend } from './ClusterLegend';
+import { EmptyHint } from './EmptyHint';
 import { NetworkToolbar } from './NetworkToolbar';
-import { useCanvasMetrics } from './useCanvasMetrics';
 import { useLongPressGuard } from './useLongPressGuard';
 import './clusterPanel.css';
-import './serverCard.css';
-import './clusterCanvas.css';
 
 /** Shows the servers on a ring and the messages between them. */
 export function ClusterPanel() {
-  const legends = useSession((state) => state.preferences.legends);
-  const { canvas, ruler, metrics } = useCanvasMetrics();
   const expandedServer = useSession(getUnfoldedServer);
   const guard = useLongPressGuard();
   return (
@@ -23,14 +18,13 @@ export function ClusterPanel() {
       <div className="cluster">
         <div className="cluster-halves">
           <ClusterContextMenu>
-            <div className="cluster-stage" ref={canvas} {...guard}>
-              <span className="ruler" ref={ruler} aria-hidden />
-              {metrics && <ClusterCanvas {...metrics} />}
+            <div className="cluster-stage" {...guard}>
+              <ClusterCanvas />
+              <EmptyHint />
             </div>
           </ClusterContextMenu>
           {expandedServer !== null && <ServerRolesView server={expandedServer} />}
         </div>
-        {legends && <ClusterLegend />}
       </div>
     </Panel>
   );

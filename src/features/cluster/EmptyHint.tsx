@@ -1,10 +1,9 @@
-import type { Point } from '../../lib/geometry';
 import { useSession } from '../../page/hooks/useSession';
 import { getFirstStepHints } from '../../session/newRun';
 import { getProposeCallLabel } from '../../session/selectors/protocolLabels';
 
 /** Suggests a first action before anything has happened. */
-export function EmptyHint({ at }: { at: Point }) {
+export function EmptyHint() {
   const empty = useSession(
     (state) => state.eventIndex === 0 && !state.playing && state.snapshot.world.wires.length === 0,
   );
@@ -16,7 +15,7 @@ export function EmptyHint({ at }: { at: Point }) {
       ? getFirstStepHints(scenario.cluster)
       : ['Press Play or Step, or call', `${call}… at a server.`];
   return (
-    <p className="empty-hint" style={{ left: at.x, top: at.y }}>
+    <p className="empty-hint">
       {first}
       <br />
       {second}

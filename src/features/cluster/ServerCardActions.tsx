@@ -1,4 +1,4 @@
-import { AlarmClock, CheckCheck, type LucideIcon, Play, Send } from 'lucide-react';
+import { Ellipsis } from 'lucide-react';
 import { memo } from 'react';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
@@ -10,33 +10,45 @@ import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 
-const ICONS: Readonly<Record<string, LucideIcon>> = {
-  start: Play,
-  done: CheckCheck,
-  propose: Send,
-  heartbeatCheck: AlarmClock,
-  retryAll: AlarmClock,
-};
-
 interface ServerCardActionsProps {
   readonly server: Address;
   readonly protocol: Snapshot['protocol'];
 }
 
-/** Buttons for a server's most common commands, usable by pointer, keyboard and touch. */
+/** Buttons for a server's most common commands, and one for the menu of all of them. */
 export const ServerCardActions = memo(function ServerCardActions({
   server,
   protocol,
 }: ServerCardActionsProps) {
   return (
-    <span className="card-tools" data-protocol={protocol}>
-      {getPresenter(protocol).cardCommands.map(({ id, label }) => {
-        const action = SERVER_COMMANDS.find((command) => command.id === id);
-        return action && <ActionButton key={id} label={label} action={action} server={server} />;
-      })}
-    </span>
+    <>
+      <span className="card-tools">
+        {getPresenter(protocol).cardCommands.map(({ id, label }) => {
+          const action = SERVER_COMMANDS.find((command) => command.id === id);
+          return action && <ActionButton key={id} label={label} action={action} server={server} />;
+        })}
+      </span>
+      <button
+        type="button"
+        className="card-menu"
+        aria-label={`Actions for ${formatAddress(server)}`}
+        title="Actions"
+        aria-haspopup="menu"
+        onClick={openContextMenu}
+      >
+        <Ellipsis aria-hidden />
+      </button>
+    </>
   );
 });
+
+/** Opens the card's context menu at the button, for users who do not think of a right click. */
+function openContextMenu({ currentTarget }: { currentTarget: HTMLElement }): void {
+  const { left: clientX, bottom: clientY } = currentTarget.getBoundingClientRect();
+  currentTarget.dispatchEvent(
+    new MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX, clientY }),
+  );
+}
 
 interface ActionButtonProps {
   readonly label: string;
@@ -47,7 +59,6 @@ interface ActionButtonProps {
 function ActionButton({ label, action, server }: ActionButtonProps) {
   const session = usePageSession();
   const text = usePhraseFormatter();
-  const Icon = ICONS[action.id] ?? Play;
   const possible = useSession(({ snapshot }) => action.isEnabled(snapshot, server));
   return (
     <button
@@ -57,7 +68,7 @@ function ActionButton({ label, action, server }: ActionButtonProps) {
       title={text(toPhrase(action.hint))}
       onClick={() => action.perform(session, server)}
     >
-      <Icon aria-hidden /> <span>{label}</span>
+      {label}
     </button>
   );
 }

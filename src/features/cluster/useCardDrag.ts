@@ -1,75 +1,97 @@
-import { type MouseEvent, type PointerEvent, useRef } from 'react';
+import { type DOMAttributes, type PointerEvent, useRef, useState } from 'react';
 import type { Point } from '../../lib/geometry';
-import { addVectors, subtractVectors, vectorLength } from './geometry/vectors';
+import { usePageSession } from '../../page/hooks/useSession';
+import { partitionNetwork } from '../../session/partitionActions';
+import { getPartitionGroups } from '../../session/selectors/partitionGroups';
+import { type Address, formatAddress } from '../../sim/address';
+import { distance } from '../../ui/diagrams/cluster/geometry';
+import { type DragZone, getDragZone, getPartitionAfterDrag } from './dragPartition';
 
 /** A shorter movement counts as a click. */
 const DRAG_THRESHOLD_PX = 6;
 
-interface CardDragOptions {
+interface Drag {
+  readonly pointerId: number;
+  readonly start: Point;
+  /** The card's centre, relative to the diagram's. */
   readonly home: Point;
-  readonly enabled: boolean;
-  /** Called with the card's centre during the drag, and with null at the end. */
-  drag(at: Point | null): void;
-  drop(at: Point): void;
 }
 
-interface DragState {
-  readonly pointer: number;
-  readonly from: Point;
-  readonly home: Point;
-  dragging: boolean;
+interface CardDrag {
+  /** Says what releasing the card will do; null unless one is being dragged. */
+  readonly hint: string | null;
+  getHandlers(server: Address): DOMAttributes<HTMLElement>;
 }
 
-/**
- * Handlers for dragging a card with mouse, pen or touch. The click that ends a drag is suppressed.
- */
-export function useCardDrag({ home, enabled, drag, drop }: CardDragOptions) {
-  const dragState = useRef<DragState | null>(null);
-  const dragged = useRef(false);
+/** Dragging a card outwards cuts the server off, and dragging it inwards reconnects it. */
+export function useCardDrag(): CardDrag {
+  const session = usePageSession();
+  const [hint, setHint] = useState<string | null>(null);
+  const drag = useRef<Drag | null>(null);
+  const hasMoved = useRef(false);
 
-  function getCardCenter({ from, home: start }: DragState, event: PointerEvent): Point {
-    return addVectors(start, subtractVectors({ x: event.clientX, y: event.clientY }, from));
+  function getPartition(server: Address, zone: DragZone) {
+    const { world } = session.store.getState().snapshot;
+    return getPartitionAfterDrag(world.nodes.length, getPartitionGroups(world), server, zone);
   }
 
-  function end(event: PointerEvent, dropped: boolean): void {
-    const held = dragState.current;
-    if (held?.pointer !== event.pointerId) return;
-    dragState.current = null;
-    if (!held.dragging) return;
-    drag(null);
-    if (dropped) drop(getCardCenter(held, event));
+  function describeDrop(server: Address, zone: DragZone): string {
+    const name = formatAddress(server);
+    const groups = getPartition(server, zone);
+    if (groups?.length === 1) return `Release to reconnect ${name}`;
+    if (groups)
+      return `Release to partition: ${groups.map((group) => group.map(formatAddress).join(' ')).join(' | ')}`;
+    return getPartition(server, 'inside')
+      ? `Drag ${name} inwards to reconnect it`
+      : `Drag ${name} outwards to cut it off`;
   }
 
-  return {
-    onPointerDown(event: PointerEvent) {
-      dragged.current = false;
-      if (!enabled || event.button !== 0 || !event.isPrimary) return;
-      dragState.current = {
-        pointer: event.pointerId,
-        from: { x: event.clientX, y: event.clientY },
-        home,
-        dragging: false,
-      };
+  function end({ currentTarget }: PointerEvent<HTMLElement>): void {
+    drag.current = null;
+    currentTarget.style.removeProperty('translate');
+    setHint(null);
+  }
+
+  const getHandlers = (server: Address): DOMAttributes<HTMLElement> => ({
+    onPointerDown({ button, isPrimary, pointerId, clientX, clientY, currentTarget }) {
+      hasMoved.current = false;
+      const diagram = currentTarget.closest('.cluster-diagram');
+      if (button !== 0 || !isPrimary || !diagram) return;
+      const [card, hub] = [getCenter(currentTarget), getCenter(diagram)];
+      const home = { x: card.x - hub.x, y: card.y - hub.y };
+      drag.current = { pointerId, start: { x: clientX, y: clientY }, home };
     },
-    onPointerMove(event: PointerEvent) {
-      const held = dragState.current;
-      if (held?.pointer !== event.pointerId) return;
-      const at = getCardCenter(held, event);
-      if (!held.dragging && vectorLength(subtractVectors(at, held.home)) < DRAG_THRESHOLD_PX)
-        return;
-      if (!held.dragging) event.currentTarget.setPointerCapture(event.pointerId);
-      held.dragging = true;
-      dragged.current = true;
-      drag(at);
+    onPointerMove(event) {
+      if (drag.current?.pointerId !== event.pointerId || event.buttons === 0) return;
+      const offset = getOffset(drag.current, event);
+      if (!hasMoved.current && distance(offset, { x: 0, y: 0 }) < DRAG_THRESHOLD_PX) return;
+      hasMoved.current = true;
+      event.currentTarget.setPointerCapture(event.pointerId);
+      event.currentTarget.style.translate = `${offset.x}px ${offset.y}px`;
+      setHint(describeDrop(server, getDragZone(drag.current.home, offset)));
     },
-    onPointerUp: (event: PointerEvent) => end(event, true),
-    onPointerCancel: (event: PointerEvent) => end(event, false),
-    onClickCapture(event: MouseEvent) {
-      // `detail` is 0 for a click triggered by the keyboard.
-      if (!dragged.current || event.detail === 0) return;
-      dragged.current = false;
-      event.preventDefault();
-      event.stopPropagation();
+    onPointerUp(event) {
+      const { current } = drag;
+      if (current?.pointerId !== event.pointerId) return;
+      end(event);
+      const groups = getPartition(server, getDragZone(current.home, getOffset(current, event)));
+      if (hasMoved.current && groups) partitionNetwork(session, groups);
     },
-  };
+    onPointerCancel: end,
+    onClickCapture(event) {
+      // The click that ends a drag must not kill the server. A keyboard click has `detail` 0.
+      if (hasMoved.current && event.detail > 0) event.stopPropagation();
+    },
+  });
+  return { hint, getHandlers };
+}
+
+const getOffset = ({ start }: Drag, { clientX, clientY }: PointerEvent): Point => ({
+  x: clientX - start.x,
+  y: clientY - start.y,
+});
+
+function getCenter(element: Element): Point {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  return { x: left + width / 2, y: top + height / 2 };
 }

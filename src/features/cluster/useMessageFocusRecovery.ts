@@ -1,18 +1,22 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { isFocusedByPointer } from '../../ui/focusTracking';
 
+const getMessageId = (element: Element | null): number =>
+  Number(element?.closest('[data-label]')?.getAttribute('data-label') ?? Number.NaN);
+
 /**
  * When the keyboard-focused message arrives or is dropped, moves focus to the next message or to a
  * server card, so that it does not reset to the top of the page.
  */
-export function useMessageFocusRecovery(ids: readonly number[]): RefObject<SVGGElement | null> {
-  const group = useRef<SVGGElement>(null);
-  const focused = useRef<Element | null>(null);
+export function useMessageFocusRecovery(ids: readonly number[]): RefObject<HTMLDivElement | null> {
+  const container = useRef<HTMLDivElement>(null);
+  const focused = useRef<{ readonly element: Element; readonly id: number } | null>(null);
   useLayoutEffect(() => {
-    const element = group.current;
+    const element = container.current;
     if (!element) return;
     const onFocusIn = ({ target }: FocusEvent) => {
-      focused.current = target instanceof Element ? target.closest('[data-wire]') : null;
+      const id = getMessageId(target as Element);
+      focused.current = Number.isNaN(id) ? null : { element: target as Element, id };
     };
     const onFocusOut = ({ relatedTarget }: FocusEvent) => {
       if (relatedTarget) focused.current = null;
@@ -25,18 +29,14 @@ export function useMessageFocusRecovery(ids: readonly number[]): RefObject<SVGGE
     };
   }, []);
   useLayoutEffect(() => {
-    const focusedId = Number(focused.current?.getAttribute('data-wire') ?? Number.NaN);
-    if (Number.isNaN(focusedId) || ids.includes(focusedId)) return;
-    const wasFocusedByPointer = isFocusedByPointer(focused.current);
+    const gone = focused.current;
+    if (!gone || ids.includes(gone.id)) return;
     focused.current = null;
-    if (wasFocusedByPointer) return;
     const active = document.activeElement;
-    if (active && active !== document.body) return;
-    const next = ids.find((id) => id > focusedId) ?? ids[ids.length - 1];
-    const successor = next
-      ? group.current?.querySelector<SVGGElement>(`[role="button"][data-wire="${next}"]`)
-      : group.current?.closest('.cluster-stage')?.querySelector<HTMLElement>('.card-button');
-    successor?.focus();
+    if (isFocusedByPointer(gone.element) || (active && active !== document.body)) return;
+    const next = ids.find((id) => id > gone.id) ?? ids.at(-1);
+    const selector = next ? `[data-label="${next}"] > button` : '.cluster-server';
+    container.current?.querySelector<HTMLElement>(selector)?.focus();
   });
-  return group;
+  return container;
 }

@@ -6,7 +6,6 @@ import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
 import { hasQuorumHighlight, toggleQuorumHighlight } from '../../session/selectors/editHighlights';
 import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
 import { lessonShowsLog } from '../../session/slides';
-import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ClusterPanel } from '../cluster/ClusterPanel';
 import { ClickActionsContext } from '../presentation/clickActionsContext';
 import { PresentationCluster } from '../presentation/PresentationCluster';
@@ -173,7 +172,6 @@ function SlidePreview({ draft }: { readonly draft: ReturnType<typeof useLessonDr
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
   const focus = useSession((state) => state.focus);
-  const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
   const spotlight = useMemo(
     () => resolveSlideHighlight(snapshot, slide.point ?? null),
     [snapshot, slide.point],
@@ -183,11 +181,7 @@ function SlidePreview({ draft }: { readonly draft: ReturnType<typeof useLessonDr
   return (
     <ClickActionsContext value={useHighlightToggles(draft)}>
       <div className="st-regions write-picture" data-log={hasLog}>
-        <PresentationCluster
-          shape={hasLog ? (isTall ? 'low' : 'half') : isTall ? 'tall' : 'wide'}
-          spotlight={spotlight}
-          seq={seq}
-        />
+        <PresentationCluster spotlight={spotlight} seq={seq} />
         {hasLog && <PresentationLog seq={seq} spotlight={spotlight} maxColumns={3} />}
       </div>
     </ClickActionsContext>

@@ -38,7 +38,7 @@ function ThumbnailContent() {
   return (
     <div className="still" data-wide={isWide} inert aria-hidden="true">
       <div className="still-regions">
-        <SlideDiagrams {...display} isNarrow />
+        <SlideDiagrams {...display} />
       </div>
     </div>
   );

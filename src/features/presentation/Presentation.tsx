@@ -93,7 +93,6 @@ export function Presentation() {
           {...display}
           diagrams={diagrams}
           isTall={isTall}
-          isNarrow={hasQuestions && questionPlace === 'aside'}
           logReplacement={
             expandedServer === null ? null : <ServerRolesView server={expandedServer} />
           }

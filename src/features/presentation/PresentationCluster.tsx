@@ -1,57 +1,87 @@
-import { type CSSProperties, useContext, useMemo } from 'react';
+import { useContext, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import type { Snapshot } from '../../scenario/run';
+import { getPresentationMessageName } from '../../session/selectors/presentationViews';
 import type { SlideHighlight } from '../../session/selectors/slideHighlight';
 import { formatAddress } from '../../sim/address';
-import type { CutLink } from '../../sim/world';
+import { findEnvelope } from '../../sim/world';
+import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
+import type { ClusterTarget, MessageMotion } from '../../ui/diagrams/cluster/model';
+import { buildClusterModel } from '../cluster/clusterModel';
+import { getDroppedMessages } from '../cluster/messageModels';
 import { ClickActionButton } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
-import { getPresentationFlights } from './messageFlights';
-import { PresentationMessage } from './PresentationMessage';
-import { PresentationServer } from './PresentationServer';
-import { QuorumOutlines } from './QuorumOutlines';
-import {
-  getBoxEdgePoint,
-  layoutPresentationScene,
-  type PresentationScene,
-  type SceneShape,
-} from './sceneLayout';
-import { getBoxStyle, toSceneLength } from './sceneStyles';
+import { selectSlideMessages } from './slideMessages';
+import './presentationCluster.css';
 
 interface PresentationClusterProps {
-  readonly shape: SceneShape;
   readonly spotlight: SlideHighlight | null;
+  /** The instance or slot that the cards show. */
   readonly seq: number;
 }
 
-/** The presentation's diagram of servers, clerks and messages. */
-export function PresentationCluster({ shape, spotlight, seq }: PresentationClusterProps) {
+/** The cluster diagram of a slide. It fills its grid cell. */
+export function PresentationCluster({ spotlight, seq }: PresentationClusterProps) {
   const { eventProgress } = useActions('lessonPlayer');
-  const record = useActions('record');
-  const { atServer, atCell } = useContext(ClickActionsContext);
-  const snapshot = useSession((state) => state.snapshot);
+  const { snapshotAt, eventAt } = useActions('record');
+  const { atCell } = useContext(ClickActionsContext);
+  const scenario = useSession((state) => state.scenario);
+  const preferences = useSession((state) => state.preferences);
+  const current = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
+  const traced = useSession(({ trace }) => trace.messages);
   const isMoving = useStore(eventProgress, (progress) => progress < 1);
-  // A server shows an event's effect only once the message has reached it.
+  // An event's effects show only once its message has arrived, halfway through the animation.
   const hasArrived = useStore(eventProgress, (progress) => progress >= 0.5);
-  const servers = snapshot.world.nodes.length;
-  const clerks = snapshot.world.clerks.length;
-  const scene = useMemo(
-    () => layoutPresentationScene(shape, servers, clerks),
-    [shape, servers, clerks],
-  );
-  const before = record.snapshotAt(eventIndex - 1) ?? null;
-  const outcome = record.recordAt(eventIndex) ?? null;
-  // In the editor (where cells are clickable), all messages are shown so that the author can pick
-  // any of them.
-  const highlightedMessages = atCell ? undefined : spotlight?.messages;
-  const flights = useMemo(
-    () =>
-      getPresentationFlights(scene, { before, snapshot, outcome, isMoving }, highlightedMessages),
-    [scene, before, snapshot, outcome, isMoving, highlightedMessages],
-  );
-  const { width, height } = scene.size;
-  const unit = `min(100cqw / ${width}, 100cqh / ${height})`;
+  const before = isMoving ? snapshotAt(eventIndex - 1) : null;
+  const snapshot = (!hasArrived && before) || current;
+
+  const [expandedAt, setExpandedAt] = useState<Snapshot | null>(null);
+  // The editor, where cells are clickable, shows all messages so that the author can pick any.
+  const topic = atCell || expandedAt === snapshot ? null : (spotlight?.messages ?? null);
+  const { model, omittedCount } = useMemo(() => {
+    const dropped = snapshot === current ? getDroppedMessages(traced, eventAt, eventIndex) : [];
+    const { shown, omittedCount } = selectSlideMessages(snapshot, dropped, topic);
+    const model = buildClusterModel({
+      scenario,
+      snapshot,
+      slot: seq,
+      density: 'presentation',
+      preferences,
+      messages: shown,
+      quorums: spotlight?.quorums ?? [],
+      getMessageName: (message) => getPresentationMessageName(snapshot, message),
+    });
+    return { model, omittedCount };
+  }, [
+    scenario,
+    snapshot,
+    current,
+    seq,
+    preferences,
+    spotlight,
+    topic,
+    traced,
+    eventAt,
+    eventIndex,
+  ]);
+
+  const motion = useMemo((): MessageMotion => {
+    const event = eventAt(eventIndex);
+    return {
+      moves: 'label',
+      getProgress(id, rest) {
+        const progress = eventProgress.getState();
+        if (!before || progress >= 1) return rest;
+        if (!findEnvelope(before.world, id)) return rest * ease(2 * progress - 1);
+        const isArriving = !hasArrived && event?.type === 'deliver' && event.wire === id;
+        return isArriving ? rest + (1 - rest) * ease(2 * progress) : rest;
+      },
+      subscribe: eventProgress.subscribe,
+    };
+  }, [eventProgress, before, hasArrived, eventAt, eventIndex]);
+
   return (
     <section
       className="st-room"
@@ -59,98 +89,42 @@ export function PresentationCluster({ shape, spotlight, seq }: PresentationClust
       aria-busy={isMoving || undefined}
       data-region="Cluster"
     >
-      <div
-        className="st-picture"
-        style={
-          {
-            '--u': unit,
-            width: toSceneLength(width),
-            height: toSceneLength(height),
-          } as CSSProperties
-        }
-      >
-        <Links scene={scene} cuts={snapshot.world.cuts} />
-        {spotlight && <QuorumOutlines scene={scene} quorums={spotlight.quorums} />}
-        {scene.servers.map((position, i) => (
-          <PresentationServer
-            key={formatAddress(i + 1)}
-            server={i + 1}
-            snapshot={hasArrived || !isMoving || !before ? snapshot : before}
-            seq={seq}
-            position={position}
-            card={scene.card}
-            emphasis={getEmphasis(spotlight, spotlight?.servers.has(i + 1))}
-          />
-        ))}
-        {scene.servers.map((position, i) => {
-          const action = atServer(snapshot, i + 1);
-          return (
-            action && (
-              <ClickActionButton
-                key={formatAddress(i + 1)}
-                target={{ kind: 'server', server: i + 1 }}
-                name={formatAddress(i + 1)}
-                action={action}
-                style={getBoxStyle({ ...position, ...scene.card })}
-              />
-            )
-          );
-        })}
-        {scene.clerks.map((position, i) => (
-          <div
-            key={formatAddress(100 + i + 1)}
-            className="st-clerk"
-            style={getBoxStyle({ ...position, ...scene.clerk })}
-          >
-            {formatAddress(100 + i + 1)}
-          </div>
-        ))}
-        {flights.map((one) => (
-          <PresentationMessage
-            key={one.envelope.id}
-            flight={one}
-            emphasis={
-              one.phase === 'lost'
-                ? ''
-                : getEmphasis(spotlight, spotlight?.messages.has(one.envelope.id))
-            }
-          />
-        ))}
-      </div>
+      <ClusterDiagram
+        model={model}
+        density="presentation"
+        highlight={spotlight}
+        motion={motion}
+        renderControls={(target) => <ClickActions target={target} />}
+      />
+      {omittedCount > 0 && (
+        <button type="button" className="st-more-messages" onClick={() => setExpandedAt(snapshot)}>
+          Show {omittedCount} other {omittedCount === 1 ? 'message' : 'messages'}
+        </button>
+      )}
     </section>
   );
 }
 
-/** Dims items that are not highlighted. */
-function getEmphasis(
-  spotlight: SlideHighlight | null,
-  isHighlighted: boolean | undefined,
-): 'lit' | 'pale' | '' {
-  if (!spotlight) return '';
-  return isHighlighted ? 'lit' : 'pale';
+function ease(progress: number): number {
+  const t = Math.max(0, Math.min(1, progress));
+  return t * t * (3 - 2 * t);
 }
 
-interface LinksProps {
-  readonly scene: PresentationScene;
-  readonly cuts: readonly CutLink[];
-}
-
-/** The network links between servers. */
-function Links({ scene: { servers, card, size }, cuts }: LinksProps) {
-  return (
-    <svg className="st-links" viewBox={`0 0 ${size.width} ${size.height}`} aria-hidden="true">
-      {servers.flatMap((a, i) =>
-        servers.slice(i + 1).map((b, k) => {
-          const [from, to] = [
-            getBoxEdgePoint({ ...a, ...card }, b),
-            getBoxEdgePoint({ ...b, ...card }, a),
-          ];
-          const name = `${formatAddress(i + 1)} ${formatAddress(i + k + 2)}`;
-          const ends = [i + 1, i + k + 2];
-          const isCut = cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
-          return <line key={name} x1={from.x} y1={from.y} x2={to.x} y2={to.y} data-cut={isCut} />;
-        }),
-      )}
-    </svg>
+function ClickActions({ target }: { readonly target: ClusterTarget }) {
+  const { atServer, atMessage, deliver } = useContext(ClickActionsContext);
+  const snapshot = useSession((state) => state.snapshot);
+  if (target.kind === 'server') {
+    const action = atServer(snapshot, target.server);
+    const name = formatAddress(target.server);
+    return action && <ClickActionButton target={target} name={name} action={action} />;
+  }
+  const envelope = findEnvelope(snapshot.world, target.id);
+  if (!envelope) return null;
+  const name = getPresentationMessageName(snapshot, envelope);
+  return [atMessage(snapshot, target.id), deliver?.(snapshot, target.id)].map(
+    (action) =>
+      action && (
+        <ClickActionButton key={action.label} target={target} name={name} action={action} />
+      ),
   );
 }

@@ -49,7 +49,7 @@ export function PresentationControls({
           </button>
         </div>
       )}
-      <span className="st-hint">Click a message to lose it, a server to crash it</span>
+      <span className="st-hint">Click a message to drop it, a server to crash it</span>
       <button
         type="button"
         className="st-button"

@@ -7,26 +7,17 @@ import './slideLayout.css';
 interface SlideDiagramsProps extends SlideDisplay {
   /** The screen is in portrait, so the diagrams are stacked. */
   readonly isTall?: boolean;
-  /** Something else takes part of the width. */
-  readonly isNarrow?: boolean;
   /** Shown in place of the log. */
   readonly logReplacement?: ReactNode;
 }
 
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
-  const { diagrams, spotlight, seq, isTall = false, isNarrow = false, logReplacement } = props;
+  const { diagrams, spotlight, seq, isTall = false, logReplacement } = props;
   const isAlone = diagrams.length === 1;
-  const isShared = isNarrow || !isAlone;
   return (
     <div className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
-      {diagrams.includes('cluster') && (
-        <PresentationCluster
-          shape={isShared ? (isTall ? 'low' : 'half') : isTall ? 'tall' : 'wide'}
-          spotlight={spotlight}
-          seq={seq}
-        />
-      )}
+      {diagrams.includes('cluster') && <PresentationCluster spotlight={spotlight} seq={seq} />}
       {diagrams.includes('log') &&
         (logReplacement ?? (
           <PresentationLog

@@ -19,13 +19,17 @@ const SERVER_ACTIONS: readonly (readonly [id: string, words: string])[] = [
   ['kill', 'crash it'],
   ['restart', 'bring it back'],
 ];
-const MESSAGE_ACTIONS = [['drop', 'lose it']] as const;
+const MESSAGE_ACTIONS = [['drop', 'drop it']] as const;
+const DELIVER_ACTIONS = [['deliver', 'deliver it']] as const;
 
 export const getServerClickAction = (snapshot: Snapshot, server: Address): ClickAction | null =>
   findClickAction(SERVER_COMMANDS, SERVER_ACTIONS, snapshot, server);
 
 export const getMessageClickAction = (snapshot: Snapshot, id: number): ClickAction | null =>
   findClickAction(MESSAGE_COMMANDS, MESSAGE_ACTIONS, snapshot, id);
+
+export const getDeliverAction = (snapshot: Snapshot, id: number): ClickAction | null =>
+  findClickAction(MESSAGE_COMMANDS, DELIVER_ACTIONS, snapshot, id);
 
 function findClickAction<T>(
   commands: readonly Command<T>[],

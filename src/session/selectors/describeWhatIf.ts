@@ -1,9 +1,9 @@
 import type { ClusterEvent } from '../../cluster/world';
+import { describeMessage } from '../../protocols/presenters';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
 import { formatServerList } from './describeEnvironment';
-import { getPresentationMessageView } from './presentationViews';
 
 /**
  * Completes “What if …” for a user action: "the accept from S1 to S3 is lost". Null for an event
@@ -52,8 +52,12 @@ export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): s
   }
 }
 
+/** Completes “What if …” for a message that the user delivered out of turn. */
+export const describeChosenDelivery = (id: number, { world }: Snapshot): string =>
+  `${messageIn(world, id)} arrives now`;
+
 function messageIn(world: Snapshot['world'], id: number): string {
   const envelope = findEnvelope(world, id);
   if (!envelope) return 'a message';
-  return `the ${getPresentationMessageView(envelope.message).label} from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}`;
+  return `the ${describeMessage(envelope.message).name} from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}`;
 }

@@ -1,5 +1,6 @@
 import { getAt } from '../../../lib/intMap';
 import type { ServerContext } from '../../../paxos/presenter';
+import { formatTally } from '../../../paxos/presenterHelpers';
 import { majoritySize } from '../../../paxos/quorum';
 import type { ProposerRound, ServerDetails } from '../../../paxos/viewModels';
 import type { Peer } from '../peer';
@@ -31,6 +32,6 @@ function getRound({ instances, servers }: Peer, slot: number): ProposerRound | n
 }
 
 function describeRound({ phase, replies, majority }: ProposerRound): string {
-  if (phase === 'outvoted') return 'outvoted, waits';
-  return `${replies.length} of ${majority} ${phase === 'preparing' ? 'promises' : 'votes'}`;
+  if (phase === 'outvoted') return 'preempted, waits';
+  return formatTally(replies.length, phase === 'preparing' ? 'promise' : 'vote', majority);
 }

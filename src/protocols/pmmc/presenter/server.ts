@@ -1,6 +1,6 @@
 import { describeLeaderActivity } from '../../../paxos/leaderPresenter';
 import type { ServerContext } from '../../../paxos/presenter';
-import { ALL_SERVER_ROLES, formatServerRoles } from '../../../paxos/presenterHelpers';
+import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
 import { majoritySize } from '../../../paxos/quorum';
 import type { QuorumTally, ServerDetails, ServerRole } from '../../../paxos/viewModels';
 import type { CommanderState } from '../commander';
@@ -10,14 +10,13 @@ import { getLeaderView, getSlotView } from './leader';
 import type { PmmcTypes } from './types';
 
 export function describeServer(server: ServerContext<PmmcTypes>, slot: number): ServerDetails {
-  const { state, data } = server;
+  const { state } = server;
   const { adopted, leadership } = getLeaderView(server);
   return {
     promised: adopted,
     activity:
       describeLease(state?.tenant ?? null) ||
-      describeLeaderActivity(leadership, getSlotView(server, slot)) ||
-      (data ? formatServerRoles(getRoles(data)) : ''),
+      describeLeaderActivity(leadership, getSlotView(server, slot)),
     round: null,
     leadership,
     scouts: state?.scouts.map(getTally) ?? [],

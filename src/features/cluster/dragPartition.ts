@@ -1,0 +1,51 @@
+import type { Point } from '../../lib/geometry';
+import type { Address } from '../../sim/address';
+import { getDirection } from '../../ui/diagrams/cluster/geometry';
+
+/** Where a card is dragged, relative to its place on the ring. */
+export type DragZone = 'outside' | 'home' | 'inside';
+
+const ZONE_DISTANCE_PX = 34;
+
+/** `home` is the card's place relative to the diagram's centre, and `offset` how far it has moved. */
+export function getDragZone(home: Point, offset: Point): DragZone {
+  const outwards = getDirection({ x: 0, y: 0 }, home);
+  const moved = offset.x * outwards.x + offset.y * outwards.y;
+  if (Math.abs(moved) < ZONE_DISTANCE_PX) return 'home';
+  return moved > 0 ? 'outside' : 'inside';
+}
+
+type Groups = readonly (readonly Address[])[];
+
+/**
+ * The partition after a card is released, or null if nothing changes. Outside the ring, the server
+ * moves to the other side or is isolated. Inside, it rejoins the largest side.
+ */
+export function getPartitionAfterDrag(
+  count: number,
+  sides: Groups | null,
+  server: Address,
+  zone: DragZone,
+): Groups | null {
+  const current: Groups = sides ?? [Array.from({ length: count }, (_, i) => i + 1)];
+  const own = current.find((side) => side.includes(server)) ?? [];
+  const others = current.filter((side) => side !== own);
+  if (zone === 'home') return null;
+  if (zone === 'outside') {
+    if (own.length < 2) return null;
+    return others.length === 1
+      ? move(current, server, others[0])
+      : move(current, server, undefined);
+  }
+  const main = current.reduce((best, side) => (side.length > best.length ? side : best));
+  return main === own ? null : move(current, server, main);
+}
+
+/** Moves `server` to the group `target`, or to a new group if that is undefined. */
+function move(groups: Groups, server: Address, target: readonly Address[] | undefined): Groups {
+  const moved = groups.map((group) => {
+    if (group === target) return [...group, server].sort((a, b) => a - b);
+    return group.filter((member) => member !== server);
+  });
+  return [...moved, ...(target ? [] : [[server]])].filter((group) => group.length > 0);
+}

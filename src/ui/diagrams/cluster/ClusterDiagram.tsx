@@ -1,0 +1,157 @@
+import { TriangleAlert } from 'lucide-react';
+import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { useElementSize } from '../../useElementSize';
+import { clamp, toSvgPath } from './geometry';
+import { getBoxStyle, getPointStyle, Line } from './Line';
+import { layoutNodes } from './layoutNodes';
+import { layoutScene, VIOLATION_TITLE } from './layoutScene';
+import { MessageArrow, MessageLabel, moveMessage } from './Message';
+import type {
+  ClusterHighlight,
+  ClusterModel,
+  ClusterTarget,
+  Density,
+  MessageMotion,
+} from './model';
+import { ServerCard } from './ServerCard';
+import './clusterDiagram.css';
+
+interface ClusterDiagramProps {
+  readonly model: ClusterModel;
+  readonly density: Density;
+  readonly highlight?: ClusterHighlight | null;
+  readonly motion?: MessageMotion;
+  /** If given, servers and messages are buttons with these props. */
+  getButtonProps?(target: ClusterTarget): ButtonHTMLAttributes<HTMLElement>;
+  /** Controls that are laid over a server or message. */
+  renderControls?(target: ClusterTarget): ReactNode;
+}
+
+/** The width of `.cluster-ruler` in em. */
+const RULER_WIDTH = 10;
+/** Used while the diagram has no size, such as in a hidden tab. */
+const DEFAULT_SIZE = { width: 44, height: 28 };
+/** More idle links than those of three servers only clutter a slide. */
+const MAX_IDLE_LINKS = 3;
+
+/** Servers, clients and the messages between them. Fills its positioned parent. */
+export function ClusterDiagram(props: ClusterDiagramProps) {
+  const { model, density, highlight, motion, getButtonProps, renderControls } = props;
+  const [root, size] = useElementSize<HTMLDivElement>();
+  const [ruler, rulerSize] = useElementSize<HTMLSpanElement>();
+  const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
+  const [servers, clients] = [model.servers.length, model.clients.length];
+  const { cardLines } = model;
+  const layout = useMemo(() => {
+    const measured = { width: size.width / em, height: size.height / em };
+    const isMeasured = measured.width > 0 && measured.height > 0;
+    return layoutNodes(
+      isMeasured ? measured : DEFAULT_SIZE,
+      { servers, clients, cardLines },
+      density,
+    );
+  }, [size, em, servers, clients, cardLines, density]);
+  const scene = useMemo(() => layoutScene(model, layout), [model, layout]);
+
+  useLayoutEffect(() => {
+    if (!motion) return;
+    const moving = scene.messages.flatMap((placed) => {
+      const element = root.current?.querySelector(`[data-${motion.moves}="${placed.message.id}"]`);
+      return element ? [{ element, placed }] : [];
+    });
+    const draw = () => {
+      for (const { element, placed } of moving)
+        moveMessage(element, placed, motion.getProgress(placed.message.id, placed.rest));
+    };
+    draw();
+    return motion.subscribe(draw);
+  }, [motion, scene, root]);
+
+  const { bounds, zoom } = layout;
+  const showsIdleLinks = density === 'compact' || scene.links.length <= MAX_IDLE_LINKS;
+  const links = scene.links.filter(({ isCut }) => isCut || showsIdleLinks);
+  return (
+    <div ref={root} className="cluster-diagram" data-density={density} translate="no">
+      <span ref={ruler} className="cluster-ruler" />
+      <div className="cluster-scene" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
+        <svg viewBox={`0 0 ${bounds.width} ${bounds.height}`} aria-hidden="true">
+          {/* The tints come last and are translucent, so that they show where quorums overlap. */}
+          {['edge', 'fill', 'tint'].flatMap((layer) =>
+            scene.quorums.map((path) => (
+              <path key={layer + path} className="cluster-quorum" data-layer={layer} d={path} />
+            )),
+          )}
+          {links.map(({ ends, path, isCut }) => (
+            <g key={ends.join()} className="cluster-link" data-menu={`link:${ends.join('-')}`}>
+              <path d={toSvgPath(path)} data-cut={isCut} />
+              {getButtonProps && <path d={toSvgPath(path)} className="cluster-link-target" />}
+            </g>
+          ))}
+          {scene.messages.map((placed) => (
+            <MessageArrow
+              key={placed.message.id}
+              placed={placed}
+              isHighlighted={highlight?.messages.has(placed.message.id) ?? false}
+              hasDot={motion?.moves === 'dot'}
+            />
+          ))}
+        </svg>
+        {scene.notes.map(({ kind, line, box }) => (
+          <div
+            key={`${box.x} ${box.y}`}
+            className="cluster-note"
+            data-kind={kind}
+            style={getPointStyle(box)}
+          >
+            <Line parts={line} />
+          </div>
+        ))}
+        {layout.servers.map((box, i) => {
+          const server = model.servers[i];
+          if (!server) return null;
+          const target = { kind: 'server', server: server.id } as const;
+          return (
+            <ServerCard
+              key={server.id}
+              server={server}
+              slotLabel={model.slotLabel}
+              box={box}
+              shape={layout.card}
+              isHighlighted={highlight?.servers.has(server.id) ?? false}
+              buttonProps={getButtonProps?.(target)}
+            >
+              {renderControls?.(target)}
+            </ServerCard>
+          );
+        })}
+        {layout.clients.map(({ first, last, ...box }) => (
+          <div key={first} className="cluster-client" style={getBoxStyle(box)}>
+            {[...new Set([first, last])].map((i) => model.clients[i]?.name).join('–')}
+          </div>
+        ))}
+        {scene.messages.map((placed) => {
+          const { id, state } = placed.message;
+          const target = { kind: 'message', id } as const;
+          return (
+            <MessageLabel
+              key={id}
+              placed={placed}
+              isHighlighted={highlight?.messages.has(id) ?? false}
+              buttonProps={state === 'dropped' ? undefined : getButtonProps?.(target)}
+            >
+              {state !== 'dropped' && renderControls?.(target)}
+            </MessageLabel>
+          );
+        })}
+        {scene.violation && (
+          <div className="cluster-violation" style={getBoxStyle(scene.violation.box)}>
+            <b>
+              <TriangleAlert aria-hidden /> {VIOLATION_TITLE}
+            </b>
+            {scene.violation.detail}
+          </div>
+        )}
+      </div>
+    </div>
+  );
+}

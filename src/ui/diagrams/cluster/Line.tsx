@@ -1,0 +1,48 @@
+import type { CSSProperties } from 'react';
+import type { Point } from '../../../lib/geometry';
+import { getBadgeCorners } from '../../badgeCorners';
+import type { CenteredBox } from './geometry';
+import type { TextLine } from './model';
+import '../../badges.css';
+
+const toEm = (length: number): string => `${length.toFixed(2)}em`;
+
+export const getPointStyle = ({ x, y }: Point): CSSProperties => ({ left: toEm(x), top: toEm(y) });
+
+export const getBoxStyle = ({ x, y, width, height }: CenteredBox): CSSProperties => ({
+  ...getPointStyle({ x: x - width / 2, y: y - height / 2 }),
+  width: toEm(width),
+  height: toEm(height),
+});
+
+export const toPlainText = (lines: readonly TextLine[]): string =>
+  lines.map((line) => line.map(({ text }) => text).join(' ')).join('; ');
+
+interface LineProps {
+  readonly parts: TextLine;
+  readonly tone?: string | undefined;
+}
+
+/** A line of words, ballots and value badges. */
+export function Line({ parts, tone }: LineProps) {
+  return (
+    <span className="cluster-line" data-tone={tone}>
+      {parts.map(({ text, kind, styleIndex = null }, i) => {
+        const key = `${i} ${kind}`;
+        if (kind === 'strong') return <b key={key}>{text}</b>;
+        if (kind !== 'value') return <span key={key}>{text}</span>;
+        const borderRadius = getBadgeCorners({ text, styleIndex }).map(toEm).join(' ');
+        return (
+          <span
+            key={key}
+            className="face"
+            data-look={styleIndex ?? 'none'}
+            style={{ borderRadius }}
+          >
+            {text}
+          </span>
+        );
+      })}
+    </span>
+  );
+}

@@ -1,0 +1,107 @@
+import type { ButtonHTMLAttributes, ReactNode } from 'react';
+import type { Point } from '../../../lib/geometry';
+import { MessageIcon } from '../../MessageIcon';
+import { distance, getDirection, getPointOnPath, toSvgPath } from './geometry';
+import { getPointStyle, Line } from './Line';
+import type { PlacedMessage } from './layoutScene';
+import { ARROWHEAD_LENGTH } from './routeArrow';
+
+interface MessageProps {
+  readonly placed: PlacedMessage;
+  readonly isHighlighted: boolean;
+}
+
+/** The arrow from sender to receiver. That of a dropped message ends in a cross instead. */
+export function MessageArrow({
+  placed: { message, path },
+  isHighlighted,
+  hasDot,
+}: MessageProps & { readonly hasDot: boolean }) {
+  const tip = path.at(-1) as Point;
+  const length = ARROWHEAD_LENGTH * (message.isMinor ? 0.6 : 1);
+  const shaft = path.slice(
+    0,
+    Math.max(1, path.findLastIndex((p) => distance(p, tip) > length) + 1),
+  );
+  const { x: dx, y: dy } = getDirection(shaft.at(-1) as Point, tip);
+  const offset = (back: number, aside: number) => ({
+    x: tip.x - (dx * back + dy * aside) * length,
+    y: tip.y - (dy * back - dx * aside) * length,
+  });
+  const isDropped = message.state === 'dropped';
+  return (
+    <g
+      className="cluster-arrow"
+      data-category={message.category}
+      data-state={message.state}
+      data-minor={message.isMinor || undefined}
+      data-highlighted={isHighlighted || undefined}
+    >
+      <path d={toSvgPath([...shaft, offset(0.9, 0)])} />
+      {isDropped ? (
+        <path
+          className="cluster-cross"
+          d={
+            toSvgPath([offset(0.2, 0.4), offset(1, -0.4)]) +
+            toSvgPath([offset(0.2, -0.4), offset(1, 0.4)])
+          }
+        />
+      ) : (
+        <path
+          className="cluster-head"
+          d={`${toSvgPath([tip, offset(1, 0.42), offset(1, -0.42)])}Z`}
+        />
+      )}
+      {hasDot && !isDropped && <circle r={message.isMinor ? 0.2 : 0.36} data-dot={message.id} />}
+    </g>
+  );
+}
+
+interface MessageLabelProps extends MessageProps {
+  /** Makes the label a button. */
+  readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
+  readonly children: ReactNode;
+}
+
+export function MessageLabel({ placed, isHighlighted, buttonProps, children }: MessageLabelProps) {
+  const { message, label, visibleLines } = placed;
+  const Element = buttonProps ? 'button' : 'div';
+  return (
+    <div
+      className="cluster-label"
+      data-label={message.id}
+      data-menu={`message:${message.id}`}
+      data-collapsed={visibleLines === 0 || undefined}
+      data-shortened={visibleLines < message.lines.length || undefined}
+      style={getPointStyle(label)}
+    >
+      <Element
+        {...(buttonProps ? { type: 'button', ...buttonProps } : { role: 'img' })}
+        className="cluster-message"
+        aria-label={message.accessibleName}
+        data-category={message.category}
+        data-state={message.state}
+        data-light={isHighlighted ? 'lit' : undefined}
+      >
+        {visibleLines === 0 && (
+          <svg viewBox="-8 -8 16 16" aria-hidden="true">
+            <MessageIcon sign={message.category} />
+          </svg>
+        )}
+        {message.lines.map((parts, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines are never reordered
+          <Line key={i} parts={parts} />
+        ))}
+      </Element>
+      {children}
+    </div>
+  );
+}
+
+/** Moves a message's dot or label to a point of its arrow, without rendering. */
+export function moveMessage(element: Element, { path, label, rest }: PlacedMessage, to: number) {
+  const { x, y } = getPointOnPath(path, to);
+  if (element instanceof HTMLElement)
+    element.style.translate = to === rest ? '' : `${x - label.x}em ${y - label.y}em`;
+  else element.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
+}

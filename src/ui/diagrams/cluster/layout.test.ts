@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest';
+import type { Point } from '../../../lib/geometry';
+import { boxesOverlap, type CenteredBox, containsPoint, pathCrossesBox } from './geometry';
+import { layoutNodes } from './layoutNodes';
+import { layoutScene } from './layoutScene';
+import type { ClusterModel, MessageModel, ServerModel } from './model';
+import { createCardShape, fitCardContent } from './textLayout';
+
+const SANDBOX = { width: 39, height: 24 };
+const SIZES = [SANDBOX, { width: 73, height: 29 }, { width: 22, height: 22 }];
+
+const server = (id: number): ServerModel => ({
+  id,
+  name: `S${id}`,
+  accessibleName: `S${id}, up`,
+  status: 'up',
+  tags: [],
+  isLeader: false,
+  isInViolation: false,
+  rows: [],
+});
+
+const message = ([from, to]: readonly [number, number], i: number): MessageModel => ({
+  id: i + 1,
+  from,
+  to,
+  accessibleName: '',
+  category: 'prepare',
+  state: 'in-flight',
+  isMinor: false,
+  lines: [[{ text: 'prepare 1.S1', kind: 'strong' }]],
+});
+
+function draw(links: readonly (readonly [number, number])[], more: Partial<ClusterModel> = {}) {
+  const model: ClusterModel = {
+    servers: [1, 2, 3].map(server),
+    clients: [{ id: 101, name: 'C1' }],
+    messages: links.map(message),
+    slotLabel: null,
+    cardLines: 3,
+    cuts: [],
+    quorums: [],
+    chosen: null,
+    violation: null,
+    ...more,
+  };
+  const layout = layoutNodes(SANDBOX, { servers: 3, clients: 1, cardLines: 3 }, 'compact');
+  const boxOf = (id: number) =>
+    (id > 100 ? layout.clients[0] : layout.servers[id - 1]) as CenteredBox;
+  return { layout, boxOf, scene: layoutScene(model, layout) };
+}
+
+const findOverlaps = (boxes: readonly CenteredBox[]) =>
+  boxes.filter((a, i) => boxes.slice(0, i).some((b) => boxesOverlap(a, b)));
+
+test('up to nine servers and thirty clients fit without overlapping', () => {
+  for (const size of SIZES)
+    for (let servers = 1; servers <= 9; servers++)
+      for (const clients of [0, 2, 5, 30]) {
+        const layout = layoutNodes(size, { servers, clients, cardLines: 3 }, 'compact');
+        const boxes = [...layout.servers, ...layout.clients];
+        expect(findOverlaps(boxes)).toEqual([]);
+        for (const { x, y, width, height } of boxes) {
+          expect(Math.min(x - width / 2, y - height / 2)).toBeGreaterThanOrEqual(0);
+          expect(x + width / 2).toBeLessThanOrEqual(layout.bounds.width);
+          expect(y + height / 2).toBeLessThanOrEqual(layout.bounds.height);
+        }
+        expect((layout.clients.at(-1)?.last ?? -1) + 1).toBe(clients);
+        if (size !== SIZES[2]) expect(layout.zoom).toBeGreaterThanOrEqual(servers <= 5 ? 1 : 0.85);
+      }
+});
+
+test('each arrow runs from its sender through its own label to its receiver', () => {
+  const { scene, layout, boxOf } = draw([
+    [1, 2],
+    [1, 3],
+    [2, 1],
+    [2, 3],
+    [3, 3],
+    [101, 2],
+  ]);
+  expect(scene.messages).toHaveLength(6);
+  for (const { message, path, label, visibleLines } of scene.messages) {
+    expect(visibleLines).toBe(1);
+    expect(containsPoint(boxOf(message.from), path[0] as Point, 0.2)).toBe(true);
+    expect(containsPoint(boxOf(message.to), path.at(-1) as Point, 0.2)).toBe(true);
+    expect(pathCrossesBox(path, label)).toBe(true);
+    expect(containsPoint(label, path.at(-1) as Point, 0.9)).toBe(false);
+  }
+  expect(findOverlaps([...layout.servers, ...scene.messages.map(({ label }) => label)])).toEqual(
+    [],
+  );
+});
+
+test('messages without room for a label keep their arrow', () => {
+  const { scene } = draw(Array.from({ length: 100 }, () => [1, 2] as const));
+  expect(scene.messages).toHaveLength(100);
+  const labelled = scene.messages.filter(({ visibleLines }) => visibleLines > 0);
+  expect(labelled.length).toBeGreaterThan(2);
+  expect(findOverlaps(labelled.map(({ label }) => label))).toEqual([]);
+});
+
+test('a link that is cut in one direction says which', () => {
+  const { scene } = draw([], { cuts: [{ from: 3, to: 2 }] });
+  expect(scene.links.filter(({ isCut }) => isCut).map(({ ends }) => ends)).toEqual([[2, 3]]);
+  expect(scene.notes.map(({ line }) => line[0]?.text)).toEqual(['× cut S3 to S2']);
+});
+
+test('a small card keeps the value and drops the rest', () => {
+  const value = { text: 'apple', kind: 'value' } as const;
+  const rows: ServerModel['rows'] = [
+    { priority: 1, parts: [{ text: 'promised', kind: 'term' }, { text: '1.S1' }] },
+    { priority: 2, parts: [{ text: 'accepted', kind: 'term' }, value, { text: '12.S1' }] },
+  ];
+  const fitted = (width: number, lines: number) =>
+    fitCardContent({ ...server(1), rows }, 'slot 1', createCardShape(width, lines));
+  expect(fitted(13.2, 3).rows).toEqual(rows);
+  expect(fitted(7.4, 1).rows.map(({ parts }) => parts)).toEqual([[value]]);
+});

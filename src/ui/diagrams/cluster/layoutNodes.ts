@@ -1,0 +1,150 @@
+import type { Size } from '../../../lib/geometry';
+import { boxesOverlap, type CenteredBox, clamp } from './geometry';
+import type { Density } from './model';
+import { type CardShape, createCardShape } from './textLayout';
+
+export interface NodeCounts {
+  readonly servers: number;
+  readonly clients: number;
+  readonly cardLines: number;
+}
+
+/** One client, or a range of clients if there are too many to draw singly. */
+export interface ClientBox extends CenteredBox {
+  /** 0-based and inclusive. */
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface NodeLayout {
+  /** Scales the font, and with it the whole diagram. */
+  readonly zoom: number;
+  readonly bounds: Size;
+  readonly card: CardShape;
+  /** The first server is at the top. */
+  readonly servers: readonly CenteredBox[];
+  readonly clients: readonly ClientBox[];
+}
+
+/** Leaves room for outlines. */
+const MARGIN = 0.85;
+/** The shortest link that can show an arrow. */
+const MIN_LINK_LENGTH = 1.6;
+/** The share of the area that cards may cover. The sandbox needs more of it for messages. */
+const MAX_COVERAGE: Readonly<Record<Density, number>> = { presentation: 0.39, compact: 0.29 };
+/** In a large area, the diagram grows until the cards cover this share. */
+const ZOOMED_COVERAGE = 0.21;
+const MAX_ZOOM = 1.4;
+const MIN_ZOOM = 0.3;
+const MAX_ASPECT_RATIO = 2.5;
+const CLIENT: Size = { width: 2.9, height: 1.9 };
+const CLIENT_RANGE_WIDTH = 5.6;
+const CLIENT_ROW_HEIGHT = 4.6;
+
+/** Uses the most detailed card that leaves room for messages. Shrinks the text only as a last resort. */
+export function layoutNodes(size: Size, counts: NodeCounts, density: Density): NodeLayout {
+  const { servers, cardLines } = counts;
+  const full = createCardShape(13.2, cardLines);
+  const smallest = createCardShape(7.4, 1);
+  const coverage = (card: Size) =>
+    (servers * card.width * card.height) / (size.width * size.height);
+  const zoom = clamp(Math.sqrt(ZOOMED_COVERAGE / coverage(full)), 1, MAX_ZOOM);
+  const cards = [
+    full,
+    createCardShape(13.2, 3),
+    // Tall cards suit a phone, but more than three leave no room between them.
+    ...(servers <= 3 ? [createCardShape(8.8, cardLines + 2)] : []),
+    createCardShape(13.2, 2),
+    createCardShape(8.8, 3),
+    createCardShape(13.2, 1),
+    createCardShape(8.8, 2),
+  ].filter((card) => coverage(card) <= MAX_COVERAGE[density]);
+  for (const [card, scale] of [[full, zoom] as const, ...cards.map((one) => [one, 1] as const)]) {
+    const layout = arrange(size, counts, card, scale);
+    if (cards.includes(card) && hasRoom(layout)) return layout;
+  }
+  for (let scale = 1; ; scale *= 0.93) {
+    const layout = arrange(size, counts, smallest, scale);
+    if (hasRoom(layout) || scale < MIN_ZOOM) return layout;
+  }
+}
+
+function hasRoom({ servers, clients, card, bounds }: NodeLayout): boolean {
+  const boxes = [...servers, ...clients];
+  return (
+    card.width < bounds.width &&
+    card.height < bounds.height &&
+    servers.every((a, i) => boxes.slice(i + 1).every((b) => !boxesOverlap(a, b, MIN_LINK_LENGTH)))
+  );
+}
+
+function arrange(size: Size, counts: NodeCounts, card: CardShape, zoom: number): NodeLayout {
+  const bounds = { width: size.width / zoom, height: size.height / zoom };
+  const width = Math.min(bounds.width - 2 * MARGIN, bounds.height * MAX_ASPECT_RATIO);
+  // A ring of up to five servers leaves the top corners free for two clients.
+  const usesCorners = counts.clients <= 2 && counts.servers <= 5;
+  const rowHeight = usesCorners || counts.clients === 0 ? 0 : CLIENT_ROW_HEIGHT;
+  const height = bounds.height - 2 * MARGIN - rowHeight;
+  const ring = { x: bounds.width / 2, y: MARGIN + height / 2, width, height };
+  return {
+    zoom,
+    bounds,
+    card,
+    servers: placeOnRing(counts.servers, ring, card),
+    clients: usesCorners
+      ? placeInCorners(counts.clients, ring)
+      : placeInRow(counts.clients, bounds),
+  };
+}
+
+/** A ring stretched to touch all four sides of the area. Two servers stand side by side. */
+function placeOnRing(
+  count: number,
+  area: CenteredBox,
+  { width, height }: Size,
+): readonly CenteredBox[] {
+  const start = count === 2 ? Math.PI : -Math.PI / 2;
+  const angles = Array.from({ length: count }, (_, i) => start - (i * 2 * Math.PI) / count);
+  const xs = normalize(angles.map(Math.cos));
+  const ys = normalize(angles.map(Math.sin));
+  const reach = Math.max(0, area.width - width) / 2;
+  // In a narrow area, servers that face each other across the middle move apart.
+  const minOffset = Math.min(reach, (width + 2 * MIN_LINK_LENGTH) / 2);
+  return xs.map((x, i) => ({
+    x: area.x + (Math.abs(x) < 0.01 ? 0 : Math.sign(x) * Math.max(minOffset, Math.abs(x) * reach)),
+    y: area.y + ((ys[i] as number) * Math.max(0, area.height - height)) / 2,
+    width,
+    height,
+  }));
+}
+
+/** Maps values to the range -1 to 1, or all to 0 if they are equal. */
+function normalize(values: readonly number[]): readonly number[] {
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return values.map((value) => (max - min < 0.01 ? 0 : (2 * (value - min)) / (max - min) - 1));
+}
+
+function placeInCorners(count: number, ring: CenteredBox): readonly ClientBox[] {
+  return Array.from({ length: count }, (_, i) => ({
+    ...CLIENT,
+    x: ring.x + (i - 0.5) * (ring.width - CLIENT.width),
+    y: MARGIN + CLIENT.height / 2,
+    first: i,
+    last: i,
+  }));
+}
+
+function placeInRow(count: number, bounds: Size): readonly ClientBox[] {
+  const capacity = (width: number) => Math.max(1, Math.floor(bounds.width / (width + 0.4)));
+  const perBox =
+    count <= capacity(CLIENT.width) ? 1 : Math.ceil(count / capacity(CLIENT_RANGE_WIDTH));
+  const boxes = Math.ceil(count / perBox);
+  return Array.from({ length: boxes }, (_, i) => ({
+    width: perBox > 1 ? CLIENT_RANGE_WIDTH : CLIENT.width,
+    height: CLIENT.height,
+    x: (bounds.width * (i + 0.5)) / boxes,
+    y: bounds.height - CLIENT.height / 2 - 0.2,
+    first: i * perBox,
+    last: Math.min(count, (i + 1) * perBox) - 1,
+  }));
+}

@@ -1,0 +1,92 @@
+import type { MessageCategory } from '../../../paxos/viewModels';
+
+export type Density = 'presentation' | 'compact';
+
+/** A run of text that is never broken across lines. */
+export interface TextPart {
+  readonly text: string;
+  /** `term` names the data that follows it, and is the first thing to go on a very small card. */
+  readonly kind?: 'term' | 'strong' | 'value';
+  /** The badge style of a value; null for the no-op. */
+  readonly styleIndex?: number | null;
+}
+
+export type TextLine = readonly TextPart[];
+
+export interface CardRow {
+  readonly parts: TextLine;
+  /** A card that is too small for all rows keeps those with the highest priority. */
+  readonly priority: number;
+  readonly tone?: 'decided' | 'violation' | 'process';
+}
+
+export interface ServerModel {
+  readonly id: number;
+  readonly name: string;
+  readonly accessibleName: string;
+  readonly status: 'up' | 'crashed' | 'paused';
+  /** Shown beside the name: "crashed", "leads", or the server's roles. */
+  readonly tags: readonly string[];
+  readonly isLeader: boolean;
+  readonly isInViolation: boolean;
+  readonly rows: readonly CardRow[];
+}
+
+export interface ClientModel {
+  readonly id: number;
+  readonly name: string;
+}
+
+export interface MessageModel {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly accessibleName: string;
+  readonly category: MessageCategory;
+  readonly state: 'in-flight' | 'held' | 'dropped';
+  /** Background traffic, drawn as a thin arrow with an icon instead of a label. */
+  readonly isMinor: boolean;
+  readonly lines: readonly TextLine[];
+}
+
+export interface QuorumModel {
+  readonly servers: readonly number[];
+  readonly label: string;
+}
+
+/** Everything that the cluster diagram draws. */
+export interface ClusterModel {
+  readonly servers: readonly ServerModel[];
+  readonly clients: readonly ClientModel[];
+  /** In the order in which they get space for their labels. */
+  readonly messages: readonly MessageModel[];
+  /** The instance or slot that the cards show, such as "slot 2"; null if there is only one. */
+  readonly slotLabel: string | null;
+  /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
+  readonly cardLines: number;
+  /** One entry for each failed direction of a link. */
+  readonly cuts: readonly { readonly from: number; readonly to: number }[];
+  readonly quorums: readonly QuorumModel[];
+  /** What a majority has accepted in the cards' slot; null if nothing is chosen. */
+  readonly chosen: TextLine | null;
+  /** Says which safety property is violated; null while the run is safe. */
+  readonly violation: string | null;
+}
+
+export type ClusterTarget =
+  | { readonly kind: 'server'; readonly server: number }
+  | { readonly kind: 'message'; readonly id: number };
+
+export interface ClusterHighlight {
+  readonly servers: ReadonlySet<number>;
+  readonly messages: ReadonlySet<number>;
+}
+
+/** Moves messages between renders. */
+export interface MessageMotion {
+  /** What travels along the arrow. A label that stays in place is easier to click. */
+  readonly moves: 'label' | 'dot';
+  /** From 0 at the sender to 1 at the receiver. `rest` is the position of the label. */
+  getProgress(id: number, rest: number): number;
+  subscribe(onFrame: () => void): () => void;
+}

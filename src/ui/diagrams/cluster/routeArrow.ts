@@ -1,0 +1,179 @@
+import type { Point, Size } from '../../../lib/geometry';
+import {
+  boxesOverlap,
+  type CenteredBox,
+  clamp,
+  containsPoint,
+  distance,
+  fitBox,
+  getDirection,
+  getEdgePoint,
+  interpolate,
+  pathCrossesBox,
+} from './geometry';
+
+/** An arrow from sender to receiver that runs through its own label. */
+export interface Route {
+  readonly path: readonly Point[];
+  readonly label: CenteredBox;
+  /** The label's position on the path, from 0 to 1. */
+  readonly rest: number;
+}
+
+/** What is already drawn. */
+export interface Obstacles {
+  readonly bounds: Size;
+  readonly nodes: readonly CenteredBox[];
+  readonly labels: readonly CenteredBox[];
+  readonly paths: readonly (readonly Point[])[];
+}
+
+export const ARROWHEAD_LENGTH = 0.95;
+const LABEL_GAP = 0.25;
+const SEGMENTS = 12;
+const LOOP_SEGMENTS = 28;
+const LOOP_RADIUS = 2;
+
+// Costs are comparable to a detour of that many em.
+const CROSSING_COST = 5;
+const BEHIND_NODE_COST = 14;
+/** Bounds the work in a crowded diagram. */
+const MAX_ROUTES_COMPARED = 40;
+
+/** Label positions along and beside a link, best first. */
+const LINK_POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
+  .flatMap((along) =>
+    Array.from({ length: 23 }, (_, i) => i - 11).map((aside) => ({
+      along,
+      aside,
+      cost: Math.abs(aside - 0.1) + 7 * Math.abs(along - 0.5),
+    })),
+  )
+  .sort((a, b) => a.cost - b.cost);
+
+/** Label positions around a server, for a message to itself. */
+const LOOP_POSITIONS = [1.7, 2.8, 4.2].flatMap((gap) =>
+  Array.from({ length: 16 }, (_, i) => ({
+    angle: (i * Math.PI) / 8,
+    gap,
+    cost: gap + (i % 4 === 0 ? 0 : 0.5),
+  })).sort((a, b) => a.cost - b.cost),
+);
+
+/**
+ * Finds a free place for a label near the link, and bends the arrow through it. Prefers straight
+ * arrows that pass behind nothing. Null if there is no free place.
+ */
+export function routeArrow(
+  from: CenteredBox,
+  to: CenteredBox,
+  size: Size,
+  obstacles: Obstacles,
+): Route | null {
+  const { nodes, labels, paths, bounds } = obstacles;
+  let best: Route | null = null;
+  let bestCost = Number.POSITIVE_INFINITY;
+  let compared = 0;
+  for (const [center, detour] of getLabelPositions(from, to, size)) {
+    if (detour >= bestCost || compared === MAX_ROUTES_COMPARED) break;
+    const label = fitBox(center, size, bounds);
+    const overlaps = (box: CenteredBox) => boxesOverlap(label, box, LABEL_GAP);
+    if (nodes.some(overlaps) || labels.some(overlaps)) continue;
+    const route = createRoute(from, to, label);
+    const [tail, tip] = [route.path[0] as Point, route.path.at(-1) as Point];
+    // Both ends must show, or the direction is lost.
+    if (containsPoint(label, tip, ARROWHEAD_LENGTH) || containsPoint(label, tail, 0.3)) continue;
+    compared++;
+    let cost = detour + distance(center, label);
+    for (const node of nodes)
+      if (node !== from && node !== to && pathCrossesBox(route.path, node))
+        cost += BEHIND_NODE_COST;
+    for (const other of labels) if (pathCrossesBox(route.path, other)) cost += CROSSING_COST;
+    for (const path of paths) {
+      if (cost >= bestCost) break;
+      if (pathCrossesBox(path, label)) cost += CROSSING_COST;
+    }
+    if (cost < bestCost) [best, bestCost] = [route, cost];
+  }
+  return best;
+}
+
+/** The arrow on the link itself, whatever it overlaps. `along` is from 0 to 1. */
+export function getDirectRoute(
+  from: CenteredBox,
+  to: CenteredBox,
+  size: Size,
+  along: number,
+  bounds: Size,
+): Route {
+  const center =
+    from === to
+      ? getLoopPosition(from, size, from.y < bounds.height / 2 ? along * 3 : -along * 3, 1.7)
+      : interpolate(getEdgePoint(from, to), getEdgePoint(to, from), along);
+  return createRoute(from, to, { ...center, ...size });
+}
+
+function* getLabelPositions(
+  from: CenteredBox,
+  to: CenteredBox,
+  size: Size,
+): Generator<[Point, cost: number]> {
+  if (from === to) {
+    for (const { angle, gap, cost } of LOOP_POSITIONS)
+      yield [getLoopPosition(from, size, angle, gap), cost];
+    return;
+  }
+  const [start, end] = [getEdgePoint(from, to), getEdgePoint(to, from)];
+  const direction = getDirection(from, to);
+  for (const { along, aside, cost } of LINK_POSITIONS) {
+    const { x, y } = interpolate(start, end, along);
+    yield [{ x: x - direction.y * aside, y: y + direction.x * aside }, cost];
+  }
+}
+
+function getLoopPosition(node: CenteredBox, label: Size, angle: number, gap: number): Point {
+  const around = { ...node, width: node.width + label.width, height: node.height + label.height };
+  const far = { x: node.x + 100 * Math.cos(angle), y: node.y + 100 * Math.sin(angle) };
+  return getEdgePoint(around, far, gap);
+}
+
+const createRoute = (from: CenteredBox, to: CenteredBox, label: CenteredBox): Route =>
+  from === to ? createLoop(from, label) : createCurve(from, to, label);
+
+/** A quadratic curve through the label's centre. */
+function createCurve(from: CenteredBox, to: CenteredBox, label: CenteredBox): Route {
+  const [start, end] = [getEdgePoint(from, label), getEdgePoint(to, label, 0.15)];
+  const [before, after] = [distance(start, label), distance(label, end)];
+  const rest = clamp(before / (before + after || 1), 0.15, 0.85);
+  const solve = (axis: 'x' | 'y') =>
+    (label[axis] - (1 - rest) ** 2 * start[axis] - rest ** 2 * end[axis]) / (2 * rest * (1 - rest));
+  const control = { x: solve('x'), y: solve('y') };
+  const path = Array.from({ length: SEGMENTS + 1 }, (_, i) => {
+    const t = i / SEGMENTS;
+    return interpolate(interpolate(start, control, t), interpolate(control, end, t), t);
+  });
+  return { path, label, rest };
+}
+
+/** Half an ellipse that leaves the node, turns in the label and comes back. */
+function createLoop(node: CenteredBox, label: CenteredBox): Route {
+  const base = getEdgePoint(node, label);
+  const direction = getDirection(base, label);
+  const radius = Math.min(LOOP_RADIUS, Math.max(label.height, label.width / 3) / 2);
+  const getEnd = (side: number) => {
+    const beside = {
+      x: base.x - direction.y * radius * side,
+      y: base.y + direction.x * radius * side,
+    };
+    return getEdgePoint(node, interpolate(node, beside, 10), 0.1);
+  };
+  const [start, end] = [getEnd(1), getEnd(-1)];
+  const middle = interpolate(start, end, 0.5);
+  const path = Array.from({ length: LOOP_SEGMENTS + 1 }, (_, i) => {
+    const angle = (Math.PI * i) / LOOP_SEGMENTS;
+    const { x, y } = interpolate(middle, start, Math.cos(angle));
+    const out = Math.sin(angle);
+    return { x: x + (label.x - middle.x) * out, y: y + (label.y - middle.y) * out };
+  });
+  return { path, label, rest: 0.5 };
+}
