@@ -16,6 +16,8 @@ import { runToVerdict } from './scenario/verdict';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const FIGURES = /\.(png|svg|gif)$/;
+/** Aliases such as "BL-01" and "D23" are still accepted in files, but are not documented. */
+const NUMBERED_ALIAS = /^(BL-|D)\d/;
 
 const figures = readdirSync(join(ROOT, 'docs')).filter((name) => FIGURES.test(name));
 const chapters = readdirSync(join(ROOT, 'docs')).filter((name) => name.endsWith('.md'));
@@ -25,10 +27,10 @@ describe('docs/rules.md', () => {
   const page = read('docs/rules.md');
 
   test.each<[heading: string, rules: object]>([
-    ['The library: one Paxos an instance', BASIC_RULE_DESCRIPTIONS],
-    ['Multi-Paxos: a stable leader', MULTI_RULE_DESCRIPTIONS],
-    ['PMMC: every role by itself', PMMC_RULE_DESCRIPTIONS],
-    ['The key/value service', KV_RULE_DESCRIPTIONS],
+    ['Basic Paxos', BASIC_RULE_DESCRIPTIONS],
+    ['Multi-Paxos', MULTI_RULE_DESCRIPTIONS],
+    ['PMMC', PMMC_RULE_DESCRIPTIONS],
+    ['Key/value service', KV_RULE_DESCRIPTIONS],
   ])('lists the correct rules of: %s', (heading, rules) => {
     const listed = tableUnder(page, heading).map(([id]) => id);
     expect(listed.sort()).toEqual(Object.keys(rules).sort());
@@ -42,13 +44,19 @@ describe('docs/rules.md', () => {
   });
 
   test.each([
-    ['In the library and its key/value service', 'basic'],
-    ['In Multi-Paxos and its key/value service', 'multi'],
-    ['In PMMC', 'pmmc'],
+    ['Bugs in basic Paxos and its key/value service', 'basic'],
+    ['Bugs in Multi-Paxos and its key/value service', 'multi'],
+    ['Bugs in PMMC', 'pmmc'],
   ] as const)('lists the bugs with what they violate and their aliases: %s', (heading, of) => {
     const listed = tableUnder(page, heading).map(([id, , breaks, names]) => [id, breaks, names]);
     const known = getAvailableBugs({ protocol: of, clerks: 1 });
-    expect(listed).toEqual(known.map((it) => [it.id, it.breaks ?? '', it.alsoKnownAs.join(', ')]));
+    expect(listed).toEqual(
+      known.map(({ id, breaks, alsoKnownAs }) => [
+        id,
+        breaks ?? '',
+        alsoKnownAs.filter((alias) => !NUMBERED_ALIAS.test(alias)).join(', '),
+      ]),
+    );
   });
 });
 
@@ -75,6 +83,22 @@ describe('the manual', () => {
     expect(gone).toEqual([]);
   });
 
+  test.each(pages)('%s links only to headings that exist', (page) => {
+    const links = [...read(page).matchAll(/\]\(([\w./-]*)#([^)\s]+)\)/g)];
+    const broken = links.filter(([, file = '', anchor = '']) => {
+      const target = file === '' ? page : posix.join(posix.dirname(page), file);
+      return !anchorsOf(target).includes(anchor);
+    });
+    expect(broken.map(([link]) => link)).toEqual([]);
+  });
+
+  test.each(pages)('%s names only source paths that exist', (page) => {
+    const paths = [...read(page).matchAll(/`((?:src|scripts|public|e2e|bin)\/[a-z][\w./-]*)`/g)];
+    // A word in capitals is a placeholder, as in `src/protocols/NAME`.
+    const concrete = paths.map(([, path = '']) => path).filter((path) => !/\b[A-Z]{2,}\b/.test(path));
+    expect(concrete.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
+  });
+
   test('uses every image, and the table in README.md lists every page', () => {
     expect(pages.flatMap(linksOf)).toEqual(expect.arrayContaining(figures.map(inDocs)));
     expect(linksOf('README.md')).toEqual(expect.arrayContaining(chapters.map(inDocs)));
@@ -99,6 +123,16 @@ function tableUnder(page: string, heading: string): string[][] {
       .split('|')
       .slice(1, -1)
       .map((cell) => cell.replaceAll('`', '').trim()),
+  );
+}
+
+/** The anchors that GitHub generates for a page's headings. */
+function anchorsOf(page: string): string[] {
+  return [...read(page).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
   );
 }
 
