@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { SECURITY_HEADERS } from './securityHeaders.mjs';
 
-/** The kinds of files that a built page has. The headers forbid browsers to guess. */
+/** Content types of the built page's files. The security headers disable MIME sniffing. */
 const TYPES = new Map([
   ['.css', 'text/css; charset=utf-8'],
   ['.html', 'text/html; charset=utf-8'],
@@ -17,9 +17,9 @@ const TYPES = new Map([
 /** @typedef {(request: import('node:http').IncomingMessage, response: import('node:http').ServerResponse) => boolean} Answer */
 
 /**
- * A server of the files in a folder, as they are at each request.
+ * Serves a folder, reading each file from disk on every request.
  * @param {string} folder an absolute path
- * @param {Answer} [answer] answers for what is no file of the folder; false where it has no answer
+ * @param {Answer} [answer] handles additional routes; returns false if it does not handle the request
  */
 export function fileServer(folder, answer) {
   return createServer((request, response) => {
@@ -45,7 +45,7 @@ export function fileServer(folder, answer) {
 }
 
 /**
- * The file that a request asks for; an empty path, which no file has, when it is not in the folder.
+ * The path of the requested file, or '' if it lies outside the folder.
  * @param {string} folder
  * @param {string} address
  */

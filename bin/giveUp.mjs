@@ -10,9 +10,9 @@ export function escapeControls(text) {
 }
 
 /**
- * Ends the command with a line instead of a stack of calls: what is wrong is a person's to mend.
+ * Exits with a one-line message instead of a stack trace, for errors that the user can fix.
  * @param {string} line
- * @param {1 | 2} status 2 says that the command was not understood
+ * @param {1 | 2} status 2 for a usage error
  * @returns {never}
  */
 export function giveUp(line, status) {

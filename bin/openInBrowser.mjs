@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 
 /**
- * Shows the address in the person's browser, where there is a person and a desktop.
- * `BROWSER=none` asks for silence. Failing to open is never an error: the address is printed anyway.
+ * Opens the URL in the default browser, if the session is interactive and has a desktop.
+ * `BROWSER=none` disables this. Failures are ignored, because the URL is printed anyway.
  * @param {string} address
  */
 export function openInBrowser(address) {
@@ -23,7 +23,7 @@ function desktopOpener() {
   const { CI, BROWSER, DISPLAY, WAYLAND_DISPLAY } = process.env;
   if (CI || BROWSER === 'none') return undefined;
   if (process.platform === 'darwin') return ['open'];
-  // `start` takes its first quoted argument for a window title.
+  // `start` treats its first quoted argument as the window title.
   if (process.platform === 'win32') return ['cmd', '/c', 'start', ''];
   if (process.platform === 'linux' && (DISPLAY || WAYLAND_DISPLAY)) return ['xdg-open'];
   return undefined;

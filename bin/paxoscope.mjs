@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command of the package: serves the page, or runs one of the command lines.
+// The package's executable: serves the page or runs a subcommand.
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { escapeControls, giveUp } from './giveUp.mjs';
@@ -17,7 +17,7 @@ PORT=8080 asks for that port. BROWSER=none opens no browser.`;
 
 const COMMANDS = ['scenario', 'explore', 'linearizable'];
 
-// What is left are the command's own arguments, where any program finds them.
+// Removes the subcommand's name, so that process.argv holds only its arguments.
 const [command] = process.argv.splice(2, 1);
 
 const findPage = () => fileURLToPath(built('dist'));

@@ -1,4 +1,4 @@
-/** What the page may do: load its own files, and nothing else. No inline script, no eval. */
+/** The Content-Security-Policy: the page may load only its own files. No inline script or eval. */
 export const POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -12,7 +12,7 @@ export const POLICY = [
   "object-src 'none'",
 ].join('; ');
 
-/** For servers that can send headers. Only there can a page say who may put it in a frame. */
+/** For servers that can send headers. Framing cannot be restricted from a meta tag. */
 export const SECURITY_HEADERS = {
   'Content-Security-Policy': `${POLICY}; frame-ancestors 'self'`,
   'X-Content-Type-Options': 'nosniff',

@@ -7,7 +7,7 @@ const HOST = '127.0.0.1';
 const USUAL_PORT = 4173;
 const HIGHEST_PORT = 65_535;
 
-/** The port that the environment asks for, if it does. */
+/** The port in the PORT environment variable, if set. */
 export function askedPort() {
   const text = process.env.PORT?.trim();
   if (!text) return undefined;
@@ -20,11 +20,11 @@ export function askedPort() {
 }
 
 /**
- * Serves the built page, shows it, and goes on until it is stopped.
+ * Serves the built page and opens it in the browser. Runs until the process is stopped.
  * @param {string} folder
  * @param {number} [port]
- * @param {{ hash?: string, answer?: import('./fileServer.mjs').Answer }} [more] what the address asks of the page, and what is
- *   served beside it
+ * @param {{ hash?: string, answer?: import('./fileServer.mjs').Answer }} [more] the URL hash to open,
+ *   and a handler for additional routes
  */
 export async function servePage(folder, port, { hash = '', answer } = {}) {
   const address = (await serve(folder, port, answer)) + hash;
@@ -34,9 +34,9 @@ export async function servePage(folder, port, { hash = '', answer } = {}) {
 }
 
 /**
- * Serves a folder to this machine only, and says where.
+ * Serves a folder on the loopback interface and returns its URL.
  * @param {string} folder
- * @param {number} [port] this one and no other; else the usual one, or the next that is free
+ * @param {number} [port] an exact port; if omitted, the default port or the next free one
  * @param {import('./fileServer.mjs').Answer} [answer]
  * @returns {Promise<string>}
  */

@@ -14,9 +14,9 @@ A file need not be there yet. When it is begun anew, so is the picture.
 PORT=8080 asks for that port. BROWSER=none opens no browser.`;
 
 /**
- * Runs the command with the arguments of this process.
- * @param {string} called how a person calls it
- * @param {() => string | Promise<string>} findPage says where the built page is
+ * Runs the `watch` command with this process's arguments.
+ * @param {string} called the command's name in usage messages
+ * @param {() => string | Promise<string>} findPage returns the folder of the built page
  */
 export async function watch(called, findPage) {
   const paths = watchedPaths(called);

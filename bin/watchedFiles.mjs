@@ -4,19 +4,19 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SECURITY_HEADERS } from './securityHeaders.mjs';
 
-/** The page reads no more of a trace, in all its files together. */
+/** The most that the page reads of a trace, across all its files. */
 const MAX_BYTES = 5 * 1024 * 1024;
 const LOOK_EVERY_MS = 200;
 
 /**
  * @typedef {object} WatchedFile
- * @property {string} name as it was given
- * @property {string | null} version another one after each change; null while there is no such file
+ * @property {string} name as given on the command line
+ * @property {string | null} version changes whenever the file does; null while the file does not exist
  * @property {boolean} isLong whether only its beginning is read
  */
 
 /**
- * What there is of the files now.
+ * The current status of each file.
  * @param {readonly string[]} paths
  * @returns {Promise<WatchedFile[]>}
  */
@@ -32,7 +32,7 @@ export function lookAt(paths) {
 }
 
 /**
- * As much of a file as the page reads.
+ * Reads one file, up to the size limit.
  * @param {readonly string[]} paths
  * @param {number} index
  */
@@ -43,7 +43,7 @@ export function beginningOf(paths, index) {
 const shareOf = (/** @type {readonly string[]} */ { length }) => Math.floor(MAX_BYTES / length);
 
 /**
- * Answers for files that grow: `/watch` tells of every change, and `/watch/0` is the first of them.
+ * Routes for the watched files: `/watch` streams changes, and `/watch/N` returns file N.
  * @param {readonly string[]} paths
  * @returns {import('./fileServer.mjs').Answer}
  */
@@ -62,7 +62,7 @@ export function watchedFiles(paths) {
   };
 }
 
-/** Another site could otherwise read the files under a name of its own that leads to this machine. */
+/** Checks the Host header, so that another site cannot read the files through DNS rebinding. */
 function isForThisMachine({ headers: { host = '' } }) {
   return /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host);
 }

@@ -1,6 +1,6 @@
-// Makes sure that there is a Chromium for the end-to-end tests, and remembers which one.
-// Nothing is trusted for merely existing: every candidate must launch and render text.
-// E2E_CHROMIUM=/path/to/chromium decides the matter by hand.
+// Finds or installs a Chromium for the end-to-end tests, and records which one.
+// Every candidate must launch and render text.
+// E2E_CHROMIUM=/path/to/chromium selects one explicitly.
 import { installWithApt } from './browser/apt.mjs';
 import { downloadWithPlaywright } from './browser/download.mjs';
 import { probe } from './browser/probe.mjs';
@@ -13,7 +13,7 @@ const PLAYWRIGHT_CHROMIUM = { name: "Playwright's own Chromium" };
 
 /**
  * Installed browsers first, then Playwright's download, then the system's package.
- * A way is tried only when all before it failed.
+ * Each is tried only if the previous ones failed.
  * @type {{ way: string, candidates: () => Promise<Browser[]> | Browser[] }[]}
  */
 const WAYS = [

@@ -1,5 +1,5 @@
-// npm runs this before it packs the package, and after `npm install`; so does whoever installs from a git address.
-// `npm ci` only sets a checkout up, in which every command builds what it needs.
+// npm runs this before packing, after `npm install`, and when installing from a git URL.
+// The build is skipped for `npm ci`, because in a checkout each command builds what it needs.
 import { buildCommands, buildPage } from './build/build.mjs';
 
 if (process.env.npm_command !== 'ci') {

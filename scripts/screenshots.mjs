@@ -1,4 +1,4 @@
-// `npm run screenshots`: takes the pictures that README.md shows of the built page.
+// `npm run screenshots`: takes the README's screenshots of the built page.
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
@@ -9,7 +9,7 @@ import { buildPage } from './build/build.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const docs = join(root, 'docs');
 
-/** Where the opening is most telling: a value has just been chosen, and no server knows it. */
+/** The event of the opening scenario at which a value is chosen but no server knows it yet. */
 const OPENING_EVENT = 174;
 
 const address = await serve(await buildPage());
@@ -34,7 +34,7 @@ async function open(hash, viewport = { width: 1280, height: 720 }) {
   return page;
 }
 
-/** A majority has accepted, and only who looks at the picture knows it. */
+/** A majority has accepted a value, and no server knows that it is chosen. */
 async function presentation() {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
@@ -52,7 +52,7 @@ async function opening() {
   const page = await open('scenario=opening');
   await page.getByRole('button', { name: 'Go to end' }).click();
   const position = page.getByRole('slider', { name: 'Position' });
-  // The way there is gone in portions.
+  // Seeking is spread over several frames.
   await page.waitForFunction(
     ([slider, event]) => Number(slider?.getAttribute('max')) > event,
     /** @type {const} */ ([await position.elementHandle(), OPENING_EVENT]),
@@ -62,7 +62,7 @@ async function opening() {
   await page.close();
 }
 
-/** A new leader has decided a later slot before an earlier one: the hole that it must fill. */
+/** A new leader has decided a later slot before an earlier one, which leaves a hole to fill. */
 async function takeover() {
   const page = await open('scenario=multi/hole-takeover');
   for (let slide = 1; slide < 8; slide++)
@@ -72,14 +72,14 @@ async function takeover() {
   await page.close();
 }
 
-/** Two values are chosen: the proof of it, and its servers, messages and votes lit everywhere. */
+/** Two values are chosen. Shows the proof, with its servers, messages and votes highlighted. */
 async function bugLab() {
   const page = await open('scenario=bugs/keep-own-value', { width: 1440, height: 900 });
   await page.getByRole('button', { name: 'Go to end' }).click();
   await page.getByText('Beat 4 of').waitFor();
   const proof = page.getByRole('button', { name: 'Proof', exact: true }).first();
   await proof.click();
-  // The proof stands below its button.
+  // The proof appears below its button.
   await proof.evaluate((button) => button.scrollIntoView({ block: 'start' }));
   await page.screenshot({ path: join(docs, 'bug-lab.png') });
   await page.close();

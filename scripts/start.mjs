@@ -1,4 +1,4 @@
-// `npm start`: builds the page and serves it to this machine only.
+// `npm start`: builds the page and serves it on the loopback interface.
 import { askedPort, servePage } from '../bin/servePage.mjs';
 import { buildPage } from './build/build.mjs';
 

@@ -16,7 +16,7 @@ const SLOW_SPEC = '@slow|\\.slow\\.spec\\.';
 const NO_SLOW_FILES = ['--exclude', '**/*.slow.test.*'];
 
 /**
- * A run of Vitest. With `slow` it has only the tests that have the tag `slow`, or only the others.
+ * One Vitest run. If `slow` is set, it selects the tests with (true) or without (false) that tag.
  * @typedef {{ title: string, files: string[], slow?: boolean }} UnitRun
  */
 
@@ -61,7 +61,7 @@ const total = sum(results);
 process.exitCode = total.failed === 0 ? 0 : 1;
 console.log(`\n${formatTally(total)}`);
 
-/** They run side by side, and each counts as one test. */
+/** The checks run concurrently, and each counts as one test. */
 function staticChecks() {
   /** @type {[title: string, args: string[]][]} */
   const checks = [

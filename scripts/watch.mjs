@@ -1,4 +1,4 @@
-// `npm run watch -- FILE…`: builds the page and shows in it what is written into the files.
+// `npm run watch -- FILE…`: builds the page and shows the trace files as they are written.
 import { watch } from '../bin/watch.mjs';
 import { buildPage } from './build/build.mjs';
 

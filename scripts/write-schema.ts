@@ -1,4 +1,4 @@
-/** Writes what is derived from the scenario format and the scenario files: `npm run schema`. */
+/** `npm run schema`: generates the JSON schemas and the index of bundled scenarios. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -27,7 +27,7 @@ function write(path: string, content: object): void {
   writeFileSync(path, `${laidOut(JSON.parse(JSON.stringify(content)), '')}\n`);
 }
 
-/** Like `JSON.stringify(value, null, 2)`, but with a short list of plain values on one line, as the formatter has it. */
+/** Like `JSON.stringify(value, null, 2)`, but keeps short arrays of primitives on one line, as Biome does. */
 function laidOut(value: unknown, indent: string): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const inner = `${indent}  `;

@@ -24,7 +24,7 @@ export async function installWithApt({ hasApt, isRoot, ask, run } = thisMachine(
   if (!isRoot) {
     const answer = await ask?.('No browser found. Install Chromium with `sudo apt-get`? [y/N] ');
     if (!/^y(es)?$/i.test(answer?.trim() ?? '')) return false;
-    // A refused password ends it here, instead of being asked for again by each attempt below.
+    // Stop if sudo fails, so that each attempt below does not ask for the password again.
     if (!run('sudo', ['true'])) return false;
   }
   /** @param {string[]} args */
@@ -40,7 +40,7 @@ export async function installWithApt({ hasApt, isRoot, ask, run } = thisMachine(
   return install();
 }
 
-/** Whether somebody is there to answer a question. */
+/** Whether a user can answer a prompt. */
 export function isInteractive() {
   return Boolean(process.stdin.isTTY && process.stdout.isTTY && !process.env.CI);
 }

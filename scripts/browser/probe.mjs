@@ -2,8 +2,8 @@ import { chromium } from 'playwright-core';
 import { launchOptions } from './record.mjs';
 
 /**
- * Launches the browser and lets it lay out some text. A file that exists proves nothing: libraries
- * may be missing, and without usable fonts every word is zero pixels wide and layout tests lie.
+ * Checks that the browser launches and lays out text. Libraries may be missing, and without usable
+ * fonts all text is zero pixels wide, which makes layout tests meaningless.
  * @param {import('./record.mjs').Browser} candidate
  * @returns {Promise<{ ok: true, version: string } | { ok: false, reason: string }>}
  */

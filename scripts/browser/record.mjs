@@ -1,4 +1,4 @@
-// Where the browser that was found is remembered, so that the next run need not look again.
+// Caches which browser was found, so that the next run need not search again.
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -30,7 +30,7 @@ export function recordedBrowser() {
 /** @param {Browser} browser */
 export function recordBrowser(browser) {
   mkdirSync(cacheFolder, { recursive: true });
-  // Written aside and renamed, so that a reader never sees half a record.
+  // Write to a temporary file and rename it, so that readers never see a partial record.
   const draft = `${recordFile}.${process.pid}`;
   writeFileSync(draft, `${JSON.stringify(browser, null, 2)}\n`);
   renameSync(draft, recordFile);

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 
 /**
- * Runs a command with a limit in time. Its output is shown only when it fails.
+ * Runs a command with a timeout. Its output is shown only when it fails.
  * @param {string} command
  * @param {string[]} args
  * @param {{ limitMs: number, env?: Record<string, string> }} options

@@ -1,4 +1,4 @@
-// Chromium-like browsers that the operating system may already have.
+// Finds Chromium-based browsers that are already installed.
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -32,8 +32,8 @@ export function systemBrowsers() {
   const found = new Map();
   for (const path of placesToLook()) {
     if (!existsSync(path)) continue;
-    // Several names may lead to one program. The first name is the one to start it by: some
-    // programs look at the name under which they were called.
+    // Several paths may resolve to one program. Keep the first path instead of the resolved one,
+    // because some programs depend on the name they are invoked by.
     const program = realpathSync(path);
     if (!found.has(program)) found.set(program, path);
   }

@@ -5,14 +5,14 @@ import { giveUp } from '../../bin/giveUp.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Builds the page, as `npm run build` does, and says where it is. */
+/** Builds the page, as `npm run build` does, and returns its folder. */
 export async function buildPage() {
   const { build } = await vite();
   await build({ root, logLevel: 'warn' });
   return join(root, 'dist');
 }
 
-/** Builds the command lines into plain JavaScript that needs nothing but Node. */
+/** Bundles the subcommands into plain JavaScript that needs nothing but Node. */
 export async function buildCommands() {
   const { build } = await vite();
   const commands = ['scenario', 'explore', 'linearizable'];
@@ -30,7 +30,7 @@ export async function buildCommands() {
   });
 }
 
-/** Vite itself cannot even be read by an older Node, and would say so by a SyntaxError. */
+/** Imports Vite lazily, because on an older Node it fails with an unhelpful SyntaxError. */
 async function vite() {
   try {
     return await import('vite');

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 
 /**
- * Properties are tried on the same examples in every run: a run that fails fails again. `FAST_CHECK_SEED=7` looks
- * elsewhere, `FAST_CHECK_SEED=random` somewhere new each time.
+ * Property tests use a fixed seed, so that failures are reproducible. `FAST_CHECK_SEED=7` sets
+ * another seed, and `FAST_CHECK_SEED=random` picks a new one for each run.
  */
 const wanted = process.env.FAST_CHECK_SEED ?? '20260101';
 if (wanted !== 'random') fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(wanted) });

@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 
 /**
- * A port that nobody uses at this moment, so that two test runs on one machine do not meet.
+ * Finds an unused port, so that concurrent test runs on one machine do not collide.
  * @returns {Promise<number>}
  */
 export function freePort() {
