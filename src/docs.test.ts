@@ -95,7 +95,9 @@ describe('the manual', () => {
   test.each(pages)('%s names only source paths that exist', (page) => {
     const paths = [...read(page).matchAll(/`((?:src|scripts|public|e2e|bin)\/[a-z][\w./-]*)`/g)];
     // A word in capitals is a placeholder, as in `src/protocols/NAME`.
-    const concrete = paths.map(([, path = '']) => path).filter((path) => !/\b[A-Z]{2,}\b/.test(path));
+    const concrete = paths
+      .map(([, path = '']) => path)
+      .filter((path) => !/\b[A-Z]{2,}\b/.test(path));
     expect(concrete.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });
 
