@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 
 /**
- * Opens the URL in the default browser, if the session is interactive and has a desktop.
+ * Opens the URL in the default browser, unless this is CI or there is no desktop.
  * `BROWSER=none` disables this. Failures are ignored, because the URL is printed anyway.
  * @param {string} address
  */

@@ -3,7 +3,11 @@ import type { Ballot } from './ballot';
 import type { Value } from './value';
 import type { Vote } from './vote';
 
-/** A server's state divided into the roles of PMMC. A role that the server lacks is null. */
+/**
+ * A server's state divided into the roles of PMMC. A role that the server lacks is null.
+ * Multi-Paxos uses it too, so that one diagram serves both: there, the promises that a leader counts
+ * are shown as a scout, and the votes for one slot as a commander.
+ */
 export interface UnfoldedRoles {
   readonly replica: UnfoldedReplica | null;
   readonly scouts: readonly QuorumProgress[];

@@ -24,7 +24,10 @@ export interface Branch {
   /** Likewise for the script's questions. */
   readonly questions: readonly QuizQuestion[];
   readonly questionEventIndexes: readonly number[];
-  /** Indexes of the events that deviate from what the run would have done by itself. */
+  /**
+   * Indexes of the events that deviate from what the run would have done by itself. A what-if is
+   * recognized by these alone, so it works the same after a reload, a link or a sandbox action.
+   */
   readonly departures: readonly number[];
   /** A snapshot id is independent of the current branch. */
   idAt(eventIndex: number): SnapshotId | undefined;

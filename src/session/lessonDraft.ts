@@ -14,7 +14,10 @@ export interface LessonDraft {
   readonly notes: readonly SlideEdit[];
 }
 
-/** Replaces any slide with the same order at that snapshot. Empty text deletes it. */
+/**
+ * Replaces any slide with the same order at that snapshot. Empty text deletes it. Edits belong to
+ * snapshots, not event indexes, so they follow their branch when the user switches or undoes.
+ */
 interface SlideEdit extends DraftSlide {
   readonly snapshot: SnapshotId;
 }

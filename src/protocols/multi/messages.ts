@@ -7,6 +7,7 @@ import type { Vote } from '../../paxos/vote';
 /**
  * Messages between Multi-Paxos servers (PMMC's p1a to p2b with all roles merged; DSLabs lab 3). A
  * reply's `ballot` is that of its request, and `promised` is the ballot its acceptor has adopted.
+ * With only the latter, a late rejection would look like a vote: see the bug `late-rejections`.
  * `attempt` and `beat` give each resend its own random delay and loss.
  */
 export type MultiMessage =

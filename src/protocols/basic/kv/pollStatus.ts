@@ -5,7 +5,10 @@ import type { PollResult, ReplicaRules } from './replicaRules';
 /** Limits one poll, since an instance may have been started far ahead. */
 const MAX_UNDECIDED = 1000;
 
-/** Reads Status for every taken instance that is not applied yet. Sends no messages. */
+/**
+ * Reads Status for every taken instance that is not applied yet. Sends no messages. As in the MIT
+ * lab, this is the only way in which a replica learns of decisions.
+ */
 export function pollStatus(rules: ReplicaRules, peer: Peer, applied: number): PollResult {
   const decided: Value[] = [];
   const ahead: { seq: number; value: Value }[] = [];
