@@ -8,9 +8,9 @@ import { watch } from './watch.mjs';
 
 const USAGE = `usage: paxoscope                      serves the page on this machine and opens it
        paxoscope watch FILE…          shows a trace while it is written
-       paxoscope scenario FILE…       plays scenarios and judges them
+       paxoscope scenario FILE…       plays scenarios and checks them
        paxoscope explore FILE…        tries every order of what can happen
-       paxoscope linearizable FILE…   judges histories of calls
+       paxoscope linearizable FILE…   checks histories of calls
        paxoscope COMMAND --help       says more
 
 PORT=8080 asks for that port. BROWSER=none opens no browser.`;

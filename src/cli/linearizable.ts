@@ -82,7 +82,7 @@ function formatLine({ verdict, file, operations, seconds, key, message }: Result
 
 runCommand<ResultLine>({
   name: 'linearizable',
-  about: 'Judges whether the calls of each history can have happened one at a time.',
+  about: 'Checks whether each history of calls is linearizable.',
   flags: {
     seconds: { about: `time for each file; ${DEFAULT_SECONDS} unless given`, fractions: true },
   },

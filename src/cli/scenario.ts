@@ -28,7 +28,7 @@ function formatLine(line: ResultLine): string {
 
 runCommand<ResultLine>({
   name: 'scenario',
-  about: 'Plays each scenario to the end of its script and judges it.',
+  about: 'Plays each scenario to the end of its script and checks it.',
   flags: {
     seeds: { about: 'play it with N seeds: its own and the ones after it', min: 1 },
   },

@@ -121,7 +121,7 @@ export const kvAtMostOnceProperty = replicaProperty(
 export const kvResponseProperty = replicaProperty(
   {
     id: 'KV-response',
-    says: 'A replica answers a call only with what applying the log gave it.',
+    says: 'A replica replies only with the result of applying the log, except for reads under a lease.',
   },
   {
     concerns: repliesFromLog,
@@ -154,7 +154,7 @@ export const kvResponseProperty = replicaProperty(
 export const kvMajorityProperty = replicaProperty(
   {
     id: 'KV-majority',
-    says: 'No call is answered, not even a get, before a majority has agreed on where it stands in the log.',
+    says: 'Except for reads under a lease, no call is answered before a majority has agreed on its position in the log.',
   },
   {
     concerns: repliesFromLog,
