@@ -102,9 +102,9 @@ test('comparing branches marks the slot that differs @slow', async ({ page }) =>
     comparison
       .getByRole('region', { name: `Log of ${side}` })
       .getByRole('row', { name: new RegExp(`^${server}\\b`) });
-  await expect(rowOf('what if 1', 'S1')).toContainText(/differs.*banana \d\.S5/);
-  await expect(rowOf('main', 'S1')).toContainText(/differs.*✓ banana/);
-  await expect(rowOf('main', 'S2')).not.toContainText('differs');
+  await expect(rowOf('what if 1', 'S1')).toContainText(/banana\s*\d\.S5\s*≠ accepted/);
+  await expect(rowOf('main', 'S1')).toContainText(/banana\s*≠ ✓ decided/);
+  await expect(rowOf('main', 'S2')).not.toContainText('≠');
   await expect(comparison.getByRole('img', { name: / messages, / })).toHaveCount(2);
   expect(await branches.violations()).toEqual([]);
 

@@ -184,22 +184,27 @@ function piledUp(page: Page): Promise<(string | null)[]> {
   });
 }
 
-for (const [id, seen] of [
-  ['apply-over-holes', ['S1: k=xy', 'S2: k=y', 'C1: got y']],
-  ['answers-kept-for-ever', ['S1: 6 kept']],
-  ['holes-never-filled', ['C2: waits']],
-  ['max-from-own-starts', ['S1: 3', 'S2: -1']],
-  ['done-not-monotone', ['S1: 0', 'S1: 1']],
+for (const [id, cells, text] of [
+  [
+    'apply-over-holes',
+    ['S1, key/value store: k: xy', 'S2, key/value store: k: y'],
+    'C1: get k → y',
+  ],
+  ['answers-kept-for-ever', [/^S1, duplicate table: .*\+3 more$/], 'C1: '],
+  ['holes-never-filled', [], /C2: .*, waiting/],
+  ['max-from-own-starts', ['S1, Max 3', 'S2, Max none'], 'Max'],
+  ['done-not-monotone', ['S1, Done 0', 'S1, Min 1'], 'Min, as each server knows it'],
 ] as const)
-  sharedPageTest(`${id}: what its last beat tells of stands under the log`, async ({ page }) => {
+  sharedPageTest(`${id}: the log shows what its last slide discusses`, async ({ page }) => {
     await openLesson(page, `bugs/${id}`);
     await page
       .getByRole('button', { name: /^Beat \d+$/ })
       .last()
       .click();
-    await expect(page.getByRole('region', { name: 'Log' }).getByRole('definition')).toContainText([
-      ...seen,
-    ]);
+    const log = page.getByRole('region', { name: 'Log' });
+    for (const name of cells)
+      await expect(log.getByRole('cell', { name, exact: true })).toBeVisible();
+    await expect(log).toContainText(text);
   });
 
 for (const [id, count] of [
@@ -211,5 +216,5 @@ for (const [id, count] of [
     await page.getByRole('button', { name: 'Help' }).click();
     const help = page.getByRole('dialog', { name: 'What you see' });
     await expect(help).toBeVisible();
-    await expect(help.getByText('Under the log')).toHaveCount(count);
+    await expect(help.getByText('Each row of the log')).toHaveCount(count);
   });

@@ -91,16 +91,17 @@ test('adding a server by reconfiguration moves the window past the first slot in
     name: /^Slot 6, from here on S1, S2, S3 and S4 vote/,
   });
   await stepTo(page, change);
-  const line = log.locator('.log-change');
-  const bracket = log.locator('.log-window').first();
-  const left = async (of: Locator) => (await of.boundingBox())?.x ?? Number.NaN;
-  expect(await left(bracket)).toBeLessThan(await left(line));
+  // The first slot that S1 may propose in.
+  const windowStart = log.locator('[data-server="1"]:has(.log-window)').first();
+  const firstSlot = async () => Number(await windowStart.getAttribute('data-seq'));
+  await expect(log.locator('.log-cell[data-change]').first()).toHaveAttribute('data-seq', '6');
+  expect(await firstSlot()).toBeLessThan(6);
   await expectAccessible(page);
 
   for (const value of ['a', 'b', 'c', 'd', 'e', 'f']) await propose(scope, value);
   await stepTo(page, scope.cell(/^S1, slot 6, decided/));
   await stepTo(page, scope.cell(/^S1, applied [67]$/));
-  expect(await left(bracket)).toBeGreaterThan(await left(line));
+  expect(await firstSlot()).toBeGreaterThan(6);
   // The former spare has voted in this slot.
   await stepTo(page, scope.cell(/^S4, slot 7, (accepted|decided)/));
 });

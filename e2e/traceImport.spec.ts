@@ -62,7 +62,7 @@ test('in a long log, the instance of the selected line is visible @slow', async 
   await page.locator(files).setInputFiles(file);
   const instances = scope.panel('Log').getByRole('columnheader');
   await expect(instances.filter({ hasText: /^60$/ })).toBeInViewport({ ratio: 1 });
-  await expect(instances.filter({ hasText: /^3$/ })).not.toBeInViewport();
+  await expect(instances.filter({ hasText: /^3$/ })).toHaveCount(0);
   await expect(scope.panel('Log').getByText('After line 92')).toBeInViewport({ ratio: 1 });
 });
 

@@ -54,6 +54,8 @@ export interface SlotFacts {
   /** Every value ever chosen, oldest first. Two different values violate agreement. */
   readonly chosen: readonly ChosenValue[];
   readonly learned: readonly { readonly server: Address; readonly value: Value }[];
+  /** The replicas that skipped this slot, because they had already applied its operation. */
+  readonly skippedBy?: readonly Address[];
 }
 
 /** The latest ballot a server campaigned with (leader-based protocols). */

@@ -46,7 +46,22 @@ export function recordFacts(facts: GhostFacts, step: ObservedStep): GhostFacts {
   const asked = getChangedProposalSlots(step, node);
   const all = asked.length === 0 ? touched : new Set([...touched, ...asked]);
   for (const slot of all) updated = recordSlot(updated, step, node, slot, protocol);
-  return updated;
+  return recordSkippedSlots(updated, step, node);
+}
+
+function recordSkippedSlots(facts: GhostFacts, { outcome }: ObservedStep, node: Address) {
+  let { instances } = facts;
+  for (const { rule, because } of outcome.explanations) {
+    if (rule !== 'replica.skipRepeated' && rule !== 'service.skipRepeated') continue;
+    const slot = Number(because.seq ?? because.slot);
+    const known = getSlotFacts(facts, slot);
+    if (!known.skippedBy?.includes(node))
+      instances = setAt(instances, slot, {
+        ...known,
+        skippedBy: [...(known.skippedBy ?? []), node],
+      });
+  }
+  return instances === facts.instances ? facts : { ...facts, instances };
 }
 
 function recordCommand(facts: GhostFacts, { event }: ObservedStep): GhostFacts {

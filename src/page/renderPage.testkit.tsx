@@ -11,8 +11,8 @@ Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
 /** happy-dom has no layout, so elements report these sizes. */
 const SIZES: readonly (readonly [selector: string, width: number, height: number])[] = [
-  ['.log-probe', 68, 20],
-  ['.log-frozen', 146, 20],
+  ['.log-probe', 120, 20],
+  ['.log', 930, 240],
   ['.events-probe', 10, 24],
 ];
 

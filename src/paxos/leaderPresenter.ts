@@ -30,20 +30,22 @@ export const getLeaderLogMarkers = ({
   {
     of: 'firstKept',
     name: 'first non-cleared',
-    label: 'First',
-    title: 'First non-cleared, the bracket: every slot before it is cleared here',
+    label: 'First kept',
+    role: 'acceptor',
+    title: 'First non-cleared: every slot before it is cleared here',
   },
   {
     of: 'lastHeard',
     name: 'last non-empty',
     label: 'Last',
-    title: `Last non-empty, the bar: the highest slot in which anything is ${accepted} or ${decided} here`,
+    title: `Last non-empty: the highest slot in which anything is ${accepted} or ${decided} here`,
   },
   {
     of: 'applied',
     name: applied,
     label: capitalize(applied),
-    title: `${capitalize(applied)}, the line below: this server has ${applied} every slot up to here, in order`,
+    role: 'replica',
+    title: `${capitalize(applied)}: this server has ${applied} every slot up to here, in order`,
   },
 ];
 

@@ -5,10 +5,10 @@ import type { Micros } from '../sim/time';
 import type { LeaderView, SlotView } from './leaderViewModels';
 import type { PhraseOrString } from './phrase';
 import type { ProtocolLabels } from './protocolLabels';
+import type { Value } from './value';
 import type {
   GarbageCollectionView,
   LegendEntry,
-  LogLegendItem,
   LogMarker,
   MessageField,
   MessageView,
@@ -97,10 +97,10 @@ export interface LogPresenter<T extends ProtocolTypes> {
     server: ServerContext<T>,
     settings: T['settings'],
   ): GarbageCollectionView;
-  /** Explains the garbage-collected cells in the legend. */
-  describeForgotten(labels: ProtocolLabels): string;
-  /** Legend items for markers that only this protocol draws. */
-  readonly extraLegendItems?: readonly LogLegendItem[];
+  /** The value that a replica wants in a slot. Omit if replicas do not choose slots. */
+  getOwnProposal?(data: T['data'], slot: number): Value | undefined;
+  /** The commands that a replica has not yet given a slot. */
+  getQueuedValues?(data: T['data']): readonly Value[];
 }
 
 export type TraceMarkKind =

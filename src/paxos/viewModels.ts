@@ -149,6 +149,8 @@ export interface LogMarker {
   readonly name: string;
   readonly label: string;
   readonly title: string;
+  /** The role that has this number. Omit if every server has it. */
+  readonly role?: ServerRole;
 }
 
 /** One server's view of garbage collection. */
@@ -169,25 +171,10 @@ export interface ServerProgress {
 export interface LogRowView extends GarbageCollectionView {
   readonly server: Address;
   readonly status: ServerStatus;
-  readonly cells: readonly LogCellState[];
+  readonly roles: readonly ServerRole[];
   readonly progress: LogProgress;
-  /** The entries of `progress` that this protocol shows, with their names. */
+  /** The entries of `progress` that this server's roles have, with their names. */
   readonly markers: readonly LogMarker[];
-  /** The key/value store and duplicate table; null without a key/value service. */
+  /** The key/value store and duplicate table; null unless it runs the key/value service. */
   readonly store: KvState | null;
-}
-
-/** A cell state, or a marker that applies across states. */
-export interface LogLegendItem {
-  readonly state:
-    | LogCellState['state']
-    | 'same'
-    | 'other'
-    | 'hole'
-    | 'applied'
-    | 'window'
-    | 'change';
-  readonly word: string;
-  readonly glyph: string;
-  readonly title: string;
 }

@@ -1,5 +1,6 @@
 import { getProtocol } from '../protocols/registry';
 import type { Scenario, ScriptHighlightTarget, ScriptPanelName } from '../scenario/format';
+import { lessonNeedsLog } from './lessonTopics';
 import type { QuizQuestion } from './questions';
 
 /** Whether the arrow keys and a clicker move by slides ('beats') or by single events. */
@@ -56,18 +57,13 @@ export function getSlides({ script }: Scenario): readonly Slide[] {
 /** Decided once for the whole lesson, so that the servers never move between slides. */
 export function lessonShowsLog(
   slides: readonly Pick<Slide, 'show'>[],
-  { cluster }: Scenario,
+  scenario: Scenario,
 ): boolean {
+  if (lessonNeedsLog(scenario)) return true;
   const shown = slides.flatMap(({ show }) => show ?? []);
   return shown.length > 0
     ? shown.includes('log') || shown.includes('key/value')
-    : getProtocol(cluster.protocol).showsLogInLessons;
-}
-
-export function getHighlightedSlots(slides: readonly Pick<Slide, 'point'>[]): readonly number[] {
-  const seqOf = (target: ScriptHighlightTarget) =>
-    'server' in target ? target.seq : 'message' in target ? target.message.seq : undefined;
-  return slides.flatMap(({ point }) => (point ?? []).flatMap((target) => seqOf(target) ?? []));
+    : getProtocol(scenario.cluster.protocol).showsLogInLessons;
 }
 
 export function getDefaultSteppingMode(scenario: Scenario): SteppingMode {

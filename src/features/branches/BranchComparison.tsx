@@ -6,8 +6,7 @@ import type { BranchView } from '../../session/branchManager';
 import type { Session } from '../../session/session';
 import { formatMs } from '../../ui/formatMs';
 import { BranchCostTable } from './BranchCostTable';
-import { BranchLogTable } from './BranchLogTable';
-import { BranchStoreTable } from './BranchStoreTable';
+import { BranchLog } from './BranchLog';
 import { BranchTimeline } from './BranchTimeline';
 import { ComparisonTimeSlider } from './ComparisonTimeSlider';
 import {
@@ -70,12 +69,7 @@ export function BranchComparison({ shown, other }: { shown: BranchView; other: B
               {i === 0 && <span className="branches-this">shown</span>}
             </h3>
             <p className="apart-key">{describePosition(side)}</p>
-            <BranchLogTable
-              side={side}
-              which={i === 0 ? 'a' : 'b'}
-              slots={pickSlotsToShow(slots, MAX_SLOTS)}
-            />
-            <BranchStoreTable which={i === 0 ? 'a' : 'b'} maps={maps} />
+            <BranchLog side={side} slots={pickSlotsToShow(slots, MAX_SLOTS)} stores={maps} />
           </section>
         ))}
       </div>

@@ -1,51 +1,58 @@
-import { InlineValueBadge } from '../../page/components/InlineValueBadge';
+import { useSession } from '../../page/hooks/useSession';
+import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { LogGrid } from '../../ui/diagrams/log/LogGrid';
+import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
+import { toLogValue } from '../log/logColumns';
 import { COMPARED_VARIANTS, type ComparedVariant, type ComparisonResult } from './compareProtocols';
 
-const MAX_SLOTS = 10;
-
-/** The log that each protocol variant produced. */
-export function VariantLogs({
-  results,
-}: {
+interface VariantLogsProps {
   readonly results: ReadonlyMap<ComparedVariant, ComparisonResult>;
-}) {
+}
+
+/** The values that each protocol variant chose. Entries count from 1, whatever the first slot. */
+export function VariantLogs({ results }: VariantLogsProps) {
+  const scenario = useSession((state) => state.scenario);
+  const { chosen } = useProtocolTerms();
+  function buildCell(variant: ComparedVariant, index: number): LogCell {
+    const entry = results.get(variant)?.log[index] ?? null;
+    const value = entry === null ? null : toLogValue(scenario, entry);
+    const state = value ? `${chosen} ${value.text}` : `nothing ${chosen}`;
+    return {
+      kind: value ? 'chosen' : 'empty',
+      accessibleName: `${variant.name}, entry ${index + 1}, ${results.has(variant) ? state : 'running'}`,
+      value,
+      detail: '',
+      status: value ? `★ ${chosen}` : '',
+    };
+  }
+  const model: LogGridModel = {
+    slotTerm: 'entry',
+    chosenHeading: null,
+    fields: [],
+    rows: COMPARED_VARIANTS.map((variant, id) => ({
+      id,
+      name: variant.name,
+      accessibleName: variant.name,
+      detail: results.has(variant) ? '' : 'running…',
+      values: [],
+    })),
+    columnCount: Math.max(0, ...[...results.values()].map(({ log }) => log.length)),
+    isOpenEnded: true,
+    getColumn: (index) => ({
+      slot: index + 1,
+      accessibleName: `Entry ${index + 1}`,
+      cells: COMPARED_VARIANTS.map((variant) => buildCell(variant, index)),
+    }),
+    // "majority-accepted" needs a wider cell.
+    valueLength: chosen.length + 2,
+    boundaryLabel: null,
+    notes: [],
+    footerLines: 1,
+  };
   return (
     <section className="compare-logs" aria-label="Logs">
       <h3>What each log looks like</h3>
-      <dl>
-        {COMPARED_VARIANTS.map((contender) => (
-          <div key={contender.name}>
-            <dt>{contender.name}</dt>
-            <dd>
-              {results.has(contender) ? (
-                <Log {...(results.get(contender) as ComparisonResult)} />
-              ) : (
-                '…'
-              )}
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <LogGrid model={model} density="compact" hasAutoHeight focusColumn={0} />
     </section>
-  );
-}
-
-function Log({ log }: Pick<ComparisonResult, 'log'>) {
-  if (log.length === 0) return 'empty';
-  const more = log.length - MAX_SLOTS;
-  return (
-    <>
-      {log.slice(0, MAX_SLOTS).map((value, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the index is the log slot
-        <span key={i} className="compare-place">
-          {value === null ? (
-            <span title="nothing chosen">·</span>
-          ) : (
-            <InlineValueBadge value={value} />
-          )}
-        </span>
-      ))}
-      {more > 0 && `and ${more} more`}
-    </>
   );
 }

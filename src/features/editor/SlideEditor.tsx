@@ -5,6 +5,7 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
 import { hasQuorumHighlight, toggleQuorumHighlight } from '../../session/selectors/editHighlights';
 import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
+import { lessonNeedsLog } from '../../session/lessonTopics';
 import { lessonShowsLog } from '../../session/slides';
 import { ClusterPanel } from '../cluster/ClusterPanel';
 import { ClickActionsContext } from '../presentation/clickActionsContext';
@@ -88,7 +89,7 @@ function LogSwitch({
       <input
         type="checkbox"
         checked={isShown}
-        disabled={lesson.length === 0}
+        disabled={lesson.length === 0 || lessonNeedsLog(scenario)}
         onChange={() => showLog(!isShown)}
       />
       With the log
@@ -182,7 +183,7 @@ function SlidePreview({ draft }: { readonly draft: ReturnType<typeof useLessonDr
     <ClickActionsContext value={useHighlightToggles(draft)}>
       <div className="st-regions write-picture" data-log={hasLog}>
         <PresentationCluster spotlight={spotlight} seq={seq} />
-        {hasLog && <PresentationLog seq={seq} spotlight={spotlight} maxColumns={3} />}
+        {hasLog && <PresentationLog seq={seq} spotlight={spotlight} />}
       </div>
     </ClickActionsContext>
   );

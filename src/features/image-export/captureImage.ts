@@ -75,7 +75,7 @@ async function toSvgImage(
   };
 }
 
-const LEGEND_SELECTOR = '.tl-legend, .log-legend';
+const LEGEND_SELECTOR = '.tl-legend';
 
 const createFragment = (
   { width, height }: { width: number; height: number },
@@ -96,20 +96,13 @@ function captureTimeline(panel: Element): SvgFragment | null {
   return copy && createFragment({ width, height }, [copy]);
 }
 
-/** Takes all rows but only fully visible columns, so that no text is cut off. */
+/** Takes all rows of the visible columns. */
 function captureLog(
   panel: Element,
   part: (element: Element, area: DOMRect) => SvgFragment,
 ): SvgFragment | null {
-  const scroller = panel.querySelector('.log-scroller');
-  if (!scroller) return null;
-  const { left, top, right, bottom } = scroller.getBoundingClientRect();
-  const boxes = (selector: string) =>
-    [...scroller.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
-  const whole = boxes('.log-column').filter((column) => column.right <= right + 1);
-  const width = Math.max(...whole.map((column) => column.right), 0) || right;
-  const height = Math.max(...boxes('.log-row').map((row) => row.bottom), 0) || bottom;
-  return part(scroller, new DOMRect(left, top, width - left, height - top + 1));
+  const sheet = panel.querySelector('.log-sheet');
+  return sheet && part(sheet, sheet.getBoundingClientRect());
 }
 
 /** The bounds of the legend's content, including the rings around its swatches. */

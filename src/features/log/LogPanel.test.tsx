@@ -32,7 +32,7 @@ describe('the log', () => {
     expect(page.querySelector('[aria-label^="instance 1, chosen x at 1.S1"]')).not.toBeNull();
   });
 
-  test('shows a star only on votes for the chosen value', async () => {
+  test('tells votes for the chosen value from votes for another', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, {}, [
       start('S1', 'apple'),
       start('S3', 'pear'),
@@ -48,12 +48,12 @@ describe('the log', () => {
       'S1, instance 0, accepted 1.S1: apple, another value is chosen',
     );
     expect(held.title).toBe(held.getAttribute('aria-label'));
-    expect(held.textContent).toBe('apple1.S1≠');
+    expect(held.textContent).toBe('apple1.S1accepted');
     const chosen = getByAccessibleName(
       page,
       'S2, instance 0, accepted 1.S3: pear, chosen but not known here',
     );
-    expect(chosen.textContent).toBe('pear1.S3★');
+    expect(chosen.textContent).toBe('pear1.S3accepted');
   });
 
   test('hides chosen values when the observer view is off', async () => {
@@ -74,8 +74,10 @@ describe('the log', () => {
       ['ArrowRight', 'S1, instance 1, promised 1.S1'],
       ['ArrowDown', 'S2, instance 1, untouched'],
       ['Home', 'S2'],
-      ['ArrowRight', 'S2, Min 0'],
-      ['ArrowUp', 'S1, Min 0'],
+      ['End', 'S2, Done none'],
+      ['ArrowLeft', 'S2, Max none'],
+      ['ArrowUp', 'S1, Max 1'],
+      ['Home', 'S1'],
       ['ArrowUp', 'chosen'],
       ['ArrowRight', 'instance 0, nothing chosen'],
       ['ArrowUp', 'Instance 0'],
@@ -105,7 +107,13 @@ describe('the log', () => {
     await act(() => stepTimes(session, 1));
     getByAccessibleName(page, 'S1, instance 9999, promised 1.S1');
     expect(page.querySelectorAll('[role="gridcell"]').length).toBeLessThan(80);
-    expect(page.querySelector('[role="grid"]')?.getAttribute('aria-colcount')).toBe('10006');
+    expect(page.querySelector('[role="grid"]')?.getAttribute('aria-colcount')).toBe('10005');
+    await act(() => getByAccessibleName(page, 'S1, instance 9999, promised 1.S1').focus());
+    await act(() => pressKey('Home'));
+    await act(() => pressKey('ArrowRight'));
+    expect(active()).toBe('S1, instance 0, untouched');
+    await act(() => page.querySelector<HTMLElement>('.log-newest')?.click());
+    getByAccessibleName(page, 'S1, instance 9999, promised 1.S1');
   });
 
   test('marks a hole, and a server that is down', async () => {
@@ -141,18 +149,19 @@ const elected = [
 ];
 
 /** The accessible names of a server's three numbers and its first cells. */
-const rowOf = (page: HTMLElement, server: string, slots: number) =>
-  [...page.querySelectorAll('[role="gridcell"]')]
+function rowOf(page: HTMLElement, server: string, slots: number) {
+  const names = [...page.querySelectorAll('[role="gridcell"]')]
     .map((cell) => cell.getAttribute('aria-label') ?? '')
-    .filter((name) => name.startsWith(`${server}, `))
-    .slice(0, 3 + slots);
+    .filter((name) => name.startsWith(`${server}, `));
+  return [...names.slice(-3), ...names.slice(0, slots)];
+}
 
 describe('the log of a stable leader', () => {
   const leader = { protocol: 'multi' };
 
   test('begins at slot 1', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
-    expect(getByAccessibleName(page, 'Slot 1').getAttribute('aria-colindex')).toBe('5');
+    expect(getByAccessibleName(page, 'Slot 1').getAttribute('aria-colindex')).toBe('2');
     expect(page.querySelector('[data-seq="0"], [aria-label*="lot 0"]')).toBeNull();
     expect(page.querySelector('[aria-label*="nstance"]')).toBeNull();
     getByAccessibleName(page, 'Log: server by slot');
@@ -160,11 +169,8 @@ describe('the log of a stable leader', () => {
     expect(session.store.getState().focus).toBe(1);
     expect(getByAccessibleName(page, 'Slot 1').dataset.focus).toBe('true');
     await act(() => getByAccessibleName(page, 'S2, slot 1, empty').focus());
-    await act(() => pressKey('ArrowLeft'));
-    expect(active()).toBe('S2, applied none');
     await act(() => pressKey('End'));
-    expect(active()).toBe('S2, slot 6, empty');
-    expect(page.querySelector('[role="grid"]')?.getAttribute('aria-colcount')).toBe('10');
+    expect(active()).toBe('S2, applied none');
   });
 
   test('distinguishes accepted, chosen, decided and garbage-collected', async () => {
@@ -188,15 +194,15 @@ describe('the log of a stable leader', () => {
       'S1, applied none',
       'S1, slot 1, accepted 1.S1: x',
     ]);
-    expect(page.querySelector('.log-applied')).toBeNull();
+    expect(page.querySelector('[data-state="applied"]')).toBeNull();
     getByAccessibleName(page, 'slot 1, nothing chosen');
     await go(1);
     getByAccessibleName(page, 'S1, slot 1, accepted 1.S1: x, chosen but not known here');
     getByAccessibleName(page, 'S3, slot 1, empty, chosen but not known here');
     expect(page.querySelector('[aria-label^="slot 1, chosen x at 1.S1, "]')).not.toBeNull();
     await go(1);
-    expect(row('S1').slice(2)).toEqual(['S1, applied 1', 'S1, slot 1, decided: x']);
-    expect(page.querySelectorAll('.log-applied')).toHaveLength(1);
+    expect(row('S1').slice(2)).toEqual(['S1, applied 1', 'S1, slot 1, decided: x, applied']);
+    expect(page.querySelectorAll('[data-state="applied"]')).toHaveLength(1);
     await go(6);
     expect(row('S1')).toEqual([
       'S1, first non-cleared 2',
@@ -204,9 +210,12 @@ describe('the log of a stable leader', () => {
       'S1, applied 1',
       'S1, slot 1, cleared',
     ]);
-    expect(row('S2')[3]).toBe('S2, slot 1, decided: x');
+    expect(row('S2')[3]).toBe('S2, slot 1, decided: x, applied');
     await go(1);
-    expect(row('S3').slice(2)).toEqual(['S3, applied 1', 'S3, slot 1, decided: x, server down']);
+    expect(row('S3').slice(2)).toEqual([
+      'S3, applied 1',
+      'S3, slot 1, decided: x, server down, applied',
+    ]);
   });
 
   test('marks a hole, beyond which nothing is applied', async () => {
@@ -240,22 +249,13 @@ describe('the log of a stable leader', () => {
     expect(session.store.getState().selection).toEqual({ kind: 'instance', seq: 1 });
   });
 
-  test('uses one term per concept, including in its legend', async () => {
+  test('shows on request what the leader has heard', async () => {
     const { session, page, act } = await renderWithSession(<LogPanel />, leader, elected);
-    const legend = () =>
-      [...page.querySelectorAll('.log-legend li')].map(({ textContent }) => textContent);
-    const common = ['hole', '✕cleared'];
-    expect(legend()).toEqual([
-      '·empty',
-      'accepted',
-      '★chosen',
-      '≠another is chosen',
-      '✓decided',
-      ...common,
-      'applied',
-    ]);
-    await act(() => session.updatePreferences({ observer: false }));
-    expect(legend()).toEqual(['·empty', 'accepted', '✓decided', ...common, 'applied']);
+    await act(() => stepTimes(session, elected.length));
+    expect(page.querySelector('[data-field="heard"]')).toBeNull();
+    await act(() => page.querySelector<HTMLElement>('.log-tools button')?.click());
+    getByAccessibleName(page, 'S1, applied values heard: S1 none, S2 none, S3 none');
+    getByAccessibleName(page, 'S2 has no applied values heard');
   });
 
   test('uses the DSLabs vocabulary throughout, or not at all', async () => {
@@ -267,7 +267,10 @@ describe('the log of a stable leader', () => {
     ]);
     await act(() => session.updatePreferences({ words: 'dslabs' }));
     await act(() => stepTimes(session, elected.length + 3));
-    expect(rowOf(page, 'S1', 1).slice(2)).toEqual(['S1, executed 1', 'S1, slot 1, chosen: x']);
+    expect(rowOf(page, 'S1', 1).slice(2)).toEqual([
+      'S1, executed 1',
+      'S1, slot 1, chosen: x, executed',
+    ]);
     getByAccessibleName(page, 'S2, slot 1, accepted 1.S1: x, majority-accepted but not known here');
     getByAccessibleName(page, 'majority-accepted');
     expect(

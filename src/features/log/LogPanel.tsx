@@ -1,15 +1,125 @@
+import { type ReactElement, useMemo, useState } from 'react';
+import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
+import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
-import { useSession } from '../../page/hooks/useSession';
-import { LogGrid } from './LogGrid';
-import { LogLegend } from './LogLegend';
+import { useHighlights } from '../../page/hooks/useHighlights';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { getLogCellKey, type Highlight } from '../../session/selectors/highlight';
+import { isSameTarget, type SelectionTarget } from '../../session/selectors/selectionTarget';
+import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
+import type { LogHighlight, LogRow, LogTarget } from '../../ui/diagrams/log/model';
+import { buildLogModel } from './buildLogModel';
+import { getProgressMarker } from './logFields';
+import type { LogFieldId, LogHighlights } from './logSource';
 import './logPanel.css';
 
-/** Each server's state in every slot, below a row of the chosen values. */
+const DEFAULT_FIELDS: readonly LogFieldId[] = ['min', 'max', 'done', 'applied', 'store'];
+
+/** The sandbox's log: each server's slots, markers and store. */
 export function LogPanel() {
-  const legends = useSession((state) => state.preferences.legends);
+  const [fields, setFields] = useState(DEFAULT_FIELDS);
+  const labels = useProtocolTerms();
+  const progress = useSession(({ snapshot }) => getProgressMarker({ snapshot, labels }).label);
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const renderToggle = (id: LogFieldId, label: string) => (
+    <button
+      type="button"
+      className="button"
+      aria-pressed={fields.includes(id)}
+      onClick={() =>
+        setFields(fields.includes(id) ? fields.filter((other) => other !== id) : [...fields, id])
+      }
+    >
+      {label}
+    </button>
+  );
+  const tools = (
+    <div className="log-tools">
+      {renderToggle('heard', `${progress}, as heard`)}
+      {hasClients && renderToggle('duplicates', 'Duplicate table')}
+    </div>
+  );
   return (
-    <Panel name="Log" tools={legends && <LogLegend />}>
-      <LogGrid />
+    <Panel name="Log" tools={tools}>
+      <SessionLog fields={fields} />
     </Panel>
   );
+}
+
+function SessionLog({ fields }: { readonly fields: readonly LogFieldId[] }) {
+  const session = usePageSession();
+  const snapshot = useSession((state) => state.snapshot);
+  const scenario = useSession((state) => state.scenario);
+  const showsChosen = useSession((state) => state.preferences.observer);
+  const labels = useProtocolTerms();
+  const highlights = useLogHighlights();
+  // Scroll to what was selected in another view.
+  const revealColumn = useSession(({ selection, focus }) =>
+    selection && selection.kind !== 'server' ? focus - labels.first : null,
+  );
+  const model = useMemo(() => {
+    const built = buildLogModel({
+      snapshot,
+      scenario,
+      labels,
+      fields,
+      highlights,
+      showsChosen,
+      showsGarbageCollection: true,
+      showsWindow: true,
+    });
+    if (built.columnCount > 0) return built;
+    const text = `Nothing has been proposed yet. ${labels.emptyLogHint}`;
+    return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
+  }, [snapshot, scenario, labels, fields, highlights, showsChosen]);
+  const actions = useMemo<LogGridActions>(
+    () => ({
+      onSelect: (target) => session.select(toSelectionTarget(target)),
+      onHover: (target) => session.hover(toSelectionTarget(target)),
+      onKeyDown: (target, event) => handleKeyOnTarget(session, toSelectionTarget(target), event),
+    }),
+    [session],
+  );
+  return (
+    <div className="log-panel">
+      <LogGrid
+        model={model}
+        density="compact"
+        revealColumn={revealColumn}
+        actions={actions}
+        wrapRow={withContextMenu}
+      />
+    </div>
+  );
+}
+
+const withContextMenu = ({ id, name }: LogRow, row: ReactElement) => (
+  <CommandContextMenu title={name} actions={SERVER_COMMANDS} target={id}>
+    {row}
+  </CommandContextMenu>
+);
+
+function useLogHighlights(): LogHighlights {
+  const { hover, selection } = useHighlights();
+  const selected = useSession((state) => state.selection);
+  const focusedSlot = useSession((state) => state.focus);
+  return useMemo(() => {
+    const find = (isIn: (highlight: Highlight) => boolean): LogHighlight | undefined =>
+      isIn(hover) ? 'hover' : isIn(selection) ? 'selection' : undefined;
+    return {
+      focusedSlot,
+      cell: (server, slot) => find(({ cells }) => cells.has(getLogCellKey(server, slot))),
+      column: (slot) => find(({ instances }) => instances.has(slot)),
+      row: (server) => find(({ servers }) => servers.has(server)),
+      isSelected: (row, slot) => isSameTarget(selected, toSelectionTarget({ row, slot })),
+    };
+  }, [hover, selection, selected, focusedSlot]);
+}
+
+function toSelectionTarget(target: LogTarget | null): SelectionTarget | null {
+  const { row: server = null, slot: seq = null } = target ?? {};
+  if (server === null) return seq === null ? null : { kind: 'instance', seq };
+  return seq === null ? { kind: 'server', server } : { kind: 'cell', server, seq };
 }

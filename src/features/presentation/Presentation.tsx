@@ -8,7 +8,6 @@ import {
 } from '../../page/commands/presentationCommands';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { getQuestionsToAsk } from '../../session/questions';
-import { getStatusRowTopics } from '../../session/selectors/lessonStatusRows';
 import { getUnfoldedServer } from '../../session/unfoldRoles';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LectureTools } from '../lecture/LectureTools';
@@ -106,7 +105,7 @@ export function Presentation() {
       {isHelpOpen && (
         <PresentationHelp
           showsMaps={
-            display.diagrams.includes('log') && getStatusRowTopics(scenario).includes('map')
+            display.diagrams.includes('log') && scenario.cluster.clerks > 0
           }
         />
       )}

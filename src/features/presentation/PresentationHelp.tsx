@@ -17,9 +17,8 @@ export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean })
       </p>
       {showsMaps && (
         <p>
-          Under the log, <b>map</b> is each server’s database: what it has applied, which may be
-          less than its log holds. <b>call</b> is each clerk’s latest call; it waits until the
-          answer has arrived.
+          Each row of the log has that server’s <b>key/value store</b>: the result of what it has
+          applied, which may be less than its log holds. Each client’s latest call is listed below.
         </p>
       )}
       <PaxosGlossary />

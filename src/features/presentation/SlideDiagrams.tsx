@@ -14,7 +14,6 @@ interface SlideDiagramsProps extends SlideDisplay {
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
   const { diagrams, spotlight, seq, isTall = false, logReplacement } = props;
-  const isAlone = diagrams.length === 1;
   return (
     <div className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
       {diagrams.includes('cluster') && <PresentationCluster spotlight={spotlight} seq={seq} />}
@@ -23,7 +22,6 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
           <PresentationLog
             seq={seq}
             spotlight={spotlight}
-            maxColumns={isTall ? 3 : isAlone ? 8 : 4}
           />
         ))}
     </div>

@@ -4,7 +4,7 @@ import type { ImportedTrace } from '../../trace-import/trace';
 import { ImportSummary } from './ImportSummary';
 import { TraceLineInspector } from './TraceLineInspector';
 import { TraceLineList } from './TraceLineList';
-import { TraceLogTable } from './TraceLogTable';
+import { TraceLog } from './TraceLog';
 import { TraceTimeline } from './TraceTimeline';
 import { TraceVerdict } from './TraceVerdict';
 import { TraceViewerHeader } from './TraceViewerHeader';
@@ -60,7 +60,7 @@ export function TraceViewer({ imported, onChange, onClose }: Props) {
         </TraceVerdict>
         <div className="foreign-regions">
           <TraceTimeline run={run} selectedStep={selectedStep} onSelect={setPicked} />
-          <TraceLogTable trace={trace} selectedStep={selectedStep} />
+          <TraceLog trace={trace} selectedStep={selectedStep} />
           <TraceLineInspector
             imported={imported}
             run={run}

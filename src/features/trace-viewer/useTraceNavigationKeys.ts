@@ -1,7 +1,7 @@
 import { useWindowKeys } from '../../ui/useWindowKeys';
 
 const KEY_HANDLING_ELEMENTS =
-  'input:not([type="checkbox"]), select, textarea, [tabindex="0"].foreign-scroll, dialog, [role="menu"]';
+  'input:not([type="checkbox"]), select, textarea, [tabindex="0"]:is(.foreign-scroll, .log-scroller), dialog, [role="menu"]';
 
 /** In lines. Presentation clickers send PageUp and PageDown. */
 const KEY_OFFSETS: Readonly<Record<string, number>> = {

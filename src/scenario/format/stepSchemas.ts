@@ -3,7 +3,7 @@ import { bugIdsSchema, network } from './clusterSchema';
 import { condition, match } from './conditionSchema';
 import { MAX_CLERKS, MAX_PEERS, MAX_SCRIPT_STEPS, MAX_TIME_MS, MAX_WORKLOAD_CALLS } from './limits';
 import * as a from './primitiveSchemas';
-import { SCRIPT_PANEL_NAMES, type ScriptVerb } from './types';
+import { LOG_PART_NAMES, SCRIPT_PANEL_NAMES, type ScriptVerb } from './types';
 
 const { object, optional, peer, seq, value } = a;
 const EVENTS = 'expected a whole number of events, from 0';
@@ -48,15 +48,21 @@ const panels = v.pipe(
   v.minLength(1, 'expected at least one region'),
 );
 
+const logPart = described(
+  v.picklist(LOG_PART_NAMES, `expected one of ${LOG_PART_NAMES.join(', ')}`),
+  'A part of the server’s row in the log.',
+);
+
 const highlightTargets = v.pipe(
   v.array(
     v.union(
       [
-        object({ server: peer, seq: optional(seq) }),
+        object({ server: peer, seq: optional(seq), part: optional(logPart) }),
+        object({ chosen: seq }),
         object({ message: match }),
         object({ quorum: peers }),
       ],
-      'expected {"server": "S1"}, {"server": "S1", "seq": 0}, {"message": match} or {"quorum": ["S1", "S2"]}',
+      'expected {"server": "S1"}, {"server": "S1", "seq": 0}, {"server": "S1", "part": "store"}, {"chosen": 0}, {"message": match} or {"quorum": ["S1", "S2"]}',
     ),
     'expected a list of things, such as [{"server": "S1"}]',
   ),

@@ -127,9 +127,28 @@ export interface PeerStorage {
 
 export type WorkloadCall = Omit<StepArgs['call'], 'clerk' | 'wait'>;
 
-/** A server, its state for one instance or slot, a message in flight, or a quorum. */
+/** The parts of a server's row in the log that a slide can point at. */
+export const LOG_PART_NAMES = [
+  'done',
+  'min',
+  'max',
+  'applied',
+  'heard',
+  'store',
+  'duplicates',
+  'waiting',
+  'blocking',
+] as const;
+
+export type LogPartName = (typeof LOG_PART_NAMES)[number];
+
+/**
+ * A server, its state for one slot, a part of its log row, a slot's chosen value, a message in
+ * flight, or a quorum.
+ */
 export type ScriptHighlightTarget =
-  | { readonly server: PeerName; readonly seq?: number }
+  | { readonly server: PeerName; readonly seq?: number; readonly part?: LogPartName }
+  | { readonly chosen: number }
   | { readonly message: MessageMatch }
   | { readonly quorum: readonly PeerName[] };
 

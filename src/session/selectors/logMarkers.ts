@@ -1,5 +1,5 @@
 import {
-  getFirstRetainedSlot,
+  getFirstRetainedVote,
   getLastKnownSlot,
   getNodeKvState,
   getServerData,
@@ -29,7 +29,7 @@ export function getLogProgress({ world, protocol }: Snapshot, server: Address): 
   if (!node || !serverData) return { firstKept: first, lastHeard: null, applied: null, done: null };
   const begun = (slot: number | undefined) => (slot === undefined || slot < first ? null : slot);
   return {
-    firstKept: getFirstRetainedSlot(serverData),
+    firstKept: getFirstRetainedVote(serverData),
     lastHeard: begun(getLastKnownSlot(serverData)),
     applied: begun(
       getProtocolOf(serverData).getLastExecutedSlot(serverData) ?? getNodeKvState(node)?.applied,

@@ -10,6 +10,8 @@ export interface SlideHighlight {
   /** The highlighted instance or slot, if any. */
   readonly seq: number | null;
   readonly quorums: readonly (readonly Address[])[];
+  /** The unresolved targets, from which the log takes its cells and parts. */
+  readonly targets: readonly ScriptHighlightTarget[];
 }
 
 /** Returns null if the slide highlights nothing, in which case nothing is dimmed. */
@@ -26,6 +28,8 @@ export function resolveSlideHighlight(
     if ('server' in target) {
       servers.add(address(target.server));
       seq = target.seq ?? seq;
+    } else if ('chosen' in target) {
+      seq = target.chosen;
     } else if ('message' in target) {
       const found = findMatchingMessages(snapshot.world, 'drop', target.message)[
         target.message.nth - 1
@@ -37,7 +41,7 @@ export function resolveSlideHighlight(
       for (const server of quorum) servers.add(server);
     }
   }
-  return { servers, messages, seq, quorums };
+  return { servers, messages, seq, quorums, targets: point };
 }
 
 const address = (name: string): Address => parseAddress(name) ?? 0;

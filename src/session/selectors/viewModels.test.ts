@@ -23,7 +23,6 @@ function playLesson(id: string) {
 
 const rowOf = ({ snapshot, scenario }: ReturnType<typeof play>, server: number) =>
   getLogRow(snapshot, server, {
-    slots: [0, 1],
     labels: getProtocolLabels(snapshot.protocol),
     settings: scenario.cluster,
   });

@@ -33,5 +33,4 @@ export const log: LogPresenter<BasicTypes> = {
     const servers = data.done.map((_, i) => i + 1);
     return describeProgress(servers, data.done, 0);
   },
-  describeForgotten: () => 'Below Min: every server is done with it.',
 };

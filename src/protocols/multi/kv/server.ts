@@ -62,6 +62,7 @@ export interface MultiKvRules {
   findPriorSession(service: MultiKvState, operation: KvOperation): ClerkSession | null;
   /** Whether a repeated request gets the session's reply again. */
   answersAgain(session: ClerkSession, operation: KvOperation): boolean;
+  /** Returns `service` itself if it skips the operation as a duplicate. */
   execute(service: KvState, operation: KvOperation): KvState;
 }
 
@@ -179,12 +180,13 @@ function execute(
   effects: Effects,
 ): MultiKvState {
   const operation = decodeOperation(value);
-  const repeated = operation !== null && findAnsweringSession(service, operation) !== null;
+  const executed = operation ? rules.execute(service, operation) : service;
+  const repeated = operation !== null && executed === service;
   effects.push(
     explain(repeated ? 'service.skipRepeated' : 'service.apply', { slot, operation: value }),
   );
   if (!operation) return { ...service, applied: slot };
-  const { database, sessions } = rules.execute(service, operation);
+  const { database, sessions } = executed;
   const waiting = service.pending.find(
     ({ clerk, id }) => clerk === operation.clerk && id === operation.id,
   );

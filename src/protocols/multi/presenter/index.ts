@@ -39,8 +39,6 @@ export const multiPresenter: Presenter<MultiTypes> = {
         ? describeProgress(server.state.servers, executed, 1)
         : NO_PROGRESS_HEARD;
     },
-    describeForgotten: ({ applied }) =>
-      `Below the first non-cleared slot: every server has ${applied} it.`,
   },
 
   events: {

@@ -1,0 +1,88 @@
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
+import { getLessonTopics } from '../../session/lessonTopics';
+import { type Address, formatAddress } from '../../sim/address';
+import { clamp } from '../../ui/diagrams/log/layout';
+import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
+import { buildLogModel } from './buildLogModel';
+import type { LogFieldId, LogHighlights } from './logSource';
+
+const MIN_COLUMNS = 3;
+const MAX_COLUMNS = 7;
+
+interface Slide {
+  readonly snapshot: Snapshot;
+  readonly scenario: Scenario;
+  readonly labels: ProtocolLabels;
+  /** The slot that the slide is about. */
+  readonly slot: number;
+  readonly targets: readonly ScriptHighlightTarget[];
+}
+
+export interface LessonLog {
+  readonly model: LogGridModel;
+  readonly maxColumns: number;
+  readonly focusColumn: number;
+}
+
+/** The log with the state that a lesson discusses. Its shape is the same on every slide. */
+export function buildLessonLog({ snapshot, scenario, labels, slot, targets }: Slide): LessonLog {
+  const { slots, parts, garbageCollection, duplicates, max, window } = getLessonTopics(scenario);
+  const hasClients = scenario.cluster.clerks > 0;
+  const isDiscussed: Readonly<Record<LogFieldId, boolean>> = {
+    min: garbageCollection,
+    max,
+    done: garbageCollection,
+    applied: garbageCollection,
+    heard: garbageCollection,
+    store: true,
+    duplicates,
+  };
+  const model = buildLogModel({
+    snapshot,
+    scenario,
+    labels,
+    fields: (Object.keys(isDiscussed) as LogFieldId[]).filter(
+      (id) => isDiscussed[id] || parts.has(id),
+    ),
+    showsChosen: true,
+    showsGarbageCollection: garbageCollection,
+    showsWindow: window,
+    showsCalls: true,
+    highlights: getSlideHighlights(targets, slot),
+  });
+  // The garbage collection boundary may lie just past the last slot.
+  const spare = garbageCollection ? 1 : 0;
+  const focusColumn = Math.max(0, slot - labels.first);
+  const named = (slots.at(-1) ?? labels.first) - labels.first + 1;
+  const isKept = (column: number) => model.getColumn(column).cells.some((cell) => cell.isBoundary);
+  const used = model.columnCount + (isKept(model.columnCount) ? 1 : 0);
+  return {
+    model: {
+      ...model,
+      columnCount: Math.max(used, focusColumn + 1),
+      footerLines: model.footerLines + (hasClients || window ? 1 : 0),
+    },
+    maxColumns: clamp(named + spare, MIN_COLUMNS, MAX_COLUMNS),
+    focusColumn,
+  };
+}
+
+function getSlideHighlights(
+  targets: readonly ScriptHighlightTarget[],
+  focusedSlot: number,
+): LogHighlights {
+  const ofServer = (server: Address) =>
+    targets.flatMap((target) =>
+      'server' in target && target.server === formatAddress(server) ? [target] : [],
+    );
+  const mark = (isPointedAt: boolean): LogHighlight | undefined =>
+    isPointedAt ? 'selection' : undefined;
+  return {
+    focusedSlot,
+    cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
+    part: (server, name) => mark(ofServer(server).some(({ part }) => part === name)),
+    chosen: (slot) => mark(targets.some((target) => 'chosen' in target && target.chosen === slot)),
+  };
+}

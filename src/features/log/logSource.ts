@@ -1,0 +1,34 @@
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { Scenario } from '../../scenario/format';
+import type { LogPartName } from '../../scenario/format/types';
+import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import type { LogHighlight } from '../../ui/diagrams/log/model';
+
+/** The parts of a row that are drawn as fields. The others are notes. */
+export type LogFieldId = Exclude<LogPartName, 'waiting' | 'blocking'>;
+
+/** A snapshot, and what to show of it in the log grid. */
+export interface LogSource {
+  readonly snapshot: Snapshot;
+  readonly scenario: Scenario;
+  readonly labels: ProtocolLabels;
+  /** Fields that the protocol or the cluster does not have are left out. */
+  readonly fields: readonly LogFieldId[];
+  readonly showsChosen: boolean;
+  readonly showsGarbageCollection: boolean;
+  readonly showsWindow: boolean;
+  /** Lists each client's latest call. */
+  readonly showsCalls?: boolean;
+  readonly highlights?: LogHighlights;
+}
+
+export interface LogHighlights {
+  cell?(server: Address, slot: number): LogHighlight | undefined;
+  column?(slot: number): LogHighlight | undefined;
+  chosen?(slot: number): LogHighlight | undefined;
+  row?(server: Address): LogHighlight | undefined;
+  part?(server: Address, part: LogPartName): LogHighlight | undefined;
+  isSelected?(server: Address | null, slot: number | null): boolean;
+  readonly focusedSlot?: number | undefined;
+}

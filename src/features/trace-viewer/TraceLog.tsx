@@ -1,0 +1,108 @@
+import { useMemo } from 'react';
+import { Panel } from '../../page/components/Panel';
+import { useSession } from '../../page/hooks/useSession';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getProtocolLabels } from '../../session/selectors/protocolLabels';
+import {
+  getImportedCellKey,
+  getImportedLogCells,
+  getTraceSlots,
+  type ImportedLogCell,
+} from '../../trace-import/logCells';
+import {
+  formatImportedBallot,
+  formatLineReference,
+  type ImportedTrace,
+} from '../../trace-import/trace';
+import { LogGrid } from '../../ui/diagrams/log/LogGrid';
+import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
+import { truncateLongValue } from '../log/truncateLongValue';
+import '../log/logPanel.css';
+
+interface TraceLogProps {
+  readonly trace: ImportedTrace;
+  readonly selectedStep: number;
+}
+
+/**
+ * What each peer had promised, accepted and decided at the selected line. A trace may leave out
+ * events, so an empty cell is never called a hole.
+ */
+export function TraceLog({ trace, selectedStep }: TraceLogProps) {
+  const labels = useSession(({ preferences }) =>
+    getProtocolLabels(trace.protocol, preferences.words),
+  );
+  const slots = useMemo(() => getTraceSlots(trace), [trace]);
+  const cells = useMemo(() => getImportedLogCells(trace, selectedStep), [trace, selectedStep]);
+  const { position: selectedSlot = null, line = 0 } = trace.steps[selectedStep] ?? {};
+  const model: LogGridModel = {
+    slotTerm: labels.position,
+    chosenHeading: null,
+    fields: [],
+    rows: trace.names.map((name, i) => ({
+      id: i + 1,
+      name,
+      accessibleName: name,
+      detail: '',
+      values: [],
+    })),
+    columnCount: slots.length,
+    isOpenEnded: false,
+    getColumn(index) {
+      const slot = slots[index] as number;
+      return {
+        slot,
+        accessibleName: `${labels.Position} ${slot}`,
+        isFocused: slot === selectedSlot,
+        cells: trace.names.map((name, i) =>
+          buildCell(
+            `${name}, ${labels.position} ${slot}`,
+            cells.get(getImportedCellKey(i + 1, slot)),
+            labels,
+          ),
+        ),
+      };
+    },
+    valueLength: 12,
+    boundaryLabel: null,
+    notes: [],
+    footerLines: 0,
+  };
+  return (
+    <Panel name="Log" fixed tools={<span>{`After ${formatLineReference(trace, line)}`}</span>}>
+      <section className="log-panel" aria-label="Log at the chosen line">
+        <LogGrid
+          model={model}
+          density="compact"
+          focusColumn={selectedSlot === null ? null : slots.indexOf(selectedSlot)}
+        />
+      </section>
+    </Panel>
+  );
+}
+
+function buildCell(
+  name: string,
+  cell: ImportedLogCell | undefined,
+  labels: ProtocolLabels,
+): LogCell {
+  if (!cell)
+    return {
+      kind: 'empty',
+      accessibleName: `${name}, nothing logged`,
+      value: null,
+      detail: '',
+      status: '',
+    };
+  const { state } = cell;
+  const text = truncateLongValue(cell.value);
+  const ballot =
+    cell.ballot === null || state === 'decided' ? '' : formatImportedBallot(cell.ballot);
+  return {
+    kind: state,
+    accessibleName: `${name}, ${labels[state]}${ballot && ` ${ballot}`}${text === null ? '' : `: ${text}`}`,
+    value: text === null ? null : { text, styleIndex: null },
+    detail: ballot,
+    status: state === 'decided' ? `✓ ${labels.decided}` : labels[state],
+  };
+}

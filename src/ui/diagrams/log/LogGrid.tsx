@@ -1,0 +1,214 @@
+import {
+  type CSSProperties,
+  type FocusEvent,
+  Fragment,
+  type KeyboardEvent,
+  type MouseEvent,
+  memo,
+  type ReactElement,
+  type ReactNode,
+} from 'react';
+import { useElementSize } from '../../useElementSize';
+import { type RowContext, renderHeadRows, renderServerRow } from './LogRows';
+import { type LogLayout, layoutLogGrid } from './layout';
+import type { LogColumn, LogDensity, LogGridModel, LogRow, LogTarget } from './model';
+import { useColumnWindow } from './useColumnWindow';
+import { getStaticCellProps, useGridFocus } from './useGridFocus';
+import '../../badges.css';
+import './logGrid.css';
+
+interface LogGridProps {
+  readonly model: LogGridModel;
+  readonly density: LogDensity;
+  /** Takes the height that it needs, instead of filling its parent. */
+  readonly hasAutoHeight?: boolean;
+  readonly maxColumns?: number;
+  /** A column to keep in view. */
+  readonly focusColumn?: number | null;
+  /** A column to scroll into view once. */
+  readonly revealColumn?: number | null;
+  /** Without these, the grid is a static table. */
+  readonly actions?: LogGridActions;
+  wrapRow?(row: LogRow, element: ReactElement): ReactNode;
+  renderCellOverlay?(row: number, slot: number): ReactNode;
+}
+
+export interface LogGridActions {
+  onSelect(target: LogTarget): void;
+  onHover(target: LogTarget | null): void;
+  /** Called for keys that the grid does not use. Returns whether the key was handled. */
+  onKeyDown(target: LogTarget | null, event: KeyboardEvent): boolean;
+}
+
+/** The width of `.log-probe` in em. */
+const PROBE_WIDTH = 10;
+
+/** Each server's state in each slot, with its markers and store. Renders only visible columns. */
+export const LogGrid = memo(function LogGrid(props: LogGridProps) {
+  const { model, density, hasAutoHeight, maxColumns, actions, wrapRow, renderCellOverlay } = props;
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
+  const em = probeWidth / PROBE_WIDTH || 1;
+  const layout = layoutLogGrid(model, {
+    width: size.width / em,
+    height: hasAutoHeight ? Number.POSITIVE_INFINITY : size.height / em,
+    density,
+    maxColumns,
+  });
+
+  // One empty column after the last shows where the log continues.
+  const used = model.columnCount + (model.isOpenEnded && actions ? 1 : 0);
+  const total = model.isOpenEnded ? Math.max(used, layout.visibleColumns) : used;
+  const visible = Math.min(total, layout.visibleColumns);
+  const view = useColumnWindow({
+    total,
+    visible,
+    focus: props.focusColumn ?? null,
+    reveal: props.revealColumn ?? null,
+  });
+  const { start } = view;
+  const columns = Array.from({ length: visible }, (_, i) => model.getColumn(start + i));
+  const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
+  const fieldCount = model.fields.length;
+  const chosenRow = model.chosenHeading ? 1 : null;
+  const focus = useGridFocus(
+    { rowCount, slotCount: total, fieldCount, start, visible, chosenRow },
+    view.show,
+  );
+
+  const context: RowContext = {
+    model,
+    columns,
+    start,
+    firstField: total + 1,
+    hasFieldsBelow: layout.hasFieldsBelow,
+    getCellProps: actions ? focus.getCellProps : getStaticCellProps,
+  };
+  const isScrollable = layout.overflows || (total > visible && density === 'compact');
+  return (
+    <div
+      ref={box}
+      className="log"
+      translate="no"
+      data-density={density}
+      data-auto-height={hasAutoHeight || undefined}
+      data-single-line={layout.isSingleLine || undefined}
+    >
+      <i className="log-probe" ref={probe} />
+      <div
+        ref={view.scroller}
+        className="log-scroller"
+        tabIndex={isScrollable && !actions ? 0 : undefined}
+        onScroll={density === 'compact' ? view.onScroll : undefined}
+      >
+        <div className="log-sheet" style={getSheetStyle(model, layout)}>
+          <div
+            ref={focus.grid}
+            className="log-grid"
+            {...{
+              role: actions ? 'grid' : 'table',
+              'aria-label': `Log: server by ${model.slotTerm}`,
+              'aria-rowcount': rowCount,
+              'aria-colcount': 1 + total + fieldCount,
+            }}
+            {...(actions && getGridHandlers(actions, focus))}
+          >
+            {renderHeadRows(context)}
+            {model.rows.map((row, i) => {
+              const element = renderServerRow(context, row, i, renderCellOverlay);
+              return <Fragment key={row.id}>{wrapRow?.(row, element) ?? element}</Fragment>;
+            })}
+          </div>
+          <Footer model={model} columns={columns} />
+        </div>
+        {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
+      </div>
+      {view.isScrolledAway && actions && (
+        <button type="button" className="button log-newest" onClick={view.follow}>
+          Newest
+        </button>
+      )}
+    </div>
+  );
+});
+
+function getSheetStyle({ fields }: LogGridModel, layout: LogLayout): CSSProperties {
+  const beside = layout.hasFieldsBelow ? [] : fields.map(({ width }) => `${width}em`);
+  const slots = `repeat(${layout.visibleColumns}, minmax(0, 1fr))`;
+  return {
+    fontSize: `${layout.scale.toFixed(3)}em`,
+    '--log-columns': [`${layout.nameWidth}em`, slots, ...beside].join(' '),
+    '--log-cell-height': `${layout.cellHeight.toFixed(2)}em`,
+    '--log-fields-height': `${layout.fieldsHeight.toFixed(2)}em`,
+    '--log-footer-height': `${layout.footerHeight.toFixed(2)}em`,
+  } as CSSProperties;
+}
+
+function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGridFocus>) {
+  function select({ target }: MouseEvent | KeyboardEvent): void {
+    const logTarget = getTargetAt(target);
+    if (logTarget) actions.onSelect(logTarget);
+  }
+  return {
+    onClick: select,
+    onKeyDown(event: KeyboardEvent): void {
+      // Events from a row's context menu bubble through its portal.
+      if (event.altKey || !event.currentTarget.contains(event.target as Node)) return;
+      if (event.key === 'Enter') select(event);
+      else if (!focus.move(event) && !actions.onKeyDown(getTargetAt(event.target), event)) return;
+      event.preventDefault();
+    },
+    onPointerOver: ({ target }: MouseEvent) => actions.onHover(getTargetAt(target)),
+    onPointerLeave: () => actions.onHover(null),
+    onFocus(event: FocusEvent<HTMLElement>): void {
+      focus.onFocus(event);
+      actions.onHover(getTargetAt(event.target));
+    },
+    onBlur(): void {
+      focus.onBlur();
+      actions.onHover(null);
+    },
+  };
+}
+
+function getTargetAt(target: EventTarget): LogTarget | null {
+  const element =
+    target instanceof Element ? target.closest<HTMLElement>('[data-server],[data-seq]') : null;
+  if (!element) return null;
+  const { server, seq } = element.dataset;
+  return { row: server ? Number(server) : null, slot: seq ? Number(seq) : null };
+}
+
+interface FooterProps {
+  readonly model: LogGridModel;
+  readonly columns: readonly LogColumn[];
+}
+
+/** The boundary's label, at the lower end of its line, and the notes. */
+function Footer({ model: { rows, boundaryLabel, notes }, columns }: FooterProps) {
+  const boundary = rows
+    .map((_, row) => columns.findIndex(({ cells }) => cells[row]?.isBoundary))
+    .findLast((column) => column >= 0);
+  // In the right half, the label ends at the line, so that it has room.
+  const endsAtLine = boundary !== undefined && boundary > columns.length / 2;
+  return (
+    <div className="log-footer">
+      {boundaryLabel && boundary !== undefined && (
+        <div className="log-row">
+          <b
+            className="log-boundary-label"
+            data-ends-at-line={endsAtLine || undefined}
+            style={{ gridColumn: endsAtLine ? `1 / ${boundary + 2}` : `${boundary + 2} / -1` }}
+          >
+            {boundaryLabel}
+          </b>
+        </div>
+      )}
+      {notes.map(({ kind, text, isEmphasized }) => (
+        <p key={text} data-note={kind} data-emphasized={isEmphasized || undefined}>
+          {text}
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,184 @@
+import type { ReactNode } from 'react';
+import { LogCellView, LogValueView } from './LogCellView';
+import { hasFields } from './layout';
+import type { LogColumn, LogField, LogFieldValue, LogGridModel, LogRow } from './model';
+import type { GetCellProps, GridCellProps } from './useGridFocus';
+
+/** What all rows share. */
+export interface RowContext {
+  readonly model: LogGridModel;
+  /** The visible columns, and the index of the first. */
+  readonly columns: readonly LogColumn[];
+  readonly start: number;
+  /** The grid column of the first field. */
+  readonly firstField: number;
+  readonly hasFieldsBelow: boolean;
+  readonly getCellProps: GetCellProps;
+}
+
+const named = (name: string, isSelected?: boolean) => ({
+  'aria-label': name,
+  'aria-selected': isSelected,
+});
+
+const getRowProps = (index: number) => ({ role: 'row', 'aria-rowindex': index + 1 });
+
+/** The slot numbers and field headings, above the chosen values. */
+export function renderHeadRows(context: RowContext): ReactNode {
+  const { model, columns, start, firstField, getCellProps } = context;
+  return (
+    <>
+      <div className="log-row" {...getRowProps(0)}>
+        <div className="log-heading" {...getCellProps(0, 0, 'columnheader')}>
+          {model.slotTerm}
+        </div>
+        {columns.map((column, i) => (
+          <div
+            key={column.slot}
+            className="log-column"
+            title={column.change && column.accessibleName}
+            data-seq={column.slot}
+            data-focus={column.isFocused || undefined}
+            data-change={column.change ? true : undefined}
+            data-lit={column.highlight}
+            {...named(column.accessibleName, column.isSelected)}
+            {...getCellProps(0, start + i + 1, 'columnheader')}
+          >
+            {column.change ? `${column.slot} (${column.change})` : column.slot}
+          </div>
+        ))}
+        {model.fields.map((field, i) => (
+          <div
+            key={field.id}
+            className={context.hasFieldsBelow ? 'visually-hidden' : 'log-heading'}
+            title={field.description}
+            data-kind={field.kind}
+            {...named(field.accessibleName)}
+            {...getCellProps(0, firstField + i, 'columnheader')}
+          >
+            {field.heading}
+          </div>
+        ))}
+      </div>
+      {model.chosenHeading && (
+        <div className="log-row log-chosen" {...getRowProps(1)}>
+          <div
+            title="Accepted by a majority in one ballot. No server sees this directly."
+            {...named(model.chosenHeading)}
+            {...getCellProps(1, 0, 'rowheader')}
+          >
+            ★ {model.chosenHeading}
+          </div>
+          {columns.map(({ slot, chosen }, i) => (
+            <div
+              key={slot}
+              className="log-content"
+              title={chosen?.accessibleName}
+              data-seq={slot}
+              data-violation={(chosen && chosen.values.length > 1) || undefined}
+              data-lit={chosen?.highlight}
+              {...named(chosen?.accessibleName ?? '')}
+              {...getCellProps(1, start + i + 1)}
+            >
+              {chosen && chosen.values.length > 1 && <span>⚠</span>}
+              {chosen?.values.map((value, j) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: values are only ever appended
+                <LogValueView key={j} value={value} />
+              ))}
+            </div>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Returns an element rather than being a component, so that a caller can add handlers to it. */
+export function renderServerRow(
+  { model, columns, start, firstField, hasFieldsBelow, getCellProps }: RowContext,
+  row: LogRow,
+  index: number,
+  renderCellOverlay?: (row: number, slot: number) => ReactNode,
+) {
+  const gridRow = index + (model.chosenHeading ? 2 : 1);
+  const fields = model.fields.map((field, i) => (
+    <FieldCell
+      key={field.id}
+      field={field}
+      value={row.values[i] ?? null}
+      row={row}
+      hasHeading={hasFieldsBelow}
+      gridProps={getCellProps(gridRow, firstField + i)}
+    />
+  ));
+  return (
+    <div className="log-row" data-down={row.isDown || undefined} {...getRowProps(gridRow)}>
+      <div
+        className="log-name"
+        title={row.accessibleName}
+        data-server={row.id}
+        data-lit={row.highlight}
+        {...named(row.accessibleName, row.isSelected)}
+        {...getCellProps(gridRow, 0, 'rowheader')}
+      >
+        <b>{row.name}</b>
+        {row.detail && <span>{row.detail}</span>}
+      </div>
+      {columns.map(({ slot, change, cells: { [index]: cell } }, i) => {
+        if (!cell) return null;
+        return (
+          <LogCellView
+            key={slot}
+            cell={cell}
+            row={row.id}
+            slot={slot}
+            isChange={change !== undefined}
+            gridProps={getCellProps(gridRow, start + i + 1)}
+          >
+            {renderCellOverlay?.(row.id, slot)}
+          </LogCellView>
+        );
+      })}
+      {hasFieldsBelow && fields.length > 0 ? (
+        <div className="log-fields" data-empty={!hasFields(row) || undefined}>
+          {fields}
+        </div>
+      ) : (
+        fields
+      )}
+    </div>
+  );
+}
+
+interface FieldCellProps {
+  readonly field: LogField;
+  readonly value: LogFieldValue | null;
+  readonly row: LogRow;
+  readonly hasHeading: boolean;
+  readonly gridProps: GridCellProps;
+}
+
+function FieldCell({ field, value, row, hasHeading, gridProps }: FieldCellProps) {
+  const name = value?.accessibleName ?? `${row.name} has no ${field.accessibleName}`;
+  return (
+    <div
+      className="log-field"
+      title={name}
+      data-server={row.id}
+      data-field={field.id}
+      data-kind={value ? field.kind : 'none'}
+      data-lit={value?.highlight}
+      {...named(name)}
+      {...gridProps}
+    >
+      {value && hasHeading && <span>{field.shortHeading}</span>}
+      {value?.entries.length === 0 && <span>empty</span>}
+      {value?.entries.map(({ text, isEmphasized }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: entries are plain text and may repeat
+        <b key={i} data-emphasized={isEmphasized || undefined}>
+          {text}
+        </b>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+import type { LogDensity, LogGridModel, LogRow } from './model';
+
+/** Lengths are in em. */
+export interface LogLayout {
+  /** The font size, as a multiple of the smallest allowed. */
+  readonly scale: number;
+  readonly visibleColumns: number;
+  readonly nameWidth: number;
+  readonly cellHeight: number;
+  readonly fieldsHeight: number;
+  readonly footerHeight: number;
+  /** A narrow box has the fields below each row's cells instead of beside them. */
+  readonly hasFieldsBelow: boolean;
+  /** A low box has each cell's value and status on one line. */
+  readonly isSingleLine: boolean;
+  readonly overflows: boolean;
+}
+
+interface LayoutOptions {
+  /** The box, in em of the smallest allowed font. */
+  readonly width: number;
+  readonly height: number;
+  readonly density: LogDensity;
+  /** Shows no more columns than this, and enlarges them instead. */
+  readonly maxColumns?: number | undefined;
+}
+
+type Arrangement = Pick<LogLayout, 'hasFieldsBelow' | 'isSingleLine'>;
+
+/** In order of preference. */
+const ARRANGEMENTS: readonly Arrangement[] = [
+  { hasFieldsBelow: false, isSingleLine: false },
+  { hasFieldsBelow: true, isSingleLine: false },
+  { hasFieldsBelow: false, isSingleLine: true },
+  { hasFieldsBelow: true, isSingleLine: true },
+];
+
+const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.4, compact: 1.15 };
+const MIN_USEFUL_COLUMNS = 4;
+const COMPACT_COLUMNS = 7;
+const CHARACTER_WIDTH = 0.53;
+const LINE_HEIGHT = 1.4;
+const GAP = 0.3;
+const NOTE_WIDTH = 36;
+
+export const hasFields = ({ values }: LogRow): boolean => values.some((value) => value !== null);
+
+/** Picks the arrangement and the largest font with which the grid fits its box. */
+export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogLayout {
+  const layouts = ARRANGEMENTS.map((arrangement) => arrange(model, options, arrangement));
+  const wanted = Math.min(options.maxColumns ?? MIN_USEFUL_COLUMNS, MIN_USEFUL_COLUMNS);
+  const rank = ({ visibleColumns, overflows }: LogLayout) =>
+    Math.min(visibleColumns, wanted) + (!overflows && visibleColumns > 1 ? wanted : 0);
+  return layouts.reduce((best, layout) => (rank(layout) > rank(best) ? layout : best));
+}
+
+function arrange(
+  { rows, fields, chosenHeading, valueLength, footerLines }: LogGridModel,
+  { width, height, density, maxColumns }: LayoutOptions,
+  { hasFieldsBelow, isSingleLine }: Arrangement,
+): LogLayout {
+  const longestName = Math.max(0, ...rows.map(({ name }) => name.length));
+  const nameWidth = clamp(longestName * CHARACTER_WIDTH + 1, isSingleLine ? 6.6 : 4.9, 13);
+  const valueWidth = clamp(valueLength * CHARACTER_WIDTH + 0.8, 3, 9);
+  const cellWidth = GAP + (isSingleLine ? valueWidth + 5 : Math.max(valueWidth, 5.8));
+  const fixedWidth =
+    nameWidth + (hasFieldsBelow ? 0 : sum(fields.map((field) => field.width + GAP)));
+
+  // Below the cells, each field is preceded by its heading.
+  const inlineWidth = sum(
+    fields.map(
+      ({ kind, shortHeading, width }) =>
+        shortHeading.length / 2 + (kind === 'number' ? 2 : width * 0.85),
+    ),
+  );
+  const getFieldsHeight = (scale: number) =>
+    hasFieldsBelow ? Math.ceil(inlineWidth / Math.max(1, width / scale - nameWidth)) * 1.6 : 0;
+  const rowsWithFields = rows.filter(hasFields).length;
+  // In a narrow box, a note takes two lines.
+  const getFooterHeight = (scale: number) =>
+    (footerLines + (footerLines > 1 && width / scale < NOTE_WIDTH ? 1 : 0)) * LINE_HEIGHT;
+  const minCellHeight = isSingleLine ? 1.55 : 2.6;
+  const headHeight = (chosenHeading ? 2 : 1) * LINE_HEIGHT + 3 * GAP;
+  const getSpareHeight = (scale: number) =>
+    height / scale -
+    headHeight -
+    rows.length * (minCellHeight + GAP) -
+    rowsWithFields * getFieldsHeight(scale) -
+    getFooterHeight(scale);
+
+  const wantedWidth = fixedWidth + (maxColumns ?? COMPACT_COLUMNS) * cellWidth;
+  let scale = clamp(width / wantedWidth, 1, MAX_SCALE[density]);
+  while (scale > 1 && getSpareHeight(scale) < 0) scale = Math.max(1, scale - 0.05);
+
+  const fitting = Math.floor((width / scale - fixedWidth) / cellWidth + 0.001);
+  const spareHeight = getSpareHeight(scale);
+  const maxGrowth = Number.isFinite(height) ? 0.9 : 0.2;
+  return {
+    scale,
+    visibleColumns: clamp(fitting, 1, maxColumns ?? fitting),
+    nameWidth,
+    cellHeight: minCellHeight + clamp(spareHeight / Math.max(1, rows.length), 0, maxGrowth),
+    fieldsHeight: getFieldsHeight(scale),
+    footerHeight: getFooterHeight(scale),
+    hasFieldsBelow,
+    isSingleLine,
+    overflows: spareHeight < 0,
+  };
+}
+
+/** The first visible column: the last ones are shown, unless that would hide `focus`. */
+export function getDefaultStart(total: number, visible: number, focus: number | null): number {
+  const last = Math.max(0, total - visible);
+  // The column before the focus gives it context.
+  return focus === null || focus >= last ? last : Math.max(0, focus - (visible > 2 ? 1 : 0));
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** `min` wins if the bounds cross. */
+export const clamp = (value: number, min: number, max: number): number =>
+  Math.max(min, Math.min(max, value));

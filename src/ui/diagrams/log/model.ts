@@ -1,0 +1,126 @@
+/** Everything that the log grid draws. Columns are built on demand, because a log can be long. */
+export interface LogGridModel {
+  /** "instance" or "slot". */
+  readonly slotTerm: string;
+  /** The heading of the row of chosen values; null to omit the row. */
+  readonly chosenHeading: string | null;
+  readonly fields: readonly LogField[];
+  readonly rows: readonly LogRow[];
+  /** The number of columns in use. */
+  readonly columnCount: number;
+  /** Whether empty columns follow the last one in use. */
+  readonly isOpenEnded: boolean;
+  /** @param index zero-based, whatever the number of the first slot */
+  getColumn(index: number): LogColumn;
+  /** The characters to leave room for in a cell's first line. */
+  readonly valueLength: number;
+  /** Labels the garbage collection boundary. */
+  readonly boundaryLabel: string | null;
+  readonly notes: readonly LogNote[];
+  /** The lines reserved for the label and the notes, so that rows stay put when they change. */
+  readonly footerLines: number;
+}
+
+export type LogDensity = 'presentation' | 'compact';
+
+/** 'difference' marks what differs from a compared log. */
+export type LogHighlight = 'hover' | 'selection' | 'difference';
+
+/** A piece of per-server state shown with each row, such as Min or the key/value store. */
+export interface LogField {
+  readonly id: string;
+  readonly kind: 'number' | 'entries';
+  readonly heading: string;
+  /** Precedes the value where there is no room for a column. */
+  readonly shortHeading: string;
+  readonly accessibleName: string;
+  readonly description: string;
+  /** In em. */
+  readonly width: number;
+}
+
+export interface LogRow {
+  readonly id: number;
+  readonly name: string;
+  readonly accessibleName: string;
+  /** Its status or roles. */
+  readonly detail: string;
+  readonly isDown?: boolean;
+  readonly isSelected?: boolean | undefined;
+  readonly highlight?: LogHighlight | undefined;
+  /** One per field; null where this server has no such state. */
+  readonly values: readonly (LogFieldValue | null)[];
+}
+
+export interface LogFieldValue {
+  readonly accessibleName: string;
+  readonly entries: readonly { readonly text: string; readonly isEmphasized?: boolean }[];
+  readonly highlight?: LogHighlight | undefined;
+}
+
+export interface LogColumn {
+  readonly slot: number;
+  readonly accessibleName: string;
+  /** A membership change that takes effect in this slot. */
+  readonly change?: string | undefined;
+  readonly isFocused?: boolean;
+  readonly isSelected?: boolean | undefined;
+  readonly highlight?: LogHighlight | undefined;
+  readonly chosen?: LogChosen;
+  /** One per row. */
+  readonly cells: readonly LogCell[];
+}
+
+export interface LogChosen {
+  readonly accessibleName: string;
+  /** More than one is a safety violation. */
+  readonly values: readonly LogValue[];
+  readonly highlight?: LogHighlight | undefined;
+}
+
+export interface LogValue {
+  readonly text: string;
+  /** The colour and shape of its badge; null for plain text. */
+  readonly styleIndex: number | null;
+}
+
+export type LogCellKind =
+  | 'empty'
+  | 'proposed'
+  | 'promised'
+  | 'accepted'
+  | 'chosen'
+  | 'decided'
+  | 'applied'
+  | 'skipped'
+  | 'forgotten';
+
+export interface LogCell {
+  readonly kind: LogCellKind;
+  readonly accessibleName: string;
+  readonly value: LogValue | null;
+  /** Follows the value: a ballot or a request id. */
+  readonly detail: string;
+  /** The state in words, such as "✓ decided". */
+  readonly status: string;
+  readonly isHole?: boolean;
+  readonly isNoOp?: boolean;
+  /** The first slot that this server has not garbage-collected. */
+  readonly isBoundary?: boolean;
+  /** The server may propose in this slot. */
+  readonly isInWindow?: boolean;
+  readonly isSelected?: boolean | undefined;
+  readonly highlight?: LogHighlight | undefined;
+}
+
+export interface LogNote {
+  readonly kind: 'hole' | 'gc' | 'window' | 'info';
+  readonly text: string;
+  readonly isEmphasized?: boolean;
+}
+
+/** A cell has both a row and a slot; a header has one of them. */
+export interface LogTarget {
+  readonly row: number | null;
+  readonly slot: number | null;
+}

@@ -1,0 +1,82 @@
+import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { type GridPosition, moveInGrid } from './gridNavigation';
+import { clamp } from './layout';
+
+/** Column 0 holds the row headers. The slots follow, then the fields. */
+interface GridShape {
+  readonly rowCount: number;
+  readonly slotCount: number;
+  readonly fieldCount: number;
+  /** The visible slots. */
+  readonly start: number;
+  readonly visible: number;
+  /** The row of chosen values, which has no fields; null if there is none. */
+  readonly chosenRow: number | null;
+}
+
+export type CellRole = 'cell' | 'rowheader' | 'columnheader';
+
+export interface GridCellProps {
+  readonly role: CellRole | 'gridcell';
+  readonly 'aria-colindex': number;
+  readonly 'data-row'?: number;
+  readonly tabIndex?: number;
+}
+
+export type GetCellProps = (row: number, column: number, role?: CellRole) => GridCellProps;
+
+export const getStaticCellProps: GetCellProps = (_, column, role = 'cell') => ({
+  role,
+  'aria-colindex': column + 1,
+});
+
+/** Gives the grid a single tab stop, which the arrow keys move, as in the ARIA grid pattern. */
+export function useGridFocus(shape: GridShape, showSlot: (index: number) => void) {
+  const { rowCount, slotCount, fieldCount, start, visible, chosenRow } = shape;
+  const grid = useRef<HTMLDivElement>(null);
+  const [active, setActive] = useState<GridPosition>({ row: 1, column: 1 });
+  const hasFocus = useRef(false);
+
+  const isSlot = (column: number): boolean => column > 0 && column <= slotCount;
+  const row = Math.min(active.row, rowCount - 1);
+  const lastColumn = slotCount + (row === chosenRow ? 0 : fieldCount);
+  const wanted = Math.min(active.column, lastColumn);
+  const column = isSlot(wanted) ? clamp(wanted, start + 1, start + visible) : wanted;
+
+  // Focus follows the tab stop, also when the focused cell scrolls out of the window.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the tab stop moves
+  useLayoutEffect(() => {
+    if (hasFocus.current) grid.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+  }, [row, column]);
+
+  const getCellProps: GetCellProps = (cellRow, cellColumn, role = 'cell') => ({
+    role: role === 'cell' ? 'gridcell' : role,
+    'aria-colindex': cellColumn + 1,
+    'data-row': cellRow,
+    tabIndex: cellRow === row && cellColumn === column ? 0 : -1,
+  });
+
+  return {
+    grid,
+    getCellProps,
+    /** Returns whether the key moves the focus. */
+    move(event: KeyboardEvent): boolean {
+      const size = { rows: rowCount, columns: 1 + slotCount + fieldCount, page: visible };
+      const to = moveInGrid(event, { row, column }, size);
+      if (!to) return false;
+      if (event.key === 'Home' || event.key === 'End' || isSlot(to.column))
+        showSlot(clamp(to.column - 1, 0, slotCount - 1));
+      setActive(to);
+      return true;
+    },
+    onFocus({ target }: FocusEvent<HTMLElement>): void {
+      if (target.dataset.row === undefined) return;
+      hasFocus.current = true;
+      const index = Number(target.getAttribute('aria-colindex'));
+      setActive({ row: Number(target.dataset.row), column: index - 1 });
+    },
+    onBlur(): void {
+      hasFocus.current = false;
+    },
+  };
+}
