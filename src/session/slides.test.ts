@@ -107,7 +107,9 @@ describe('the event indexes of slides', () => {
 describe('a lesson', () => {
   test('steps through its slides to the end of the script, and reports that it is over', () => {
     const { session, state } = createTestSession(RACE);
-    expect(state()).toMatchObject({ lesson: { stepping: 'beats', slides: 3, slide: 0, text: 'A' } });
+    expect(state()).toMatchObject({
+      lesson: { stepping: 'beats', slides: 3, slide: 0, text: 'A' },
+    });
     const forth = walk(session, session.lesson.nextSlide);
     expect(texts(forth)).toBe('A B C C');
     expect(state().snapshot.cue.step).toBe(RACE.script.length);

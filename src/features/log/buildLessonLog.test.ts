@@ -82,7 +82,9 @@ describe('garbage collection', () => {
   });
 
   test('shows a decision that was forgotten too early', () => {
-    expect(logAt('bugs/forget-at-own-Done', 3).statuses(0)).toEqual(['too early', 'too early', '']);
+    const { statuses, notes } = logAt('bugs/forget-at-own-Done', 3);
+    expect(statuses(0)).toEqual(['too early', 'too early', '']);
+    expect(notes).toEqual([]);
   });
 
   test('Multi-Paxos has applied slots instead of Done', () => {
@@ -127,7 +129,8 @@ describe('duplicates', () => {
 });
 
 test('a PMMC row has only the markers of its roles', () => {
-  const { field } = logAt('pmmc/clearing', -1);
+  const { field, notes } = logAt('pmmc/clearing', -1);
+  expect(notes).toEqual(['On S1, only the acceptor has cleared the earlier slots.']);
   expect(field('min')).toEqual(['2', null, null, '2', '2']);
   expect(field('applied')).toEqual(['1', '1', '1', null, null]);
   expect(logAt('pmmc/takeover', 1).cells(2)[1]).toMatchObject({

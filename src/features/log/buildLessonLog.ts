@@ -18,6 +18,8 @@ interface Slide {
   /** The slot that the slide is about. */
   readonly slot: number;
   readonly targets: readonly ScriptHighlightTarget[];
+  /** A phone has room for fewer fields. */
+  readonly isPhone?: boolean;
 }
 
 export interface LessonLog {
@@ -27,7 +29,8 @@ export interface LessonLog {
 }
 
 /** The log with the state that a lesson discusses. Its shape is the same on every slide. */
-export function buildLessonLog({ snapshot, scenario, labels, slot, targets }: Slide): LessonLog {
+export function buildLessonLog(slide: Slide): LessonLog {
+  const { snapshot, scenario, labels, slot, targets, isPhone = false } = slide;
   const { slots, parts, garbageCollection, duplicates, max, window } = getLessonTopics(scenario);
   const hasClients = scenario.cluster.clerks > 0;
   const isDiscussed: Readonly<Record<LogFieldId, boolean>> = {
@@ -35,8 +38,8 @@ export function buildLessonLog({ snapshot, scenario, labels, slot, targets }: Sl
     max,
     done: garbageCollection,
     applied: garbageCollection,
-    heard: garbageCollection,
-    store: true,
+    heard: garbageCollection && !isPhone && scenario.cluster.peers <= 3,
+    store: !(garbageCollection && isPhone),
     duplicates,
   };
   const model = buildLogModel({

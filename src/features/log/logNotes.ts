@@ -17,6 +17,7 @@ export function getLogNotes(source: LogSource, rows: readonly LogRowView[]): rea
   return [
     ...describeHoles(source, rows),
     ...(source.showsGarbageCollection ? describeGarbageCollection(source, rows) : []),
+    ...(source.showsGarbageCollection ? describeKeptDecisions(source, rows) : []),
     ...(source.showsWindow ? describeWindows(source, rows) : []),
     ...(source.showsCalls ? describeCalls(source) : []),
   ];
@@ -81,6 +82,11 @@ function describeGarbageCollection(
     // Under some bugs, a server forgets regardless of those behind.
     if (status === 'crashed' || reached + 1 !== progress.firstKept || blockers.includes(server))
       return [];
+    if (
+      getLogCell(source.snapshot, server, progress.firstKept).state === 'untouched' &&
+      (progress.done ?? -1) >= progress.firstKept
+    )
+      return [];
     const stuck = blockers.filter((blocker) => {
       const row = rows[blocker - 1];
       return row && (row.status !== 'up' || (row.progress[of] ?? -1) <= reached);
@@ -97,6 +103,22 @@ function describeGarbageCollection(
       ? `${formatSubject(stuck)} holding up garbage collection: ${observer} has not heard ${awaited} from ${stuck.length === 1 ? 'it' : 'them'}.`
       : `${observer} keeps ${labels.position} ${slot} until it hears ${awaited} from ${formatServers(blockers)}.`;
   return [{ kind: 'gc', text, isEmphasized: isPointedAt(source, named, 'blocking') }];
+}
+
+/** Explains decisions before the boundary, on a server whose roles garbage-collect separately. */
+function describeKeptDecisions(
+  { snapshot, labels }: LogSource,
+  rows: readonly LogRowView[],
+): readonly LogNote[] {
+  const servers = rows
+    .filter(
+      ({ server, progress: { firstKept } }) =>
+        firstKept > labels.first && getLogCell(snapshot, server, firstKept - 1).state === 'decided',
+    )
+    .map(({ server }) => server);
+  if (servers.length === 0) return [];
+  const text = `On ${formatServers(servers)}, only the acceptor has ${labels.forgotten} the earlier ${labels.position}s.`;
+  return [{ kind: 'info', text }];
 }
 
 function describeWindows(

@@ -104,9 +104,7 @@ export function Presentation() {
       <BlankScreen presentation={presentation} />
       {isHelpOpen && (
         <PresentationHelp
-          showsMaps={
-            display.diagrams.includes('log') && scenario.cluster.clerks > 0
-          }
+          showsMaps={display.diagrams.includes('log') && scenario.cluster.clerks > 0}
         />
       )}
       <LectureTools presentation={presentation} speaker={speaker} />

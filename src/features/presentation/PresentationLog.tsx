@@ -6,6 +6,7 @@ import { getLessonTopics } from '../../session/lessonTopics';
 import type { SlideHighlight } from '../../session/selectors/slideHighlight';
 import { formatAddress } from '../../sim/address';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { buildLessonLog } from '../log/buildLessonLog';
 import { ClickActionButton } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
@@ -22,10 +23,18 @@ export function PresentationLog({ seq, spotlight }: PresentationLogProps) {
   const scenario = useSession((state) => state.scenario);
   const labels = useProtocolTerms();
   const { atCell } = useContext(ClickActionsContext);
+  const isPhone = useMediaQuery('(max-width: 600px)');
   const log = useMemo(
     () =>
-      buildLessonLog({ snapshot, scenario, labels, slot: seq, targets: spotlight?.targets ?? [] }),
-    [snapshot, scenario, labels, seq, spotlight],
+      buildLessonLog({
+        snapshot,
+        scenario,
+        labels,
+        slot: seq,
+        targets: spotlight?.targets ?? [],
+        isPhone,
+      }),
+    [snapshot, scenario, labels, seq, spotlight, isPhone],
   );
   function renderAction(server: number, slot: number) {
     const action = atCell?.(server, slot);
@@ -40,12 +49,7 @@ export function PresentationLog({ seq, spotlight }: PresentationLogProps) {
     );
   }
   return (
-    <section
-      className="st-log"
-      aria-label="Log"
-      data-region="Log"
-      data-share={getShare(scenario)}
-    >
+    <section className="st-log" aria-label="Log" data-region="Log" data-share={getShare(scenario)}>
       <LogGrid {...log} density="presentation" renderCellOverlay={renderAction} />
     </section>
   );
@@ -53,7 +57,8 @@ export function PresentationLog({ seq, spotlight }: PresentationLogProps) {
 
 /** How much of the slide the log takes beside the cluster, if more than the default. */
 function getShare(scenario: Scenario): 'most' | 'half' | undefined {
-  const { garbageCollection, duplicates, window } = getLessonTopics(scenario);
-  if (garbageCollection && scenario.cluster.peers <= 3) return 'most';
+  const { slots, garbageCollection, duplicates, window } = getLessonTopics(scenario);
+  if (garbageCollection && scenario.cluster.peers <= 3 && slots.some((slot) => slot > 3))
+    return 'most';
   return garbageCollection || duplicates || window ? 'half' : undefined;
 }

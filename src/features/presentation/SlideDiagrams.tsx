@@ -18,12 +18,7 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
     <div className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
       {diagrams.includes('cluster') && <PresentationCluster spotlight={spotlight} seq={seq} />}
       {diagrams.includes('log') &&
-        (logReplacement ?? (
-          <PresentationLog
-            seq={seq}
-            spotlight={spotlight}
-          />
-        ))}
+        (logReplacement ?? <PresentationLog seq={seq} spotlight={spotlight} />)}
     </div>
   );
 }

@@ -5,7 +5,9 @@ import { getSlideDiagrams } from './slideLayout';
 const diagramsOf = (protocol: string, ...shows: Slide['show'][]) => {
   const slides = shows.map((show) => ({ show }));
   return shows.map((show) =>
-    getSlideDiagrams(show, slides, { cluster: { protocol } } as never).join(' '),
+    getSlideDiagrams(show, slides, { cluster: { protocol, broken: [] }, script: [] } as never).join(
+      ' ',
+    ),
   );
 };
 
