@@ -46,9 +46,11 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   const views = world.nodes.map(({ address }) => getServerView(snapshot, address, slot));
   const isPresentation = density === 'presentation';
   const namesSlot = !isPresentation || slot !== terms.first || hasSeveralSlots(scenario, snapshot);
-  const violation = violations.find(({ property }) => property === 'SD-agreement') ?? violations[0];
+  // Broken agreement outweighs the violations that led to it.
+  const disagreements = violations.filter(({ property }) => property === 'SD-agreement');
+  const shown = disagreements.length > 0 ? disagreements : violations;
   return {
-    servers: views.map((view) => getServerModel(view, violations, context)),
+    servers: views.map((view) => getServerModel(view, shown, context)),
     clients: world.clerks.map(({ address }) => ({ id: address, name: formatAddress(address) })),
     messages: options.messages.map((drawn) => ({
       id: drawn.id,
@@ -66,7 +68,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     cuts: world.cuts,
     quorums: (options.quorums ?? []).map((servers) => getQuorumModel(servers, views)),
     chosen: preferences.observer ? getChosenLine(snapshot, context) : null,
-    violation: violation ? describeViolation(violation, preferences) : null,
+    violation: shown[0] ? describeViolation(shown[0], preferences) : null,
   };
 }
 

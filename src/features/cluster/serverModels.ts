@@ -19,6 +19,9 @@ export const term = (text: string): TextPart => ({ text, kind: 'term' });
 export const strong = (text: string): TextPart => ({ text, kind: 'strong' });
 export const ballotPart = (ballot: Ballot): TextPart => strong(formatBallot(ballot));
 
+/** Violating one of these makes a decision wrong, so that it loses its tick. */
+const DECISION_PROPERTIES = ['SD-agreement', 'SD-validity', 'SD-learned-chosen', 'SD-stability'];
+
 const NONE: TextPart = { text: '–' };
 
 /** A card's rows, from the first to be left out to the last. */
@@ -41,7 +44,8 @@ export function getServerModel(
   const { address, status, deaf, leadership } = view;
   const name = formatAddress(address);
   const isLeader = leadership?.active ?? false;
-  const isInViolation = violations.some((violation) => isInvolved(view, violation));
+  const involved = violations.filter((violation) => isInvolved(view, violation));
+  const isDecisionWrong = involved.some(({ property }) => DECISION_PROPERTIES.includes(property));
   const roles = getRoleTags(view);
   return {
     id: address,
@@ -54,9 +58,9 @@ export function getServerModel(
       ...(isLeader && roles.length === 0 ? ['leads'] : roles),
     ],
     isLeader,
-    isInViolation,
+    isInViolation: involved.length > 0,
     rows: [
-      ...getStateRows(view, isInViolation, context),
+      ...getStateRows(view, isDecisionWrong, context),
       ...getProcessRows(view, context),
       ...getActivityRows(view, roles.length > 0),
     ],
@@ -69,17 +73,17 @@ function getRoleTags({ roles }: ServerView): readonly string[] {
   return roles.length === 0 ? ['spare'] : roles.map((r, i) => (i < roles.length - 1 ? `${r},` : r));
 }
 
-/** The servers that acted wrongly and, if agreement is violated, all that have decided. */
+/** The servers that acted wrongly or, if agreement is violated, those that have decided. */
 function isInvolved({ address, slot, decided }: ServerView, { property, proof }: Violation) {
   if (proof.position !== null && proof.position !== slot) return false;
-  if (property === 'SD-agreement' && decided !== null) return true;
+  if (property === 'SD-agreement') return decided !== null;
   const actors = proof.deeds.map(({ node }) => node);
   return (actors.length > 0 ? actors : proof.nodes).includes(address);
 }
 
 function getStateRows(
   { gone, roles, promised, accepted, decided }: ServerView,
-  isInViolation: boolean,
+  isDecisionWrong: boolean,
   { terms, formatValue }: TextContext,
 ): readonly CardRow[] {
   if (gone === 'lost') return [{ parts: [{ text: 'disk lost' }], priority: PRIORITY.value }];
@@ -94,9 +98,9 @@ function getStateRows(
   if (gone) rows.push({ parts: [{ text: terms.forgotten }], priority: PRIORITY.value });
   else if (decided !== null)
     rows.push({
-      parts: [{ text: isInViolation ? '✗' : '✓' }, term(terms.decided), formatValue(decided)],
+      parts: [{ text: isDecisionWrong ? '✗' : '✓' }, term(terms.decided), formatValue(decided)],
       priority: PRIORITY.value,
-      tone: isInViolation ? 'violation' : 'decided',
+      tone: isDecisionWrong ? 'violation' : 'decided',
     });
   else if (accepted)
     rows.push({

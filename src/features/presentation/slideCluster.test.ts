@@ -80,6 +80,11 @@ test('broken agreement shows a banner and no tick', () => {
   expect(card(3)).toContain('✗ decided banana');
 });
 
+test('only the servers whose decisions conflict are marked', () => {
+  const { servers } = showSlide('multi/late-rejections-wrong', 10).model;
+  expect(servers.filter((one) => one.isInViolation).map(({ name }) => name)).toEqual(['S3', 'S4']);
+});
+
 test('a crowded slide leaves out the messages that it is not about, and counts them', () => {
   const { model, omittedCount } = showSlide('pmmc/takeover', 5);
   expect(model.messages).toEqual([]);
