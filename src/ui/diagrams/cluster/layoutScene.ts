@@ -45,8 +45,8 @@ export interface Scene {
 
 export const VIOLATION_TITLE = 'Safety violated';
 const ICON: Size = { width: 1.8, height: 1.8 };
-/** No diagram has room for more labels. */
-const MAX_ROUTED_MESSAGES = 40;
+/** Once this many messages have found no room for a label, the diagram is full. */
+const MAX_FAILED_LABELS = 6;
 const MAX_CUT_LABELS = 8;
 
 /** Places everything that lies between the nodes, the most important first. */
@@ -60,11 +60,12 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
   const violation = model.violation === null ? null : placeViolation(model.violation, obstacles);
   if (violation) labels.push(violation.box);
 
-  const messages = model.messages.flatMap((message, i): PlacedMessage[] => {
+  let failedLabels = 0;
+  const messages = model.messages.flatMap((message): PlacedMessage[] => {
     const [from, to] = [boxes.get(message.from), boxes.get(message.to)];
     if (!from || !to) return [];
     const routed =
-      message.isMinor || i >= MAX_ROUTED_MESSAGES
+      message.isMinor || failedLabels >= MAX_FAILED_LABELS
         ? null
         : routeMessage(message, from, to, obstacles);
     const along = 0.3 + (message.id % 5) / 10;
@@ -74,6 +75,7 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
       message,
     };
     if (!message.isMinor) {
+      if (placed.visibleLines === 0) failedLabels++;
       labels.push(placed.label);
       paths.push(placed.path);
     }

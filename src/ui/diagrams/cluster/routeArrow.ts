@@ -38,7 +38,7 @@ const LOOP_RADIUS = 2;
 const CROSSING_COST = 5;
 const BEHIND_NODE_COST = 14;
 /** Bounds the work in a crowded diagram. */
-const MAX_ROUTES_COMPARED = 40;
+const MAX_ROUTES_COMPARED = 20;
 
 /** Label positions along and beside a link, best first. */
 const LINK_POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
@@ -79,20 +79,20 @@ export function routeArrow(
     const label = fitBox(center, size, bounds);
     const overlaps = (box: CenteredBox) => boxesOverlap(label, box, LABEL_GAP);
     if (nodes.some(overlaps) || labels.some(overlaps)) continue;
-    const route = createRoute(from, to, label);
-    const [tail, tip] = [route.path[0] as Point, route.path.at(-1) as Point];
     // Both ends must show, or the direction is lost.
-    if (containsPoint(label, tip, ARROWHEAD_LENGTH) || containsPoint(label, tail, 0.3)) continue;
+    if (containsPoint(label, getEdgePoint(to, label, 0.15), ARROWHEAD_LENGTH)) continue;
+    if (containsPoint(label, getEdgePoint(from, label), 0.3)) continue;
     compared++;
     let cost = detour + distance(center, label);
+    for (const path of paths)
+      if (cost < bestCost && pathCrossesBox(path, label)) cost += CROSSING_COST;
+    if (cost >= bestCost) continue;
+    const route = createRoute(from, to, label);
+    for (const other of labels)
+      if (cost < bestCost && pathCrossesBox(route.path, other)) cost += CROSSING_COST;
     for (const node of nodes)
-      if (node !== from && node !== to && pathCrossesBox(route.path, node))
+      if (cost < bestCost && node !== from && node !== to && pathCrossesBox(route.path, node))
         cost += BEHIND_NODE_COST;
-    for (const other of labels) if (pathCrossesBox(route.path, other)) cost += CROSSING_COST;
-    for (const path of paths) {
-      if (cost >= bestCost) break;
-      if (pathCrossesBox(path, label)) cost += CROSSING_COST;
-    }
     if (cost < bestCost) [best, bestCost] = [route, cost];
   }
   return best;
