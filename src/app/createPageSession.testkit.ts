@@ -13,6 +13,7 @@ import { createPageSession } from './createPageSession';
 export async function openTestPage(address: string, outside: Partial<PageOptions> = {}) {
   const explorer = createFakeExplorer();
   let waiting: ((milliseconds: number) => void)[] = [];
+  let frameTime = 0;
   const session: PageSession = await createPageSession({
     frames: { request: (callback) => void waiting.push(callback), now: () => 0 },
     storage: { load: () => ({}), save: () => {} },
@@ -30,7 +31,8 @@ export async function openTestPage(address: string, outside: Partial<PageOptions
     for (let i = 0; i < count; i++) {
       const due = waiting;
       waiting = [];
-      for (const callback of due) callback(i * 50);
+      for (const callback of due) callback(frameTime);
+      frameTime += 50;
     }
     return waiting.length > 0;
   }

@@ -4,7 +4,7 @@ import { presentDraft } from '../features/editor/draftLesson';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
 import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
-import { namesContent } from '../page/address';
+import { namesContent, opensNewSandbox } from '../page/address';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { createDrafts } from '../page/drafts';
 import { createFailureReporter } from '../page/failureReporter';
@@ -38,6 +38,7 @@ import { withScenarioSuggestion } from '../page/suggestScenario';
 import type { UrlOptions } from '../page/urlHash';
 import type { ClusterSettings } from '../scenario/format';
 import type { LessonDraft } from '../session/lessonDraft';
+import { createSandboxScenario } from '../session/newRun';
 import { createSession, type Session } from '../session/session';
 
 export const DEFAULT_SCENARIO_ID = 'opening';
@@ -45,7 +46,7 @@ export const DEFAULT_SCENARIO_ID = 'opening';
 export async function createPageSession(options: PageOptions): Promise<PageSession> {
   const { link, lastSession, playlistStorage } = options;
   const { loadScenario, originalCluster } = rememberingClusters(options.loadScenario);
-  const saved = lastSession.load(namesContent(link) || link.protocol !== null);
+  const saved = lastSession.load(namesContent(link) || opensNewSandbox(link) || link.protocol !== null);
   const visit: VisitInfo = {
     link,
     hasSavedSession: saved !== null,
@@ -62,7 +63,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   if ((saved ?? link.run ?? link.order ?? link.draft) === null) {
     startPresentation(session, view);
     const isLesson = view === 'stage' || session.store.getState().lesson.stepping === 'beats';
-    if (!isLesson && !link.paused) session.playback.play();
+    if (!isLesson && !link.paused && view !== 'sandbox') session.playback.play();
   }
   applyPreferences(session, link);
 
@@ -89,8 +90,18 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     navigation.visit(() => {
       session.open(scenario, id);
       imported.setState(null, true);
-      if (session.store.getState().lesson.stepping === 'events') layout.setState({ view: 'bench' });
+      const isLesson = session.store.getState().lesson.stepping === 'beats';
+      if (!isLesson && layout.getState().view !== 'sandbox') layout.setState({ view: 'bench' });
     });
+  const openIn =
+    (view: PageView): Session['open'] =>
+    (scenario, id) =>
+      navigation.visit(() => {
+        session.playback.pause();
+        session.open(scenario, id);
+        imported.setState(null, true);
+        layout.setState({ view, columns: null, full: null });
+      });
   const openForWriting: Session['openRunPath'] = (...course) =>
     navigation.visit(() => {
       imported.setState(null, true);
@@ -129,6 +140,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       catalogue,
       load: loadScenario,
       openById,
+      openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
+      openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
       follow,
       compare: (onResult) => compareProtocolVariants(session, options.frames, onResult),
     },
@@ -138,7 +151,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       saveNow: () => keep(),
       async reset() {
         lastSession.save(null);
-        await openById(DEFAULT_SCENARIO_ID);
+        if (layout.getState().view === 'sandbox') await page.scenarios.openSandbox();
+        else await openById(DEFAULT_SCENARIO_ID);
       },
     },
     reportError: failures.report,
@@ -190,12 +204,13 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
 /** Opens the requested scenario, or the default one if it does not exist. */
 async function createInitialSession(options: PageOptions, visit: VisitInfo) {
   const { link, loadScenario } = options;
+  const isNewSandbox = opensNewSandbox(link);
   const startsWithLesson = link.order !== null || isFirstVisit(visit);
   const askedFor =
     link.scenario ?? (startsWithLesson ? INTRODUCTION_LESSON_ID : DEFAULT_SCENARIO_ID);
   const [catalogue, found] = await Promise.all([
     options.loadCatalogue().catch(() => []),
-    loadScenario(askedFor),
+    isNewSandbox ? { scenario: createSandboxScenario() } : loadScenario(askedFor),
   ]);
   const asked = withScenarioSuggestion(found, askedFor, catalogue);
   const isThere = 'scenario' in asked || askedFor === DEFAULT_SCENARIO_ID;
@@ -204,14 +219,14 @@ async function createInitialSession(options: PageOptions, visit: VisitInfo) {
   const { scenario } = loaded;
   const id = 'scenario' in asked ? askedFor : DEFAULT_SCENARIO_ID;
   const chosen = await applyProtocolVariant(
-    { scenario: withSeed(scenario, link.seed), id },
+    { scenario: withSeed(scenario, link.seed), id: isNewSandbox ? null : id },
     getVariantFromUrl(link, scenario),
     loadScenario,
   );
   const session = createSession(chosen.scenario, chosen.id, options);
   notifyIfSubstituted(session, chosen, scenario);
   if ('problem' in asked) session.notices.report(asked.problem);
-  return { session, catalogue, first: { id, scenario } };
+  return { session, catalogue, first: isNewSandbox ? null : { id, scenario } };
 }
 
 function createPageLayout(

@@ -8,6 +8,10 @@ import { optionsIn, parseUrlOptions, type UrlOptions } from './urlHash';
 export const namesContent = ({ scenario, run, order, draft }: UrlOptions): boolean =>
   [scenario, run, order, draft].some((option) => option !== null);
 
+/** Whether a link opens a new sandbox run. */
+export const opensNewSandbox = (link: UrlOptions): boolean =>
+  link.view === 'sandbox' && !namesContent(link);
+
 /** The options that open a built-in scenario with this cluster. `original` is its cluster as shipped, if known. */
 export function scenarioOptions(
   id: string,

@@ -1,13 +1,13 @@
 import { saveLineRules } from '../features/trace-viewer/savedLineRules';
 import type { Preferences } from '../session/preferences';
 import type { Session } from '../session/session';
-import { namesContent } from './address';
+import { namesContent, opensNewSandbox } from './address';
 import { lessonColumns, type PageView } from './layout';
 import type { PlaceHolder } from './place';
 import type { ScenarioOpener } from './scenarioOpener';
 import type { UrlOptions } from './urlHash';
 
-interface Openers extends Pick<ScenarioOpener, 'openById' | 'applyUrlVariant'> {
+interface Openers extends Pick<ScenarioOpener, 'openById' | 'openSandbox' | 'applyUrlVariant'> {
   openRun(text: string): Promise<void>;
   openOrder(text: string): Promise<void>;
 }
@@ -29,6 +29,7 @@ export async function followLink(
   else if (link.order) await openers.openOrder(link.order);
   else if (link.draft) await drafts.open(link.draft);
   else if (link.scenario) await openers.openById(link.scenario, link.seed, link);
+  else if (opensNewSandbox(link)) await openers.openSandbox(link);
   else await openers.applyUrlVariant(link);
 
   if (session.record.getCurrentRun().run !== before) {

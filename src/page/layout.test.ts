@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../scenario/format';
 import { createTestSession } from '../session/session.testkit';
-import { TRY_IT_SCENARIO_ID } from './initialView';
 import {
   createLayoutStore,
   getFrontPanel,
@@ -113,13 +112,6 @@ test('a slide’s panels are shown only during that slide', () => {
   session.open(decoded.scenario, 'its-id');
   session.lesson.nextSlide();
   expect(session.store.getState().lesson.show).toEqual(['cluster', 'log']);
-  expect(layout.getState().columns).toBeNull();
-
-  // The scenario after the introduction starts with fewer panels. The next one has all of them
-  // again.
-  session.open(decoded.scenario, TRY_IT_SCENARIO_ID);
-  expect(seen(layout)).toEqual([[['Cluster']], [['Timeline'], ['Log']]]);
-  session.open(decoded.scenario, 'its-id');
   expect(layout.getState().columns).toBeNull();
 });
 

@@ -1,7 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Session } from '../session/session';
 import type { SessionState } from '../session/state';
-import { TRY_IT_SCENARIO_ID } from './initialView';
 
 /** In the order of the tabs on a phone. */
 export const PANEL_NAMES = [
@@ -16,17 +15,20 @@ export const PANEL_NAMES = [
 
 export type PanelName = (typeof PANEL_NAMES)[number];
 
+/** The panels that the sandbox shows only with Details open. */
+const DETAIL_PANELS: readonly PanelName[] = ['Inspector', 'Events', 'Safety'];
+
 /** One panel, or several that share a cell as tabs. */
 export type PanelGroup = readonly PanelName[];
 /** Top to bottom. */
 export type PanelColumn = readonly PanelGroup[];
 
-export const PAGE_VIEWS = ['bench', 'stage', 'write'] as const;
+export const PAGE_VIEWS = ['sandbox', 'bench', 'stage', 'write'] as const;
 export type PageView = (typeof PAGE_VIEWS)[number];
 
 /** Which panels are shown, and where. */
 export interface PageLayout {
-  /** 'stage' is the presentation, 'bench' the sandbox and 'write' the lesson editor. */
+  /** 'stage' is the presentation, 'bench' the sandbox with Details open and 'write' the editor. */
   readonly view: PageView;
   /** Where the scenario library opens; null if it is closed. */
   readonly libraryMode: LibraryMode | null;
@@ -156,7 +158,7 @@ export function getFrontPanel(
 
 export function showPanel(layout: LayoutStore, panel: PanelName): void {
   layout.setState(({ view, full, hidden, front, columns }) => ({
-    view: view === 'write' ? 'bench' : view,
+    view: view === 'write' || (view === 'sandbox' && DETAIL_PANELS.includes(panel)) ? 'bench' : view,
     full: full && panel,
     hidden: hidden.filter((other) => other !== panel),
     front: [panel, ...front.filter((other) => other !== panel)],
@@ -180,8 +182,15 @@ export function setPanelVisible(layout: LayoutStore, panel: PanelName, visible: 
     });
 }
 
-/** Users arriving from the introduction see only these; the rest are in the View menu. */
-const TRY_IT_PANELS = ['cluster', 'timeline,log'] as const;
+/** Also drops the arrangement that a link or a slide asked for, which would hide the change. */
+export function setDetailsOpen(layout: LayoutStore, isOpen: boolean): void {
+  layout.setState(({ hidden }) => ({
+    view: isOpen ? 'bench' : 'sandbox',
+    columns: null,
+    full: null,
+    hidden: isOpen && DETAIL_PANELS.every((panel) => hidden.includes(panel)) ? [] : hidden,
+  }));
+}
 
 /**
  * Shows the panels that the current slide asks for, and the default ones if it asks for none or the
@@ -201,7 +210,6 @@ export function lessonColumns(state: SessionState): readonly PanelColumn[] | nul
 }
 
 function shownIn({ scenarioId, lesson }: SessionState): readonly string[] | null {
-  if (scenarioId === TRY_IT_SCENARIO_ID) return TRY_IT_PANELS;
   return scenarioId === null && lesson.stepping === 'beats' ? lesson.show : null;
 }
 

@@ -93,6 +93,10 @@ export interface ScenarioActions {
   load(id: string): Promise<ScenarioLoadResult>;
   /** Opens a bundled scenario. */
   openById(id: string, seed?: number | null): Promise<void>;
+  /** Opens the sandbox with a new run of three servers and a client. */
+  openSandbox(): Promise<void>;
+  /** Opens a bundled scenario in this view. */
+  openInView(id: string, view: PageView): Promise<void>;
   /**
    * Opens a scenario, playlist, trace or client history. Invalid input is reported and leaves the
    * current run intact.

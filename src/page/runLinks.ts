@@ -1,5 +1,4 @@
 import { encodeDraftLinkIfEdited } from '../features/editor/draftLesson';
-import type { Scenario } from '../scenario/format';
 import type { EncodedLink } from '../scenario/sharing/link/codec';
 import type { LessonDraft } from '../session/lessonDraft';
 import type { Session } from '../session/session';
@@ -15,8 +14,8 @@ import {
 interface RunLinksOptions {
   readonly session: Session;
   readonly draft: { getState(): LessonDraft | null };
-  /** The scenario that the page started with. */
-  readonly first: { readonly id: string; readonly scenario: Scenario };
+  /** The bundled scenario that the page started with. */
+  readonly first: BundledOrigin;
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
 }
 

@@ -4,6 +4,7 @@ import type { OpenedLogLines } from '../features/trace-viewer/logLines';
 import type { OpenedHistory } from '../features/trace-viewer/openHistory';
 import type { OpenedTrace } from '../features/trace-viewer/traceState';
 import type { Scenario } from '../scenario/format';
+import { createSandboxScenario } from '../session/newRun';
 import type { Session } from '../session/session';
 import type { TextFile } from '../trace-import/parseLog';
 import { type CatalogueEntry, loadScenarioFromText, type ScenarioLoadResult } from './loadScenario';
@@ -30,6 +31,7 @@ interface ScenarioOpenerOptions {
 export interface ScenarioOpener
   extends Pick<ScenarioActions, 'openText' | 'openFiles' | 'switchProtocol'> {
   openById(id: string, seed?: number | null, urlOptions?: UrlOptions): Promise<void>;
+  openSandbox(urlOptions?: UrlOptions): Promise<void>;
   /** Reruns the current scenario with the protocol variant that the URL asks for. */
   applyUrlVariant(urlOptions: UrlOptions): Promise<void>;
 }
@@ -93,6 +95,12 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
         { scenario, id },
         urlOptions ? getVariantFromUrl(urlOptions, scenario) : null,
       );
+    },
+    openSandbox(urlOptions) {
+      const scenario = withSeed(createSandboxScenario(), urlOptions?.seed ?? null);
+      const variant = urlOptions ? getVariantFromUrl(urlOptions, scenario) : null;
+      session.playback.pause();
+      return openWithVariant({ scenario, id: null }, variant);
     },
     switchProtocol: (protocol, preemption = 'wait') =>
       openWithVariant(getCurrent(), { protocol, preemption }),

@@ -24,7 +24,7 @@ export interface UrlOptions {
   /** `regions=cluster;timeline,log` arranges the panels; `full=log` maximizes one. */
   readonly regions: readonly PanelColumn[] | null;
   readonly full: PanelName | null;
-  /** `view=stage` opens the presentation, `view=bench` the sandbox. */
+  /** `view=stage` opens the presentation, `view=sandbox` the sandbox, `view=bench` with Details. */
   readonly view: PageView | null;
   /** Disables autoplay. */
   readonly paused: boolean;

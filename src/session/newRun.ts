@@ -51,6 +51,19 @@ export function createEmptyScenario({
   };
 }
 
+/** What the sandbox opens with: three servers and a client. A message takes about a second. */
+export function createSandboxScenario(): Scenario {
+  const empty = createEmptyScenario({ protocol: 'basic', peers: 3, clerks: 1, preemption: 'wait' });
+  const { cluster } = empty;
+  return {
+    ...empty,
+    title: 'Sandbox: 3 servers',
+    summary: 'Three servers replicate a key/value store. Press Put to send them a request.',
+    cluster: { ...cluster, network: { ...cluster.network, delay: [8, 12] } },
+    playback: { speed: 0.01 },
+  };
+}
+
 /** The last servers are the spares. At least one member remains. */
 function rolesWithSpares(spare: number, peers: number) {
   const members = Array.from({ length: Math.max(1, peers - spare) }, (_, i) =>
@@ -64,10 +77,8 @@ export function getFirstStepHints({
   protocol,
   clerks,
 }: Pick<NewRunOptions, 'clerks'> & { readonly protocol: ProtocolName }): readonly [string, string] {
-  const ask =
-    clerks > 0
-      ? 'Let a client call, in the region Key/value.'
-      : `Choose ${getProposeCallLabel(protocol)}… at a server.`;
+  if (clerks > 0) return ['Press Put, Append or Get', 'to send a request.'];
+  const ask = `Choose ${getProposeCallLabel(protocol)}… at a server.`;
   return getProtocol(protocol).hasLeader
     ? ['Press Play until a server leads.', ask]
     : [ask, 'Then press Play.'];

@@ -1,6 +1,8 @@
 import { binarySearchFirst } from '../lib/binarySearch';
 import type { PhraseOrString } from '../paxos/phrase';
 import type { Snapshot } from '../scenario/run';
+import { msToMicros } from '../sim/time';
+import { createAutoplayPacer } from './autoplayPacer';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
 import { createGoalRunner, describeBreakpointHit } from './goalRunner';
 import { createPlaybackLoop } from './playbackLoop';
@@ -8,12 +10,18 @@ import { getRunLimitWarning } from './runLimits';
 import type { SessionCore } from './sessionCore';
 import type { RequestedStop } from './slides';
 import { type Breakpoint, isSameBreakpoint, type RunGoal } from './stopConditions';
+import { findLastChange, findNextChange } from './visibleChanges';
 
 export interface PlaybackControls {
   play(): void;
+  /** Plays until the cluster is idle, skipping waits. The user's next action resumes it. */
+  autoplay(): void;
   pause(): void;
   step(): void;
   stepBack(): void;
+  /** Like `step` and `stepBack`, but skips the events that change nothing visible. */
+  stepToChange(): void;
+  stepBackToChange(): void;
   goToStart(): void;
   /** Goes to the end of the script and then calls `arrived`. */
   goToEnd(arrived?: () => void): void;
@@ -36,11 +44,20 @@ const MAX_EVENTS_UNTIL = 20_000;
 export function createPlayback(core: SessionCore): PlaybackControls {
   const { store, branch, travel, pause, violated } = core;
 
+  const pacer = createAutoplayPacer(branch, store.getState);
+  const isAutoplaying = () => store.getState().autoplay === 'playing';
+
   const player = createPlaybackLoop({
     frames: core.frames,
     clock: core.clock,
     branch,
-    speed: () => store.getState().speed,
+    getTarget: (now, elapsedMs) =>
+      isAutoplaying()
+        ? pacer.getTarget(now, elapsedMs)
+        : now + msToMicros(elapsedMs * store.getState().speed),
+    onFrameEnd() {
+      if (isAutoplaying() && pacer.isIdle()) store.setState({ playing: false, autoplay: 'waiting' });
+    },
     isPlaying: () => store.getState().playing && store.getState().goal === null,
     onMoved: () => core.show(),
     onViolation: violated,
@@ -81,6 +98,19 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     if (branch().snapshot.violations.length > length) violated();
   }
 
+  function stepToChange(): void {
+    const change = findNextChange(branch());
+    if (!change) {
+      pause();
+      core.tell('Nothing else will change until you do something.');
+      return;
+    }
+    travel(() => {
+      while (branch().eventIndex < change.eventIndex) if (!branch().forward()) break;
+    });
+    if (justViolated()) violated();
+  }
+
   /** Replays from the nearest cached snapshot, one chunk per frame. */
   function seek(eventIndex: number): void {
     const shown = branch();
@@ -95,7 +125,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
   }
 
   function runUntil(goal: RunGoal): void {
-    store.setState({ playing: true, goal, work: null });
+    store.setState({ playing: true, autoplay: null, goal, work: null });
     runner.run(goal);
   }
 
@@ -112,12 +142,20 @@ export function createPlayback(core: SessionCore): PlaybackControls {
 
   return {
     play() {
-      store.setState({ playing: true, goal: null, work: null });
+      store.setState({ playing: true, autoplay: null, goal: null, work: null });
+      player.start();
+    },
+    autoplay() {
+      pacer.reset();
+      store.setState({ playing: true, autoplay: 'playing', goal: null, work: null });
       player.start();
     },
     pause,
     step,
     stepBack: () => travel(() => branch().seek(branch().eventIndex - 1)),
+    stepToChange,
+    stepBackToChange: () =>
+      travel(() => branch().seek(findLastChange(branch(), branch().eventIndex - 1))),
     goToStart: () => travel(() => branch().seek(0)),
     goToEnd: (arrived) => playToEnd(core, arrived),
     seek,

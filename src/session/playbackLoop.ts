@@ -1,5 +1,5 @@
 import type { PhraseOrString } from '../paxos/phrase';
-import { msToMicros } from '../sim/time';
+import type { Micros } from '../sim/time';
 import type { Branch } from './branch';
 import { PLAYBACK_CHUNK_MS, startTimeBudget } from './chunkedWork';
 import type { FrameScheduler, VirtualClock } from './clock';
@@ -13,10 +13,11 @@ export interface PlaybackLoopOptions {
   readonly frames: FrameScheduler;
   readonly clock: VirtualClock;
   branch(): Branch;
-  /** Virtual seconds per real second. */
-  speed(): number;
+  /** The virtual time to advance to after `elapsedMs` of real time. */
+  getTarget(now: Micros, elapsedMs: number): Micros;
   isPlaying(): boolean;
   onMoved(): void;
+  onFrameEnd(): void;
   onViolation(): void;
   /** Why playback must stop at the current event, or null. */
   getStopReason(): PhraseOrString | null;
@@ -40,7 +41,8 @@ export function createPlaybackLoop(options: PlaybackLoopOptions): PlaybackLoop {
     last = milliseconds;
     // Requested first, so that an exception does not end playback for good.
     frames.request(frame);
-    advance(clock.now() + msToMicros(elapsed * options.speed()));
+    advance(options.getTarget(clock.now(), elapsed));
+    options.onFrameEnd();
   }
 
   function advance(target: number): void {

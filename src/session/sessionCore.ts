@@ -51,6 +51,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     lesson: getLessonPosition(branch, getDefaultSteppingMode(scenario)),
     ...brancher.picture(preferences.words),
     playing: false,
+    autoplay: null,
     goal: null,
     work: null,
     breakpoints: [],
@@ -127,9 +128,9 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   }
 
   function pause(): void {
-    const { playing, work } = store.getState();
+    const { playing, autoplay, work } = store.getState();
     // Avoids a store update on every manual step.
-    if (playing || work) store.setState({ playing: false, goal: null, work: null });
+    if (playing || autoplay || work) store.setState({ playing: false, autoplay: null, goal: null, work: null });
   }
 
   /** A cursor move by the user: pauses, moves and publishes. */
@@ -152,14 +153,15 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     brancher.begin();
     clock.set(0);
     const stepping = getDefaultSteppingMode(next);
-    const { playing, goal, breakpoints, scenarioId, lesson } = store.getState();
+    const { playing, autoplay, goal, breakpoints, scenarioId, lesson } = store.getState();
     store.setState({
       scenario: next,
       scenarioId: nextId,
       speed: speedOf(next),
       lesson: { ...lesson, stepping },
       // Lessons do not autoplay.
-      playing: playing && goal === null && stepping === 'events',
+      playing: playing && autoplay === null && goal === null && stepping === 'events',
+      autoplay: null,
       goal: null,
       work: null,
       // Breakpoints are kept when the same scenario is reopened.

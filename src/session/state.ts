@@ -55,6 +55,8 @@ export interface SessionState {
   readonly narration: EventNarration | null;
   readonly lesson: LessonPosition;
   readonly playing: boolean;
+  /** Autoplay skips idle time, and is 'waiting' for the user's next action once the cluster is idle. */
+  readonly autoplay: 'playing' | 'waiting' | null;
   /** Set only in a component's throttled copy: the run moves too fast to show details. */
   readonly isFastForwarding?: true;
   /** The goal being run to at full speed; null during normal playback or when paused. */

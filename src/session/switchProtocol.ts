@@ -38,6 +38,7 @@ export function withProtocol(
     const changed: ClusterSettings = {
       ...cluster,
       ...PROTOCOL_SPECIFIC_DEFAULTS,
+      ...(scenario.script.length === 0 && getProtocol(protocol).newRunSettings),
       protocol,
       preemption,
       timers,
@@ -86,7 +87,7 @@ export function canRunWithProtocol(scenario: Scenario, protocol: ProtocolName): 
 
 /** A portable script uses only clients, faults and time, never protocol internals. */
 function isPortable({ script }: Scenario): boolean {
-  return script.length > 0 && script.every(isPortableStep);
+  return script.every(isPortableStep);
 }
 
 const PORTABLE_VERBS: ReadonlySet<ScriptVerb> = new Set([

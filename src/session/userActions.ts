@@ -25,7 +25,7 @@ export interface UserActions {
 
 export function createUserActions(
   cursor: SessionCore,
-  { play }: Pick<PlaybackControls, 'play'>,
+  { play, autoplay }: Pick<PlaybackControls, 'play' | 'autoplay'>,
 ): UserActions {
   const { store, clock, branch, brancher, arrive, tell } = cursor;
   return {
@@ -45,7 +45,8 @@ export function createUserActions(
       }
       arrive();
       tell(description, true);
-      if (store.getState().playing) play();
+      if (store.getState().autoplay) autoplay();
+      else if (store.getState().playing) play();
       return true;
     },
     placeAt: brancher.placeAt,
@@ -59,11 +60,14 @@ export function createUserActions(
     },
     undo() {
       if (!brancher.undo()) return;
+      if (store.getState().autoplay) cursor.pause();
       arrive();
       tell('Undone.');
     },
     redo() {
-      if (brancher.redo()) arrive();
+      if (!brancher.redo()) return;
+      if (store.getState().autoplay) cursor.pause();
+      arrive();
     },
   };
 }

@@ -1,4 +1,4 @@
-import { Ellipsis } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import './moreButton.css';
 
 interface MoreButtonProps {
@@ -8,7 +8,7 @@ interface MoreButtonProps {
   onOpenChange(open: boolean): void;
 }
 
-/** Reveals the controls that a toolbar hides on small screens. Not shown on larger screens. */
+/** Reveals the controls that a toolbar hides. */
 export function MoreButton({ name, open, onOpenChange }: MoreButtonProps) {
   return (
     <button
@@ -19,7 +19,8 @@ export function MoreButton({ name, open, onOpenChange }: MoreButtonProps) {
       aria-expanded={open}
       onClick={() => onOpenChange(!open)}
     >
-      <Ellipsis size={16} aria-hidden="true" />
+      More
+      <ChevronDown size={14} aria-hidden="true" />
     </button>
   );
 }

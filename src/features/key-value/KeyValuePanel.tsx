@@ -1,7 +1,8 @@
 import { Panel } from '../../page/components/Panel';
-import { ClerkList } from './ClerkList';
 import { ClientCallForm } from './ClientCallForm';
 import { ReplicaTable } from './ReplicaTable';
+import { RequestList } from './RequestList';
+import './clientPanel.css';
 import './keyValuePanel.css';
 
 /** The key/value service: each replica's store and progress, and the clerks' calls. */
@@ -9,9 +10,9 @@ export function KeyValuePanel() {
   return (
     <Panel name="Key/value">
       <div className="kv">
-        <ReplicaTable />
-        <ClerkList />
         <ClientCallForm />
+        <RequestList />
+        <ReplicaTable />
       </div>
     </Panel>
   );

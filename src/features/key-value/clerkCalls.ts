@@ -19,6 +19,7 @@ export interface ClerkCallForm {
   readonly first: Address | null;
   /** Try no other server. */
   readonly only: boolean;
+  readonly autoplay: boolean;
 }
 
 /** Returns an error message, or null on success. */
@@ -31,10 +32,15 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
   const value = op === 'get' ? '' : form.value;
   const call = { op, key, value, servers: serversOf(session, form) };
   const label = formatOperation(encodeOperation({ ...call, clerk, id: 1 }));
-  session.actions.perform(
+  const isSent = session.actions.perform(
     { type: 'call', node: clerk, request: { type: 'call', call } },
     `${formatAddress(clerk)} calls ${label}.`,
   );
+  if (isSent && form.autoplay) {
+    // The request list already shows it.
+    session.notices.dismissToast();
+    session.playback.autoplay();
+  }
   return null;
 }
 

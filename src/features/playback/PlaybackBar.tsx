@@ -1,10 +1,12 @@
 import { ChevronFirst, ChevronLast, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useState } from 'react';
-import { useSession } from '../../page/hooks/useSession';
+import { useStore } from 'zustand';
+import { useActions, useSession } from '../../page/hooks/useSession';
 import { MoreButton } from '../../ui/MoreButton';
 import { BranchesPopover } from '../branches/BranchesPopover';
 import { CountersBar } from '../compare/CountersBar';
 import { PlaybackButton } from './PlaybackButton';
+import { NextActionHint } from './NextActionHint';
 import { PlaybackClock } from './PlaybackClock';
 import { PositionSlider } from './PositionSlider';
 import { RunUntilMenu } from './RunUntilMenu';
@@ -14,29 +16,35 @@ import './playbackBar.css';
 
 export function PlaybackBar() {
   const playing = useSession((state) => state.playing);
+  const isLesson = useSession((state) => state.lesson.stepping === 'beats');
   const [more, setMore] = useState(false);
+  const isSimple = useStore(useActions('layout'), ({ view }) => view === 'sandbox');
+  const showsAll = more || !isSimple;
   return (
-    <div className="playback" role="toolbar" aria-label="Playback" data-more={more || undefined}>
-      <PlaybackButton command="start" icon={<ChevronFirst />} />
-      <PlaybackButton command="step-back" icon={<StepBack />} />
+    <div className="playback" role="toolbar" aria-label="Playback" data-more={more || undefined} data-simple={isSimple || undefined}>
+      {showsAll && <PlaybackButton command="start" icon={<ChevronFirst />} text="Start" />}
+      <PlaybackButton command="step-back" icon={<StepBack />} text="Back" />
       <PlaybackButton
         command={playing ? 'pause' : 'play'}
         icon={playing ? <Pause /> : <Play />}
+        text={playing ? 'Pause' : 'Play'}
         primary
       />
-      <PlaybackButton command="step" icon={<StepForward />} />
-      <PlaybackButton command="end" icon={<ChevronLast />} />
+      <PlaybackButton command="step" icon={<StepForward />} text="Step" />
+      {showsAll && <PlaybackButton command="end" icon={<ChevronLast />} text="End" />}
       <SpeedSelect />
       <MoreButton name="More about the run" open={more} onOpenChange={setMore} />
-      <SlideControls />
+      {(showsAll || isLesson) && <SlideControls />}
       <div className="playback-course">
         <PositionSlider />
-        <PlaybackClock />
+        {showsAll && (<>
+<PlaybackClock />
         <RunUntilMenu />
         <CountersBar>
           <BranchesPopover />
-        </CountersBar>
+        </CountersBar></>)}
       </div>
+      {!showsAll && <NextActionHint />}
     </div>
   );
 }

@@ -5,13 +5,15 @@ import { useCommand } from '../../page/hooks/useCommand';
 interface PlaybackButtonProps {
   readonly command: PageCommandId;
   readonly icon: ReactNode;
+  /** Shown instead of the icon in the simple layout. */
+  readonly text?: string;
   readonly primary?: boolean;
   /** For toggle buttons. */
   readonly pressed?: boolean;
 }
 
 /** Uses `aria-disabled`, so that the button keeps focus at either end of the run. */
-export function PlaybackButton({ command, icon, primary, pressed }: PlaybackButtonProps) {
+export function PlaybackButton({ command, icon, text, primary, pressed }: PlaybackButtonProps) {
   const { label, title, isPossible, perform } = useCommand(command);
   return (
     <button
@@ -24,6 +26,7 @@ export function PlaybackButton({ command, icon, primary, pressed }: PlaybackButt
       onClick={() => isPossible && perform()}
     >
       {icon}
+      {text && <span className="playback-label">{text}</span>}
     </button>
   );
 }

@@ -7,8 +7,7 @@ import '../../ui/menu.css';
 import './runUntilMenu.css';
 
 /**
- * Runs until a chosen condition holds or the user pauses, and manages breakpoints. Starts open,
- * because it is loaded on the first click.
+ * Runs until a chosen condition holds or the user pauses, and manages breakpoints.
  */
 export function RunUntilMenu() {
   const openForm = useActions('openForm');
@@ -27,6 +26,7 @@ export function RunUntilMenu() {
         data-running={running || undefined}
       >
         <FlagTriangleRight size={16} aria-hidden="true" />
+        <span className="playback-label">Run until</span>
         {breakpoints.length > 0 && (
           <span className="run-until-count" aria-hidden="true">
             {breakpoints.length}

@@ -6,6 +6,7 @@ import {
   INITIAL_PRESENTATION_UI,
   type PresentationContext,
 } from '../../page/commands/presentationCommands';
+import { MainNavigation } from '../../page/components/MainNavigation';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { getQuestionsToAsk } from '../../session/questions';
 import { getUnfoldedServer } from '../../session/unfoldRoles';
@@ -23,6 +24,7 @@ import { usePresentationKeys } from './usePresentationKeys';
 import { useSlideDisplay } from './useSlideDisplay';
 import { useSpeakerWindow } from './useSpeakerWindow';
 import './presentation.css';
+import './presentationHeader.css';
 
 /** The presentation screen: a caption, a diagram and the back and next controls. */
 export function Presentation() {
@@ -57,6 +59,7 @@ export function Presentation() {
     >
       <header className="st-top">
         <PresentationTitle />
+        <MainNavigation />
         <QuizSwitch />
         <button
           type="button"
@@ -74,7 +77,7 @@ export function Presentation() {
           title={formatPresentationTooltip('bench')}
           onClick={() => layout.setState({ view: 'bench' })}
         >
-          Bench
+          Open in sandbox
         </button>
         <button
           type="button"

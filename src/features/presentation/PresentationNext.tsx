@@ -50,25 +50,18 @@ export function PresentationNext() {
  */
 function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const layout = useActions('layout');
-  const playback = useActions('playback');
-  const { catalogue, openById } = useActions('scenarios');
+  const { catalogue, openById, openInView } = useActions('scenarios');
   const id = useSession((state) => state.scenarioId);
   const { goToSlide } = useActions('lessonPlayer');
   const hasPlaylist = useStore(useActions('order')) !== null;
   const choose = (choosing: LibraryMode) => layout.setState({ libraryMode: choosing });
-
-  /** Opens a running scenario in the sandbox, for the user to interfere with. */
-  async function tryIt(): Promise<void> {
-    await openById(TRY_IT_SCENARIO_ID);
-    playback.play();
-  }
 
   const all: NextOption = { label: 'All stories', go: () => choose('all') };
   if (hasPlaylist) return [{ label: 'From the beginning', go: () => goToSlide(0) }, all];
   if (id === INTRODUCTION_LESSON_ID)
     return [
       { label: 'Stories', go: () => choose('all') },
-      { label: 'Try it yourself', go: () => void tryIt() },
+      { label: 'Try it yourself', go: () => void openInView(TRY_IT_SCENARIO_ID, 'sandbox') },
       { label: 'Your own lab', go: () => choose('own') },
     ];
   const next = findNextLesson(catalogue, id);

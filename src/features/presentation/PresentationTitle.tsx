@@ -15,10 +15,10 @@ export function PresentationTitle() {
         type="button"
         className="st-title"
         aria-haspopup="dialog"
-        title="Choose another story (O)"
+        title="Choose another lesson (O)"
         onClick={() => layout.setState({ libraryMode: 'all' })}
       >
-        {title} <ChevronDown aria-hidden="true" />
+        <span>{title}</span> <ChevronDown aria-hidden="true" />
       </button>
     </h1>
   );

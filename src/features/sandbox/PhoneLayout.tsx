@@ -26,7 +26,7 @@ export function PhoneLayout() {
   return (
     <div className="tabs">
       <TabBar
-        name="Regions"
+        name="Panels"
         prefix={prefix}
         tabs={names.map((id) => ({ id, label: id }))}
         open={open}

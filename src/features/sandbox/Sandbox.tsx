@@ -16,6 +16,7 @@ import { SandboxHeader } from './header/SandboxHeader';
 import { PhoneLayout } from './PhoneLayout';
 import { PrintLayout } from './PrintLayout';
 import { PANEL_COMPONENTS } from './panelComponents';
+import { SimpleLayout } from './SimpleLayout';
 
 /** The sandbox screen: header, caption, panels and playback bar. */
 export function Sandbox() {
@@ -25,6 +26,10 @@ export function Sandbox() {
   const printed = useMediaQuery('print');
   const full = useStore(useActions('layout'), (present) => present.full);
   const isEditing = useStore(useActions('layout'), ({ view }) => view === 'write');
+  const isSimple = useStore(
+    useActions('layout'),
+    ({ view, columns }) => view === 'sandbox' && columns === null,
+  );
   useKeyboardShortcuts();
   const MaximizedPanel = full && PANEL_COMPONENTS[full];
   return (
@@ -54,6 +59,8 @@ export function Sandbox() {
                 <LessonEditor />
               ) : MaximizedPanel ? (
                 <MaximizedPanel />
+              ) : isSimple ? (
+                <SimpleLayout />
               ) : narrow ? (
                 <PhoneLayout />
               ) : (

@@ -20,7 +20,11 @@ const COMMANDS = [
     hint: 'Play',
     keys: 'Space',
     isEnabled: ({ playing }) => !playing,
-    perform: ({ playback }) => playback.play(),
+    perform: ({ playback, store }, { layout }) =>
+      // Once the cluster is idle, Play lets time pass, for example to watch heartbeats.
+      isSimpleLayout(layout) && store.getState().autoplay !== 'waiting'
+        ? playback.autoplay()
+        : playback.play(),
   },
   {
     id: 'pause',
@@ -32,16 +36,16 @@ const COMMANDS = [
   },
   {
     id: 'next-beat',
-    label: 'Next beat',
-    hint: 'To the next beat of the story',
+    label: 'Next slide',
+    hint: 'Next slide of the lesson',
     keys: { events: '', beats: 'ArrowRight PageDown' },
     isEnabled: ({ lesson }) => lesson.slides > 0,
     perform: ({ lesson }) => lesson.nextSlide(),
   },
   {
     id: 'previous-beat',
-    label: 'Previous beat',
-    hint: 'To the beat before',
+    label: 'Previous slide',
+    hint: 'Previous slide of the lesson',
     keys: { events: '', beats: 'ArrowLeft PageUp' },
     isEnabled: ({ lesson, eventIndex }) =>
       lesson.slides > 0 && (eventIndex > 0 || lesson.slide > 0),
@@ -50,18 +54,20 @@ const COMMANDS = [
   {
     id: 'step',
     label: 'Step',
-    hint: 'One event forward',
+    hint: 'Step forward',
     keys: { events: 'ArrowRight PageDown Shift+ArrowRight', beats: 'Shift+ArrowRight' },
     isEnabled: always,
-    perform: ({ playback }) => playback.step(),
+    perform: ({ playback }, { layout }) =>
+      isSimpleLayout(layout) ? playback.stepToChange() : playback.step(),
   },
   {
     id: 'step-back',
     label: 'Step back',
-    hint: 'One event back',
+    hint: 'Step back',
     keys: { events: 'ArrowLeft PageUp Shift+ArrowLeft', beats: 'Shift+ArrowLeft' },
     isEnabled: ({ eventIndex }) => eventIndex > 0,
-    perform: ({ playback }) => playback.stepBack(),
+    perform: ({ playback }, { layout }) =>
+      isSimpleLayout(layout) ? playback.stepBackToChange() : playback.stepBack(),
   },
   {
     id: 'start',
@@ -122,15 +128,15 @@ const COMMANDS = [
   {
     id: 'full-size',
     label: 'Full size',
-    hint: 'One region in full size',
+    hint: 'Maximize a panel',
     keys: 'f',
     isEnabled: (_, { layout }) => layout.getState().full === null && !isEditorOpen(layout),
     perform: (_, { layout, panel }) => setMaximizedPanel(layout, panel),
   },
   {
     id: 'all-regions',
-    label: 'All regions',
-    hint: 'All regions again',
+    label: 'All panels',
+    hint: 'Show all panels again',
     keys: 'f Escape',
     isEnabled: (_, { layout }) => layout.getState().full !== null,
     perform: (_, { layout }) => setMaximizedPanel(layout, null),
@@ -155,8 +161,8 @@ const COMMANDS = [
   },
   {
     id: 'stage',
-    label: 'Stage',
-    hint: 'To the stage, where stories are told, at the same moment',
+    label: 'Present',
+    hint: 'Present this run as a lesson, at the same event',
     keys: 'v',
     yieldsToFocus: true,
     isEnabled: always,
@@ -164,22 +170,22 @@ const COMMANDS = [
   },
   {
     id: 'write',
-    label: 'Write a story',
-    hint: 'Write a story: words for the moments of this run',
+    label: 'Write a lesson',
+    hint: 'Write a lesson: add captions to the events of this run',
     isEnabled: (_, { layout }) => !isEditorOpen(layout),
     perform: (_, { layout }) => layout.setState({ view: 'write', full: null }),
   },
   {
     id: 'stop-writing',
-    label: 'Back to the bench',
-    hint: 'Back to the bench; what is written stays',
+    label: 'Back to the sandbox',
+    hint: 'Back to the sandbox; your draft is kept',
     isEnabled: (_, { layout }) => isEditorOpen(layout),
     perform: (_, { layout }) => layout.setState({ view: 'bench' }),
   },
   {
     id: 'browse',
     label: 'Browse scenarios',
-    hint: 'Browse and search stories, tests, the bug lab and files of your own',
+    hint: 'Browse and search lessons, tests, bugs and your own files',
     keys: 'o',
     isEnabled: always,
     perform: (_, { layout }) => layout.setState({ libraryMode: 'all' }),
@@ -198,16 +204,16 @@ const COMMANDS = [
   },
   {
     id: 'step-by-beats',
-    label: 'Step by beats',
-    hint: 'Step by beats, as the story is told, or by events',
+    label: 'Step by slides',
+    hint: 'Step by slides or by events',
     isEnabled: ({ lesson }) => lesson.slides > 0,
     perform: ({ store, lesson }) =>
       lesson.setSteppingMode(store.getState().lesson.stepping === 'beats' ? 'events' : 'beats'),
   },
   {
     id: 'leave-story',
-    label: 'Leave the story',
-    hint: 'Leave the story at this moment',
+    label: 'Leave the lesson',
+    hint: 'Leave the lesson at this event',
     keys: { events: '', beats: 'Escape' },
     isEnabled: (state, { layout }) =>
       state.lesson.stepping === 'beats' &&
@@ -215,7 +221,7 @@ const COMMANDS = [
       !isAnythingOpen(state),
     perform({ lesson, notices }) {
       lesson.setSteppingMode('events');
-      notices.showToast('The keys go event by event now. “Step by beats” goes back to the story.');
+      notices.showToast('The keys now step by events. “Step by slides” returns to the lesson.');
     },
   },
   {
@@ -243,6 +249,7 @@ const COMMANDS = [
   },
 ] as const satisfies readonly PageCommand[];
 
+const isSimpleLayout = (layout: LayoutStore) => layout.getState().view === 'sandbox';
 const isEditorOpen = (layout: LayoutStore) => layout.getState().view === 'write';
 
 /** Escape closes these before it leaves a lesson. */

@@ -118,7 +118,7 @@ const COMMANDS = [
   },
   {
     id: 'bench',
-    hint: 'To the bench, at the same moment',
+    hint: 'Open this lesson in the sandbox, at the same event',
     keys: 'v',
     perform: (_, { layout }) => layout.setState({ view: 'bench' }),
   },

@@ -25,14 +25,6 @@ export interface ReplicaView {
   readonly pending: readonly string[];
 }
 
-export interface ClerkView {
-  readonly clerk: Address;
-  /** The call in progress; null when idle. */
-  readonly outstanding: { readonly call: ClerkCall; readonly label: string } | null;
-  readonly last: { readonly call: ClerkCall; readonly label: string } | null;
-  readonly queued: number;
-}
-
 export function getReplicaViews({ world, facts }: Snapshot): readonly ReplicaView[] {
   return world.nodes.map((node) => {
     const { address, state } = node;
@@ -64,22 +56,6 @@ function pendingAt(state: ServerState, calls: readonly ClerkCall[]): readonly st
       const call = calls.findLast((known) => isSameOperation(tag, known));
       return call ? [formatClerkCall(call)] : [];
     });
-}
-
-export function getClerkViews({ world, facts }: Snapshot): readonly ClerkView[] {
-  return world.clerks.map(({ address, state }) => {
-    const latest = facts.calls.findLast(({ clerk }) => clerk === address);
-    const open = latest?.returnedAt === null ? latest : undefined;
-    const last = facts.calls.findLast(
-      ({ clerk, returnedAt }) => clerk === address && returnedAt !== null,
-    );
-    return {
-      clerk: address,
-      outstanding: open ? { call: open, label: formatClerkCall(open) } : null,
-      last: last ? { call: last, label: formatCallWithResult(last) } : null,
-      queued: state?.context.queue.size ?? 0,
-    };
-  });
 }
 
 export const formatClerkCall = (call: ClerkCall): string => formatOperation(encodeOperation(call));

@@ -12,12 +12,12 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
   return (
     <Dialog title="Paxos you can hold" onClose={onClose}>
       <p>
-        Every server is proposer, acceptor and learner. Click a message under way to drop it, click
+        Every server is proposer, acceptor and learner. Click a message in flight to drop it, click
         a server to kill or restart it; hold Shift to select instead. Whatever you do can be undone,
         and time runs both ways.
       </p>
       <PaxosGlossary />
-      <p>Tab leads to servers, messages and regions; Enter and Space do there what a click does.</p>
+      <p>Tab leads to servers, messages and panels; Enter and Space do there what a click does.</p>
       <div className="help-tables">
         {getAllShortcutGroups(preferences).map((group) => (
           <ShortcutTable key={group.title} {...group} />

@@ -1,15 +1,17 @@
-import { useSession } from '../../../page/hooks/useSession';
+import { useActions, useSession } from '../../../page/hooks/useSession';
+import { findLastChange } from '../../../session/visibleChanges';
 
-/**
- * Longer text uses a smaller font, so that three lines fit in the height of two. The limit is lower
- * on laptops, where the controls leave less width.
- */
+/** Longer text uses a smaller font. */
 const LONG_TEXT_LENGTH = 100;
-const LONG_TEXT_LENGTH_LAPTOP = 74;
 
 /** One sentence on what just happened and why. Also announced to screen readers. */
 export function NarrationBar() {
-  const headline = useSession((state) => state.narration?.headline ?? null);
+  const record = useActions('record');
+  // During autoplay, heartbeats, polls and retransmissions do not replace the last real change.
+  const headline = useSession(
+    ({ autoplay, eventIndex, narration }) =>
+      (autoplay ? record.narrationAt(findLastChange(record, eventIndex)) : narration)?.headline,
+  );
   const summary = useSession((state) => state.scenario.summary ?? state.scenario.title);
   // Not announced during playback, where each event would interrupt the last, nor at the start of a
   // slide, where the caption is announced instead.
@@ -23,11 +25,7 @@ export function NarrationBar() {
       role="status"
       aria-live={silent ? 'off' : 'polite'}
       title={text}
-      data-long={
-        text.length > LONG_TEXT_LENGTH
-          ? 'always'
-          : text.length > LONG_TEXT_LENGTH_LAPTOP || undefined
-      }
+      data-long={text.length > LONG_TEXT_LENGTH || undefined}
     >
       {text}
     </p>

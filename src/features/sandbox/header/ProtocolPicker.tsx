@@ -5,7 +5,7 @@ import { getProtocol } from '../../../session/selectors/protocolLabels';
 import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../../session/switchProtocol';
 
 const PROTOCOL_HINT =
-  'The same clients, faults and seed under another protocol; a script that is written for one protocol makes way for a story of the other';
+  'Restart this scenario with another protocol. A script for a single protocol is replaced by a lesson';
 const POLICY_HINT = 'What a leader or a candidate does when it sees a higher ballot than its own';
 
 /** Selects the protocol and what its leaders do when preempted. */

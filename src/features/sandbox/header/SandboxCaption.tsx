@@ -3,6 +3,7 @@ import { RichText } from '../../../page/components/RichText';
 import { useSession } from '../../../page/hooks/useSession';
 import { getSlides } from '../../../session/slides';
 import { getCaptionSizeClass, getLongestCaptions } from './captionSizing';
+import './sandboxCaption.css';
 
 /**
  * The scenario author's text for the current event. During a lesson it is large and announced to

@@ -1,6 +1,4 @@
-import { CirclePlus, FolderOpen, TableOfContents } from 'lucide-react';
 import { useStore } from 'zustand';
-import { OpenFileButton } from '../../../page/components/OpenFileButton';
 import { ScenarioOptions } from '../../../page/components/ScenarioOptions';
 import { useActions, useSession } from '../../../page/hooks/useSession';
 import type { CatalogueEntry } from '../../../page/loadScenario';
@@ -16,11 +14,9 @@ function byGroup(
 /** Starts the value of a draft's option. No scenario id has a colon. */
 const DRAFT = 'draft:';
 
-/** Chooses among the drafts and the scenarios that came with the page, or opens a file. */
+/** Chooses among the drafts and the bundled scenarios. */
 export function ScenarioPicker() {
   const { catalogue, openById } = useActions('scenarios');
-  const layout = useActions('layout');
-  const openForm = useActions('openForm');
   const id = useSession((state) => state.scenarioId);
   const title = useSession((state) => state.scenario.title);
   const drafts = useActions('drafts');
@@ -29,7 +25,6 @@ export function ScenarioPicker() {
   const open = (value: string) =>
     value.startsWith(DRAFT) ? drafts.open(value.slice(DRAFT.length)) : openById(value);
   return (
-    <>
       <select
         className="select header-scenario"
         aria-label="Scenario"
@@ -49,32 +44,5 @@ export function ScenarioPicker() {
         )}
         <ScenarioOptions groups={byGroup(catalogue)} />
       </select>
-      <button
-        type="button"
-        className="button"
-        aria-label="Browse scenarios"
-        aria-haspopup="dialog"
-        title="Browse and search what there is, with a sentence about each (O)"
-        onClick={() => layout.setState({ libraryMode: 'all' })}
-      >
-        <TableOfContents size={16} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className="button"
-        aria-label="New run…"
-        title="New run…: choose the servers, and begin with nothing"
-        onClick={() => openForm({ kind: 'newRun' })}
-      >
-        <CirclePlus size={16} aria-hidden="true" />
-      </button>
-      <OpenFileButton
-        className="button"
-        aria-label="Open a scenario file"
-        title="Open a scenario file, or a trace of your own implementation"
-      >
-        <FolderOpen size={16} aria-hidden="true" />
-      </OpenFileButton>
-    </>
   );
 }

@@ -36,11 +36,11 @@ const getToggles = ({
 }[] => [
   { key: 'observer', label: `Show what is ${chosen} (no server sees it)` },
   { key: 'legends', label: 'Legends' },
-  { key: 'polls', label: 'Marks of replicas looking at Status' },
+  { key: 'polls', label: 'Replicas polling Status' },
   { key: 'letterKeys', label: 'Single-letter keys' },
 ];
 
-/** Theme, vocabulary and display options. Starts open, because it is loaded on the first click. */
+/** Theme, vocabulary and display options. */
 export function ViewMenu() {
   const prefer = useActions('updatePreferences');
   const words = useProtocolTerms();
@@ -48,8 +48,8 @@ export function ViewMenu() {
   const { hasLeader } = useProtocolTraits();
   return (
     <DropdownMenu.Root modal={false}>
-      <DropdownMenu.Trigger className="button" title="Theme, and what is shown">
-        <Eye size={16} aria-hidden="true" /> <span className="header-word">View</span>
+      <DropdownMenu.Trigger className="button header-tool" title="Theme, and what is shown">
+        <Eye size={16} aria-hidden="true" /> <span className="header-label">View</span>
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content className="menu" align="end" sideOffset={4} collisionPadding={8}>
@@ -60,7 +60,7 @@ export function ViewMenu() {
             onChoose={(theme) => prefer({ theme })}
           />
           <RadioSection
-            title="Words"
+            title="Vocabulary"
             options={VOCABULARIES}
             chosen={preferences.words}
             onChoose={(words) => prefer({ words })}
@@ -101,9 +101,10 @@ function PanelToggles() {
   const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const layoutState = useStore(layout);
   const visiblePanels = getVisibleColumns(layoutState, hasClerks).flat(2);
+  if (layoutState.view === 'sandbox') return null;
   return (
     <>
-      <DropdownMenu.Label className="menu-title">Regions</DropdownMenu.Label>
+      <DropdownMenu.Label className="menu-title">Panels</DropdownMenu.Label>
       {PANEL_NAMES.filter((name) => hasClerks || name !== 'Key/value').map((name) => (
         <DropdownMenu.CheckboxItem
           key={name}

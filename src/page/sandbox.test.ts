@@ -1,0 +1,126 @@
+import { describe, expect, test } from 'vitest';
+import { openTestPage } from '../app/createPageSession.testkit';
+import { submitClerkCall } from '../features/key-value/clerkCalls';
+import { getPageCommand } from './commands/pageCommands';
+import { setDetailsOpen, showPanel } from './layout';
+import { parseUrlOptions } from './urlHash';
+
+const FRAME_MS = 50;
+
+async function openSandbox(options = '') {
+  const link = parseUrlOptions(`#view=sandbox&${options}`);
+  const { session, state, frames } = await openTestPage('view=sandbox', { link });
+  const send = (op, autoplay = true) =>
+    submitClerkCall(session, {
+      clerk: state().snapshot.world.clerks[0].address,
+      op,
+      key: 'a',
+      value: 'x',
+      first: null,
+      only: false,
+      autoplay,
+    });
+  /** Returns the real time that playback took, in seconds. */
+  function playOut() {
+    let count = 0;
+    for (; state().playing && count < 2000; count++) frames(1);
+    expect(state().autoplay).toBe('waiting');
+    return (count * FRAME_MS) / 1000;
+  }
+  const act = (type, node) => session.actions.perform({ type, node }, type);
+  const run = (id) => getPageCommand(id).perform(session, { layout: session.layout, panel: 'Log' });
+  return { session, state, frames, send, playOut, act, run };
+}
+
+describe('the sandbox', () => {
+  test('opens with three servers and a client, and waits', async () => {
+    const { session, state } = await openSandbox();
+    expect(session.layout.getState().view).toBe('sandbox');
+    expect(state()).toMatchObject({ playing: false, length: 0, scenarioId: null });
+    expect(state().scenario.cluster).toMatchObject({ peers: 3, clerks: 1, edition: 3 });
+  });
+
+  test('opens from a lesson, by its link and by its address', async () => {
+    const { session, state } = await openTestPage('view=stage&scenario=introduction');
+    await session.scenarios.openSandbox();
+    expect([session.layout.getState().view, state().scenarioId]).toEqual(['sandbox', null]);
+    await session.scenarios.openInView('introduction', 'stage');
+    await session.scenarios.follow(parseUrlOptions('#view=sandbox&protocol=multi'));
+    expect(state().scenario.cluster).toMatchObject({ protocol: 'multi', clerks: 1 });
+  });
+
+  test('keeps its cluster and layout when the protocol changes', async () => {
+    const { session, state } = await openSandbox();
+    await session.scenarios.switchProtocol('pmmc');
+    expect(state().scenario).toMatchObject({ script: [], cluster: { protocol: 'pmmc' } });
+    await session.scenarios.switchProtocol('basic');
+    expect(state().scenario.cluster.announce).toBe('until-answered');
+    expect(session.layout.getState().view).toBe('sandbox');
+  });
+
+  test('opens Details for a panel that is only there', async () => {
+    const { layout } = (await openSandbox()).session;
+    showPanel(layout, 'Log');
+    expect(layout.getState().view).toBe('sandbox');
+    showPanel(layout, 'Safety');
+    expect(layout.getState().view).toBe('bench');
+  });
+});
+
+describe.each(['basic', 'multi', 'pmmc'])('under %s, a request', (protocol) => {
+  test('plays until it is answered, also with a server down', async () => {
+    const { state, send, playOut, act } = await openSandbox(`protocol=${protocol}`);
+    send('put');
+    const seconds = [playOut()];
+    act('crash', 1);
+    send('get');
+    seconds.push(playOut());
+    expect(state().snapshot.facts.calls.at(-1)?.result).toBe('x');
+    act('restart', 1);
+    expect(state().playing).toBe(true);
+    seconds.push(playOut());
+    console.log(protocol, seconds, state().length);
+    expect(seconds[0]).toBeGreaterThan(4);
+    expect(Math.max(...seconds)).toBeLessThan(20);
+  });
+});
+
+test('after a pause, an action does not resume playback', async () => {
+  const { session, state, send, act } = await openSandbox();
+  send('put');
+  session.playback.pause();
+  act('crash', 2);
+  expect(state().playing).toBe(false);
+});
+
+test('a message under the pointer slows down', async () => {
+  const { session, state, frames, send } = await openSandbox();
+  send('put');
+  session.hover({ kind: 'message', id: 1 });
+  frames(60);
+  expect(state().eventIndex).toBe(1);
+  session.hover(null);
+  frames(30);
+  expect(state().eventIndex).toBeGreaterThan(1);
+});
+
+test('Step skips polls and retransmissions to a crashed server, unless Details is open', async () => {
+  const { session, state, send, act, run } = await openSandbox();
+  act('crash', 3);
+  send('put', false);
+  const visited = [state().eventIndex];
+  for (let i = 0; i < 30; i++) {
+    run('step');
+    if (state().eventIndex !== visited.at(-1)) visited.push(state().eventIndex);
+    expect(state().narration?.details.map(({ rule }) => rule)).not.toContain('replica.poll');
+  }
+  expect(state().snapshot.facts.calls[0]?.returnedAt).not.toBeNull();
+  expect(state().toast?.text).toContain('Nothing else will change');
+  expect(visited.length).toBeLessThan(state().length - 3);
+  run('step-back');
+  expect(state().eventIndex).toBe(visited.at(-2));
+  setDetailsOpen(session.layout, true);
+  run('start');
+  for (let i = 0; i < 30; i++) run('step');
+  expect(state().eventIndex).toBe(30);
+});
