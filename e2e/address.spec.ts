@@ -28,7 +28,7 @@ test('the address follows the lesson; Back, Forward and reload keep the slide', 
   await page.keyboard.press('v');
   await expect(page).toHaveURL(/#view=bench&scenario=multi\/hole-takeover$/);
   await page.reload();
-  await expect(page.getByRole('group', { name: 'Beats' })).toHaveText(/^Beat\s+2 of 12/);
+  await expect(page.getByRole('group', { name: 'Slides' })).toHaveText(/^Slide\s+2 of 12/);
   await page.goBack();
   await expect(slide(page, 1, 8)).toBeVisible();
 });

@@ -50,7 +50,7 @@ export class BugLab {
    */
   async whereARejectionIsLate(): Promise<void> {
     await this.scope.openPaused('multi/late-rejections');
-    for (let slide = 0; slide < 4; slide++) await this.scope.button('Next beat').click();
+    for (let slide = 0; slide < 4; slide++) await this.scope.button('Next slide').click();
     await expect(this.page.locator('.caption')).toContainText('S4 leads again');
   }
 }

@@ -82,10 +82,10 @@ test('the counters match the script’s own expectation', async ({ page }) => {
     'the last takeover lasted: none so far',
   ]);
   await costs.openKinds();
-  const slides = page.getByRole('group', { name: 'Beats' });
+  const slides = page.getByRole('group', { name: 'Slides' });
   for (let slide = 2; slide <= 5; slide++) {
-    await costs.scope.button('Next beat').click();
-    await expect(slides).toContainText(`Beat ${slide} of`);
+    await costs.scope.button('Next slide').click();
+    await expect(slides).toContainText(`Slide ${slide} of`);
   }
 
   // The counters stay open while stepping.

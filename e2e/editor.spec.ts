@@ -21,7 +21,7 @@ class Writing extends Paxoscope {
     const form = this.page.getByRole('dialog', { name: 'New run' });
     await form.getByRole('combobox', { name: 'Servers' }).selectOption('3');
     await form.getByRole('button', { name: 'Begin' }).click();
-    await this.button('Write a story').click();
+    await this.button('Write a lesson').click();
     await this.button('Make things happen').click();
     await this.server('S1, up').hover();
     await this.button('Start… at S1').click();

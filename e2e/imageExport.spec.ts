@@ -106,7 +106,7 @@ test('presentation and cluster export at slide size, with or without the caption
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused('multi/hole-takeover');
-  await scope.button('Next beat').click();
+  await scope.button('Next slide').click();
   await expect(page.locator('.caption')).toContainText('have promised');
   await scope.button('Share').click();
   const alone = await context.newPage();

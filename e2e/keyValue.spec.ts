@@ -17,12 +17,12 @@ class KeyValue {
   }
 
   async call(clerk: string, op: string, key: string, value: string, first: string): Promise<void> {
-    await this.panel.getByLabel('Clerk', { exact: true }).selectOption(clerk);
-    await this.panel.getByLabel('Operation').selectOption(op);
-    await this.panel.getByLabel('Key', { exact: true }).fill(key);
-    if (op !== 'get') await this.panel.getByLabel('Value', { exact: true }).fill(value);
-    await this.panel.getByLabel('Asks').selectOption(first);
-    await this.panel.getByRole('button', { name: 'Call' }).click();
+    await this.panel.getByLabel('Client', { exact: true }).selectOption(clerk);
+    await this.panel.getByLabel('Autoplay').uncheck();
+    await this.panel.getByRole('textbox', { name: 'Key' }).fill(key);
+    if (op !== 'get') await this.panel.getByRole('textbox', { name: 'Value' }).fill(value);
+    await this.panel.getByLabel('Send to').selectOption(first);
+    await this.panel.getByRole('button', { name: new RegExp(`^${op}$`, 'i') }).click();
   }
 }
 
@@ -34,9 +34,9 @@ test('put, append and get through different servers', async ({ page }) => {
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
   await service.call('C1', 'put', 'm', 'one', 'S1 first');
   await scope.button('Play').click();
-  await expect(service.panel.getByText('put(m, one) → done')).toBeVisible();
+  await expect(service.panel.getByText('put(m, one) ok')).toBeVisible();
   await service.call('C2', 'append', 'm', 'two', 'S2 first');
-  await expect(service.panel.getByText('append(m, two) → done')).toBeVisible();
+  await expect(service.panel.getByText('append(m, two) ok')).toBeVisible();
   await service.call('C1', 'get', 'm', '', 'S3 first');
   await expect(service.panel.getByText('get(m) → onetwo')).toBeVisible();
 });

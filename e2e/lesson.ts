@@ -16,13 +16,13 @@ export class Lesson {
   }
 
   get place(): Locator {
-    return this.page.getByRole('group', { name: 'Beats' });
+    return this.page.getByRole('group', { name: 'Slides' });
   }
 
   /** Presses the key and waits until the page shows this slide. */
   async press(key: 'PageDown' | 'PageUp', slide: number, slides: number): Promise<void> {
     await this.page.keyboard.press(key);
-    await expect(this.place).toContainText(`Beat ${slide} of ${slides}`);
+    await expect(this.place).toContainText(`Slide ${slide} of ${slides}`);
   }
 
   async seen(): Promise<{ said: string | null; picture: string }> {

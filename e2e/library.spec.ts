@@ -39,8 +39,9 @@ test('a first-time visitor sees the introduction, followed by three options', as
   await expect(sheet(page).getByRole('heading', { name: 'Your own lab' })).toBeInViewport();
   await page.keyboard.press('Escape');
   await scope.button('Try it yourself').click();
-  await expect(scope.button('Pause')).toBeVisible();
   await expect(scope.panel('Timeline')).toBeVisible();
+  await expect(scope.button('Play')).toBeVisible();
+  await expect(scope.position).toHaveValue('0');
 });
 
 test('reloading the presentation restores its slide, and a new tab opens the sandbox', async ({
@@ -160,7 +161,7 @@ test('each view loads without the code of the other', async ({ page }) => {
   await page.goto('./#view=stage&scenario=introduction');
   await expect(scope.button('Next')).toBeVisible();
   expect(parts()).toMatch(/^\/assets\/Stage-[^,]*$/);
-  await scope.button('Bench').click();
+  await scope.button('Open in sandbox').click();
   await expect(scope.position).toBeVisible();
   expect(parts()).toMatch(/^\/assets\/Stage-[^,]*,\/assets\/Bench-[^,]*$/);
   loaded.length = 0;

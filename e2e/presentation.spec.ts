@@ -188,8 +188,8 @@ test('presentation and sandbox show the same snapshot, also after a reload', asy
   await page.keyboard.press('Enter');
   await expect(presentation.beat(4)).toBeVisible();
   await page.keyboard.press('v');
-  await expect(page.getByText('Beat 4 of 8')).toBeVisible();
-  await presentation.button('Stage').click();
+  await expect(page.getByText('Slide 4 of 8')).toBeVisible();
+  await presentation.button('Present').click();
   await expect(presentation.beat(4)).toBeVisible();
   await page.waitForFunction(() => sessionStorage.getItem('paxoscope.session') !== null);
   await page.reload();

@@ -78,7 +78,7 @@ test('a reload resumes each tab’s own run', async ({ page, context }) => {
   await page.reload();
   await expect(scope.position).toHaveValue(position);
   await expect(scope.server('S2, crashed')).toBeVisible();
-  await expect(lesson.place).toContainText('Beat  4 of 12');
+  await expect(lesson.place).toContainText('Slide  4 of 12');
 });
 
 test('an update while the page is open is announced, and a reload resumes the run', async ({

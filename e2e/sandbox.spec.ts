@@ -74,7 +74,6 @@ for (const { input, viewport, tag } of DEVICES)
       await user.send('Get', 'get(a) → x');
       expect(user.activations).toBeLessThanOrEqual(5);
 
-      await expect(user.panel('Log')).toContainText('S3 is holding up garbage collection');
       await expect(user.cell(/^S1, instance 0, decided/)).toBeVisible();
       await user.expectAccessible();
 

@@ -15,7 +15,7 @@ test('the clicker alone: stepping a lesson forwards and backwards shows the same
   test.slow();
   const lesson = new Lesson(page);
   await lesson.scope.openPaused('life-of-an-append');
-  await expect(lesson.place).toContainText(`Beat 1 of ${SLIDES}`);
+  await expect(lesson.place).toContainText(`Slide 1 of ${SLIDES}`);
   const forth = [await lesson.seen()];
   for (let slide = 2; slide <= SLIDES; slide++) {
     await lesson.press('PageDown', slide, SLIDES);
@@ -64,7 +64,7 @@ test('a lesson can be left at any point to step through events, and then resumed
 }) => {
   const lesson = new Lesson(page);
   await lesson.scope.openPaused('life-of-an-append');
-  const bySlides = lesson.scope.button('Step by beats');
+  const bySlides = lesson.scope.button('Step by slides');
   await expect(bySlides).toHaveAttribute('aria-pressed', 'true');
   await lesson.press('PageDown', 2, SLIDES);
   const at = Number(await lesson.scope.position.inputValue());
@@ -79,18 +79,18 @@ test('a lesson can be left at any point to step through events, and then resumed
   await expect(lesson.scope.position).toHaveValue(String(at + 1));
   await bySlides.click();
   await page.keyboard.press('ArrowRight');
-  await expect(lesson.place).toContainText(`Beat 3 of ${SLIDES}`);
+  await expect(lesson.place).toContainText(`Slide 3 of ${SLIDES}`);
 });
 
 test('a lesson waits for the presenter, while other scenarios autoplay', async ({ page }) => {
   const lesson = new Lesson(page);
   await lesson.scope.open();
   await expect(lesson.scope.button('Pause')).toBeVisible();
-  await expect(lesson.scope.button('Step by beats')).toHaveAttribute('aria-pressed', 'false');
+  await expect(lesson.scope.button('Step by slides')).toHaveAttribute('aria-pressed', 'false');
   await page.getByRole('combobox', { name: 'Scenario' }).selectOption('life-of-an-append');
   await expect(lesson.caption).toContainText('C1 wants x appended to k.');
   await expect(lesson.scope.button('Play')).toBeVisible();
-  await expect(lesson.place).toContainText(`Beat 1 of ${SLIDES}`);
+  await expect(lesson.place).toContainText(`Slide 1 of ${SLIDES}`);
 });
 
 /** Positions of the elements that must not move between slides. */
@@ -117,7 +117,7 @@ for (const [theme, width, height] of [
     await page.setViewportSize({ width, height });
     await page.goto(`./#paused&scenario=life-of-an-append&theme=${theme}`);
     const lesson = new Lesson(page);
-    await expect(lesson.place).toContainText(`Beat 1 of ${SLIDES}`);
+    await expect(lesson.place).toContainText(`Slide 1 of ${SLIDES}`);
     await page.evaluate(() => document.fonts.ready);
     const first = await places(page);
     for (let slide = 2; slide <= SLIDES; slide++) {

@@ -17,7 +17,7 @@ for (const [id, slides, last] of LESSONS) {
     test.slow();
     const lesson = new Lesson(page);
     await lesson.scope.openPaused(id);
-    await expect(lesson.place).toContainText(`Beat 1 of ${slides}`);
+    await expect(lesson.place).toContainText(`Slide 1 of ${slides}`);
     const forth = [await lesson.seen()];
     for (let slide = 2; slide <= slides; slide++) {
       await lesson.press('PageDown', slide, slides);

@@ -40,7 +40,7 @@ test('every lesson plays to its end while the browser translates the page', asyn
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await simulateBrowserTranslation(page);
-  const place = page.getByRole('group', { name: 'Beats' });
+  const place = page.getByRole('group', { name: 'Slides' });
   for (const id of LESSONS) {
     const slides = saidIn(id);
     await page.evaluate((next) => {

@@ -66,8 +66,8 @@ async function opening() {
 async function takeover() {
   const page = await open('scenario=multi/hole-takeover');
   for (let slide = 1; slide < 8; slide++)
-    await page.getByRole('button', { name: 'Next beat' }).click();
-  await page.getByText('Beat 8 of').waitFor();
+    await page.getByRole('button', { name: 'Next slide' }).click();
+  await page.getByText('Slide 8 of').waitFor();
   await page.screenshot({ path: join(docs, 'hole-takeover.png') });
   await page.close();
 }
@@ -76,7 +76,7 @@ async function takeover() {
 async function bugLab() {
   const page = await open('scenario=bugs/keep-own-value', { width: 1440, height: 900 });
   await page.getByRole('button', { name: 'Go to end' }).click();
-  await page.getByText('Beat 4 of').waitFor();
+  await page.getByText('Slide 4 of').waitFor();
   const proof = page.getByRole('button', { name: 'Proof', exact: true }).first();
   await proof.click();
   // The proof appears below its button.

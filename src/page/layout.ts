@@ -182,11 +182,18 @@ export function setPanelVisible(layout: LayoutStore, panel: PanelName, visible: 
     });
 }
 
-/** Also drops the arrangement that a link or a slide asked for, which would hide the change. */
+/** The inspector gets a whole column, so that its statechart and pseudo-code fit. */
+const DETAILS_COLUMNS: readonly PanelColumn[] = [
+  [['Cluster'], ['Key/value']],
+  [['Timeline'], ['Log']],
+  [DETAIL_PANELS],
+];
+
+/** Replaces the arrangement that a link or a slide asked for. */
 export function setDetailsOpen(layout: LayoutStore, isOpen: boolean): void {
   layout.setState(({ hidden }) => ({
     view: isOpen ? 'bench' : 'sandbox',
-    columns: null,
+    columns: isOpen ? DETAILS_COLUMNS : null,
     full: null,
     hidden: isOpen && DETAIL_PANELS.every((panel) => hidden.includes(panel)) ? [] : hidden,
   }));

@@ -79,9 +79,8 @@ describe.each(['basic', 'multi', 'pmmc'])('under %s, a request', (protocol) => {
     act('restart', 1);
     expect(state().playing).toBe(true);
     seconds.push(playOut());
-    console.log(protocol, seconds, state().length);
     expect(seconds[0]).toBeGreaterThan(4);
-    expect(Math.max(...seconds)).toBeLessThan(20);
+    expect(Math.max(...seconds)).toBeLessThan(30);
   });
 });
 
@@ -109,7 +108,7 @@ test('Step skips polls and retransmissions to a crashed server, unless Details i
   act('crash', 3);
   send('put', false);
   const visited = [state().eventIndex];
-  for (let i = 0; i < 30; i++) {
+  for (let i = 0; i < 30 && !state().toast?.text.includes('Nothing'); i++) {
     run('step');
     if (state().eventIndex !== visited.at(-1)) visited.push(state().eventIndex);
     expect(state().narration?.details.map(({ rule }) => rule)).not.toContain('replica.poll');

@@ -9,11 +9,7 @@ import { isHeartbeat } from './selectors/messageLabels';
 /** After this many routine events in a row, the cluster counts as idle. */
 const MAX_ROUTINE_EVENTS = 400;
 
-const POLL_RULES: ReadonlySet<string> = new Set(
-  ALL_PRESENTERS.flatMap(({ events: { marks } }) =>
-    Object.keys(marks).filter((rule) => marks[rule] === 'poll'),
-  ),
-);
+const MARKS = new Map(ALL_PRESENTERS.flatMap(({ events }) => Object.entries(events.marks)));
 
 export interface UpcomingChange {
   readonly eventIndex: number;
@@ -31,13 +27,16 @@ function isVisibleChange(
   world: ClusterWorld,
 ): boolean {
   if (event.type === 'wait' || isRoutineHeartbeat(event, outcome)) return false;
-  if (event.type === 'deliver') return outcome.ended?.how !== 'crashed';
-  if (event.type !== 'fire') return true;
-  const { posted, explanations } = outcome;
-  if (posted.length === 0) return !explanations.every(({ rule }) => POLL_RULES.has(rule));
-  return (
-    explanations.length > 1 ||
-    posted.some(({ wire, fate }) => fate !== 'cut' && !isCrashed(world, wire.to))
+  if (event.type !== 'deliver' && event.type !== 'fire') return true;
+  const { ended, posted, explanations } = outcome;
+  if (ended?.how === 'crashed') return false;
+  if (ended && !isHeartbeat(ended.wire.message)) return true;
+  // What is left is a timer or a heartbeat.
+  const marks = explanations.map(({ rule }) => MARKS.get(rule));
+  if (marks.some((mark) => mark && mark !== 'poll' && mark !== 'retry')) return true;
+  if (!ended && posted.length === 0) return marks.some((mark) => mark !== 'poll');
+  return posted.some(
+    ({ wire, fate }) => !isHeartbeat(wire.message) && fate !== 'cut' && !isCrashed(world, wire.to),
   );
 }
 

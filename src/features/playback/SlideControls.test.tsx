@@ -8,27 +8,27 @@ const script = [{ run: 5 }, { say: 'A' }, { run: 5 }, { say: 'B' }, { run: 5 }];
 describe('the slide controls', () => {
   test('show the current slide and step in both directions', async () => {
     const { session, page, act } = await renderWithSession(<SlideControls />, {}, script);
-    expect(page.textContent).toBe('Beat – of 2');
-    expect(getByAccessibleName(page, 'Previous beat').getAttribute('aria-disabled')).toBe('true');
-    await act(() => getByAccessibleName(page, 'Next beat').click());
-    expect(page.textContent).toBe('Beat 1 of 2');
+    expect(page.textContent).toBe('Slide – of 2');
+    expect(getByAccessibleName(page, 'Previous slide').getAttribute('aria-disabled')).toBe('true');
+    await act(() => getByAccessibleName(page, 'Next slide').click());
+    expect(page.textContent).toBe('Slide 1 of 2');
     expect(session.store.getState().lesson.text).toBe('A');
-    await act(() => getByAccessibleName(page, 'Next beat').click());
-    expect(page.textContent).toBe('Beat 2 of 2');
-    await act(() => getByAccessibleName(page, 'Previous beat').click());
-    expect(page.textContent).toBe('Beat 1 of 2');
-    await act(() => getByAccessibleName(page, 'Previous beat').click());
+    await act(() => getByAccessibleName(page, 'Next slide').click());
+    expect(page.textContent).toBe('Slide 2 of 2');
+    await act(() => getByAccessibleName(page, 'Previous slide').click());
+    expect(page.textContent).toBe('Slide 1 of 2');
+    await act(() => getByAccessibleName(page, 'Previous slide').click());
     expect(session.store.getState().eventIndex).toBe(0);
   });
 
   test('switch between stepping by slides and by events', async () => {
     const { session, page, act } = await renderWithSession(<SlideControls />, {}, script);
-    const pressed = () => getByAccessibleName(page, 'Step by beats').getAttribute('aria-pressed');
+    const pressed = () => getByAccessibleName(page, 'Step by slides').getAttribute('aria-pressed');
     expect(pressed()).toBe('false');
-    await act(() => getByAccessibleName(page, 'Step by beats').click());
+    await act(() => getByAccessibleName(page, 'Step by slides').click());
     expect(pressed()).toBe('true');
     expect(session.store.getState().lesson.stepping).toBe('beats');
-    await act(() => getByAccessibleName(page, 'Step by beats').click());
+    await act(() => getByAccessibleName(page, 'Step by slides').click());
     expect(session.store.getState().lesson.stepping).toBe('events');
   });
 
@@ -40,7 +40,7 @@ describe('the slide controls', () => {
       await act(() => session.lesson.goToSlide(slide));
       lengths.add(page.textContent?.length ?? 0);
     }
-    expect([...lengths]).toEqual(['Beat  1 of 12'.length]);
+    expect([...lengths]).toEqual(['Slide  1 of 12'.length]);
   });
 
   test('are absent if the script has no slides', async () => {

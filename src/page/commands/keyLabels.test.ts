@@ -46,7 +46,7 @@ describe('the help', () => {
     const lesson = rows('While a story is told');
     expect(lesson).toContainEqual({
       keys: ['→', 'PageDown'],
-      description: 'To the next beat of the story',
+      description: 'Next slide of the lesson',
     });
     expect(lesson.flatMap(({ keys }) => keys)).not.toContain('Home');
   });
