@@ -121,5 +121,7 @@ test('Details opens the other panels, and the address and the links follow', asy
   await page.goBack();
   await expect(scope.panel('Inspector')).toBeVisible();
   await scope.button('Check your lab').click();
-  await expect(page.getByRole('dialog').getByRole('heading', { name: /lab$/ }).last()).toBeVisible();
+  await expect(
+    page.getByRole('dialog').getByRole('heading', { name: /lab$/ }).last(),
+  ).toBeVisible();
 });

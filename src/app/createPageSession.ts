@@ -46,7 +46,9 @@ export const DEFAULT_SCENARIO_ID = 'opening';
 export async function createPageSession(options: PageOptions): Promise<PageSession> {
   const { link, lastSession, playlistStorage } = options;
   const { loadScenario, originalCluster } = rememberingClusters(options.loadScenario);
-  const saved = lastSession.load(namesContent(link) || opensNewSandbox(link) || link.protocol !== null);
+  const saved = lastSession.load(
+    namesContent(link) || opensNewSandbox(link) || link.protocol !== null,
+  );
   const visit: VisitInfo = {
     link,
     hasSavedSession: saved !== null,

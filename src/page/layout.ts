@@ -158,7 +158,8 @@ export function getFrontPanel(
 
 export function showPanel(layout: LayoutStore, panel: PanelName): void {
   layout.setState(({ view, full, hidden, front, columns }) => ({
-    view: view === 'write' || (view === 'sandbox' && DETAIL_PANELS.includes(panel)) ? 'bench' : view,
+    view:
+      view === 'write' || (view === 'sandbox' && DETAIL_PANELS.includes(panel)) ? 'bench' : view,
     full: full && panel,
     hidden: hidden.filter((other) => other !== panel),
     front: [panel, ...front.filter((other) => other !== panel)],

@@ -56,7 +56,8 @@ export function createPlayback(core: SessionCore): PlaybackControls {
         ? pacer.getTarget(now, elapsedMs)
         : now + msToMicros(elapsedMs * store.getState().speed),
     onFrameEnd() {
-      if (isAutoplaying() && pacer.isIdle()) store.setState({ playing: false, autoplay: 'waiting' });
+      if (isAutoplaying() && pacer.isIdle())
+        store.setState({ playing: false, autoplay: 'waiting' });
     },
     isPlaying: () => store.getState().playing && store.getState().goal === null,
     onMoved: () => core.show(),

@@ -130,7 +130,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   function pause(): void {
     const { playing, autoplay, work } = store.getState();
     // Avoids a store update on every manual step.
-    if (playing || autoplay || work) store.setState({ playing: false, autoplay: null, goal: null, work: null });
+    if (playing || autoplay || work)
+      store.setState({ playing: false, autoplay: null, goal: null, work: null });
   }
 
   /** A cursor move by the user: pauses, moves and publishes. */

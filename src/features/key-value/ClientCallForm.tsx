@@ -49,10 +49,24 @@ export function ClientCallForm() {
           </select>
         )}
         <label className="kv-field">
-          Key <input className="mono" name="key" defaultValue="a" autoComplete="off" autoCapitalize="none" />
+          Key{' '}
+          <input
+            className="mono"
+            name="key"
+            defaultValue="a"
+            autoComplete="off"
+            autoCapitalize="none"
+          />
         </label>
         <label className="kv-field">
-          Value <input className="mono" name="value" defaultValue="x" autoComplete="off" autoCapitalize="none" />
+          Value{' '}
+          <input
+            className="mono"
+            name="value"
+            defaultValue="x"
+            autoComplete="off"
+            autoCapitalize="none"
+          />
         </label>
       </div>
       <div className="kv-row">

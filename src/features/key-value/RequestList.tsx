@@ -28,14 +28,18 @@ export function RequestList() {
             className="kv-request"
             title={describeDuration(call)}
             data-waiting={call.returnedAt === null || undefined}
-            data-lit={(highlighted?.clerk === call.clerk && highlighted.id === call.id) || undefined}
+            data-lit={
+              (highlighted?.clerk === call.clerk && highlighted.id === call.id) || undefined
+            }
             onClick={() => select({ kind: 'call', clerk: call.clerk, id: call.id })}
           >
             <span translate="no">
               {clerks.length > 1 && `${formatAddress(call.clerk)}: `}
               {formatClerkCall(call)}
             </span>{' '}
-            <b>{call.returnedAt === null ? describeWait(call, nodes.length) : describeResult(call)}</b>
+            <b>
+              {call.returnedAt === null ? describeWait(call, nodes.length) : describeResult(call)}
+            </b>
           </button>
         </li>
       ))}
@@ -65,4 +69,6 @@ function describeResult({ op, result }: ClerkCall): string {
 }
 
 const describeDuration = ({ calledAt, returnedAt }: ClerkCall): string | undefined =>
-  returnedAt === null ? undefined : `Answered in ${Math.round(microsToMs(returnedAt - calledAt))} ms`;
+  returnedAt === null
+    ? undefined
+    : `Answered in ${Math.round(microsToMs(returnedAt - calledAt))} ms`;

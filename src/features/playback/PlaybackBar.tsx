@@ -5,8 +5,8 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { MoreButton } from '../../ui/MoreButton';
 import { BranchesPopover } from '../branches/BranchesPopover';
 import { CountersBar } from '../compare/CountersBar';
-import { PlaybackButton } from './PlaybackButton';
 import { NextActionHint } from './NextActionHint';
+import { PlaybackButton } from './PlaybackButton';
 import { PlaybackClock } from './PlaybackClock';
 import { PositionSlider } from './PositionSlider';
 import { RunUntilMenu } from './RunUntilMenu';
@@ -21,7 +21,13 @@ export function PlaybackBar() {
   const isSimple = useStore(useActions('layout'), ({ view }) => view === 'sandbox');
   const showsAll = more || !isSimple;
   return (
-    <div className="playback" role="toolbar" aria-label="Playback" data-more={more || undefined} data-simple={isSimple || undefined}>
+    <div
+      className="playback"
+      role="toolbar"
+      aria-label="Playback"
+      data-more={more || undefined}
+      data-simple={isSimple || undefined}
+    >
       {showsAll && <PlaybackButton command="start" icon={<ChevronFirst />} text="Start" />}
       <PlaybackButton command="step-back" icon={<StepBack />} text="Back" />
       <PlaybackButton
@@ -37,12 +43,15 @@ export function PlaybackBar() {
       {(showsAll || isLesson) && <SlideControls />}
       <div className="playback-course">
         <PositionSlider />
-        {showsAll && (<>
-<PlaybackClock />
-        <RunUntilMenu />
-        <CountersBar>
-          <BranchesPopover />
-        </CountersBar></>)}
+        {showsAll && (
+          <>
+            <PlaybackClock />
+            <RunUntilMenu />
+            <CountersBar>
+              <BranchesPopover />
+            </CountersBar>
+          </>
+        )}
       </div>
       {!showsAll && <NextActionHint />}
     </div>
