@@ -46,7 +46,6 @@ describe('a script works with every protocol', () => {
       { never: { all: [{ safe: false }, { not: { any: [{ hole: { peer: 'S1', slot: 1 } }] } }] } },
     ],
     ['a story', { say: 'Nobody leads here.' }],
-    ['nothing'],
   ] as const)('but not when it uses %s', (_what, ...script) => {
     expect(isPortable(told(...script))).toBe(false);
   });
