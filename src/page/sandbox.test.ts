@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../app/createPageSession.testkit';
+import { getSlotStatus } from '../cluster/serverQueries';
 import { submitClerkCall } from '../features/key-value/clerkCalls';
 import { getPageCommand } from './commands/pageCommands';
 import { setDetailsOpen, showPanel } from './layout';
@@ -122,4 +123,35 @@ test('Step skips polls and retransmissions to a crashed server, unless Details i
   run('start');
   for (let i = 0; i < 30; i++) run('step');
   expect(state().eventIndex).toBe(30);
+});
+
+test('a crashed server holds up Min until its restart and one more request', async () => {
+  const { state, send, playOut, act } = await openSandbox();
+  const fateAt = (i) => getSlotStatus(state().snapshot.world.nodes[i].state, 0).fate;
+  send('put');
+  playOut();
+  act('crash', 3);
+  send('get');
+  playOut();
+  expect([0, 1].map(fateAt)).toEqual(['decided', 'decided']);
+  act('restart', 3);
+  playOut();
+  send('append');
+  playOut();
+  expect([0, 1, 2].map(fateAt)).toEqual(['forgotten', 'forgotten', 'forgotten']);
+});
+
+test('killing a proposer leaves a hole, which a round fills with a no-op', async () => {
+  const { session, state, send, playOut, act, run } = await openSandbox();
+  send('put');
+  run('step');
+  act('crash', 1);
+  run('play');
+  expect(playOut()).toBeLessThan(25);
+  const headlines = Array.from(
+    { length: state().length },
+    (_, i) => session.record.narrationAt(i + 1)?.headline,
+  );
+  expect(headlines.join('\n')).toMatch(/no-op is now chosen in instance 0/);
+  expect(state().snapshot.facts.calls[0]?.returnedAt).not.toBeNull();
 });

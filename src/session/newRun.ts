@@ -59,7 +59,12 @@ export function createSandboxScenario(): Scenario {
     ...empty,
     title: 'Sandbox: 3 servers',
     summary: 'Three servers replicate a key/value store. Press Put to send them a request.',
-    cluster: { ...cluster, network: { ...cluster.network, delay: [8, 12] } },
+    cluster: {
+      ...cluster,
+      network: { ...cluster.network, delay: [8, 12] },
+      // A hole is filled soon after the client's first retry, instead of a dozen retries later.
+      timers: { clerkRetry: 200, patience: 210 },
+    },
     playback: { speed: 0.01 },
   };
 }

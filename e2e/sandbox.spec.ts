@@ -1,0 +1,128 @@
+import AxeBuilder from '@axe-core/playwright';
+import type { Locator, Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+/** A request plays in real time, which passes more slowly on a busy machine. */
+const PLAYED = { timeout: 90_000 };
+
+type Input = 'mouse' | 'touch' | 'keyboard';
+
+/** A first-time visitor, who counts the controls that they activate. */
+class Visitor extends Paxoscope {
+  activations = 0;
+  readonly input: Input;
+
+  constructor(page: Page, input: Input) {
+    super(page);
+    this.input = input;
+  }
+
+  async activate(control: Locator): Promise<void> {
+    this.activations++;
+    if (this.input === 'mouse') return control.click();
+    if (this.input === 'touch') return control.tap();
+    await expect(control).toBeVisible();
+    for (let i = 0; i < 120; i++) {
+      if (await control.evaluate((element) => element === document.activeElement))
+        return this.page.keyboard.press('Enter');
+      await this.page.keyboard.press('Tab');
+    }
+    throw new Error(`Tab does not reach ${control}`);
+  }
+
+  async enterSandbox(): Promise<void> {
+    await this.page.goto('./');
+    await this.activate(this.page.getByRole('link', { name: 'Sandbox' }));
+  }
+
+  request(name: string): Locator {
+    return this.panel('Key/value').getByRole('button', { name });
+  }
+
+  /** Sends a request and waits until its answer is listed and playback has stopped. */
+  async send(operation: string, answer: string): Promise<void> {
+    await this.activate(this.button(operation));
+    await expect(this.request(answer)).toBeVisible(PLAYED);
+    await expect(this.button('Play')).toBeVisible(PLAYED);
+  }
+
+  async expectAccessible(): Promise<void> {
+    const { violations } = await new AxeBuilder({ page: this.page }).analyze();
+    expect(
+      violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`),
+    ).toEqual([]);
+  }
+}
+
+const DEVICES = [
+  { input: 'mouse', viewport: { width: 1280, height: 720 }, tag: '' },
+  { input: 'touch', viewport: { width: 390, height: 844 }, tag: ' @slow' },
+  { input: 'keyboard', viewport: { width: 1280, height: 720 }, tag: ' @slow' },
+] as const;
+
+for (const { input, viewport, tag } of DEVICES)
+  test.describe(`by ${input} at ${viewport.width}x${viewport.height}`, () => {
+    test.use({ viewport, hasTouch: input === 'touch' });
+    test.slow();
+
+    test(`a key survives a crash, and Min advances after the restart${tag}`, async ({ page }) => {
+      const user = new Visitor(page, input);
+      await user.enterSandbox();
+      await user.send('Put', 'put(a, x) ok');
+      await user.activate(user.server('S3, up'));
+      await user.send('Get', 'get(a) → x');
+      expect(user.activations).toBeLessThanOrEqual(5);
+
+      await expect(user.panel('Log')).toContainText('S3 is holding up garbage collection');
+      await expect(user.cell(/^S1, instance 0, decided/)).toBeVisible();
+      await user.expectAccessible();
+
+      await user.activate(user.server('S3, crashed'));
+      await expect(user.cell(/^S3, instance 1, decided/)).toBeVisible(PLAYED);
+      // Done values travel on Paxos messages, so it takes another request to spread them.
+      await user.send('Append', 'append(a, x) ok');
+      for (const server of ['S1', 'S2', 'S3'])
+        await expect(user.cell(`${server}, instance 0, forgotten`)).toBeVisible();
+    });
+
+    test(`a Paxos round fills a hole @slow`, async ({ page }) => {
+      const user = new Visitor(page, input);
+      await user.enterSandbox();
+      await user.activate(user.button('Put'));
+      // Stepping from the start reaches S1's prepares however far the request has played.
+      await user.activate(user.button('More about the run'));
+      await user.activate(user.button('Go to start'));
+      await user.activate(user.button('Step'));
+      await user.activate(user.button('Step'));
+      await user.activate(user.server('S1, up'));
+      await user.activate(user.button('Play'));
+      expect(user.activations).toBeLessThanOrEqual(10);
+
+      await expect(user.cell(/^S2, instance 0, .*hole/)).toBeVisible(PLAYED);
+      await expect(user.cell(/^S2, instance 0, decided: no-op/)).toBeVisible(PLAYED);
+      await expect(user.request('put(a, x) ok')).toBeVisible(PLAYED);
+      await expect(user.button('Play')).toBeVisible(PLAYED);
+      await user.expectAccessible();
+    });
+  });
+
+test('Details opens the other panels, and the address and the links follow', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await expect(scope.button('Put')).toBeVisible();
+  await expect(scope.position).toHaveValue('0');
+  await expect(scope.panel('Inspector')).toHaveCount(0);
+  await scope.button('Details').click();
+  await expect(scope.panel('Inspector')).toBeVisible();
+  await expect(page).toHaveURL(/#view=bench$/);
+
+  await page.getByRole('link', { name: 'Course' }).click();
+  await expect(scope.button('Next')).toBeVisible();
+  await page.goBack();
+  await expect(scope.panel('Inspector')).toBeVisible();
+  await scope.button('Check your lab').click();
+  await expect(
+    page.getByRole('dialog').getByRole('heading', { name: /lab$/ }).last(),
+  ).toBeVisible();
+});
