@@ -4,16 +4,18 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Page object for the Key/value panel: replica rows and the call form. */
+/** Page object for the request form and the servers' stores. */
 class KeyValue {
   readonly panel: Locator;
+  readonly log: Locator;
 
   constructor(scope: Paxoscope) {
     this.panel = scope.panel('Key/value');
+    this.log = scope.panel('Log');
   }
 
   replica(name: string): Locator {
-    return this.panel.getByRole('row', { name });
+    return this.log.getByRole('gridcell', { name: `${name}, key/value store` });
   }
 
   async call(clerk: string, op: string, key: string, value: string, first: string): Promise<void> {
@@ -59,7 +61,7 @@ test('a clerk retries after its reply is dropped, and the append happens once @s
   for (const name of ['S1', 'S2', 'S3']) {
     await expect(service.replica(name)).not.toContainText('onceonce');
   }
-  await expect(service.replica('S1')).toContainText('z=once');
+  await expect(service.replica('S1')).toContainText('z: once');
 });
 
 test('a server in a minority does not answer a get until it is healed @slow', async ({ page }) => {
@@ -83,15 +85,15 @@ test('a hole blocks execution until a no-op fills it @slow', async ({ page }) =>
   test.slow();
   await scope.openPaused('hole-and-no-op');
   const service = new KeyValue(scope);
-  const waits = service.replica('S2').getByRole('button', { name: 'waits for the hole 0' });
+  const waits = service.log.getByText(/S2.* waiting for the hole in instance 0/);
   for (let i = 0; i < 80 && (await waits.count()) === 0; i++) await scope.step();
   await expect(waits).toBeVisible();
   await expect(scope.cell('S2, instance 0')).toHaveAccessibleName(/hole/);
-  await expect(service.replica('S2')).not.toContainText('b=2');
+  await expect(service.replica('S2')).not.toContainText('b: 2');
   await scope.stepUntil(/calls Start\(0, no-op\)/);
   await scope.stepUntil(/S2 applies instance 0: no-op/);
   await expect(waits).toHaveCount(0);
-  await expect(service.replica('S2')).toContainText('b=2');
+  await expect(service.replica('S2')).toContainText('b: 2');
   await expect(scope.cell('S2, instance 0, decided: no-op')).toBeVisible();
 });
 

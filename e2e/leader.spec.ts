@@ -51,7 +51,7 @@ test('the leader is killed by a click, and the next one fills the hole it left',
   await stepUntilSeen(scope, scope.cell(`${leader}, slot 4, decided`), 400);
   const service = scope.panel('Key/value');
   await stepUntilSeen(scope, service.getByText('append(a, 2) → 12'), 400);
-  await stepUntilSeen(scope, service.getByText('put(b, x) → done'), 400);
+  await stepUntilSeen(scope, service.getByText('put(b, x) ok'), 400);
 
   // Nothing may be garbage-collected until S1 has executed it.
   await scope.step(40);

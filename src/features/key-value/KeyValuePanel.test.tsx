@@ -25,12 +25,3 @@ test('in basic Paxos, a clerk asks one server at a time', async () => {
   expect(page.querySelector('.kv-requests')?.textContent).toContain('waiting at S1');
   expect(options(page)).toContain('S2 first');
 });
-
-test.each(['basic', 'multi'])(
-  'an empty applied prefix looks the same under %s',
-  async (protocol) => {
-    const { page } = await renderWithSession(<KeyValuePanel />, { protocol, clerks: 1 }, []);
-    const applied = [...page.querySelectorAll('.kv-applied')].map(({ textContent }) => textContent);
-    expect(applied).toEqual(['–', '–', '–']);
-  },
-);
