@@ -139,13 +139,18 @@ function KeyValueFacts({ server }: { server: Address }) {
   const { applied, waitsFor, pending, entries } = replica;
   const awaited = waitsFor && `${waitsFor.hole ? 'the hole at' : terms.position} ${waitsFor.seq}`;
   return (
-    <Facts
-      facts={[
-        [`${terms.applied} up to`, applied < terms.first ? 'nothing' : applied],
-        ['waits for', awaited ?? 'nothing'],
-        ['in hand', pending.join(', ') || 'no request'],
-        ['keys', entries.length],
-      ]}
-    />
+    <>
+      <Facts
+        facts={[
+          [`${terms.applied} up to`, applied < terms.first ? 'nothing' : applied],
+          ['waits for', awaited ?? 'nothing'],
+          ['in hand', pending.join(', ') || 'no request'],
+          ['keys', entries.length],
+        ]}
+      />
+      <p className="inspector-store mono" translate="no">
+        {entries.map(([key, value]) => `${key}: ${value}`).join('\n')}
+      </p>
+    </>
   );
 }
