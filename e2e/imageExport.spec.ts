@@ -50,7 +50,7 @@ for (const theme of ['light', 'dark'] as const) {
     await scope.step(8);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
     const sentence = (await scope.narration.textContent()) ?? '';
-    const drawn = await scope.panel('Timeline').locator('.tl-message').count();
+    const drawn = await scope.panel('Timeline').locator('.timeline-arrow').count();
     expect(drawn).toBeGreaterThan(4);
     const cells = await scope.panel('Log').locator('.log-cell .log-value').allTextContents();
 
@@ -64,8 +64,8 @@ for (const theme of ['light', 'dark'] as const) {
     expect(timeline.file.suggestedFilename()).toMatch(/^paxoscope-timeline-[a-z-]+\.svg$/);
     const found = await inspect(alone, await readFile(timeline.path, 'utf8'));
     expect(found).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
-    // Both fonts are embedded.
-    expect(found.addresses).toEqual(['data:font/woff2', 'data:font/woff2']);
+    // The font is embedded.
+    expect(new Set(found.addresses)).toEqual(new Set(['data:font/woff2']));
     expect(found.messages).toBe(drawn);
     expect(found.texts.join(' ')).toContain(sentence);
     expect(found.texts).toContain('S1');

@@ -106,7 +106,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed @slo
   const proof = scope.safety.getByRole('listitem').filter({ hasText: 'What happened.' });
   await expect(proof.getByRole('button', { name: 'Proof' })).toBeFocused();
   await expect(proof).toContainText('S3');
-  await expect(page.locator('.tl-violation')).toHaveCount(1);
+  await expect(page.locator('.timeline-marker[data-kind="violation"]')).toHaveCount(1);
   await expect(page.locator('.playback-breaks rect')).toHaveCount(1);
   const broken = Number(await scope.position.inputValue());
   await proof.getByRole('button', { name: 'Go back before it' }).click();

@@ -1,27 +1,86 @@
+import type { Page } from '@playwright/test';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
-test('dragging the timeline pans it', async ({ page }) => {
+test('dragging the timeline goes back in time, and Follow returns', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(25);
   const timeline = scope.panel('Timeline');
-  for (let i = 0; i < 3; i++) await timeline.getByRole('button', { name: 'Zoom in' }).click();
-  const number = timeline.locator('.tl-axis text').first();
   const diagram = timeline.getByRole('group', { name: /^Space-time diagram/ });
   const box = await diagram.boundingBox();
-  if (!box) throw new Error('the timeline is not there');
-  const before = (await number.boundingBox())?.x;
-
-  let x = box.x + box.width / 2;
-  const y = box.y + box.height - 8;
-  await page.mouse.move(x, y);
+  if (!box) throw new Error('the timeline is not visible');
+  await scope.picture();
+  const before = (await diagram.textContent()) ?? '';
+  await page.mouse.move(box.x + 50, box.y + box.height - 8);
   await page.mouse.down();
-  await expect
-    .poll(async () => {
-      x += 5;
-      await page.mouse.move(x, y);
-      return (await number.boundingBox())?.x;
-    })
-    .not.toBe(before);
+  await page.mouse.move(box.x + 250, box.y + box.height - 8, { steps: 4 });
+  await page.mouse.up();
+  await expect(diagram).not.toHaveText(before);
+  await timeline.getByRole('button', { name: 'Follow' }).click();
+  await expect(diagram).toHaveText(before);
+});
+
+test('any slide can be shown as a timeline, where a click drops a message', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=stage&scenario=introduction');
+  await page.getByRole('button', { name: 'Timeline', exact: true }).click();
+  await page.locator('.st-dots button').nth(6).click();
+  await expect(scope.panel('Cluster')).toHaveCount(0);
+  await expect(scope.panel('Timeline')).toContainText('is chosen');
+  await scope.onTimeline('accept 1.S3, S3 to S2, instance 0').click();
+  await expect(page.locator('.st-caption')).toContainText('What if');
+  await page.keyboard.press('l');
+  await expect(scope.panel('Cluster')).toBeVisible();
+});
+
+async function openLesson(page: Page, script: readonly object[]): Promise<void> {
+  const lesson = {
+    format: 'paxoscope/1',
+    title: 'Slide layout',
+    cluster: { protocol: 'basic', peers: 3 },
+    playback: { speed: 1, step: 'beats' },
+    script,
+  };
+  await page.goto('./#view=stage');
+  await page.locator('.st-caption').waitFor();
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'lesson.json'));
+    return transfer;
+  }, JSON.stringify(lesson));
+  await page.dispatchEvent('.app', 'drop', { dataTransfer });
+  await page.getByRole('heading', { name: lesson.title }).waitFor();
+}
+
+test('a slide shows what it lists, also under a long caption or above a question', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  const expectRoomFor = async (name: string) =>
+    expect((await scope.panel(name).boundingBox())?.height).toBeGreaterThan(300);
+  await openLesson(page, [
+    { start: { peer: 'S1', seq: 0, value: 'apple' } },
+    { say: { text: 'A long caption. '.repeat(200), show: ['timeline'] } },
+    { run: 100 },
+    { say: { text: 'S1 שולח אל S2.', show: ['cluster', 'log'] } },
+    {
+      ask: {
+        question: 'Which value?',
+        options: ['apple', 'pear'],
+        answer: 0,
+        because: 'There is no other.',
+        starred: true,
+      },
+    },
+    { say: 'The end.' },
+  ]);
+  await expect(scope.panel('Timeline')).toContainText('prepare 1.S1');
+  await expect(scope.panel('Cluster')).toHaveCount(0);
+  await expectRoomFor('Timeline');
+  await page.locator('.st-dots button').nth(1).click();
+  await expect(page.locator('.st-caption')).toHaveCSS('direction', 'rtl');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('region', { name: /^Options/ })).toBeInViewport({ ratio: 1 });
+  await expectRoomFor('Log');
 });

@@ -17,7 +17,7 @@ test('a faulty trace opens at the line that violates a promise', async ({ page }
   await expect(line).toContainText(/^50/);
   await expect(line).toContainText('breaks');
   await expect(line).toBeInViewport();
-  await expect(page.locator('.foreign-mark[data-broken] circle').first()).toBeInViewport();
+  await expect(scope.panel('Timeline').getByText(/line 50 breaks/)).toBeInViewport();
 
   const inspector = scope.panel('Inspector');
   await expect(inspector).toContainText('"ballot":"1.S1"');
@@ -28,7 +28,7 @@ test('a faulty trace opens at the line that violates a promise', async ({ page }
   await expect(line).toContainText(/^41/);
   await scope.button('Zoom in').click();
   await expect(
-    page.locator('.foreign-mark[tabindex="0"] text', { hasText: '1.S3' }),
+    scope.onTimeline(/S2 → S3|S3 ← S2/).filter({ hasText: 'promise 1.S3' }),
   ).toBeInViewport();
   const lesson = page.waitForEvent('popup');
   await page.getByRole('link', { name: 'Accept without looking at the promise' }).click();
@@ -132,15 +132,14 @@ test('the logs of three servers merge into one run, and the user can choose the 
   await expect(page.getByText('2 acceptors of 3 peers', { exact: true })).toBeVisible();
 });
 
-test('a trace opened from the presentation has its legend and follows a clicker @slow', async ({
+test('a trace opened from the presentation has its timeline and follows a clicker @slow', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
   await page.goto('/');
   await page.getByRole('button', { name: 'Start here' }).click();
   await scope.button('See a trace with a mistake in it').click();
-  const mark = page.getByRole('list', { name: 'Legend' }).locator('svg').first();
-  await expect(mark).toBeVisible();
+  await expect(scope.onTimeline(/accepted 1\.S1/).first()).toBeVisible();
   await page.getByRole('checkbox', { name: 'Every message stands' }).check();
   for (const [key, line] of Object.entries({ PageDown: 51, PageUp: 50, Home: 2, End: 103 })) {
     await page.keyboard.press(key);

@@ -142,7 +142,7 @@ export function createPageBenchmarks(browser: Browser, address: string): PageBen
       await page.getByRole('region', { name: 'Key/value' }).waitFor();
       await goTo(page, length);
       await page.getByRole('group', { name: /^Space-time diagram/ }).press('0');
-      await page.locator('.tl-density').waitFor();
+      await page.getByText('only a sample of the messages').waitFor();
       const gate = await closeFrameGate(page);
       const costs: CpuMs[] = [];
       while (costs.length < STEPS.far) costs.push(await gate.press(STEP));

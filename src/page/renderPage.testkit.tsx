@@ -13,6 +13,7 @@ Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 const SIZES: readonly (readonly [selector: string, width: number, height: number])[] = [
   ['.log-probe', 120, 20],
   ['.log', 930, 240],
+  ['.timeline-probe', 120, 1],
   ['.events-probe', 10, 24],
 ];
 

@@ -71,6 +71,7 @@ export interface BranchReader {
   readonly length: number;
   snapshotAt(eventIndex: number): Snapshot;
   eventAt(eventIndex: number): ClusterEvent | undefined;
+  recordAt(eventIndex: number): ClusterOutcome | undefined;
   trace(): RunTrace;
 }
 
@@ -166,6 +167,7 @@ export function createBranch(run: Run): Branch {
       length: ids.length - 1,
       snapshotAt: (wanted) => history.stateAt(at(wanted)),
       eventAt: (wanted) => (wanted in ids ? history.eventOf(at(wanted)) : undefined),
+      recordAt: (wanted) => (wanted in ids ? history.recordOf(at(wanted)) : undefined),
       trace() {
         const all = createRunTraceBuilder(run.initial.world);
         for (const [i, id] of ids.entries()) {

@@ -74,6 +74,8 @@ export interface CurrentBranchReader
   > {
   /** Describes the event in the current vocabulary. */
   readonly narrationAt: (eventIndex: number) => EventNarration | undefined;
+  /** The event at which a slide begins; undefined if the branch has not reached it. */
+  getSlideEventIndex(slide: number): number | undefined;
   getCaptionedBranch(): CaptionedBranch;
   /** The run and the current branch's path, as needed for sharing. */
   getCurrentRun(): { readonly run: Run; readonly course: RunPath };
@@ -118,6 +120,7 @@ export function createSession(
       summaryAt: (eventIndex) => branch().summaryAt(eventIndex),
       narrationAt: core.narrationAt,
       snapshotAt: (eventIndex) => branch().snapshotAt(eventIndex),
+      getSlideEventIndex: (slide) => branch().slideEventIndexes[slide],
       isRoutineAt: (eventIndex) => branch().isRoutineAt(eventIndex),
       externalEvents: () => branch().externalEvents(),
       getCaptionedBranch: () => toCaptionedBranch(branch()),

@@ -75,7 +75,7 @@ export function BranchComparison({ shown, other }: { shown: BranchView; other: B
       </div>
       <h3>How it went</h3>
       <p className="apart-key">
-        Time is the same in both. Grey is what went the same way, in full what did not.
+        Both diagrams use the same time axis. Thick arrows are the messages that differ.
       </p>
       {sides.map((side, i) => (
         <BranchTimeline

@@ -5,6 +5,7 @@ import type { Value } from '../../paxos/value';
 import type { LogCellState } from '../../paxos/viewModels';
 import type { Snapshot } from '../../scenario/run';
 import type { BranchReader } from '../../session/branch';
+import type { BranchRecords } from '../../session/selectors/branchRecords';
 import { getCountersAt } from '../../session/selectors/counters';
 import { getReplicaViews } from '../../session/selectors/keyValue';
 import { formatLogCellLabel, getHighestSlot, getLogCell } from '../../session/selectors/logCells';
@@ -102,6 +103,7 @@ export function compareReplicas(a: Snapshot, b: Snapshot): readonly ReplicaCompa
 export interface ComparedBranch {
   readonly length: number;
   readonly trace: RunTrace;
+  readonly records: BranchRecords;
   snapshotAt(eventIndex: number): Snapshot;
   timeAt(eventIndex: number): Micros;
 }
@@ -110,6 +112,7 @@ export function toComparedBranch(reader: BranchReader): ComparedBranch {
   return {
     length: reader.length,
     trace: reader.trace(),
+    records: { ...reader, snapshotAt: (at) => (at < 0 ? undefined : reader.snapshotAt(at)) },
     snapshotAt: reader.snapshotAt,
     timeAt: (eventIndex) => timeOf(reader.eventAt(eventIndex)),
   };

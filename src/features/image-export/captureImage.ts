@@ -39,11 +39,9 @@ export async function capturePanel(
     panelElement &&
     (panel === 'Timeline' ? captureTimeline(panelElement) : captureLog(panelElement, part));
   if (!panelElement || !body) return null;
-  const legend = panelElement.querySelector(LEGEND_SELECTOR);
-  const pieces = legend ? [body, part(legend, legendArea(legend))] : [body];
   const theme = readImageTheme(getComputedStyle(document.documentElement));
   return toSvgImage(
-    layoutImage(captions, pieces, theme, measure.widthOf),
+    layoutImage(captions, [body], theme, measure.widthOf),
     captions,
     theme,
     patterns,
@@ -75,8 +73,6 @@ async function toSvgImage(
   };
 }
 
-const LEGEND_SELECTOR = '.tl-legend';
-
 const createFragment = (
   { width, height }: { width: number; height: number },
   all: SvgNode[],
@@ -87,7 +83,7 @@ const createFragment = (
 });
 
 function captureTimeline(panel: Element): SvgFragment | null {
-  const diagram = panel.querySelector('svg.tl-svg');
+  const diagram = panel.querySelector('.timeline > svg');
   if (!diagram) return null;
   const area = diagram.getBoundingClientRect();
   const copy = copySvgElement(diagram, area);
@@ -104,17 +100,6 @@ function captureLog(
   const sheet = panel.querySelector('.log-sheet');
   return sheet && part(sheet, sheet.getBoundingClientRect());
 }
-
-/** The bounds of the legend's content, including the rings around its swatches. */
-function legendArea(legend: Element): DOMRect {
-  const boxes = [...legend.children].map((child) => child.getBoundingClientRect());
-  const left = Math.min(...boxes.map((box) => box.left)) - RING_WIDTH;
-  const right = Math.max(...boxes.map((box) => box.right)) + RING_WIDTH;
-  const { top, bottom } = legend.getBoundingClientRect();
-  return new DOMRect(left, top - RING_WIDTH, right - left, bottom - top + 2 * RING_WIDTH);
-}
-
-const RING_WIDTH = 3;
 
 function readImageTheme(theme: CSSStyleDeclaration): ImageTheme {
   const read = (name: string) => theme.getPropertyValue(name).trim();

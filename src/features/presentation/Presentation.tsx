@@ -1,4 +1,4 @@
-import { LayoutGrid } from 'lucide-react';
+import { ChartNoAxesGantt, LayoutGrid } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
@@ -20,6 +20,7 @@ import { PresentationQuestion } from './PresentationQuestion';
 import { PresentationTitle } from './PresentationTitle';
 import { QuizSwitch } from './QuizSwitch';
 import { SlideDiagrams } from './SlideDiagrams';
+import type { SlideDiagram } from './slideLayout';
 import { usePresentationKeys } from './usePresentationKeys';
 import { useSlideDisplay } from './useSlideDisplay';
 import { useSpeakerWindow } from './useSpeakerWindow';
@@ -41,8 +42,11 @@ export function Presentation() {
     () => ({ ui: uiStore, layout, openSpeakerWindow }),
     [uiStore, layout, openSpeakerWindow],
   );
+  const showsTimeline = useStore(uiStore, (state) => state.showsTimeline);
+  const chosenDiagrams = showsTimeline ? (['timeline'] as const) : display.diagrams;
   // The roles view takes the log's place in the layout.
-  const diagrams = expandedServer === null ? display.diagrams : (['cluster', 'log'] as const);
+  const diagrams: readonly SlideDiagram[] =
+    expandedServer === null ? chosenDiagrams : ['cluster', 'log'];
   const isHelpOpen = useSession(({ form }) => form?.kind === 'help');
   usePresentationKeys(presentation);
   useClearHoverOnStep();
@@ -61,6 +65,17 @@ export function Presentation() {
         <PresentationTitle />
         <MainNavigation />
         <QuizSwitch />
+        <button
+          type="button"
+          className="st-bench st-overview"
+          aria-label="Timeline"
+          aria-pressed={showsTimeline}
+          title={formatPresentationTooltip('timeline')}
+          onClick={() => uiStore.setState({ showsTimeline: !showsTimeline })}
+        >
+          <ChartNoAxesGantt aria-hidden="true" />
+          <span>Timeline</span>
+        </button>
         <button
           type="button"
           className="st-bench st-overview"

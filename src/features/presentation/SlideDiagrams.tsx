@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { PresentationCluster } from './PresentationCluster';
 import { PresentationLog } from './PresentationLog';
+import { PresentationTimeline } from './PresentationTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 import './slideLayout.css';
 
@@ -17,6 +18,7 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
   return (
     <div className="slide-diagrams" data-diagrams={diagrams.join(' ')} data-tall={isTall}>
       {diagrams.includes('cluster') && <PresentationCluster spotlight={spotlight} seq={seq} />}
+      {diagrams.includes('timeline') && <PresentationTimeline spotlight={spotlight} />}
       {diagrams.includes('log') &&
         (logReplacement ?? <PresentationLog seq={seq} spotlight={spotlight} />)}
     </div>

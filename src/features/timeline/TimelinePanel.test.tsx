@@ -1,6 +1,11 @@
 // @vitest-environment happy-dom
 import { describe, expect, test } from 'vitest';
-import { pressKey, renderWithSession, stepTimes } from '../../page/renderPage.testkit';
+import {
+  getByAccessibleName,
+  pressKey,
+  renderWithSession,
+  stepTimes,
+} from '../../page/renderPage.testkit';
 import { TimelinePanel } from './TimelinePanel';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
@@ -37,76 +42,94 @@ const open = async () => {
 };
 
 const all = (page: HTMLElement, selector: string) => [...page.querySelectorAll(selector)];
-const titles = (page: HTMLElement, selector: string) =>
-  all(page, `${selector} title`).map(({ textContent }) => textContent);
-const active = () => document.activeElement?.getAttribute('aria-label') ?? '';
+const names = (page: HTMLElement) =>
+  all(page, '.timeline [role="button"]').map((one) => one.getAttribute('aria-label') ?? '');
+const button = (page: HTMLElement, text: string) =>
+  all(page, 'button').find((one) => one.textContent === text) as HTMLElement;
+const click = (element: Element, more = {}) =>
+  element.dispatchEvent(new MouseEvent('click', { bubbles: true, ...more }));
+const DROPPED_HEARTBEAT = 'heartbeat 1.S1, S1 to S3, dropped';
+const IN_FLIGHT = 'p2a 1.S1, S1 to S2, slot 1';
+
+/** The whole run, because the test's panel is narrow. */
+async function openWholeRun() {
+  const shown = await open();
+  await shown.act(() => click(getByAccessibleName(shown.page, 'Show the whole run')));
+  return shown;
+}
 
 describe('the timeline of Multi-Paxos', () => {
-  test('shows two leaders at the same time, each with its ballot', async () => {
-    const { page } = await open();
-    expect(titles(page, '.tl-reign-leading')).toEqual([
-      'S1 believes that it leads, with 1.S1',
-      'S2 believes that it leads, with 1.S2',
-    ]);
-    const marks = titles(page, '.tl-mark').join('; ');
-    expect(marks).toContain('S1 leads with 1.S1');
-    expect(marks).toContain('S2 leads with 1.S2');
-    const [first, second] = all(page, '.tl-reign-leading').map((band) => {
-      const [x, width] = ['x', 'width'].map((name) => Number(band.getAttribute(name)));
-      return { from: x ?? 0, to: (x ?? 0) + (width ?? 0) };
+  test('shows two leaders at the same time', async () => {
+    const { page } = await openWholeRun();
+    const spans = all(page, '.timeline-span[data-kind="leading"] path').map((path) => {
+      const [from, , to] = (path.getAttribute('d') ?? '').split(/[M H]/).slice(1).map(Number);
+      return { from, to };
     });
-    expect(second?.from).toBeGreaterThan(first?.from ?? 0);
-    expect(second?.from).toBeLessThan(first?.to ?? 0);
+    expect(spans).toHaveLength(2);
+    expect(spans[1]?.from).toBeGreaterThan(spans[0]?.from as number);
+    expect(spans[1]?.from).toBeLessThan(spans[0]?.to as number);
   });
 
-  test('draws heartbeats according to the preference: faded, in full or hidden', async () => {
-    const { session, page, act } = await open();
-    const slides = () => all(page, '[data-kind="heartbeat"]');
-    expect(all(page, '.tl-faint-crowd')).toHaveLength(1);
-    expect(slides()).toEqual([]);
-    await act(() => session.updatePreferences({ heartbeats: 'full' }));
-    expect(all(page, '.tl-faint-crowd')).toEqual([]);
-    expect(slides()).toHaveLength(2);
-    await act(() => session.updatePreferences({ heartbeats: 'hidden' }));
-    expect(all(page, '.tl-faint-crowd')).toEqual([]);
-    expect(slides()).toEqual([]);
+  test('hides heartbeats until all messages are asked for, and says so', async () => {
+    const { page, act } = await openWholeRun();
+    expect(names(page)).not.toContain(DROPPED_HEARTBEAT);
+    expect(page.textContent).toContain('some messages hidden');
+    await act(() => click(button(page, 'All messages')));
+    expect(names(page)).toContain(DROPPED_HEARTBEAT);
+    expect(page.textContent).not.toContain('some messages hidden');
   });
 
-  test('a selected faint heartbeat is drawn, below the other messages', async () => {
-    const { session, page, act } = await open();
-    const id = session.store
-      .getState()
-      .trace.messages.find(({ message }) => message.kind === 'heartbeat')?.id;
-    await act(() => session.select({ kind: 'message', id: id ?? 0 }));
-    const slide = page.querySelector(`[data-message="${id}"]`);
-    expect(slide?.parentElement?.getAttribute('class')).toBe('tl-lit');
-    const faint = all(page, '[data-message]').map((one) => one.hasAttribute('data-faint'));
-    expect(faint).toContain(false);
-    expect(faint).toEqual(faint.toSorted((a, b) => Number(b) - Number(a)));
+  test('draws a selected heartbeat', async () => {
+    const { session, page, act } = await openWholeRun();
+    const { messages } = session.store.getState().trace;
+    const id = messages.find(({ fate }) => fate === 'dropped')?.id ?? 0;
+    await act(() => session.select({ kind: 'message', id }));
+    expect(getByAccessibleName(page, DROPPED_HEARTBEAT).hasAttribute('data-emphasized')).toBe(true);
   });
 
-  test('the keys skip heartbeats that are faded or hidden', async () => {
-    const { session, page, act } = await open();
-    async function walk(): Promise<string[]> {
-      const seen: string[] = [];
-      const first = page.querySelector<SVGElement>('[data-message][tabindex="0"]');
-      await act(() => first?.focus());
-      for (let i = 0; i < 30; i++) await act(() => pressKey('ArrowUp'));
-      for (let i = 0; i < 30; i++) {
-        seen.push(active());
-        await act(() => pressKey('ArrowDown'));
-      }
-      return seen;
+  test('a click drops a message in flight, and with Shift selects it', async () => {
+    const { session, page, act } = await openWholeRun();
+    await act(() => click(getByAccessibleName(page, IN_FLIGHT), { shiftKey: true }));
+    expect(session.store.getState().selection?.kind).toBe('message');
+    await act(() => click(getByAccessibleName(page, IN_FLIGHT)));
+    expect(names(page)).toContain(`${IN_FLIGHT}, dropped`);
+  });
+
+  test('the arrow keys reach every message', async () => {
+    const { page, act } = await openWholeRun();
+    const expected = new Set(names(page));
+    await act(() => page.querySelector<SVGElement>('[data-arrow][tabindex="0"]')?.focus());
+    const seen = new Set([document.activeElement?.getAttribute('aria-label')]);
+    for (let i = 1; i < expected.size; i++) {
+      await act(() => pressKey('ArrowUp'));
+      seen.add(document.activeElement?.getAttribute('aria-label'));
     }
-    const about = (names: string[]) => names.some((name) => name.startsWith('heartbeat 1.S1'));
-    const named = await walk();
-    expect(named).toContain('p1a 1.S1, S1 to S2, received');
-    // The reply is still in flight, so the user can act on it.
-    expect(named).toContain('heartbeat-reply 1.S1, S2 to S1');
-    expect(about(named)).toBe(false);
-    await act(() => session.updatePreferences({ heartbeats: 'full' }));
-    expect(about(await walk())).toBe(true);
-    await act(() => session.updatePreferences({ heartbeats: 'hidden' }));
-    expect((await walk()).some((name) => name.startsWith('heartbeat'))).toBe(false);
+    expect(seen).toEqual(expected);
   });
+
+  test('panning back leaves the cursor, and Follow returns to it', async () => {
+    const { page, act } = await open();
+    const before = names(page);
+    await act(() => page.querySelector<SVGElement>('.timeline > svg')?.focus());
+    await act(() => pressKey('ArrowLeft', { shiftKey: true }));
+    expect(names(page)).not.toEqual(before);
+    await act(() => click(button(page, ' Follow')));
+    expect(names(page)).toEqual(before);
+  });
+});
+
+test('the filter leaves only the messages of one instance', async () => {
+  const script = [0, 1].map((seq) => ({ start: { peer: 'S1', seq, value: 'x' } }));
+  const { session, page, act } = await renderWithSession(<TimelinePanel />, {}, script);
+  await act(() => stepTimes(session, 2));
+  expect(names(page)).toHaveLength(4);
+  const select = getByAccessibleName(page, 'Filter by instance') as HTMLSelectElement;
+  await act(() => {
+    select.value = '0';
+    select.dispatchEvent(new Event('change', { bubbles: true }));
+  });
+  expect(names(page).toSorted()).toEqual([
+    'prepare 1.S1, S1 to S2, instance 0',
+    'prepare 1.S1, S1 to S3, instance 0',
+  ]);
 });

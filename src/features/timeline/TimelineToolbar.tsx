@@ -1,51 +1,82 @@
 import { LocateFixed, Maximize2, Minus, Plus } from 'lucide-react';
-import type { TimelineViewport } from './viewport';
-import { useIsFollowing } from './viewportHooks';
+import { useActions, useSession } from '../../page/hooks/useSession';
+import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { getHighestSlot } from '../../session/selectors/logCells';
+import type { TimelineView } from './useTimelineView';
 
-const ZOOM_FACTOR = 1.6;
+/** The filter lists the latest slots. Any other can be reached by selecting it in the log. */
+const MAX_LISTED_SLOTS = 12;
 
-/** Zoom buttons, and a button that resumes following the current time. */
-export function TimelineToolbar({ viewport }: { viewport: TimelineViewport }) {
-  const isFollowing = useIsFollowing(viewport);
+export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
+  const updatePreferences = useActions('updatePreferences');
+  const { position, first } = useProtocolTerms();
+  const highest = useSession(({ snapshot }) => getHighestSlot(snapshot));
+  const focus = useSession((state) => state.focus);
+  const latest = Array.from({ length: MAX_LISTED_SLOTS }, (_, i) => highest - i);
+  const slots = [...new Set([...latest, focus, view.slot ?? focus])]
+    .filter((slot) => slot >= first)
+    .sort((a, b) => a - b);
+  const { showsRoutine } = view.filter;
+  const zoomButtons = [
+    ['Zoom out', '−', Minus, () => view.zoomBy(-1)],
+    ['Zoom in', '+', Plus, () => view.zoomBy(1)],
+    [
+      'Show the whole run',
+      '0',
+      Maximize2,
+      () => view.update({ zoom: view.zoom === 0 ? 1 : 0, lastStep: null }),
+    ],
+  ] as const;
   return (
-    <div className="tl-tools">
-      {!isFollowing && (
-        <button
-          type="button"
-          className="button tl-follow"
-          title="Back to the present, and stay with it"
-          onClick={() => viewport.follow()}
-        >
+    <div className="timeline-tools">
+      {!view.isFollowing && (
+        <button type="button" className="button" onClick={() => view.update({ lastStep: null })}>
           <LocateFixed size={14} aria-hidden="true" /> Follow
         </button>
       )}
+      <select
+        className="select"
+        aria-label={`Filter by ${position}`}
+        value={view.slot ?? ''}
+        onChange={({ target }) =>
+          view.update({ slot: target.value === '' ? null : Number(target.value) })
+        }
+      >
+        <option value="">All {position}s</option>
+        {slots.map((slot) => (
+          <option key={slot} value={slot}>{`${position} ${slot}`}</option>
+        ))}
+      </select>
       <button
         type="button"
-        className="button button-plain"
-        aria-label="Zoom out"
-        title="Zoom out (−)"
-        onClick={() => viewport.zoom(ZOOM_FACTOR)}
+        className="button"
+        aria-pressed={view.spacing === 'time'}
+        title="Space events by their time instead of evenly"
+        onClick={() => view.update({ spacing: view.spacing === 'time' ? 'even' : 'time' })}
       >
-        <Minus size={14} aria-hidden="true" />
+        Real time
       </button>
       <button
         type="button"
-        className="button button-plain"
-        aria-label="Zoom in"
-        title="Zoom in (+)"
-        onClick={() => viewport.zoom(1 / ZOOM_FACTOR)}
+        className="button"
+        aria-pressed={showsRoutine}
+        title="Also show heartbeats, acknowledgements and retries that change nothing"
+        onClick={() => updatePreferences({ heartbeats: showsRoutine ? 'faded' : 'full' })}
       >
-        <Plus size={14} aria-hidden="true" />
+        All messages
       </button>
-      <button
-        type="button"
-        className="button button-plain"
-        aria-label="Show the whole run"
-        title="Show the whole run (0)"
-        onClick={() => viewport.fit()}
-      >
-        <Maximize2 size={14} aria-hidden="true" />
-      </button>
+      {zoomButtons.map(([name, key, Icon, onClick]) => (
+        <button
+          key={name}
+          type="button"
+          className="button button-plain"
+          aria-label={name}
+          title={`${name} (${key})`}
+          onClick={onClick}
+        >
+          <Icon size={14} aria-hidden="true" />
+        </button>
+      ))}
     </div>
   );
 }

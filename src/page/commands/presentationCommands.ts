@@ -17,6 +17,8 @@ export interface PresentationUiState {
   readonly typedSlide: string | null;
   /** The open overlay: the slide overview or the printable handout. */
   readonly sheet: 'overview' | 'hand-out' | null;
+  /** The lecturer has switched to the timeline, whatever the slide asks for. */
+  readonly showsTimeline: boolean;
 }
 
 export interface PresentationContext {
@@ -32,6 +34,7 @@ export const INITIAL_PRESENTATION_UI: PresentationUiState = {
   isBlank: false,
   typedSlide: null,
   sheet: null,
+  showsTimeline: false,
 };
 
 interface PresentationCommand {
@@ -83,6 +86,12 @@ const COMMANDS = [
     hint: 'All beats at a glance',
     keys: 't',
     perform: (_, { ui }) => ui.setState({ sheet: 'overview' }),
+  },
+  {
+    id: 'timeline',
+    hint: 'Show the slide as a timeline, and back',
+    keys: 'l',
+    perform: (_, { ui }) => ui.setState({ showsTimeline: !ui.getState().showsTimeline }),
   },
   {
     id: 'speaker',

@@ -66,16 +66,18 @@ export interface RunTrace {
   readonly messages: readonly TracedMessage[];
   readonly marks: readonly TraceMark[];
   readonly rules: readonly BugToggle[];
-  /** The longest flight time of any message. */
-  readonly longestFlight: Micros;
+  /** The indexes of the events that cut or heal the network. */
+  readonly networkChanges: readonly number[];
 }
 
-/** Independent of the cursor. A message still in flight counts until it is due. */
-const flightTime = ({ sentAt, endedAt, dueAt }: TracedMessage): Micros =>
-  Math.max(endedAt ?? dueAt, dueAt) - sentAt;
-
-export const getLongestFlightTime = (messages: readonly TracedMessage[]): Micros =>
-  messages.reduce((longest, message) => Math.max(longest, flightTime(message)), 0);
+const NETWORK_EVENTS: ReadonlySet<string> = new Set([
+  'partition',
+  'heal',
+  'cut',
+  'mend',
+  'deaf',
+  'hear',
+]);
 
 /** Returns null if the message has not been sent yet. */
 export function getMessageFateAt(
@@ -100,25 +102,21 @@ export function createRunTraceBuilder(
   let rules: BugToggle[] = initialWorld?.broken
     ? [{ eventIndex: 0, at: 0, broken: initialWorld.broken }]
     : [];
-  let longestFlight = getLongestFlightTime(messages);
+  let networkChanges: number[] = [];
   let version = 0;
-
-  function put(message: TracedMessage, index: number): void {
-    messages[index] = message;
-    longestFlight = Math.max(longestFlight, flightTime(message));
-  }
 
   function append(eventIndex: number, event: ClusterEvent, outcome: ClusterOutcome): void {
     const sent = getSentEnvelopes(outcome);
     for (const { wire: envelope, fate } of outcome.posted) {
       const message = tracedAs(envelope, eventIndex, fate, fate === 'underWay' ? null : event.at);
-      put(sent.includes(envelope) ? message : { ...message, uncounted: true }, messages.length);
+      messages.push(sent.includes(envelope) ? message : { ...message, uncounted: true });
     }
     const { ended } = outcome;
     const old = ended && messages[ended.wire.id - 1];
-    if (old) put(endedAs(old, ended.how, event.at, eventIndex), old.id - 1);
+    if (old) messages[old.id - 1] = endedAs(old, ended.how, event.at, eventIndex);
     marks.push(...marksOf(eventIndex, event, outcome).filter(isNewMark));
     if (event.type === 'rules') rules.push({ eventIndex, at: event.at, broken: event.broken });
+    if (NETWORK_EVENTS.has(event.type)) networkChanges.push(eventIndex);
     version++;
   }
 
@@ -135,11 +133,11 @@ export function createRunTraceBuilder(
       .map((message) => reopen(message, eventIndex));
     marks = marks.filter((mark) => mark.eventIndex <= eventIndex);
     rules = rules.filter((change) => change.eventIndex <= eventIndex);
-    longestFlight = getLongestFlightTime(messages);
+    networkChanges = networkChanges.filter((index) => index <= eventIndex);
     version++;
   }
 
-  const snapshot = (): RunTrace => ({ version, messages, marks, rules, longestFlight });
+  const snapshot = (): RunTrace => ({ version, messages, marks, rules, networkChanges });
   return { append, cutBack: truncate, snapshot };
 }
 

@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { loadScenarioFromText } from '../../page/loadScenario';
+import { DEFAULT_PREFERENCES } from '../../session/preferences';
+import { resolveSlideHighlight } from '../../session/selectors/slideHighlight';
+import { boxesOverlap } from '../../ui/diagrams/timeline/geometry';
+import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
+import { createThumbnailSession } from '../lecture/thumbnailSessions';
+import { buildSlideTimeline } from './slideTimeline';
+
+/** The plot of a 1280 x 720 slide, in em. */
+const SLIDE = { width: 68, height: 29, spacing: 'even', zoom: 1, maxStretch: 2.2 } as const;
+
+/** @param slide counted from 1 */
+function layOut(lesson: string, slide: number, caption?: string) {
+  const loaded = loadScenarioFromText(readFileSync(`public/scenarios/${lesson}.json`, 'utf8'));
+  if (!('scenario' in loaded)) throw new Error(`${lesson} does not load`);
+  const { store, record } = createThumbnailSession(loaded.scenario, slide - 1, DEFAULT_PREFERENCES);
+  const state = store.getState();
+  const model = buildSlideTimeline(
+    { ...state, records: record, vocabulary: 'papers' },
+    record.getSlideEventIndex(slide - 2) ?? -1,
+    caption ?? state.lesson.text ?? '',
+    resolveSlideHighlight(state.snapshot, state.lesson.point)?.messages ?? null,
+  );
+  return layoutTimeline(model, SLIDE);
+}
+
+test.each([
+  [
+    'introduction',
+    7,
+    [
+      '★ apple is chosen',
+      'crashed',
+      'dropped',
+      'proposes banana',
+      'promise 1.S3: accepted 1.S1 apple',
+      'accept 1.S3 apple',
+    ],
+  ],
+  ['hole-and-no-op', 5, ['accept 2.S2 no-op', '★ no-op is chosen', 'hole filled']],
+  ['life-of-an-append', 5, ['request k+=x', 'applied inst. 0, Done 0', 'reply']],
+  ['who-may-forget', 2, ['Min 3']],
+  ['multi/late-rejections-wrong', 7, ['1.S4: promised 2.S4', 'safety violated', 'cut off']],
+  ['pmmc/takeover', 5, ['accepted 0.S2 x slot 2', 'accept 0.S2 y slot 3']],
+])('%s, slide %i shows its point in labels that do not overlap', (lesson, slide, expected) => {
+  const { labels } = layOut(lesson, slide);
+  const texts = labels.map(({ request }) =>
+    request.rows
+      .flat()
+      .map(({ text }) => text)
+      .join(' '),
+  );
+  for (const text of expected) expect(texts.join('\n')).toContain(text);
+  for (const [i, { box }] of labels.entries()) {
+    expect(labels.slice(0, i).filter((other) => boxesOverlap(box, other.box))).toEqual([]);
+    expect(box.x + box.width).toBeLessThan(SLIDE.width + 0.1);
+  }
+});
+
+test('heartbeats that change nothing appear only if the caption mentions them', () => {
+  const count = (caption: string) =>
+    layOut('multi/returning-server', 3, caption).arrows.filter(({ arrow }) =>
+      arrow.category.startsWith('heartbeat'),
+    ).length;
+  expect(count('No heartbeat arrives.')).toBeGreaterThan(count('Time passes.'));
+});

@@ -1,0 +1,95 @@
+import { isPaxosMessage } from '../../cluster/messages';
+import type { ClusterMessage } from '../../cluster/world';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
+import { encodeOperation, NO_OP } from '../../paxos/kv';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { Value } from '../../paxos/value';
+import { describeMessage } from '../../protocols/presenters';
+import type { Scenario } from '../../scenario/format';
+import { getValueBadge } from '../../session/selectors/valueBadges';
+import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
+
+export interface LabelContext {
+  readonly scenario: Scenario;
+  readonly terms: ProtocolLabels;
+  /** False if the run has only one instance, which then needs no mention. */
+  readonly namesSlots: boolean;
+}
+
+const MAX_VALUE_LENGTH = 14;
+/** Further values of one message are only counted. */
+const MAX_VALUES = 2;
+
+export const truncate = (text: string): string =>
+  text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
+
+export function getValuePart(value: Value, { scenario }: LabelContext): LabelPart {
+  const { text, styleIndex } = getValueBadge(scenario, value);
+  return { text: value === NO_OP ? 'no-op' : truncate(text), look: styleIndex ?? 'none' };
+}
+
+/** "slot 2" or "slots 2–4"; empty if slots need no mention. */
+export function getSlotPart(
+  first: number,
+  last: number,
+  context: Omit<LabelContext, 'scenario'>,
+): LabelPart | '' {
+  const { shortPosition, position } = context.terms;
+  if (!context.namesSlots) return '';
+  const range = `${position}s ${first}–${last}`;
+  return first === last
+    ? { text: `${shortPosition} ${first}`, slot: `${position} ${first}` }
+    : { text: range, slot: range };
+}
+
+/** Joins neighbouring words into one part, and leaves out empty ones. */
+export function createLabel(
+  items: readonly (string | LabelPart)[],
+  tone?: LabelPart['tone'],
+): Label {
+  const parts: LabelPart[] = [];
+  for (const item of items) {
+    const last = parts.at(-1);
+    if (typeof item !== 'string') parts.push({ ...item, ...(tone && { tone }) });
+    else if (item === '') continue;
+    else if (last && last.look === undefined && last.slot === undefined)
+      parts[parts.length - 1] = { ...last, text: `${last.text} ${item}` };
+    else parts.push({ text: item, ...(tone && { tone }) });
+  }
+  return parts;
+}
+
+/** For example, "accept 1.S1 apple" or "promise 1.S3: accepted 1.S1 apple". */
+export function getMessageLabel(message: ClusterMessage, context: LabelContext): Label {
+  const { terms } = context;
+  const { name, ballot, slots, values, reports, higherBallot, routine, coversAllSlots } =
+    describeMessage(message);
+  if (!isPaxosMessage(message) && message.kind === 'reply')
+    return createLabel([name, message.result ? `“${truncate(message.result)}”` : '']);
+  const retry = routine === 'retry' ? '(retry)' : '';
+  if (!isPaxosMessage(message))
+    return createLabel([name, getValuePart(encodeOperation(message.operation), context), retry]);
+  const isDecision = name === 'decided';
+  const head = [
+    isDecision ? terms.decided : name,
+    ballot && !isDecision && ballot !== higherBallot ? formatBallot(ballot) : '',
+  ]
+    .join(' ')
+    .trim();
+  const where = slots && !coversAllSlots ? getSlotPart(slots[0], slots[1], context) : '';
+  const more = (count: number) => (count > MAX_VALUES ? `+${count - MAX_VALUES}` : '');
+  if (higherBallot)
+    return createLabel([`${head}:`, terms.promised, formatBallot(higherBallot), where]);
+  if (reports.length > 0) {
+    const reported = reports
+      .slice(-MAX_VALUES)
+      .flatMap((report, i, all) => [
+        isSameBallot(report.ballot, all[i - 1]?.ballot ?? null) ? '' : formatBallot(report.ballot),
+        getValuePart(report.value, context),
+        getSlotPart(report.slot, report.slot, context),
+      ]);
+    return createLabel([`${head}:`, terms.accepted, ...reported, more(reports.length)]);
+  }
+  const badges = values.slice(0, MAX_VALUES).map(({ value }) => getValuePart(value, context));
+  return createLabel([head, ...badges, more(values.length), where, retry]);
+}

@@ -1,0 +1,94 @@
+import { getTextWidth } from './geometry';
+import { BASELINE, type ToPixels } from './LabelText';
+import type { TimelineLayout } from './layout';
+import { getCrossPath } from './paths';
+
+interface LanesProps {
+  readonly layout: TimelineLayout;
+  /** The widths of the plot and of the names left of it, in em. */
+  readonly width: number;
+  readonly nameWidth: number;
+  readonly px: ToPixels;
+}
+
+/** Everything behind the messages: lanes, spans, markers and the axis. */
+export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
+  const { model, lanes, ticks, xOf } = layout;
+  const line = (lane: number, from: number, to: number) =>
+    `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
+  const axisY = px(lanes.bottom + 0.7 + BASELINE);
+  const caption = [model.footnote, 'time →'].filter(Boolean).join('  ·  ');
+  const axisEnd = width - getTextWidth(caption) - 1;
+  return (
+    <>
+      <path
+        className="timeline-lane"
+        d={model.lanes.map(({ id }) => line(id, 0, width)).join('')}
+      />
+      {model.spans.map(({ lane, kind, from, to }) => {
+        const d = line(lane, xOf(from.step), to ? xOf(to.step) : width);
+        return (
+          <g key={`${lane} ${kind} ${from.step}`} className="timeline-span" data-kind={kind}>
+            <path d={d} />
+            {(kind === 'crashed' || kind === 'paused') && <path d={d} />}
+          </g>
+        );
+      })}
+      {model.lanes.map(({ id, name }) => (
+        <text
+          key={id}
+          className="timeline-name"
+          x={px(0.2 - nameWidth)}
+          y={px(lanes.yOf(id) + 0.42)}
+        >
+          {name}
+        </text>
+      ))}
+      {model.markers.map(({ kind, at, tooltip }) => (
+        <path
+          key={`${kind} ${at.step}`}
+          className="timeline-marker"
+          data-kind={kind}
+          data-step={at.step}
+          d={`M${px(xOf(at.step))} 0V${px(lanes.bottom)}`}
+        >
+          {tooltip && <title>{tooltip}</title>}
+        </path>
+      ))}
+      {model.notes.map(({ lane, at, isCrash }) => {
+        const [x, y] = [px(xOf(at.step)), px(lanes.yOf(lane))];
+        const key = `${lane} ${at.step}`;
+        if (at.step < model.firstStep) return null;
+        return isCrash ? (
+          <path
+            key={key}
+            className="timeline-cross"
+            data-step={at.step}
+            d={getCrossPath(x, y, px(0.42))}
+          />
+        ) : (
+          <circle
+            key={key}
+            className="timeline-dot"
+            data-step={at.step}
+            cx={x}
+            cy={y}
+            r={px(0.22)}
+          />
+        );
+      })}
+      <g className="timeline-axis">
+        {ticks
+          .filter(({ x, text }) => x + getTextWidth(text) < axisEnd)
+          .map(({ x, text }) => (
+            <text key={x} x={px(x - 0.3)} y={axisY}>
+              {text}
+            </text>
+          ))}
+        <text x={px(width)} y={axisY} textAnchor="end">
+          {caption}
+        </text>
+      </g>
+    </>
+  );
+}

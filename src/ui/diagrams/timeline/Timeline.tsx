@@ -1,0 +1,183 @@
+import { type KeyboardEvent, type MouseEvent, memo, useMemo, useRef, useState } from 'react';
+import { useElementSize } from '../../useElementSize';
+import { getTextWidth } from './geometry';
+import { LabelText } from './LabelText';
+import { Lanes } from './Lanes';
+import { layoutTimeline, type Spacing } from './layout';
+import { getArrowTone, type TimelineArrow, type TimelineModel } from './model';
+import { getArrowPaths } from './paths';
+import '../../badges.css';
+import './timeline.css';
+
+interface TimelineProps {
+  readonly model: TimelineModel;
+  readonly density: 'presentation' | 'compact';
+  /** The accessible name and description. */
+  readonly name: string;
+  readonly description?: string;
+  readonly spacing?: Spacing;
+  /** 0 fits the whole model. */
+  readonly zoom?: number;
+  readonly timeRange?: readonly [from: number, to: number];
+  /** The ids of the arrows to draw with more weight. */
+  readonly emphasized?: ReadonlySet<number>;
+  /** Defaults to all arrows if there is an `onArrowClick`. */
+  isArrowClickable?(arrow: TimelineArrow): boolean;
+  onArrowClick?(id: number, withShift: boolean): void;
+  /** A click on a note or marker, or with null on the background. */
+  onStepClick?(step: number | null): void;
+  onStepDoubleClick?(step: number): void;
+  /** The arrow keys have reached the first or last arrow in view. */
+  onLeaveView?(direction: -1 | 1): void;
+}
+
+/** The size of a slide, for a handout that stays hidden until it is printed. */
+const UNMEASURED = { width: 1184, height: 446, fontSize: 17 };
+const PROBE_WIDTH_EM = 10;
+const NAME_SCALE = 1.3;
+
+function findData(target: EventTarget | null, name: 'arrow' | 'step'): number | null {
+  const element = target instanceof Element ? target.closest(`[data-${name}]`) : null;
+  return element ? Number(element.getAttribute(`data-${name}`)) : null;
+}
+
+/** The arrow, or the step of the note or marker, that an event happened on. */
+export const findArrowId = (target: EventTarget | null): number | null => findData(target, 'arrow');
+export const findStep = (target: EventTarget | null): number | null => findData(target, 'step');
+
+/** A sequence diagram that fills its container: a lane per server, an arrow per message. */
+export const Timeline = memo(function Timeline(props: TimelineProps) {
+  const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized, onArrowClick } = props;
+  const [containerRef, measured] = useElementSize<HTMLDivElement>();
+  const [probeRef, probe] = useElementSize<HTMLSpanElement>();
+  const svgRef = useRef<SVGSVGElement>(null);
+  const [focusedId, setFocusedId] = useState<number | null>(null);
+  const isMeasured = measured.width > 0 && measured.height > 0 && probe.width > 0;
+  const { width, height, fontSize } = isMeasured
+    ? { ...measured, fontSize: probe.width / PROBE_WIDTH_EM }
+    : UNMEASURED;
+  const nameWidth =
+    NAME_SCALE * Math.max(...model.lanes.map(({ name }) => getTextWidth(name))) + 0.8;
+  const plotWidth = Math.max(4, width / fontSize - nameWidth - 0.3);
+  const layout = useMemo(
+    () =>
+      layoutTimeline(model, {
+        width: plotWidth,
+        height: height / fontSize,
+        maxStretch: density === 'presentation' ? 2.2 : 1.6,
+        spacing,
+        zoom,
+        timeRange,
+      }),
+    [model, plotWidth, height, fontSize, density, spacing, zoom, timeRange],
+  );
+  const px = (em: number) => Math.round(em * fontSize * 10) / 10;
+
+  const { isArrowClickable = () => onArrowClick !== undefined } = props;
+  const clickableIds = layout.model.arrows.filter(isArrowClickable).map(({ id }) => id);
+  const tabStopId = clickableIds.find((id) => id === focusedId) ?? clickableIds.at(-1);
+  const labelledIds = new Set(
+    layout.labels.flatMap(({ request }) => (request.kind === 'arrow' ? request.arrow?.id : [])),
+  );
+  /** An arrow is represented by its label if it has one, which is easier to hit than its line. */
+  const getRole = (arrow: TimelineArrow) =>
+    isArrowClickable(arrow)
+      ? { role: 'button', 'aria-label': arrow.name, tabIndex: arrow.id === tabStopId ? 0 : -1 }
+      : { role: 'img', 'aria-label': arrow.name };
+  const getArrowProps = (arrow: TimelineArrow) => ({
+    'data-arrow': arrow.id,
+    'data-status': arrow.status,
+    'data-emphasized': emphasized?.has(arrow.id) || undefined,
+    'data-clickable': isArrowClickable(arrow) || undefined,
+  });
+
+  function onClick({ target, shiftKey }: MouseEvent): void {
+    const id = findArrowId(target);
+    if (id === null) props.onStepClick?.(findStep(target));
+    else if (clickableIds.includes(id)) onArrowClick?.(id, shiftKey);
+  }
+
+  function onDoubleClick({ target, clientX, currentTarget }: MouseEvent): void {
+    const x = (clientX - currentTarget.getBoundingClientRect().left) / fontSize - nameWidth;
+    const step = findStep(target) ?? layout.findStepAt(x);
+    if (step !== null && findArrowId(target) === null) props.onStepDoubleClick?.(step);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const id = findArrowId(event.target);
+    if (id === null || event.ctrlKey || event.metaKey) return;
+    if (event.key === 'Enter') onArrowClick?.(id, event.shiftKey);
+    else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
+      const direction = event.key === 'ArrowUp' ? -1 : 1;
+      const next = clickableIds[clickableIds.indexOf(id) + direction];
+      if (next === undefined) props.onLeaveView?.(direction);
+      else svgRef.current?.querySelector<SVGElement>(`[data-arrow="${next}"][role]`)?.focus();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  return (
+    <div ref={containerRef} className="timeline" data-density={density} translate="no">
+      <span ref={probeRef} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element */}
+      <svg
+        ref={svgRef}
+        width={width}
+        height={height}
+        viewBox={`0 0 ${width} ${height}`}
+        fontSize={fontSize}
+        role="group"
+        aria-label={props.name}
+        aria-description={props.description}
+        tabIndex={props.description ? 0 : undefined}
+        onClick={onClick}
+        onDoubleClick={onDoubleClick}
+        onKeyDown={onKeyDown}
+        onFocus={({ target }) => setFocusedId(findArrowId(target) ?? focusedId)}
+      >
+        <g transform={`translate(${px(nameWidth)})`}>
+          <Lanes layout={layout} width={plotWidth} nameWidth={nameWidth} px={px} />
+          {layout.arrows.map((placed) => {
+            const { arrow } = placed;
+            const { line, tip } = getArrowPaths(placed, layout.lanes, px);
+            return (
+              <g
+                key={arrow.id}
+                className="timeline-arrow"
+                data-message={arrow.id}
+                data-tone={getArrowTone(arrow)}
+                {...getArrowProps(arrow)}
+                {...(!labelledIds.has(arrow.id) && getRole(arrow))}
+              >
+                {arrow.tooltip && <title>{arrow.tooltip}</title>}
+                {isArrowClickable(arrow) && <path className="timeline-hit" d={line} />}
+                <path className="timeline-line" d={line} />
+                <path
+                  className={arrow.status === 'dropped' ? 'timeline-cross' : 'timeline-head'}
+                  d={tip}
+                />
+              </g>
+            );
+          })}
+          {layout.labels.map((label) => {
+            const { key, kind, tone, step, arrow } = label.request;
+            return (
+              <g
+                key={key}
+                className="timeline-label"
+                data-kind={kind}
+                data-tone={tone}
+                {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
+                {...(arrow && kind === 'arrow' && getRole(arrow))}
+              >
+                {arrow?.tooltip && <title>{arrow.tooltip}</title>}
+                <LabelText label={label} px={px} />
+              </g>
+            );
+          })}
+        </g>
+      </svg>
+    </div>
+  );
+});

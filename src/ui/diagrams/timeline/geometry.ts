@@ -1,0 +1,97 @@
+import type { Box } from '../../../lib/geometry';
+import type { Label, LabelPart, TimelineArrow, TimelineLane } from './model';
+
+// All lengths are in em, so that one layout serves every text size.
+
+export interface Segment {
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+}
+
+export const LINE_HEIGHT = 1.4;
+export const LABEL_PADDING = 0.35;
+export const PART_GAP = 0.33;
+const BADGE_PADDING = 0.4;
+const LABEL_MARGIN = 0.25;
+const AXIS_HEIGHT = 1.4;
+const MAX_LANE_GAP = 10;
+const CLIENT_GAP_RATIO = 0.55;
+
+/** Estimated for Inter, because measuring text in the browser would force a layout. */
+function getCharWidth(char: string): number {
+  if (" iljI.,:;'|!".includes(char)) return 0.275;
+  if ('ftr(){}1-'.includes(char)) return 0.42;
+  if ('mwMW'.includes(char)) return 0.9;
+  if (char >= 'a' && char <= 'z') return 0.585;
+  return char > '\u2100' ? 1 : 0.645;
+}
+
+export function getTextWidth(text: string): number {
+  let width = 0;
+  for (const char of text) width += getCharWidth(char);
+  return width;
+}
+
+export const getPartWidth = ({ text, look }: LabelPart): number =>
+  getTextWidth(text) + (look === undefined ? 0 : 2 * BADGE_PADDING);
+
+export const getLabelWidth = (label: Label): number =>
+  label.reduce((sum, part) => sum + getPartWidth(part) + PART_GAP, 2 * LABEL_PADDING - PART_GAP);
+
+export interface LaneLayout {
+  /** The distance between two servers. */
+  readonly gap: number;
+  /** From top to bottom. */
+  readonly ys: readonly number[];
+  /** Where the axis begins. */
+  readonly bottom: number;
+  yOf(lane: number): number;
+}
+
+export function layoutLanes(lanes: readonly TimelineLane[], height: number): LaneLayout {
+  const bottom = height - AXIS_HEIGHT;
+  const weights = lanes.slice(0, -1).map(({ isClient }) => (isClient ? CLIENT_GAP_RATIO : 1));
+  const sumUpTo = (end: number) => weights.slice(0, end).reduce((sum, weight) => sum + weight, 0);
+  const total = sumUpTo(weights.length);
+  const lowerMargin = Math.min(3.2, Math.max(1, (0.7 * bottom) / (total + 1.4)));
+  const upperMargin = lanes[0]?.isClient ? 1.6 : Math.max(1.6, lowerMargin);
+  const room = bottom - upperMargin - lowerMargin;
+  const gap = Math.max(0.5, Math.min(MAX_LANE_GAP, room / Math.max(1, total)));
+  const top = upperMargin + (room - gap * total) / 2;
+  const ys = lanes.map((_, i) => top + gap * sumUpTo(i));
+  const yByLane = new Map(lanes.map(({ id }, i) => [id, ys[i]]));
+  return { gap, ys, bottom, yOf: (lane) => yByLane.get(lane) ?? top };
+}
+
+/** A dropped message stops just short of its receiver, so that the receiver is still evident. */
+export function getArrowSegment(
+  { from, to, status }: TimelineArrow,
+  x1: number,
+  x2: number,
+  lanes: LaneLayout,
+): Segment {
+  const [y1, y2] = [lanes.yOf(from), lanes.yOf(to)];
+  const shortfall = status === 'dropped' ? Math.min(1.1, lanes.gap * 0.22) : 0;
+  return { x1, y1, x2, y2: y2 - Math.sign(y2 - y1) * shortfall };
+}
+
+/** The height of the arc of a message to oneself. */
+export const getLoopHeight = ({ gap }: LaneLayout): number => Math.min(1.1, gap * 0.35);
+
+export const boxesOverlap = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width + LABEL_MARGIN &&
+  b.x < a.x + a.width + LABEL_MARGIN &&
+  a.y < b.y + b.height &&
+  b.y < a.y + a.height;
+
+/** Segments run from left to right. */
+export function segmentCrossesBox({ x1, y1, x2, y2 }: Segment, box: Box): boolean {
+  const left = Math.max(x1, box.x);
+  const right = Math.min(x2, box.x + box.width);
+  if (left > right) return false;
+  const slope = (y2 - y1) / (x2 - x1);
+  const [a, b] = x1 === x2 ? [y1, y2] : [y1 + (left - x1) * slope, y1 + (right - x1) * slope];
+  return Math.max(a, b) > box.y && Math.min(a, b) < box.y + box.height;
+}

@@ -1,0 +1,200 @@
+import type { Box } from '../../../lib/geometry';
+import {
+  getArrowSegment,
+  getLabelWidth,
+  getLoopHeight,
+  type LaneLayout,
+  LINE_HEIGHT,
+} from './geometry';
+import {
+  getArrowTone,
+  type Label,
+  type TimelineArrow,
+  type TimelineMarker,
+  type TimelineModel,
+  type TimelineNote,
+  type Tone,
+} from './model';
+
+export type StepScale = (step: number) => number;
+
+/** A piece of text that needs a place in the diagram. */
+export interface LabelRequest {
+  readonly key: string;
+  readonly kind: 'arrow' | 'drop' | 'note' | 'marker';
+  /** The last step that its position depends on. */
+  readonly step: number;
+  readonly rows: readonly Label[];
+  readonly tone: Tone;
+  readonly arrow?: TimelineArrow;
+  readonly note?: TimelineNote;
+  /** Repeats the label of a neighbouring arrow, so it is shown only where it covers nothing. */
+  readonly isRepeat?: boolean;
+  /** Possible positions, best first. */
+  getCandidates(xOf: StepScale): readonly Box[];
+}
+
+/** With less room between lanes, notes are written on the lane itself. */
+const MIN_GAP_FOR_SIDE_NOTES = 4;
+const MIN_GAP_FOR_WRAPPING = 5;
+const NOTE_OFFSET = 0.3;
+
+export const hasInlineNotes = ({ gap }: LaneLayout): boolean => gap < MIN_GAP_FOR_SIDE_NOTES;
+
+/** The labels of everything in the model, most important first. */
+export function getLabelRequests(model: TimelineModel, lanes: LaneLayout): LabelRequest[] {
+  const arrowLabels = getArrowRequests(model.arrows, lanes);
+  return [
+    ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
+    ...model.notes.filter(({ lines }) => lines.length > 0).map((n) => getNoteRequest(n, lanes)),
+    ...arrowLabels.filter(({ isRepeat }) => !isRepeat),
+    ...arrowLabels.filter(({ isRepeat }) => isRepeat),
+  ];
+}
+
+function getMarkerRequest({ kind, at, label }: TimelineMarker, lanes: LaneLayout): LabelRequest {
+  const row = [{ text: label }];
+  const width = getLabelWidth(row);
+  return {
+    key: `${kind} ${at.step}`,
+    kind: 'marker',
+    step: at.step,
+    rows: [row],
+    tone: kind === 'cursor' ? 'cursor' : 'fault',
+    getCandidates: (xOf) =>
+      [0, lanes.bottom - LINE_HEIGHT].flatMap((y) =>
+        [0.1, -width - 0.1].map((dx) => ({ x: xOf(at.step) + dx, y, width, height: LINE_HEIGHT })),
+      ),
+  };
+}
+
+function getNoteRequest(note: TimelineNote, lanes: LaneLayout): LabelRequest {
+  const { lane, at, lines } = note;
+  const isInline = hasInlineNotes(lanes);
+  const maxRows = lanes.gap < MIN_GAP_FOR_WRAPPING ? 1 : 2;
+  const rows = [...lines.slice(0, maxRows - 1), joinLines(lines.slice(maxRows - 1))].filter(
+    (row) => row.length > 0,
+  );
+  const width = Math.max(...rows.map(getLabelWidth));
+  const height = rows.length * LINE_HEIGHT;
+  const y = lanes.yOf(lane);
+  const sides = [y - NOTE_OFFSET - height, y + NOTE_OFFSET];
+  if (y > lanes.bottom * 0.6) sides.reverse();
+  const offsets = isInline
+    ? [[0.45, y - height / 2] as const]
+    : sides.flatMap((top) => [-width / 2, -0.5, 0.5 - width].map((dx) => [dx, top] as const));
+  return {
+    key: `note ${lane} ${at.step}`,
+    kind: 'note',
+    step: at.step,
+    rows,
+    tone: 'plain',
+    note,
+    getCandidates: (xOf) =>
+      offsets.map(([dx, top]) => ({ x: xOf(at.step) + dx, y: top, width, height })),
+  };
+}
+
+const joinLines = (lines: readonly Label[]): Label =>
+  lines.flatMap((line, i) => (i === 0 ? line : [{ text: '·' }, ...line]));
+
+/** A broadcast, or the identical replies to it, needs its label only once. */
+function getArrowRequests(arrows: readonly TimelineArrow[], lanes: LaneLayout): LabelRequest[] {
+  const seen = new Set<string>();
+  const isRepeat = (...keys: string[]) => {
+    const wasSeen = keys.some((key) => seen.has(key));
+    for (const key of keys) seen.add(key);
+    return wasSeen;
+  };
+  // Preferably the label goes on a message that reaches another server.
+  const getRank = ({ from, to, status }: TimelineArrow) =>
+    from === to ? 2 : Number(status === 'dropped');
+  const ordered = arrows.toSorted((a, b) => getRank(a) - getRank(b) || a.end.step - b.end.step);
+  return ordered.flatMap((arrow): LabelRequest[] => {
+    const { id, from, to, sent, end, label, dropLabel, category } = arrow;
+    const text = label.map((part) => part.text).join(' ');
+    const isReply = category === 'promise' || category === 'accepted';
+    const group = isReply ? `${text} to ${to}` : `${text} from ${from} at ${sent.step}`;
+    const rows = wrapLabel(label, lanes);
+    const common = { step: end.step, arrow };
+    const request: LabelRequest = {
+      ...common,
+      key: `arrow ${id}`,
+      kind: 'arrow',
+      rows,
+      tone: getArrowTone(arrow),
+      isRepeat: isRepeat(group),
+      getCandidates: getArrowCandidates(arrow, rows, lanes),
+    };
+    if (!dropLabel) return [request];
+    const row = [{ text: dropLabel }];
+    const width = getLabelWidth(row);
+    const getCandidates = (xOf: StepScale) => {
+      const { x2, y2 } = getArrowSegment(arrow, 0, xOf(end.step), lanes);
+      const y = y2 - LINE_HEIGHT / 2;
+      return [0.4, -0.4 - width].map((dx) => ({ x: x2 + dx, y, width, height: LINE_HEIGHT }));
+    };
+    return [
+      ...(request.isRepeat ? [] : [request]),
+      {
+        ...common,
+        key: `drop ${id}`,
+        kind: 'drop',
+        rows: [row],
+        tone: 'fault',
+        isRepeat: isRepeat(`${dropLabel} ${to} ${sent.step}`),
+        getCandidates,
+      },
+    ];
+  });
+}
+
+const MAX_UNWRAPPED_WIDTH = 11;
+/** How far a label stays from both ends of its arrow. */
+const END_CLEARANCE = 0.85;
+
+/** Breaks a long label after its colon, as in "promise 1.S3: accepted 1.S1 apple". */
+function wrapLabel(label: Label, lanes: LaneLayout): Label[] {
+  const [first, ...rest] = label;
+  const colon = first?.look === undefined ? (first?.text.indexOf(': ') ?? -1) : -1;
+  const fits = getLabelWidth(label) <= MAX_UNWRAPPED_WIDTH;
+  if (!first || colon < 0 || fits || lanes.gap < MIN_GAP_FOR_WRAPPING) return [label];
+  return [
+    [{ text: first.text.slice(0, colon + 1) }],
+    [{ text: first.text.slice(colon + 2) }, ...rest],
+  ];
+}
+
+/** Every candidate lies on the arrow, between two lanes. */
+function getArrowCandidates(arrow: TimelineArrow, rows: readonly Label[], lanes: LaneLayout) {
+  const width = Math.max(...rows.map(getLabelWidth));
+  const height = rows.length * LINE_HEIGHT;
+  const { y1, y2 } = getArrowSegment(arrow, 0, 0, lanes);
+  const crossed = lanes.ys.filter((y) => (y - y1) * (y - y2) < 0);
+  const edges = [y1, ...(y2 < y1 ? crossed.reverse() : crossed), y2];
+  const bands = edges.slice(1).map((y, i) => ({
+    middle: (y + (edges[i] ?? y)) / 2,
+    slack: Math.abs(y - (edges[i] ?? y)) / 2 - height / 2 - END_CLEARANCE,
+  }));
+  const points =
+    y1 === y2
+      ? [{ along: 0.5, y: y1 - getLoopHeight(lanes) - height / 2 }]
+      : [0, -0.5, 0.5, -1, 1].flatMap((share) =>
+          bands
+            .filter(({ slack }) => share === 0 || slack > (Math.abs(share) < 1 ? 1.4 : 0.3))
+            .map(({ middle, slack }) => middle + share * slack)
+            .map((y) => ({ along: (y - y1) / (y2 - y1), y })),
+        );
+  const reach = Math.max(0, width / 2 - 1);
+  return (xOf: StepScale): Box[] => {
+    const [x1, x2] = [xOf(arrow.sent.step), xOf(arrow.end.step)];
+    return [0, reach, -reach].flatMap((dx) =>
+      points.map(({ along, y }) => ({
+        x: x1 + along * (x2 - x1) + dx - width / 2,
+        y: y - height / 2,
+        width,
+        height,
+      })),
+    );
+  };
+}

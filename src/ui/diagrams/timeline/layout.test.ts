@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { layoutTimeline } from './layout';
+import type { TimelineArrow, TimelineModel } from './model';
+
+/** Messages back and forth, each sent at the given time and delivered 10 ms later. */
+function createModel(times: number[], slotOf = (_: number) => 'slot 1'): TimelineModel {
+  const arrows = times.map(
+    (time, id): TimelineArrow => ({
+      id,
+      from: id % 2,
+      to: 1 - (id % 2),
+      sent: { step: 2 * id, time },
+      end: { step: 2 * id + 1, time: time + 10 },
+      status: 'delivered',
+      category: 'accept',
+      label: [{ text: `accept ${id}` }, { text: slotOf(id), slot: slotOf(id) }],
+      name: '',
+    }),
+  );
+  const lanes = [0, 1].map((id) => ({ id, name: `S${id}` }));
+  const currentStep = 2 * times.length - 1;
+  return { lanes, arrows, notes: [], spans: [], markers: [], firstStep: 0, currentStep };
+}
+
+const OPTIONS = { width: 50, height: 16, spacing: 'even', zoom: 1, maxStretch: 1 } as const;
+
+test('even spacing gives a 10 ms message room beside a 2 s pause; real time is to scale', () => {
+  const model = createModel([0, 2000]);
+  const widths = (spacing: 'even' | 'time') =>
+    layoutTimeline(model, { ...OPTIONS, spacing }).arrows.map(({ x1, x2 }) => x2 - x1);
+  for (const width of widths('even')) expect(width).toBeGreaterThanOrEqual(3);
+  for (const width of widths('time')) expect(width).toBeCloseTo((48 * 10) / 2010);
+});
+
+test('the oldest messages make way, and all that remain are labelled', () => {
+  const { arrows, labels } = layoutTimeline(createModel([...Array(40).keys()]), OPTIONS);
+  expect(arrows.length).toBeGreaterThan(4);
+  expect(arrows.length).toBeLessThan(40);
+  expect(arrows.at(-1)?.arrow.id).toBe(39);
+  expect(labels).toHaveLength(arrows.length);
+});
+
+test('a single slot is named once in the footnote, several on every arrow', () => {
+  const single = layoutTimeline(createModel([0, 20]), OPTIONS).model;
+  expect([single.footnote, single.arrows[0]?.label.length]).toEqual(['slot 1', 1]);
+  const several = layoutTimeline(
+    createModel([0, 20], (id) => `slot ${id}`),
+    OPTIONS,
+  ).model;
+  expect([several.footnote, several.arrows[0]?.label.length]).toEqual([undefined, 2]);
+});

@@ -1,0 +1,224 @@
+import { bisectLeft, scaleLinear } from 'd3';
+import { getTextWidth, type LaneLayout, layoutLanes } from './geometry';
+import { getLabelRequests, type StepScale } from './labels';
+import type { Label, Moment, TimelineModel, TimelineNote } from './model';
+import {
+  type PlacedArrow,
+  type PlacedLabel,
+  packSteps,
+  placeArrow,
+  placeLabels,
+} from './placement';
+
+/** `even` gives each event the room that its labels need; `time` is to scale. */
+export type Spacing = 'even' | 'time';
+
+export interface LayoutOptions {
+  /** The size of the plot, in em. */
+  readonly width: number;
+  readonly height: number;
+  readonly spacing: Spacing;
+  /** Below 1, more events fit than have room for their labels. */
+  readonly zoom: number;
+  /** How far a few events may be spread to fill the width. */
+  readonly maxStretch: number;
+  /** Fixes the axis of `time` spacing. */
+  readonly timeRange?: readonly [from: number, to: number] | undefined;
+}
+
+export interface TimelineLayout {
+  /** The part of the model that is in view. */
+  readonly model: TimelineModel;
+  readonly lanes: LaneLayout;
+  readonly arrows: readonly PlacedArrow[];
+  readonly labels: readonly PlacedLabel[];
+  readonly ticks: readonly Tick[];
+  readonly xOf: StepScale;
+  /** The last step at or left of `x`. */
+  findStepAt(x: number): number | null;
+}
+
+interface Tick {
+  readonly x: number;
+  readonly text: string;
+}
+
+/** With more steps than this, labels of messages would be unreadable. */
+const MAX_LABELLED_STEPS = 250;
+/** Context is shown only if it leaves this much more room than the labels need. */
+const CONTEXT_SLACK = 1.05;
+const MIN_FILL = 0.65;
+const MAX_REFILL_TRIES = 3;
+
+export function layoutTimeline(whole: TimelineModel, options: LayoutOptions): TimelineLayout {
+  const lanes = layoutLanes(whole.lanes, options.height);
+  const isPacked =
+    options.spacing === 'even' &&
+    options.zoom > 0 &&
+    getMoments(whole).length <= MAX_LABELLED_STEPS;
+  const { model, requests, reserved, xOf } = isPacked
+    ? fitEvenly(whole, lanes, options)
+    : fitLinearly(whole, lanes, options);
+  const moments = getMoments(model);
+  const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
+  const area = { arrows, width: options.width + 0.01, height: lanes.bottom };
+  return {
+    model,
+    lanes,
+    arrows,
+    labels: placeLabels(requests, reserved, xOf, area),
+    ticks: options.spacing === 'time' ? getTimeTicks(model, options) : getStepTicks(model, xOf),
+    xOf,
+    findStepAt: (x) => moments.findLast(({ step }) => xOf(step) <= x)?.step ?? null,
+  };
+}
+
+/** Cuts off the oldest steps until the rest fits with all its labels. */
+function fitEvenly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions) {
+  const room = options.width / options.zoom;
+  const { topicStep = Number.NEGATIVE_INFINITY, currentStep } = whole;
+  function packFrom(firstStep: number) {
+    const model = cutBefore(whole, firstStep);
+    const steps = getMoments(model).map(({ step }) => step);
+    const requests = getLabelRequests(model, lanes);
+    const packing = packSteps(steps, model.arrows, requests, lanes);
+    const getWidthFrom = (step: number, x: number) =>
+      (packing.end - x) * (step < topicStep ? CONTEXT_SLACK : 1) + packing.overhang;
+    const later = steps.filter((step, i) => i > 0 && step > firstStep && step <= currentStep);
+    const nextStep =
+      later.find((step) => getWidthFrom(step, packing.xs.get(step) ?? 0) <= room) ?? later.at(-1);
+    return { ...packing, model, requests, later, nextStep, width: getWidthFrom(firstStep, 0) };
+  }
+  let fit = packFrom(whole.firstStep);
+  let skipped: readonly number[] = [];
+  while (fit.width > room && fit.nextStep !== undefined) {
+    const { later, nextStep } = fit;
+    skipped = later.filter((step) => step < nextStep);
+    fit = packFrom(nextStep);
+  }
+  // A cut can shorten the remaining labels, which makes room for some of the skipped steps.
+  for (let tries = 0; tries < MAX_REFILL_TRIES && fit.width < room * MIN_FILL; tries++) {
+    const count = Math.min(skipped.length, Math.ceil(fit.xs.size / (2 + tries)));
+    const step = skipped[skipped.length - count];
+    if (step === undefined) break;
+    const wider = packFrom(step);
+    if (wider.width > room) continue;
+    fit = wider;
+    skipped = skipped.slice(0, -count);
+  }
+  const { model, requests, xs, labels, end, overhang } = fit;
+  const factor = Math.min(
+    Math.max(1, options.width - overhang) / end,
+    options.maxStretch * options.zoom,
+  );
+  const xOf = (step: number) => factor * (xs.get(step) ?? 0);
+  return { model, requests, xOf, reserved: factor >= 1 ? labels : [] };
+}
+
+/** Shows the whole model, and only those labels that find room. */
+function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions) {
+  const model = cutBefore(whole, whole.firstStep);
+  const moments = getMoments(model);
+  const steps = moments.map(({ step }) => step);
+  const times = new Map(getAllMoments(model).map(({ step, time }) => [step, time]));
+  const timeScale = getTimeScale(model, options);
+  const stepScale = scaleLinear([-1, steps.length], [0, options.width]);
+  const xOf: StepScale =
+    options.spacing === 'time'
+      ? (step) => timeScale(times.get(step) ?? 0)
+      : (step) => stepScale(bisectLeft(steps, step));
+  const requests = getLabelRequests(model, lanes).filter(
+    ({ arrow }) => !arrow || steps.length <= MAX_LABELLED_STEPS,
+  );
+  return { model, requests, xOf, reserved: [] };
+}
+
+/** A span that began earlier gets a note at the left edge, which says what it is. */
+function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
+  const spans = model.spans.filter(({ to }) => to === null || to.step >= firstStep);
+  const earlier = spans.filter(({ from }) => from.step < firstStep);
+  const reminders = model.lanes.flatMap(({ id }): TimelineNote[] => {
+    const own = earlier.filter(({ lane }) => lane === id);
+    const lines = own.map(({ label, kind }) => [
+      { text: label, tone: kind === 'leading' ? ('strong' as const) : ('fault' as const) },
+    ]);
+    return own.length > 0 ? [{ lane: id, at: getEdge(firstStep), lines }] : [];
+  });
+  return moveSingleSlotToFootnote({
+    ...model,
+    firstStep,
+    spans,
+    arrows: model.arrows.filter(({ end }) => end.step >= firstStep),
+    notes: [...reminders, ...model.notes.filter(({ at }) => at.step >= firstStep)],
+    markers: model.markers.filter(({ at }) => at.step >= firstStep),
+  });
+}
+
+function moveSingleSlotToFootnote(model: TimelineModel): TimelineModel {
+  const { arrows, notes, footnote } = model;
+  const labels = [...arrows.map(({ label }) => label), ...notes.flatMap(({ lines }) => lines)];
+  const slots = new Set(labels.flat().flatMap(({ slot }) => slot ?? []));
+  if (slots.size !== 1) return model;
+  const shorten = (label: Label) => label.filter(({ slot }) => slot === undefined);
+  return {
+    ...model,
+    arrows: arrows.map((arrow) => ({ ...arrow, label: shorten(arrow.label) })),
+    notes: notes.map((note) => ({ ...note, lines: note.lines.map(shorten) })),
+    footnote: [...slots, footnote].filter(Boolean).join(' · '),
+  };
+}
+
+const EDGE_OFFSET = 0.01;
+const getEdge = (firstStep: number): Moment => ({
+  step: firstStep - EDGE_OFFSET,
+  time: Number.NEGATIVE_INFINITY,
+  label: '',
+});
+
+const getAllMoments = ({ arrows, notes, markers, spans }: TimelineModel): Moment[] => [
+  ...arrows.flatMap(({ sent, end }) => [sent, end]),
+  ...spans.flatMap(({ from, to }) => (to ? [from, to] : [from])),
+  ...notes.map(({ at }) => at),
+  ...markers.map(({ at }) => at),
+];
+
+/** One for each step in view, in order. */
+function getMoments(model: TimelineModel): Moment[] {
+  const inView = getAllMoments(model).filter(({ step }) => step >= model.firstStep - EDGE_OFFSET);
+  const byStep = new Map(inView.map((moment) => [moment.step, moment]));
+  return [...byStep.values()].sort((a, b) => a.step - b.step);
+}
+
+function getTimeScale(model: TimelineModel, { timeRange, width }: LayoutOptions) {
+  const times = getMoments(model)
+    .map(({ time }) => time)
+    .filter(Number.isFinite);
+  const [from, to] = timeRange ?? [times[0] ?? 0, Math.max(0, ...times)];
+  return scaleLinear([from, Math.max(to, from + 1)], [1, width - 1]).clamp(true);
+}
+
+const TICK_GAP = 7;
+
+const formatTime = (ms: number): string =>
+  ms >= 10_000
+    ? `${Math.round(ms / 10) / 100} s`
+    : `${ms >= 100 ? Math.round(ms) : Math.round(ms * 10) / 10} ms`;
+
+function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
+  const scale = getTimeScale(model, options);
+  return scale.ticks(options.width / TICK_GAP).map((ms) => ({ x: scale(ms), text: `${ms} ms` }));
+}
+
+/** Labels the steps at which time has advanced, as far as there is room. */
+function getStepTicks(model: TimelineModel, xOf: StepScale): Tick[] {
+  const beginsEarlier = model.arrows.some(({ sent }) => sent.step < model.firstStep);
+  const ticks: Tick[] = beginsEarlier ? [{ x: 0.3, text: 'earlier' }] : [];
+  for (const { step, time, label = formatTime(time) } of getMoments(model)) {
+    const last = ticks.at(-1);
+    const x = xOf(step);
+    const hasRoom = !last || x > last.x + getTextWidth(last.text) + 2;
+    if (label && label !== last?.text && hasRoom) ticks.push({ x, text: label });
+  }
+  // In a run that is stepped by hand, time may stand still.
+  return ticks.length > 1 || beginsEarlier ? ticks : [];
+}

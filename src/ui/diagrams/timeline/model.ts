@@ -1,0 +1,112 @@
+import type { MessageCategory } from '../../../paxos/viewModels';
+
+/** A sequence diagram as plain data. Items are listed in the order in which they begin. */
+export interface TimelineModel {
+  readonly lanes: readonly TimelineLane[];
+  readonly arrows: readonly TimelineArrow[];
+  readonly notes: readonly TimelineNote[];
+  readonly spans: readonly TimelineSpan[];
+  readonly markers: readonly TimelineMarker[];
+  /** Earlier steps are outside the diagram. Arrows and spans may still begin there. */
+  readonly firstStep: number;
+  /** If not everything fits, the oldest steps are cut off, but never this one. */
+  readonly currentStep: number;
+  /** Steps before this one are context, shown only if there is room to spare. */
+  readonly topicStep?: number;
+  /** Says what the diagram leaves out. */
+  readonly footnote?: string;
+}
+
+export interface Moment {
+  /** Orders the events. It may be fractional. */
+  readonly step: number;
+  /** In milliseconds. */
+  readonly time: number;
+  /** Shown on the axis instead of the time. */
+  readonly label?: string;
+}
+
+export interface TimelineLane {
+  readonly id: number;
+  readonly name: string;
+  /** A client's lane has no notes, so it gets less room. */
+  readonly isClient?: boolean;
+}
+
+export type Tone =
+  | 'plain'
+  | 'strong'
+  | 'phase-1'
+  | 'phase-2'
+  | 'decided'
+  | 'chosen'
+  | 'fault'
+  | 'cursor';
+
+/** Text, or a value's badge if it has a `look`. */
+export interface LabelPart {
+  readonly text: string;
+  readonly tone?: Tone;
+  readonly look?: number | 'none';
+  /** The slot that this part names. If all in view name the same one, the footnote does instead. */
+  readonly slot?: string;
+}
+
+export type Label = readonly LabelPart[];
+
+export interface TimelineArrow {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly sent: Moment;
+  /** When it arrived, was dropped or is expected. */
+  readonly end: Moment;
+  /** `pending` is in flight or, in an imported trace, logged at one end only. */
+  readonly status: 'delivered' | 'dropped' | 'pending';
+  readonly category: MessageCategory;
+  readonly label: Label;
+  /** Why it was dropped. */
+  readonly dropLabel?: string;
+  /** The accessible name. */
+  readonly name: string;
+  readonly tooltip?: string;
+}
+
+/** A change of state, written beside the lane. Without lines it is only a dot. */
+export interface TimelineNote {
+  readonly lane: number;
+  readonly at: Moment;
+  readonly lines: readonly Label[];
+  readonly isCrash?: boolean;
+}
+
+/** A period in the life of a server. `to` is null while it lasts. */
+export interface TimelineSpan {
+  readonly lane: number;
+  readonly kind: 'crashed' | 'paused' | 'leading' | 'cut-off';
+  readonly from: Moment;
+  readonly to: Moment | null;
+  /** Shown if the span began before the visible part. */
+  readonly label: string;
+}
+
+/** A line across all lanes. */
+export interface TimelineMarker {
+  readonly kind: 'cursor' | 'network' | 'bug' | 'violation';
+  readonly at: Moment;
+  readonly label: string;
+  readonly tooltip?: string;
+}
+
+const CATEGORY_TONES: Partial<Record<MessageCategory, Tone>> = {
+  prepare: 'phase-1',
+  promise: 'phase-1',
+  accept: 'phase-2',
+  accepted: 'phase-2',
+  decided: 'decided',
+  ack: 'decided',
+  reject: 'fault',
+};
+
+export const getArrowTone = ({ category }: TimelineArrow): Tone =>
+  CATEGORY_TONES[category] ?? 'plain';

@@ -1,0 +1,196 @@
+import type { Box } from '../../../lib/geometry';
+import {
+  boxesOverlap,
+  getArrowSegment,
+  getLabelWidth,
+  type LaneLayout,
+  type Segment,
+  segmentCrossesBox,
+} from './geometry';
+import { hasInlineNotes, type LabelRequest, type StepScale } from './labels';
+import type { TimelineArrow } from './model';
+
+export interface PlacedArrow extends Segment {
+  readonly arrow: TimelineArrow;
+}
+
+export interface PlacedLabel {
+  readonly request: LabelRequest;
+  readonly box: Box;
+  /** Which of the request's candidates `box` is. */
+  readonly candidate: number;
+}
+
+interface Obstacles {
+  readonly labels: readonly PlacedLabel[];
+  readonly arrows: readonly PlacedArrow[];
+  readonly width: number;
+  readonly height: number;
+}
+
+export const placeArrow = (
+  arrow: TimelineArrow,
+  xOf: StepScale,
+  lanes: LaneLayout,
+): PlacedArrow => ({
+  arrow,
+  ...getArrowSegment(arrow, xOf(arrow.sent.step), xOf(arrow.end.step), lanes),
+});
+
+/** The free position that covers the fewest unrelated arrows; null if none is free. */
+function findPosition(request: LabelRequest, xOf: StepScale, obstacles: Obstacles) {
+  let best: (PlacedLabel & { crossings: number }) | null = null;
+  const candidates = request.getCandidates(xOf);
+  const left = Math.min(...candidates.map(({ x }) => x)) - 1;
+  const right = Math.max(...candidates.map(({ x, width }) => x + width)) + 1;
+  const labels = obstacles.labels.filter(({ box }) => box.x < right && box.x + box.width > left);
+  const arrows = obstacles.arrows.filter(({ x1, x2 }) => x1 < right && x2 > left);
+  for (const [candidate, box] of candidates.entries()) {
+    if (box.x < 0 || box.x + box.width > obstacles.width) continue;
+    if (box.y < 0 || box.y + box.height > obstacles.height) continue;
+    if (labels.some((other) => boxesOverlap(box, other.box))) continue;
+    if (request.kind === 'arrow' && arrows.some((one) => coversTip(box, one))) continue;
+    let crossings = 0;
+    for (const placed of arrows)
+      if (segmentCrossesBox(placed, box)) crossings += getCrossingCost(request, placed.arrow);
+    if (!best || crossings < best.crossings) best = { request, box, candidate, crossings };
+    if (crossings === 0) break;
+  }
+  return best;
+}
+
+const coversTip = (box: Box, { x2, y2 }: Segment): boolean =>
+  boxesOverlap(box, { x: x2 - 0.2, y: y2 - 0.4, width: 0.3, height: 0.8 });
+
+/** Covering another arrow of the same broadcast is nearly harmless: the label fits it too. */
+function getCrossingCost({ arrow: own }: LabelRequest, other: TimelineArrow): number {
+  if (own === other) return 0;
+  return own?.category === other.category && (own.from === other.from || own.to === other.to)
+    ? 0.1
+    : 1;
+}
+
+/** An arrow neither ends under a label nor seems to pass through the tip of another arrow. */
+function isDistinct(
+  arrow: Segment,
+  others: readonly Segment[],
+  labels: readonly PlacedLabel[],
+): boolean {
+  const passesThrough = ({ x2, y2 }: Segment) =>
+    (y2 - arrow.y1) * (y2 - arrow.y2) < 0 &&
+    segmentCrossesBox(arrow, { x: x2 - 0.5, y: y2 - 0.1, width: 1, height: 0.2 });
+  return (
+    !others.some(passesThrough) &&
+    !labels.some(({ request, box }) => request.kind === 'arrow' && coversTip(box, arrow))
+  );
+}
+
+const MIN_STEP_GAP = 0.6;
+const MIN_GAP_ON_LANE = 1.3;
+const MIN_ARROW_WIDTH = 3;
+/** An arrow is at least this share of its label's width, so that the label stays near it. */
+const MIN_SHARE_OF_LABEL = 0.6;
+/** A step moves right until its labels find room, and a little further to keep them off arrows. */
+const MAX_SHIFT_FOR_ARROWS = 3;
+const SHIFTS = [1, 2, 3, 4.5, 6, 8, 11, 15, 22];
+
+export interface Packing {
+  readonly xs: ReadonlyMap<number, number>;
+  readonly labels: readonly PlacedLabel[];
+  /** The position of the last step, and how far labels extend beyond it. */
+  readonly end: number;
+  readonly overhang: number;
+}
+
+/** Puts each step as far left as its labels allow. Anything before the first step is at 0. */
+export function packSteps(
+  steps: readonly number[],
+  arrows: readonly TimelineArrow[],
+  requests: readonly LabelRequest[],
+  lanes: LaneLayout,
+): Packing {
+  const xs = new Map<number, number>();
+  const xOf = (step: number) => xs.get(step) ?? 0;
+  const labels: PlacedLabel[] = [];
+  const placedArrows: PlacedArrow[] = [];
+  const laneEnds = new Map<number, number>();
+  let x = 0;
+  for (const step of steps) {
+    const ending = arrows.filter(({ end }) => end.step === step);
+    const due = requests.filter((request) => request.step === step && !request.isRepeat);
+    const touched = [
+      ...ending.map(({ to }) => to),
+      ...arrows.filter(({ sent }) => sent.step === step).map(({ from }) => from),
+      ...due.flatMap(({ note }) => note?.lane ?? []),
+    ];
+    const leftmost = Math.max(
+      x + MIN_STEP_GAP,
+      ...touched.map((lane) => laneEnds.get(lane) ?? 0),
+      ...ending.map(({ sent }) => xOf(sent.step) + MIN_ARROW_WIDTH),
+      ...due.map(({ kind, arrow, rows }) =>
+        kind === 'arrow' && arrow
+          ? xOf(arrow.sent.step) + MIN_SHARE_OF_LABEL * Math.max(...rows.map(getLabelWidth))
+          : 0,
+      ),
+    );
+    const tryAt = (shift: number) => {
+      xs.set(step, leftmost + shift);
+      const nearby = [...placedArrows, ...ending.map((arrow) => placeArrow(arrow, xOf, lanes))];
+      const obstacles = {
+        labels: [...labels],
+        arrows: nearby,
+        width: Infinity,
+        height: lanes.bottom,
+      };
+      let isClean = nearby
+        .slice(placedArrows.length)
+        .every((arrow) => isDistinct(arrow, placedArrows, labels));
+      for (const request of due) {
+        const position = findPosition(request, xOf, obstacles);
+        if (position) obstacles.labels.push(position);
+        if (position && position.crossings >= 1) isClean = false;
+      }
+      return { shift, isClean, added: obstacles.labels.slice(labels.length) };
+    };
+    let best = tryAt(0);
+    for (const shift of SHIFTS) {
+      const isComplete = best.added.length === due.length;
+      if (isComplete && (best.isClean || shift > best.shift + MAX_SHIFT_FOR_ARROWS)) break;
+      const next = tryAt(shift);
+      const gain = next.added.length - best.added.length;
+      if (gain > 0 || (gain === 0 && next.isClean && !best.isClean)) best = next;
+    }
+    x = leftmost + best.shift;
+    xs.set(step, x);
+    labels.push(...best.added);
+    placedArrows.push(...ending.map((arrow) => placeArrow(arrow, xOf, lanes)));
+    for (const lane of touched) laneEnds.set(lane, x + MIN_GAP_ON_LANE);
+    for (const { request, box } of best.added)
+      if (request.note && hasInlineNotes(lanes))
+        laneEnds.set(request.note.lane, box.x + box.width + MIN_STEP_GAP);
+  }
+  const width = Math.max(x + MIN_STEP_GAP, ...labels.map(({ box }) => box.x + box.width));
+  return { xs, labels, end: x, overhang: width - x };
+}
+
+/**
+ * Places the labels once all arrows are known. Each `reserved` position stays free until its own
+ * label has moved, so no label loses its place to another.
+ */
+export function placeLabels(
+  requests: readonly LabelRequest[],
+  reserved: readonly PlacedLabel[],
+  xOf: StepScale,
+  area: Omit<Obstacles, 'labels'>,
+): PlacedLabel[] {
+  let labels = reserved.map((label) => ({
+    ...label,
+    box: label.request.getCandidates(xOf)[label.candidate] ?? label.box,
+  }));
+  for (const request of requests) {
+    labels = labels.filter((label) => label.request !== request);
+    const position = findPosition(request, xOf, { ...area, labels });
+    if (position && !(request.isRepeat && position.crossings > 0)) labels.push(position);
+  }
+  return labels;
+}
