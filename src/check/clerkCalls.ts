@@ -39,13 +39,16 @@ export function recordClerkStep(
   const [before, after] = [step.before.context, step.after.context];
   if (before.operation?.id === after.operation?.id) {
     return after.operation && before.attempt !== after.attempt
-      ? withAttempt(calls, after, step.at)
+      ? updateCall(calls, after.operation, (call) => withAttempt(call, after, step.at))
       : calls;
   }
-  const returned = before.operation ? withReturn(calls, before.operation, step) : calls;
-  return after.operation
-    ? withAttempt([...returned, createCall(after.operation, step.at)], after, step.at)
-    : returned;
+  const returned = (call: ClerkCall) => withReturn(call, step);
+  if (!after.operation) return updateCall(calls, before.operation, returned);
+  // The list can be long, so it is copied only once.
+  const next = calls.concat(withAttempt(createCall(after.operation, step.at), after, step.at));
+  const index = findCallIndex(next, before.operation);
+  if (index >= 0) next[index] = returned(next[index] as ClerkCall);
+  return next;
 }
 
 function createCall(operation: KvOperation, at: Micros): ClerkCall {
@@ -59,40 +62,31 @@ function createCall(operation: KvOperation, at: Micros): ClerkCall {
   };
 }
 
-function withAttempt(
-  calls: readonly ClerkCall[],
-  clerk: ClerkContext,
-  at: Micros,
-): readonly ClerkCall[] {
-  const servers = getTargetServers(clerk);
-  return updateCall(calls, clerk.operation as KvOperation, (call) => ({
-    ...call,
-    tries: [...call.tries, { servers, at }],
-  }));
+function withAttempt(call: ClerkCall, clerk: ClerkContext, at: Micros): ClerkCall {
+  return { ...call, tries: [...call.tries, { servers: getTargetServers(clerk), at }] };
 }
 
-function withReturn(
-  calls: readonly ClerkCall[],
-  operation: KvOperation,
-  { at, reply }: ClerkStep,
-): readonly ClerkCall[] {
-  return updateCall(calls, operation, (call) => {
-    return {
-      ...call,
-      returnedAt: at,
-      result: reply?.result ?? null,
-      answeredBy: reply?.from ?? null,
-    };
-  });
+function withReturn(call: ClerkCall, { at, reply }: ClerkStep): ClerkCall {
+  return {
+    ...call,
+    returnedAt: at,
+    result: reply?.result ?? null,
+    answeredBy: reply?.from ?? null,
+  };
+}
+
+function findCallIndex(calls: readonly ClerkCall[], operation: KvOperation | null): number {
+  if (!operation) return -1;
+  // Open calls are near the end.
+  return calls.findLastIndex(({ clerk, id }) => clerk === operation.clerk && id === operation.id);
 }
 
 function updateCall(
   calls: readonly ClerkCall[],
-  { clerk, id }: Pick<KvOperation, 'clerk' | 'id'>,
+  operation: KvOperation | null,
   change: (call: ClerkCall) => ClerkCall,
 ): readonly ClerkCall[] {
-  // Open calls are near the end.
-  const index = calls.findLastIndex((call) => call.clerk === clerk && call.id === id);
+  const index = findCallIndex(calls, operation);
   return index < 0 ? calls : calls.with(index, change(calls[index] as ClerkCall));
 }
 

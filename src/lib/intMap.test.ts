@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
+  changedKeys,
   deleteKeysBelow,
   emptyIntMap,
   findLastKey,
@@ -103,4 +104,23 @@ test('an update shares all untouched chunks', () => {
   );
   const next = setAt(map, 20, -1);
   expect(next.chunks.map((chunk, i) => chunk === map.chunks[i])).toEqual([true, false, true, true]);
+});
+
+test('changedKeys compares any two versions, however many updates lie between them', () => {
+  const update = fc.tuple(fc.constantFrom(0, 0, 0, 2), fc.nat(120));
+  fc.assert(
+    fc.property(fc.array(update, { maxLength: 30, size: 'max' }), (updates) => {
+      const empty = emptyIntMap<number>();
+      const versions = [empty];
+      const keys = [...new Set(updates.map(([, key]) => key))].sort((a, b) => a - b);
+      for (const [back, key] of updates) {
+        const latest = setAt(versions.at(-1 - back) ?? empty, key, versions.length);
+        expect(versions.map((old) => changedKeys(old, latest))).toEqual(
+          versions.map((old) => keys.filter((at) => getAt(old, at) !== getAt(latest, at))),
+        );
+        versions.push(latest);
+      }
+    }),
+    { seed: 1, numRuns: 30 },
+  );
 });

@@ -46,6 +46,7 @@ export function setAt<T>(map: IntMap<T>, key: number, value: T): IntMap<T> {
   const index = findChunk(map.chunks, base);
   const present = map.chunks[index];
   const chunks = map.chunks.slice();
+  rememberUpdate({ before: map.chunks, after: chunks, index });
   if (present?.base !== base) {
     const items: (T | null)[] = new Array(CHUNK_SIZE).fill(null);
     items[key - base] = value;
@@ -127,7 +128,8 @@ export function changedKeys<T>(
 ): number[] {
   const keys: number[] = [];
   if (oldChunks === newChunks) return keys;
-  for (let i = 0, j = 0; i < oldChunks.length || j < newChunks.length; ) {
+  const shared = countSharedChunks(oldChunks, newChunks);
+  for (let i = shared, j = shared; i < oldChunks.length || j < newChunks.length; ) {
     const [a, b] = [oldChunks[i], newChunks[j]];
     const base = Math.min(a?.base ?? Number.POSITIVE_INFINITY, b?.base ?? Number.POSITIVE_INFINITY);
     const [isInA, isInB] = [a?.base === base, b?.base === base];
@@ -146,4 +148,42 @@ function collectChangedKeys<T>(
 ): void {
   for (let i = 0; i < CHUNK_SIZE; i++)
     if ((a?.items[i] ?? null) !== (b?.items[i] ?? null)) keys.push(base + i);
+}
+
+type ChunkList = readonly Chunk<unknown>[];
+
+/** One call of {@link setAt}, which left the chunks below `index` unchanged. */
+interface Update {
+  readonly before: ChunkList;
+  readonly after: ChunkList;
+  readonly index: number;
+}
+
+/**
+ * A ring buffer of the latest updates. The checks compare a map with its version before the
+ * current step many times, and this spares them a scan of the whole log.
+ */
+const recentUpdates: Update[] = [];
+const MAX_RECENT_UPDATES = 16;
+let nextUpdate = 0;
+
+function rememberUpdate(update: Update): void {
+  recentUpdates[nextUpdate] = update;
+  nextUpdate = (nextUpdate + 1) % MAX_RECENT_UPDATES;
+}
+
+/** A number of leading chunks that both lists share. There may be more. */
+function countSharedChunks(before: ChunkList, after: ChunkList): number {
+  let version = after;
+  let lowestChanged = after.length;
+  for (let age = 1; age <= recentUpdates.length; age++) {
+    const update = recentUpdates.at(nextUpdate - age) as Update;
+    if (update.after !== version) continue;
+    version = update.before;
+    lowestChanged = Math.min(lowestChanged, update.index);
+    if (version === before) return lowestChanged;
+  }
+  let shared = 0;
+  while (shared < before.length && before[shared] === after[shared]) shared++;
+  return shared;
 }

@@ -25,8 +25,15 @@ export function isJsonEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
+  if (Array.isArray(a)) return areArraysEqual(a, b as unknown[]);
   const [left, right] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
   for (const key in left) if (!isJsonEqual(left[key], right[key])) return false;
   for (const key in right) if (right[key] !== undefined && left[key] === undefined) return false;
+  return true;
+}
+
+function areArraysEqual(a: readonly unknown[], b: readonly unknown[]): boolean {
+  const length = Math.max(a.length, b.length);
+  for (let i = 0; i < length; i++) if (a[i] !== b[i] && !isJsonEqual(a[i], b[i])) return false;
   return true;
 }

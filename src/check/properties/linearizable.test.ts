@@ -5,7 +5,8 @@ import type { ClerkCall } from '../clerkCalls';
 import { toLinearizabilityHistory } from '../clerkCalls';
 import { checkLinearizability } from '../linearizability/check';
 import { createInitialFacts } from '../recordFacts';
-import { getHistoryTail, linearizableProperty } from './linearizable';
+import { getHistoryTail } from './historyTail';
+import { linearizableProperty } from './linearizable';
 
 // Single-key histories, checked return by return as in a run, and then as a whole.
 
@@ -89,7 +90,7 @@ test('is violated at exactly the return that makes the history non-linearizable,
         const verdict = linearizableProperty.check(step, facts);
         const expected = checkLinearizability(toLinearizabilityHistory(calls)).verdict;
         expect(verdict === null).toBe(expected === 'linearizable');
-        if (getHistoryTail(calls).calls.length < calls.length) cut++;
+        if (getHistoryTail(calls, 'k').length < calls.length) cut++;
         // Nothing is checked after the first violation.
         if (verdict) {
           broken++;

@@ -5,6 +5,7 @@ import { type ClerkCall, isClerk, toLinearizabilityHistory } from '../clerkCalls
 import { checkLinearizability } from '../linearizability/check';
 import type { PutOperation } from '../linearizability/history';
 import { type GhostFacts, getFirstChosenSlot } from '../recordFacts';
+import { createHistoryTailReader, getHistoryTail } from './historyTail';
 import type { SafetyProperty } from './property';
 
 /** Search budget per check. If it runs out, no violation is reported. */
@@ -15,6 +16,8 @@ const MAX_STEPS = 20_000;
  * cheap.
  */
 const MAX_RETURNS_ALWAYS_CHECKED = 25;
+
+const readHistoryTail = createHistoryTailReader();
 
 /**
  * Checked whenever a call returns, using only that key's calls since it was last quiescent. Keys
@@ -32,7 +35,7 @@ export const linearizableProperty: SafetyProperty = {
     return returned && checkReturn(returned, facts);
   },
   prove(_step, facts, { key }: RuleFacts) {
-    const { calls } = getHistoryTail(facts.calls.filter((call) => call.key === key));
+    const calls = getHistoryTail(facts.calls, key as string).getCalls();
     return { calls: calls.map(({ clerk, id }) => ({ clerk, id })) };
   },
 };
@@ -52,13 +55,13 @@ function returnedIn(
 
 function checkReturn(returned: ClerkCall, facts: GhostFacts): RuleFacts | null {
   const { key } = returned;
-  const { held, calls } = getHistoryTail(facts.calls.filter((call) => call.key === key));
-  const open = calls.filter(({ returnedAt }) => returnedAt === null).length;
-  const returns = calls.length - open;
+  const { held, length, open, getCalls } = readHistoryTail(facts.calls, returned);
+  const returns = length - open;
   // A write without a result can always be placed at its return.
   if (returned.op !== 'get' && !returned.result && returns <= MAX_RETURNS_ALWAYS_CHECKED)
     return null;
   if (open > 0 && returns % Math.ceil(returns / MAX_RETURNS_ALWAYS_CHECKED) > 0) return null;
+  const calls = getCalls();
   if (isValidOrder(sortByLogOrder(calls, facts), held)) return null;
   const first = held === null ? [] : [createInitialPut(calls, held)];
   const answer = checkLinearizability([...first, ...toLinearizabilityHistory(calls)], {
@@ -103,42 +106,6 @@ function isValidOrder(order: readonly ClerkCall[] | null, held: string | null): 
     if (hasResult && result !== text && (result !== '' || text !== null)) return false;
   }
   return order !== null;
-}
-
-interface HistoryTail {
-  /** The key's value before these calls, or null if unwritten. */
-  readonly held: string | null;
-  readonly calls: readonly ClerkCall[];
-}
-
-/**
- * The calls after the last non-overlapping call that determines the key's value. Everything earlier
- * precedes them in every order and matters only through that value.
- */
-export function getHistoryTail(all: readonly ClerkCall[]): HistoryTail {
-  const calls = [...all].sort((a, b) => a.calledAt - b.calledAt);
-  let [from, held, known]: [number, string | null, string | null | undefined] = [0, null, null];
-  let latest = Number.NEGATIVE_INFINITY;
-  calls.forEach((call, i) => {
-    const end = call.returnedAt ?? Number.POSITIVE_INFINITY;
-    const next = calls[i + 1]?.calledAt ?? Number.POSITIVE_INFINITY;
-    const isAlone = latest < call.calledAt && end < next;
-    latest = Math.max(latest, end);
-    known = isAlone ? getValueAfter(call, known) : undefined;
-    // Never cut off the last call, or nothing would be left to check.
-    if (known !== undefined && i < calls.length - 1) [from, held] = [i + 1, known];
-  });
-  return { held, calls: calls.slice(from) };
-}
-
-/** The key's value after a non-overlapping call; undefined if unknown. */
-function getValueAfter(
-  { op, value, result }: ClerkCall,
-  before: string | null | undefined,
-): string | null | undefined {
-  if (op === 'put') return value;
-  if (op === 'get') return result;
-  return result || (before === undefined ? undefined : (before ?? '') + value);
 }
 
 /** A synthetic put that precedes all these calls. */

@@ -11,7 +11,7 @@ import { decodeOperation } from '../../paxos/kv';
 import { NO_OP } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { getProtocol, getProtocolOf, PROTOCOL_NAMES } from '../../protocols/registry';
-import type { Address } from '../../sim/address';
+import { type Address, CLERK_ADDRESS_BASE } from '../../sim/address';
 import { findServer, type SimNode } from '../../sim/world';
 import { isClerk } from '../clerkCalls';
 import { type GhostFacts, getFirstChosenSlot, type SlotFacts } from '../recordFacts';
@@ -220,7 +220,7 @@ const clerkRetried: SometimesProperty = {
     event.type === 'fire' &&
     node !== null &&
     isClerk(node) &&
-    calls.some(({ clerk, tries }) => clerk === node && tries.length > 1),
+    (calls.findLast(({ clerk }) => clerk === node)?.tries.length ?? 0) > 1,
 };
 
 const overlapped: SometimesProperty = {
@@ -228,15 +228,11 @@ const overlapped: SometimesProperty = {
   says: 'Two calls on one key were under way at once.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
-  holds({ outcome: { node } }, { calls }) {
+  holds({ outcome: { node }, after }) {
     if (node === null || !isClerk(node)) return false;
-    const own = calls.findLast(({ clerk, returnedAt }) => clerk === node && returnedAt === null);
-    return (
-      own !== undefined &&
-      calls.some(
-        ({ clerk, key, returnedAt }) => clerk !== node && key === own.key && returnedAt === null,
-      )
-    );
+    const keys = after.clerks.map(({ state }) => state?.context.operation?.key);
+    const own = keys[node - CLERK_ADDRESS_BASE - 1];
+    return own !== undefined && keys.indexOf(own) !== keys.lastIndexOf(own);
   },
 };
 

@@ -1,3 +1,4 @@
+import { binarySearchFirst } from '../../lib/binarySearch';
 import type { Address } from '../../sim/address';
 import type { KvOperation } from './operation';
 
@@ -29,14 +30,19 @@ export interface KvState {
 
 export const EMPTY_KV_STATE: KvState = { database: [], sessions: [] };
 
+/** The index of the key, or the index at which to insert it. */
+function findKeyIndex(database: KvDatabase, key: string): number {
+  return binarySearchFirst(database.length, (i) => (database[i]?.[0] as string) >= key);
+}
+
 export function lookUpKey(database: KvDatabase, key: string): string | null {
-  return database.find(([present]) => present === key)?.[1] ?? null;
+  const entry = database[findKeyIndex(database, key)];
+  return entry?.[0] === key ? entry[1] : null;
 }
 
 function write(database: KvDatabase, key: string, value: string): KvDatabase {
-  const index = database.findIndex(([present]) => present >= key);
+  const index = findKeyIndex(database, key);
   const entry = [key, value] as const;
-  if (index < 0) return [...database, entry];
   return database[index]?.[0] === key
     ? database.with(index, entry)
     : database.toSpliced(index, 0, entry);

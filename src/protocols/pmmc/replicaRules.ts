@@ -1,5 +1,6 @@
 import type { IntMap } from '../../lib/intMap';
 import { deleteKeysBelow, emptyIntMap, findLastKey, getAt, lastKey, setAt } from '../../lib/intMap';
+import { createValueIndex, type ValueIndex } from '../../lib/valueIndex';
 import { decodeReconfiguration } from '../../paxos/reconfiguration';
 import { NO_OP, type Value } from '../../paxos/value';
 import type { Effect } from '../../sim/actor';
@@ -108,14 +109,14 @@ export function isDuplicateCommand(
 ): boolean {
   if (value === NO_OP || !rules.isIdentifiedByText(value)) return false;
   if (replica.requests.includes(value) || containsValue(replica.proposals, value)) return true;
-  return decodeReconfiguration(value) === null && containsValue(replica.decisions, value);
+  return decodeReconfiguration(value) === null && findDecidedSlot(replica, value) >= 0;
 }
 
 /** Whether a command that lost its slot no longer needs another. */
-function isSettled({ decisions, configurations }: ReplicaContext, value: Value): boolean {
+function isSettled(replica: ReplicaContext, value: Value): boolean {
   const wanted = decodeReconfiguration(value);
-  if (!wanted) return value === NO_OP || containsValue(decisions, value);
-  const latest = configurations.at(-1) as PmmcConfiguration;
+  if (!wanted) return value === NO_OP || findDecidedSlot(replica, value) >= 0;
+  const latest = replica.configurations.at(-1) as PmmcConfiguration;
   return hasSameMembers(latest, { ...latest, ...wanted });
 }
 
@@ -161,8 +162,8 @@ export function request(
   return propose(rules, { ...replica, requests: [...replica.requests, value] }, outbox);
 }
 
-export function ignoreRequest({ decisions }: ReplicaContext, { value }: RequestEvent): Update {
-  const slot = findLastKey(decisions, (decided) => decided === value);
+export function ignoreRequest(replica: ReplicaContext, { value }: RequestEvent): Update {
+  const slot = findDecidedSlot(replica, value);
   return { outbox: [explain('replica.ignoreRequest', { value, slot })] };
 }
 
@@ -361,5 +362,24 @@ function reconfigure(
   return { ...replica, configurations };
 }
 
-const containsValue = (map: ReplicaContext['decisions'], value: Value) =>
+const containsValue = (map: ReplicaContext['proposals'], value: Value) =>
   findLastKey(map, (held) => held === value) >= 0;
+
+/** Short logs, such as the explorer's, are faster to scan than to index. */
+const MIN_INDEXED_DECISIONS = 64;
+
+/**
+ * A cache, kept out of the replica's state because that is digested. Decisions are never deleted,
+ * so all later versions of one replica's log share its first chunk.
+ */
+const decisionIndexes = new WeakMap<object, ValueIndex<Value>>();
+
+/** The highest slot in which the replica knows the value to be decided, or -1. */
+function findDecidedSlot({ decisions }: ReplicaContext, value: Value): number {
+  const [firstChunk] = decisions.chunks;
+  if (!firstChunk || decisions.size < MIN_INDEXED_DECISIONS)
+    return findLastKey(decisions, (decided) => decided === value);
+  const find = decisionIndexes.get(firstChunk) ?? createValueIndex<Value>();
+  decisionIndexes.set(firstChunk, find);
+  return find(decisions, value);
+}

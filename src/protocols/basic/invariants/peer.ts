@@ -207,17 +207,11 @@ function otherChanged(
   after: IntMap<PaxosInstance>,
   seq: number,
 ): number | null {
-  if (before === after) return null;
-  for (const chunk of after.chunks) {
-    // Unmodified chunks are shared.
-    if (before.chunks.includes(chunk)) continue;
-    for (let i = 0; i < chunk.items.length; i++) {
-      const acceptor = chunk.items[i]?.acceptor;
-      const key = chunk.base + i;
-      if (acceptor && key !== seq && acceptor !== getAt(before, key)?.acceptor) return key;
-    }
-  }
-  return null;
+  const other = changedKeys(before, after).find((key) => {
+    const acceptor = getAt(after, key)?.acceptor;
+    return acceptor && key !== seq && acceptor !== getAt(before, key)?.acceptor;
+  });
+  return other ?? null;
 }
 
 const statusFinalProperty = peerProperty(

@@ -101,7 +101,7 @@ const commandValidityProperty = leaderServerProperty(
 );
 
 function wasSubmitted(value: Value, { commands, calls }: GhostFacts): boolean {
-  if (value === NO_OP || commands.includes(value)) return true;
+  if (value === NO_OP || commands.lastIndexOf(value) >= 0) return true;
   const operation = decodeOperation(value);
   const call = calls.findLast((known) => isSameOperation(operation, known));
   return call !== undefined && encodeOperation(call) === value;
