@@ -20,6 +20,10 @@ export function printReport(lines: readonly Measurement[], job?: number): void {
     verdict(reached, target, atMost),
     ...(job === undefined ? [] : [inJobs(reached, unit, job)]),
   ]);
+  printTable(heads, rows);
+}
+
+export function printTable(heads: readonly string[], rows: readonly (readonly string[])[]): void {
   const widths = heads.map((_, i) =>
     Math.max(...[heads, ...rows].map((row) => row[i]?.length ?? 0)),
   );
@@ -43,6 +47,6 @@ function verdict(reached: number, target: number | undefined, atMost = false): s
   return (atMost ? reached <= target : reached >= target) ? 'reached' : 'missed';
 }
 
-function show(n: number): string {
-  return n >= 100 ? Math.round(n).toLocaleString('en') : n.toPrecision(2);
+export function show(n: number): string {
+  return n >= 100 ? Math.round(n).toLocaleString('en') : n.toPrecision(n >= 1 && n < 2 ? 3 : 2);
 }

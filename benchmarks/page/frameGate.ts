@@ -72,11 +72,11 @@ function gate(frameMs: number): void {
         eventIndex,
       );
       slider.dispatchEvent(new Event('input', { bubbles: true }));
-      // The thumb follows the pointer at once; the event label shows what has been rendered.
-      const drawn = `event ${eventIndex}`;
+      // The thumb follows the pointer at once; the value text shows what has been rendered.
+      const drawn = `Event ${eventIndex} of `;
       for (let i = 0; i < max; i++) {
         await this.drawOne();
-        if (document.querySelector('.playback-jump')?.textContent === drawn) return;
+        if (slider.getAttribute('aria-valuetext')?.startsWith(drawn)) return;
       }
       throw new Error(`event ${eventIndex} was not reached`);
     },

@@ -1,0 +1,103 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { chromium } from 'playwright-core';
+import { serve } from '../bin/servePage.mjs';
+import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
+import { buildPage } from '../scripts/build/build.mjs';
+import { decodeScenario } from '../src/scenario/format';
+import { runToVerdict } from '../src/scenario/verdict';
+import { comparePlayback } from './page/comparison';
+import { openPlaybackDriver } from './page/playbackDriver';
+import { printTable, show } from './report';
+
+const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N]
+
+Compares this build's sandbox with the #view=bench layout of the build in OTHER_DIST.
+  --dist FOLDER  use this existing build instead of building the page
+  --samples N    measurements of each action (default 20)`;
+
+const CLERKS = ['C1', 'C2', 'C3'];
+const CALLS_PER_CLERK = 170;
+
+/** About 10,000 events: five servers, a stable leader and three busy clerks. */
+const LONG_SCENARIO = JSON.stringify({
+  format: 'paxoscope/1',
+  title: 'Long run',
+  cluster: { protocol: 'multi', edition: 2, peers: 5, clerks: CLERKS.length },
+  script: [
+    ...CLERKS.map((clerk) => ({
+      repeat: {
+        times: CALLS_PER_CLERK,
+        as: 'i',
+        script: [{ call: { clerk, op: 'put', key: clerk, value: '$i' } }],
+      },
+    })),
+    {
+      until: {
+        when: { all: CLERKS.map((clerk) => ({ waiting: { clerk, value: false } })) },
+        within: 600_000,
+      },
+    },
+  ],
+});
+
+const SCENARIOS = {
+  opening: readFileSync(new URL('../public/scenarios/opening.json', import.meta.url), 'utf8'),
+  'long run': LONG_SCENARIO,
+};
+
+function fail(reason: string): never {
+  console.error(`${reason}\n\n${USAGE}`);
+  process.exit(2);
+}
+
+function readArguments() {
+  try {
+    const { values, positionals } = parseArgs({
+      allowPositionals: true,
+      options: { dist: { type: 'string' }, samples: { type: 'string', default: '20' } },
+    });
+    const [otherDist, ...extra] = positionals;
+    const samples = Number(values.samples);
+    if (otherDist === undefined || extra.length > 0) fail('Expected one folder to compare with.');
+    if (!Number.isInteger(samples) || samples < 1) fail('--samples must be a positive integer.');
+    for (const folder of [otherDist, values.dist ?? otherDist])
+      if (!existsSync(join(folder, 'index.html'))) fail(`${folder} contains no index.html.`);
+    return { otherDist, ownDist: values.dist, samples };
+  } catch (error) {
+    return fail((error as Error).message);
+  }
+}
+
+function countEvents(scenario: string): number {
+  const decoded = decodeScenario(scenario);
+  if (!decoded.ok) throw new Error(decoded.reason);
+  return runToVerdict(decoded.scenario).events;
+}
+
+const { otherDist, ownDist, samples } = readArguments();
+const ownAddress = await serve(ownDist ?? (await buildPage()));
+const otherAddress = await serve(otherDist);
+const browser = await chromium.launch(launchOptions(recordedBrowser()));
+for (const [name, scenario] of Object.entries(SCENARIOS)) {
+  const length = countEvents(scenario);
+  const pages = await Promise.all([
+    openPlaybackDriver(browser, { address: ownAddress, view: 'sandbox', scenario, length }),
+    openPlaybackDriver(browser, { address: otherAddress, view: 'bench', scenario, length }),
+  ]);
+  const metrics = await comparePlayback(pages, length, samples);
+  printTable(
+    [`${name}, ${length} events`, 'this build', 'other build', 'ratio'],
+    metrics.map(({ what, values: [own, other] }) => [
+      what,
+      show(own),
+      show(other),
+      other === 0 ? '' : (own / other).toFixed(2),
+    ]),
+  );
+  console.log('');
+  for (const page of pages) await page.close();
+}
+await browser.close();
+process.exit();

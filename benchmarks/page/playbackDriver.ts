@@ -1,0 +1,87 @@
+import type { Browser } from 'playwright-core';
+import { closeFrameGate, installFrameGate } from './frameGate';
+import type { CpuMs } from './meter';
+
+/** Drives the playback bar of any build by its accessible names, one frame at a time. */
+export interface PlaybackDriver {
+  getEventIndex(): Promise<number>;
+  /** Clicks a button of the playback bar, and renders until the page has settled. */
+  click(name: 'Step' | 'Play' | 'Pause'): Promise<CpuMs>;
+  /** Moves the slider, and renders until the page has settled. */
+  clickSlider(eventIndex: number): Promise<CpuMs>;
+  /** Presses the mouse button on the slider, runs `drag`, and releases the button. */
+  whileDragging<T>(drag: () => Promise<T>): Promise<T>;
+  /** Moves the slider, and renders until the event is shown. */
+  dragSlider(eventIndex: number): Promise<CpuMs>;
+  renderFrame(): Promise<CpuMs>;
+  countElements(): Promise<number>;
+  close(): Promise<void>;
+}
+
+export interface DriverOptions {
+  readonly address: string;
+  readonly view: 'sandbox' | 'bench';
+  /** The text of a scenario file. */
+  readonly scenario: string;
+  /** The number of events in the scenario. */
+  readonly length: number;
+}
+
+const VIEWPORT = { width: 1366, height: 900 };
+const DEFAULT_SPEED = '0.1';
+/** Frames counted after a click, so that work put off until the next frames is included. */
+const SETTLE_FRAMES = 2;
+/** Enough frames for throttled panels to catch up after a drag or after playing. */
+const IDLE_FRAMES = 10;
+const LOAD_TIMEOUT_MS = 300_000;
+
+/** Opens the scenario, runs it to its end and pauses there. */
+export async function openPlaybackDriver(
+  browser: Browser,
+  { address, view, scenario, length }: DriverOptions,
+): Promise<PlaybackDriver> {
+  const page = await browser.newPage({ viewport: VIEWPORT });
+  page.setDefaultTimeout(LOAD_TIMEOUT_MS);
+  await installFrameGate(page);
+  // Both builds get the same file, whatever they bundle under this name.
+  await page.route('**/scenarios/opening.json*', (route) =>
+    route.fulfill({ contentType: 'application/json', body: scenario }),
+  );
+  await page.goto(`${address}#paused&view=${view}&scenario=opening`);
+  const toolbar = page.getByRole('toolbar', { name: 'Playback' });
+  const slider = toolbar.getByRole('slider', { name: 'Position' });
+  await toolbar.getByRole('combobox', { name: 'Speed' }).selectOption(DEFAULT_SPEED);
+  await toolbar.getByRole('button', { name: 'Step', exact: true }).press('End');
+  await slider.and(page.locator(`[aria-valuetext^="Event ${length} of "]`)).waitFor();
+  await page.evaluate(() => document.fonts.ready.then(() => {}));
+  const gate = await closeFrameGate(page);
+  const sliderElement = await slider.elementHandle();
+  await gate.renderFrames(IDLE_FRAMES);
+
+  const settle = async (cost: CpuMs) =>
+    (await gate.renderFrames(SETTLE_FRAMES)).reduce((sum, frame) => sum + frame, cost);
+
+  return {
+    async getEventIndex() {
+      const text = await sliderElement?.getAttribute('aria-valuetext');
+      return Number(text?.match(/^Event (\d+)/)?.[1]);
+    },
+    click: async (name) =>
+      settle(await gate.press(`[role="toolbar"][aria-label="Playback"] [aria-label="${name}"]`)),
+    clickSlider: async (eventIndex) => settle(await gate.seek(eventIndex)),
+    async whileDragging(drag) {
+      const box = await sliderElement?.boundingBox();
+      if (!box) throw new Error('The Position slider is not visible.');
+      await page.mouse.move(box.x + box.width / 4, box.y + box.height / 2);
+      await page.mouse.down();
+      const result = await drag();
+      await page.mouse.up();
+      await gate.renderFrames(IDLE_FRAMES);
+      return result;
+    },
+    dragSlider: gate.seek,
+    renderFrame: async () => (await gate.renderFrames(1))[0] as CpuMs,
+    countElements: () => page.evaluate(() => document.body.querySelectorAll('*').length),
+    close: () => page.close(),
+  };
+}
