@@ -209,7 +209,8 @@ for (const [id, cells, text] of [
 
 for (const [id, count] of [
   ['bugs/local-read', 1],
-  ['multi/returning-server', 0],
+  ['multi/returning-server', 1],
+  ['multi/clearing-3', 0],
 ] as const)
   test(`${id}: the help mentions maps only where they are drawn`, async ({ page }) => {
     await page.goto(`./#view=stage&scenario=${id}`);
