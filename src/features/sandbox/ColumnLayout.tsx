@@ -73,7 +73,7 @@ function GroupView({ place }: { place: PanelGroup }) {
 type Side = 'left' | 'middle' | 'right';
 
 /** In percent. */
-const DEFAULT_WIDTHS: Readonly<Record<Side, number>> = { left: 33, middle: 39, right: 28 };
+const DEFAULT_WIDTHS: Readonly<Record<Side, number>> = { left: 34, middle: 38, right: 28 };
 const DEFAULT_HEIGHTS: Readonly<Record<string, readonly number[]>> = {
   'Cluster,Events': [65, 35],
   'Cluster,Key/value': [54, 46],
