@@ -1,19 +1,12 @@
 import type { ClusterMessage, ClusterWorld } from '../../cluster/world';
 import type { EventLookup } from '../../session/selectors/highlight';
 import type { Micros } from '../../sim/time';
-import { msToMicros } from '../../sim/time';
 import type { Envelope } from '../../sim/world';
 
 /** A message's progress along its route, from 0 to 1, as a function of virtual time. */
 export type ProgressAtTime = (now: Micros) => number;
 
 export type FlightTimes = Pick<Envelope<ClusterMessage>, 'id' | 'sentAt' | 'at'>;
-
-/** A shorter flight would not be visible. */
-const MIN_FLIGHT_DURATION = msToMicros(20);
-
-export const getFlightDuration = ({ sentAt, at }: FlightTimes): Micros =>
-  Math.max(MIN_FLIGHT_DURATION, at - sentAt);
 
 /** The progress of a message that is neither held nor delivered manually. */
 export function getFlightProgress({ sentAt, at }: FlightTimes, now: Micros): number {

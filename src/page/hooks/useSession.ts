@@ -35,10 +35,6 @@ export function useSession<T>(select: (state: SessionState) => T): T {
   return useStore(useRenderedSession().store, select);
 }
 
-/** Whether playback is too fast for details to be seen. */
-export const useIsFastForwarding = (): boolean =>
-  useSession(({ isFastForwarding }) => isFastForwarding === true);
-
 /** The clock of the virtual time that this subtree shows. */
 export const useRenderClock = (): VirtualClock => useRenderedSession().clock;
 

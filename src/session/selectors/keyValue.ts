@@ -59,10 +59,3 @@ function pendingAt(state: ServerState, calls: readonly ClerkCall[]): readonly st
 }
 
 export const formatClerkCall = (call: ClerkCall): string => formatOperation(encodeOperation(call));
-
-/** "get(a) → 12", "put(a, 1) → done". */
-export function formatCallWithResult(call: ClerkCall): string {
-  if (call.returnedAt === null) return formatClerkCall(call);
-  const result = call.op === 'get' ? (call.result ?? 'nothing') : call.result || 'done';
-  return `${formatClerkCall(call)} → ${result === '' ? 'the empty text' : result}`;
-}

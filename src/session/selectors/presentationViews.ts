@@ -39,16 +39,10 @@ export function simplifyForPresentation(snapshot: Snapshot, text: string): strin
   return hasSingleInstance(snapshot) ? simplified.replace(/ in instance \d+\b/, '') : simplified;
 }
 
-function carriedBy(message: ClusterMessage): readonly CarriedValue[] {
+function _carriedBy(message: ClusterMessage): readonly CarriedValue[] {
   const { values, reports } = describeMessage(message);
   const carried = isReplyMessage(message) ? reports : values;
   const namesSlots = sharesBallotAcrossSlots(message);
   const unnamed = reports.length > 0 ? 'voted' : '';
   return carried.map(({ slot, value }) => ({ of: namesSlots ? `slot ${slot}` : unnamed, value }));
-}
-
-/** Distinguishes competing accept requests. Null unless the message carries exactly one value. */
-export function getSingleCarriedValue(message: ClusterMessage): Value | null {
-  const [first, ...more] = carriedBy(message);
-  return first && more.length === 0 ? first.value : null;
 }

@@ -1,4 +1,3 @@
-import { getServerState } from '../../cluster/world';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import type { ServerRole } from '../../paxos/viewModels';
 import { getPresenter } from '../../protocols/presenters';
@@ -13,7 +12,3 @@ export function getServerRoles(snapshot: Snapshot, server: Address): readonly Se
   const data = getServerData(snapshot, server);
   return (data && getPresenter(snapshot.protocol).getRoles?.(data)) ?? ALL_SERVER_ROLES;
 }
-
-/** Returns all roles for a crashed server. */
-export const getServerRolesIfUp = (snapshot: Snapshot, server: Address): readonly ServerRole[] =>
-  getServerState(snapshot.world, server) ? getServerRoles(snapshot, server) : ALL_SERVER_ROLES;
