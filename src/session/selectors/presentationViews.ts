@@ -1,18 +1,11 @@
-import { formatMessageSlots, isReplyMessage } from '../../cluster/messages';
+import { formatMessageSlots } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
-import type { Value } from '../../paxos/value';
 import { describeMessage } from '../../protocols/presenters';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
-import { getMessageTag, sharesBallotAcrossSlots } from './messageLabels';
-
-/** A value in a message. `of` names its slot if the message covers several. */
-interface CarriedValue {
-  readonly of: string;
-  readonly value: Value;
-}
+import { getMessageTag } from './messageLabels';
 
 /** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
 const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
@@ -37,12 +30,4 @@ export function simplifyForPresentation(snapshot: Snapshot, text: string): strin
     (_, kind) => REQUEST_NAMES[kind.toUpperCase()] ?? 'answer',
   );
   return hasSingleInstance(snapshot) ? simplified.replace(/ in instance \d+\b/, '') : simplified;
-}
-
-function _carriedBy(message: ClusterMessage): readonly CarriedValue[] {
-  const { values, reports } = describeMessage(message);
-  const carried = isReplyMessage(message) ? reports : values;
-  const namesSlots = sharesBallotAcrossSlots(message);
-  const unnamed = reports.length > 0 ? 'voted' : '';
-  return carried.map(({ slot, value }) => ({ of: namesSlots ? `slot ${slot}` : unnamed, value }));
 }
