@@ -133,8 +133,10 @@ printReport(
     ...(await frames('bench at 1/10 speed', 5, () => benchmarks.playInSandbox('opening', 0.1))),
     ...(await frames('bench at 20× speed', 7, () => benchmarks.playInSandbox(BUSY_SCENARIO, 20))),
     ...(await frames('bench at rest', 0.4, () => benchmarks.playInSandbox('opening', 0))),
-    ...(await frames('stage, a story', 3, () => benchmarks.playLesson('introduction'))),
-    ...(await frames('stage, a busy story', 5, () => benchmarks.playLesson('multi/stable-leader'))),
+    ...(await frames('presentation, a lesson', 3, () => benchmarks.playLesson('introduction'))),
+    ...(await frames('presentation, a busy lesson', 5, () =>
+      benchmarks.playLesson('multi/stable-leader'),
+    )),
     ...(await longRun()),
     ...(await firstView()),
   ],

@@ -58,11 +58,11 @@ test('the bug list can be filtered, shows what each bug violates, and plays its 
   const { scope } = lab;
   await scope.openPaused('multi/stable-leader');
   await lab.open('Bugs');
-  await page.getByRole('searchbox', { name: 'Filter the wrong rules' }).fill('late rejection');
+  await page.getByRole('searchbox', { name: 'Filter the bugs' }).fill('late rejection');
   await expect(page.getByRole('switch')).toHaveCount(1);
   await page.getByRole('button', { name: `More about “${LATE_REJECTIONS_TITLE}”` }).click();
   await expect(page.getByText('Breaks:')).toBeVisible();
-  await page.getByRole('button', { name: 'Play the story' }).click();
+  await page.getByRole('button', { name: 'Play the lesson' }).click();
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(
     'bugs/late-rejections',
   );

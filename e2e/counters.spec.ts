@@ -55,7 +55,7 @@ class Costs {
   }
 }
 
-const WAYS = [
+const VARIANTS = [
   'One Paxos per instance',
   'Stable leader',
   'Leader with pauses',
@@ -117,8 +117,8 @@ test('the counters follow the cursor without shifting the layout @slow', async (
   await costs.scope.toEnd();
   expect(await places()).toEqual(atStart);
   const end = await costs.messages();
-  const saidAtEnd = await costs.said();
-  expect(saidAtEnd[3]).toMatch(/^the last takeover lasted: \d+\sms$/);
+  const finalTexts = await costs.said();
+  expect(finalTexts[3]).toMatch(/^the last takeover lasted: \d+\sms$/);
 
   let last = end;
   for (let i = 0; i < 20 && last === end; i++) {
@@ -129,7 +129,7 @@ test('the counters follow the cursor without shifting the layout @slow', async (
   await costs.scope.button('Go to start').click();
   expect(await costs.messages()).toBe(0);
   await costs.scope.toEnd();
-  expect(await costs.said()).toEqual(saidAtEnd);
+  expect(await costs.said()).toEqual(finalTexts);
 });
 
 test('comparing five variants shows that a command needs more messages without a leader @slow', async ({
@@ -138,23 +138,23 @@ test('comparing five variants shows that a command needs more messages without a
   const costs = new Costs(page);
   await costs.scope.openPaused(LESSON);
   await costs.scope.toEnd();
-  const said = await costs.said();
+  const counterTexts = await costs.said();
   await costs.compare();
   const rows = new Map<string, string[]>();
-  for (const way of WAYS) rows.set(way, await costs.row(way));
-  await expect(costs.table.getByRole('row')).toHaveCount(1 + WAYS.length);
-  for (const [way, texts] of rows) {
-    expect(texts, way).toHaveLength(8);
-    for (const text of texts) expect(text, way).toMatch(/\d/);
+  for (const variant of VARIANTS) rows.set(variant, await costs.row(variant));
+  await expect(costs.table.getByRole('row')).toHaveCount(1 + VARIANTS.length);
+  for (const [variant, texts] of rows) {
+    expect(texts, variant).toHaveLength(8);
+    for (const text of texts) expect(text, variant).toMatch(/\d/);
   }
-  const perCommand = (way: string) => Number(rows.get(way)?.[0]);
+  const perCommand = (variant: string) => Number(rows.get(variant)?.[0]);
   expect(perCommand('One Paxos per instance')).toBeGreaterThan(1.5 * perCommand('Stable leader'));
 
   // The current run is one of the rows, with the same numbers as the counters.
   const present = costs.table.getByRole('row').filter({ hasText: 'this run' });
   await expect(present).toContainText('Stable leader');
-  expect(said[0]).toBe(`messages between servers: ${rows.get('Stable leader')?.[1]}`);
-  expect(said[1]).toBe(`messages per decided command: ${rows.get('Stable leader')?.[0]}`);
+  expect(counterTexts[0]).toBe(`messages between servers: ${rows.get('Stable leader')?.[1]}`);
+  expect(counterTexts[1]).toBe(`messages per decided command: ${rows.get('Stable leader')?.[0]}`);
   await expect(costs.table.getByRole('row').filter({ hasText: 'One Paxos' })).toContainText(
     '2 acts are left out',
   );
@@ -169,7 +169,7 @@ test('a variant can be opened from its row @slow', async ({ page }) => {
   await costs.scope.toEnd();
   await costs.compare();
   await costs.row('Stable leader');
-  const run = (way: string) => costs.scope.button(`Run it here: ${way}`);
+  const run = (variant: string) => costs.scope.button(`Run it here: ${variant}`);
   await expect(run('One Paxos per instance')).toBeDisabled();
   await run('Leader without patience').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -10,7 +10,7 @@ const drafts = (page: Page) => page.getByRole('region', { name: 'Your drafts' })
 async function write(page: Page, text: string): Promise<void> {
   await page.goto('./#view=write&scenario=introduction');
   await caption(page).fill(text);
-  await page.getByRole('textbox', { name: 'Title of the story' }).fill('My lesson');
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('My lesson');
 }
 
 async function browse(page: Page): Promise<void> {

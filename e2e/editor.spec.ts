@@ -12,7 +12,9 @@ const SECOND = 'S2 has promised.';
 /** Page object for the lesson editor. */
 class Writing extends Paxoscope {
   readonly words = this.page.getByRole('textbox', { name: 'Words for this moment' });
-  readonly slides = this.page.getByRole('list', { name: 'Beats of the story' }).getByRole('button');
+  readonly slides = this.page
+    .getByRole('list', { name: 'Slides of the lesson' })
+    .getByRole('button');
 
   /** Creates a three-server run in which S1 proposes, from within the editor. */
   async begin(): Promise<void> {
@@ -37,7 +39,7 @@ class Writing extends Paxoscope {
     await this.step();
     await this.words.fill(SECOND);
     await this.page.getByRole('button', { name: /^promise 1\.S1.*: point at it$/ }).click();
-    await this.page.getByRole('textbox', { name: 'Title of the story' }).fill('My pear');
+    await this.page.getByRole('textbox', { name: 'Title of the lesson' }).fill('My pear');
   }
 
   async openFile(text: string): Promise<void> {
@@ -50,8 +52,8 @@ class Writing extends Paxoscope {
 }
 
 /** Checks the presentation's caption and highlight. */
-async function expectTold(page: Page, words: string, lit: RegExp): Promise<void> {
-  await expect(page.locator('.st-caption')).toHaveText(words);
+async function expectSlide(page: Page, caption: string, lit: RegExp): Promise<void> {
+  await expect(page.locator('.st-caption')).toHaveText(caption);
   await expect(page.locator('[data-light="lit"]')).toHaveCount(1);
   await expect(page.locator('[data-light="lit"]')).toHaveAttribute('aria-label', lit);
 }
@@ -82,19 +84,19 @@ test('a lesson written in the editor keeps its slide and caption as a file, an e
   await expect(writing.slides).toHaveText([`1${FIRST}`, `2${other}`]);
 
   await writing.button('Copy link').click();
-  const link = await page.getByRole('textbox', { name: 'Link to the story' }).inputValue();
+  const link = await page.getByRole('textbox', { name: 'Link to the lesson' }).inputValue();
   const elsewhere = await browser.newContext({
     reducedMotion: 'reduce',
     viewport: { width: 1280, height: 720 },
   });
   const presentation = await elsewhere.newPage();
   await presentation.goto(link);
-  await expectTold(presentation, FIRST, /^S1/);
+  await expectSlide(presentation, FIRST, /^S1/);
   await presentation.keyboard.press('ArrowRight');
-  await expectTold(presentation, other, /^promise 1\.S1/);
+  await expectSlide(presentation, other, /^promise 1\.S1/);
   await new Paxoscope(presentation).sessionKept();
   await presentation.reload();
-  await expectTold(presentation, other, /^promise 1\.S1/);
+  await expectSlide(presentation, other, /^promise 1\.S1/);
   await elsewhere.close();
 });
 
@@ -109,7 +111,7 @@ test('a draft survives a reload and appears in the presentation', async ({ page 
   await writing.slides.first().click();
   await writing.words.fill('S1 begins.');
   await writing.button('Tell it').click();
-  await expectTold(page, 'S1 begins.', /^S1/);
+  await expectSlide(page, 'S1 begins.', /^S1/);
 });
 
 test('a slide is moved, deleted and restored @slow', async ({ page }) => {
@@ -122,7 +124,7 @@ test('a slide is moved, deleted and restored @slow', async ({ page }) => {
   await expect(writing.position).toHaveValue('1');
   await writing.button('Earlier').click();
   await expect(writing.slides).toHaveText([`1${SECOND}`, `2${FIRST}`]);
-  await writing.button('Delete beat').click();
+  await writing.button('Delete slide').click();
   await expect(writing.slides).toHaveText([`1${FIRST}`]);
   await writing.button('Put it back').click();
   await expect(writing.slides).toHaveText([`1${SECOND}`, `2${FIRST}`]);

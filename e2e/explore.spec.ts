@@ -8,8 +8,13 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 async function standing(lab: BugLab): Promise<string[]> {
   const { scope } = lab;
   const branches = await lab.branches.evaluateAll((all) => all.map((one) => one.ariaLabel));
-  const said = await scope.narration.textContent();
-  return [String(branches), await scope.position.inputValue(), said ?? '', await scope.picture()];
+  const narrationText = await scope.narration.textContent();
+  return [
+    String(branches),
+    await scope.position.inputValue(),
+    narrationText ?? '',
+    await scope.picture(),
+  ];
 }
 
 test('late rejections: the counterexample opens as a branch, and its link restores the same snapshot', async ({
@@ -88,7 +93,7 @@ test('a bug that has no effect is not proved safe, and its lesson is offered @sl
   await page.getByLabel('Proposers').selectOption('1');
   await scope.button('Prove it').click();
   await expect(lab.verdict(/“The proposer keeps its own value” made no difference/)).toBeVisible();
-  await scope.button('Search in its story').click();
+  await scope.button('Search in its lesson').click();
   await expect(lab.verdict(/Broken in \d+ steps/)).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue('bugs/keep-own-value');
 });

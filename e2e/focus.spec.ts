@@ -55,11 +55,11 @@ test.describe('shortcuts still work after clicking a control', () => {
   test('a tab @slow', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
-    const tab = page.getByRole('tab', { name: 'Under way (0)' });
+    const tab = page.getByRole('tab', { name: 'In flight (0)' });
     await tab.click();
     await page.keyboard.press('ArrowRight');
     await expect(scope.position).toHaveValue('1');
-    await expect(page.getByRole('tab', { name: /^Under way/ })).toHaveAttribute(
+    await expect(page.getByRole('tab', { name: /^In flight/ })).toHaveAttribute(
       'aria-selected',
       'true',
     );
@@ -101,7 +101,7 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   Share: { button: named('Share') },
   'Go to event': { button: named(/go to event$/) },
   Partition: { button: named('Partition…') },
-  NetworkConditions: { button: named('Weather…') },
+  NetworkConditions: { button: named('Network conditions…') },
   Start: { button: (scope) => scope.panel('Inspector').getByRole('button', { name: 'Start…' }) },
   Done: { button: (scope) => scope.panel('Inspector').getByRole('button', { name: 'Done…' }) },
   Propose: {

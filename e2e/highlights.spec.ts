@@ -63,11 +63,13 @@ for (const [id, slides] of LESSONS) {
     const pictures = new Set<string>();
     for (const [i, { text, show, point }] of slides.entries()) {
       // A real click waits for several frames; the tests at the end of this file use one.
-      await page.getByRole('button', { name: `Beat ${i + 1}`, exact: true }).dispatchEvent('click');
+      await page
+        .getByRole('button', { name: `Slide ${i + 1}`, exact: true })
+        .dispatchEvent('click');
       const caption = page.getByRole('status').filter({ hasText: text.replaceAll(/[*`]/g, '') });
       await expect(caption).toBeVisible();
-      for (const thing of point)
-        for (const pointed of pointedIn(page, thing))
+      for (const target of point)
+        for (const pointed of pointedIn(page, target))
           await expect
             .soft(
               async () => expect((await faultsOf(pointed)).filter(counts)).toEqual([]),
@@ -82,7 +84,7 @@ for (const [id, slides] of LESSONS) {
         ).toBeInViewport({ ratio: 1 });
       pictures.add(await drawnIn(page.getByRole('main')));
     }
-    expect(pictures.size, 'each beat has a picture of its own').toBe(slides.length);
+    expect(pictures.size, 'each slide has a picture of its own').toBe(slides.length);
   });
 }
 
@@ -107,7 +109,7 @@ function drawnIn(panel: Locator): Promise<string> {
 }
 
 /** The presentation's labels for message kinds. */
-const WORDS: Readonly<Record<string, string>> = {
+const MESSAGE_NAME_PATTERNS: Readonly<Record<string, string>> = {
   p1a: 'prepare',
   p1b: '(promise|refusal)',
   p2a: 'accept',
@@ -138,7 +140,7 @@ function pointedIn(page: Page, { server, quorum, message }: Pointed): readonly L
   const { kind = '\\S+', ballot, from = '\\w+', to = '\\w+', seq } = message;
   const about = seq === undefined ? '' : `(, \\w+ ${seq}\\b|$)`;
   const name = new RegExp(
-    `^${WORDS[kind] ?? kind}${ballot ? ` ${ballot}` : '( \\S+)?'}, ${from} to ${to}${about}`,
+    `^${MESSAGE_NAME_PATTERNS[kind] ?? kind}${ballot ? ` ${ballot}` : '( \\S+)?'}, ${from} to ${to}${about}`,
   );
   return [cluster.getByRole('img', { name }).and(page.locator('[data-light="lit"]')).first()];
 }
@@ -198,7 +200,7 @@ for (const [id, cells, text] of [
   sharedPageTest(`${id}: the log shows what its last slide discusses`, async ({ page }) => {
     await openLesson(page, `bugs/${id}`);
     await page
-      .getByRole('button', { name: /^Beat \d+$/ })
+      .getByRole('button', { name: /^Slide \d+$/ })
       .last()
       .click();
     const log = page.getByRole('region', { name: 'Log' });

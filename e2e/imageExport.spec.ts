@@ -110,17 +110,17 @@ test('presentation and cluster export at slide size, with or without the caption
   await expect(page.locator('.caption')).toContainText('have promised');
   await scope.button('Share').click();
   const alone = await context.newPage();
-  const presentation = await take(page, 'Stage as SVG');
+  const presentation = await take(page, 'Presentation as SVG');
   const found = await inspect(alone, await readFile(presentation.path, 'utf8'));
   expect(found).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
   expect(found.texts.join(' ')).toContain('have promised');
   // A card shows one slot; the log shows several.
   expect(found.texts).toContain('slot 2');
 
-  const bytes = await readFile((await take(page, 'Stage as PNG')).path);
+  const bytes = await readFile((await take(page, 'Presentation as PNG')).path);
   expect([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]).toEqual([2560, 1440]);
 
-  await page.getByRole('checkbox', { name: 'with what is said' }).uncheck();
+  await page.getByRole('checkbox', { name: 'with the caption' }).uncheck();
   const cluster = await inspect(
     alone,
     await readFile((await take(page, 'Cluster as SVG')).path, 'utf8'),

@@ -19,7 +19,7 @@ const LECTURE = JSON.stringify({
 
 async function openLesson(page: Page, lesson = 'introduction'): Promise<void> {
   await page.goto(`./#view=stage&scenario=${lesson}`);
-  await expect(page.getByRole('list', { name: /^Beat 1 of/ })).toBeVisible();
+  await expect(page.getByRole('list', { name: /^Slide 1 of/ })).toBeVisible();
 }
 
 async function openLecture(page: Page): Promise<void> {
@@ -34,7 +34,7 @@ async function openLecture(page: Page): Promise<void> {
 }
 
 const at = (page: Page, slide: number, of: number) =>
-  page.getByRole('list', { name: `Beat ${slide} of ${of}`, exact: true });
+  page.getByRole('list', { name: `Slide ${slide} of ${of}`, exact: true });
 const caption = (page: Page) => page.locator('.st-caption');
 
 async function openSpeaker(page: Page): Promise<Page> {
@@ -48,7 +48,7 @@ const now = (speaker: Page) => speaker.getByRole('region', { name: 'Now' });
 /** Waits for the windows to reconnect after a reload. */
 async function found(speaker: Page): Promise<void> {
   await expect(now(speaker)).toBeVisible();
-  await expect(speaker.getByText('Looking for the stage')).toBeHidden();
+  await expect(speaker.getByText('Looking for the presentation')).toBeHidden();
 }
 
 test('a playlist is presented across its lessons, also after a reload', async ({ page }) => {
@@ -92,7 +92,7 @@ test('the speaker window follows and controls the presentation, and they reconne
 }) => {
   await openLecture(page);
   const speaker = await openSpeaker(page);
-  await expect(now(speaker)).toContainText('beat 1 of 3');
+  await expect(now(speaker)).toContainText('slide 1 of 3');
   await expect(speaker.getByRole('region', { name: 'Notes' })).toHaveText(
     'Ask who has used a lock service.',
   );
@@ -100,7 +100,7 @@ test('the speaker window follows and controls the presentation, and they reconne
     'Go on, once S2 has promised',
   );
   await page.keyboard.press('End');
-  await expect(now(speaker)).toContainText('beat 3 of 3');
+  await expect(now(speaker)).toContainText('slide 3 of 3');
   await speaker.keyboard.press('PageUp');
   await expect(at(page, 2, 3)).toBeVisible();
 
@@ -110,11 +110,11 @@ test('the speaker window follows and controls the presentation, and they reconne
   await found(speaker);
   await speaker.keyboard.press('Home');
   await expect(at(page, 1, 3)).toBeVisible();
-  await expect(now(speaker)).toContainText('beat 1 of 3');
+  await expect(now(speaker)).toContainText('slide 1 of 3');
 
   await speaker.reload();
-  await expect(now(speaker)).toContainText('beat 1 of 3');
-  await speaker.getByRole('list', { name: 'Beats' }).getByRole('button').nth(2).click();
+  await expect(now(speaker)).toContainText('slide 1 of 3');
+  await speaker.getByRole('list', { name: 'Slides' }).getByRole('button').nth(2).click();
   await expect(at(page, 3, 3)).toBeVisible();
   await speaker.getByRole('button', { name: 'Blank' }).click();
   await expect(page.getByRole('button', { name: /^Blank screen/ })).toBeVisible();
@@ -128,7 +128,7 @@ test('the speaker window may be a tab, opened by its address @slow', async ({ pa
   const tab = await context.newPage();
   await tab.goto(speaker.url());
   await speaker.close();
-  await expect(now(tab)).toContainText('beat 1 of 8');
+  await expect(now(tab)).toContainText('slide 1 of 8');
   await tab.keyboard.press('PageDown');
   await expect(at(page, 2, 8)).toBeVisible();
 });
@@ -144,13 +144,13 @@ test('without a shared channel, the windows connect through their opener @slow',
   const speaker = await openSpeaker(page);
   await speaker.keyboard.press('PageDown');
   await expect(at(page, 2, 8)).toBeVisible();
-  await expect(now(speaker)).toContainText('beat 2 of 8');
+  await expect(now(speaker)).toContainText('slide 2 of 8');
   await new Paxoscope(page).sessionKept();
   for (const reloaded of [page, speaker]) {
     await reloaded.reload();
     await expect(at(page, 2, 8)).toBeVisible();
     await found(speaker);
-    await expect(now(speaker)).toContainText('beat 2 of 8');
+    await expect(now(speaker)).toContainText('slide 2 of 8');
     await speaker.keyboard.press('PageUp');
     await expect(at(page, 1, 8)).toBeVisible();
     await speaker.keyboard.press('PageDown');
@@ -170,7 +170,7 @@ test('two lectures in one browser do not mix, nor does a copy of a tab @slow', a
   await speaker.keyboard.press('PageDown');
   await expect(at(page, 2, 8)).toBeVisible();
   await expect(at(other, 1, 12)).toBeVisible();
-  await expect(now(otherSpeaker)).toContainText('beat 1 of 12');
+  await expect(now(otherSpeaker)).toContainText('slide 1 of 12');
 
   const copy = await context.newPage();
   const pair = await page.evaluate(() => sessionStorage.getItem('paxoscope.speaker'));
@@ -181,7 +181,7 @@ test('two lectures in one browser do not mix, nor does a copy of a tab @slow', a
   await copy.waitForFunction(() => sessionStorage.getItem('paxoscope.speaker') === null);
   await speaker.keyboard.press('Home');
   await expect(at(page, 1, 8)).toBeVisible();
-  await expect(now(speaker)).toContainText('beat 1 of 8');
+  await expect(now(speaker)).toContainText('slide 1 of 8');
 });
 
 test.describe('a hidden presentation window', () => {
@@ -196,7 +196,7 @@ test.describe('a hidden presentation window', () => {
     });
     await speaker.keyboard.press('PageDown');
     await expect(at(page, 2, 8)).toBeVisible();
-    await expect(now(speaker)).toContainText('beat 2 of 8');
+    await expect(now(speaker)).toContainText('slide 2 of 8');
   });
 });
 
@@ -207,18 +207,18 @@ test('the overview opens a slide and builds a playlist for a file and a link @sl
   await openLesson(page);
   await page.keyboard.press('t');
   const overview = page.getByRole('dialog');
-  await expect(overview.getByRole('list', { name: 'Beats' }).getByRole('button')).toHaveCount(8);
+  await expect(overview.getByRole('list', { name: 'Slides' }).getByRole('button')).toHaveCount(8);
   await overview.getByRole('button', { name: /^3 Two of three/ }).click();
   await expect(at(page, 3, 8)).toBeVisible();
 
   await page.getByRole('button', { name: 'Overview' }).click();
   await overview.getByRole('button', { name: 'Arrange' }).click();
   for (let i = 0; i < 5; i++)
-    await overview.getByRole('button', { name: 'Beat 1: leave out' }).click();
-  await overview.getByLabel('Add beats of').selectOption('multi/hole-takeover');
+    await overview.getByRole('button', { name: 'Slide 1: leave out' }).click();
+  await overview.getByLabel('Add slides of').selectOption('multi/hole-takeover');
   await overview.getByRole('button', { name: /^Add: S1 crashes/ }).click();
-  await overview.getByRole('button', { name: 'Beat 4: earlier' }).click();
-  await overview.getByRole('textbox', { name: 'Notes for beat 3' }).fill('Breathe.');
+  await overview.getByRole('button', { name: 'Slide 4: earlier' }).click();
+  await overview.getByRole('textbox', { name: 'Notes for slide 3' }).fill('Breathe.');
   await overview.getByRole('textbox', { name: 'Title of the lecture' }).fill('Mine');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -236,7 +236,7 @@ test('the overview opens a slide and builds a playlist for a file and a link @sl
   });
 
   await overview.getByRole('button', { name: 'Copy link' }).click();
-  const link = overview.getByRole('textbox', { name: 'Link to the running order' });
+  const link = overview.getByRole('textbox', { name: 'Link to the playlist' });
   await expect(link).toHaveValue(/#order=/);
   const elsewhere = await context.newPage();
   await elsewhere.goto(await link.inputValue());
@@ -259,7 +259,9 @@ test('axe finds nothing in the overview, the playlist editor or the speaker wind
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await faults(page)).toEqual([]);
   await page.getByRole('button', { name: 'Arrange' }).click();
-  await expect(page.getByRole('region', { name: 'Add beats' }).getByRole('button')).toHaveCount(12);
+  await expect(page.getByRole('region', { name: 'Add slides' }).getByRole('button')).toHaveCount(
+    12,
+  );
   expect(await faults(page)).toEqual([]);
 });
 
@@ -272,7 +274,7 @@ test('a handout has each slide with its diagram, and the answers at the end @slo
   await openLecture(page);
   await page.keyboard.press('Control+p');
   await page.emulateMedia({ media: 'print' });
-  const sheet = page.getByRole('article', { name: 'Hand-out' });
+  const sheet = page.getByRole('article', { name: 'Handout' });
   await expect(sheet.getByRole('heading', { name: 'Lecture 5' })).toBeVisible();
   await expect(sheet.locator('.still')).toHaveCount(3);
   for (const picture of await sheet.locator('.still').all()) await expect(picture).toBeVisible();

@@ -11,10 +11,10 @@ const PHONE = { width: 390, height: 844 };
 
 const sheet = (page: Page) => page.getByRole('dialog', { name: 'What would you like to see?' });
 const chosen = (page: Page) => sheet(page).getByRole('option', { selected: true });
-const slide = (page: Page, nth: number) => page.getByRole('list', { name: `Beat ${nth} of` });
+const slide = (page: Page, nth: number) => page.getByRole('list', { name: `Slide ${nth} of` });
 
 /** Steps through the introduction from first slide to last, using `press`. */
-async function tellAll(page: Page, press: (next: Locator) => Promise<void>): Promise<void> {
+async function playToLastSlide(page: Page, press: (next: Locator) => Promise<void>): Promise<void> {
   const next = page.getByRole('button', { name: 'Next', exact: true });
   for (let nth = 1; nth < SLIDES; nth++) {
     await expect(slide(page, nth)).toBeVisible();
@@ -32,9 +32,9 @@ test('a first-time visitor sees the introduction, followed by three options', as
   const scope = new Paxoscope(page);
   await page.goto('./');
   await expect(page.getByText('Three servers have to agree on one value')).toBeVisible();
-  await tellAll(page, (next) => next.click());
+  await playToLastSlide(page, (next) => next.click());
   await expect(scope.button('Next')).toHaveCount(0);
-  await expect(scope.button('Stories')).toBeFocused();
+  await expect(scope.button('Lessons')).toBeFocused();
   await scope.button('Your own lab').click();
   await expect(sheet(page).getByRole('heading', { name: 'Your own lab' })).toBeInViewport();
   await page.keyboard.press('Escape');
@@ -77,7 +77,7 @@ test('typing searches, arrows move, Enter opens: a lesson in the presentation, a
   await expect(sheet(page).getByRole('option')).toHaveCount(3);
   await page.keyboard.press('ArrowDown');
   await expect(chosen(page)).toContainText('A duel with pauses');
-  await expect(chosen(page)).toContainText('4 beats');
+  await expect(chosen(page)).toContainText('4 slides');
   await page.keyboard.press('Enter');
   await expect(sheet(page)).toHaveCount(0);
   await expect(scope.button('A duel with pauses')).toBeVisible();
@@ -96,7 +96,7 @@ test('a lesson is followed by the next one in the course', async ({ page }) => {
   await page.goto('./#scenario=lost-decision&view=stage');
   const next = scope.button('Next');
   await expect(next).toBeVisible();
-  const on = scope.button('Next story A hole, and the no-op that fills it');
+  const on = scope.button('Next lesson A hole, and the no-op that fills it');
   await expect(async () => {
     if (await next.isVisible()) await next.click();
     await expect(on).toBeVisible({ timeout: 50 });
@@ -156,18 +156,19 @@ test('a user’s file can be opened, pasted, or previewed with a sample', async 
 test('each view loads without the code of the other', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(new URL(request.url()).pathname));
-  const parts = () => loaded.filter((path) => /\/(Stage|Bench)-[^/]*\.js$/.test(path)).join();
+  const parts = () =>
+    loaded.filter((path) => /\/(Presentation|Sandbox)-[^/]*\.js$/.test(path)).join();
   const scope = new Paxoscope(page);
   await page.goto('./#view=stage&scenario=introduction');
   await expect(scope.button('Next')).toBeVisible();
-  expect(parts()).toMatch(/^\/assets\/Stage-[^,]*$/);
+  expect(parts()).toMatch(/^\/assets\/Presentation-[^,]*$/);
   await scope.button('Open in sandbox').click();
   await expect(scope.position).toBeVisible();
-  expect(parts()).toMatch(/^\/assets\/Stage-[^,]*,\/assets\/Bench-[^,]*$/);
+  expect(parts()).toMatch(/^\/assets\/Presentation-[^,]*,\/assets\/Sandbox-[^,]*$/);
   loaded.length = 0;
   await page.goto('about:blank');
   await scope.openPaused();
-  expect(parts()).toMatch(/^\/assets\/Bench-[^,]*$/);
+  expect(parts()).toMatch(/^\/assets\/Sandbox-[^,]*$/);
 });
 
 test.describe('on a phone', () => {
@@ -177,13 +178,13 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await page.goto('./');
-    await tellAll(page, (next) => next.tap());
-    const doors = page.getByRole('button', { name: /^(Stories|Try it yourself|Your own lab)$/ });
+    await playToLastSlide(page, (next) => next.tap());
+    const doors = page.getByRole('button', { name: /^(Lessons|Try it yourself|Your own lab)$/ });
     await expect(doors).toHaveCount(3);
     for (const door of await doors.all()) await expect(door).toBeInViewport({ ratio: 1 });
     await doors.first().tap();
     await sheet(page).getByRole('button', { name: 'Tests' }).tap();
-    await sheet(page).getByRole('button', { name: 'Stories' }).tap();
+    await sheet(page).getByRole('button', { name: 'Lessons' }).tap();
     const lesson = sheet(page).getByRole('option', { name: 'A lost decision' });
     await expect(lesson).toBeInViewport({ ratio: 1 });
     await lesson.tap();

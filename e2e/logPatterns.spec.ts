@@ -28,7 +28,7 @@ test('a student’s own patterns are entered, previewed, checked and saved', asy
   await patterns.pressSequentially(
     String.raw`accepted ^peer (?<peer>\d+) takes (?<value>\w+) at (?<ballot>\d+)`,
   );
-  await scope.button('Judge these lines').click();
+  await scope.button('Check these lines').click();
   const verdict = scope.panel('Verdict').getByRole('alert').first();
   await expect(verdict).toContainText('although it has promised 5 (line 3)');
 
@@ -54,7 +54,7 @@ test('naming the fields of %v clears a false violation, and the names stay with 
     (await patterns.inputValue()).replaceAll(/Reply \{.*\}/g, 'Reply {Me Seq N OK}'),
   );
   await expect(page.getByText('2 of 4 lines are read.')).toBeVisible();
-  await scope.button('Judge these lines').click();
+  await scope.button('Check these lines').click();
   await expect(scope.panel('Verdict')).not.toContainText('although');
 
   await page.goto(`/#lines=${encodeURIComponent('promise other')}&view=bench`);

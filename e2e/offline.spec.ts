@@ -37,7 +37,7 @@ test('the session, a link and a file are saved without loading more code', async
 
 test('a draft is stored and downloaded without loading more code', async ({ page }) => {
   await page.goto('./#view=write&scenario=introduction');
-  const title = page.getByRole('textbox', { name: 'Title of the story' });
+  const title = page.getByRole('textbox', { name: 'Title of the lesson' });
   await expect(title).toBeVisible();
   const blocked = await blockCode(page);
   await title.fill('My lesson');

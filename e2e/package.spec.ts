@@ -55,21 +55,23 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         const command = ['--import', 'tsx', 'src/cli/scenario.ts', OPENING];
         const output = execFileSync(process.execPath, command, { cwd: CHECKOUT_DIR }).toString();
         expect(output).toMatch(/^pass /);
-        const told = { status: 0, output, errors: '' };
-        expect(await installed.paxoscope(['scenario', OPENING])).toEqual(told);
+        const expected = { status: 0, output, errors: '' };
+        expect(await installed.paxoscope(['scenario', OPENING])).toEqual(expected);
       });
 
       await test.step('the state space of a scenario', async () => {
-        const told = { status: 0, output: expect.stringMatching(/^bounded /) };
+        const expected = { status: 0, output: expect.stringMatching(/^bounded /) };
         const explore = ['explore', TWO_PROPOSALS, '--depth', '2'];
-        expect(await installed.paxoscope(explore)).toMatchObject(told);
+        expect(await installed.paxoscope(explore)).toMatchObject(expected);
       });
 
       await test.step('a history of calls', async () => {
         const call = { client: 'C1', op: 'put', key: 'x', value: '1', call: 0, return: 1 };
         writeFileSync(join(installed.folder, 'history.jsonl'), `${JSON.stringify(call)}\n`);
-        const told = { status: 0, output: expect.stringMatching(/^linearizable /) };
-        expect(await installed.paxoscope(['linearizable', 'history.jsonl'])).toMatchObject(told);
+        const expected = { status: 0, output: expect.stringMatching(/^linearizable /) };
+        expect(await installed.paxoscope(['linearizable', 'history.jsonl'])).toMatchObject(
+          expected,
+        );
       });
 
       await test.step('its --help output matches the command reference', async () => {
@@ -88,8 +90,8 @@ for (const origin of ['a packed file', 'a git address'] as const) {
 
 async function plainLines(installed: InstalledPackage): Promise<void> {
   const senseless = 'PORT is "http". Expected a whole number up to 65535.\n';
-  const told = await installed.paxoscope([], { PORT: 'http' });
-  expect(told).toEqual({ status: 2, output: '', errors: senseless });
+  const expected = await installed.paxoscope([], { PORT: 'http' });
+  expect(expected).toEqual({ status: 2, output: '', errors: senseless });
 
   const other = createServer();
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));

@@ -126,7 +126,7 @@ test('the bug list opens in a page that has loaded no other protocol', async ({ 
   await expect(lab.badge).toBeVisible();
 });
 
-for (const [lesson, slide, server, says] of [
+for (const [lesson, slide, server, cardText] of [
   ['roles', 1, 'S2, up', /^S2leader.*scout0\.S2/],
   ['same-slot', 1, 'S2, up', /^S2replica/],
   ['reconfiguration', 1, 'S5, up', /spare/],
@@ -136,12 +136,12 @@ for (const [lesson, slide, server, says] of [
   // Crashing does not make it look like an acceptor.
   ['duel-pings', 3, 'S2, crashed', /^S2crashedreplica,leaderslot \d✓decided/],
 ] as const) {
-  test(`${lesson}, beat ${slide}: the card of ${server} shows what is told of it @slow`, async ({
+  test(`${lesson}, slide ${slide}: the card of ${server} shows what is told of it @slow`, async ({
     page,
   }) => {
     await page.goto(`./#scenario=pmmc/${lesson}&view=stage`);
-    await page.getByRole('button', { name: `Beat ${slide}` }).click();
-    await expect(page.getByRole('group', { name: server })).toHaveText(says);
+    await page.getByRole('button', { name: `Slide ${slide}` }).click();
+    await expect(page.getByRole('group', { name: server })).toHaveText(cardText);
   });
 }
 

@@ -17,7 +17,7 @@ class Presentation {
 
   /** Matches when the lesson is at this slide. */
   beat(number: number): Locator {
-    return this.page.getByRole('list', { name: `Beat ${number} of 8` });
+    return this.page.getByRole('list', { name: `Slide ${number} of 8` });
   }
 
   get caption(): Locator {
@@ -93,7 +93,7 @@ async function follow(presentation: Presentation, press: () => Promise<void>): P
   await next();
   await expect(presentation.caption).toContainText('S3 has its majority');
   await expect(presentation.server('S3, up')).toContainText('decidedapple');
-  await expect(presentation.button('Stories')).toBeVisible();
+  await expect(presentation.button('Lessons')).toBeVisible();
 }
 
 test('one key steps through the introduction, and the diagrams match the captions', async ({
@@ -121,7 +121,7 @@ test.describe('on a phone', () => {
     await expect(presentation.server('S2, up')).toBeVisible();
     await presentation.button('S2: crash it').tap();
     await expect(presentation.server('S2, crashed')).toBeVisible();
-    await presentation.button('Back to the story').tap();
+    await presentation.button('Back to the lesson').tap();
     await expect(presentation.server('S2, up')).toBeVisible();
   });
 });

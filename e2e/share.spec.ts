@@ -23,10 +23,10 @@ async function interfere(page: Page): Promise<Paxoscope> {
 
 /** The accessible names of all servers, messages and cells, which describe their full state. */
 async function named({ page }: Paxoscope): Promise<string[]> {
-  const things = page.locator(
+  const labelledElements = page.locator(
     '[data-region="Cluster"] [aria-label], [data-region="Log"] [aria-label]',
   );
-  const labels = await things.evaluateAll((all) =>
+  const labels = await labelledElements.evaluateAll((all) =>
     all.map((one) => one.getAttribute('aria-label')),
   );
   return labels.map(String).sort();
@@ -132,5 +132,5 @@ test('one key shows a full-screen QR code, dark on white even in the dark theme'
   await page.keyboard.press('q');
   await expect(code).toBeHidden();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('list', { name: 'Beat 2 of' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Slide 2 of' })).toBeVisible();
 });

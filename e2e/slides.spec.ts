@@ -16,30 +16,31 @@ test('the clicker alone: stepping a lesson forwards and backwards shows the same
   const lesson = new Lesson(page);
   await lesson.scope.openPaused('life-of-an-append');
   await expect(lesson.place).toContainText(`Slide 1 of ${SLIDES}`);
-  const forth = [await lesson.seen()];
+  const forwards = [await lesson.seen()];
   for (let slide = 2; slide <= SLIDES; slide++) {
     await lesson.press('PageDown', slide, SLIDES);
-    forth.push(await lesson.seen());
+    forwards.push(await lesson.seen());
   }
-  expect(new Set(forth.map(({ said }) => said)).size).toBe(SLIDES);
-  expect(forth[0]?.said).toMatch(/^C1 wants x appended to k\./);
-  expect(forth.at(-1)?.said).toMatch(/^C1 has its answer/);
+  expect(new Set(forwards.map(({ said }) => said)).size).toBe(SLIDES);
+  expect(forwards[0]?.said).toMatch(/^C1 wants x appended to k\./);
+  expect(forwards.at(-1)?.said).toMatch(/^C1 has its answer/);
 
   const last = await lesson.scope.position.inputValue();
   await lesson.press('PageDown', SLIDES, SLIDES);
   await expect(lesson.scope.position).not.toHaveValue(last);
   await page.keyboard.press('PageDown');
-  await expect(page.getByText('This was the last beat.')).toBeVisible();
+  await expect(page.getByText('This was the last slide.')).toBeVisible();
 
   await lesson.press('PageUp', SLIDES, SLIDES);
   await expect(lesson.scope.position).toHaveValue(last);
   for (let slide = SLIDES; slide >= 1; slide--) {
     if (slide < SLIDES) await lesson.press('PageUp', slide, SLIDES);
     const { said, picture } = await lesson.seen();
-    expect(said).toBe(forth[slide - 1]?.said);
-    expect(describeFirstDifference(picture, forth[slide - 1]?.picture ?? ''), `beat ${slide}`).toBe(
-      '',
-    );
+    expect(said).toBe(forwards[slide - 1]?.said);
+    expect(
+      describeFirstDifference(picture, forwards[slide - 1]?.picture ?? ''),
+      `slide ${slide}`,
+    ).toBe('');
   }
   await expect(lesson.scope.position).toHaveValue('0');
 });
@@ -122,7 +123,7 @@ for (const [theme, width, height] of [
     const first = await places(page);
     for (let slide = 2; slide <= SLIDES; slide++) {
       await lesson.press('PageDown', slide, SLIDES);
-      expect(await places(page), `beat ${slide}`).toBe(first);
+      expect(await places(page), `slide ${slide}`).toBe(first);
     }
     const scrolls = await page.evaluate(() => {
       const { scrollWidth, clientWidth } = document.documentElement;

@@ -82,12 +82,12 @@ test('a pasted correct trace has no violations; a malformed one names the bad li
   await expect(scope.panel('Verdict').getByRole('status')).toContainText(
     'No line breaks a safety property.',
   );
-  const told = await scope.panel('Lines').getByRole('button').first().textContent();
+  const firstLineText = await scope.panel('Lines').getByRole('button').first().textContent();
   await paste('hello');
   await expect(page.getByText('This cannot be opened')).toBeVisible();
   await paste('{"kind":"<img src=x onerror=alert(1)>"}');
   await expect(page.getByText(/expected one of .*<img src=x/)).toBeVisible();
-  await expect(scope.panel('Lines').getByRole('button').first()).toHaveText(told ?? '');
+  await expect(scope.panel('Lines').getByRole('button').first()).toHaveText(firstLineText ?? '');
 
   await paste(`12:00:01 ${right.replaceAll('\n', '\n12:00:01 ')}{"kind":"vote"}\nPASS`);
   await page.getByText('99 of 101 lines were read, 1 not understood').click();

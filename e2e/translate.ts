@@ -15,9 +15,9 @@ export async function simulateBrowserTranslation(page: Page): Promise<void> {
         if (!parent || data.trim() === '' || parent.closest('font, style, script')) continue;
         if (parent instanceof SVGElement) text.replaceWith(data);
         else {
-          const words = document.createElement('font');
-          words.append(data);
-          text.replaceWith(words);
+          const wrapper = document.createElement('font');
+          wrapper.append(data);
+          text.replaceWith(wrapper);
         }
       }
     }

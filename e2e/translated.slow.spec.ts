@@ -25,7 +25,7 @@ const LESSONS = [
 ];
 
 /** A lesson's captions as displayed, slide by slide. */
-function saidIn(id: string): readonly string[] {
+function getCaptions(id: string): readonly string[] {
   const { script } = JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8')) as {
     script: readonly { readonly say?: string | { readonly text: string } }[];
   };
@@ -42,17 +42,17 @@ test('every lesson plays to its end while the browser translates the page', asyn
   await simulateBrowserTranslation(page);
   const place = page.getByRole('group', { name: 'Slides' });
   for (const id of LESSONS) {
-    const slides = saidIn(id);
+    const slides = getCaptions(id);
     await page.evaluate((next) => {
       location.hash = `#scenario=${next}`;
     }, id);
     await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(id);
     await page.keyboard.press('Home');
-    for (const [i, said] of slides.entries()) {
-      const isThere = new RegExp(`^Beat\\s+${i + 1} of`);
+    for (const [i, caption] of slides.entries()) {
+      const isThere = new RegExp(`^Slide\\s+${i + 1} of`);
       if (!isThere.test((await place.textContent()) ?? '')) await page.keyboard.press('PageDown');
       await expect(place, id).toHaveText(isThere);
-      await expect(page.locator('.caption'), id).toHaveText(said);
+      await expect(page.locator('.caption'), id).toHaveText(caption);
     }
   }
   await expect(page.getByText('could not be drawn')).toHaveCount(0);

@@ -41,7 +41,7 @@ async function presentation() {
     reducedMotion: 'reduce',
   });
   await page.goto(`${address}#theme=light&view=stage&scenario=introduction`);
-  await page.getByRole('button', { name: 'Beat 4', exact: true }).click();
+  await page.getByRole('button', { name: 'Slide 4', exact: true }).click();
   await page.getByText('is chosen').waitFor();
   await page.evaluate(() => document.fonts.ready);
   await page.screenshot({ path: join(docs, 'stage.png') });

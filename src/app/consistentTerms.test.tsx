@@ -23,34 +23,34 @@ const PANELS: readonly (readonly [string, ReactElement])[] = [
  * All of a panel's text for a Multi-Paxos run in which a value is accepted, chosen, decided and
  * applied.
  */
-async function saidBy(panel: ReactElement, words: VocabularyName) {
+async function collectPanelText(panel: ReactElement, vocabulary: VocabularyName) {
   const cluster = { protocol: 'multi', clerks: 1, delivery: 'auto' };
   const call = { call: { clerk: 'C1', op: 'put', key: 'a', value: '1' } };
   const { session, page, act } = await renderWithSession(panel, cluster, [call, { run: 2000 }]);
-  await act(() => session.updatePreferences({ words, heartbeats: 'full' }));
-  const said: string[] = [];
+  await act(() => session.updatePreferences({ words: vocabulary, heartbeats: 'full' }));
+  const texts: string[] = [];
   for (let i = 0; i < 60; i++) {
     await act(() => stepTimes(session, 1));
-    said.push(getAllPageText(page));
+    texts.push(getAllPageText(page));
   }
-  return said.join('\n');
+  return texts.join('\n');
 }
 
 /** Each occurrence of a word, with the text before it. */
-const found = (said: string, word: RegExp) =>
-  [...new Set(said.match(new RegExp(`.{0,30}(?:${word.source})`, 'gi')))].slice(0, 5);
+const found = (texts: string, word: RegExp) =>
+  [...new Set(texts.match(new RegExp(`.{0,30}(?:${word.source})`, 'gi')))].slice(0, 5);
 
 describe.each(PANELS)('%s', (_, panel) => {
   test('uses one term for each of the five concepts', async () => {
-    const said = await saidBy(panel, 'papers');
-    expect(found(said, /decided|applied|appl /)).not.toEqual([]);
-    expect(found(said, /execut|exec |learn|knows what|majority-accepted/)).toEqual([]);
+    const texts = await collectPanelText(panel, 'papers');
+    expect(found(texts, /decided|applied|appl /)).not.toEqual([]);
+    expect(found(texts, /execut|exec |learn|knows what|majority-accepted/)).toEqual([]);
   });
 
   test('uses the DSLabs vocabulary throughout', async () => {
-    const said = await saidBy(panel, 'dslabs');
-    expect(found(said, /chosen|executed|exec /)).not.toEqual([]);
-    expect(found(said, /decided|applied|appl /)).toEqual([]);
+    const texts = await collectPanelText(panel, 'dslabs');
+    expect(found(texts, /chosen|executed|exec /)).not.toEqual([]);
+    expect(found(texts, /decided|applied|appl /)).toEqual([]);
   });
 });
 

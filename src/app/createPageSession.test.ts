@@ -3,7 +3,7 @@ import { COMPARED_VARIANTS, type ComparisonResult } from '../features/compare/co
 import { parseUrlOptions } from '../page/urlHash';
 import { openTestPage } from './createPageSession.testkit';
 
-const ways = ({ cluster }: { cluster: { protocol: string; preemption: string } }) =>
+const variantOf = ({ cluster }: { cluster: { protocol: string; preemption: string } }) =>
   `${cluster.protocol} ${cluster.preemption}`;
 
 describe('the URL hash', () => {
@@ -57,24 +57,24 @@ describe('a link', () => {
     // Basic Paxos has no leader that could be preempted.
     ['scenario=opening&preemption=retry', 'basic wait'],
     ['scenario=opening&protocol=basic&preemption=retry', 'basic wait'],
-  ])('%s opens it under %s', async (address, way) => {
+  ])('%s opens it under %s', async (address, expectedVariant) => {
     const { state } = await openTestPage(address);
     expect(state().scenarioId).toBe(/scenario=([^&]*)/.exec(address)?.[1]);
-    expect(ways(state().scenario)).toBe(way);
-    expect(state().snapshot.protocol).toBe(way.split(' ')[0]);
+    expect(variantOf(state().scenario)).toBe(expectedVariant);
+    expect(state().snapshot.protocol).toBe(expectedVariant.split(' ')[0]);
     expect(state().toast).toBeNull();
   });
 
   test('keeps its seed', async () => {
     const { state } = await openTestPage('scenario=dslabs/d08-synchronous&seed=77&protocol=basic');
     expect(state().scenario.cluster.seed).toBe(77);
-    expect(ways(state().scenario)).toBe('basic wait');
+    expect(variantOf(state().scenario)).toBe('basic wait');
   });
 
   test('to a single-protocol script opens a lesson of the other protocol, and says so', async () => {
     const { state } = await openTestPage('scenario=opening&protocol=multi&preemption=retry');
     expect(state().scenarioId).toBe('multi/stable-leader');
-    expect(ways(state().scenario)).toBe('multi retry');
+    expect(variantOf(state().scenario)).toBe('multi retry');
     expect(state().toast?.text).toMatch(/written for one protocol only/);
   });
 
@@ -106,14 +106,14 @@ describe('a link', () => {
   test('that is followed later changes what is asked for', async () => {
     const { session, state } = await openTestPage('scenario=dslabs/d08-synchronous');
     await session.scenarios.follow(parseUrlOptions('#protocol=basic'));
-    expect([state().scenarioId, ways(state().scenario)]).toEqual([
+    expect([state().scenarioId, variantOf(state().scenario)]).toEqual([
       'dslabs/d08-synchronous',
       'basic wait',
     ]);
     await session.scenarios.follow(
       parseUrlOptions('#scenario=multi/duel-wait&preemption=backoff&seed=4'),
     );
-    expect([state().scenarioId, ways(state().scenario)]).toEqual([
+    expect([state().scenarioId, variantOf(state().scenario)]).toEqual([
       'multi/duel-wait',
       'multi backoff',
     ]);
@@ -130,7 +130,7 @@ describe('running under another protocol', () => {
     const { script } = state().scenario;
     await session.scenarios.switchProtocol('basic');
     expect(state().scenarioId).toBe('dslabs/d06-healed');
-    expect(ways(state().scenario)).toBe('basic wait');
+    expect(variantOf(state().scenario)).toBe('basic wait');
     expect(state().scenario.script).toBe(script);
     session.playback.goToEnd();
     expect(state().snapshot.cue).toMatchObject({ failure: null, remark: null });
@@ -142,7 +142,7 @@ describe('running under another protocol', () => {
     expect(state().scenarioId).toBe('opening');
     expect(state().toast?.text).toContain('“The stable leader skips phase 1”');
     await session.scenarios.switchProtocol('multi', 'retry');
-    expect([state().scenarioId, ways(state().scenario)]).toEqual([
+    expect([state().scenarioId, variantOf(state().scenario)]).toEqual([
       'multi/stable-leader',
       'multi retry',
     ]);
@@ -152,7 +152,7 @@ describe('running under another protocol', () => {
     const { session, state } = await openTestPage('scenario=multi/duel-wait');
     session.playback.goToEnd();
     await session.scenarios.switchProtocol('multi', 'retry');
-    expect([state().scenarioId, ways(state().scenario), state().eventIndex]).toEqual([
+    expect([state().scenarioId, variantOf(state().scenario), state().eventIndex]).toEqual([
       'multi/duel-wait',
       'multi retry',
       0,
@@ -164,27 +164,27 @@ describe('comparing', () => {
   test('reports this run at once and the others frame by frame', async () => {
     const { session, state, frames } = await openTestPage('scenario=multi/duel-retry');
     session.playback.goToEnd();
-    const told: ComparisonResult[] = [];
-    session.scenarios.compare((compared) => told.push(compared));
-    await expect.poll(() => told).toHaveLength(1);
-    expect(told.map(({ variant }) => variant.preemption)).toEqual(['retry']);
-    expect(told[0]?.counters.phaseOneRuns).toBeGreaterThan(50);
+    const results: ComparisonResult[] = [];
+    session.scenarios.compare((compared) => results.push(compared));
+    await expect.poll(() => results).toHaveLength(1);
+    expect(results.map(({ variant }) => variant.preemption)).toEqual(['retry']);
+    expect(results[0]?.counters.phaseOneRuns).toBeGreaterThan(50);
     let count = 1;
     while (frames(1)) count++;
     expect(count).toBeGreaterThan(3);
-    expect(new Set(told.map(({ variant }) => variant))).toEqual(new Set(COMPARED_VARIANTS));
-    for (const { until } of told) expect(until).toBe(state().snapshot.world.now);
+    expect(new Set(results.map(({ variant }) => variant))).toEqual(new Set(COMPARED_VARIANTS));
+    for (const { until } of results) expect(until).toBe(state().snapshot.world.now);
   });
 
   test('ends when it is stopped', async () => {
     const { session, frames } = await openTestPage('scenario=multi/duel-retry');
     session.playback.goToEnd();
-    const told: ComparisonResult[] = [];
-    const stop = session.scenarios.compare((compared) => told.push(compared));
-    await expect.poll(() => told).toHaveLength(1);
+    const results: ComparisonResult[] = [];
+    const stop = session.scenarios.compare((compared) => results.push(compared));
+    await expect.poll(() => results).toHaveLength(1);
     stop();
     expect(frames(5)).toBe(false);
-    expect(told).toHaveLength(1);
+    expect(results).toHaveLength(1);
   });
 
   test('compares up to the cursor, and leaves the run unchanged', async () => {
@@ -192,12 +192,12 @@ describe('comparing', () => {
     session.playback.goToEnd();
     session.playback.seek(30);
     const before = state();
-    const told: ComparisonResult[] = [];
-    session.scenarios.compare((compared) => told.push(compared));
-    await expect.poll(() => told).toHaveLength(1);
+    const results: ComparisonResult[] = [];
+    session.scenarios.compare((compared) => results.push(compared));
+    await expect.poll(() => results).toHaveLength(1);
     while (frames(1));
-    expect(told).toHaveLength(COMPARED_VARIANTS.length);
-    for (const { until } of told) expect(until).toBe(before.snapshot.world.now);
+    expect(results).toHaveLength(COMPARED_VARIANTS.length);
+    for (const { until } of results) expect(until).toBe(before.snapshot.world.now);
     expect(state()).toBe(before);
   });
 });

@@ -4,7 +4,6 @@ import { presentDraft } from '../features/editor/draftLesson';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
 import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
-import { namesContent, opensNewSandbox } from '../page/address';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { createDrafts } from '../page/drafts';
 import { createFailureReporter } from '../page/failureReporter';
@@ -24,8 +23,8 @@ import {
   syncLayoutWithLesson,
 } from '../page/layout';
 import { createNavigation } from '../page/navigation';
+import { showLatestDraft } from '../page/pageLocation';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
-import { showLatestDraft } from '../page/place';
 import {
   applyProtocolVariant,
   getVariantFromUrl,
@@ -36,6 +35,7 @@ import { createRunLinks } from '../page/runLinks';
 import { createScenarioOpener, withSeed } from '../page/scenarioOpener';
 import { withScenarioSuggestion } from '../page/suggestScenario';
 import type { UrlOptions } from '../page/urlHash';
+import { hasContentOption, opensNewSandbox } from '../page/urlOptions';
 import type { ClusterSettings } from '../scenario/format';
 import type { LessonDraft } from '../session/lessonDraft';
 import { createSandboxScenario } from '../session/newRun';
@@ -47,7 +47,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const { link, lastSession, playlistStorage } = options;
   const { loadScenario, originalCluster } = rememberingClusters(options.loadScenario);
   const saved = lastSession.load(
-    namesContent(link) || opensNewSandbox(link) || link.protocol !== null,
+    hasContentOption(link) || opensNewSandbox(link) || link.protocol !== null,
   );
   const visit: VisitInfo = {
     link,
@@ -104,11 +104,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
         imported.setState(null, true);
         layout.setState({ view, columns: null, full: null });
       });
-  const openForWriting: Session['openRunPath'] = (...course) =>
+  const openForWriting: Session['openRunPath'] = (...args) =>
     navigation.visit(() => {
       imported.setState(null, true);
       layout.setState({ view: 'write', full: null });
-      return session.openRunPath(...course);
+      return session.openRunPath(...args);
     });
   const openingBy = (open: Session['open']) =>
     createScenarioOpener({

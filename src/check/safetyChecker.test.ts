@@ -10,7 +10,7 @@ import { parseVote } from './properties/mutants.testkit';
 import { recordFacts } from './recordFacts';
 import { type CheckState, createSafetyChecker } from './safetyChecker';
 
-const { initial: NOT_JUDGED, step: judgeStep } = createSafetyChecker('basic', false);
+const { initial: INITIAL_CHECK_STATE, step: checkStep } = createSafetyChecker('basic', false);
 const NOTHING = { records: { 0: {} } };
 const VOTING: BasicMutant = {
   breaks: '',
@@ -23,7 +23,7 @@ const VOTING: BasicMutant = {
 /** The check state after this step. */
 function after(before: CheckState, row: BasicMutant): CheckState {
   const step = createMutantStep(row);
-  return judgeStep(before, step, recordFacts(createFactsBefore(row), step));
+  return checkStep(before, step, recordFacts(createFactsBefore(row), step));
 }
 
 const lastTest = ({ judged }: CheckState, id: string) => {
@@ -32,7 +32,7 @@ const lastTest = ({ judged }: CheckState, id: string) => {
 };
 
 test('records when a property was last exercised', () => {
-  const first = after(NOT_JUDGED, VOTING);
+  const first = after(INITIAL_CHECK_STATE, VOTING);
   expect(lastTest(first, 'SD-accept-guard')).toBe(1);
   expect(lastTest(first, 'SD-agreement')).toBe(0);
   const second = after(first, VOTING);
@@ -41,9 +41,9 @@ test('records when a property was last exercised', () => {
 });
 
 test('a step that exercises nothing is counted, and unchanged data is shared', () => {
-  const first = after(NOT_JUDGED, VOTING);
+  const first = after(INITIAL_CHECK_STATE, VOTING);
   const second = after(first, { ...VOTING, was: NOTHING, is: NOTHING, seq: 10 });
-  const third = judgeStep(
+  const third = checkStep(
     second,
     {
       ...createMutantStep(VOTING),
@@ -58,11 +58,11 @@ test('a step that exercises nothing is counted, and unchanged data is shared', (
 });
 
 test('a violation has its step number and is reported once', () => {
-  const wrong: BasicMutant = { ...VOTING, was: { records: { 0: { promised: '2.S3' } } } };
-  const broken = after(after(NOT_JUDGED, VOTING), wrong);
+  const mutant: BasicMutant = { ...VOTING, was: { records: { 0: { promised: '2.S3' } } } };
+  const broken = after(after(INITIAL_CHECK_STATE, VOTING), mutant);
   const [violation] = broken.violations.filter(({ property }) => property === 'SD-accept-guard');
   expect(violation).toMatchObject({ step: 2, because: { seq: 0, server: 1 } });
-  expect(after(broken, wrong).violations).toEqual(broken.violations);
+  expect(after(broken, mutant).violations).toEqual(broken.violations);
 });
 
 test('every property has a unique id and a one-sentence description', () => {
@@ -78,10 +78,10 @@ test('a property is also found by its aliases', () => {
 });
 
 test('basic Paxos alone is checked by every property that applies to it', () => {
-  const told = (all: readonly { id: string; says: string }[]) =>
+  const toStatements = (all: readonly { id: string; says: string }[]) =>
     all.map(({ id, says }) => [id, says]);
   const ofLibrary = SAFETY_PROPERTIES.filter(
     (one) => one.protocols.includes('basic') && !one.needsClerks,
   );
-  expect(told(getClusterProperties('basic', false))).toEqual(told(ofLibrary));
+  expect(toStatements(getClusterProperties('basic', false))).toEqual(toStatements(ofLibrary));
 });

@@ -10,13 +10,13 @@ import { runToVerdict } from '../scenario/verdict';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const COMMAND = 'src/cli/explore.ts';
 
-interface Told {
+interface CliOutput {
   readonly status: number;
   readonly lines: readonly string[];
   readonly errors: string;
 }
 
-function explore(...args: string[]): Promise<Told> {
+function explore(...args: string[]): Promise<CliOutput> {
   const command = ['--import', 'tsx', COMMAND, ...args];
   return new Promise((resolve) => {
     const child = execFile(process.execPath, command, { cwd: ROOT }, (_error, out, errors) => {
@@ -89,8 +89,8 @@ describe('npm run explore', () => {
   });
 
   test('reports when a bug made no difference', async () => {
-    const told = await explore(file('alone'), '--timeouts', '0', '--json');
-    expect(JSON.parse(told.lines[0] ?? '')).toMatchObject({
+    const result = await explore(file('alone'), '--timeouts', '0', '--json');
+    expect(JSON.parse(result.lines[0] ?? '')).toMatchObject({
       verdict: 'exhausted',
       asIfRight: true,
     });
@@ -100,12 +100,12 @@ describe('npm run explore', () => {
 
   test('gives a counterexample that is a scenario, and shows the violation', async () => {
     const { status, lines } = await explore(file('right'), file('wrong'), '--json', '--depth', '6');
-    const told = lines.map((line) => JSON.parse(line));
-    expect(told.map(({ verdict }) => verdict)).toEqual(['bounded', 'violation']);
-    const read = decodeScenario(JSON.stringify(told[1].counterexample));
+    const result = lines.map((line) => JSON.parse(line));
+    expect(result.map(({ verdict }) => verdict)).toEqual(['bounded', 'violation']);
+    const read = decodeScenario(JSON.stringify(result[1].counterexample));
     expect(read.ok && runToVerdict(read.scenario)).toMatchObject({ verdict: 'pass' });
     expect(read.ok && read.scenario.script.at(-1)).toMatchObject({
-      arg: { violated: told[1].violated },
+      arg: { violated: result[1].violated },
     });
     expect(status).toBe(1);
   });

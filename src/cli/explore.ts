@@ -3,14 +3,18 @@ import type { ClusterEvent } from '../cluster/world';
 import { renderPhrase } from '../paxos/phrase';
 import { createCounterexampleScenario } from '../scenario/explore/counterexample';
 import { startExploration } from '../scenario/explore/exploration';
-import { describeCaveats, describeScope, notReproducible } from '../scenario/explore/scope';
 import {
-  beforeViolation,
+  describeCaveats,
+  describeScope,
+  describeUnsearchableEvent,
+} from '../scenario/explore/scope';
+import {
   findOtherStartingPoints,
+  findPriorViolation,
+  findStartBeforeViolation,
   isInformativeResult,
   isSearchableEvent,
   PROBE_BOUNDS,
-  priorViolation,
 } from '../scenario/explore/startingPoints';
 import type { ExploreRequest, SearchBounds, SearchResult } from '../scenario/explore/types';
 import type { Scenario } from '../scenario/format';
@@ -95,13 +99,13 @@ function explore(file: string, { from, ...given }: FlagValues): ResultLine {
   const start = `event ${events.length}${isAtEnd ? ', the end of the script' : ' of the script'}`;
   const { assumptions, ...rest } = describeScope(request, start);
   const scope = { ...rest, assumptions: assumptions.map((it) => renderPhrase(it)) };
-  const prior = priorViolation(request);
+  const prior = findPriorViolation(request);
   if (prior) {
-    const before = beforeViolation((index) => events[index - 1], prior.step);
+    const before = findStartBeforeViolation((index) => events[index - 1], prior.step);
     return {
       ...{ file, verdict: 'violation', states: 1, transitions: 0, depth: 0, seconds: 0 },
       ...{ violatedAt: prior.step, tryFrom: before.from, tryBounds: before.bounds, scope },
-      ...(!isSearchableEvent(prior.event) && { caveats: [notReproducible(prior.step)] }),
+      ...(!isSearchableEvent(prior.event) && { caveats: [describeUnsearchableEvent(prior.step)] }),
       ...{ violated: prior.property, counterexample: scenarioToJson(scenario) },
     };
   }

@@ -1,4 +1,4 @@
-import { type PhraseOrString, say } from '../paxos/phrase';
+import { type PhraseOrString, phrase } from '../paxos/phrase';
 import { PROTOCOLS } from '../protocols/registry';
 import type { RuleFacts } from '../sim/actor';
 
@@ -17,5 +17,5 @@ export function findHeadlineRule(rules: readonly string[]): string | undefined {
 export function describeRule(rule: string, because: RuleFacts, me: string): PhraseOrString {
   for (const { rules } of PROTOCOLS)
     if (Object.hasOwn(rules, rule)) return rules[rule]?.sentence(because, me) ?? rule;
-  return say`${me}: ${rule}.`;
+  return phrase`${me}: ${rule}.`;
 }

@@ -41,26 +41,37 @@ export function writeChromeTrace(
 ): ExportResult {
   const buffer = createBoundedBuffer(maxBytes - HEADER_RESERVE_BYTES);
   const of = run.steps.length;
-  let told = 0;
+  let writtenCount = 0;
   let last = run.initial.world;
   const add = (events: readonly ChromeTraceEvent[]) =>
     events.length === 0 ||
     buffer.add(events.map((event) => `${JSON.stringify(event)},\n`).join(''));
   const tracer = createTracer(run.initial.world);
-  if (!add(threadsOf(run.initial.world))) return { text: '', told, of };
+  if (!add(threadsOf(run.initial.world))) return { text: '', told: writtenCount, of };
   for (const step of iterateSteps(run)) {
     if (!add(tracer.eventsOf(step))) break;
     tracer.note(step);
     last = step.after.world;
-    told++;
+    writtenCount++;
   }
   for (const events of tracer.openAt(last)) if (!add(events)) break;
-  return { text: frame(run, buffer.text(), told, of), told, of };
+  return { text: frame(run, buffer.text(), writtenCount, of), told: writtenCount, of };
 }
 
-function frame({ scenario }: RecordedRun, events: string, told: number, of: number): string {
+function frame(
+  { scenario }: RecordedRun,
+  events: string,
+  writtenCount: number,
+  of: number,
+): string {
   const { title, cluster } = scenario;
-  const otherData = { source: 'Paxoscope', title, protocol: cluster.protocol, told, of };
+  const otherData = {
+    source: 'Paxoscope',
+    title,
+    protocol: cluster.protocol,
+    told: writtenCount,
+    of,
+  };
   const list = events.replace(/,\n$/, '\n');
   return `{"displayTimeUnit":"ms","otherData":${JSON.stringify(otherData)},"traceEvents":[\n${list}]}\n`;
 }

@@ -24,14 +24,14 @@ export function writeEventLog(
   const of = run.steps.length;
   const { title, cluster } = run.scenario;
   const { protocol, peers, seed } = cluster;
-  let told = 0;
+  let writtenCount = 0;
   if (!buffer.add(`${toSingleLine(title)}\n${protocol}, ${peers} servers, seed ${seed}\n\n`))
-    return { text: '', told, of };
+    return { text: '', told: writtenCount, of };
   for (const step of iterateSteps(run)) {
-    if (!buffer.add(`${lineOf(step, told + 1, describe)}\n`)) break;
-    told++;
+    if (!buffer.add(`${lineOf(step, writtenCount + 1, describe)}\n`)) break;
+    writtenCount++;
   }
-  return { text: buffer.text(), told, of };
+  return { text: buffer.text(), told: writtenCount, of };
 }
 
 function lineOf(step: StepWithBefore, nth: number, describe: StepDescriber): string {

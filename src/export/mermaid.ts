@@ -27,15 +27,18 @@ export function writeMermaid(run: RecordedRun, maxBytes: number = MAX_MERMAID_BY
   const names = [...nodes, ...clerks].map(({ address }) => formatAddress(address));
   const whole = names.length > 1 ? `${names[0]},${names.at(-1)}` : String(names[0]);
   const participants = names.map((name) => `  participant ${name}\n`).join('');
-  let told = 0;
-  if (!buffer.add(`sequenceDiagram\n${participants}`)) return { text: '', told, of };
+  let writtenCount = 0;
+  if (!buffer.add(`sequenceDiagram\n${participants}`)) return { text: '', told: writtenCount, of };
   for (const step of iterateSteps(run)) {
     const lines = linesOf(step, whole).map((line) => `  ${line}\n`);
     if (!buffer.add(lines.join(''))) break;
-    told++;
+    writtenCount++;
   }
-  const rest = told < of ? `  %% ${of - told} more events do not fit into ${maxBytes} bytes\n` : '';
-  return { text: buffer.text() + rest, told, of };
+  const rest =
+    writtenCount < of
+      ? `  %% ${of - writtenCount} more events do not fit into ${maxBytes} bytes\n`
+      : '';
+  return { text: buffer.text() + rest, told: writtenCount, of };
 }
 
 function linesOf(step: StepWithBefore, whole: string): string[] {

@@ -14,8 +14,8 @@ import {
 import { writeShiViz } from './shiviz';
 import { findShiVizErrors, happenedBefore, type LoggedEvent, parseShiViz } from './shiviz.testkit';
 
-const logOf = (run: RecordedRun, tell = describeByRuleIds) =>
-  parseShiViz(roundTripUtf8(writeShiViz(run, tell).text));
+const logOf = (run: RecordedRun, describeStep = describeByRuleIds) =>
+  parseShiViz(roundTripUtf8(writeShiViz(run, describeStep).text));
 
 test('the log of any run is valid for ShiViz', () => {
   let events = 0;

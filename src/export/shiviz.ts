@@ -34,7 +34,7 @@ export function writeShiViz(
   const clocks = createClocks();
   const of = run.steps.length;
   if (!buffer.add(`${PARSER}\n\n`) || !begin(run, buffer, clocks)) return { text: '', told: 0, of };
-  let told = 0;
+  let writtenCount = 0;
   for (const step of iterateSteps(run)) {
     const host = hostOf(step);
     if (host !== null) {
@@ -43,9 +43,9 @@ export function writeShiViz(
       if (!buffer.add(entry(text, host, clock))) break;
     }
     clocks.send(step, host);
-    told++;
+    writtenCount++;
   }
-  return { text: buffer.text(), told, of };
+  return { text: buffer.text(), told: writtenCount, of };
 }
 
 /**

@@ -20,16 +20,16 @@ async function tabAt(address: string, local = fakeStorage(), outside = {}, tab =
     tab,
     /** Rewords the slide at the cursor, or adds one. */
     type: (text: string) =>
-      edit((draft, told) => {
-        const lesson = getDraftSlides(draft, told);
+      edit((draft, captioned) => {
+        const lesson = getDraftSlides(draft, captioned);
         const { eventIndex } = state();
         const slide =
           lesson.find((one) => one.eventIndex === eventIndex) ??
           createEmptySlide(lesson, eventIndex);
-        return setDraftSlide(draft, told, { ...slide, text });
+        return setDraftSlide(draft, captioned, { ...slide, text });
       }),
     head: (change: object) =>
-      edit((draft, told) => ({ ...getDraftForBranch(draft, told), ...change })),
+      edit((draft, captioned) => ({ ...getDraftForBranch(draft, captioned), ...change })),
     list: () => session.drafts.store.getState().all,
     openId: () => session.drafts.store.getState().openId,
     slides: () =>

@@ -34,7 +34,7 @@ export interface DraftsState {
 export interface Drafts {
   readonly store: StoreApi<DraftsState>;
   /** Opens a draft at an event index, by default at its first slide. Reports a missing or damaged one. */
-  open(id: string, eventIndex?: number, openCourse?: Session['openRunPath']): Promise<void>;
+  open(id: string, eventIndex?: number, openRunPath?: Session['openRunPath']): Promise<void>;
   remove(id: string): void;
 }
 
@@ -53,7 +53,11 @@ const SAVE_DELAY_MS = 300;
 /** A long run is recorded in slices, so that typing stays responsive. */
 const EVENTS_PER_SLICE = 50;
 
-export const draftContent = (scenario: Scenario, events: number, now: number): DraftContent => ({
+export const createDraftContent = (
+  scenario: Scenario,
+  events: number,
+  now: number,
+): DraftContent => ({
   title: scenario.title,
   slides: getSlides(scenario).length,
   events,
@@ -106,9 +110,9 @@ export function createDrafts(
 
   /** Captures the shown branch now, so that it can still be saved after something else is opened. */
   function queueSave(target: Target): void {
-    const told = record.getCaptionedBranch();
-    const eventIndex = getDraftSlides(edits.getState(), told).at(-1)?.eventIndex ?? 0;
-    const lastSlide = told.idAt(eventIndex);
+    const captioned = record.getCaptionedBranch();
+    const eventIndex = getDraftSlides(edits.getState(), captioned).at(-1)?.eventIndex ?? 0;
+    const lastSlide = captioned.idAt(eventIndex);
     target.isOnBranch = () => record.getCaptionedBranch().idAt(eventIndex) === lastSlide;
     pending.set(target, lessonRecording(session, edits.getState()));
     environment.debounce(saveSlice, SAVE_DELAY_MS);
@@ -136,7 +140,7 @@ export function createDrafts(
     lastFailure = failure;
     if (refused) return;
 
-    const content = draftContent(scenario, ending.eventIndex, environment.now());
+    const content = createDraftContent(scenario, ending.eventIndex, environment.now());
     const stored = storage.get(target.id);
     if (stored && stored.text !== target.text && stored.text !== content.text) {
       target.id = environment.newId();
@@ -191,7 +195,7 @@ export function createDrafts(
 
   return {
     store,
-    async open(id, eventIndex, openCourse = session.openRunPath) {
+    async open(id, eventIndex, openRunPath = session.openRunPath) {
       flush();
       publish(storage.list());
       const draft = storage.get(id);
@@ -201,8 +205,8 @@ export function createDrafts(
       const { scenario } = loaded;
       requestedId = id;
       // The whole run is replayed: the next save records only what is on the branch.
-      const course = { deviations: [], length: draft.events };
-      await openCourse(scenario, null, course, eventIndex ?? 0, null);
+      const runPath = { deviations: [], length: draft.events };
+      await openRunPath(scenario, null, runPath, eventIndex ?? 0, null);
       const isStillOpen = session.store.getState().scenario === scenario;
       if (isStillOpen && eventIndex === undefined && draft.slides > 0) session.lesson.goToSlide(0);
     },

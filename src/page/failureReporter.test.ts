@@ -35,14 +35,14 @@ test.each([
   [false, 'The search broke down.', undefined],
 ])(
   'a search that fails while the page was updated (%s) reports the update',
-  async (updated, told, by) => {
+  async (updated, expected, by) => {
     const { session, state, explorer } = await openTestPage('scenario=opening', {
       isUpdated: async () => updated,
     });
     const exploring = getExploreController(session);
     exploring.explore();
     explorer.latest().listener.failed('The search broke down.');
-    await expect.poll(() => exploring.store.getState().failure).toBe(told);
+    await expect.poll(() => exploring.store.getState().failure).toBe(expected);
     expect(state().problem?.recovery).toBe(by);
   },
 );

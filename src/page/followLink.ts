@@ -1,11 +1,11 @@
 import { saveLineRules } from '../features/trace-viewer/savedLineRules';
 import type { Preferences } from '../session/preferences';
 import type { Session } from '../session/session';
-import { namesContent, opensNewSandbox } from './address';
 import { lessonColumns, type PageView } from './layout';
-import type { PlaceHolder } from './place';
+import type { PageStores } from './pageLocation';
 import type { ScenarioOpener } from './scenarioOpener';
 import type { UrlOptions } from './urlHash';
+import { hasContentOption, opensNewSandbox } from './urlOptions';
 
 interface Openers extends Pick<ScenarioOpener, 'openById' | 'openSandbox' | 'applyUrlVariant'> {
   openRun(text: string): Promise<void>;
@@ -14,11 +14,11 @@ interface Openers extends Pick<ScenarioOpener, 'openById' | 'openSandbox' | 'app
 
 /** Follows a link that is entered while the page is open. Its options mean what they mean in a new tab. */
 export async function followLink(
-  { session, layout, imported, drafts }: PlaceHolder,
+  { session, layout, imported, drafts }: PageStores,
   openers: Openers,
   link: UrlOptions,
 ): Promise<void> {
-  const opens = namesContent(link);
+  const opens = hasContentOption(link);
   if (opens || link.view)
     layout.setState({ view: link.view ?? (link.draft ? 'write' : 'bench'), libraryMode: null });
   const { view } = layout.getState();

@@ -44,8 +44,11 @@ describe('the address', () => {
 
   test('names the draft once something is written, and Back returns to it', async () => {
     const { session, history, state } = await tabAt('#view=write&scenario=introduction');
-    const told = session.record.getCaptionedBranch();
-    session.draft.setState(setDraftSlide(null, told, { ...told.beats[0], text: 'Mine' }), true);
+    const captioned = session.record.getCaptionedBranch();
+    session.draft.setState(
+      setDraftSlide(null, captioned, { ...captioned.beats[0], text: 'Mine' }),
+      true,
+    );
     const address = `#view=write&draft=${session.drafts.store.getState().openId}`;
     await session.scenarios.openById('opening');
     expect(history.hashes()).toEqual([address, '#view=bench&scenario=opening']);

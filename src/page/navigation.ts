@@ -1,7 +1,18 @@
 import type { ClusterSettings } from '../scenario/format';
-import { displayOptions, hashOf, namesContent, scenarioOptions, withView } from './address';
-import { capturePlace, type Place, type PlaceHolder, restorePlace } from './place';
+import {
+  captureLocation,
+  type PageLocation,
+  type PageStores,
+  restoreLocation,
+} from './pageLocation';
 import { parseUrlOptions, type UrlOptions } from './urlHash';
+import {
+  createHash,
+  getDisplayUrlOptions,
+  getScenarioUrlOptions,
+  hasContentOption,
+  setHashView,
+} from './urlOptions';
 
 /** The state stored with a browser history entry. */
 export interface HistoryEntry {
@@ -24,7 +35,7 @@ export interface BrowserHistory {
 }
 
 interface NavigationOptions {
-  readonly page: PlaceHolder;
+  readonly page: PageStores;
   readonly history: BrowserHistory;
   follow(link: UrlOptions): Promise<void>;
   /** The cluster of a built-in scenario as shipped, if it has been loaded. */
@@ -45,7 +56,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
   const { page, history, follow, originalCluster } = options;
   const { session, layout, order, drafts } = page;
   /** The page state of each history entry. Only the URLs survive a reload. */
-  const places = new Map<string, Place>();
+  const places = new Map<string, PageLocation>();
   let key = history.entry()?.key ?? history.newKey();
   /** False while the screen does not yet show the current entry. */
   let isSettled = false;
@@ -57,13 +68,13 @@ export function createNavigation(options: NavigationOptions): Navigation {
     const { openId } = drafts.store.getState();
     if (openId !== null) return [`draft=${openId}`];
     if (scenarioId === null || order.getState()) return [];
-    return scenarioOptions(scenarioId, scenario.cluster, originalCluster(scenarioId));
+    return getScenarioUrlOptions(scenarioId, scenario.cluster, originalCluster(scenarioId));
   }
 
   function address(): string {
     const { theme } = session.store.getState().preferences;
-    const display = displayOptions(history.hash(), layout.getState(), theme);
-    return hashOf(layout.getState().view, [...contentOptions(), ...display]);
+    const display = getDisplayUrlOptions(history.hash(), layout.getState(), theme);
+    return createHash(layout.getState().view, [...contentOptions(), ...display]);
   }
 
   const entry = (): HistoryEntry => ({
@@ -81,7 +92,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   function leave(): void {
-    if (isSettled) places.set(key, capturePlace(page));
+    if (isSettled) places.set(key, captureLocation(page));
     isSettled = false;
   }
 
@@ -106,8 +117,8 @@ export function createNavigation(options: NavigationOptions): Navigation {
   async function reopen(known: HistoryEntry | null): Promise<void> {
     const place = places.get(key);
     const link = parseUrlOptions(history.hash());
-    if (place) await restorePlace(page, place);
-    else if (!known || namesContent(link)) await follow(link);
+    if (place) await restoreLocation(page, place);
+    else if (!known || hasContentOption(link)) await follow(link);
     else if (known.reopen !== null) await follow(parseUrlOptions(known.reopen));
     else
       session.notices.showToast('The file or run that was open here did not survive the reload.');
@@ -126,7 +137,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
 
   layout.subscribe(({ view }, before) => {
     // A URL without a hash is left unchanged, because people bookmark it for the page itself.
-    if (view !== before.view) replace(history.hash() && withView(history.hash(), view));
+    if (view !== before.view) replace(history.hash() && setHashView(history.hash(), view));
   });
   order.subscribe((now, before) => now?.file !== before?.file && replace(address()));
   drafts.store.subscribe(({ openId }, before) => {

@@ -43,7 +43,7 @@ export function notifyIfSubstituted(
 ): void {
   if (isSubstitute)
     session.notices.showToast(
-      `“${asked.title}” is written for one protocol only. Here is a story of the other: “${scenario.title}”.`,
+      `“${asked.title}” is written for one protocol only. Here is a lesson of the other: “${scenario.title}”.`,
     );
 }
 

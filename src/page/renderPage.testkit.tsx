@@ -51,8 +51,8 @@ export async function renderWithSession(
     },
   });
   const explorer = createFakeExplorer();
-  const told = { protocol: 'basic', peers: 3, delivery: 'manual', ...cluster };
-  const file = { format: 'paxoscope/1', title: 'A test', cluster: told, script };
+  const settings = { protocol: 'basic', peers: 3, delivery: 'manual', ...cluster };
+  const file = { format: 'paxoscope/1', title: 'A test', cluster: settings, script };
   const session = await createPageSession({
     drafts: fakeDrafts(),
     history: fakeHistory(''),

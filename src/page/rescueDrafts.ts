@@ -1,5 +1,5 @@
 import { decodeRunLink } from '../scenario/sharing/link/codec';
-import { type DraftEnvironment, draftContent } from './drafts';
+import { createDraftContent, type DraftEnvironment } from './drafts';
 import type { SavedSessionStorage } from './pageSession';
 import { selectionTargetSchema } from './sessionLink';
 
@@ -18,7 +18,7 @@ export async function rescueDrafts(
     if (!decoded.ok) continue;
     const { source, course } = decoded.link;
     if (!('scenario' in source) || source.scenario.playback?.step !== 'beats') continue;
-    const content = draftContent(source.scenario, course.length, now());
+    const content = createDraftContent(source.scenario, course.length, now());
     const known = storage.list().find((draft) => draft.text === content.text);
     if (!known?.isSaved && !storage.put(known?.id ?? newId(), content)) areAllSaved = false;
   }

@@ -79,7 +79,7 @@ export function parseUrlOptions(hash: string): UrlOptions {
 }
 
 /** The raw options of a URL hash: `seed=3`, `paused`. */
-export const optionsIn = (hash: string): readonly string[] =>
+export const splitHashOptions = (hash: string): readonly string[] =>
   repairHash(hash).split('&').filter(Boolean);
 
 /**

@@ -10,7 +10,7 @@ import type { Vote } from './vote';
 
 // Helpers shared by the presenters of leader-based protocols.
 
-export const LEADER_LABELS = createProtocolLabels({
+export const LEADER_PROTOCOL_LABELS = createProtocolLabels({
   position: 'slot',
   shortPosition: 'slot',
   first: 1,

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
-import { joinPhrases, renderPhrase, say, toPhrase } from './phrase';
+import { joinPhrases, phrase, renderPhrase, toPhrase } from './phrase';
 
 test('built-in text follows the vocabulary, and user values are unchanged', () => {
-  const said = say`S1 knows that ${'the decision was decided'} is decided in slot ${3}.`;
-  expect(renderPhrase(said)).toBe('S1 knows that the decision was decided is decided in slot 3.');
-  expect(renderPhrase(said, 'dslabs')).toBe(
+  const sentence = phrase`S1 knows that ${'the decision was decided'} is decided in slot ${3}.`;
+  expect(renderPhrase(sentence)).toBe(
+    'S1 knows that the decision was decided is decided in slot 3.',
+  );
+  expect(renderPhrase(sentence, 'dslabs')).toBe(
     'S1 knows that the decision was decided is chosen in slot 3.',
   );
   expect(renderPhrase('decided', 'dslabs')).toBe('decided');
@@ -26,7 +28,7 @@ test.each([
 });
 
 test('phrases can be nested', () => {
-  const titles = joinPhrases([say`“${toPhrase('Decided')}”`, 'x', say`applied`]);
-  expect(renderPhrase(say`Wrong: ${titles}.`, 'dslabs')).toBe('Wrong: “Chosen”, x, executed.');
+  const titles = joinPhrases([phrase`“${toPhrase('Decided')}”`, 'x', phrase`applied`]);
+  expect(renderPhrase(phrase`Wrong: ${titles}.`, 'dslabs')).toBe('Wrong: “Chosen”, x, executed.');
   expect(renderPhrase(joinPhrases([]))).toBe('');
 });

@@ -14,8 +14,8 @@ export interface Phrase {
 /** Plain strings, such as names and user values, are never translated. */
 export type PhraseOrString = Phrase | string;
 
-/** say`${server} knows that ${value} is decided.` */
-export function say(
+/** phrase`${server} knows that ${value} is decided.` */
+export function phrase(
   strings: TemplateStringsArray,
   ...values: readonly (PhraseOrString | number)[]
 ): Phrase {
@@ -31,14 +31,14 @@ export const joinPhrases = (parts: readonly PhraseOrString[], separator = ', '):
 });
 
 export function renderPhrase(
-  phrase: PhraseOrString | number,
+  input: PhraseOrString | number,
   vocabulary: VocabularyName = 'papers',
 ): string {
-  if (typeof phrase !== 'object') return String(phrase);
-  const strings = translateParts(phrase.strings, vocabulary);
+  if (typeof input !== 'object') return String(input);
+  const strings = translateParts(input.strings, vocabulary);
   let text = strings[0] ?? '';
-  for (let i = 0; i < phrase.values.length; i++)
-    text += renderPhrase(phrase.values[i] as PhraseOrString, vocabulary) + strings[i + 1];
+  for (let i = 0; i < input.values.length; i++)
+    text += renderPhrase(input.values[i] as PhraseOrString, vocabulary) + strings[i + 1];
   return text;
 }
 

@@ -21,7 +21,7 @@ type AnyRole = RoleStepper<object, unknown, { type: string }>;
 type State = RoleState<object>;
 
 /** Converts an XState snapshot to the stepper's format. */
-function told(snapshot: { value: unknown; context: object }, moved: boolean) {
+function summarize(snapshot: { value: unknown; context: object }, moved: boolean) {
   const { outbox, ...context } = snapshot.context as Outbox<unknown>;
   return { state: { value: snapshot.value, context }, effects: (moved && outbox) || [] };
 }
@@ -29,7 +29,7 @@ function told(snapshot: { value: unknown; context: object }, moved: boolean) {
 function byTransition(machine: AnyStateMachine, state: State, event: { type: string }) {
   const before = machine.resolveState({ value: state.value, context: state.context as never });
   const [after] = transition(machine, before, event);
-  return told(after, after !== before);
+  return summarize(after, after !== before);
 }
 
 function byActor(machine: AnyStateMachine, state: State, event: { type: string }) {
@@ -38,7 +38,7 @@ function byActor(machine: AnyStateMachine, state: State, event: { type: string }
   actor.send(event);
   const after = actor.getSnapshot();
   actor.stop();
-  return told(after, true);
+  return summarize(after, true);
 }
 
 /** Runs all events through one live actor, without touching its context in between. */
@@ -46,7 +46,7 @@ function byOneLife(machine: AnyStateMachine, state: State, events: readonly { ty
   const snapshot = machine.resolveState({ value: state.value, context: state.context as never });
   const actor = createActor(machine, { snapshot } as never).start();
   for (const event of events) actor.send(event);
-  return told(actor.getSnapshot(), false).state;
+  return summarize(actor.getSnapshot(), false).state;
 }
 
 function expectAllTheSame(role: AnyRole, initial: State, events: readonly { type: string }[]) {

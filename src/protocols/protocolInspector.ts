@@ -2,9 +2,9 @@ import type { ClusterSettings } from '../cluster/settings';
 import type { ClusterEvent, ClusterMessage, ClusterWorld } from '../cluster/world';
 import type { Ballot } from '../paxos/ballot';
 import type { DetailBlock } from '../paxos/detailBlocks';
+import type { ExpandedRoles } from '../paxos/expandedRoles';
 import type { ProtocolTypes, ServerContext } from '../paxos/presenter';
 import type { RolePseudocode } from '../paxos/pseudocode';
-import type { UnfoldedRoles } from '../paxos/unfoldedRoles';
 import type { Value } from '../paxos/value';
 import type { MessageCategory } from '../paxos/viewModels';
 import type { Vocabulary } from '../paxos/vocabulary';
@@ -25,7 +25,7 @@ export interface ProtocolInspector<T extends ProtocolTypes> {
   readonly unfolding?: {
     /** How the protocol maps onto those roles. */
     readonly note: string;
-    getRoles(state: T['state'], slot: number): UnfoldedRoles;
+    getRoles(state: T['state'], slot: number): ExpandedRoles;
   };
 
   /** The rules that show a conflict between ballots. */

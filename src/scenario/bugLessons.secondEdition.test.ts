@@ -22,7 +22,7 @@ const MAX_SINKS = [
   { expect: { max: { peer: 'S1', is: -1 } } },
 ];
 
-function told(id: string): Scenario {
+function loadLesson(id: string): Scenario {
   if (id === 'max-from-live-records') return scenario(MAX_SINKS, { broken: [id] });
   return load(`${getBugLessonId('basic', id).replace(/^bugs\//, '')}.json`);
 }
@@ -32,7 +32,7 @@ describe.each([
   { edition: 2, announce: 'until-answered', tellDone: 'all' },
 ] as const)('with %j', (settings) => {
   test.each(getAvailableBugs({ protocol: 'basic', clerks: 1 }))('$id', ({ id, breaks }) => {
-    const { cluster, ...lesson } = told(id);
+    const { cluster, ...lesson } = loadLesson(id);
     let end: Snapshot | null = null;
     const verdict = runToVerdict(
       { ...lesson, cluster: { ...cluster, ...settings } },

@@ -12,13 +12,13 @@ import { runToVerdict } from './verdict';
 // stated property. Without it, the same schedule violates nothing and ends differently. Every
 // safety property is violated by some lesson, so none is vacuous.
 
-interface Told {
+interface BugLessonCase {
   readonly protocol: ClusterSettings['protocol'];
   readonly rule: BugCard;
   readonly lesson: string;
 }
 
-const RULES: readonly Told[] = PROTOCOL_NAMES.flatMap((protocol) =>
+const RULES: readonly BugLessonCase[] = PROTOCOL_NAMES.flatMap((protocol) =>
   getAvailableBugs({ protocol, clerks: 1 }).map((rule) => {
     return { protocol, rule, lesson: getBugLessonId(protocol, rule.id) };
   }),
@@ -119,10 +119,10 @@ describe.each(RULES.map((told) => [told.lesson, told] as const))('%s', (lesson, 
     const { verb, arg } =
       script.findLast((step) => JSON.stringify(step).includes('"violated"')) ?? {};
     if (verb !== 'expect') return;
-    const words = script.findLastIndex((step) => step.verb === 'say');
+    const lastSlideStep = script.findLastIndex((step) => step.verb === 'say');
     let told: Snapshot | null = null;
     runToVerdict(scenario, (snapshot) => {
-      if (snapshot.cue.saying === words) told ??= snapshot;
+      if (snapshot.cue.saying === lastSlideStep) told ??= snapshot;
     });
     const seen = (told as Snapshot | null)?.violations.map(({ property }) => property) ?? [];
     expect(seen.filter((property) => JSON.stringify(arg).includes(property))).not.toEqual([]);

@@ -38,8 +38,8 @@ export type UntimedClusterEvent = ClusterEvent extends infer E
     : never
   : never;
 
-export const atCurrentTime = (world: ClusterWorld, act: UntimedClusterEvent): ClusterEvent =>
-  ({ ...act, at: world.now }) as ClusterEvent;
+export const atCurrentTime = (world: ClusterWorld, action: UntimedClusterEvent): ClusterEvent =>
+  ({ ...action, at: world.now }) as ClusterEvent;
 
 export const start = (node: number, seq: number, value: string): UntimedClusterEvent => ({
   type: 'call',

@@ -58,7 +58,7 @@ function snapshotsOfFrames(): Snapshot[] {
   const decoded = decodeScenario(readFileSync(file, 'utf8'));
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   const { scenario } = decoded;
-  const says = scenario.script.flatMap((step, i) =>
+  const slideSteps = scenario.script.flatMap((step, i) =>
     step.verb === 'say' && /\d+ of 13/.test(step.arg.text) ? [i] : [],
   );
   const run = createRun(scenario);
@@ -66,10 +66,10 @@ function snapshotsOfFrames(): Snapshot[] {
   let snapshot = run.initial;
   for (let event = run.next(snapshot); event; event = run.next(snapshot)) {
     snapshot = run.step(snapshot, event).state;
-    for (const say of says)
-      if (snapshot.cue.step > say && !first.has(say)) first.set(say, snapshot);
+    for (const slideStep of slideSteps)
+      if (snapshot.cue.step > slideStep && !first.has(slideStep)) first.set(slideStep, snapshot);
   }
-  return says.map((say) => first.get(say) as Snapshot);
+  return slideSteps.map((slideStep) => first.get(slideStep) as Snapshot);
 }
 
 const listed = <T>(map: IntMap<T>, shown: (value: T) => string | null): string => {
@@ -94,10 +94,10 @@ function serverIn({ world }: Snapshot, address: number): MultiServerState {
 function flyingIn({ world }: Snapshot): string[] {
   return world.wires.flatMap(({ from, to, message }) => {
     if (!('ballot' in message) || formatBallot(message.ballot) !== '1.S3') return [];
-    const way = `${message.kind} 1.S3 ${formatAddress(from)}>${formatAddress(to)}`;
-    if (message.kind === 'p1b') return [`${way} ${votes(message.accepted)}`];
-    if (message.kind === 'p2a') return [`${way} ${message.slot} ${message.value}`];
-    return message.kind === 'p2b' ? [`${way} ${message.slot}`] : [way];
+    const route = `${message.kind} 1.S3 ${formatAddress(from)}>${formatAddress(to)}`;
+    if (message.kind === 'p1b') return [`${route} ${votes(message.accepted)}`];
+    if (message.kind === 'p2a') return [`${route} ${message.slot} ${message.value}`];
+    return message.kind === 'p2b' ? [`${route} ${message.slot}`] : [route];
   });
 }
 

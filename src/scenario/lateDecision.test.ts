@@ -73,9 +73,9 @@ class Announcements extends CheckedWalk {
 const cast = fc
   .shuffledSubarray([1, 2, 3, 4, 5, 6, 7, 8, 9], { minLength: 9 })
   .map((servers): LateDecisionRoles => {
-    const [late, overtaken, winner] = servers.slice(0, 3).sort() as [number, number, number];
+    const [late, preempted, winner] = servers.slice(0, 3).sort() as [number, number, number];
     const [taught, misled, ...majority] = servers.slice(3) as [number, number, ...number[]];
-    return { late, preempted: overtaken, winner, majority, taught, misled };
+    return { late, preempted, winner, majority, taught, misled };
   });
 
 test('40 random runs of nine servers with a late decision and some dropped messages', () => {

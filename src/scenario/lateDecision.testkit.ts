@@ -49,7 +49,7 @@ const exchange = (owner: number, ask: string, answer: string, others: readonly n
     { deliver: { kind: answer, ballot: `1.S${owner}`, from: peer(other) } },
   ]);
 
-const told = (owner: number, kind: string, to: number) => ({
+const deliverStep = (owner: number, kind: string, to: number) => ({
   deliver: { kind, ballot: `1.S${owner}`, to: peer(to) },
 });
 
@@ -73,17 +73,17 @@ export function createLateDecisionScript({
     ...exchange(winner, 'p2a', 'p2b', everybody),
     fire(winner, 'heartbeat'),
     ...exchange(winner, 'heartbeat', 'heartbeat-reply', [taught]),
-    told(winner, 'decision', taught),
+    deliverStep(winner, 'decision', taught),
     ...exchange(late, 'p1a', 'p1b', [taught]),
     fire(late, 'heartbeat'),
     ...exchange(late, 'heartbeat', 'heartbeat-reply', [preempted]),
-    told(late, 'decision', preempted),
+    deliverStep(late, 'decision', preempted),
   ];
   const after = [
-    told(preempted, 'p1a', misled),
-    told(preempted, 'p2a', misled),
+    deliverStep(preempted, 'p1a', misled),
+    deliverStep(preempted, 'p2a', misled),
     fire(preempted, 'heartbeat'),
-    told(preempted, 'heartbeat', misled),
+    deliverStep(preempted, 'heartbeat', misled),
   ];
   return { before, after };
 }

@@ -54,11 +54,11 @@ export function testKeyValue(effort: Effort): void {
           for (const turn of turns) {
             walk.rest(turn.rest);
             const { verb, pick, other } = turn;
-            const act =
+            const action =
               verb === 'call'
                 ? createUniqueCall(walk.snapshot, pick, other)
                 : getUserAction(walk.snapshot.world, { ...turn, verb });
-            if (act) walk.act(act);
+            if (action) walk.act(action);
           }
           expectLinearizable(walk.snapshot);
           walk.heal();

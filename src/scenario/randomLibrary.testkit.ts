@@ -36,7 +36,7 @@ const plan = fc.record({
 });
 
 /** The user action for this turn, or null if it has no target. */
-function actFor(
+function getAction(
   { world }: Snapshot,
   turn: RandomTurn<(typeof VERBS)[number]>,
 ): UntimedClusterEvent | null {
@@ -61,12 +61,12 @@ class LibraryWalk extends CheckedWalk {
   private readonly proposed = new Map<number, Set<string>>();
   private readonly decided = new Map<number, string>();
 
-  override act(act: UntimedClusterEvent): void {
-    if (act.type === 'call' && act.request.type === 'start') {
-      const { seq, value } = act.request;
+  override act(action: UntimedClusterEvent): void {
+    if (action.type === 'call' && action.request.type === 'start') {
+      const { seq, value } = action.request;
       this.proposed.set(seq, (this.proposed.get(seq) ?? new Set()).add(value));
     }
-    super.act(act);
+    super.act(action);
   }
 
   protected override check(
@@ -125,8 +125,8 @@ export function testLibrary(effort: Effort): void {
         const walk = new LibraryWalk(createRun(scenario([], { ...cluster, ...settings })));
         for (const turn of turns) {
           walk.rest(turn.rest);
-          const act = actFor(walk.snapshot, turn);
-          if (act) walk.act(act);
+          const action = getAction(walk.snapshot, turn);
+          if (action) walk.act(action);
         }
         walk.heal();
         const driven = walk.roleActivity();

@@ -73,11 +73,11 @@ function mayCrash({ world: { nodes } }: Snapshot): boolean {
 /** Performs the turn's user action, unless it has no target. */
 function play(walk: CheckedWalk, turn: RandomTurn<Verb>): void {
   const leader = pickItem(leadersIn(walk.snapshot), turn.pick);
-  if (turn.verb !== 'leaveGap') walk.act(actFor(walk.snapshot, turn, leader));
+  if (turn.verb !== 'leaveGap') walk.act(getAction(walk.snapshot, turn, leader));
   else if (leader) leaveGap(walk, leader);
 }
 
-function actFor(
+function getAction(
   snapshot: Snapshot,
   turn: RandomTurn<Verb>,
   leader: number | undefined,
@@ -162,7 +162,7 @@ function inRuns(
   effort: Effort,
   numRuns: number,
   setUp: object,
-  judge: (walk: CheckedWalk) => void,
+  checkWalk: (walk: CheckedWalk) => void,
 ): RuleCounts {
   const counts = new RuleCounts();
   fc.assert(
@@ -174,7 +174,7 @@ function inRuns(
         play(walk, turn);
       }
       expectLinearizable(walk.snapshot);
-      judge(walk);
+      checkWalk(walk);
     }),
     effort.runs(numRuns),
   );

@@ -11,7 +11,7 @@ import {
   getChosenValues,
   getOutstandingCalls,
 } from './randomClerks.testkit';
-import { BY_HAND, PmmcWalk, some } from './randomPmmcWalk.testkit';
+import { MANUAL_COMMAND, PmmcWalk, some } from './randomPmmcWalk.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -69,8 +69,8 @@ function play(walk: PmmcWalk, turn: RandomTurn<Verb>): void {
   else if (verb === 'replaceMembers') walk.replaceMembers(pick, other);
   else if (verb === 'loseDisk') walk.loseDisk(pick);
   else {
-    const act = getUserAction(walk.snapshot.world, { ...turn, verb });
-    if (!(act?.type === 'restart' && walk.retired.has(act.node))) walk.act(act);
+    const action = getUserAction(walk.snapshot.world, { ...turn, verb });
+    if (!(action?.type === 'restart' && walk.retired.has(action.node))) walk.act(action);
   }
 }
 
@@ -78,7 +78,7 @@ function inRuns(
   runs: ReturnType<Effort['runs']>,
   settings: object,
   verbs: readonly Verb[],
-  judge: (walk: PmmcWalk) => void,
+  checkWalk: (walk: PmmcWalk) => void,
 ): RuleCounts {
   const counts = new RuleCounts();
   const property = fc.property(plan, ({ turns, roles: picks, ...drawn }) => {
@@ -96,7 +96,7 @@ function inRuns(
         play(walk, turn);
     }
     expectLinearizable(walk.snapshot);
-    judge(walk);
+    checkWalk(walk);
     expectLinearizable(walk.snapshot);
   });
   fc.assert(property, runs);
@@ -148,7 +148,7 @@ function expectRecovery(walk: PmmcWalk): void {
   const hasLease = serversUp(snapshot).some(({ tenant }) => tenant);
   const calls = snapshot.facts.calls.filter(({ op }) => !hasLease || op !== 'get');
   expectLogAppliedEverywhere({ ...snapshot, facts: { ...snapshot.facts, calls } }, log, replicas);
-  const applied = log.filter((value) => value === BY_HAND).length;
+  const applied = log.filter((value) => value === MANUAL_COMMAND).length;
   expect(applied).toBeLessThanOrEqual(byHand.length);
   // A replica that lost its disk can take a command of its former self for its own.
   if (!byHand.includes(null))

@@ -9,7 +9,7 @@ import { propose } from './cluster.testkit';
 import { pickItem, RuleCountingWalk } from './randomRun.testkit';
 
 /** The command that is repeatedly proposed without a client. */
-export const BY_HAND = 'inc';
+export const MANUAL_COMMAND = 'inc';
 
 /** A non-empty subset. */
 export function some(addresses: readonly number[], pick: number): readonly number[] {
@@ -63,7 +63,7 @@ export class PmmcWalk extends RuleCountingWalk {
     const replica = this.replicaUp(pick);
     if (!replica) return;
     this.byHand = [...this.byHand, replica];
-    this.act(propose(replica, BY_HAND));
+    this.act(propose(replica, MANUAL_COMMAND));
   }
 
   reconfigure(pick: number, other: number): void {

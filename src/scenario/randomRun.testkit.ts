@@ -192,29 +192,29 @@ export class CheckedWalk {
   }
 
   /** Does nothing for null. */
-  act(act: UntimedClusterEvent | null): void {
-    if (act) this.step(atCurrentTime(this.snapshot.world, act));
+  act(action: UntimedClusterEvent | null): void {
+    if (action) this.step(atCurrentTime(this.snapshot.world, action));
   }
 
   private step(event: ClusterEvent): void {
     const before = this.snapshot;
     // Inputs are frozen, so a handler that mutates them throws.
-    const told = this.run.step(before, deepFreeze(event));
-    this.snapshot = deepFreeze(told.state);
-    const { violations } = told.state;
+    const stepResult = this.run.step(before, deepFreeze(event));
+    this.snapshot = deepFreeze(stepResult.state);
+    const { violations } = stepResult.state;
     if (violations.length > 0) throw new Error(JSON.stringify(violations));
-    if (this.steps++ % COPY_EVERY === 0) this.expectPure(before, event, told);
-    this.check(before, event, told);
+    if (this.steps++ % COPY_EVERY === 0) this.expectPure(before, event, stepResult);
+    this.check(before, event, stepResult);
   }
 
   /** Override to add checks to every step. */
-  protected check(_before: Snapshot, _event: ClusterEvent, _told: StepResult): void {}
+  protected check(_before: Snapshot, _event: ClusterEvent, _result: StepResult): void {}
 
   /** Repeating the step on a deep copy gives the same result. */
-  private expectPure(before: Snapshot, event: ClusterEvent, told: StepResult): void {
+  private expectPure(before: Snapshot, event: ClusterEvent, stepResult: StepResult): void {
     const copy = deepFreeze(JSON.parse(JSON.stringify(before)) as Snapshot);
     const anew = JSON.stringify(this.run.step(copy, event));
-    if (anew !== JSON.stringify(told)) expect(JSON.parse(anew)).toEqual(told);
+    if (anew !== JSON.stringify(stepResult)) expect(JSON.parse(anew)).toEqual(stepResult);
   }
 
   /** Repairs everything, except for the servers that are to stay off. */

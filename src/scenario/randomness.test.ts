@@ -21,7 +21,7 @@ interface Recorded {
 
 type Protocol = 'basic' | 'multi';
 
-interface Errand {
+interface TimedAction {
   readonly atMs: number;
   readonly act: UntimedClusterEvent;
 }
@@ -31,15 +31,15 @@ const MAX_EVENTS = 1_500;
 
 /** Plays scripted actions and scheduled events, dropping the message before step `dropBefore`. */
 function play(
-  told: Scenario,
-  errands: readonly Errand[],
+  source: Scenario,
+  timedActions: readonly TimedAction[],
   until: { atMs: number; steps: number },
   drop: { wire: number; before: number } | null = null,
 ): Recorded[] {
   const steps: Recorded[] = [];
-  const waiting = errands.toSorted((a, b) => a.atMs - b.atMs);
-  const kernel = getClusterKernel(told.cluster);
-  let { world } = createRun(told).initial;
+  const waiting = timedActions.toSorted((a, b) => a.atMs - b.atMs);
+  const kernel = getClusterKernel(source.cluster);
+  let { world } = createRun(source).initial;
   const happen = (event: ClusterEvent) => {
     const { world: next, outcome } = kernel.step(world, event);
     world = next;
@@ -49,10 +49,13 @@ function play(
     if (drop && steps.length === drop.before)
       happen(atCurrentTime(world, { type: 'drop', wire: drop.wire }));
     const natural = kernel.next(world);
-    const errand = waiting[0];
-    if (errand && (!natural || errand.atMs * 1000 <= natural.at)) {
+    const timedAction = waiting[0];
+    if (timedAction && (!natural || timedAction.atMs * 1000 <= natural.at)) {
       waiting.shift();
-      happen({ ...errand.act, at: Math.max(world.now, errand.atMs * 1000) } as ClusterEvent);
+      happen({
+        ...timedAction.act,
+        at: Math.max(world.now, timedAction.atMs * 1000),
+      } as ClusterEvent);
     } else if (natural && natural.at <= until.atMs * 1000) {
       happen(natural);
     } else break;
@@ -117,21 +120,21 @@ const networkConditions = fc.record({
   duplicate: share,
 });
 
-function errandsFor(peers: number): Record<Protocol, fc.Arbitrary<Errand[]>> {
+function arbitraryActions(peers: number): Record<Protocol, fc.Arbitrary<TimedAction[]>> {
   const node = fc.integer({ min: 1, max: peers });
   const seq = fc.nat({ max: 5 });
-  const act = fc.oneof(
+  const action = fc.oneof(
     { weight: 4, arbitrary: fc.tuple(node, seq).map(([n, s]) => start(n, s, `v${n}.${s}`)) },
     { weight: 1, arbitrary: fc.tuple(node, seq).map(([n, s]) => done(n, s)) },
   );
   const command = fc.tuple(node, seq).map(([n, s]) => propose(n, `v${s}`));
-  const errands = (within: number, acts: fc.Arbitrary<UntimedClusterEvent>, max: number) =>
-    fc.array(fc.record({ atMs: fc.nat({ max: within }), act: acts }), {
+  const timedActions = (within: number, actions: fc.Arbitrary<UntimedClusterEvent>, max: number) =>
+    fc.array(fc.record({ atMs: fc.nat({ max: within }), act: actions }), {
       minLength: 3,
       maxLength: max,
     });
   // Wait for a leader first, since other servers drop commands.
-  return { basic: errands(300, act, 10), multi: errands(HORIZON_MS, command, 30) };
+  return { basic: timedActions(300, action, 10), multi: timedActions(HORIZON_MS, command, 30) };
 }
 
 describe('randomness is keyed, not consumed:', () => {
@@ -145,7 +148,7 @@ describe('randomness is keyed, not consumed:', () => {
           peers: fc.constant(peers),
           seed: fc.nat(),
           weather: networkConditions,
-          errands: errandsFor(peers)[protocol],
+          errands: arbitraryActions(peers)[protocol],
         }),
       );
       fc.assert(
@@ -153,9 +156,9 @@ describe('randomness is keyed, not consumed:', () => {
           cluster,
           fc.nat(),
           fc.nat(),
-          ({ peers, seed, weather: network, errands }, which, when) => {
-            const told = scenario([], { protocol, peers, seed, network });
-            const original = play(told, errands, { atMs: HORIZON_MS, steps: MAX_EVENTS });
+          ({ peers, seed, weather: network, errands: timedActions }, which, when) => {
+            const source = scenario([], { protocol, peers, seed, network });
+            const original = play(source, timedActions, { atMs: HORIZON_MS, steps: MAX_EVENTS });
             const horizon = Math.ceil((original.at(-1)?.event.at ?? 0) / 1000);
             const received = original.flatMap(({ outcome: { ended } }, index) =>
               ended?.how === 'received' ? [{ index, wire: ended.wire.id }] : [],
@@ -167,8 +170,8 @@ describe('randomness is keyed, not consumed:', () => {
             );
             const before = sentIn + 1 + (when % (victim.index - sentIn));
             const fork = play(
-              told,
-              errands,
+              source,
+              timedActions,
               { atMs: horizon, steps: 4 * MAX_EVENTS },
               { wire: victim.wire, before },
             );

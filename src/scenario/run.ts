@@ -103,30 +103,30 @@ export function createRun(scenario: Scenario, lenient = false): Run {
   const context = { protocol, world, facts, ...checker.initial };
   const initial: Snapshot = { ...context, cue: scriptRunner.begin(context) };
 
-  function next({ cue, world: present }: Snapshot): ClusterEvent | null {
-    const act = scriptRunner.nextEvent(cue, present);
-    if (act) return act;
+  function next({ cue: scriptPosition, world: present }: Snapshot): ClusterEvent | null {
+    const scriptEvent = scriptRunner.nextEvent(scriptPosition, present);
+    if (scriptEvent) return scriptEvent;
     const natural = kernel.next(present);
-    const until = scriptRunner.waitsUntil(cue);
+    const until = scriptRunner.waitsUntil(scriptPosition);
     if (until === null || (natural && natural.at <= until)) return natural;
     const at = Math.max(until, present.now);
     // A script action carries its own time. Only other steps need a wait event.
-    return scriptRunner.nextEvent(cue, present, at) ?? { type: 'wait', at };
+    return scriptRunner.nextEvent(scriptPosition, present, at) ?? { type: 'wait', at };
   }
 
   function step(snapshot: Snapshot, event: ClusterEvent, known?: readonly Violation[]): RunStep {
-    const act = scriptRunner.nextEvent(snapshot.cue, snapshot.world, event.at);
-    const acted = act !== null && sameEvent(act, event);
+    const scriptEvent = scriptRunner.nextEvent(snapshot.cue, snapshot.world, event.at);
+    const acted = scriptEvent !== null && sameEvent(scriptEvent, event);
     const { world: after, outcome } = kernel.step(snapshot.world, event);
     const observed = { before: snapshot.world, event, outcome, after };
     const facts = recordFacts(snapshot.facts, observed);
     const { violations, judged } = checker.step(snapshot, observed, facts, known);
-    const cue = scriptRunner.follow(snapshot.cue, acted, outcome, {
+    const scriptPosition = scriptRunner.follow(snapshot.cue, acted, outcome, {
       world: after,
       facts,
       violations,
     });
-    const state = { protocol, world: after, facts, violations, judged, cue };
+    const state = { protocol, world: after, facts, violations, judged, cue: scriptPosition };
     if (violations === snapshot.violations) return { state, record: outcome };
     return { state, record: outcome, findings: violations.slice(snapshot.violations.length) };
   }
@@ -138,7 +138,7 @@ export function createRun(scenario: Scenario, lenient = false): Run {
     nextUnscripted: ({ world: present }) => kernel.next(present),
     step,
     sameEvent,
-    isFinished: ({ cue }) => scriptRunner.isFinished(cue),
+    isFinished: ({ cue: scriptPosition }) => scriptRunner.isFinished(scriptPosition),
   };
 }
 

@@ -27,8 +27,8 @@ function play(script: readonly unknown[], cluster: object = {}, lenient = false)
       this.snapshot = playUntil(run, this.snapshot, untilMs);
       return this;
     },
-    act(act: UntimedClusterEvent) {
-      this.snapshot = run.step(this.snapshot, atCurrentTime(this.snapshot.world, act)).state;
+    act(action: UntimedClusterEvent) {
+      this.snapshot = run.step(this.snapshot, atCurrentTime(this.snapshot.world, action)).state;
       return this;
     },
   };
@@ -163,17 +163,17 @@ describe('expect and never', () => {
   });
 
   test('thousands that begin at once are each checked once', () => {
-    let judged = 0;
+    let evaluated = 0;
     const condition = {
       get safe() {
-        judged++;
+        evaluated++;
         return false;
       },
     };
     const script = new Array(5_000).fill({ verb: 'never', arg: condition });
     const { snapshot } = play([]);
     expect(createScriptRunner({ script }).begin(snapshot).step).toBe(5_000);
-    expect(judged).toBe(5_000);
+    expect(evaluated).toBe(5_000);
   });
 
   test('a failure ends the run and skips the remaining steps', () => {
@@ -240,7 +240,7 @@ describe('clients', () => {
     call: { clerk: 'C1', op: 'append', key: 'k', value, ...more },
   });
   const get = (clerk: string) => ({ call: { clerk, op: 'get', key: 'k', wait: 100 } });
-  const judged = (expected: object, ...script: readonly unknown[]) =>
+  const evaluated = (expected: object, ...script: readonly unknown[]) =>
     verdict([...script, { expect: expected }], alone);
 
   test('that are queued pause first, for as long as the call specifies', () => {
@@ -267,30 +267,32 @@ describe('clients', () => {
 
   test('count as waiting only for a reply, not while queued or pausing', () => {
     const line = [append('a'), append('b', { pause: 70, wait: 500 })];
-    expect(judged({ waited: { is: 20 } }, ...line).verdict).toBe('pass');
-    expect(judged({ waited: { clerk: 'C2', is: 0 } }, ...line).verdict).toBe('pass');
-    expect(judged({ waited: { atMost: 19 } }, ...line).verdict).toBe('fail');
-    expect(judged({ waited: { is: 300 } }, { kill: 'S1' }, append('a'), { run: 300 }).verdict).toBe(
-      'pass',
-    );
+    expect(evaluated({ waited: { is: 20 } }, ...line).verdict).toBe('pass');
+    expect(evaluated({ waited: { clerk: 'C2', is: 0 } }, ...line).verdict).toBe('pass');
+    expect(evaluated({ waited: { atMost: 19 } }, ...line).verdict).toBe('fail');
+    expect(
+      evaluated({ waited: { is: 300 } }, { kill: 'S1' }, append('a'), { run: 300 }).verdict,
+    ).toBe('pass');
   });
 
   test('can be compared by the results of their last gets', () => {
     const both = [append('a', { wait: 100 }), get('C1'), get('C2')];
-    expect(judged({ sameResults: true }, ...both).verdict).toBe('pass');
-    expect(judged({ sameResults: ['C1', 'C2'] }, get('C1'), ...both.slice(0, 1)).verdict).toBe(
+    expect(evaluated({ sameResults: true }, ...both).verdict).toBe('pass');
+    expect(evaluated({ sameResults: ['C1', 'C2'] }, get('C1'), ...both.slice(0, 1)).verdict).toBe(
       'fail',
     );
-    expect(judged({ sameResults: true }, get('C1'), append('a'), get('C2')).verdict).toBe('fail');
+    expect(evaluated({ sameResults: true }, get('C1'), append('a'), get('C2')).verdict).toBe(
+      'fail',
+    );
   });
 
   test('get the new value from an append', () => {
-    const told = [append('a'), append('b', { wait: 100 })];
-    expect(judged({ result: { clerk: 'C1', value: 'ab' } }, ...told).verdict).toBe('pass');
-    expect(judged({ result: { clerk: 'C1', value: 'b' } }, ...told).verdict).toBe('fail');
-    expect(judged({ appended: { key: 'k' } }, ...told).verdict).toBe('pass');
+    const appends = [append('a'), append('b', { wait: 100 })];
+    expect(evaluated({ result: { clerk: 'C1', value: 'ab' } }, ...appends).verdict).toBe('pass');
+    expect(evaluated({ result: { clerk: 'C1', value: 'b' } }, ...appends).verdict).toBe('fail');
+    expect(evaluated({ appended: { key: 'k' } }, ...appends).verdict).toBe('pass');
     const put = { call: { clerk: 'C1', op: 'put', key: 'k', value: '', wait: 100 } };
-    expect(judged({ appended: { key: 'k' } }, ...told, put, ...told).verdict).toBe('fail');
+    expect(evaluated({ appended: { key: 'k' } }, ...appends, put, ...appends).verdict).toBe('fail');
   });
 });
 
@@ -315,8 +317,8 @@ describe('a match', () => {
   const two = [START, { start: { peer: 'S2', seq: 1, value: 'y' } }];
 
   /** The messages remaining after the script's actions, as "kind seq from>to", in sending order. */
-  function left(...acts: readonly unknown[]): string[] {
-    const { snapshot } = play([...two, ...acts], manual).on(0);
+  function left(...actions: readonly unknown[]): string[] {
+    const { snapshot } = play([...two, ...actions], manual).on(0);
     expect(snapshot.cue.failure).toBeNull();
     return [...snapshot.world.wires]
       .sort((a, b) => a.id - b.id)
@@ -347,8 +349,8 @@ describe('a match', () => {
     [{ release: {} }],
     [{ duplicate: { ballot: '2.S1' } }],
     [{ fire: { peer: 'S3', timer: 'retry' } }],
-  ])('%j: no matching message fails the script', (act) => {
-    expect(verdict([...two, act], manual)).toMatchObject({ verdict: 'fail', step: 2 });
+  ])('%j: no matching message fails the script', (action) => {
+    expect(verdict([...two, action], manual)).toMatchObject({ verdict: 'fail', step: 2 });
   });
 
   test('held ones are found by drop, deliver and duplicate, not by hold; release finds only them', () => {
@@ -394,8 +396,8 @@ describe('manual delivery', () => {
   test('from edition 2 on, manual deliveries and timers wait until they are due', () => {
     const delay = { network: { delay: [40, 40] }, timers: { retry: 300 }, delivery: 'manual' };
     const fire = { fire: { peer: 'S1', timer: 'retry' } };
-    const tookMs = (edition: number, ...acts: readonly unknown[]) =>
-      verdict([START, ...acts], { ...delay, edition }).virtualMs;
+    const tookMs = (edition: number, ...actions: readonly unknown[]) =>
+      verdict([START, ...actions], { ...delay, edition }).virtualMs;
     expect([tookMs(1, { deliver: {} }), tookMs(2, { deliver: {} })]).toEqual([0, 40]);
     expect(tookMs(1, fire)).toBe(0);
     expect(tookMs(2, fire)).toBeGreaterThanOrEqual(300);
@@ -495,13 +497,13 @@ describe('the environment of a script', () => {
   });
 
   test('a say step can include a claim, which must hold there', () => {
-    const said = (decided: number) => [
+    const scriptWithClaim = (decided: number) => [
       START,
       { run: 300 },
       { say: { text: 'x', expect: { decided: { seq: 0, peers: decided } } } },
     ];
-    expect(play(said(3)).on(300).snapshot.cue.failure).toBeNull();
-    const failed = play(said(2)).on(300).snapshot.cue;
+    expect(play(scriptWithClaim(3)).on(300).snapshot.cue.failure).toBeNull();
+    const failed = play(scriptWithClaim(2)).on(300).snapshot.cue;
     expect(failed).toMatchObject({
       saying: 2,
       failure: { step: 2, message: expect.stringMatching(/^what is said does not hold at 300 ms/) },

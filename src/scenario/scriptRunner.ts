@@ -68,19 +68,19 @@ type SentEnvelope = ClusterOutcome['posted'][number]['wire'];
 export interface ScriptRunner {
   begin(context: ScriptContext): ScriptPosition;
   /** The script's next event once time has reached `at`; null if it is waiting or has ended. */
-  nextEvent(cue: ScriptPosition, world: ClusterWorld, at?: Micros): ClusterEvent | null;
+  nextEvent(position: ScriptPosition, world: ClusterWorld, at?: Micros): ClusterEvent | null;
   /**
    * The time until which the script lets the simulation run; null if it is not waiting for a time.
    */
-  waitsUntil(cue: ScriptPosition): Micros | null;
+  waitsUntil(position: ScriptPosition): Micros | null;
   /** The position after an event. `acted` is true if the script itself produced the event. */
   follow(
-    cue: ScriptPosition,
+    position: ScriptPosition,
     acted: boolean,
     outcome: ClusterOutcome,
     context: ScriptContext,
   ): ScriptPosition;
-  isFinished(cue: ScriptPosition): boolean;
+  isFinished(position: ScriptPosition): boolean;
 }
 
 /**
@@ -98,14 +98,14 @@ export function createScriptRunner(
   );
   const neversAt = new Map(nevers.map((never) => [never.index, [never]]));
 
-  const evidence = (cue: ScriptPosition, context: ScriptContext): ConditionContext => ({
+  const evidence = (position: ScriptPosition, context: ScriptContext): ConditionContext => ({
     ...context,
-    sentCount: (condition) => cue.sent[indexes.get(condition) ?? -1] ?? 0,
+    sentCount: (condition) => position.sent[indexes.get(condition) ?? -1] ?? 0,
   });
 
   /** Advances past all steps that need neither an event nor time. */
-  function settle(cue: ScriptPosition, context: ScriptContext): ScriptPosition {
-    let now = checkNevers(cue, context, nevers);
+  function settle(position: ScriptPosition, context: ScriptContext): ScriptPosition {
+    let now = checkNevers(position, context, nevers);
     while (now.failure === null && now.step < script.length) {
       const passed = pass(now, context);
       if (passed === now) return now;
@@ -117,100 +117,108 @@ export function createScriptRunner(
   }
 
   function checkNevers(
-    cue: ScriptPosition,
+    position: ScriptPosition,
     context: ScriptContext,
     among: readonly Never[],
   ): ScriptPosition {
-    if (cue.failure) return cue;
+    if (position.failure) return position;
     const broken = among.find(
       ({ index, condition }) =>
-        index < cue.step && conditionHolds(condition, evidence(cue, context)),
+        index < position.step && conditionHolds(condition, evidence(position, context)),
     );
-    if (!broken) return cue;
+    if (!broken) return position;
     const failure = {
       step: broken.index,
       message: `what must never hold holds: ${JSON.stringify(broken.condition)}`,
     };
-    if (!lenient) return { ...cue, failure };
-    return cue.remark?.step === broken.index ? cue : { ...cue, remark: failure };
+    if (!lenient) return { ...position, failure };
+    return position.remark?.step === broken.index ? position : { ...position, remark: failure };
   }
 
   /** Records that the current step failed. */
-  function fail(cue: ScriptPosition, message: string): ScriptPosition {
-    const failure = { step: cue.step, message };
-    return lenient ? { ...advance(cue), remark: failure } : { ...cue, failure, deadline: null };
+  function fail(position: ScriptPosition, message: string): ScriptPosition {
+    const failure = { step: position.step, message };
+    return lenient
+      ? { ...advance(position), remark: failure }
+      : { ...position, failure, deadline: null };
   }
 
   /** Advances one step, or returns the same position if the step needs an event or time. */
-  function pass(cue: ScriptPosition, context: ScriptContext): ScriptPosition {
-    const step = script[cue.step] as Step;
+  function pass(position: ScriptPosition, context: ScriptContext): ScriptPosition {
+    const step = script[position.step] as Step;
     const { now } = context.world;
-    if (step.at !== undefined && now < msToMicros(step.at)) return cue;
+    if (step.at !== undefined && now < msToMicros(step.at)) return position;
     switch (step.verb) {
       case 'run':
-        if ('events' in step.arg) return countDown(cue, step.arg.events);
-        return waitFor(cue, now, step.arg.ms, () => advance(cue));
+        if ('events' in step.arg) return countDown(position, step.arg.events);
+        return waitFor(position, now, step.arg.ms, () => advance(position));
       case 'until':
-        if (conditionHolds(step.arg.when, evidence(cue, context))) return advance(cue);
-        return waitFor(cue, now, step.arg.within, () =>
-          fail(cue, `still not true after ${step.arg.within} ms: ${JSON.stringify(step.arg.when)}`),
+        if (conditionHolds(step.arg.when, evidence(position, context))) return advance(position);
+        return waitFor(position, now, step.arg.within, () =>
+          fail(
+            position,
+            `still not true after ${step.arg.within} ms: ${JSON.stringify(step.arg.when)}`,
+          ),
         );
       case 'expect':
-        if (conditionHolds(step.arg, evidence(cue, context))) return advance(cue);
-        return fail(cue, `does not hold at ${microsToMs(now)} ms: ${JSON.stringify(step.arg)}`);
+        if (conditionHolds(step.arg, evidence(position, context))) return advance(position);
+        return fail(
+          position,
+          `does not hold at ${microsToMs(now)} ms: ${JSON.stringify(step.arg)}`,
+        );
       case 'call':
-        return cue.awaited === null ? cue : awaitAnswer(cue, step, context);
+        return position.awaited === null ? position : awaitAnswer(position, step, context);
       case 'say':
-        return { ...passSayStep(cue, step.arg.expect, context), saying: cue.step };
+        return { ...passSayStep(position, step.arg.expect, context), saying: position.step };
       case 'never':
       case 'note':
       case 'ask':
-        return advance(cue);
+        return advance(position);
       default: {
-        const act = getStepAction(step, context.world);
-        return act && 'refused' in act ? fail(cue, act.refused) : cue;
+        const action = getStepAction(step, context.world);
+        return action && 'refused' in action ? fail(position, action.refused) : position;
       }
     }
   }
 
   /** The caption is shown from here on, whether or not its claim holds. */
   function passSayStep(
-    cue: ScriptPosition,
+    position: ScriptPosition,
     claim: Condition | undefined,
     context: ScriptContext,
   ): ScriptPosition {
-    if (!claim || conditionHolds(claim, evidence(cue, context))) return advance(cue);
+    if (!claim || conditionHolds(claim, evidence(position, context))) return advance(position);
     const at = microsToMs(context.world.now);
-    return fail(cue, `what is said does not hold at ${at} ms: ${JSON.stringify(claim)}`);
+    return fail(position, `what is said does not hold at ${at} ms: ${JSON.stringify(claim)}`);
   }
 
   /** A `call` with `wait` blocks the script until its clerk has received the reply. */
   function awaitAnswer(
-    cue: ScriptPosition,
+    position: ScriptPosition,
     { arg }: StepOf<'call'>,
     { world }: ScriptContext,
   ): ScriptPosition {
-    if (countReplies(world, arg.clerk) >= (cue.awaited ?? 0)) return advance(cue);
-    return waitFor(cue, world.now, arg.wait ?? 0, () =>
-      fail(cue, `${arg.clerk} got no answer to ${arg.op} ${arg.key} within ${arg.wait} ms`),
+    if (countReplies(world, arg.clerk) >= (position.awaited ?? 0)) return advance(position);
+    return waitFor(position, world.now, arg.wait ?? 0, () =>
+      fail(position, `${arg.clerk} got no answer to ${arg.op} ${arg.key} within ${arg.wait} ms`),
     );
   }
 
   /** Advances after the script's own event, unless the step waits for a reply. */
-  function afterAction(cue: ScriptPosition, { world }: ScriptContext): ScriptPosition {
-    const step = script[cue.step];
-    if (step?.verb !== 'call' || step.arg.wait === undefined) return advance(cue);
+  function afterAction(position: ScriptPosition, { world }: ScriptContext): ScriptPosition {
+    const step = script[position.step];
+    if (step?.verb !== 'call' || step.arg.wait === undefined) return advance(position);
     const clerk = clerkOf(world, step.arg.clerk);
-    return { ...cue, awaited: (clerk?.calls ?? 0) + (clerk?.queue.size ?? 0) };
+    return { ...position, awaited: (clerk?.calls ?? 0) + (clerk?.queue.size ?? 0) };
   }
 
   /**
    * The step that produces the next event at this time; undefined while the script waits, checks or
    * narrates.
    */
-  function getDueStep(cue: ScriptPosition, at: Micros): Step | undefined {
-    const step = script[cue.step];
-    if (!step || PASSIVE_VERBS.has(step.verb) || cue.failure || cue.awaited !== null)
+  function getDueStep(position: ScriptPosition, at: Micros): Step | undefined {
+    const step = script[position.step];
+    if (!step || PASSIVE_VERBS.has(step.verb) || position.failure || position.awaited !== null)
       return undefined;
     return step.at !== undefined && at < msToMicros(step.at) ? undefined : step;
   }
@@ -230,48 +238,51 @@ export function createScriptRunner(
         },
         context,
       ),
-    nextEvent(cue, world, at = world.now) {
-      const step = getDueStep(cue, at);
-      const act = step && getStepAction(step, at === world.now ? world : { ...world, now: at });
-      return act && 'event' in act ? act.event : null;
+    nextEvent(position, world, at = world.now) {
+      const step = getDueStep(position, at);
+      const action = step && getStepAction(step, at === world.now ? world : { ...world, now: at });
+      return action && 'event' in action ? action.event : null;
     },
-    waitsUntil(cue) {
-      const step = cue.failure ? undefined : script[cue.step];
+    waitsUntil(position) {
+      const step = position.failure ? undefined : script[position.step];
       if (!step) return null;
-      if (cue.eventsLeft !== null) return null;
-      return cue.deadline ?? (step.at === undefined ? null : msToMicros(step.at));
+      if (position.eventsLeft !== null) return null;
+      return position.deadline ?? (step.at === undefined ? null : msToMicros(step.at));
     },
-    follow(cue, acted, outcome, context) {
-      const counted = countEvent(countSent(cue, watched, outcome));
+    follow(position, acted, outcome, context) {
+      const counted = countEvent(countSent(position, watched, outcome));
       return settle(acted ? afterAction(counted, context) : counted, context);
     },
-    isFinished: (cue) => cue.failure !== null || cue.step >= script.length,
+    isFinished: (position) => position.failure !== null || position.step >= script.length,
   };
 }
 
-function advance(cue: ScriptPosition): ScriptPosition {
-  return { ...cue, step: cue.step + 1, deadline: null, eventsLeft: null, awaited: null };
+function advance(position: ScriptPosition): ScriptPosition {
+  return { ...position, step: position.step + 1, deadline: null, eventsLeft: null, awaited: null };
 }
 
 /** Starts the countdown when the step is first reached, and advances after that many events. */
-function countDown(cue: ScriptPosition, events: number): ScriptPosition {
-  if (cue.eventsLeft === null && events > 0) return { ...cue, eventsLeft: events };
-  return (cue.eventsLeft ?? 0) > 0 ? cue : advance(cue);
+function countDown(position: ScriptPosition, events: number): ScriptPosition {
+  if (position.eventsLeft === null && events > 0) return { ...position, eventsLeft: events };
+  return (position.eventsLeft ?? 0) > 0 ? position : advance(position);
 }
 
-function countEvent(cue: ScriptPosition): ScriptPosition {
-  return cue.eventsLeft === null ? cue : { ...cue, eventsLeft: cue.eventsLeft - 1 };
+function countEvent(position: ScriptPosition): ScriptPosition {
+  return position.eventsLeft === null
+    ? position
+    : { ...position, eventsLeft: position.eventsLeft - 1 };
 }
 
 /** Sets the deadline when the step is first reached, and calls `over` once it has passed. */
 function waitFor(
-  cue: ScriptPosition,
+  position: ScriptPosition,
   now: Micros,
   ms: number,
   over: () => ScriptPosition,
 ): ScriptPosition {
-  if (cue.deadline === null) return ms === 0 ? over() : { ...cue, deadline: now + msToMicros(ms) };
-  return now >= cue.deadline ? over() : cue;
+  if (position.deadline === null)
+    return ms === 0 ? over() : { ...position, deadline: now + msToMicros(ms) };
+  return now >= position.deadline ? over() : position;
 }
 
 function clerkOf(world: ClusterWorld, name: string) {
@@ -299,17 +310,17 @@ function sentConditions({ sent, all = [], any = [], not }: Condition): SentCondi
 }
 
 function countSent(
-  cue: ScriptPosition,
+  position: ScriptPosition,
   watched: readonly SentCondition[],
   outcome: ClusterOutcome,
 ): ScriptPosition {
-  if (watched.length === 0 || outcome.posted.length === 0) return cue;
+  if (watched.length === 0 || outcome.posted.length === 0) return position;
   const originals = getSentEnvelopes(outcome);
-  const sent = cue.sent.map((count, i) => {
+  const sent = position.sent.map((count, i) => {
     const filter = watched[i] as SentCondition;
     return count + originals.filter((envelope) => isCounted(filter, envelope)).length;
   });
-  return { ...cue, sent };
+  return { ...position, sent };
 }
 
 function isCounted({ kinds, from, to, seq }: SentCondition, envelope: SentEnvelope): boolean {

@@ -173,8 +173,8 @@ function messageAction(world: ClusterWorld, verb: MessageVerb, match: MessageMat
   const status = findServer(world, found.to)?.status;
   if (verb === 'deliver' && status === 'paused')
     return reject(`S${found.to} is paused: it handles nothing`);
-  const happening = { type: verb, wire: found.id };
-  return { event: { at: getManualEventTime(world, happening), ...happening } };
+  const untimedEvent = { type: verb, wire: found.id };
+  return { event: { at: getManualEventTime(world, untimedEvent), ...untimedEvent } };
 }
 
 function matches(
@@ -219,6 +219,6 @@ function fireAction(world: ClusterWorld, node: number, timer: string): StepActio
   if (!pending) return reject(`${formatAddress(node)} has no pending timer "${timer}"`);
   if (getNode(world, node).status !== 'up')
     return reject(`${formatAddress(node)} is not up: its timers do not fire`);
-  const happening = { type: 'fire', node, timer: pending.name } as const;
-  return { event: { at: getManualEventTime(world, happening), ...happening } };
+  const untimedEvent = { type: 'fire', node, timer: pending.name } as const;
+  return { event: { at: getManualEventTime(world, untimedEvent), ...untimedEvent } };
 }

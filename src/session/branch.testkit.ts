@@ -7,8 +7,8 @@ import { type Branch, createBranch } from './branch';
  * manual delivery.
  */
 export function playToEnd(script: readonly unknown[], cluster: object = {}, max = 2000): Branch {
-  const told = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };
-  const file = { format: 'paxoscope/1', title: 'A test', cluster: told, script };
+  const settings = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };
+  const file = { format: 'paxoscope/1', title: 'A test', cluster: settings, script };
   const decoded = decodeScenario(JSON.stringify(file));
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   const branch = createBranch(createRun(decoded.scenario));

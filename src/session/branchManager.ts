@@ -41,7 +41,7 @@ export interface HistoryPoint {
 }
 
 /** Events to apply as a new branch. */
-export interface BranchProposal {
+export interface NewBranchOptions {
   readonly events: readonly ClusterEvent[];
   /** The cursor is placed after this many of the events. */
   readonly leadUp: number;
@@ -113,7 +113,7 @@ export function createBranchManager(branch: () => Branch) {
      */
     applyAsBranch(
       { run, path }: HistoryPoint,
-      { events, leadUp, name }: BranchProposal,
+      { events, leadUp, name }: NewBranchOptions,
       description: PhraseOrString,
     ): string | null {
       if (run !== branch().run) return 'another run was opened meanwhile';

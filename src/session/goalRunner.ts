@@ -1,4 +1,4 @@
-import { type PhraseOrString, say } from '../paxos/phrase';
+import { type PhraseOrString, phrase } from '../paxos/phrase';
 import type { Branch } from './branch';
 import { startTimeBudget } from './chunkedWork';
 import type { FrameScheduler } from './clock';
@@ -45,7 +45,7 @@ export function createGoalRunner(options: GoalRunnerOptions) {
       else if (left > 0) options.frames.request(frame);
       else
         options.onEnd(
-          say`${describeMissedGoal(goal, options.branch().snapshot)} within ${options.max} events. Ask again to go on.`,
+          phrase`${describeMissedGoal(goal, options.branch().snapshot)} within ${options.max} events. Ask again to go on.`,
         );
     }
     options.frames.request(frame);
@@ -64,7 +64,7 @@ function runChunk(options: GoalRunnerOptions, goal: RunGoal, max: number): Phras
     if (isReached(branch, goal)) return ARRIVED;
     const before = branch.snapshot;
     if (!branch.forward())
-      return say`${describeMissedGoal(goal, branch.snapshot)}: nothing is left to happen by itself.`;
+      return phrase`${describeMissedGoal(goal, branch.snapshot)}: nothing is left to happen by itself.`;
     const stop =
       getStopReason(branch, before, goal) ??
       describeBreakpointHit(branch, options.breakpoints()) ??
@@ -105,7 +105,7 @@ function getStopReason(
   for (const { id, describeIfMet } of STOP_CONDITIONS) {
     const isAsked = id === 'violation' || ('condition' in goal && goal.condition === id);
     const reason = isAsked ? describeIfMet(step) : null;
-    if (reason !== null) return say`Stopped at ${formatPosition(branch)}: ${reason}`;
+    if (reason !== null) return phrase`Stopped at ${formatPosition(branch)}: ${reason}`;
   }
   return null;
 }
@@ -125,5 +125,5 @@ export function describeBreakpointHit(
     summary: branch.summaryAt(eventIndex),
   });
   if (!met) return null;
-  return say`Stopped at ${formatPosition(branch)}: breakpoint “${formatBreakpoint(met, getProtocolLabels(snapshot.protocol))}”.`;
+  return phrase`Stopped at ${formatPosition(branch)}: breakpoint “${formatBreakpoint(met, getProtocolLabels(snapshot.protocol))}”.`;
 }

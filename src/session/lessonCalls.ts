@@ -9,7 +9,7 @@ import { formatAddress } from '../sim/address';
 import { getNode } from '../sim/world';
 import type { Branch } from './branch';
 import { isHeartbeat } from './selectors/messageLabels';
-import { obstacleToProgress } from './selectors/progress';
+import { describeProgressObstacle } from './selectors/progress';
 import { getServerRoles } from './selectors/serverRoles';
 
 /** The steps of a lesson that still happen in a what-if. Its faults, repairs and message deliveries do not. */
@@ -42,8 +42,8 @@ export interface LessonCalls {
  * Derived from the events between `departure` and the cursor, so it needs no state of its own and is the same after a
  * reload. The calls are ordinary recorded actions: replaying a link does not involve this module.
  */
-export function lessonCallsOf(branch: Branch, departure: number): LessonCalls {
-  const { cue } = branch.snapshotAt(departure - 1) as Snapshot;
+export function getPendingLessonCalls(branch: Branch, firstUserAction: number): LessonCalls {
+  const { cue } = branch.snapshotAt(firstUserAction - 1) as Snapshot;
   // A script that waits for an answer has already made the call under its cue.
   const first = cue.awaited === null ? cue.step : cue.step + 1;
   const pending = branch.run.scenario.script.flatMap((step, index) =>
@@ -51,7 +51,7 @@ export function lessonCallsOf(branch: Branch, departure: number): LessonCalls {
   );
   const madeAt: number[] = [];
   let lastIndex = first - 1;
-  for (let eventIndex = departure; eventIndex <= branch.eventIndex; eventIndex++) {
+  for (let eventIndex = firstUserAction; eventIndex <= branch.eventIndex; eventIndex++) {
     const event = branch.eventAt(eventIndex);
     if (event?.type !== 'call') continue;
     const before = branch.snapshotAt(eventIndex - 1) as Snapshot;
@@ -61,7 +61,7 @@ export function lessonCallsOf(branch: Branch, departure: number): LessonCalls {
     madeAt.push(eventIndex);
     lastIndex = made.index;
   }
-  return { pending, madeAt, lastIndex, lastEventIndex: madeAt.at(-1) ?? departure };
+  return { pending, madeAt, lastIndex, lastEventIndex: madeAt.at(-1) ?? firstUserAction };
 }
 
 /**
@@ -69,7 +69,11 @@ export function lessonCallsOf(branch: Branch, departure: number): LessonCalls {
  * the cluster to settle. A call that nobody can take stays pending.
  * @param isIdle nothing else will happen
  */
-export function dueCall(branch: Branch, calls: LessonCalls, isIdle: boolean): ClusterEvent | null {
+export function findDueCall(
+  branch: Branch,
+  calls: LessonCalls,
+  isIdle: boolean,
+): ClusterEvent | null {
   const { snapshot, eventIndex, run } = branch;
   for (const { step, index } of calls.pending) {
     const event = callEventOf(step, snapshot);
@@ -92,8 +96,8 @@ const isSameCall = (a: CallEvent | null, b: CallEvent): boolean =>
 
 function callEventOf(step: CallStep, snapshot: Snapshot): CallEvent | null {
   if (step.verb === 'propose') return commandEventOf(step, snapshot);
-  const act = getStepAction(step, snapshot.world);
-  return act && 'event' in act && act.event.type === 'call' ? act.event : null;
+  const action = getStepAction(step, snapshot.world);
+  return action && 'event' in action && action.event.type === 'call' ? action.event : null;
 }
 
 /** Like a client, tries another server if the one that the lesson names cannot take the command. */
@@ -135,5 +139,5 @@ function isSettled(snapshot: Snapshot): boolean {
   const isQuiet = world.wires.every(
     ({ to, message }) => isHeartbeat(message) || getNode(world, to).status !== 'up',
   );
-  return isQuiet && (!world.clerks.some(isWaiting) || obstacleToProgress(snapshot) !== null);
+  return isQuiet && (!world.clerks.some(isWaiting) || describeProgressObstacle(snapshot) !== null);
 }

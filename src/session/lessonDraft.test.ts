@@ -23,29 +23,31 @@ function written() {
   session.playback.step();
   session.actions.perform({ type: 'crash', node: 3 }, 'S3 crashes');
   let draft: LessonDraft | null = null;
-  const told = () => session.record.getCaptionedBranch();
+  const captioned = () => session.record.getCaptionedBranch();
   return {
     session,
-    told,
+    told: captioned,
     draft: () => draft,
-    lesson: () => getDraftSlides(draft, told()),
+    lesson: () => getDraftSlides(draft, captioned()),
     texts: () =>
-      getDraftSlides(draft, told()).map(({ eventIndex, text }) => `${eventIndex} ${text}`),
+      getDraftSlides(draft, captioned()).map(({ eventIndex, text }) => `${eventIndex} ${text}`),
     write: (slide: DraftSlide) => {
-      draft = setDraftSlide(draft, told(), slide);
+      draft = setDraftSlide(draft, captioned(), slide);
     },
     say: (eventIndex: number, text: string) => {
-      draft = setDraftSlide(draft, told(), {
-        ...createEmptySlide(getDraftSlides(draft, told()), eventIndex),
+      draft = setDraftSlide(draft, captioned(), {
+        ...createEmptySlide(getDraftSlides(draft, captioned()), eventIndex),
         text,
       });
     },
     erase: (slide: DraftSlide) => {
-      draft = removeDraftSlide(draft, told(), slide);
+      draft = removeDraftSlide(draft, captioned(), slide);
     },
-    move: (text: string, way: -1 | 1) => {
-      const slide = getDraftSlides(draft, told()).find((one) => one.text === text) as DraftSlide;
-      draft = moveDraftSlide(draft, told(), slide, way)?.draft ?? draft;
+    move: (text: string, direction: -1 | 1) => {
+      const slide = getDraftSlides(draft, captioned()).find(
+        (one) => one.text === text,
+      ) as DraftSlide;
+      draft = moveDraftSlide(draft, captioned(), slide, direction)?.draft ?? draft;
     },
   };
 }

@@ -52,7 +52,7 @@ export function getDraftSlides(
   );
   const written = notes
     .filter(({ text, point }) => text !== '' || point)
-    .map(({ snapshot: _moment, ...slide }) => slide);
+    .map(({ snapshot: _snapshot, ...slide }) => slide);
   return [...own, ...written].sort((a, b) => a.eventIndex - b.eventIndex || a.order - b.order);
 }
 

@@ -36,7 +36,7 @@ export function createLessonNavigation(core: SessionCore): LessonNavigation {
       isReached,
       arrived(reason) {
         if (isReached()) branch().seek(branch()[list][nth] ?? 0);
-        else core.tell(`That beat has not come. ${reason}`);
+        else core.tell(`That slide has not come. ${reason}`);
       },
       stop,
     });
@@ -54,7 +54,8 @@ export function createLessonNavigation(core: SessionCore): LessonNavigation {
       return;
     }
     // Stay on the last slide, even if others begin at the same event.
-    const isLast = () => branch().eventIndex === eventIndex && core.tell('This was the last beat.');
+    const isLast = () =>
+      branch().eventIndex === eventIndex && core.tell('This was the last slide.');
     playToEnd(core, isLast, { slide: lesson.slide });
   }
 

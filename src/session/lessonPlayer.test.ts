@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../app/createPageSession.testkit';
 
-async function told(isCalm = false) {
+async function openLesson(isCalm = false) {
   let waiting: ((now: number) => void)[] = [];
   let now = 0;
   const page = await openTestPage('scenario=introduction', {
@@ -29,7 +29,7 @@ async function told(isCalm = false) {
 
 describe('the next slide', () => {
   test('starts after every event before it has been animated', async () => {
-    const { telling, state, frames, at } = await told();
+    const { telling, state, frames, at } = await openLesson();
     telling.next();
     expect(telling.eventProgress.getState()).toBe(0);
     frames(5);
@@ -40,7 +40,7 @@ describe('the next slide', () => {
   });
 
   test('appears at once on a second press', async () => {
-    const { telling, frames, at } = await told();
+    const { telling, frames, at } = await openLesson();
     telling.next();
     frames(3);
     telling.next();
@@ -49,13 +49,13 @@ describe('the next slide', () => {
   });
 
   test('appears at once with reduced motion', async () => {
-    const { telling, at } = await told(true);
+    const { telling, at } = await openLesson(true);
     for (let i = 0; i < 3; i++) telling.next();
     expect(at()).toEqual([2, 1]);
   });
 
   test('is cancelled when something else moves the cursor', async () => {
-    const { session, telling, frames, state } = await told();
+    const { session, telling, frames, state } = await openLesson();
     telling.next();
     frames(2);
     session.playback.goToStart();
@@ -65,7 +65,7 @@ describe('the next slide', () => {
 });
 
 test('autoplay stays on each slide long enough to read it, and stops at the last', async () => {
-  const { telling, frames, state, at } = await told();
+  const { telling, frames, state, at } = await openLesson();
   telling.toggleAutoplay();
   frames(30);
   expect(at()).toEqual([0, 1]);

@@ -4,14 +4,14 @@ import { createSession } from './session';
 
 /** A lesson session with reduced motion, so that every step completes at once. */
 export function createLessonFixture(script: readonly unknown[] | Scenario, cluster: object = {}) {
-  const told = 'cluster' in script ? script : scenario(script, cluster);
-  const session = createSession(told, null, {
+  const lessonScenario = 'cluster' in script ? script : scenario(script, cluster);
+  const session = createSession(lessonScenario, null, {
     frames: { request: () => {}, now: () => 0 },
     storage: { load: () => ({}), save: () => {} },
     prefersReducedMotion: () => true,
   });
   const state = () => session.store.getState();
   /** The presentation's caption: the question, or else the slide's text. */
-  const said = () => state().lesson.question?.question ?? state().lesson.text;
-  return { session, telling: session.lessonPlayer, state, said };
+  const currentText = () => state().lesson.question?.question ?? state().lesson.text;
+  return { session, telling: session.lessonPlayer, state, said: currentText };
 }

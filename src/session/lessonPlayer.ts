@@ -242,10 +242,10 @@ export function createLessonPlayer(
       if (question?.options[option] !== undefined && !transition)
         updateAnswer(question, { option });
     },
-    perform(happening, description) {
+    perform(untimedEvent, description) {
       end();
       playing.setState(false, true);
-      return whatIf.perform(happening, description);
+      return whatIf.perform(untimedEvent, description);
     },
     describeActions: whatIf.describeActions,
   };

@@ -48,8 +48,8 @@ test.each([
   ['what it was before', 1_000_000, 1_000_001, true, null],
   ['one event longer', 150_001, 150_001, true, null],
   ['a run', 0, 0, true, null],
-])('a run stops where it becomes %s', (_what, eventIndex, length, isTight, told) => {
-  const said = getRunLimitWarning({ eventIndex, length }, () => isTight);
-  if (told) expect(said).toMatch(told);
-  else expect(said).toBeNull();
+])('a run stops where it becomes %s', (_what, eventIndex, length, isTight, expected) => {
+  const warning = getRunLimitWarning({ eventIndex, length }, () => isTight);
+  if (expected) expect(warning).toMatch(expected);
+  else expect(warning).toBeNull();
 });

@@ -21,27 +21,29 @@ const LESSON = [
 const MANUAL = { delivery: 'manual' };
 
 /** Presses until nothing changes, and returns the captions shown. */
-function heard(told: ReturnType<typeof createLessonFixture>, press: () => void): string {
-  const words = [told.said()];
+function collectTexts(fixture: ReturnType<typeof createLessonFixture>, press: () => void): string {
+  const texts = [fixture.said()];
   for (let i = 0; i < 20; i++) {
     press();
-    if (told.said() === words.at(-1)) break;
-    words.push(told.said());
+    if (fixture.said() === texts.at(-1)) break;
+    texts.push(fixture.said());
   }
-  return words.join(' ');
+  return texts.join(' ');
 }
 
 describe('a question', () => {
   test('comes between two slides, forwards and backwards', () => {
-    const told = createLessonFixture(LESSON, MANUAL);
-    expect(heard(told, told.telling.next)).toBe('A After A? B Later than B? C');
-    expect(heard(told, told.telling.back)).toBe('C Later than B? B After A? A');
+    const fixture = createLessonFixture(LESSON, MANUAL);
+    expect(collectTexts(fixture, fixture.telling.next)).toBe('A After A? B Later than B? C');
+    expect(collectTexts(fixture, fixture.telling.back)).toBe('C Later than B? B After A? A');
   });
 
   test('without a star is asked only in quiz mode', () => {
-    const told = createLessonFixture(LESSON, MANUAL);
-    told.session.updatePreferences({ quizMe: true });
-    expect(heard(told, told.telling.next)).toBe('A After A? Only if wanted? B Later than B? C');
+    const fixture = createLessonFixture(LESSON, MANUAL);
+    fixture.session.updatePreferences({ quizMe: true });
+    expect(collectTexts(fixture, fixture.telling.next)).toBe(
+      'A After A? Only if wanted? B Later than B? C',
+    );
   });
 
   test('is asked at its position in the script', () => {
@@ -71,33 +73,33 @@ describe('an answer', () => {
   };
 
   test('can be changed until the lesson continues, and is shown on the next slide', () => {
-    const told = createLessonFixture(LESSON, MANUAL);
-    told.telling.next();
-    told.telling.selectAnswer(1);
-    told.telling.selectAnswer(0);
-    told.telling.selectAnswer(7);
-    expect(given(told)).toEqual([]);
-    told.telling.next();
-    expect(given(told)).toEqual([['After A?', 0]]);
-    told.telling.next();
-    told.telling.next();
-    expect(given(told)).toEqual([['Later than B?', null]]);
+    const fixture = createLessonFixture(LESSON, MANUAL);
+    fixture.telling.next();
+    fixture.telling.selectAnswer(1);
+    fixture.telling.selectAnswer(0);
+    fixture.telling.selectAnswer(7);
+    expect(given(fixture)).toEqual([]);
+    fixture.telling.next();
+    expect(given(fixture)).toEqual([['After A?', 0]]);
+    fixture.telling.next();
+    fixture.telling.next();
+    expect(given(fixture)).toEqual([['Later than B?', null]]);
   });
 
   test('is shown only for questions that were asked', () => {
-    const told = createLessonFixture(LESSON, MANUAL);
-    told.telling.goToSlide(1);
-    expect(given(told)).toEqual([]);
+    const fixture = createLessonFixture(LESSON, MANUAL);
+    fixture.telling.goToSlide(1);
+    expect(given(fixture)).toEqual([]);
   });
 
   test('to a final question is shown on the last slide', () => {
-    const told = createLessonFixture([{ say: 'A' }, ask('And now?')], MANUAL);
-    told.telling.next();
-    expect(told.said()).toBe('And now?');
-    told.telling.next();
-    expect([told.said(), given(told)]).toEqual(['A', [['And now?', null]]]);
-    expect(told.telling.isOver()).toBe(true);
-    told.telling.next();
-    expect(told.said()).toBe('A');
+    const fixture = createLessonFixture([{ say: 'A' }, ask('And now?')], MANUAL);
+    fixture.telling.next();
+    expect(fixture.said()).toBe('And now?');
+    fixture.telling.next();
+    expect([fixture.said(), given(fixture)]).toEqual(['A', [['And now?', null]]]);
+    expect(fixture.telling.isOver()).toBe(true);
+    fixture.telling.next();
+    expect(fixture.said()).toBe('A');
   });
 });

@@ -8,16 +8,16 @@ function watched(lookMs = 0) {
   const { session, frames, state } = createTestSession(run, lookMs);
   const { renderScheduler, playback } = session;
   const ring = renderScheduler.createThrottledSession('close');
-  const words = renderScheduler.createThrottledSession('legible');
-  const leave = [ring.attach(), words.attach()];
-  const depths = () => [ring, words].map(({ store }) => store.getState().eventIndex);
+  const textView = renderScheduler.createThrottledSession('legible');
+  const leave = [ring.attach(), textView.attach()];
+  const depths = () => [ring, textView].map(({ store }) => store.getState().eventIndex);
   return {
     session,
     playback,
     frames,
     state,
     ring,
-    words,
+    words: textView,
     hideAfterDelay: leave,
     eventIndexes: depths,
   };
@@ -64,11 +64,11 @@ describe('throttled parts of the page', () => {
     const lanes = session.renderScheduler.createThrottledSession('close');
     lanes.attach();
     /** Counts the frames that rendered one of the two parts, and those that rendered both. */
-    function count(pictures: number, act: () => void) {
+    function count(pictures: number, action: () => void) {
       const found = { one: 0, both: 0 };
       for (let i = 0; i < pictures; i++) {
         const before = [ring, lanes].map(({ store }) => store.getState());
-        act();
+        action();
         frames(1);
         const drawn = [ring, lanes].filter(({ store }, part) => store.getState() !== before[part]);
         if (drawn.length > 0) found[drawn.length === 1 ? 'one' : 'both']++;
@@ -120,13 +120,13 @@ describe('throttled parts of the page', () => {
   });
 
   test('omit details while fast-forwarding, even under the pointer, and restore them afterwards', () => {
-    const { session, playback, frames, ring, words, state } = watched();
+    const { session, playback, frames, ring, words: textView, state } = watched();
     playback.setSpeed(20);
     playback.play();
     frames(30);
     session.hover({ kind: 'server', server: 2 });
     expect(ring.store.getState().isFastForwarding).toBe(true);
-    expect(words.store.getState().hover).toBeNull();
+    expect(textView.store.getState().hover).toBeNull();
     playback.pause();
     expect(ring.store.getState()).toBe(state());
     expect(ring.clock.now()).toBe(session.clock.now());
@@ -148,11 +148,11 @@ describe('throttled parts of the page', () => {
   });
 
   test('show a user action immediately during playback', () => {
-    const { session, playback, frames, words } = watched();
+    const { session, playback, frames, words: textView } = watched();
     playback.play();
     frames(30);
     session.select({ kind: 'server', server: 2 });
-    expect(words.store.getState().selection).toEqual({ kind: 'server', server: 2 });
+    expect(textView.store.getState().selection).toEqual({ kind: 'server', server: 2 });
   });
 
   test('do not render while unmounted', () => {

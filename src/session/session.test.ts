@@ -4,7 +4,7 @@ import { createTestSession } from './session.testkit';
 
 test('notices from one scenario are not shown in the next', () => {
   const { session, state } = createTestSession(scenario([]));
-  session.notices.showToast('This was the last beat.');
+  session.notices.showToast('This was the last slide.');
   session.open(scenario([]), null);
   expect(state().toast).toBeNull();
 });

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { type PhraseOrString, renderPhrase, say } from '../paxos/phrase';
+import { type PhraseOrString, phrase, renderPhrase } from '../paxos/phrase';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import { createRun, type Snapshot } from '../scenario/run';
@@ -93,7 +93,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     if (search.matches) searcher.ask(search.text);
   }
 
-  function tell(message: PhraseOrString, canUndo = false): void {
+  function showToast(message: PhraseOrString, canUndo = false): void {
     toastPhrase = message;
     store.setState({
       toast: { id: ++toasts, text: renderPhrase(message, getVocabulary()), undo: canUndo },
@@ -109,7 +109,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     const { selection, snapshot, lesson, problem } = store.getState();
     const { remark } = branch.snapshot.cue;
     if (remark && remark !== snapshot.cue.remark)
-      tell(describeScriptRemark(branch.run.scenario, remark));
+      showToast(describeScriptRemark(branch.run.scenario, remark));
     store.setState({
       // A violation notice is dismissed when the cursor leaves its event.
       ...(problem?.broken && problem.broken.at !== branch.eventIndex ? { problem: null } : {}),
@@ -192,7 +192,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     begin,
     narrationAt,
     reword,
-    tell,
+    tell: showToast,
     report,
     violated,
   };
@@ -231,7 +231,7 @@ function getViolationProblem(
   return {
     title: 'A safety property is broken',
     reason: renderPhrase(
-      say`No longer true: “${getPropertyStatement(property)}” (${property}).${more}`,
+      phrase`No longer true: “${getPropertyStatement(property)}” (${property}).${more}`,
       vocabulary,
     ),
     broken: { property, at },

@@ -110,17 +110,17 @@ describe('a lesson', () => {
     expect(state()).toMatchObject({
       lesson: { stepping: 'beats', slides: 3, slide: 0, text: 'A' },
     });
-    const forth = walk(session, session.lesson.nextSlide);
-    expect(texts(forth)).toBe('A B C C');
+    const forwards = walk(session, session.lesson.nextSlide);
+    expect(texts(forwards)).toBe('A B C C');
     expect(state().snapshot.cue.step).toBe(RACE.script.length);
-    expect(state().toast?.text).toBe('This was the last beat.');
+    expect(state().toast?.text).toBe('This was the last slide.');
   });
 
   test('steps back through the same states', () => {
     const { session } = createTestSession(RACE);
-    const forth = walk(session, session.lesson.nextSlide);
+    const forwards = walk(session, session.lesson.nextSlide);
     const back = walk(session, session.lesson.previousSlide);
-    expect(back).toEqual(forth.toReversed());
+    expect(back).toEqual(forwards.toReversed());
   });
 
   test('starts a slide at the event that brings the script to it', () => {
@@ -183,9 +183,9 @@ describe('a lesson', () => {
       lesson({ run: 5 }, say('A'), { run: 5 }, say('B')),
     );
     expect(state()).toMatchObject({ lesson: { slide: -1, text: null } });
-    const forth = walk(session, session.lesson.nextSlide);
-    expect(forth.map(({ text }) => text)).toEqual([null, 'A', 'B']);
-    expect(walk(session, session.lesson.previousSlide)).toEqual(forth.toReversed());
+    const forwards = walk(session, session.lesson.nextSlide);
+    expect(forwards.map(({ text }) => text)).toEqual([null, 'A', 'B']);
+    expect(walk(session, session.lesson.previousSlide)).toEqual(forwards.toReversed());
   });
 });
 
@@ -195,10 +195,10 @@ describe('slides that start at the same event', () => {
 
   test('are shown one by one at that event, forwards and backwards', () => {
     const { session } = createTestSession(together);
-    const forth = walk(session, session.lesson.nextSlide);
-    expect(texts(forth)).toBe('A B C D E F G');
-    expect(forth.map(({ eventIndex }) => eventIndex)).toEqual([0, 0, 1, 1, 1, 2, 2]);
-    expect(walk(session, session.lesson.previousSlide)).toEqual(forth.toReversed());
+    const forwards = walk(session, session.lesson.nextSlide);
+    expect(texts(forwards)).toBe('A B C D E F G');
+    expect(forwards.map(({ eventIndex }) => eventIndex)).toEqual([0, 0, 1, 1, 1, 2, 2]);
+    expect(walk(session, session.lesson.previousSlide)).toEqual(forwards.toReversed());
   });
 
   test('start with the first when playback reaches them, and the last remains afterwards', () => {
@@ -245,13 +245,13 @@ describe('a user action', () => {
 
   test('can be undone and redone without moving the slides', () => {
     const { session } = createTestSession(RACE);
-    const forth = walk(session, session.lesson.nextSlide);
+    const forwards = walk(session, session.lesson.nextSlide);
     session.lesson.goToSlide(1);
     session.actions.perform(kill as never, 'Killed S3.');
     const forked = walk(session, session.lesson.nextSlide);
     session.actions.undo();
     session.lesson.goToSlide(0);
-    expect(walk(session, session.lesson.nextSlide)).toEqual(forth);
+    expect(walk(session, session.lesson.nextSlide)).toEqual(forwards);
     session.actions.redo();
     session.lesson.goToSlide(2);
     expect(place(session)).toEqual(forked[1]);
@@ -275,7 +275,7 @@ test('a slide that is never reached is reported', () => {
   const waiting = scenario([{ run: { events: 5 } }, say('A')], { delivery: 'manual' });
   const { session, state } = createTestSession(waiting);
   session.lesson.nextSlide();
-  expect(state().toast?.text).toMatch(/^That beat has not come\. /);
+  expect(state().toast?.text).toMatch(/^That slide has not come\. /);
   expect(state().lesson.slide).toBe(-1);
 });
 
@@ -305,13 +305,13 @@ describe('a distant slide', () => {
 describe('a scenario’s keys step', () => {
   test.each([
     ['by events when it does not say how', scenario([say('A')]), 'events'],
-    ['by beats when it says so', lesson(say('A')), 'beats'],
+    ['by slides when it says so', lesson(say('A')), 'beats'],
     ['by events when it has nothing to say', lesson(start('S1', 0)), 'events'],
-  ] as const)('%s', (_how, told, stepping) => {
-    expect(getDefaultSteppingMode(told)).toBe(stepping);
+  ] as const)('%s', (_how, source, stepping) => {
+    expect(getDefaultSteppingMode(source)).toBe(stepping);
     const { session, state } = createTestSession(RACE);
     session.lesson.setSteppingMode('events');
-    session.open(told, null);
+    session.open(source, null);
     expect(state().lesson.stepping).toBe(stepping);
   });
 
@@ -334,14 +334,14 @@ describe('a scenario’s keys step', () => {
 test.each(['opening', 'life-of-an-append', 'hole-and-no-op'])(
   '%s steps to its end and back, showing each slide once',
   (id) => {
-    const told = published(id);
-    const { session, state } = createTestSession(told);
+    const source = published(id);
+    const { session, state } = createTestSession(source);
     session.lesson.setSteppingMode('beats');
-    const forth = walk(session, session.lesson.nextSlide);
-    const said = [...new Set(forth.map((at) => at.text))];
-    const written = told.script.flatMap((step) => (step.verb === 'say' ? [step.arg.text] : []));
-    expect(said).toEqual(written);
+    const forwards = walk(session, session.lesson.nextSlide);
+    const captions = [...new Set(forwards.map((at) => at.text))];
+    const written = source.script.flatMap((step) => (step.verb === 'say' ? [step.arg.text] : []));
+    expect(captions).toEqual(written);
     expect(state().snapshot.cue.remark).toBeNull();
-    expect(walk(session, session.lesson.previousSlide)).toEqual(forth.toReversed());
+    expect(walk(session, session.lesson.previousSlide)).toEqual(forwards.toReversed());
   },
 );

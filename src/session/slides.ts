@@ -157,9 +157,9 @@ export function getLessonPosition(
     question !== null || isTransitioning || slideEventIndexes[requested] === eventIndex;
   const slide = isThere ? requested : arrived;
   const { text = null, show = null, point = null } = slides[slide] ?? {};
-  const departure = findFirstUserAction(branch);
+  const firstUserAction = findFirstUserAction(branch);
   const leftAtSlide =
-    departure === null ? null : findSlideAtEvent(slideEventIndexes, departure - 1);
+    firstUserAction === null ? null : findSlideAtEvent(slideEventIndexes, firstUserAction - 1);
   return {
     stepping,
     slides: slides.length,

@@ -71,7 +71,7 @@ export interface SessionState {
   readonly hover: SelectionTarget | null;
   /** The slot shown on the server cards. */
   readonly focus: number;
-  /** The server to show as separate roles. `getUnfoldedServer` checks whether that is possible. */
+  /** The server to show as separate roles. `getExpandedServer` checks whether that is possible. */
   readonly unfolded: Address | null;
   /** The number of actions that can be undone and redone. */
   readonly undoable: number;

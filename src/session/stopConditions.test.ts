@@ -79,9 +79,9 @@ describe('run until', () => {
   });
 
   test('stops at any safety violation, whatever the condition, and reports it', () => {
-    const wrong = getBundledScenarios('multi').load('late-rejections-wrong.json');
+    const buggy = getBundledScenarios('multi').load('late-rejections-wrong.json');
     for (const condition of ['violation', 'answer'] as const) {
-      const { state } = until(wrong, condition);
+      const { state } = until(buggy, condition);
       expect(state().snapshot.violations).toHaveLength(1);
       expect(state().toast?.text).toContain('A safety property is broken.');
       expect(state().problem?.title).toBe('A safety property is broken');
@@ -179,8 +179,8 @@ describe('a breakpoint', () => {
 
   test('is named after its fields, and offered for the protocol’s message kinds', () => {
     const { snapshot } = createTestSession(HOLE).state();
-    const words = getProtocolLabels(snapshot.protocol);
-    expect(formatBreakpoint({ peer: 101, position: 4 }, words)).toBe('C1, instance 4');
+    const labels = getProtocolLabels(snapshot.protocol);
+    expect(formatBreakpoint({ peer: 101, position: 4 }, labels)).toBe('C1, instance 4');
     expect(getBreakpointKinds(snapshot)).toEqual(
       expect.arrayContaining(['accept', 'reply', 'crash']),
     );

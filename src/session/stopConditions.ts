@@ -10,7 +10,7 @@ import {
 } from '../cluster/serverQueries';
 import { type ClusterEvent, type ClusterOutcome, getServerState } from '../cluster/world';
 import { formatBallot } from '../paxos/ballot';
-import { type PhraseOrString, say, toPhrase } from '../paxos/phrase';
+import { type PhraseOrString, phrase, toPhrase } from '../paxos/phrase';
 import type { ProtocolLabels } from '../paxos/protocolLabels';
 import { formatShortEntry } from '../paxos/valueLabels';
 import { getInspector } from '../protocols/inspectors';
@@ -63,14 +63,14 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
   {
     id: 'chosen',
     label: ({ chosen }) => `A value is ${chosen} (no server sees it)`,
-    noun: () => say`value became chosen`,
+    noun: () => phrase`value became chosen`,
     isAvailable: always,
     describeIfMet: describeFirstChoice,
   },
   {
     id: 'decided',
     label: ({ Position, decided }) => `${Position} ${decided}: a server knows it`,
-    noun: (position) => say`${position} was decided`,
+    noun: (position) => phrase`${position} was decided`,
     isAvailable: always,
     describeIfMet: describeFirstDecision,
   },
@@ -117,7 +117,7 @@ function describeFirstChoice(step: StopCheckContext): PhraseOrString | null {
   for (const position of touched(step)) {
     const [choice] = getSlotFacts(step.after.facts, position).chosen;
     if (choice && getSlotFacts(step.before.facts, position).chosen.length === 0)
-      return say`${formatShortEntry(choice.value)} is chosen in ${formatSlot(step, position)}.`;
+      return phrase`${formatShortEntry(choice.value)} is chosen in ${formatSlot(step, position)}.`;
   }
   return null;
 }
@@ -126,7 +126,7 @@ function describeFirstDecision(step: StopCheckContext): PhraseOrString | null {
   for (const position of touched(step)) {
     const [first] = getSlotFacts(step.after.facts, position).learned;
     if (first && getSlotFacts(step.before.facts, position).learned.length === 0)
-      return say`${formatShortEntry(first.value)} is decided in ${formatSlot(step, position)}: ${formatAddress(first.server)} is the first to know it.`;
+      return phrase`${formatShortEntry(first.value)} is decided in ${formatSlot(step, position)}: ${formatAddress(first.server)} is the first to know it.`;
   }
   return null;
 }
@@ -215,7 +215,7 @@ export function formatBreakpoint(
     ...(position === undefined ? [] : [`${word} ${position}`]),
   ].join(', ');
   if (kind === undefined) return where;
-  return say`${toPhrase(kind)}${where && `, ${where}`}`;
+  return phrase`${toPhrase(kind)}${where && `, ${where}`}`;
 }
 
 export function findMatchingBreakpoint(
@@ -242,7 +242,7 @@ export function describeMissedGoal(goal: RunGoal, snapshot: Snapshot): PhraseOrS
   if ('time' in goal) return `${microsToMs(goal.time)} ms did not come`;
   if ('breakpoint' in goal) return 'No breakpoint was met';
   const asked = STOP_CONDITIONS.find(({ id }) => id === goal.condition);
-  return say`No ${asked?.noun(slotNoun(snapshot)) ?? goal.condition}`;
+  return phrase`No ${asked?.noun(slotNoun(snapshot)) ?? goal.condition}`;
 }
 
 /** "318" is an event and "1 240 ms" a time. Returns null for anything else. */

@@ -8,7 +8,7 @@ import { runToVerdict } from '../scenario/verdict';
 import { canRunWithProtocol, withProtocol } from './switchProtocol';
 
 const call = { call: { clerk: 'C1', op: 'put', key: 'k', value: '1' } };
-const told = (...script: readonly unknown[]) => scenario(script, { clerks: 2 });
+const scenarioWith = (...script: readonly unknown[]) => scenario(script, { clerks: 2 });
 const isPortable = (one: Scenario) => canRunWithProtocol(one, 'multi');
 
 describe('a script works with every protocol', () => {
@@ -21,14 +21,14 @@ describe('a script works with every protocol', () => {
       { deaf: ['S2'] },
       { heal: true },
     ],
-    ['weather and time', { network: { loss: 0.1 } }, { run: 50 }, { note: 'x' }],
+    ['network conditions and time', { network: { loss: 0.1 } }, { run: 50 }, { note: 'x' }],
     ['what clients see', call, { expect: { result: { clerk: 'C1', value: '1' }, safe: true } }],
     [
       'inside others',
       { until: { when: { not: { waiting: { clerk: 'C1', value: true } } }, within: 9 } },
     ],
   ] as const)('when it uses %s', (_what, ...script) => {
-    expect(isPortable(told(...script))).toBe(true);
+    expect(isPortable(scenarioWith(...script))).toBe(true);
   });
 
   test.each([
@@ -45,15 +45,15 @@ describe('a script works with every protocol', () => {
       'such things inside others',
       { never: { all: [{ safe: false }, { not: { any: [{ hole: { peer: 'S1', slot: 1 } }] } }] } },
     ],
-    ['a story', { say: 'Nobody leads here.' }],
+    ['a lesson', { say: 'Nobody leads here.' }],
   ] as const)('but not when it uses %s', (_what, ...script) => {
-    expect(isPortable(told(...script))).toBe(false);
+    expect(isPortable(scenarioWith(...script))).toBe(false);
   });
 
   test('and always with its own', () => {
-    expect(canRunWithProtocol(told({ start: { peer: 'S1', seq: 0, value: 'x' } }), 'basic')).toBe(
-      true,
-    );
+    expect(
+      canRunWithProtocol(scenarioWith({ start: { peer: 'S1', seq: 0, value: 'x' } }), 'basic'),
+    ).toBe(true);
   });
 
   // The other portable scripts pass, or fail for a stated reason: basic Paxos is slower, or returns
@@ -137,10 +137,10 @@ describe('under another protocol variant', () => {
 
   test('bugs and self-addressed network messages are not carried over', () => {
     const cluster = { protocol: 'multi', broken: ['late-rejections'], toSelf: 'message' };
-    const wrong = scenario([{ run: 1 }], cluster);
-    const other = withProtocol(wrong, { protocol: 'basic', preemption: 'wait' }).cluster;
+    const buggy = scenario([{ run: 1 }], cluster);
+    const other = withProtocol(buggy, { protocol: 'basic', preemption: 'wait' }).cluster;
     expect([other.broken, other.toSelf]).toEqual([[], 'call']);
-    const same = withProtocol(wrong, { protocol: 'multi', preemption: 'retry' }).cluster;
+    const same = withProtocol(buggy, { protocol: 'multi', preemption: 'retry' }).cluster;
     expect([same.broken, same.toSelf]).toEqual([['late-rejections'], 'message']);
   });
 

@@ -2,7 +2,7 @@ import type { ClusterCall, ClusterEvent } from '../cluster/world';
 import type { PhraseOrString } from '../paxos/phrase';
 import type { UntimedEvent } from '../sim/events';
 import { getManualEventTime } from '../sim/manualEventTime';
-import type { BranchProposal, HistoryPoint } from './branchManager';
+import type { HistoryPoint, NewBranchOptions } from './branchManager';
 import type { PlaybackControls } from './playback';
 import type { SessionCore } from './sessionCore';
 
@@ -11,14 +11,14 @@ export interface UserActions {
    * Performs the action now, forking if the cursor is in the past. The description is shown in a
    * toast.
    */
-  perform(happening: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean;
+  perform(untimedEvent: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean;
   /** A reference to this point of the current branch, for use with `applyAsBranch`. */
   placeAt(eventIndex: number): HistoryPoint;
   /**
    * Applies the events as one undoable action on a new branch, and puts the cursor before them.
    * Returns false if they are impossible.
    */
-  applyAsBranch(place: HistoryPoint, trial: BranchProposal, description: PhraseOrString): boolean;
+  applyAsBranch(place: HistoryPoint, trial: NewBranchOptions, description: PhraseOrString): boolean;
   undo(): void;
   redo(): void;
 }
@@ -29,16 +29,16 @@ export function createUserActions(
 ): UserActions {
   const { store, clock, branch, brancher, arrive, tell } = cursor;
   return {
-    perform(happening, description) {
+    perform(untimedEvent, description) {
       if (store.getState().work) {
         tell('The page is still on its way: stop it first.');
         return false;
       }
       const at = Math.max(
-        getManualEventTime(branch().snapshot.world, happening),
+        getManualEventTime(branch().snapshot.world, untimedEvent),
         Math.floor(clock.now()),
       );
-      const error = brancher.act({ ...happening, at } as ClusterEvent, description);
+      const error = brancher.act({ ...untimedEvent, at } as ClusterEvent, description);
       if (error !== null) {
         tell(`That cannot be done now: ${error}.`);
         return false;

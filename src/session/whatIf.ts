@@ -3,7 +3,7 @@ import type { Run, Snapshot } from '../scenario/run';
 import type { UntimedEvent } from '../sim/events';
 import { getManualEventTime } from '../sim/manualEventTime';
 import { getNode } from '../sim/world';
-import { dueCall, type LessonCalls, lessonCallsOf } from './lessonCalls';
+import { findDueCall, getPendingLessonCalls, type LessonCalls } from './lessonCalls';
 import { describeChosenDelivery, describeWhatIfEvent } from './selectors/describeWhatIf';
 import { isRoutineHeartbeat } from './selectors/heartbeats';
 import { isHeartbeat } from './selectors/messageLabels';
@@ -17,7 +17,7 @@ export interface WhatIfController {
    * Performs the action on a new branch, leaving the lesson's branch intact. Returns false if it is
    * impossible.
    */
-  perform(happening: UntimedEvent<ClusterCall>, description: string): boolean;
+  perform(untimedEvent: UntimedEvent<ClusterCall>, description: string): boolean;
   /**
    * Advances to the next visible event. Of the script, only proposals and client calls still happen. When nothing new
    * happens, reports the outcome and returns false.
@@ -50,11 +50,11 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     core.store.setState({ toast: null });
   }
 
-  function perform(happening: UntimedEvent<ClusterCall>, description: string): boolean {
+  function perform(untimedEvent: UntimedEvent<ClusterCall>, description: string): boolean {
     const { snapshot, eventIndex, length, run } = branch();
     // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
-    const at = Math.max(getManualEventTime(snapshot.world, happening), snapshot.world.now + 1);
-    const event = { ...happening, at } as ClusterEvent;
+    const at = Math.max(getManualEventTime(snapshot.world, untimedEvent), snapshot.world.now + 1);
+    const event = { ...untimedEvent, at } as ClusterEvent;
     core.pause();
     let error: string | null;
     if (findFirstUserAction(branch()) !== null) error = brancher.act(event, description);
@@ -72,14 +72,17 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   }
 
   function lessonCalls(): LessonCalls {
-    return lessonCallsOf(branch(), findFirstUserAction(branch()) ?? branch().eventIndex + 1);
+    return getPendingLessonCalls(
+      branch(),
+      findFirstUserAction(branch()) ?? branch().eventIndex + 1,
+    );
   }
 
   function step(calls: LessonCalls): boolean {
     const { eventIndex, length, snapshot, run } = branch();
     if (eventIndex < length) return branch().forward();
     const natural = run.nextUnscripted(snapshot) ?? nextManualEvent(snapshot);
-    const event = dueCall(branch(), calls, natural === null) ?? natural;
+    const event = findDueCall(branch(), calls, natural === null) ?? natural;
     if (event) branch().apply(event);
     return event !== null;
   }
@@ -143,18 +146,18 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
 
   function returnToLesson(): void {
     const { run, snapshotAt } = branch();
-    const departure = findFirstUserAction(branch());
-    if (departure === null) return;
-    const isHome = returnPoint?.run === run && returnPoint.departure === departure;
+    const firstUserAction = findFirstUserAction(branch());
+    if (firstUserAction === null) return;
+    const isHome = returnPoint?.run === run && returnPoint.departure === firstUserAction;
     const stop =
       isHome && returnPoint
         ? returnPoint.stop
         : { slide: store.getState().lesson.leftAtSlide ?? -1 };
-    const next = run.next(snapshotAt(departure - 1) as Snapshot);
+    const next = run.next(snapshotAt(firstUserAction - 1) as Snapshot);
     // The lesson's branch is whichever one continues as the script does.
-    const trial = { events: next ? [next] : [], leadUp: 0, name: 'the story' };
+    const trial = { events: next ? [next] : [], leadUp: 0, name: 'the lesson' };
     travel(() => {
-      brancher.applyAsBranch(brancher.placeAt(departure - 1), trial, 'Back to the story.');
+      brancher.applyAsBranch(brancher.placeAt(firstUserAction - 1), trial, 'Back to the lesson.');
       branch().seek(eventIndexOf(stop));
     }, stop);
     store.setState({ toast: null });
@@ -213,8 +216,11 @@ function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
   return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
 }
 
-function manualEvent(world: Snapshot['world'], happening: UntimedEvent<ClusterCall>): ClusterEvent {
-  return { ...happening, at: getManualEventTime(world, happening) } as ClusterEvent;
+function manualEvent(
+  world: Snapshot['world'],
+  untimedEvent: UntimedEvent<ClusterCall>,
+): ClusterEvent {
+  return { ...untimedEvent, at: getManualEventTime(world, untimedEvent) } as ClusterEvent;
 }
 
 /** A timer or a ping is visible only if it makes its server send something other than a heartbeat. */

@@ -20,8 +20,8 @@ import {
   toyKernel,
 } from './toy.testkit';
 
-const step = (world: ToyWorld, act: ToyAction) =>
-  toyKernel.step(world, { ...act, at: world.now } as ToyEvent);
+const step = (world: ToyWorld, action: ToyAction) =>
+  toyKernel.step(world, { ...action, at: world.now } as ToyEvent);
 
 /** "1>2 gossip 3" for each message in flight, in order of arrival. */
 const inFlight = (world: ToyWorld) =>
@@ -316,9 +316,9 @@ describe('links', () => {
   test('deaf: requests to it are lost, its own go out and the replies arrive (T-P02)', () => {
     const world = applyActions(createToyWorld(), { type: 'deaf', nodes: [2] });
     expect(fates(world)).toEqual(['2 deaf', '3 underWay']);
-    const spoken = getIdleWorld(applyActions(world, addAction(2, 5)));
-    expect(getCounts(spoken)).toEqual([5, 5, 5]);
-    expect(getHeardAt(spoken, 2).toSorted()).toEqual(['ack of S1', 'ack of S3']);
+    const afterAdd = getIdleWorld(applyActions(world, addAction(2, 5)));
+    expect(getCounts(afterAdd)).toEqual([5, 5, 5]);
+    expect(getHeardAt(afterAdd, 2).toSorted()).toEqual(['ack of S1', 'ack of S3']);
     expect(fates(applyActions(world, { type: 'hear', nodes: [2] }))).toEqual([
       '2 underWay',
       '3 underWay',
@@ -547,11 +547,11 @@ const networkConditions = fc.record({
 /** In each turn, one number picks the action and another its target. */
 const turns = fc.array(fc.tuple(fc.nat({ max: 11 }), fc.nat({ max: 1000 })), { maxLength: 60 });
 
-function actFor(world: ToyWorld, [verb, pick]: readonly [number, number]): ToyEvent | null {
+function getAction(world: ToyWorld, [verb, pick]: readonly [number, number]): ToyEvent | null {
   const node = (pick % world.nodes.length) + 1;
   const any = [...world.wires, ...world.held][pick % (world.wires.length + world.held.length || 1)];
   const envelope = any?.id ?? 0;
-  const acts: ToyAction[] = [
+  const actions: ToyAction[] = [
     addAction(node),
     setTimerAction(node, `t${pick % 3}`),
     { type: 'drop', wire: envelope },
@@ -563,8 +563,8 @@ function actFor(world: ToyWorld, [verb, pick]: readonly [number, number]): ToyEv
     { type: 'pause', node },
     { type: 'resume', node },
   ];
-  const act = acts[verb];
-  return act ? ({ ...act, at: world.now } as ToyEvent) : toyKernel.next(world);
+  const action = actions[verb];
+  return action ? ({ ...action, at: world.now } as ToyEvent) : toyKernel.next(world);
 }
 
 /**
@@ -574,7 +574,7 @@ function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[])
   const steps: { before: ToyWorld; event: ToyEvent; after: ToyWorld }[] = [];
   let world = start;
   for (const turn of plan) {
-    const event = actFor(world, turn);
+    const event = getAction(world, turn);
     if (!event) continue;
     try {
       const next = toyKernel.step(world, event).world;
@@ -590,8 +590,8 @@ function worldsOf(start: ToyWorld, plan: readonly (readonly [number, number])[])
 describe('for any sequence of events,', () => {
   test('a world that went through JSON has the same future', () => {
     fc.assert(
-      fc.property(fc.nat(), networkConditions, turns, turns, (seed, sky, past, future) => {
-        const { world } = worldsOf(createToyWorld({ seed, weather: sky }), past);
+      fc.property(fc.nat(), networkConditions, turns, turns, (seed, conditions, past, future) => {
+        const { world } = worldsOf(createToyWorld({ seed, weather: conditions }), past);
         const copy = JSON.parse(JSON.stringify(world)) as ToyWorld;
         expect(copy).toEqual(world);
         expect(worldsOf(copy, future)).toEqual(worldsOf(world, future));
@@ -601,9 +601,11 @@ describe('for any sequence of events,', () => {
 
   test('time never runs backwards, queues stay sorted, message ids are never used twice', () => {
     fc.assert(
-      fc.property(fc.nat(), networkConditions, turns, (seed, sky, plan) => {
-        for (const { before, after: now } of worldsOf(createToyWorld({ seed, weather: sky }), plan)
-          .steps) {
+      fc.property(fc.nat(), networkConditions, turns, (seed, conditions, plan) => {
+        for (const { before, after: now } of worldsOf(
+          createToyWorld({ seed, weather: conditions }),
+          plan,
+        ).steps) {
           expect(now.now).toBeGreaterThanOrEqual(before.now);
           const times = now.wires.map(({ at }) => at);
           expect(times).toEqual(times.toSorted((a, b) => a - b));
@@ -619,8 +621,8 @@ describe('for any sequence of events,', () => {
 
   test('every enabled event is possible, and next is the earliest one', () => {
     fc.assert(
-      fc.property(fc.nat(), networkConditions, turns, (seed, sky, plan) => {
-        const { world } = worldsOf(createToyWorld({ seed, weather: sky }), plan);
+      fc.property(fc.nat(), networkConditions, turns, (seed, conditions, plan) => {
+        const { world } = worldsOf(createToyWorld({ seed, weather: conditions }), plan);
         const enabled = toyKernel.enabled(world);
         for (const event of enabled) expect(() => toyKernel.step(world, event)).not.toThrow();
         const next = toyKernel.next(world);
@@ -647,11 +649,11 @@ test('enabled bugs are part of the world, select its actors, and can be disabled
   const rules = (...broken: string[]) => ({ type: 'rules', broken, at: 0 }) as const;
   const sentBy = (world: ToyWorld) =>
     buggyToyKernel.step(world, { at: 0, ...addAction(1) }).world.sent;
-  const right = createToyWorld();
-  const wrong = buggyToyKernel.step(right, rules('silent')).world;
-  expect([right.broken, wrong.broken]).toEqual([undefined, ['silent']]);
-  expect([sentBy(right), sentBy(wrong)]).toEqual([2, 0]);
-  expect(buggyToyKernel.step(wrong, rules()).world).toEqual(right);
+  const correct = createToyWorld();
+  const buggy = buggyToyKernel.step(correct, rules('silent')).world;
+  expect([correct.broken, buggy.broken]).toEqual([undefined, ['silent']]);
+  expect([sentBy(correct), sentBy(buggy)]).toEqual([2, 0]);
+  expect(buggyToyKernel.step(buggy, rules()).world).toEqual(correct);
   expect([
     createToyWorld({ broken: ['silent'] }).broken,
     'broken' in createToyWorld({ broken: [] }),

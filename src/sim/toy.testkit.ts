@@ -102,8 +102,11 @@ export type ToyAction = ToyEvent extends infer E
   : never;
 
 /** Applies the actions in order, all at the current time. */
-export function applyActions(world: ToyWorld, ...acts: readonly ToyAction[]): ToyWorld {
-  return acts.reduce((w, act) => toyKernel.step(w, { ...act, at: w.now } as ToyEvent).world, world);
+export function applyActions(world: ToyWorld, ...actions: readonly ToyAction[]): ToyWorld {
+  return actions.reduce(
+    (w, action) => toyKernel.step(w, { ...action, at: w.now } as ToyEvent).world,
+    world,
+  );
 }
 
 /** Returns each automatic event with the world after it. */

@@ -63,9 +63,11 @@ function promise(state: State, acc: number, bal: number, mutant: Mutant | null):
   const hides = mutant === 'hides its vote';
   const mbal = hides ? -1 : (state.maxVBal[acc] ?? -1);
   const mval = hides ? null : (state.maxVal[acc] ?? null);
-  const said = withMessage(state, { type: '1b', acc, bal, mbal, mval });
+  const withSent = withMessage(state, { type: '1b', acc, bal, mbal, mval });
   return [
-    mutant === 'forgets its promise' ? said : { ...said, maxBal: said.maxBal.with(acc, bal) },
+    mutant === 'forgets its promise'
+      ? withSent
+      : { ...withSent, maxBal: withSent.maxBal.with(acc, bal) },
   ];
 }
 
@@ -74,8 +76,8 @@ function propose(state: State, bal: number, val: string, mutant: Mutant | null):
   if (asked.length > 0 && mutant !== 'asks twice') return [];
   const promises = state.msgs.filter((message) => message.type === '1b' && message.bal === bal);
   const may = quorums(mutant).some((quorum) => {
-    const said = quorum.map((acc) => promises.find((message) => message.acc === acc));
-    const given = said.filter((message) => message !== undefined);
+    const withSent = quorum.map((acc) => promises.find((message) => message.acc === acc));
+    const given = withSent.filter((message) => message !== undefined);
     return given.length === quorum.length && isAllowed(given, val, mutant);
   });
   return may ? [withMessage(state, { type: '2a', bal, val })] : [];
@@ -90,8 +92,8 @@ function quorums(mutant: Mutant | null): number[][] {
   ];
 }
 
-function isAllowed(said: readonly Message[], val: string, mutant: Mutant | null): boolean {
-  const votes = said.filter(({ mbal = -1 }) => mbal >= 0);
+function isAllowed(withSent: readonly Message[], val: string, mutant: Mutant | null): boolean {
+  const votes = withSent.filter(({ mbal = -1 }) => mbal >= 0);
   if (votes.length === 0 || mutant === 'ignores votes') return true;
   const highest = Math.max(...votes.map(({ mbal = -1 }) => mbal));
   return votes.some(({ mbal, mval }) => mbal === highest && mval === val);
@@ -104,13 +106,13 @@ function vote(
   mutant: Mutant | null,
 ): State[] {
   if (bal < (state.maxBal[acc] ?? -1) && mutant !== 'votes below its promise') return [];
-  const said = withMessage(state, { type: '2b', acc, bal, val });
+  const withSent = withMessage(state, { type: '2b', acc, bal, val });
   return [
     {
-      ...said,
-      maxBal: said.maxBal.with(acc, bal),
-      maxVBal: said.maxVBal.with(acc, bal),
-      maxVal: said.maxVal.with(acc, val),
+      ...withSent,
+      maxBal: withSent.maxBal.with(acc, bal),
+      maxVBal: withSent.maxVBal.with(acc, bal),
+      maxVal: withSent.maxVal.with(acc, val),
     },
   ];
 }
@@ -132,7 +134,7 @@ export function randomWalk(
   steps = 40,
   ballots = [0, 1, 2, 3],
 ): State[] {
-  const dice: TestRandom = createTestRandom(seed);
+  const random: TestRandom = createTestRandom(seed);
   const none = ACCEPTORS.map(() => -1);
   const states: State[] = [
     { maxBal: none, maxVBal: none, maxVal: ACCEPTORS.map(() => null), msgs: [] },
@@ -140,7 +142,7 @@ export function randomWalk(
   for (let i = 0; i < steps; i++) {
     const choices = next(states.at(-1) as State, ballots, mutant);
     if (choices.length === 0) break;
-    states.push(dice.oneOf(choices));
+    states.push(random.oneOf(choices));
   }
   return states;
 }

@@ -4,7 +4,7 @@ import {
   learnedIsChosenProperty,
 } from '../check/properties/singleDecree';
 import { type Ballot, compareBallots } from '../paxos/ballot';
-import { say } from '../paxos/phrase';
+import { phrase } from '../paxos/phrase';
 import type { Address } from '../sim/address';
 import type { BallotRecord, ImportedChoice, SeenProposal, SlotRecord } from './ledger';
 import {
@@ -54,7 +54,7 @@ export const decidedIsChosenProperty: ImportedProperty = {
       ? `only ${formatPeerNames(trace, best.voters)} accepted it at ${formatImportedBallot(best.ballot)} ${citeLines(trace, ...best.lines)}`
       : 'nobody accepted it';
     return failureIfComplete(
-      say`${getPeerName(trace, step.peer)} takes ${formatImportedValue(value)} to be decided${formatSlotSuffix(trace, position)}, but no majority has accepted it: ${who}.`,
+      phrase`${getPeerName(trace, step.peer)} takes ${formatImportedValue(value)} to be decided${formatSlotSuffix(trace, position)}, but no majority has accepted it: ${who}.`,
       ...(best?.lines ?? []),
     );
   },
@@ -91,16 +91,20 @@ export const agreementProperty: ImportedProperty = {
       !trace.voters.isDeclared && !choice && learned !== null && learned.value !== value;
     for (const other of chosen.values()) {
       if (other.value === value || hasDirectConflict) continue;
-      const now = choice ? say`is chosen` : say`is decided for ${getPeerName(trace, step.peer)}`;
+      const now = choice
+        ? phrase`is chosen`
+        : phrase`is decided for ${getPeerName(trace, step.peer)}`;
       return majorityViolation(trace)(
-        say`${formatImportedValue(value)} ${now}${place}, although ${formatImportedValue(other.value)} was chosen at ${formatImportedBallot(other.ballot)} ${citeLines(trace, other.line)}.`,
+        phrase`${formatImportedValue(value)} ${now}${place}, although ${formatImportedValue(other.value)} was chosen at ${formatImportedBallot(other.ballot)} ${citeLines(trace, other.line)}.`,
         other.line,
       );
     }
     if (!learned || learned.value === value) return 'holds';
-    const now = choice ? say`is chosen` : say`is decided for ${getPeerName(trace, step.peer)}`;
+    const now = choice
+      ? phrase`is chosen`
+      : phrase`is decided for ${getPeerName(trace, step.peer)}`;
     return (choice ? majorityViolation(trace) : definiteFailure)(
-      say`${formatImportedValue(value)} ${now}${place}, although ${getPeerName(trace, learned.peer)} took ${formatImportedValue(learned.value)} to be decided ${citeLines(trace, learned.line)}.`,
+      phrase`${formatImportedValue(value)} ${now}${place}, although ${getPeerName(trace, learned.peer)} took ${formatImportedValue(learned.value)} to be decided ${citeLines(trace, learned.line)}.`,
       learned.line,
     );
   },
@@ -148,7 +152,7 @@ function conflictingBallots(
   const elsewhere = [choice.line, other.line].filter((known) => known !== line);
   const seen = (known: number) => (known === line ? '' : ` ${citeLines(trace, known)}`);
   return majorityViolation(trace)(
-    say`Ballot ${formatImportedBallot(other.ballot)} carries ${formatImportedValue(other.value)}${formatSlotSuffix(trace, position)}${seen(other.line)}, although ${formatImportedValue(choice.value)} is chosen at ${formatImportedBallot(choice.ballot)}${seen(choice.line)}, which is lower.`,
+    phrase`Ballot ${formatImportedBallot(other.ballot)} carries ${formatImportedValue(other.value)}${formatSlotSuffix(trace, position)}${seen(other.line)}, although ${formatImportedValue(choice.value)} is chosen at ${formatImportedBallot(choice.ballot)}${seen(choice.line)}, which is lower.`,
     ...elsewhere.sort((a, b) => a - b),
   );
 }

@@ -114,7 +114,7 @@ function stepsOf(
     at = Math.max(at, time === null ? at : Math.round(toMicros(time - first, unit)));
     const ballot = statement.ballot && ballotOf(statement.ballot);
     const promised = statement.promised && ballotOf(statement.promised);
-    const act = actOf(statement, ballot, promised);
+    const action = getAction(statement, ballot, promised);
     const reported = (votes ?? (reportsVotes ? [] : null))?.map((vote) => ({
       position: vote.position ?? slot ?? 0,
       ballot: ballotOf(vote.ballot),
@@ -123,7 +123,7 @@ function stepsOf(
     return {
       line,
       at,
-      act,
+      act: action,
       kind: kind.name,
       peer: peers.addressOf(statement.peer),
       from: from === null ? null : peers.addressOf(from),
@@ -132,7 +132,7 @@ function stepsOf(
       ballot,
       value,
       promised,
-      votes: act === 'promise' ? (reported ?? null) : [],
+      votes: action === 'promise' ? (reported ?? null) : [],
       cleared,
     };
   });
@@ -148,12 +148,12 @@ export function getStatementBallots({ ballot, promised, votes }: LogStatement): 
  * A reply is a rejection if it says so, or if its acceptor has promised a higher ballot than the
  * requested one.
  */
-function actOf(
-  { kind: { act }, ok }: LogStatement,
+function getAction(
+  { kind: { act: action }, ok }: LogStatement,
   ballot: ImportedStep['ballot'],
   promised: ImportedStep['promised'],
 ): ImportedAction {
-  if (act !== 'promise' && act !== 'accepted') return act;
+  if (action !== 'promise' && action !== 'accepted') return action;
   const yes = ok ?? (promised === null || compareBallots(promised, ballot) <= 0);
-  return yes ? act : 'reject';
+  return yes ? action : 'reject';
 }

@@ -13,7 +13,7 @@ import { expectSingleTrace, type LoggedBy, runToLogLines, toJsonLines } from './
 import { parseLogText } from './parseLog';
 import { IMPORTED_PROPERTIES } from './properties';
 
-function judged(text: string): TraceCheckResult {
+function checkText(text: string): TraceCheckResult {
   return checkImportedTrace(expectSingleTrace(parseLogText(text)));
 }
 
@@ -35,7 +35,7 @@ describe('a correct implementation violates nothing, whichever end logs its mess
         const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
         const lines = runToLogLines(run, written);
         if (lines.length < 2) return;
-        const { verdicts, violations } = judged(toJsonLines(lines));
+        const { verdicts, violations } = checkText(toJsonLines(lines));
         expect(violations).toEqual([]);
         for (const { property, judged: count } of verdicts)
           times.set(property, (times.get(property) ?? 0) + count);
@@ -57,11 +57,11 @@ function line(text: string): object {
   const [kind = '', seq = 0] = what.split('#');
   if (kind === 'decide') return { time: 0, kind, peer: ends, seq: Number(seq), value: ballot };
   const [from, to] = ends.split('>');
-  const [said] = rest;
+  const [argument] = rest;
   const message = { time: 0, kind, peer: from, from, to, seq: Number(seq), ballot };
-  if (kind === 'promise') return { ...message, vote: said ? voteOf(said) : null };
-  if (kind === 'reject') return { ...message, promised: said };
-  return said ? { ...message, value: said } : message;
+  if (kind === 'promise') return { ...message, vote: argument ? voteOf(argument) : null };
+  if (kind === 'reject') return { ...message, promised: argument };
+  return argument ? { ...message, value: argument } : message;
 }
 
 function voteOf(text: string) {
@@ -212,7 +212,7 @@ describe('the first violating line is reported, with the lines it cites:', () =>
   ];
 
   test.each(ROWS)('%s: %j', (property, lines, sentence, because) => {
-    const { violations, verdicts } = judged(inFile(lines));
+    const { violations, verdicts } = checkText(inFile(lines));
     const violation = violations.find((found) => found.property === property);
     expect(violation).toMatchObject({
       line: lines.length + 1,
@@ -222,7 +222,7 @@ describe('the first violating line is reported, with the lines it cites:', () =>
     expect(written(violation?.sentence ?? '')).toBe(sentence);
     expect(verdicts.find((verdict) => verdict.property === property)).toMatchObject({ violation });
     // Without the last line there is no violation.
-    const before = lines.length === 1 ? [] : judged(inFile(lines.slice(0, -1))).violations;
+    const before = lines.length === 1 ? [] : checkText(inFile(lines.slice(0, -1))).violations;
     expect(before.map((found) => found.property)).not.toContain(property);
   });
 
@@ -258,7 +258,7 @@ describe('numeric ballots', () => {
   };
 
   test('belong to the first peer that uses them', () => {
-    const { violations } = judged(
+    const { violations } = checkText(
       toJsonLines([numbered('prepare', 'S1'), numbered('prepare', 'S3')]),
     );
     expect(violations).toMatchObject([
@@ -271,14 +271,16 @@ describe('numeric ballots', () => {
 
   test('are separate for each instance', () => {
     const lines = [numbered('prepare', 'S1'), numbered('prepare', 'S3', { seq: 1 })];
-    expect(judged(toJsonLines(lines)).violations).toEqual([]);
+    expect(checkText(toJsonLines(lines)).violations).toEqual([]);
   });
 
   test('of 0 need no promise', () => {
     const first = numbered('accept', 'S1', { value: 'x', ballot: 0 });
-    expect(judged(inFile([first])).violations).toEqual([]);
+    expect(checkText(inFile([first])).violations).toEqual([]);
     const second = numbered('accept', 'S1', { value: 'x' });
-    expect(judged(inFile([second])).violations).toMatchObject([{ property: 'SD-quorum-distinct' }]);
+    expect(checkText(inFile([second])).violations).toMatchObject([
+      { property: 'SD-quorum-distinct' },
+    ]);
   });
 });
 
@@ -297,14 +299,14 @@ describe('Multi-Paxos', () => {
 
   test('one promise binds in all slots', () => {
     const lines = [...elected, p2a(7, 'x'), p1b('S2', '2.S3'), p2b('S2', 7, '1.S1')];
-    expect(judged(inFile(lines)).violations).toMatchObject([
+    expect(checkText(inFile(lines)).violations).toMatchObject([
       { line: 6, sentence: 'S2 accepts 1.S1 in slot 7, although it has promised 2.S3 (line 5).' },
     ]);
   });
 
   test('a reply that rejects, or names a higher ballot, is neither a promise nor a vote', () => {
     const no = [p1b('S2', '1.S1', { promised: '2.S3' }), p1b('S3', '1.S1', { ok: false })];
-    expect(judged(inFile([p1b('S1', '1.S1'), ...no, p2a(1, 'x')])).violations).toMatchObject([
+    expect(checkText(inFile([p1b('S1', '1.S1'), ...no, p2a(1, 'x')])).violations).toMatchObject([
       { sentence: expect.stringContaining('only S1 of the 2 it needs has promised') },
     ]);
     const refused = [
@@ -313,8 +315,8 @@ describe('Multi-Paxos', () => {
       p2b('S1', 1, '1.S1'),
       p2b('S2', 1, '1.S1', { ok: false }),
     ];
-    expect(judged(inFile(refused)).chosen).toEqual([]);
-    expect(judged(inFile([...refused, p2b('S3', 1, '1.S1')])).chosen).toMatchObject([
+    expect(checkText(inFile(refused)).chosen).toEqual([]);
+    expect(checkText(inFile([...refused, p2b('S3', 1, '1.S1')])).chosen).toMatchObject([
       { position: 1, value: 'x', acceptors: [1, 3], line: 7 },
     ]);
   });
@@ -322,8 +324,8 @@ describe('Multi-Paxos', () => {
   test('a promise’s report for one slot does not affect another', () => {
     const votes = [{ slot: 1, ballot: '1.S1', value: 'x' }];
     const promises = [p1b('S3', '2.S3'), p1b('S2', '2.S3', { votes })];
-    expect(judged(inFile([...promises, p2a(2, 'y', '2.S3')])).violations).toEqual([]);
-    expect(judged(inFile([...promises, p2a(1, 'y', '2.S3')])).violations).toMatchObject([
+    expect(checkText(inFile([...promises, p2a(2, 'y', '2.S3')])).violations).toEqual([]);
+    expect(checkText(inFile([...promises, p2a(1, 'y', '2.S3')])).violations).toMatchObject([
       { property: 'SD-P2c' },
     ]);
   });
@@ -338,7 +340,7 @@ describe('Multi-Paxos', () => {
     ];
     const votes = [{ slot: 2, ballot: '1.S1', value: 'y' }];
     const promised = (over: object) =>
-      judged(inFile([...voted, p1b('S2', '2.S3', over)])).violations;
+      checkText(inFile([...voted, p1b('S2', '2.S3', over)])).violations;
     expect(promised({ votes: [] })).toEqual([]);
     expect(promised({ votes, cleared: 1 })).toEqual([]);
     expect(promised({ votes, cleared: 0 })).toMatchObject([
@@ -356,9 +358,9 @@ test('a proposal is correct if any majority of its promises justifies it', () =>
   const lines = promises.map((promise, i) => `${promise}${votes[i]}`);
   // With S1 and S3 it may propose anything; with S2 and another it must propose x.
   for (const value of ['x', 'y'])
-    expect(judged(inFile([...lines, `accept S3>S1 2.S3 ${value}`])).violations).toEqual([]);
+    expect(checkText(inFile([...lines, `accept S3>S1 2.S3 ${value}`])).violations).toEqual([]);
   const bound = lines.map((promise, i) => (i === 0 ? `${promise} z@1.S2` : promise));
-  const wrong = judged(inFile([...bound, 'accept S3>S1 2.S3 y'])).violations;
+  const wrong = checkText(inFile([...bound, 'accept S3>S1 2.S3 y'])).violations;
   expect(wrong).toMatchObject([
     {
       property: 'SD-P2c',
@@ -366,12 +368,12 @@ test('a proposal is correct if any majority of its promises justifies it', () =>
     },
   ]);
   for (const value of ['x', 'z'])
-    expect(judged(inFile([...bound, `accept S3>S1 2.S3 ${value}`])).violations).toEqual([]);
+    expect(checkText(inFile([...bound, `accept S3>S1 2.S3 ${value}`])).violations).toEqual([]);
 });
 
 test('hostile values are truncated in explanations and contain no line breaks', () => {
   const value = `<b>\n${'x'.repeat(1_000_000)}`;
-  const { violations } = judged(inFile([...ASKED, { ...line('accept S1>S3 1.S1 y'), value }]));
+  const { violations } = checkText(inFile([...ASKED, { ...line('accept S1>S3 1.S1 y'), value }]));
   expect(violations[0]?.sentence).toBe(
     'Ballot 1.S1 carries <b> xxxxxxxx… (1\u00a0000\u00a0004 characters) in instance 0, and x too (line 5).',
   );

@@ -57,7 +57,7 @@ function stepsOf(trace: ItfTrace): ImportedTrace {
         appendPointer(pointer, 'msgs'),
         'a message is gone: this set only grows',
       );
-    for (const { value, text } of fresh.sort(byAct)) {
+    for (const { value, text } of fresh.sort(byType)) {
       known.add(text);
       steps.push(stepOf(value, names, index, pointer));
     }
@@ -121,10 +121,10 @@ function messagesIn(set: ItfValue | undefined, pointer: string): Message[] {
   return set.items.map((item) => {
     const value = recordOf(item);
     const type = value?.fields.get('type');
-    if (!value || typeof type !== 'string' || !Object.hasOwn(ACTS, type))
+    if (!value || typeof type !== 'string' || !Object.hasOwn(ACTION_BY_TYPE, type))
       throw new ParseError(
         appendPointer(pointer, 'msgs'),
-        `expected messages of the types ${Object.keys(ACTS).join(', ')}, found ${describeJsonValue(type)}`,
+        `expected messages of the types ${Object.keys(ACTION_BY_TYPE).join(', ')}, found ${describeJsonValue(type)}`,
       );
     return { value, text: toCanonicalItfString(value), type };
   });
@@ -142,11 +142,16 @@ function isRecord(value: ItfValue | undefined): value is ItfRecord {
   return isObject(value) && (value as { kind?: unknown }).kind === 'record';
 }
 
-const ACTS = { '1a': 'prepare', '1b': 'promise', '2a': 'accept', '2b': 'accepted' } as const;
-type Type = keyof typeof ACTS;
+const ACTION_BY_TYPE = {
+  '1a': 'prepare',
+  '1b': 'promise',
+  '2a': 'accept',
+  '2b': 'accepted',
+} as const;
+type Type = keyof typeof ACTION_BY_TYPE;
 
 /** Orders requests before replies when one state adds several messages. */
-const byAct = (a: Message, b: Message) => (a.type < b.type ? -1 : a.type > b.type ? 1 : 0);
+const byType = (a: Message, b: Message) => (a.type < b.type ? -1 : a.type > b.type ? 1 : 0);
 
 const SLOT = 0;
 
@@ -157,15 +162,16 @@ function stepOf(
   pointer: string,
 ): ImportedStep {
   const kind = fields.get('type') as Type;
-  const act = ACTS[kind];
-  const isReply = act === 'promise' || act === 'accepted';
+  const action = ACTION_BY_TYPE[kind];
+  const isReply = action === 'promise' || action === 'accepted';
   const from = isReply ? acceptorOf(fieldIn(fields, 'acc'), names, pointer) : null;
   const ballot = createNumericBallot(numberOf(fields.get('bal'), 'bal', pointer));
-  const value = act === 'accept' || act === 'accepted' ? valueIn(fields, 'val', pointer) : null;
+  const value =
+    action === 'accept' || action === 'accepted' ? valueIn(fields, 'val', pointer) : null;
   return {
     line: index,
     at: 0,
-    act,
+    act: action,
     kind,
     peer: from ?? ANONYMOUS_PROPOSER,
     from,
@@ -174,7 +180,7 @@ function stepOf(
     ballot,
     value,
     promised: null,
-    votes: act === 'promise' ? votesIn(fields, pointer) : [],
+    votes: action === 'promise' ? votesIn(fields, pointer) : [],
     cleared: null,
   };
 }

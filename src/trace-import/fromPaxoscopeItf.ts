@@ -111,14 +111,14 @@ function findNewRequests(before: ItfState, after: ItfState, protocol: ProtocolNa
   return itemsOf(after.get('messages')).flatMap(({ fields }): PartialStep[] => {
     const message = recordOf(fields.get('message'))?.fields;
     const kind = textOf(message?.get('kind'));
-    const act = REQUEST_ACTIONS[kind];
+    const action = REQUEST_ACTIONS[kind];
     const [from, to] = [addressIn(fields.get('from')), addressIn(fields.get('to'))];
-    if (!message || !act || from === null || known.has(numberOf(fields.get('id')))) return [];
-    const isOfAll = act === 'prepare' && usesOneBallotForAllSlots(protocol);
+    if (!message || !action || from === null || known.has(numberOf(fields.get('id')))) return [];
+    const isOfAll = action === 'prepare' && usesOneBallotForAllSlots(protocol);
     const place = message.get('seq') ?? message.get('slot');
     return [
       {
-        act,
+        act: action,
         kind,
         peer: from,
         from,

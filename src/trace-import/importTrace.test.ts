@@ -56,7 +56,7 @@ function plain(value: unknown): unknown {
   return Object.fromEntries(fields.map(([key, it]) => [key, plain(it)]));
 }
 
-const judgedLines = (text: string) => {
+const checkedLines = (text: string) => {
   const { steps } = expectSingleTrace(importTraceText(text));
   const { violations } = checkImportedTrace(expectSingleTrace(importTraceText(text)));
   return [steps.length, violations.map(({ property, line }) => [property, line])];
@@ -69,12 +69,12 @@ test('TLC’s traces and Quint’s field names import like Apalache’s', () => 
       const { '#meta': _meta, ...variables } = plain(state) as Record<string, unknown>;
       return variables;
     });
-    const expected = judgedLines(text);
+    const expected = checkedLines(text);
     const numbered = { state: states.map((state, i) => [i + 1, state]).reverse(), action: [] };
-    expect(judgedLines(JSON.stringify(numbered))).toEqual(expected);
-    expect(judgedLines(JSON.stringify(states))).toEqual(expected);
+    expect(checkedLines(JSON.stringify(numbered))).toEqual(expected);
+    expect(checkedLines(JSON.stringify(states))).toEqual(expected);
     const ofQuint = text.replaceAll('"acc":', '"acceptor":').replaceAll('"val":', '"value":');
-    expect(judgedLines(ofQuint)).toEqual(expected);
+    expect(checkedLines(ofQuint)).toEqual(expected);
   }
 });
 

@@ -13,7 +13,7 @@ const message = (kind: string, peer: string, from: string, to: string, more: Lin
 };
 
 /** S1 gets café chosen by two of three. */
-const RIGHT: readonly Line[] = [
+const CORRECT_LINES: readonly Line[] = [
   { time: 0, peer: 'S1', kind: 'start', seq: 0, value: 'café' },
   message('prepare', 'S1', 'S1', 'S2'),
   message('promise', 'S1', 'S1', 'S1', { vote: null }),
@@ -26,8 +26,8 @@ const RIGHT: readonly Line[] = [
 ];
 const CLUSTER: Line = { kind: 'cluster', peers: 3 };
 /** S2 breaks its promise. */
-const WRONG: readonly Line[] = [
-  ...RIGHT,
+const VIOLATING_LINES: readonly Line[] = [
+  ...CORRECT_LINES,
   message('promise', 'S2', 'S2', 'S3', {
     ballot: '2.S3',
     time: 20,
@@ -98,15 +98,15 @@ const FORMS: Readonly<Record<string, (lines: readonly Line[]) => string>> = {
 
 describe('a correct trace passes, and an incorrect one fails at the right line,', () => {
   test.each(Object.entries(FORMS))('%s', (_name, write) => {
-    const right = expectSingleTrace(parseLogText(write(RIGHT)));
-    expect(right.steps.map(({ act }) => act)).toEqual(RIGHT.map(({ kind }) => kind));
+    const right = expectSingleTrace(parseLogText(write(CORRECT_LINES)));
+    expect(right.steps.map(({ act }) => act)).toEqual(CORRECT_LINES.map(({ kind }) => kind));
     expect(right.steps.at(-1)?.at).toBeLessThanOrEqual(15_000);
     const judgement = checkImportedTrace(right);
     expect(judgement.violations).toEqual([]);
     expect(judgement.chosen).toHaveLength(1);
-    const wrong = expectSingleTrace(parseLogText(write(WRONG)));
+    const wrong = expectSingleTrace(parseLogText(write(VIOLATING_LINES)));
     expect(checkImportedTrace(wrong).violations).toMatchObject([
-      { property: 'SD-accept-guard', step: WRONG.length - 1 },
+      { property: 'SD-accept-guard', step: VIOLATING_LINES.length - 1 },
     ]);
   });
 });
@@ -125,14 +125,19 @@ function runsIn(read: ImportResult) {
 }
 
 describe('a file is split into runs', () => {
-  const run = { title: null, steps: RIGHT.length, broken: [], chosen: 1 };
+  const run = { title: null, steps: CORRECT_LINES.length, broken: [], chosen: 1 };
 
   test('at a new cluster declaration', () => {
-    expect(runsIn(parseLogText(`${inFile(RIGHT)}\n${inFile(RIGHT)}`))).toEqual([run, run]);
+    expect(runsIn(parseLogText(`${inFile(CORRECT_LINES)}\n${inFile(CORRECT_LINES)}`))).toEqual([
+      run,
+      run,
+    ]);
   });
 
   test('at test headers', () => {
-    const text = ['One', 'Two'].map((name) => `Test: ${name} ...\n${inFile(RIGHT)}\n  ... Passed`);
+    const text = ['One', 'Two'].map(
+      (name) => `Test: ${name} ...\n${inFile(CORRECT_LINES)}\n  ... Passed`,
+    );
     expect(runsIn(parseLogText(text.join('\n')))).toEqual([
       { ...run, title: 'Test: One ...' },
       { ...run, title: 'Test: Two ...' },
@@ -140,13 +145,15 @@ describe('a file is split into runs', () => {
   });
 
   test('but not at a test that reuses the cluster', () => {
-    const next = RIGHT.map((line) => ({ ...line, seq: 1 }));
-    const text = `Test: One ...\n${inFile(RIGHT)}\nTest: Two ...\n${rows(next).join('\n')}`;
-    expect(runsIn(parseLogText(text))).toMatchObject([{ steps: 2 * RIGHT.length, chosen: 2 }]);
+    const next = CORRECT_LINES.map((line) => ({ ...line, seq: 1 }));
+    const text = `Test: One ...\n${inFile(CORRECT_LINES)}\nTest: Two ...\n${rows(next).join('\n')}`;
+    expect(runsIn(parseLogText(text))).toMatchObject([
+      { steps: 2 * CORRECT_LINES.length, chosen: 2 },
+    ]);
   });
 
   test('at a test whose proposer starts over, even with the same decision', () => {
-    const again = RIGHT.map(({ vote: _vote, ...line }) => line);
+    const again = CORRECT_LINES.map(({ vote: _vote, ...line }) => line);
     const text = ['One', 'Two'].map((name) => `Test: ${name} ...\n${rows(again).join('\n')}`);
     expect(runsIn(parseLogText(text.join('\n')))).toMatchObject([
       { title: 'Test: One ...', chosen: 1 },
@@ -155,34 +162,37 @@ describe('a file is split into runs', () => {
   });
 
   test('even if there are thousands', () => {
-    const alone = RIGHT.filter(({ to = 'S1', peer }) => to === 'S1' && peer === 'S1');
+    const alone = CORRECT_LINES.filter(({ to = 'S1', peer }) => to === 'S1' && peer === 'S1');
     const run = rows([message('prepare', 'S1', 'S1', 'S1'), ...alone]).join('\n');
     const read = parseLogText(Array.from({ length: 5_000 }, () => run).join('\n'));
     expect(read.ok && read.runs.length).toBe(5_000);
   });
 
   test('at a cluster declaration with empty fields', () => {
-    const text = rows([{ ...CLUSTER, acceptors: null, unit: '' }, ...RIGHT]).join('\n');
+    const text = rows([{ ...CLUSTER, acceptors: null, unit: '' }, ...CORRECT_LINES]).join('\n');
     expect(runsIn(parseLogText(`${text}\n${text}`))).toEqual([run, run]);
   });
 
   test('when decisions appear only in messages', () => {
-    const told = RIGHT.with(-1, message('decided', 'S1', 'S1', 'S2', { value: 'café', time: 15 }));
-    const text = rows([...told, ...told]).join('\n');
+    const accentedLines = CORRECT_LINES.with(
+      -1,
+      message('decided', 'S1', 'S1', 'S2', { value: 'café', time: 15 }),
+    );
+    const text = rows([...accentedLines, ...accentedLines]).join('\n');
     expect(runsIn(parseLogText(text))).toMatchObject([{ broken: [] }, { broken: [] }]);
   });
 
   test('but not when a proposer contacts its last peer after the decision', () => {
     const late = message('prepare', 'S1', 'S1', 'S3', { time: 16 });
-    expect(runsIn(parseLogText(inFile([...RIGHT, late])))).toHaveLength(1);
+    expect(runsIn(parseLogText(inFile([...CORRECT_LINES, late])))).toHaveLength(1);
   });
 
   test('when instance numbers start over', () => {
-    const later = RIGHT.map((line) => ({ ...line, time: Number(line.time) + 1_000 }));
-    const text = rows([...RIGHT, ...later]).join('\n');
+    const later = CORRECT_LINES.map((line) => ({ ...line, time: Number(line.time) + 1_000 }));
+    const text = rows([...CORRECT_LINES, ...later]).join('\n');
     expect(runsIn(parseLogText(text))).toMatchObject([
-      { steps: RIGHT.length, broken: [] },
-      { steps: RIGHT.length, broken: [] },
+      { steps: CORRECT_LINES.length, broken: [] },
+      { steps: CORRECT_LINES.length, broken: [] },
     ]);
   });
 });
@@ -248,14 +258,14 @@ test('large numbers stay distinct', () => {
 });
 
 test('all objects on a line are parsed, and a malformed one is reported', () => {
-  const [first = '', second = '', ...rest] = rows(RIGHT);
+  const [first = '', second = '', ...rest] = rows(CORRECT_LINES);
   const text = `// notes\n[${first}, ${second},\n${rest.join(',\n')}]`;
-  expect(runsIn(parseLogText(text))).toMatchObject([{ steps: RIGHT.length, broken: [] }]);
-  const read = parseLogText(`${rows(RIGHT).join('\n').slice(0, -1)},}`);
+  expect(runsIn(parseLogText(text))).toMatchObject([{ steps: CORRECT_LINES.length, broken: [] }]);
+  const read = parseLogText(`${rows(CORRECT_LINES).join('\n').slice(0, -1)},}`);
   expect(read).toMatchObject({
     lineStats: {
-      read: RIGHT.length - 1,
-      unread: [{ line: RIGHT.length, reason: expect.stringContaining('a comma with') }],
+      read: CORRECT_LINES.length - 1,
+      unread: [{ line: CORRECT_LINES.length, reason: expect.stringContaining('a comma with') }],
     },
   });
 });
@@ -277,6 +287,6 @@ test.each([
 
 test('peers that decide differently definitely violate agreement, whoever the acceptors are', () => {
   const other = { time: 16, peer: 'S2', kind: 'decide', seq: 0, value: 'tea' };
-  const text = rows([...RIGHT, other]).join('\n');
+  const text = rows([...CORRECT_LINES, other]).join('\n');
   expect(runsIn(parseLogText(text))).toMatchObject([{ broken: ['SD-agreement'] }]);
 });

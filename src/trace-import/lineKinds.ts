@@ -45,7 +45,7 @@ const EITHER: readonly Row[] = [
 ];
 
 const kindsOf = (rows: readonly Row[], protocol: LineKind['protocol']) =>
-  rows.map(([name, act, hasSlot]): LineKind => ({ name, act, protocol, hasSlot }));
+  rows.map(([name, action, hasSlot]): LineKind => ({ name, act: action, protocol, hasSlot }));
 
 export const LINE_KINDS: readonly LineKind[] = [
   ...kindsOf(BASIC, 'basic'),

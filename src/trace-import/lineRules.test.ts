@@ -30,7 +30,7 @@ function readAs(name: string, text: string): ImportResult {
   return parseLogFiles(files, (it) => parseEntriesWithRules(it, rules), 'some');
 }
 
-function judged(text: string, name: string) {
+function checkWithPreset(text: string, name: string) {
   const read = readAs(name, text);
   if (!read.ok) throw new Error(read.reason);
   return read.runs.flatMap(({ trace }) => checkImportedTrace(trace).violations);
@@ -55,14 +55,14 @@ describe.each(Object.entries(LOG_FORMATTERS))('%s', (name, write) => {
         fc.nat({ max: 4 }),
         fc.oneof(fc.constant(0), fc.nat({ max: 40 })),
         fc.infiniteStream(fc.nat({ max: 9 })),
-        (cluster, turns, lost, begin, dice) => {
+        (cluster, turns, lost, begin, random) => {
           const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
-          const told = runToLogLines(run).filter(isNetworkMessage).slice(begin);
-          const kept = told.filter(() => dice.next().value >= lost);
+          const networkLines = runToLogLines(run).filter(isNetworkMessage).slice(begin);
+          const kept = networkLines.filter(() => random.next().value >= lost);
           if (kept.length === 0) return;
           lines += kept.length;
           const text = ['=== RUN   TestBasic', ...kept.map(write), '  ... Passed'].join('\n');
-          expect(judged(text, name)).toEqual([]);
+          expect(checkWithPreset(text, name)).toEqual([]);
         },
       ),
       { numRuns: RUNS },
@@ -71,14 +71,21 @@ describe.each(Object.entries(LOG_FORMATTERS))('%s', (name, write) => {
   });
 
   test('an acceptor that breaks its promise is found at its line', () => {
-    const told = { kind: 'accepted', peer: 'S2', from: 'S2', to: 'S1', seq: 0, ballot: '1.S1' };
+    const networkLines = {
+      kind: 'accepted',
+      peer: 'S2',
+      from: 'S2',
+      to: 'S1',
+      seq: 0,
+      ballot: '1.S1',
+    };
     const lines = [
-      { ...told, kind: 'prepare', peer: 'S1', from: 'S1', to: 'S2' },
-      { ...told, kind: 'promise' },
-      { ...told, kind: 'promise', to: 'S3', ballot: '2.S3' },
-      told,
+      { ...networkLines, kind: 'prepare', peer: 'S1', from: 'S1', to: 'S2' },
+      { ...networkLines, kind: 'promise' },
+      { ...networkLines, kind: 'promise', to: 'S3', ballot: '2.S3' },
+      networkLines,
     ];
-    expect(judged(`Test: one\n${lines.map(write).join('\n')}`, name)).toMatchObject([
+    expect(checkWithPreset(`Test: one\n${lines.map(write).join('\n')}`, name)).toMatchObject([
       { property: 'SD-accept-guard', line: 5, because: [4] },
     ]);
   });
@@ -90,15 +97,15 @@ test('unnamed fields are parsed by position', () => {
 1 -> 2 paxos.PrepareReply {0 5}
 PASS
 1 -> 0 paxos.AcceptReply {0 3 {Put a x}}`;
-  expect(judged(text, 'Go, "%d -> %d %T %v" of {Seq, N, V}')).toMatchObject([
+  expect(checkWithPreset(text, 'Go, "%d -> %d %T %v" of {Seq, N, V}')).toMatchObject([
     { property: 'SD-accept-guard', line: 5 },
   ]);
 });
 
 test('a ShiViz event spans two lines', () => {
-  const event = (words: string, clock: number) => `${words}\nS2 {"S2":${clock}}`;
+  const event = (description: string, clock: number) => `${description}\nS2 {"S2":${clock}}`;
   const text = ['promise 1, instance 0', 'promise 3, instance 0', 'accepted 1, instance 0: x'];
-  expect(judged(text.map(event).join('\n'), 'ShiViz')).toMatchObject([
+  expect(checkWithPreset(text.map(event).join('\n'), 'ShiViz')).toMatchObject([
     { property: 'SD-accept-guard', line: 5 },
   ]);
 });
@@ -119,15 +126,17 @@ describe('a promise printed as a struct is checked against the vote it reports:'
     ['that there is one', GO, accepted, 'N:5 NA:3 VA:0xc000012', 'N:5 NA:0 VA:<nil>'],
   ])('%s', (_what, name, vote, right, wrong) => {
     const promise = (fields: string) => `${vote}\n1 -> 0 PrepareReply {Seq:0 ${fields}}`;
-    expect(judged(promise(right), name)).toEqual([]);
-    expect(judged(promise(wrong), name)).toMatchObject([{ property: 'SD-no-invention', line: 2 }]);
+    expect(checkWithPreset(promise(right), name)).toEqual([]);
+    expect(checkWithPreset(promise(wrong), name)).toMatchObject([
+      { property: 'SD-no-invention', line: 2 },
+    ]);
   });
 
   test('its ballot, in a map of all slots', () => {
     const vote = inJava(`P2b(ballot=Ballot(num=3, address=server1), slotNum=1, ${put})`);
     const name = 'DSLabs, --log-level FINEST';
-    expect(judged(`${vote}\n${votes(3)}`, name)).toEqual([]);
-    expect(judged(`${vote}\n${votes(2)}`, name)).toMatchObject([
+    expect(checkWithPreset(`${vote}\n${votes(3)}`, name)).toEqual([]);
+    expect(checkWithPreset(`${vote}\n${votes(2)}`, name)).toMatchObject([
       { property: 'SD-no-invention', line: 2, because: [1] },
     ]);
   });
@@ -148,8 +157,8 @@ describe('a single reply type accepts or rejects', () => {
     ['Promised:3 OK:true', 'Promised:5 OK:false'],
     ['Ok:1', 'Ok:0'],
   ])('by %s or %s', (yes, no) => {
-    expect(judged(named(yes), NAMED)).toMatchObject(GUARD);
-    expect(judged(named(no), NAMED)).toEqual([]);
+    expect(checkWithPreset(named(yes), NAMED)).toMatchObject(GUARD);
+    expect(checkWithPreset(named(no), NAMED)).toEqual([]);
   });
 
   test.each([
@@ -157,7 +166,7 @@ describe('a single reply type accepts or rejects', () => {
     ['OK', 'Reject'],
   ])('by an unnamed %s or %s, which is not taken for a value', (yes, no) => {
     const bare = (outcome: string) =>
-      judged(named(outcome).replace(/\w+:/g, ''), 'Go, "%d -> %d %T %v" of {Seq, N, V}');
+      checkWithPreset(named(outcome).replace(/\w+:/g, ''), 'Go, "%d -> %d %T %v" of {Seq, N, V}');
     expect(bare(yes)).toMatchObject(GUARD);
     expect(bare(no)).toEqual([]);
   });
@@ -239,5 +248,5 @@ test.each([
 test('the round of a printed ballot is most significant, wherever it appears', () => {
   const text = `1 -> 2 PrepareReply {Seq:0 N:{ProposerId:2 Round:1}}
 1 -> 0 PrepareReply {Seq:0 N:{ProposerId:0 Round:2}}`;
-  expect(judged(text, 'Go, "%d -> %d %T %+v"')).toEqual([]);
+  expect(checkWithPreset(text, 'Go, "%d -> %d %T %+v"')).toEqual([]);
 });

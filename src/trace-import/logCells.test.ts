@@ -30,8 +30,10 @@ describe('the log of an imported trace', () => {
   });
 
   it('shows a decision that appears only in a message', () => {
-    const told = expectSingleTrace(parseLogText('{"kind":"decided","peer":0,"to":1,"value":"x"}'));
-    expect([...getImportedLogCells(told, 0)]).toMatchObject([
+    const decidedOnly = expectSingleTrace(
+      parseLogText('{"kind":"decided","peer":0,"to":1,"value":"x"}'),
+    );
+    expect([...getImportedLogCells(decidedOnly, 0)]).toMatchObject([
       [getImportedCellKey(1, 0), { state: 'decided', value: 'x' }],
     ]);
   });

@@ -28,8 +28,8 @@ const REQUEST_FOR_REPLY = { promise: 'prepare', accepted: 'accept' } as const;
  */
 export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
   const voters = new Set(
-    trace.steps.flatMap(({ act, peer, from, to }) =>
-      act === 'accepted' && peer === from && to !== from ? from : [],
+    trace.steps.flatMap(({ act: action, peer, from, to }) =>
+      action === 'accepted' && peer === from && to !== from ? from : [],
     ),
   );
   if (trace.shows === 'all')
@@ -42,10 +42,10 @@ export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
     heard: new Set<ImportedAction>(),
     inside: new Set<ImportedAction>(),
   };
-  for (const { act, peer, from, to } of trace.steps) {
+  for (const { act: action, peer, from, to } of trace.steps) {
     writers.add(peer);
-    if (from !== null && (act === 'prepare' || act === 'accept')) proposers.add(from);
-    written[from === to ? 'inside' : peer === from ? 'sent' : 'heard'].add(act);
+    if (from !== null && (action === 'prepare' || action === 'accept')) proposers.add(from);
+    written[from === to ? 'inside' : peer === from ? 'sent' : 'heard'].add(action);
   }
   return {
     logsVotes: (acceptor) =>
@@ -68,8 +68,8 @@ export function hasMissingLines({
   steps,
   protocol,
 }: Pick<ImportedTrace, 'steps' | 'protocol'>): boolean {
-  const place = ({ position: slot, ballot }: ImportedStep, act: ImportedAction) =>
-    `${act} ${usesOneBallotForAllSlots(protocol) && act === 'prepare' ? '' : slot} ${ballot && formatImportedBallot(ballot)}`;
+  const place = ({ position: slot, ballot }: ImportedStep, action: ImportedAction) =>
+    `${action} ${usesOneBallotForAllSlots(protocol) && action === 'prepare' ? '' : slot} ${ballot && formatImportedBallot(ballot)}`;
   const requests = new Set<string>();
   const askers = new Set<string>();
   for (const step of steps) {
@@ -78,9 +78,9 @@ export function hasMissingLines({
     if (step.peer === step.from) askers.add(`${step.act} ${step.from}`);
   }
   return steps.some((step) => {
-    const { act, from, to } = step;
-    if ((act !== 'promise' && act !== 'accepted') || from === to) return false;
-    const request = REQUEST_FOR_REPLY[act];
+    const { act: action, from, to } = step;
+    if ((action !== 'promise' && action !== 'accepted') || from === to) return false;
+    const request = REQUEST_FOR_REPLY[action];
     return askers.has(`${request} ${to}`) && !requests.has(place(step, request));
   });
 }

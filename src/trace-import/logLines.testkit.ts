@@ -64,7 +64,7 @@ function linesOf({ event, outcome, before }: StepWithBefore, written: LoggedBy):
     .flatMap(({ wire: envelope }) => messageLines(envelope).map(here));
   const isAsked = ({ kind }: Line) => kind === 'prepare' || kind === 'p1a';
   // Decisions are logged after the messages they depend on.
-  const isTold = ({ kind }: Line) => kind === 'decided' || kind === 'decision';
+  const isDecisionMessage = ({ kind }: Line) => kind === 'decided' || kind === 'decision';
   const isLearned = ({ kind }: Line) => kind === 'decide';
   const own = written === 'receiver' ? [] : sent;
   return [
@@ -73,9 +73,9 @@ function linesOf({ event, outcome, before }: StepWithBefore, written: LoggedBy):
     ...(written === 'sender' ? [] : received),
     ...own.filter(isAsked),
     ...inside.filter((line) => !isLearned(line)),
-    ...own.filter((line) => !isAsked(line) && !isTold(line)),
+    ...own.filter((line) => !isAsked(line) && !isDecisionMessage(line)),
     ...inside.filter(isLearned),
-    ...own.filter(isTold),
+    ...own.filter(isDecisionMessage),
   ];
 }
 

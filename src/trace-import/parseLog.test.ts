@@ -272,7 +272,7 @@ describe('any text is parsed or rejected without throwing:', () => {
       fc.constantFrom(...LINE_KINDS.map(({ name }) => name)),
       fc.dictionary(fc.constantFrom(...keys), anything, { maxKeys: 8 }),
     );
-    const likely = line.map(([kind, said]) => JSON.stringify({ ...base, ...said, kind }));
+    const likely = line.map(([kind, fields]) => JSON.stringify({ ...base, ...fields, kind }));
     fc.assert(
       fc.property(fc.array(likely, { minLength: 1, maxLength: 3 }), (lines) =>
         expectClean(parseLogText(lines.join('\n'))),

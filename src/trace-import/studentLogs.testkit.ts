@@ -81,7 +81,7 @@ export const LOG_FORMATTERS: Readonly<Record<string, (line: Line) => string>> = 
   },
   'Go, "%d -> %d %T %+v"': (line) => {
     const place = line.slot ?? line.seq;
-    const told = [
+    const printed = [
       `*paxos.${CLASSES[String(line.kind)]} &{`,
       place === undefined ? '' : `Seq:${place} `,
       `N:${ofGo(ballotIn(line).join('.S'))}`,
@@ -89,24 +89,24 @@ export const LOG_FORMATTERS: Readonly<Record<string, (line: Line) => string>> = 
       votedInGo(line),
       '}',
     ].join('');
-    return inGo(line, told);
+    return inGo(line, printed);
   },
   'Go, "%d -> %d %T %v" of {Seq, N, V}': (line) => {
     const [round, owner] = ballotIn(line);
     const value = line.value === undefined ? '' : ` ${line.value}`;
-    const told = `${line.slot ?? line.seq ?? 0} ${Number(round) * 10 + Number(owner)}${value}`;
-    return inGo(line, `*paxos.${CLASSES[String(line.kind)]} &{${told}}`);
+    const printed = `${line.slot ?? line.seq ?? 0} ${Number(round) * 10 + Number(owner)}${value}`;
+    return inGo(line, `*paxos.${CLASSES[String(line.kind)]} &{${printed}}`);
   },
   [JSON_LINES_FORMAT]: (line) => JSON.stringify(line),
   [FILE_PER_SERVER_FORMAT]: (line) => JSON.stringify(line),
 };
 
-function inGo(line: Line, told: string): string {
+function inGo(line: Line, printed: string): string {
   const ends =
     line.peer === line.from
       ? `${number(line.from)} -> ${number(line.to)}`
       : `${number(line.to)} <- ${number(line.from)}`;
-  return `2024/01/02 10:00:00 ${ends} ${told}`;
+  return `2024/01/02 10:00:00 ${ends} ${printed}`;
 }
 
 /** Returns one file, or one per server. */

@@ -26,7 +26,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Removes the timestamps, which differ between runs. */
-const said = (text: string) =>
+const parseFields = (text: string) =>
   parseLogEntries(text).entries.map(({ fields }) => new Map([...fields, ['time', null]]));
 
 type Call = readonly [program: string, ...args: string[]];
@@ -48,7 +48,7 @@ test.for<readonly [file: string, version: Call, calls: readonly Call[]]>([
   const PAXOS_TRACE = join(folder, `${file}.jsonl`);
   const env = { ...process.env, PAXOS_TRACE };
   for (const [command, ...args] of calls) await run(command, args, { cwd: folder, env });
-  expect(said(readFileSync(PAXOS_TRACE, 'utf8'))).toEqual(said(recorded));
+  expect(parseFields(readFileSync(PAXOS_TRACE, 'utf8'))).toEqual(parseFields(recorded));
 });
 
 test('the recording is read completely: quotes, line breaks, any characters and long numbers', () => {

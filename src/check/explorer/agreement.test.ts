@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '../../lib/json';
 import type { ActorSystem, SystemAction } from './actorSystem';
-import { createExploration } from './explore';
+import { createActorSystemSearch } from './explore';
 import type { SearchLimits } from './limits';
 import { abdRegister } from './models/abdRegister.testkit';
 import { abstractPaxos } from './models/abstractPaxos.testkit';
@@ -148,7 +148,7 @@ describe('random systems', { tags: ['slow'] }, () => {
     fc.assert(
       fc.property(randomSystem, fc.nat(), ({ system, limits }, seed) => {
         const walks = { seed, count: 50 };
-        const exploration = createExploration(system, { now: () => 0, limits, walks });
+        const exploration = createActorSystemSearch(system, { now: () => 0, limits, walks });
         exploration.run({});
         const { path, property } = exploration.result;
         if (path === null) return;

@@ -6,7 +6,7 @@ import type { SearchResult } from './result';
 import { createSearch, type Search, type SearchOptions } from './search';
 import { createStateRow, type StateSpace } from './stateSpace';
 
-export interface Exploration<N, M, G> extends Search<SystemAction<M>> {
+export interface ActorSystemSearch<N, M, G> extends Search<SystemAction<M>> {
   /**
    * The state a path ends in, for comparison with a kernel run. It excludes ignored messages. Null
    * if the path is not possible.
@@ -15,10 +15,10 @@ export interface Exploration<N, M, G> extends Search<SystemAction<M>> {
 }
 
 /** Searches an actor system, then shrinks the path found and reorders it for readability. */
-export function createExploration<N, M, G>(
+export function createActorSystemSearch<N, M, G>(
   system: ActorSystem<N, M, G>,
   options: SearchOptions,
-): Exploration<N, M, G> {
+): ActorSystemSearch<N, M, G> {
   const space = createActorSpace(system, options.limits);
   const search = createSearch(space, options);
   return {

@@ -90,14 +90,14 @@ export function naiveModelSearch(model: RowModel, order: Order = 'breadth'): Nai
 function visit<S>(
   initial: readonly S[],
   expand: (state: S) => readonly { state: S; broken: string | null }[],
-  judge: (state: S) => string | null,
+  findViolation: (state: S) => string | null,
   key: (state: S) => string,
   order: Order,
 ): NaiveResult {
   const met = new Set<string>();
   const waiting: { state: S; level: number }[] = [];
   let [generated, depth, next] = [0, 0, 0];
-  const told = (broken: string | null, steps: number): NaiveResult => {
+  const toResult = (broken: string | null, steps: number): NaiveResult => {
     return { states: met.size, generated, depth, broken, steps };
   };
   const meet = (state: S, level: number): string | null => {
@@ -107,12 +107,12 @@ function visit<S>(
     met.add(text);
     depth = Math.max(depth, level);
     waiting.push({ state, level });
-    return judge(state);
+    return findViolation(state);
   };
 
   for (const state of initial) {
     const broken = meet(state, 1);
-    if (broken !== null) return told(broken, 0);
+    if (broken !== null) return toResult(broken, 0);
   }
   while (order === 'depth' ? waiting.length > 0 : next < waiting.length) {
     const { state, level } = (order === 'depth' ? waiting.pop() : waiting[next++]) as {
@@ -121,10 +121,10 @@ function visit<S>(
     };
     for (const successor of expand(state)) {
       const broken = successor.broken ?? meet(successor.state, level + 1);
-      if (broken !== null) return told(broken, level);
+      if (broken !== null) return toResult(broken, level);
     }
   }
-  return told(null, 0);
+  return toResult(null, 0);
 }
 
 const BUDGET_OF: Readonly<Partial<Record<MoveKind, BudgetKind>>> = {
@@ -162,8 +162,8 @@ export function naiveSteps<N, M, G>(
     if (system.within?.(place, after) === false) return;
     next.nodes[place] = after;
     next.wires.push(...sent.map(({ to, message }) => ({ from: place, to, message })));
-    const happening: NodeTransition<N, M> = { place, before, after, cause: action, sent, extra };
-    const watched = system.watch?.(next.ghost, happening);
+    const transition: NodeTransition<N, M> = { place, before, after, cause: action, sent, extra };
+    const watched = system.watch?.(next.ghost, transition);
     if (watched) next.ghost = structuredClone(watched.ghost);
     const broken = watched?.broken ?? null;
     successors.push({ world: withoutIgnored(system, next), action, broken });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ActorSystem } from './actorSystem';
-import { withIgnoresChecked } from './ignoring.testkit';
+import { withIgnoresChecked } from './ignoredMessages.testkit';
 import { abdRegister } from './models/abdRegister.testkit';
 import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
 import { withPurityChecked } from './purity.testkit';

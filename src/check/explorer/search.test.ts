@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ActorSystem, SystemAction } from './actorSystem';
 import { createActorSpace } from './actors/actorSpace';
 import { getReadingOrder } from './causality';
-import { createExploration } from './explore';
+import { createActorSystemSearch } from './explore';
 import { createModelSpace } from './modelSpace';
 import { abstractPaxos } from './models/abstractPaxos.testkit';
 import { paxosRegister, paxosRegisterWithIgnores } from './models/paxosRegister.testkit';
@@ -290,7 +290,7 @@ describe('a path is reordered for readability', () => {
     let reordered = 0;
     fc.assert(
       fc.property(randomSystem, ({ system, limits }) => {
-        const exploration = createExploration(system, { now, limits });
+        const exploration = createActorSystemSearch(system, { now, limits });
         exploration.run({});
         const found = runSystemSearch(system, { limits });
         const { path, property } = exploration.result;
@@ -306,7 +306,7 @@ describe('a path is reordered for readability', () => {
   });
 
   test('so that a register is written before it is read', () => {
-    const exploration = createExploration(singleCopyRegister(2, 2), { now });
+    const exploration = createActorSystemSearch(singleCopyRegister(2, 2), { now });
     exploration.run({});
     expect(exploration.result.path?.map((it) => it.type === 'deliver' && it.message.type)).toEqual([
       'put',
@@ -338,7 +338,7 @@ function endOf<M>(
 }
 
 test('an impossible path has no final state', () => {
-  const exploration = createExploration(counting, { now });
+  const exploration = createActorSystemSearch(counting, { now });
   const up = { type: 'move', place: 0, move: { kind: 'call', name: 'up' } } as const;
   const down = { type: 'move', place: 0, move: { kind: 'crash', name: 'down' } } as const;
   expect(exploration.getFinalState([up, up])).toEqual({ nodes: [2], wires: [], ghost: null });

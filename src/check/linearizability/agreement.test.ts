@@ -23,39 +23,39 @@ const HISTORIES = 20_000;
 const APPENDS = { kinds: ['append', 'append', 'append', 'put', 'cas', 'get'], told: 50 } as const;
 
 /** Operations of a few clients on one or two keys, either genuine or slightly tampered with. */
-function historyOf(dice: TestRandom, operations: number): HistoryOperation[] {
+function historyOf(random: TestRandom, operations: number): HistoryOperation[] {
   const shape: HistoryShape = {
     operations,
-    clients: dice.between(1, 6),
-    keys: dice.between(1, 2),
-    pending: dice.oneOf([0, 20, 50]),
-    values: dice.oneOf([['a'], ['a', 'b'], ['', 'a', 'b'], ['a', 'b', 'ab']]),
-    ...dice.oneOf([{}, APPENDS, { ...APPENDS, told: 100 }]),
+    clients: random.between(1, 6),
+    keys: random.between(1, 2),
+    pending: random.oneOf([0, 20, 50]),
+    values: random.oneOf([['a'], ['a', 'b'], ['', 'a', 'b'], ['a', 'b', 'ab']]),
+    ...random.oneOf([{}, APPENDS, { ...APPENDS, told: 100 }]),
   };
-  let history = generateHistory(dice, shape);
-  for (let times = dice.between(0, 3); times > 0; times--)
-    history = tamperWithHistory(dice, history);
+  let history = generateHistory(random, shape);
+  for (let times = random.between(0, 3); times > 0; times--)
+    history = tamperWithHistory(random, history);
   return history;
 }
 
 /** Up to seven operations. */
 function smallHistory(seed: number): HistoryOperation[] {
-  const dice = createTestRandom(seed);
-  return historyOf(dice, dice.between(1, 7));
+  const random = createTestRandom(seed);
+  return historyOf(random, random.between(1, 7));
 }
 
 /** Two or three clients that call without pausing, with a very coarse clock. */
-function crowded(dice: TestRandom): HistoryOperation[] {
-  const clients = dice.between(2, 3);
+function crowded(random: TestRandom): HistoryOperation[] {
+  const clients = random.between(2, 3);
   return Array.from({ length: clients }, (_, i) => `C${i + 1}`).flatMap((client) => {
     let now = 0;
     return Array.from({ length: 6 / clients }, () => {
-      const at = [now, now + dice.oneOf([0, 0, 1])] as const;
+      const at = [now, now + random.oneOf([0, 0, 1])] as const;
       now = at[1];
-      const key = dice.oneOf(['x', 'y']);
-      return dice.happens(50)
+      const key = random.oneOf(['x', 'y']);
+      return random.happens(50)
         ? put(client, key, 'a', at)
-        : get(client, key, dice.oneOf([null, null, 'a']), at);
+        : get(client, key, random.oneOf([null, null, 'a']), at);
     });
   });
 }
@@ -119,7 +119,7 @@ function faultOfAnswer(
   if (isSound(history, last.key)) return null;
   if (hadOrder(history, last, false)) return 'the history had an order then';
   if (!hadOrder(history, last, true)) return 'the history had no order before';
-  return findPartialOrderError(asToldBefore(history, last), answer.prefix);
+  return findPartialOrderError(historyBefore(history, last), answer.prefix);
 }
 
 /** Whether a key is linearizable on its own. */
@@ -131,7 +131,7 @@ function isSound(history: readonly HistoryOperation[], key: string): boolean {
 }
 
 /** Removes the results of appends that returned with `last` or later. */
-function asToldBefore(
+function historyBefore(
   history: readonly HistoryOperation[],
   last: HistoryOperation,
 ): HistoryOperation[] {
@@ -160,18 +160,18 @@ describe('the checker and the definition', () => {
   });
 
   test('agree when calls share a few timestamps and each key is linearizable on its own', () => {
-    const wrong: unknown[] = [];
+    const mismatches: unknown[] = [];
     let [together, apart] = [0, 0];
     for (let seed = 0; seed < 4_000; seed++) {
-      const dice = createTestRandom(seed);
-      const history = crowded(dice);
+      const random = createTestRandom(seed);
+      const history = crowded(random);
       const answer = checkLinearizability(history);
       const fault = faultOfAnswer(history, answer);
-      if (fault !== null) wrong.push({ seed, fault });
+      if (fault !== null) mismatches.push({ seed, fault });
       if (answer.verdict === 'linearizable') together++;
       else if (['x', 'y'].every((key) => isSound(history, key))) apart++;
     }
-    expect(wrong.slice(0, 3)).toEqual([]);
+    expect(mismatches.slice(0, 3)).toEqual([]);
     expect(together).toBeGreaterThan(1_000);
     expect(apart).toBeGreaterThan(20);
   });
@@ -198,19 +198,19 @@ describe('the checker and the definition', () => {
 
   test('agree on longer histories, whose set of placed operations no longer fits a word', () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
-    const wrong: number[] = [];
+    const mismatches: number[] = [];
     for (let seed = 0; seed < 600; seed++) {
-      const dice = createTestRandom(seed);
-      const history = historyOf(dice, dice.between(8, 24));
+      const random = createTestRandom(seed);
+      const history = historyOf(random, random.between(8, 24));
       const { verdict } = checkLinearizability(history);
       counts[verdict]++;
       if (
         (verdict === 'linearizable') !==
         isLinearizableByBruteForce(history, undefined, new Set())
       )
-        wrong.push(seed);
+        mismatches.push(seed);
     }
-    expect(wrong).toEqual([]);
+    expect(mismatches).toEqual([]);
     expect(counts.linearizable).toBeGreaterThan(120);
     expect(counts['not linearizable']).toBeGreaterThan(120);
   });

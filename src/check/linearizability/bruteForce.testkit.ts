@@ -83,8 +83,8 @@ function outcomes(registers: Registers, operation: HistoryOperation): Registers[
       return [write(operation.value)];
     case 'append': {
       const after = `${held ?? ''}${operation.value}`;
-      const told = isPending ? null : (operation.result ?? null);
-      return told === null || told === after ? [write(after)] : [];
+      const reportedResult = isPending ? null : (operation.result ?? null);
+      return reportedResult === null || reportedResult === after ? [write(after)] : [];
     }
     case 'get':
       return isPending || looksLike(held, operation.result ?? null) ? [registers] : [];
@@ -124,12 +124,12 @@ export function findPartialOrderError(
   let registers: Registers = new Map();
   let now = Number.NEGATIVE_INFINITY;
   const isBefore = getRealTimeOrder(history);
-  let sameSnapshot: HistoryOperation[] = [];
+  let simultaneous: HistoryOperation[] = [];
   for (const { operation: index, at } of order) {
     const operation = history[index] as HistoryOperation;
-    if (at > now) sameSnapshot = [];
-    if (sameSnapshot.some((it) => isBefore(operation, it))) return `${index} comes too late`;
-    sameSnapshot.push(operation);
+    if (at > now) simultaneous = [];
+    if (simultaneous.some((it) => isBefore(operation, it))) return `${index} comes too late`;
+    simultaneous.push(operation);
     const end = operation.return ?? Number.POSITIVE_INFINITY;
     if (at < now || at < operation.call || at > end) return `${index} takes effect at ${at}`;
     // A pending operation is placed because it took effect.

@@ -10,7 +10,7 @@ import type {
 /** A seeded random generator for tests. */
 export interface TestRandom {
   between(low: number, high: number): number;
-  oneOf<T>(things: readonly T[]): T;
+  oneOf<T>(items: readonly T[]): T;
   happens(percent: number): boolean;
 }
 
@@ -20,7 +20,7 @@ export function createTestRandom(seed: number): TestRandom {
     randomIntBetween(keyedHash(seed, count++), low, high);
   return {
     between,
-    oneOf: <T>(things: readonly T[]) => things[between(0, things.length - 1)] as T,
+    oneOf: <T>(items: readonly T[]) => items[between(0, items.length - 1)] as T,
     happens: (percent) => between(1, 100) <= percent,
   };
 }
@@ -90,16 +90,16 @@ const SOME_OF_EACH: readonly HistoryOperation['op'][] = [
  * last reply. Each call takes effect at one instant within its interval (or possibly never, if its
  * reply is lost) and returns what the register held then.
  */
-export function generateHistory(dice: TestRandom, shape: HistoryShape): HistoryOperation[] {
-  const asked = Array.from({ length: shape.operations }, (_, index) => ask(dice, shape, index));
+export function generateHistory(random: TestRandom, shape: HistoryShape): HistoryOperation[] {
+  const asked = Array.from({ length: shape.operations }, (_, index) => ask(random, shape, index));
   const free = new Map<string, number>();
   const effects = asked.map((operation, index) => {
-    const call = (free.get(operation.client) ?? 0) + dice.between(0, 3);
-    const effect = call + dice.between(0, 6);
-    const end = effect + dice.between(0, 6);
-    free.set(operation.client, end + dice.between(0, 1));
-    const lost = dice.happens(shape.pending);
-    const happened = !lost || dice.happens(50);
+    const call = (free.get(operation.client) ?? 0) + random.between(0, 3);
+    const effect = call + random.between(0, 6);
+    const end = effect + random.between(0, 6);
+    free.set(operation.client, end + random.between(0, 1));
+    const lost = random.happens(shape.pending);
+    const happened = !lost || random.happens(50);
     asked[index] = { ...operation, call, return: lost ? null : end };
     return { index, effect, describeIfMet: happened };
   });
@@ -108,27 +108,27 @@ export function generateHistory(dice: TestRandom, shape: HistoryShape): HistoryO
     .filter((it) => it.describeIfMet)
     .sort((a, b) => a.effect - b.effect)) {
     const answer = answered(asked[index] as HistoryOperation, registers);
-    const isTold = answer.op !== 'append' || dice.happens(shape.told ?? 0);
-    asked[index] = isTold ? answer : { ...answer, result: null };
+    const reportsResult = answer.op !== 'append' || random.happens(shape.told ?? 0);
+    asked[index] = reportsResult ? answer : { ...answer, result: null };
   }
   return asked;
 }
 
 function ask(
-  dice: TestRandom,
+  random: TestRandom,
   { clients, keys, values, kinds = SOME_OF_EACH }: HistoryShape,
   index: number,
 ): HistoryOperation {
-  const value = () => (values === null ? `${index}.` : dice.oneOf(values));
+  const value = () => (values === null ? `${index}.` : random.oneOf(values));
   // With unique values, guess one that was put earlier, perhaps on this key.
-  const guess = () => (values === null ? `${dice.between(0, index)}.` : dice.oneOf(values));
+  const guess = () => (values === null ? `${random.between(0, index)}.` : random.oneOf(values));
   const call = {
-    client: `C${dice.between(1, clients)}`,
-    key: `k${dice.between(1, keys)}`,
+    client: `C${random.between(1, clients)}`,
+    key: `k${random.between(1, keys)}`,
     call: 0,
     return: null,
   };
-  const op = dice.oneOf(kinds);
+  const op = random.oneOf(kinds);
   if (op === 'cas') return { ...call, op, value: [guess(), value()] };
   return op === 'get' ? { ...call, op } : { ...call, op, value: value() };
 }
@@ -153,20 +153,20 @@ function answered(
 
 /** The same history with one answer or one interval changed. */
 export function tamperWithHistory(
-  dice: TestRandom,
+  random: TestRandom,
   history: readonly HistoryOperation[],
 ): HistoryOperation[] {
-  const index = dice.between(0, history.length - 1);
+  const index = random.between(0, history.length - 1);
   const changed = [...history];
-  changed[index] = tamper(dice, history[index] as HistoryOperation);
+  changed[index] = tamper(random, history[index] as HistoryOperation);
   return changed;
 }
 
-function tamper(dice: TestRandom, operation: HistoryOperation): HistoryOperation {
-  const isTold = operation.op === 'append' && typeof operation.result === 'string';
-  if (operation.op === 'get' || (isTold && dice.happens(50))) {
-    return { ...operation, result: dice.oneOf([null, '', 'a', 'b', 'ab', 'ba', 'aa']) };
+function tamper(random: TestRandom, operation: HistoryOperation): HistoryOperation {
+  const reportsResult = operation.op === 'append' && typeof operation.result === 'string';
+  if (operation.op === 'get' || (reportsResult && random.happens(50))) {
+    return { ...operation, result: random.oneOf([null, '', 'a', 'b', 'ab', 'ba', 'aa']) };
   }
   if (operation.op === 'cas') return { ...operation, result: operation.result !== true };
-  return { ...operation, call: 0, return: dice.between(0, 3) };
+  return { ...operation, call: 0, return: random.between(0, 3) };
 }

@@ -13,7 +13,7 @@ import {
 import type { HistoryOperation } from './history';
 
 /** Checks with a small step budget, so a search that backtracks much gives "unknown". */
-function soonJudged(history: readonly HistoryOperation[]) {
+function checkWithStepLimit(history: readonly HistoryOperation[]) {
   return checkLinearizability(history, { steps: 30 * history.length });
 }
 
@@ -36,7 +36,7 @@ describe('a thousand calls over ten keys', () => {
   ])('that happened: %s', (_name, shape) => {
     for (let seed = 1; seed <= 5; seed++) {
       const history = generateHistory(createTestRandom(seed), shape);
-      const answer = soonJudged(history);
+      const answer = checkWithStepLimit(history);
       expect(answer.verdict).toBe('linearizable');
       if (answer.verdict !== 'linearizable') continue;
       expect(findPartialOrderError(history, answer.order)).toBeNull();
@@ -48,7 +48,7 @@ describe('a thousand calls over ten keys', () => {
       const history = generateHistory(createTestRandom(seed), THOUSAND);
       const at = history.findLastIndex((it) => it.op === 'get' && it.return !== null);
       history[at] = { ...(history[at] as HistoryOperation & { op: 'get' }), result: 'never put' };
-      const answer = soonJudged(history);
+      const answer = checkWithStepLimit(history);
       expect(answer).toMatchObject({ verdict: 'not linearizable', stuck: at });
     }
   });
@@ -60,25 +60,25 @@ describe('a long history', () => {
 
   test('of one key', () => {
     const shape = { ...THOUSAND, operations: LENGTH, clients: 8, keys: 1, pending: 0 };
-    const answer = soonJudged(generateHistory(createTestRandom(1), shape));
+    const answer = checkWithStepLimit(generateHistory(createTestRandom(1), shape));
     expect(answer.verdict).toBe('linearizable');
   });
 
   test('of appends by ten clients at once, settled by one get at the end', () => {
     const result = indices.map((i) => `${i ^ 3} `).join('');
     const appends = indices.map((i) => append(`C${i % 10}`, 'x', `${i} `, [i, i + 9]));
-    const answer = soonJudged([...appends, get('C0', 'x', result, [20_000, 20_001])]);
+    const answer = checkWithStepLimit([...appends, get('C0', 'x', result, [20_000, 20_001])]);
     expect(answer.verdict).toBe('linearizable');
   });
 
   describe('of appends that return the new value, by ten clients at once', () => {
     const appends = indices.slice(0, 2000).map((i) => {
-      const told = indices.slice(0, (i ^ 3) + 1).map((k) => `${k ^ 3} `);
-      return append(`C${i % 10}`, 'x', `${i} `, [i, i + 9], told.join(''));
+      const appendedValues = indices.slice(0, (i ^ 3) + 1).map((k) => `${k ^ 3} `);
+      return append(`C${i % 10}`, 'x', `${i} `, [i, i + 9], appendedValues.join(''));
     });
 
     test('and get the correct verdict', () => {
-      const answer = soonJudged(appends);
+      const answer = checkWithStepLimit(appends);
       expect(answer.verdict).toBe('linearizable');
     });
 
@@ -87,14 +87,14 @@ describe('a long history', () => {
         ...(appends[1990] as HistoryOperation & { op: 'append' }),
         result: '0 1 1990 ',
       };
-      const answer = soonJudged(appends.with(1990, lie));
+      const answer = checkWithStepLimit(appends.with(1990, lie));
       expect(answer).toMatchObject({ verdict: 'not linearizable', stuck: 1990 });
     });
   });
 
   test('of appends that nobody reads', () => {
     const appends = indices.map((i) => append(`C${i % 10}`, 'x', `value ${i} `, [i, i + 9]));
-    const answer = soonJudged(appends);
+    const answer = checkWithStepLimit(appends);
     expect(answer.verdict).toBe('linearizable');
   });
 

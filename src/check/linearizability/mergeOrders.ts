@@ -32,8 +32,8 @@ export function mergeOrders(
     return { kind: 'joined', order: orders.flat().sort((a, b) => a.at - b.at) };
   const order: LinearizationPoint[] = [];
   for (const queues of groupByTime(orders)) {
-    const ways = append(order, queues, before);
-    if (ways !== null) return { kind: 'contradictory', ways };
+    const constraints = append(order, queues, before);
+    if (constraints !== null) return { kind: 'contradictory', ways: constraints };
   }
   return { kind: 'joined', order };
 }

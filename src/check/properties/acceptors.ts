@@ -44,14 +44,14 @@ const promiseMonotonePerSlot = slotProperty(
       const is = getSlotState(getServerState(step.after, node), slot) ?? EMPTY_SLOT;
       const promised = highestPromise(known, node) ?? (before as Ballot | null);
       const vote = highestVote(known, node);
-      const deeds: ServerEvidence[] = [{ node, did: 'promised', ballot: promised, value: null }];
+      const evidence: ServerEvidence[] = [{ node, did: 'promised', ballot: promised, value: null }];
       if (!isSameBallot(promised, is.promised))
-        deeds.push({ node, did: 'promised', ballot: is.promised, value: null });
-      if (vote) deeds.push({ node, did: 'voted', ...vote });
+        evidence.push({ node, did: 'promised', ballot: is.promised, value: null });
+      if (vote) evidence.push({ node, did: 'voted', ...vote });
       const held = is.vote ?? { ballot: null, value: null };
-      if (!isSameVote(vote, is.vote)) deeds.push({ node, did: 'voted', ...held });
+      if (!isSameVote(vote, is.vote)) evidence.push({ node, did: 'voted', ...held });
       const quorum = promised && getPromiseQuorum(facts, slot, promised);
-      return { deeds, quorums: quorum && quorum.acceptors.length > 0 ? [quorum] : [] };
+      return { deeds: evidence, quorums: quorum && quorum.acceptors.length > 0 ? [quorum] : [] };
     },
   },
 );
@@ -160,11 +160,11 @@ export const acceptGuardProperty = slotProperty(
       const [slot, node] = [seq as number, server as number];
       const vote = getSlotState(getServerState(step.after, node), slot)?.vote ?? null;
       const quorums = vote ? [getVoteQuorum(facts, slot, vote)] : [];
-      const deeds: ServerEvidence[] = [
+      const evidence: ServerEvidence[] = [
         { node, did: 'promised', ballot: promised as Ballot, value: null },
         { node, did: 'voted', ballot: ballot as Ballot, value: vote?.value ?? null },
       ];
-      return { quorums, deeds };
+      return { quorums, deeds: evidence };
     },
   },
 );

@@ -136,9 +136,9 @@ export function createMutantStep({
   const before = peerOf(was);
   const disk = restart === 'disk' ? before : null;
   const down = { status: 'crashed', state: null, disk };
-  const posted = says.map((said, i) => {
+  const posted = says.map((sentMessage, i) => {
     return {
-      wire: { ...envelope, from: 1, to: 2 + (i % 2), message: said },
+      wire: { ...envelope, from: 1, to: 2 + (i % 2), message: sentMessage },
       fate: 'underWay' as const,
     };
   });

@@ -64,7 +64,7 @@ function elect(run: CheckedRun, node: number): void {
 }
 
 /** Wraps the server to modify its state and each message before delivery. */
-function wrong(
+function createBuggyServer(
   change: (state: State, message: Message) => { state?: State; message?: Message },
 ): Server {
   return {
@@ -86,14 +86,14 @@ const withLeader = (state: State, context: Partial<State['leader']['context']>):
 });
 
 /** The leader ignores other servers' reports. */
-const deafToReports = wrong((_, message) =>
+const deafToReports = createBuggyServer((_, message) =>
   message.kind === 'p1b'
     ? { message: { ...message, accepted: emptyIntMap(), decided: emptyIntMap() } }
     : {},
 );
 
 /** The leader adopts the lowest reported ballot instead of the highest. */
-const upsideDown = wrong((_, message) =>
+const upsideDown = createBuggyServer((_, message) =>
   message.kind === 'p1b' ? { message: { ...message, accepted: turned(message.accepted) } } : {},
 );
 
@@ -106,19 +106,19 @@ function turned(votes: IntMap<Vote>): IntMap<Vote> {
 }
 
 /** The acceptor votes in any ballot. */
-const obliging = wrong((state, message) =>
+const obliging = createBuggyServer((state, message) =>
   message.kind === 'p2a' && state.acceptor.context.ballot
     ? { state: withAcceptor(state, { ballot: message.ballot }) }
     : {},
 );
 
 /** The acceptor forgets its garbage collection bound. */
-const reviving = wrong((state, message) =>
+const reviving = createBuggyServer((state, message) =>
   message.kind === 'p2a' ? { state: withAcceptor(state, { cleared: 0 }) } : {},
 );
 
 /** The leader assumes that all servers have executed what a majority has. */
-const hasty = wrong((state, message) => {
+const hasty = createBuggyServer((state, message) => {
   if (message.kind !== 'heartbeat-reply') return {};
   const { executedBy, servers } = state.leader.context;
   const others = executedBy.toSorted((a, b) => b - a)[Math.floor(servers.length / 2) - 1] ?? 0;

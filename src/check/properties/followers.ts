@@ -5,9 +5,9 @@ import type { Vote } from '../../paxos/vote';
 import { isSameVote } from '../../paxos/vote';
 import type { Address } from '../../sim/address';
 import { type GhostFacts, wasIssued } from '../ghostFacts';
-import { keptBefore } from './keptBefore';
 import { getVoteQuorum, type ServerEvidence } from './proof';
 import type { PropertyInfo, SafetyProperty } from './property';
+import { getServerDataBefore } from './serverDataBefore';
 import { checksFromStepView, type StepChecks } from './stepChecks';
 
 // Properties of acceptors that have one promised ballot for all slots.
@@ -53,10 +53,10 @@ const ballotMonotoneProperty = acceptorProperty(
     },
     prove: (_step, _facts, { server, ballot, before }) => {
       const node = server as Address;
-      const deed = (number: unknown): ServerEvidence => {
+      const evidenceItem = (number: unknown): ServerEvidence => {
         return { node, did: 'promised', ballot: number as Ballot | null, value: null };
       };
-      return { deeds: [deed(before), deed(ballot)] };
+      return { deeds: [evidenceItem(before), evidenceItem(ballot)] };
     },
   },
 );
@@ -137,7 +137,7 @@ export function createFollowerProperties<R extends ServerData>(
     const server = step.outcome.node;
     const is = server === null ? null : acceptorIn(getServerState(step.after, server));
     if (server === null || !is) return null;
-    return { server, is, kept: acceptorIn(keptBefore(step, server)), facts };
+    return { server, is, kept: acceptorIn(getServerDataBefore(step, server)), facts };
   });
   return [ballotMonotoneProperty, strictAcceptGuardProperty, voteRequestedProperty].map(
     ({ info, checks }) => ({ ...info, scope: 'server', of: 'server', ...createChecks(checks) }),

@@ -35,15 +35,15 @@ const kernel = createKernel(
   createClerkActor(false) as unknown as Actor<ClerkState, ClusterMessage, ClusterCall>,
 );
 
-interface Told {
+interface StepWithFacts {
   readonly step: ObservedStep;
   /** After the step. */
   readonly facts: GhostFacts;
 }
 
 /** C1 calls S1 and C2 calls S2, alternately. Returns all steps until the cluster is idle. */
-function play(requests: readonly KvRequest[]): Told[] {
-  const told: Told[] = [];
+function play(requests: readonly KvRequest[]): StepWithFacts[] {
+  const observed: StepWithFacts[] = [];
   let facts = createInitialFacts(3, 2);
   let world: ClusterWorld = kernel.initial({
     servers: 3,
@@ -58,7 +58,7 @@ function play(requests: readonly KvRequest[]): Told[] {
     const { world: after, outcome } = kernel.step(world, event);
     const step = { before: world, event, outcome, after };
     facts = recordFacts(facts, step);
-    told.push({ step, facts });
+    observed.push({ step, facts });
     world = after;
   };
   for (const [i, request] of requests.entries()) {
@@ -66,7 +66,7 @@ function play(requests: readonly KvRequest[]): Told[] {
     happen({ at: world.now, type: 'call', node: 101 + (i % 2), request: { type: 'call', call } });
     for (let next = kernel.next(world); next; next = kernel.next(world)) happen(next);
   }
-  return told;
+  return observed;
 }
 
 const run = play([
@@ -77,7 +77,7 @@ const run = play([
 ]);
 
 /** The step in which this server applied this instance. */
-function applying(server: Address, seq: number): Told {
+function applying(server: Address, seq: number): StepWithFacts {
   const found = run.find(({ step: { before, after } }) => {
     const [was, is] = [before, after].map(
       ({ nodes }) => getKvState(nodes[server - 1]?.state)?.applied ?? -1,
@@ -90,9 +90,9 @@ function applying(server: Address, seq: number): Told {
 
 /** The same step with a modified resulting server state. */
 function withServer(
-  { step, facts }: Told,
+  { step, facts }: StepWithFacts,
   change: (state: BasicServerState) => BasicServerState,
-): Told {
+): StepWithFacts {
   const server = step.outcome.node as Address;
   const nodes = step.after.nodes.map((node) =>
     node.address === server && node.state
@@ -103,8 +103,11 @@ function withServer(
 }
 
 /** The same step with a modified resulting replica state. */
-function withReplica(told: Told, change: (is: ReplicaContext) => Partial<ReplicaContext>): Told {
-  return withServer(told, (state) => {
+function withReplica(
+  observed: StepWithFacts,
+  change: (is: ReplicaContext) => Partial<ReplicaContext>,
+): StepWithFacts {
+  return withServer(observed, (state) => {
     const { replica } = state;
     if (!replica) return state;
     const context = { ...replica.context, ...change(replica.context) };
@@ -113,7 +116,7 @@ function withReplica(told: Told, change: (is: ReplicaContext) => Partial<Replica
 }
 
 /** The same step with a different reply. */
-function withAnswer({ step, facts }: Told, result: string | null): Told {
+function withAnswer({ step, facts }: StepWithFacts, result: string | null): StepWithFacts {
   const posted = step.outcome.posted.map(({ wire: envelope, fate }) => {
     const { message } = envelope;
     return message.kind === 'reply'
@@ -124,23 +127,23 @@ function withAnswer({ step, facts }: Told, result: string | null): Told {
 }
 
 /** The same step with a different preceding world. */
-function cameFrom({ step, facts }: Told, before: ClusterWorld): Told {
+function cameFrom({ step, facts }: StepWithFacts, before: ClusterWorld): StepWithFacts {
   return { step: { ...step, before }, facts };
 }
 
 /** The same step, as if its operation had appeared earlier in the log. */
-function chosenBefore({ step, facts }: Told, seq: number): Told {
+function chosenBefore({ step, facts }: StepWithFacts, seq: number): StepWithFacts {
   const firstInstances = facts.firstInstances.map((all) => all.map(() => seq));
   return { step, facts: { ...facts, firstInstances } };
 }
 
 /** The same step, as if no clerk operation had been chosen. */
-function notChosen({ step, facts }: Told): Told {
+function notChosen({ step, facts }: StepWithFacts): StepWithFacts {
   return { step, facts: { ...facts, firstInstances: facts.firstInstances.map(() => []) } };
 }
 
 /** The same step, as if no server had learned anything. */
-function notLearned({ step, facts }: Told): Told {
+function notLearned({ step, facts }: StepWithFacts): StepWithFacts {
   let { instances } = facts;
   forEachEntry(facts.instances, (known, seq) => {
     instances = setAt(instances, seq, { ...known, learned: [] });
@@ -149,7 +152,7 @@ function notLearned({ step, facts }: Told): Told {
 }
 
 /** The step in which this call of this clerk returned. */
-function returning(clerk: number, id: number): Told {
+function returning(clerk: number, id: number): StepWithFacts {
   const found = run.find(({ facts: { calls } }) =>
     calls.some((call) => call.clerk === 100 + clerk && call.id === id && call.returnedAt !== null),
   );
@@ -158,7 +161,7 @@ function returning(clerk: number, id: number): Told {
 }
 
 /** The same step with a different result for the latest call. */
-function withResult({ step, facts }: Told, result: string): Told {
+function withResult({ step, facts }: StepWithFacts, result: string): StepWithFacts {
   const calls = facts.calls.map((call, i) => {
     return i === facts.calls.length - 1 ? { ...call, result } : call;
   });
@@ -170,18 +173,18 @@ const KEY_VALUE_PROPERTIES = getClusterProperties('basic', true).filter(
 );
 
 /** The violations that the safety checker reports for the step. */
-const judgedToo = ({ step, facts }: Told): string[] =>
+const checkerViolations = ({ step, facts }: StepWithFacts): string[] =>
   checkStep([], step, facts)
     .map(({ property }) => property)
     .filter((id) => KEY_VALUE_PROPERTIES.some((property) => property.id === id));
 
-const broken = ({ step, facts }: Told): string[] =>
+const broken = ({ step, facts }: StepWithFacts): string[] =>
   KEY_VALUE_PROPERTIES.filter((property) => property.check(step, facts) !== null).map(
     ({ id }) => id,
   );
 
-const withDone = (told: Told, seq: number) =>
-  withServer(told, (peer) => ({
+const withDone = (observed: StepWithFacts, seq: number) =>
+  withServer(observed, (peer) => ({
     ...peer,
     done: peer.done.with(peer.servers.indexOf(peer.self), seq),
   }));
@@ -209,7 +212,7 @@ test('each has a one-sentence description', () => {
 });
 
 describe('each detects its own faulty step:', () => {
-  test.each<[property: string, wrong: string, told: Told, ...also: string[]]>([
+  test.each<[property: string, wrong: string, told: StepWithFacts, ...also: string[]]>([
     [
       'KV-prefix',
       'a replica applies an instance before anything is chosen there',
@@ -286,9 +289,9 @@ describe('each detects its own faulty step:', () => {
       'KV-fold',
     ],
     ['KV-linearizable', 'a get returns what was never written', withResult(returning(1, 2), 'z')],
-  ])('%s: %s', (property, _wrong, told, ...also) => {
-    expect(broken(told).sort()).toEqual([property, ...also].sort());
-    expect(judgedToo(told)).toEqual(broken(told));
+  ])('%s: %s', (property, _description, observed, ...also) => {
+    expect(broken(observed).sort()).toEqual([property, ...also].sort());
+    expect(checkerViolations(observed)).toEqual(broken(observed));
   });
 
   test('KV-response: an operation is answered that was decided and not applied', () => {
@@ -300,17 +303,17 @@ describe('each detects its own faulty step:', () => {
 
 describe('and accepts steps that only look wrong:', () => {
   test('an answer that a later call of the same clerk has pushed out of the table', () => {
-    const told = withReplica(applying(1, 0), ({ sessions }) => ({
+    const observed = withReplica(applying(1, 0), ({ sessions }) => ({
       sessions: sessions.map((session) => ({ ...session, id: session.id + 1 })),
     }));
-    expect(broken(told)).not.toContain('KV-response');
+    expect(broken(observed)).not.toContain('KV-response');
   });
 
   test('sessions in another order', () => {
-    const told = withReplica(applying(3, 1), ({ sessions }) => ({
+    const observed = withReplica(applying(3, 1), ({ sessions }) => ({
       sessions: sessions.toReversed(),
     }));
-    expect(broken(told)).toEqual([]);
+    expect(broken(observed)).toEqual([]);
   });
 
   test('a step of a clerk, and a server that is not there', () => {

@@ -31,7 +31,7 @@ interface Played {
 function play(moves: readonly (typeof move extends fc.Arbitrary<infer M> ? M : never)[]): Played[] {
   let [calls, texts]: [ClerkCall[], string[]] = [[], ['']];
   const done = new Set<string>();
-  const told: Played[] = [];
+  const playedSteps: Played[] = [];
   moves.forEach(({ clerk, op, isStale, takesEffect, isTold }, at) => {
     const index = calls.findIndex((call) => call.clerk === clerk && call.returnedAt === null);
     const open = calls[index];
@@ -49,12 +49,12 @@ function play(moves: readonly (typeof move extends fc.Arbitrary<infer M> ? M : n
     done.add(name);
     if (takesEffect && !isStale && open.op !== 'get' && texts.length % 3 === 0) return;
     const seen = texts.at(isStale ? -2 : -1) ?? '';
-    const tells = open.op === 'get' || (open.op === 'append' && isTold && !isStale);
-    const result = tells ? (open.op === 'get' ? seen || null : (texts.at(-1) ?? '')) : '';
+    const hasResult = open.op === 'get' || (open.op === 'append' && isTold && !isStale);
+    const result = hasResult ? (open.op === 'get' ? seen || null : (texts.at(-1) ?? '')) : '';
     calls = calls.with(index, { ...open, returnedAt: at, result });
-    told.push({ calls, step: returnOf(open) });
+    playedSteps.push({ calls, step: returnOf(open) });
   });
-  return told;
+  return playedSteps;
 }
 
 /** The step of a clerk in which this call returns. */

@@ -43,7 +43,11 @@ export function createLossyWorld(kernel: TestKernel, { servers = 3, seed = 1 } =
 }
 
 /** An event without a time; it happens immediately. */
-type Act = ClusterEvent extends infer E ? (E extends ClusterEvent ? Omit<E, 'at'> : never) : never;
+type UntimedAction = ClusterEvent extends infer E
+  ? E extends ClusterEvent
+    ? Omit<E, 'at'>
+    : never
+  : never;
 
 /** Runs a cluster and records all violations. */
 export class CheckedRun {
@@ -67,8 +71,8 @@ export class CheckedRun {
     this.violations = checkStep(this.violations, step, this.facts);
   }
 
-  act(act: Act): void {
-    this.happen({ ...act, at: this.world.now } as ClusterEvent);
+  act(action: UntimedAction): void {
+    this.happen({ ...action, at: this.world.now } as ClusterEvent);
   }
 
   /** Runs up to `max` scheduled events. */

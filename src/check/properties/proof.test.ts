@@ -67,6 +67,6 @@ test('a promise that was broken is proved by both ballots', () => {
 test('a long value is truncated', () => {
   const value = 'v'.repeat(100);
   const is = { records: { 0: { learned: value } } };
-  const words = describeProof(proofIn({ is, known: { proposed: [value] } }));
-  expect(words).toBe(`S1 took ${'v'.repeat(40)}… for decided`);
+  const description = describeProof(proofIn({ is, known: { proposed: [value] } }));
+  expect(description).toBe(`S1 took ${'v'.repeat(40)}… for decided`);
 });

@@ -1,6 +1,6 @@
 import type { ClusterMessage } from '../../cluster/world';
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, renderPhrase, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { type Address, formatAddress } from '../../sim/address';
@@ -127,8 +127,8 @@ export function describeEvidence({ node, did, ballot, value }: ServerEvidence): 
       return `${who} asked for ${formatValue(value)} in ${number}`;
     case 'learned':
       return value === null
-        ? say`${who} knows no decision`
-        : say`${who} took ${formatValue(value)} for decided`;
+        ? phrase`${who} knows no decision`
+        : phrase`${who} took ${formatValue(value)} for decided`;
     case 'began':
       return `${who} began ${number}`;
   }

@@ -22,10 +22,10 @@ function findOutcome(known: SlotFacts, matches: (held: { value: Value }) => bool
 
 /** Every value chosen in the slot, and what each server decided. */
 function outcomes(facts: GhostFacts, seq: number): PartialProof {
-  const deeds = getSlotFacts(facts, seq).learned.map(({ server, value }): ServerEvidence => {
+  const evidence = getSlotFacts(facts, seq).learned.map(({ server, value }): ServerEvidence => {
     return { node: server, did: 'learned', ballot: null, value };
   });
-  return { quorums: getChosenQuorums(facts, seq), deeds };
+  return { quorums: getChosenQuorums(facts, seq), deeds: evidence };
 }
 
 const proveByOutcomes = (_step: unknown, facts: GhostFacts, { seq }: RuleFacts) =>

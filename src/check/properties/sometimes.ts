@@ -33,12 +33,12 @@ export interface SometimesProperty extends Pick<PropertyInfo, 'id' | 'says' | 'n
 /** Holds if the predicate is true of any slot that the step changes. */
 function inSomeSlot(
   id: string,
-  says: string,
+  statement: string,
   predicate: (view: SlotStep) => boolean,
 ): SometimesProperty {
   return {
     id,
-    says,
+    says: statement,
     protocols: PROTOCOL_NAMES,
     holds(step, facts) {
       for (const view of getSlotSteps(step, facts))
@@ -225,7 +225,7 @@ const clerkRetried: SometimesProperty = {
 
 const overlapped: SometimesProperty = {
   id: 'overlapped',
-  says: 'Two calls on one key were under way at once.',
+  says: 'Two calls on one key were in flight at once.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
   holds({ outcome: { node }, after }) {

@@ -12,18 +12,22 @@ const HEADER_RESERVE_BYTES = 2_000;
 export function writeItf(run: RecordedRun, maxBytes: number = MAX_EXPORT_BYTES): ExportResult {
   const buffer = createBoundedBuffer(maxBytes - HEADER_RESERVE_BYTES);
   const of = run.steps.length;
-  let told = 0;
+  let writtenCount = 0;
   if (!buffer.add(stateText(snapshotToItfState(run.initial), 0, 'begin')))
-    return { text: '', told, of };
+    return { text: '', told: writtenCount, of };
   for (const { event, after } of iterateSteps(run)) {
-    if (!buffer.add(`,\n${stateText(snapshotToItfState(after), told + 1, event.type)}`)) break;
-    told++;
+    if (!buffer.add(`,\n${stateText(snapshotToItfState(after), writtenCount + 1, event.type)}`))
+      break;
+    writtenCount++;
   }
-  const head = JSON.stringify({ '#meta': metaOf(run, told), vars: ITF_VARIABLES }).slice(0, -1);
-  return { text: `${head},"states":[\n${buffer.text()}\n]}\n`, told, of };
+  const head = JSON.stringify({ '#meta': metaOf(run, writtenCount), vars: ITF_VARIABLES }).slice(
+    0,
+    -1,
+  );
+  return { text: `${head},"states":[\n${buffer.text()}\n]}\n`, told: writtenCount, of };
 }
 
-function metaOf({ scenario, steps }: RecordedRun, told: number) {
+function metaOf({ scenario, steps }: RecordedRun, writtenCount: number) {
   return {
     format: 'ITF',
     'format-description': 'https://apalache-mc.org/docs/adr/015adr-trace.html',
@@ -31,7 +35,7 @@ function metaOf({ scenario, steps }: RecordedRun, told: number) {
     description: toSingleLine(scenario.title),
     protocol: scenario.cluster.protocol,
     peers: scenario.cluster.peers,
-    told,
+    told: writtenCount,
     of: steps.length,
   };
 }

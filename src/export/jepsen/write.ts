@@ -39,18 +39,18 @@ function write(run: RecordedRun, maxBytes: number, notation: Notation): ExportRe
   const events = toJepsenEvents(facts.calls, world.now);
   const { open, between, close, entry } = notation;
   const buffer = createBoundedBuffer(maxBytes - open.length - close.length);
-  let told = 0;
+  let writtenCount = 0;
   for (const event of events) {
-    if (!buffer.add((told === 0 ? '' : between) + entry(event))) break;
-    told++;
+    if (!buffer.add((writtenCount === 0 ? '' : between) + entry(event))) break;
+    writtenCount++;
   }
-  return { text: open + buffer.text() + close, told, of: events.length };
+  return { text: open + buffer.text() + close, told: writtenCount, of: events.length };
 }
 
 function ednOf({ index, type, process, f, value, time, result }: JepsenEvent): string {
-  const told = result === undefined ? '' : `, :result ${ednText(result)}`;
+  const writtenCount = result === undefined ? '' : `, :result ${ednText(result)}`;
   const pair = `[${value.map(ednText).join(' ')}]`;
-  return `{:index ${index}, :type :${type}, :process ${process}, :f :${f}, :value ${pair}, :time ${time}${told}}`;
+  return `{:index ${index}, :type :${type}, :process ${process}, :f :${f}, :value ${pair}, :time ${time}${writtenCount}}`;
 }
 
 /** EDN readers accept every JSON escape. */

@@ -42,9 +42,9 @@ export function BranchComparison({ shown, other }: { shown: BranchView; other: B
   );
   const { courses, fork, times } = read;
   const [time, setTime] = useState(times.end);
-  const sideOf = (course: ComparedBranch, name: string): ComparisonSide => {
-    const eventIndex = findEventIndexAtTime(course, time, fork);
-    return { name, course, eventIndex, snapshot: course.snapshotAt(eventIndex) };
+  const sideOf = (compared: ComparedBranch, name: string): ComparisonSide => {
+    const eventIndex = findEventIndexAtTime(compared, time, fork);
+    return { name, course: compared, eventIndex, snapshot: compared.snapshotAt(eventIndex) };
   };
   const sides = [sideOf(courses[0], shown.name), sideOf(courses[1], other.name)] as const;
   const [a, b] = [sides[0].snapshot, sides[1].snapshot];
@@ -97,7 +97,7 @@ function readBranchPair(session: Session, shown: number, other: number) {
     return toComparedBranch(reading);
   }) as [ComparedBranch, ComparedBranch];
   const fork = session.branches.sharedEventIndex(shown, other);
-  const ends = courses.map((course) => course.timeAt(course.length));
+  const ends = courses.map((compared) => compared.timeAt(compared.length));
   const times = { fork: courses[0].timeAt(fork), end: Math.max(...ends), ends };
   const until = Math.min(...ends);
   const [one, two] = courses.map(({ trace }) => trace.messages) as [
@@ -127,9 +127,9 @@ function describeActionsSinceFork(
 }
 
 /** For example, "event 237 of 237, 17 750 ms: its end". */
-function describePosition({ course, eventIndex }: ComparisonSide): string {
-  const end = eventIndex === course.length ? ': its end' : '';
-  return `event ${eventIndex} of ${course.length}, ${formatMs(course.timeAt(eventIndex))}${end}`;
+function describePosition({ course: compared, eventIndex }: ComparisonSide): string {
+  const end = eventIndex === compared.length ? ': its end' : '';
+  return `event ${eventIndex} of ${compared.length}, ${formatMs(compared.timeAt(eventIndex))}${end}`;
 }
 
 function summarizeDifferences(slots: ReturnType<typeof compareSlots>, position: string): string {

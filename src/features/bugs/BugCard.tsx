@@ -64,7 +64,7 @@ export const BugCard = memo(function BugCard({
             className="button"
             onClick={() => void session.scenarios.openById(card.lesson ?? '')}
           >
-            <BookOpen size={14} aria-hidden="true" /> Play the story
+            <BookOpen size={14} aria-hidden="true" /> Play the lesson
           </button>
         )}
       </div>

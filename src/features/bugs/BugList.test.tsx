@@ -75,7 +75,7 @@ test('a card expands on request', async () => {
 
 test('the filter keeps the matching bugs and shows their count', async () => {
   const { page, act } = await renderWithSession(<Lab />, {}, script);
-  const filter = getByAccessibleName(page, 'Filter the wrong rules') as HTMLInputElement;
+  const filter = getByAccessibleName(page, 'Filter the bugs') as HTMLInputElement;
   const all = page.querySelectorAll('.lab-card').length;
   const type = (text: string) => {
     Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(filter, text);
@@ -85,5 +85,5 @@ test('the filter keeps the matching bugs and shows their count', async () => {
   expect(page.querySelectorAll('.lab-card')).toHaveLength(1);
   expect(page.querySelector('.lab-count')?.textContent).toBe(`1 of ${all}`);
   await act(() => type('xyzzy'));
-  expect(page.querySelector('.lab-empty')?.textContent).toContain('No wrong rule says that');
+  expect(page.querySelector('.lab-empty')?.textContent).toContain('No bug says that');
 });

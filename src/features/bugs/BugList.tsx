@@ -27,15 +27,15 @@ export function BugList() {
   return (
     <div className="safety-scroll lab">
       <p className="lab-intro">
-        One wrong rule is enough to break Paxos. Throw a switch, then play on, or let <b>Explore</b>{' '}
-        find the run that breaks it. A switch counts from the moment under the cursor on.
+        One bug is enough to break Paxos. Throw a switch, then play on, or let <b>Explore</b> find
+        the run that breaks it. A switch counts from the moment under the cursor on.
       </p>
       <div className="lab-filter">
         <Search size={14} aria-hidden="true" />
         <input
           type="search"
-          aria-label="Filter the wrong rules"
-          placeholder={`Filter ${all} wrong rules`}
+          aria-label="Filter the bugs"
+          placeholder={`Filter ${all} bugs`}
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
@@ -47,7 +47,7 @@ export function BugList() {
         <p className="lab-empty">
           {all === 0
             ? 'There is no bug lab for this protocol yet.'
-            : 'No wrong rule says that. Try a word of the paper, like “promise”, “majority” or “Done”.'}
+            : 'No bug says that. Try a word of the paper, like “promise”, “majority” or “Done”.'}
         </p>
       )}
       {groups.map(({ role, cards }, i) => (

@@ -1,4 +1,4 @@
-import { type PhraseOrString, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatQuotedBugTitles } from '../../session/selectors/bugLabels';
 import type { Session } from '../../session/session';
 
@@ -9,8 +9,8 @@ export function setBugEnabled(session: SessionActions, id: string, enabled: bool
   const { world, protocol } = session.store.getState().snapshot;
   const others = (world.broken ?? []).filter((other) => other !== id);
   const title = formatQuotedBugTitles(protocol, [id]);
-  if (enabled) setBugs(session, [...others, id], say`Wrong on purpose from here on: ${title}.`);
-  else setBugs(session, others, say`Right again from here on: ${title}.`);
+  if (enabled) setBugs(session, [...others, id], phrase`Wrong on purpose from here on: ${title}.`);
+  else setBugs(session, others, phrase`Right again from here on: ${title}.`);
 }
 
 /** Takes effect from the cursor on. */

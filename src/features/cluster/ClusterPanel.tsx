@@ -1,6 +1,6 @@
 import { Panel } from '../../page/components/Panel';
 import { useSession } from '../../page/hooks/useSession';
-import { getUnfoldedServer } from '../../session/unfoldRoles';
+import { getExpandedServer } from '../../session/expandRoles';
 import { ServerRolesView } from '../roles/ServerRolesView';
 import { ClusterCanvas } from './ClusterCanvas';
 import { ClusterContextMenu } from './ClusterContextMenu';
@@ -11,7 +11,7 @@ import './clusterPanel.css';
 
 /** Shows the servers on a ring and the messages between them. */
 export function ClusterPanel() {
-  const expandedServer = useSession(getUnfoldedServer);
+  const expandedServer = useSession(getExpandedServer);
   const guard = useLongPressGuard();
   return (
     <Panel name="Cluster" tools={<NetworkToolbar />}>

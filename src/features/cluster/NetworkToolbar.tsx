@@ -10,7 +10,7 @@ import type { NetworkConditions } from '../../sim/world';
 const BUTTONS: Readonly<Record<string, { readonly icon: LucideIcon; readonly word: string }>> = {
   partition: { icon: SquareSplitHorizontal, word: 'Partition…' },
   heal: { icon: HeartPulse, word: 'Heal' },
-  weather: { icon: CloudRain, word: 'Weather…' },
+  weather: { icon: CloudRain, word: 'Network conditions…' },
 };
 
 /** Shows the focused slot and the commands that affect the whole network. */

@@ -11,14 +11,14 @@ const possible = (actions: ReturnType<typeof getClusterMenu>['actions']) =>
 
 test('a link has named cut and heal commands for each direction', () => {
   expect(possible(getClusterMenu({ kind: 'link', ends: [1, 2] }, snapshot).actions)).toEqual([
-    'Mend S1 → S2',
+    'Heal S1 → S2',
     'Cut S2 → S1',
   ]);
 });
 
 test('a server’s menu covers both directions of all its links', () => {
   expect(possible(getClusterMenu({ kind: 'server', server: 1 }, snapshot).links)).toEqual([
-    'Mend S1 → S2',
+    'Heal S1 → S2',
     'Cut S2 → S1',
     'Cut S1 → S3',
     'Cut S3 → S1',
@@ -27,6 +27,6 @@ test('a server’s menu covers both directions of all its links', () => {
 
 test('a message that arrived while its menu was open can only be selected', () => {
   const { title, actions } = getClusterMenu({ kind: 'message', id: 7 }, snapshot);
-  expect(title).toBe('This message is no longer under way');
+  expect(title).toBe('This message is no longer in flight');
   expect(possible(actions)).toEqual(['Select']);
 });

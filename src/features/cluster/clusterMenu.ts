@@ -61,7 +61,7 @@ export function getClusterMenu(target: ClusterMenuTarget, snapshot: Snapshot): C
       const envelope = [...world.wires, ...world.held].find(({ id }) => id === target.id);
       const title = envelope
         ? getMessageAccessibleName(envelope)
-        : 'This message is no longer under way';
+        : 'This message is no longer in flight';
       return {
         title,
         actions: [

@@ -8,7 +8,7 @@ import { CompareProtocolsDialog } from './CompareProtocolsDialog';
 import { Counter } from './Counter';
 import { formatDuration, formatOneDecimal, NO_VALUE_PLACEHOLDER } from './formatCounters';
 import { MessageCountsPopover } from './MessageCountsPopover';
-import { useCounters } from './useCounters';
+import { useRunCounters } from './useRunCounters';
 import './countersBar.css';
 
 /**
@@ -16,7 +16,7 @@ import './countersBar.css';
  */
 export function CountersBar({ children }: { children?: ReactNode }) {
   const { pause } = useActions('playback');
-  const counters = useCounters();
+  const counters = useRunCounters();
   const { decided } = useProtocolTerms();
   const { hasLeader: hasLeaders } = useProtocolTraits();
   const [comparing, setComparing] = useState(false);

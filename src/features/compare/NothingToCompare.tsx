@@ -17,7 +17,7 @@ export function NothingToCompare() {
         <>
           <p>
             No client has called yet, so there is nothing to compare. Let the run go on, or make a
-            call in the region Key/value.
+            call in the panel Key/value.
           </p>
           <button type="button" className="button button-primary" onClick={() => goToEnd()}>
             Go to the end and compare
@@ -29,7 +29,7 @@ export function NothingToCompare() {
           of clients mean the same to every protocol, so open a scenario with clerks (C1, C2, …).
         </p>
       )}
-      <p>Or open a story, played to its end:</p>
+      <p>Or open a lesson, played to its end:</p>
       <div className="compare-stories">
         {LESSONS.map(({ id, title }) => (
           <button

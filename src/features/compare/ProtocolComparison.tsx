@@ -20,9 +20,10 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
   return (
     <div className="compare">
       <p>
-        The same calls at the same times, the same faults, weather and seed, up to {formatMs(now)}.
-        Without a leader every command pays for phase 1, and servers that propose at the same time
-        for it again; a leader pays once for all slots, until another takes the lead away.
+        The same calls at the same times, the same faults, network conditions and seed, up to{' '}
+        {formatMs(now)}. Without a leader every command pays for phase 1, and servers that propose
+        at the same time for it again; a leader pays once for all slots, until another takes the
+        lead away.
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: on a phone it scrolls sideways */}
       <section className="compare-scroll" aria-label="Comparison" tabIndex={0}>

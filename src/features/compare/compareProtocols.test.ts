@@ -25,13 +25,13 @@ const [LIBRARY, WAITS, PAUSES, RETRIES] = COMPARED_VARIANTS as [
   ComparedVariant,
 ];
 
-function played(told: Scenario): Branch {
-  const branch = createBranch(createRun(told, true));
+function played(source: Scenario): Branch {
+  const branch = createBranch(createRun(source, true));
   while (!branch.run.isFinished(branch.snapshot) && branch.forward());
   return branch;
 }
 
-function courseOf({ run, snapshot, ...branch }: Branch): ComparisonInput {
+function toComparisonInput({ run, snapshot, ...branch }: Branch): ComparisonInput {
   return { scenario: run.scenario, actions: branch.externalEvents(), until: snapshot.world.now };
 }
 
@@ -51,7 +51,7 @@ describe('the same protocol variant gives the same run', () => {
     const { trace, snapshot, eventIndex, run } = branch;
     const same = COMPARED_VARIANTS.filter((one) => usesVariant(run.scenario.cluster, one));
     expect(same).toHaveLength(1);
-    expect(runVariantToEnd(courseOf(branch), same[0] as ComparedVariant)).toEqual({
+    expect(runVariantToEnd(toComparisonInput(branch), same[0] as ComparedVariant)).toEqual({
       variant: same[0],
       ...getRunStatistics(trace, snapshot, eventIndex, snapshot.world.now),
       skippedActions: 0,
@@ -61,9 +61,9 @@ describe('the same protocol variant gives the same run', () => {
 });
 
 describe('the scenarios from the lecture slides', () => {
-  const course = courseOf(played(getBundledScenarios('multi').load('duel-backoff.json')));
+  const input = toComparisonInput(played(getBundledScenarios('multi').load('duel-backoff.json')));
   const [library, waits, pauses, retries] = COMPARED_VARIANTS.map((one) =>
-    runVariantToEnd(course, one),
+    runVariantToEnd(input, one),
   ) as [ComparisonResult, ComparisonResult, ComparisonResult, ComparisonResult];
 
   test('a duel: waiting needs the fewest phase 1 runs, backing off needs more, and retrying never ends', () => {
@@ -81,7 +81,9 @@ describe('the scenarios from the lecture slides', () => {
   });
 
   test('the stable leader: a command costs less than without a leader', () => {
-    const stable = courseOf(played(getBundledScenarios('multi').load('stable-leader.json')));
+    const stable = toComparisonInput(
+      played(getBundledScenarios('multi').load('stable-leader.json')),
+    );
     const cost = (one: ComparedVariant) =>
       messagesPerCommand(runVariantToEnd(stable, one).counters) ?? 0;
     expect(cost(WAITS)).toBeGreaterThan(0);
@@ -99,23 +101,29 @@ describe('actions that are carried over', () => {
   const branch = played(scenario([...script, { run: 1500 }], cluster));
 
   test('the same calls at the same times', () => {
-    const acts = branch.externalEvents();
-    expect(acts.map(({ type, at }) => `${type} ${at / 1000}`)).toEqual([
+    const externalEvents = branch.externalEvents();
+    expect(externalEvents.map(({ type, at }) => `${type} ${at / 1000}`)).toEqual([
       'call 0',
       'call 40',
       'crash 60',
       'call 300',
     ]);
     for (const one of COMPARED_VARIANTS) {
-      expect(runVariantToEnd(courseOf(branch), one)).toMatchObject({ calls: 3, skippedActions: 0 });
+      expect(runVariantToEnd(toComparisonInput(branch), one)).toMatchObject({
+        calls: 3,
+        skippedActions: 0,
+      });
     }
     for (const one of [LIBRARY, WAITS, PAUSES])
-      expect(runVariantToEnd(courseOf(branch), one).answered).toBe(3);
+      expect(runVariantToEnd(toComparisonInput(branch), one).answered).toBe(3);
   });
 
   test('with a leader, a client asks all servers, whichever ones it knew in basic Paxos', () => {
-    const told = scenario([call('C1', 0, ['S2']), { run: 900 }], cluster);
-    expect(runVariantToEnd(courseOf(played(told)), WAITS)).toMatchObject({ calls: 1, answered: 1 });
+    const source = scenario([call('C1', 0, ['S2']), { run: 900 }], cluster);
+    expect(runVariantToEnd(toComparisonInput(played(source)), WAITS)).toMatchObject({
+      calls: 1,
+      answered: 1,
+    });
   });
 
   test('workloads, faults and network conditions', () => {
@@ -123,14 +131,14 @@ describe('actions that are carried over', () => {
     const calls = ['a', 'b', 'c'].map((key) => {
       return { op: 'put', key, value: '1', servers: [1, 2, 3], pauseMs: 20 } as const;
     });
-    const acts: ClusterEvent[] = [
+    const externalEvents: ClusterEvent[] = [
       { at: 1000, type: 'call', node: 101, request: { type: 'workload', calls } },
       { at: 2000, type: 'weather', weather: { ...snapshot.world.weather, delay: [50, 60] } },
       { at: 3000, type: 'partition', groups: [[1], [2, 3]] },
     ];
-    const course = { scenario: run.scenario, actions: acts, until: inMs(3000) };
+    const input = { scenario: run.scenario, actions: externalEvents, until: inMs(3000) };
     for (const one of COMPARED_VARIANTS) {
-      const { calls: made, answered, skippedActions, longestWait } = runVariantToEnd(course, one);
+      const { calls: made, answered, skippedActions, longestWait } = runVariantToEnd(input, one);
       expect([made, answered, skippedActions]).toEqual([3, one === RETRIES ? answered : 3, 0]);
       expect(longestWait).toBeGreaterThan(100_000);
     }
@@ -138,17 +146,17 @@ describe('actions that are carried over', () => {
 
   test('queued calls count as requested', () => {
     const many = Array.from({ length: 9 }, (_, i) => call('C1', 10 * i));
-    const course = courseOf(played(scenario([...many, { run: 40 }], cluster)));
-    for (const one of COMPARED_VARIANTS) expect(runVariantToEnd(course, one).calls).toBe(9);
+    const input = toComparisonInput(played(scenario([...many, { run: 40 }], cluster)));
+    for (const one of COMPARED_VARIANTS) expect(runVariantToEnd(input, one).calls).toBe(9);
   });
 
   test('manually fired timers go to the servers that have them', () => {
-    const { actions, ...course } = courseOf(
+    const { actions, ...input } = toComparisonInput(
       played(getBundledScenarios('multi').load('duel-wait.json')),
     );
     expect(actions.filter(({ type }) => type === 'fire')).toHaveLength(4);
     const leftOut = COMPARED_VARIANTS.map(
-      (one) => runVariantToEnd({ actions, ...course }, one).skippedActions,
+      (one) => runVariantToEnd({ actions, ...input }, one).skippedActions,
     );
     expect(leftOut).toEqual([4, 0, 0, 0, 4]);
   });
@@ -156,8 +164,8 @@ describe('actions that are carried over', () => {
 
 describe('actions that are omitted and counted', () => {
   test('actions on single messages, and calls specific to one protocol', () => {
-    const told = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }]);
-    const branch = played(told);
+    const source = scenario([{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }]);
+    const branch = played(source);
     branch.seek(1);
     const envelope = branch.snapshot.world.wires[0]?.id ?? 0;
     const at = branch.snapshot.world.now;
@@ -165,26 +173,26 @@ describe('actions that are omitted and counted', () => {
     branch.apply({ type: 'drop', wire: envelope, at });
     branch.apply({ type: 'call', node: 1, request: { type: 'done', seq: 0 }, at });
     for (const one of COMPARED_VARIANTS)
-      expect(runVariantToEnd(courseOf(branch), one).skippedActions).toBe(4);
+      expect(runVariantToEnd(toComparisonInput(branch), one).skippedActions).toBe(4);
   });
 
   test('manual deliveries, because messages arrive automatically in a comparison', () => {
-    const course = courseOf(
+    const input = toComparisonInput(
       played(getBundledScenarios('dslabs').load('d27-singleton-six-steps.json')),
     );
-    const byHand = course.actions.filter(({ type }) => type === 'deliver').length;
+    const byHand = input.actions.filter(({ type }) => type === 'deliver').length;
     expect(byHand).toBeGreaterThan(0);
-    const compared = runVariantToEnd({ ...course, until: inMs(500) }, LIBRARY);
+    const compared = runVariantToEnd({ ...input, until: inMs(500) }, LIBRARY);
     expect(compared.skippedActions).toBe(byHand);
     expect(compared.answered).toBe(compared.calls);
   });
 });
 
 describe('the user actions of a branch', () => {
-  const told = getBundledScenarios('multi').load('stable-leader.json');
+  const source = getBundledScenarios('multi').load('stable-leader.json');
 
   test('are those on the current path, up to the cursor', () => {
-    const branch = played(told);
+    const branch = played(source);
     const before = branch.externalEvents();
     expect(before.map(({ type }) => type)).toEqual([
       ...['fire', 'fire', 'call', 'call', 'call', 'call', 'cut', 'cut', 'call'],
@@ -206,45 +214,45 @@ describe('the user actions of a branch', () => {
   });
 
   test('are the only part of the branch that a comparison depends on', () => {
-    const one = played(told);
-    const other = played(told);
+    const one = played(source);
+    const other = played(source);
     other.seek(30);
     other.apply({ type: 'crash', node: 3, at: other.snapshot.world.now });
     for (let i = 0; i < 10; i++) other.forward();
     const path = other.path();
     other.seek(30);
-    const [short, ahead] = [courseOf(other), path.length - 1];
+    const [short, ahead] = [toComparisonInput(other), path.length - 1];
     expect(ahead).toBeGreaterThan(30);
     one.seek(30);
-    for (const way of COMPARED_VARIANTS) {
-      const compared = runVariantToEnd(courseOf(one), way);
-      expect(runVariantToEnd(short, way)).toEqual(compared);
-      expect(runVariantToEnd(short, way)).toEqual(compared);
+    for (const variant of COMPARED_VARIANTS) {
+      const compared = runVariantToEnd(toComparisonInput(one), variant);
+      expect(runVariantToEnd(short, variant)).toEqual(compared);
+      expect(runVariantToEnd(short, variant)).toEqual(compared);
     }
   });
 });
 
 describe('the computation', () => {
-  const course = courseOf(played(getBundledScenarios('multi').load('duel-retry.json')));
+  const input = toComparisonInput(played(getBundledScenarios('multi').load('duel-retry.json')));
 
   test('gives the same result in small chunks', () => {
     for (const one of COMPARED_VARIANTS) {
-      const contest = startVariantRun(course, one);
+      const contest = startVariantRun(input, one);
       let portions = 0;
       for (let compared: ComparisonResult | null = null; !compared; portions++) {
         compared = contest.advance(7);
-        if (compared) expect(compared).toEqual(runVariantToEnd(course, one));
+        if (compared) expect(compared).toEqual(runVariantToEnd(input, one));
       }
       expect(portions).toBeGreaterThan(3);
     }
   });
 
   test('is bounded, and reports how far it got', () => {
-    const cut = startVariantRun(course, RETRIES, 100).advance(1000);
-    expect(cut?.until).toBeLessThan(course.until);
+    const cut = startVariantRun(input, RETRIES, 100).advance(1000);
+    expect(cut?.until).toBeLessThan(input.until);
     const { until, calls, longestWait } = cut as ComparisonResult;
     expect(calls).toBe(2);
     expect(longestWait).toBeLessThanOrEqual(until);
-    expect(runVariantToEnd(course, PAUSES).until).toBe(course.until);
+    expect(runVariantToEnd(input, PAUSES).until).toBe(input.until);
   });
 });

@@ -146,9 +146,9 @@ export function startVariantRun(
     world = after;
   }
 
-  function attempt(act: ClusterEvent): void {
+  function attempt(action: ClusterEvent): void {
     const translated = translateEventToProtocol(
-      act,
+      action,
       scenario.cluster.protocol,
       cluster.protocol,
       servers,
@@ -158,15 +158,15 @@ export function startVariantRun(
 
   /** Applies the next due event or the next action. Returns false at the end. */
   function advance(): boolean {
-    const act = actions[nextActionIndex];
+    const action = actions[nextActionIndex];
     const due = kernel.next(world);
-    if (due && (act ? due.at < act.at : due.at <= until)) {
+    if (due && (action ? due.at < action.at : due.at <= until)) {
       applyEvent(due);
       return true;
     }
-    if (!act) return false;
+    if (!action) return false;
     nextActionIndex++;
-    attempt(act);
+    attempt(action);
     return true;
   }
 

@@ -11,7 +11,7 @@ export function LessonEditor() {
   useStepByEvents();
   useLoadAllSlides();
   return (
-    <section className="write" aria-label="Story">
+    <section className="write" aria-label="Lesson">
       <SlideEditor draft={draft} />
       <LessonOutline draft={draft} />
     </section>

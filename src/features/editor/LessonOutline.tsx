@@ -15,21 +15,21 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
   return (
     <div className="write-story">
       <div className="write-head">
-        <h2>Story</h2>
+        <h2>Lesson</h2>
         <CommandButton command="stop-writing" className="button-plain">
           <X size={16} aria-hidden="true" />
         </CommandButton>
       </div>
       <input
         className="write-title"
-        aria-label="Title of the story"
+        aria-label="Title of the lesson"
         maxLength={MAX_TITLE_LENGTH}
         value={title}
         onChange={({ target }) => setHeading({ title: target.value })}
       />
       <textarea
         className="write-summary"
-        aria-label="Summary of the story"
+        aria-label="Summary of the lesson"
         placeholder="What it shows, in a sentence"
         rows={2}
         maxLength={MAX_TEXT_LENGTH}
@@ -43,12 +43,12 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
           <li>Click what your words speak of.</li>
         </ol>
       )}
-      <ol className="write-beats" aria-label="Beats of the story">
+      <ol className="write-beats" aria-label="Slides of the lesson">
         {lesson.map((slide, i) => (
           <li key={`${slide.eventIndex} ${slide.order}`}>
             <button
               type="button"
-              aria-label={`Beat ${i + 1}, event ${slide.eventIndex}: ${slide.text || 'no words yet'}`}
+              aria-label={`Slide ${i + 1}, event ${slide.eventIndex}: ${slide.text || 'no words yet'}`}
               aria-current={isSameSlidePosition(slide, currentSlide) ? 'step' : undefined}
               onClick={({ currentTarget }) => {
                 goTo(slide);
@@ -64,7 +64,7 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
       </ol>
       {deleted && (
         <p className="write-deleted" role="status">
-          The beat is deleted.
+          The slide is deleted.
           <button type="button" className="button" onClick={() => restore(deleted)}>
             Put it back
           </button>
@@ -108,7 +108,7 @@ function LessonShareActions({ isEmpty }: { readonly isEmpty: boolean }) {
       <button
         type="button"
         className="button button-primary"
-        title="On the stage, from this moment on"
+        title="In the presentation, from this moment on"
         disabled={isEmpty}
         onClick={() => session.layout.setState({ view: 'stage' })}
       >
@@ -129,7 +129,7 @@ function LessonShareActions({ isEmpty }: { readonly isEmpty: boolean }) {
         <input
           ref={field}
           className="write-link mono"
-          aria-label="Link to the story"
+          aria-label="Link to the lesson"
           readOnly
           value={link}
           onFocus={({ target }) => target.select()}

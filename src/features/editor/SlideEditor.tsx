@@ -128,7 +128,7 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
         type="button"
         className="button"
         aria-label="Earlier"
-        title="This beat comes earlier"
+        title="This slide comes earlier"
         disabled={!isSaved}
         onClick={() => move(slide, -1)}
       >
@@ -138,7 +138,7 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
         type="button"
         className="button"
         aria-label="Later"
-        title="This beat comes later"
+        title="This slide comes later"
         disabled={!isSaved}
         onClick={() => move(slide, 1)}
       >
@@ -147,8 +147,8 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
       <button
         type="button"
         className="button"
-        aria-label="Another beat"
-        title="Another beat at this moment"
+        aria-label="Another slide"
+        title="Another slide at this moment"
         disabled={!isSaved}
         onClick={add}
       >
@@ -157,8 +157,8 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
       <button
         type="button"
         className="button"
-        aria-label="Delete beat"
-        title="Delete this beat"
+        aria-label="Delete slide"
+        title="Delete this slide"
         disabled={!isSaved}
         onClick={() => erase(slide)}
       >
@@ -173,17 +173,17 @@ function SlidePreview({ draft }: { readonly draft: ReturnType<typeof useLessonDr
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
   const focus = useSession((state) => state.focus);
-  const spotlight = useMemo(
+  const slideHighlight = useMemo(
     () => resolveSlideHighlight(snapshot, slide.point ?? null),
     [snapshot, slide.point],
   );
   const hasLog = lessonShowsLog(lesson, scenario);
-  const seq = spotlight?.seq ?? focus;
+  const seq = slideHighlight?.seq ?? focus;
   return (
     <ClickActionsContext value={useHighlightToggles(draft)}>
       <div className="st-regions write-picture" data-log={hasLog}>
-        <PresentationCluster spotlight={spotlight} seq={seq} />
-        {hasLog && <PresentationLog seq={seq} spotlight={spotlight} />}
+        <PresentationCluster spotlight={slideHighlight} seq={seq} />
+        {hasLog && <PresentationLog seq={seq} spotlight={slideHighlight} />}
       </div>
     </ClickActionsContext>
   );

@@ -8,16 +8,16 @@ import { createEmptySlide, setDraftSlide } from './editDraft';
 async function written(address = 'scenario=multi/hole-takeover') {
   const page = await openTestPage(address);
   const { session } = page;
-  const say = (eventIndex: number, text: string, more: object = {}) =>
+  const addSlide = (eventIndex: number, text: string, more: object = {}) =>
     session.draft.setState((draft) => {
-      const told = session.record.getCaptionedBranch();
-      return setDraftSlide(draft, told, {
-        ...createEmptySlide(getDraftSlides(draft, told), eventIndex),
+      const captioned = session.record.getCaptionedBranch();
+      return setDraftSlide(draft, captioned, {
+        ...createEmptySlide(getDraftSlides(draft, captioned), eventIndex),
         text,
         ...more,
       });
     }, true);
-  return { ...page, say };
+  return { ...page, say: addSlide };
 }
 
 const slides = (session: Awaited<ReturnType<typeof written>>['session']) =>
@@ -27,11 +27,11 @@ const slides = (session: Awaited<ReturnType<typeof written>>['session']) =>
 
 describe('a lesson written in the editor', () => {
   test('is saved to a file with the same events, captions and highlights', async () => {
-    const { session, say } = await written('scenario=opening');
+    const { session, say: addSlide } = await written('scenario=opening');
     for (let i = 0; i < 5; i++) session.playback.step();
     session.actions.perform({ type: 'crash', node: 3 }, 'S3 crashes');
-    say(4, 'Here', { point: [{ server: 'S2' }] });
-    say(6, 'S3 is gone');
+    addSlide(4, 'Here', { point: [{ server: 'S2' }] });
+    addSlide(6, 'S3 is gone');
     const wanted = getDraftSlides(session.draft.getState(), session.record.getCaptionedBranch());
     const { text, refused } = await recordDraftAsLesson(session, session.draft.getState());
     expect(refused).toBeNull();
@@ -47,7 +47,7 @@ describe('a lesson written in the editor', () => {
   });
 
   test('opens at its first slide, even if events precede it', async () => {
-    const { session, say, state } = await written('scenario=opening');
+    const { session, say: addSlide, state } = await written('scenario=opening');
     for (const slide of session.record.getCaptionedBranch().beats)
       session.draft.setState((draft) =>
         setDraftSlide(draft, session.record.getCaptionedBranch(), { ...slide, text: '' }),
@@ -57,7 +57,7 @@ describe('a lesson written in the editor', () => {
       session.draft.setState((draft) =>
         setDraftSlide(draft, session.record.getCaptionedBranch(), { ...slide, text: '' }),
       );
-    say(3, 'It begins');
+    addSlide(3, 'It begins');
     const { text } = await recordDraftAsLesson(session, session.draft.getState());
     await session.scenarios.openText(text);
     expect(state()).toMatchObject({
@@ -67,10 +67,10 @@ describe('a lesson written in the editor', () => {
   });
 
   test('is shared by link at the same snapshot', async () => {
-    const { session, say } = await written();
+    const { session, say: addSlide } = await written();
     session.lesson.goToSlide(3);
     const { eventIndex } = session.store.getState();
-    say(eventIndex, 'A word of mine');
+    addSlide(eventIndex, 'A word of mine');
     const shared = await session.sharing.share();
     expect(shared.ok).toBe(true);
     const other = await openTestPage('scenario=opening');
@@ -81,10 +81,10 @@ describe('a lesson written in the editor', () => {
   });
 
   test('plays in the presentation', async () => {
-    const { session, say, state } = await written();
+    const { session, say: addSlide, state } = await written();
     session.lesson.goToSlide(1);
     const { eventIndex } = state();
-    say(eventIndex, 'A word of mine');
+    addSlide(eventIndex, 'A word of mine');
     session.layout.setState({ view: 'stage' });
     await expect.poll(() => state().scenarioId).toBeNull();
     expect(state()).toMatchObject({
@@ -95,8 +95,8 @@ describe('a lesson written in the editor', () => {
   });
 
   test('reports why no link can be created', async () => {
-    const { session, say } = await written();
-    say(0, 'x'.repeat(10_001));
+    const { session, say: addSlide } = await written();
+    addSlide(0, 'x'.repeat(10_001));
     expect(await encodeDraftLessonLink(session, session.draft.getState())).toMatchObject({
       ok: false,
     });

@@ -53,12 +53,12 @@ export async function encodeDraftLessonLink(
   const { selection } = session.store.getState();
   const { scenario, ending, refused } = await recordDraftAsLesson(session, draft);
   if (refused) return { ok: false, ...refused };
-  const course = { deviations: [], length: ending.eventIndex };
-  const there = Math.min(cursor, course.length);
-  const played = replayRunPath(createRun(scenario, true), { ...course, length: there });
+  const runPath = { deviations: [], length: ending.eventIndex };
+  const there = Math.min(cursor, runPath.length);
+  const played = replayRunPath(createRun(scenario, true), { ...runPath, length: there });
   const { snapshot } = await runInChunks(played);
   return encodeSharedRun(
-    { scenario, origin: null, course, cursor: there, snapshot, selection },
+    { scenario, origin: null, course: runPath, cursor: there, snapshot, selection },
     selectionTargetSchema,
   );
 }
@@ -83,10 +83,10 @@ export async function presentDraft(session: Session, draft: LessonDraft | null):
   const { scenario, ending, refused } = await recordDraftAsLesson(session, draft);
   // Something else was opened meanwhile.
   if (session.record.getCaptionedBranch().run !== captions.run) return;
-  const course = { deviations: [], length: ending.eventIndex };
+  const runPath = { deviations: [], length: ending.eventIndex };
   const there = Math.min(eventIndex, ending.eventIndex);
   const stopped = refused
     ? refused.reason
-    : await session.openRunPath(scenario, null, course, there, null);
-  if (stopped) session.notices.showToast(`The story cannot be told whole: ${stopped}.`);
+    : await session.openRunPath(scenario, null, runPath, there, null);
+  if (stopped) session.notices.showToast(`The lesson cannot be presented in full: ${stopped}.`);
 }

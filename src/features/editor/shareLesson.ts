@@ -21,7 +21,7 @@ export async function copyLessonLink(
   const [first] = getDraftSlides(draft, session.record.getCaptionedBranch());
   const encoded = await encodeDraftLessonLink(session, draft, first?.eventIndex ?? 0);
   if (!encoded.ok)
-    return { link: null, status: `There is no link to this story: ${encoded.reason}` };
+    return { link: null, status: `There is no link to this lesson: ${encoded.reason}` };
   const link = getPageUrl(createRunHash(encoded.text, 'stage'));
   const isCopied = await copyText(link, null);
   return {

@@ -31,7 +31,7 @@ export function InFlightList() {
   }
 
   return (
-    <ul ref={list} className="under-way" tabIndex={-1} aria-label="Messages under way">
+    <ul ref={list} className="under-way" tabIndex={-1} aria-label="Messages in flight">
       {envelopes.map((envelope) => (
         <InFlightRow
           key={envelope.id}
@@ -41,7 +41,7 @@ export function InFlightList() {
         />
       ))}
       {envelopes.length === 0 && hidden === 0 && (
-        <li className="events-empty">No message is under way.</li>
+        <li className="events-empty">No message is in flight.</li>
       )}
       {hidden > 0 && (
         <li className="events-empty">

@@ -1,8 +1,8 @@
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import type { Scope } from '../../scenario/explore/scope';
+import type { SearchScopeSummary } from '../../scenario/explore/scope';
 
 /** The starting point, bounds and assumptions of a verdict. */
-export function SearchScope({ scope }: { scope: Scope }) {
+export function SearchScope({ scope }: { scope: SearchScopeSummary }) {
   const text = usePhraseFormatter();
   return (
     <dl className="explore-scope">

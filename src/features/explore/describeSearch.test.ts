@@ -212,5 +212,5 @@ describe('search scope', () => {
       ['x', 'y'].map((value) => ({ call: { clerk: 'C1', op: 'put', key: 'k', value } })),
       { clerks: 1 },
     ],
-  ])('%s', (words, script, cluster) => expect(covered(script, cluster)).toBe(words));
+  ])('%s', (expected, script, cluster) => expect(covered(script, cluster)).toBe(expected));
 });

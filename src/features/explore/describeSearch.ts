@@ -1,13 +1,17 @@
 import { SAFETY_PROPERTIES } from '../../check/properties/all';
 import { propertyHasName } from '../../check/properties/lookup';
 import type { Violation } from '../../check/properties/property';
-import { type PhraseOrString, renderPhrase, say, toPhrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, renderPhrase, toPhrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { getInspector } from '../../protocols/inspectors';
 import { findBug } from '../../scenario/bugCatalogue';
 import { getProofSizeWarning, type ProofClusterSize } from '../../scenario/explore/proofs';
-import { describeCaveats, notReproducible, plural } from '../../scenario/explore/scope';
+import {
+  describeCaveats,
+  describeUnsearchableEvent,
+  formatCountOrNone,
+} from '../../scenario/explore/scope';
 import { foundNoTransitions, isSearchableEvent } from '../../scenario/explore/startingPoints';
 import type { SearchProgress, SearchResult } from '../../scenario/explore/types';
 import { formatQuotedBugTitles } from '../../session/selectors/bugLabels';
@@ -37,15 +41,15 @@ export function summarizeSearchResult(
   vocabulary: VocabularyName = 'papers',
 ): SearchSummary | null {
   const { priorViolation, bounds } = query;
-  const said = priorViolation
+  const phrases = priorViolation
     ? alreadyBroken(priorViolation)
     : result && getSummaryPhrases(result, query);
-  if (!said) return null;
+  if (!phrases) return null;
   const caveats = result ? describeCaveats(result, bounds) : [];
   return {
-    tone: said.tone,
-    headline: renderPhrase(said.headline, vocabulary),
-    detail: [renderPhrase(said.detail, vocabulary), ...caveats].join(' '),
+    tone: phrases.tone,
+    headline: renderPhrase(phrases.headline, vocabulary),
+    detail: [renderPhrase(phrases.detail, vocabulary), ...caveats].join(' '),
   };
 }
 
@@ -53,7 +57,7 @@ function alreadyBroken({ property, step }: Violation): SummaryPhrases {
   return {
     tone: 'bad',
     headline: 'Safety is already broken.',
-    detail: say`Nothing was searched. Event ${step} violates ${property}: “${describeProperty(property)}”`,
+    detail: phrase`Nothing was searched. Event ${step} violates ${property}: “${describeProperty(property)}”`,
   };
 }
 
@@ -63,14 +67,14 @@ function getSummaryPhrases(result: SearchResult, query: SearchQuery): SummaryPhr
       tone: 'open',
       headline: `Nothing can happen from ${query.from}: nothing was tried.`,
       detail:
-        'No message is under way there that would change anything, and these limits allow nothing else. This proves nothing.',
+        'No message is in flight there that would change anything, and these limits allow nothing else. This proves nothing.',
     };
   switch (result.verdict) {
     case 'violation':
       return {
         tone: 'bad',
         headline: `Broken in ${steps(result)}${result.earlyExpiry ? ', with a wrong clock' : ''}.`,
-        detail: say`${describeViolation(result)} ${describeRunLength(result)}`,
+        detail: phrase`${describeViolation(result)} ${describeRunLength(result)}`,
       };
     case 'goal':
       return {
@@ -99,13 +103,13 @@ function describeStateSpace(
       : `with at most ${formatCount(crashes)} ${crashes === 1 ? 'crash' : 'crashes'}`;
   const reach =
     kind === 'prove' && size
-      ? `that can be reached with ${size.acceptors} acceptors and ${plural(size.proposers, 'proposer')}`
+      ? `that can be reached with ${size.acceptors} acceptors and ${formatCountOrNone(size.proposers, 'proposer')}`
       : `that ${covers} can reach from ${from}`;
   return `${all} ${reach}, ${faults} and within the bounds and assumptions below`;
 }
 
 function describeViolation({ violated = '' }: SearchResult): PhraseOrString {
-  return say`No longer true: “${describeProperty(violated)}” (${violated})`;
+  return phrase`No longer true: “${describeProperty(violated)}” (${violated})`;
 }
 
 const steps = ({ run = [] }: Pick<SearchResult, 'run'>): string =>
@@ -124,13 +128,13 @@ const quoted = ({ protocol, broken }: SearchQuery): PhraseOrString =>
 function summarizeNoEffect(result: SearchResult, query: SearchQuery): SummaryPhrases {
   return {
     tone: 'open',
-    headline: say`${quoted(query)} made no difference from ${query.from} on.`,
-    detail: say`In ${describeStateSpace(result, query)}, every server did what the right rules say: no proof of what the wrong one does.`,
+    headline: phrase`${quoted(query)} made no difference from ${query.from} on.`,
+    detail: phrase`In ${describeStateSpace(result, query)}, every server did what the right rules say: no proof of what the wrong one does.`,
   };
 }
 
 const noEffectNote = ({ asIfRight }: SearchResult, query: SearchQuery): PhraseOrString =>
-  asIfRight ? say` ${quoted(query)} made no difference.` : '';
+  asIfRight ? phrase` ${quoted(query)} made no difference.` : '';
 
 /** Triggering a bug may need more than the bounds allowed. */
 function describeUntriggeredBugs(query: SearchQuery): PhraseOrString {
@@ -141,7 +145,7 @@ function describeUntriggeredBugs(query: SearchQuery): PhraseOrString {
   const why = isUnsafe
     ? 'A violation needs another starting point or wider bounds.'
     : 'That makes the cluster slow or stuck, and breaks no safety property.';
-  return say` This although ${rules} wrong on purpose: ${quoted(query)}. ${why}`;
+  return phrase` This although ${rules} wrong on purpose: ${quoted(query)}. ${why}`;
 }
 
 function summarizeSafe(result: SearchResult, query: SearchQuery): SummaryPhrases {
@@ -153,15 +157,15 @@ function summarizeSafe(result: SearchResult, query: SearchQuery): SummaryPhrases
   return {
     tone: 'proof',
     headline,
-    detail: say`${isPruned ? 'Nothing was left out but what lies beyond the states that it was not to go on from' : 'Nothing was left out'}: a proof for this starting point, these bounds and these assumptions only.${describeUntriggeredBugs(query)}`,
+    detail: phrase`${isPruned ? 'Nothing was left out but what lies beyond the states that it was not to go on from' : 'Nothing was left out'}: a proof for this starting point, these bounds and these assumptions only.${describeUntriggeredBugs(query)}`,
   };
 }
 
 function summarizeUnreachable(result: SearchResult, query: SearchQuery): SummaryPhrases {
   return {
     tone: 'proof',
-    headline: say`It never comes to that in ${describeStateSpace(result, query)}.`,
-    detail: say`Another starting point or wider bounds may still lead there.${noEffectNote(result, query)}`,
+    headline: phrase`It never comes to that in ${describeStateSpace(result, query)}.`,
+    detail: phrase`Another starting point or wider bounds may still lead there.${noEffectNote(result, query)}`,
   };
 }
 
@@ -172,8 +176,8 @@ function summarizeInconclusive(result: SearchResult, query: SearchQuery): Summar
   const by = result.boundedBy ? `Stopped by ${result.boundedBy}` : 'Stopped before the end';
   return {
     tone: 'open',
-    headline: say`${what} in ${formatCount(result.states)} states, up to ${result.depth} steps deep.`,
-    detail: say`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may come to an end.${noEffectNote(result, query)}`,
+    headline: phrase`${what} in ${formatCount(result.states)} states, up to ${result.depth} steps deep.`,
+    detail: phrase`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may come to an end.${noEffectNote(result, query)}`,
   };
 }
 
@@ -182,7 +186,7 @@ export function formatSearchStats(
   { states, transitions, depth, seconds }: SearchProgress,
   from: string,
 ): string {
-  const tried = `${plural(states, 'state')}, ${formatCount(transitions)} steps tried`;
+  const tried = `${formatCountOrNone(states, 'state')}, ${formatCount(transitions)} steps tried`;
   return `Searched from ${from}: ${tried}, ${formatCount(depth)} steps deep, ${seconds.toFixed(1)}\u00a0s.`;
 }
 
@@ -209,15 +213,15 @@ export function describeAlternativeSearch(
 ): { readonly why: PhraseOrString; readonly verb: string } {
   if (alternative.kind === 'story') {
     return {
-      why: say`${formatQuotedBugTitles(protocol, [alternative.rule])} has a story that ends with what it breaks.`,
-      verb: 'Search in its story',
+      why: phrase`${formatQuotedBugTitles(protocol, [alternative.rule])} has a lesson that ends with what it breaks.`,
+      verb: 'Search in its lesson',
     };
   }
   const { label } = alternative.start;
   if (alternative.kind === 'beforeBreak') {
     const caveat =
       priorViolation && !isSearchableEvent(priorViolation.event)
-        ? ` ${notReproducible(priorViolation.step)}`
+        ? ` ${describeUnsearchableEvent(priorViolation.step)}`
         : '';
     return {
       why: `A search from ${label} looks for the shortest run that violates ${alternative.property}.${caveat}`,
@@ -232,8 +236,8 @@ export function getFoundBranchName(
   { verdict, violated = '' }: SearchResult,
   { goal }: SearchQuery,
 ): PhraseOrString {
-  if (verdict === 'violation') return say`Counterexample: ${describeProperty(violated)}`;
-  return say`Found: ${goal ?? ''}`;
+  if (verdict === 'violation') return phrase`Counterexample: ${describeProperty(violated)}`;
+  return phrase`Found: ${goal ?? ''}`;
 }
 
 /** The notice shown when a found run is opened. */

@@ -23,9 +23,9 @@ const NO_LESSONS: BugLessons = { hasLesson: () => false, open: async () => {} };
 
 function lab(file = DUEL, lessons = NO_LESSONS) {
   const made = createTestSession(file);
-  const hand = createFakeExplorer();
-  const exploring = createExploreController(made.session, hand.explorer, lessons);
-  return { ...made, hand, exploring, told: () => exploring.store.getState() };
+  const fakeExplorer = createFakeExplorer();
+  const exploring = createExploreController(made.session, fakeExplorer.explorer, lessons);
+  return { ...made, hand: fakeExplorer, exploring, told: () => exploring.store.getState() };
 }
 
 /** An action that is possible at this snapshot. */
@@ -33,11 +33,11 @@ const dropOf = (envelope: number, at = 0): ClusterEvent => ({ type: 'drop', wire
 
 describe('exploring', () => {
   test('searches with the form’s values, from the cursor', () => {
-    const { session, state, exploring, hand, told } = lab();
+    const { session, state, exploring, hand: fakeExplorer, told } = lab();
     session.playback.step();
     exploring.choose({ bounds: { ...told().choices.bounds, timeouts: '3', depth: '12' } });
     exploring.explore();
-    const { request } = hand.latest();
+    const { request } = fakeExplorer.latest();
     expect(request.snapshot).toBe(state().snapshot);
     expect(request.scenario).toBe(state().scenario);
     expect(request.bounds).toMatchObject({ timeouts: 3, depth: 12, crashes: 0 });
@@ -47,21 +47,21 @@ describe('exploring', () => {
   });
 
   test('from the beginning starts after the script’s initial calls', () => {
-    const { exploring, hand } = lab();
+    const { exploring, hand: fakeExplorer } = lab();
     exploring.choose({ from: 'beginning' });
     exploring.explore();
-    const { world } = hand.latest().request.snapshot;
+    const { world } = fakeExplorer.latest().request.snapshot;
     expect(world.now).toBe(0);
     expect(world.wires.map(({ from }) => from)).toEqual(expect.arrayContaining([1, 2]));
   });
 
   test('the currently enabled bugs are also enabled at the beginning', () => {
-    const { session, state, exploring, hand } = lab();
+    const { session, state, exploring, hand: fakeExplorer } = lab();
     session.playback.step();
     session.actions.perform({ type: 'rules', broken: ['no-promise-check'] }, 'Wrong.');
     exploring.choose({ from: 'beginning' });
     exploring.explore();
-    const { request, listener } = hand.latest();
+    const { request, listener } = fakeExplorer.latest();
     expect(request.snapshot.world.broken).toEqual(['no-promise-check']);
     expect(request.snapshot.world.wires.map(({ from }) => from)).toEqual(
       expect.arrayContaining([1, 2]),
@@ -74,12 +74,12 @@ describe('exploring', () => {
   });
 
   test('a goal is a predefined or custom condition', () => {
-    const { exploring, hand, told } = lab();
+    const { exploring, hand: fakeExplorer, told } = lab();
     const { goal } = told().choices;
     exploring.choose({ aim: 'goal', goal: { ...goal, server: 'S3', value: 'y' } });
     exploring.choose({ prune: '{"leader":null}' });
     exploring.explore();
-    expect(hand.latest().request).toMatchObject({
+    expect(fakeExplorer.latest().request).toMatchObject({
       aim: {
         kind: 'goal',
         condition: { status: { peer: 'S3', seq: 0, is: 'decided', allowed: ['y'] } },
@@ -88,7 +88,10 @@ describe('exploring', () => {
     });
     exploring.choose({ goal: { ...goal, kind: 'differ' } });
     exploring.explore();
-    expect(hand.latest().request.aim).toEqual({ kind: 'violation', property: 'SD-agreement' });
+    expect(fakeExplorer.latest().request.aim).toEqual({
+      kind: 'violation',
+      property: 'SD-agreement',
+    });
   });
 
   test.each([
@@ -96,10 +99,10 @@ describe('exploring', () => {
     ['bounds', { timeouts: '' }, 'timeouts', /whole number/],
     ['bounds', { states: '1e99' }, 'states', /whole number/],
   ] as const)('invalid %s are rejected: %o', (_, change, field, reason) => {
-    const { exploring, hand, told } = lab();
+    const { exploring, hand: fakeExplorer, told } = lab();
     exploring.choose({ bounds: { ...told().choices.bounds, ...change } });
     exploring.explore();
-    expect(hand.asked).toHaveLength(0);
+    expect(fakeExplorer.asked).toHaveLength(0);
     expect(told()).toMatchObject({ status: 'idle', formError: { field } });
     expect(told().formError?.reason).toMatch(reason);
     exploring.choose({ shortest: false });
@@ -107,30 +110,30 @@ describe('exploring', () => {
   });
 
   test('an invalid condition is rejected with its location', () => {
-    const { exploring, hand, told } = lab();
+    const { exploring, hand: fakeExplorer, told } = lab();
     exploring.choose({ prune: '{"status":{"peer":"S7","seq":0,"is":"decided"}}' });
     exploring.explore();
-    expect(hand.asked).toHaveLength(0);
+    expect(fakeExplorer.asked).toHaveLength(0);
     expect(told().formError?.field).toBe('prune');
     expect(told().formError?.reason).toMatch(/^At \/status\/peer: /);
   });
 
   test('reports progress', () => {
-    const { exploring, hand, told } = lab();
+    const { exploring, hand: fakeExplorer, told } = lab();
     exploring.explore();
-    hand.latest().listener.progress(createSearchProgress({ states: 7 }));
+    fakeExplorer.latest().listener.progress(createSearchProgress({ states: 7 }));
     expect(told()).toMatchObject({ status: 'searching', progress: { states: 7 } });
     exploring.stop();
-    expect(hand.stops()).toBe(1);
+    expect(fakeExplorer.stops()).toBe(1);
   });
 
   test('a counterexample opens as a branch, with the cursor at its start and its steps described', () => {
-    const { session, state, exploring, hand, told } = lab();
+    const { session, state, exploring, hand: fakeExplorer, told } = lab();
     session.playback.step();
     session.playback.step();
     exploring.explore();
     const run = [dropOf(1), dropOf(2)];
-    hand
+    fakeExplorer
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(told().status).toBe('found');
@@ -150,13 +153,13 @@ describe('exploring', () => {
   });
 
   test('a result is not opened automatically if the user has moved, but can be requested', () => {
-    const { session, state, exploring, hand, told } = lab();
+    const { session, state, exploring, hand: fakeExplorer, told } = lab();
     session.playback.step();
     session.playback.step();
     exploring.explore();
     session.playback.step();
     const run = [dropOf(1), dropOf(2)];
-    hand
+    fakeExplorer
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(told()).toMatchObject({ status: 'found', shown: null });
@@ -166,48 +169,48 @@ describe('exploring', () => {
   });
 
   test('from the beginning, the setup events are before the cursor', () => {
-    const { state, exploring, hand } = lab();
+    const { state, exploring, hand: fakeExplorer } = lab();
     exploring.choose({ from: 'beginning' });
     exploring.explore();
     const run = [dropOf(1)];
-    hand
+    fakeExplorer
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(state()).toMatchObject({ eventIndex: 2, length: 3 });
   });
 
   test('a crashed search loses nothing, and the next one starts fresh', () => {
-    const { session, state, exploring, hand, told } = lab();
+    const { session, state, exploring, hand: fakeExplorer, told } = lab();
     session.playback.step();
     const before = state();
     exploring.explore();
-    hand.latest().listener.progress(createSearchProgress());
-    hand.latest().listener.failed('The worker is gone.');
+    fakeExplorer.latest().listener.progress(createSearchProgress());
+    fakeExplorer.latest().listener.failed('The worker is gone.');
     expect(told()).toMatchObject({ status: 'failed', failure: 'The worker is gone.' });
     expect(told().progress?.states).toBe(12_345);
     expect(state()).toBe(before);
     exploring.explore();
     expect(told()).toMatchObject({ status: 'searching', failure: null });
     // The old search is no longer listened to.
-    hand.asked[0]?.listener.failed('Again.');
+    fakeExplorer.asked[0]?.listener.failed('Again.');
     expect(told().status).toBe('searching');
   });
 
   test('another scenario ends the search, and forgets what it found', () => {
-    const { session, exploring, hand, told } = lab();
+    const { session, exploring, hand: fakeExplorer, told } = lab();
     exploring.explore();
     session.open(DUEL, 'again');
     session.open({ ...DUEL, title: 'Another' }, 'another');
-    expect(hand.stops()).toBe(1);
+    expect(fakeExplorer.stops()).toBe(1);
     expect(told()).toMatchObject({ status: 'idle', question: null });
-    hand.latest().listener.found(createSearchResult({ verdict: 'exhausted' }));
+    fakeExplorer.latest().listener.found(createSearchResult({ verdict: 'exhausted' }));
     expect(told().status).toBe('idle');
   });
 });
 
 describe('an uninformative search', () => {
   const NOTHING = { states: 1, transitions: 0 };
-  const BY_HAND = scenario(
+  const MANUAL_SCENARIO = scenario(
     [
       { start: { peer: 'S1', seq: 0, value: 'x' } },
       { start: { peer: 'S2', seq: 0, value: 'y' } },
@@ -218,44 +221,44 @@ describe('an uninformative search', () => {
   );
 
   test('is followed by small searches from other starting points, and the first informative one is offered', async () => {
-    const { exploring, hand, told, state } = lab(BY_HAND);
+    const { exploring, hand: fakeExplorer, told, state } = lab(MANUAL_SCENARIO);
     exploring.explore();
-    hand.latest().listener.found(createSearchResult(NOTHING));
+    fakeExplorer.latest().listener.found(createSearchResult(NOTHING));
     expect(told()).toMatchObject({ status: 'found', alternative: null });
-    const nearest = hand.latest().request;
+    const nearest = fakeExplorer.latest().request;
     expect(nearest.snapshot.world.wires).toHaveLength(4);
     expect(nearest.bounds.states).toBeLessThan(50_000);
-    hand.latest().listener.found(createSearchResult(NOTHING));
-    expect(hand.latest().request.snapshot.facts).not.toEqual(nearest.snapshot.facts);
-    hand.latest().listener.found(createSearchResult({ transitions: 7 }));
+    fakeExplorer.latest().listener.found(createSearchResult(NOTHING));
+    expect(fakeExplorer.latest().request.snapshot.facts).not.toEqual(nearest.snapshot.facts);
+    fakeExplorer.latest().listener.found(createSearchResult({ transitions: 7 }));
     expect(told().alternative).toMatchObject({ kind: 'start', start: { label: 'event 4' } });
     expect(state()).toMatchObject({ eventIndex: 0, length: 0 });
 
     await exploring.searchAlternative();
-    const { request } = hand.latest();
-    expect(request.snapshot.cue.step).toBe(BY_HAND.script.length);
+    const { request } = fakeExplorer.latest();
+    expect(request.snapshot.cue.step).toBe(MANUAL_SCENARIO.script.length);
     expect(request.bounds.states).toBe(2_000_000);
     expect(told()).toMatchObject({
       alternative: null,
       question: { from: 'event 4', covers: '3 servers and 3 proposals' },
     });
     const run = [dropOf(request.snapshot.world.wires[0]?.id ?? 0)];
-    hand
+    fakeExplorer
       .latest()
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(state()).toMatchObject({ eventIndex: 4, length: 5 });
   });
 
   test('with a bug also tries earlier points, enabling the bug there', () => {
-    const { session, exploring, hand, told } = lab(BY_HAND);
+    const { session, exploring, hand: fakeExplorer, told } = lab(MANUAL_SCENARIO);
     session.playback.goToEnd();
     session.actions.perform({ type: 'rules', broken: ['keep-own-value'] }, 'Wrong.');
     exploring.explore();
-    hand.latest().listener.found(createSearchResult({ asIfRight: true }));
-    const { snapshot } = hand.latest().request;
+    fakeExplorer.latest().listener.found(createSearchResult({ asIfRight: true }));
+    const { snapshot } = fakeExplorer.latest().request;
     expect(snapshot.cue.step).toBe(2);
     expect(snapshot.world.broken).toEqual(['keep-own-value']);
-    hand.latest().listener.found(createSearchResult({}));
+    fakeExplorer.latest().listener.found(createSearchResult({}));
     expect(told().alternative).toMatchObject({ kind: 'start', start: { label: 'event 2' } });
   });
 
@@ -273,15 +276,15 @@ describe('an uninformative search', () => {
   });
 
   test('is not followed up once another search starts', () => {
-    const { exploring, hand, told } = lab(BY_HAND);
+    const { exploring, hand: fakeExplorer, told } = lab(MANUAL_SCENARIO);
     exploring.explore();
-    hand.latest().listener.found(createSearchResult(NOTHING));
-    const small = hand.latest();
+    fakeExplorer.latest().listener.found(createSearchResult(NOTHING));
+    const small = fakeExplorer.latest();
     exploring.explore();
-    const asked = hand.asked.length;
+    const asked = fakeExplorer.asked.length;
     small.listener.found(createSearchResult({}));
     expect(told()).toMatchObject({ status: 'searching', alternative: null });
-    expect(hand.asked).toHaveLength(asked);
+    expect(fakeExplorer.asked).toHaveLength(asked);
   });
 });
 
@@ -302,14 +305,14 @@ describe('a shorter counterexample', () => {
       ),
     );
     const { session, state } = made;
-    const hand = createFakeExplorer();
-    const exploring = createExploreController(session, hand.explorer, NO_LESSONS);
+    const fakeExplorer = createFakeExplorer();
+    const exploring = createExploreController(session, fakeExplorer.explorer, NO_LESSONS);
     session.playback.goToEnd();
     const broken = state().snapshot.violations[0];
     expect(broken?.step).toBe(7);
     exploring.choose({ prune: '{"leader":null}' });
     exploring.findShortest(broken?.property ?? '');
-    const { request } = hand.latest();
+    const { request } = fakeExplorer.latest();
     expect(request.snapshot).toEqual(session.record.snapshotAt(3));
     expect(request).toMatchObject({
       aim: { kind: 'violation', property: broken?.property },
@@ -317,7 +320,7 @@ describe('a shorter counterexample', () => {
       shortest: true,
     });
     expect('prune' in request).toBe(false);
-    hand.latest().listener.found(
+    fakeExplorer.latest().listener.found(
       createSearchResult({
         verdict: 'violation',
         violated: 'SD-agreement',
@@ -328,27 +331,27 @@ describe('a shorter counterexample', () => {
   });
 
   test('is not searched for if the property holds', () => {
-    const { exploring, hand } = lab();
+    const { exploring, hand: fakeExplorer } = lab();
     exploring.findShortest('SD-agreement');
-    expect(hand.asked).toHaveLength(0);
+    expect(fakeExplorer.asked).toHaveLength(0);
   });
 });
 
 describe('proving', () => {
   test('uses a small cluster with the currently enabled bugs', () => {
-    const { session, exploring, hand, told } = lab();
+    const { session, exploring, hand: fakeExplorer, told } = lab();
     session.actions.perform({ type: 'rules', broken: ['no-promise-check'] }, 'Wrong.');
     exploring.chooseSize({ proposers: 1 });
     exploring.prove();
-    const { request } = hand.latest();
+    const { request } = fakeExplorer.latest();
     expect(request.scenario.cluster).toMatchObject({ peers: 3, broken: ['no-promise-check'] });
     expect(told().question).toMatchObject({ kind: 'prove', broken: ['no-promise-check'] });
   });
 
   test('a counterexample is opened on request, replacing the current run', () => {
-    const { state, exploring, hand, told } = lab();
+    const { state, exploring, hand: fakeExplorer, told } = lab();
     exploring.prove();
-    const { request, listener } = hand.latest();
+    const { request, listener } = fakeExplorer.latest();
     const run = [dropOf(request.snapshot.world.wires[0]?.id ?? 0, request.snapshot.world.now)];
     listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run }));
     expect(state().scenario).toBe(DUEL);

@@ -4,8 +4,12 @@ import { propertyHasName } from '../../check/properties/lookup';
 import type { Violation } from '../../check/properties/property';
 import { isViolationCondition } from '../../scenario/explore/parseCondition';
 import { createProofRequest, type ProofClusterSize } from '../../scenario/explore/proofs';
-import { describeScope, describeWorkload, type Scope } from '../../scenario/explore/scope';
-import { isInformativeResult, priorViolation } from '../../scenario/explore/startingPoints';
+import {
+  describeScope,
+  describeWorkload,
+  type SearchScopeSummary,
+} from '../../scenario/explore/scope';
+import { findPriorViolation, isInformativeResult } from '../../scenario/explore/startingPoints';
 import type {
   ExploreRequest,
   Explorer,
@@ -26,7 +30,7 @@ import {
   getDefaultProofSize,
   parseExploreForm,
 } from './exploreFormValues';
-import { findInformativeStart } from './findInformativeStart';
+import { probeSearchStarts } from './probeSearchStarts';
 import {
   getAlternativeStarts,
   getStartAtBeginning,
@@ -53,7 +57,7 @@ export interface SearchQuery {
   readonly property: string | null;
   /** The target was reached before the starting point, so no search is run. */
   readonly priorViolation: Violation | null;
-  readonly scope: Scope;
+  readonly scope: SearchScopeSummary;
   readonly isPruned: boolean;
   readonly bounds: SearchBounds;
   readonly size: ProofClusterSize | null;
@@ -287,7 +291,7 @@ export function createExploreController(
       store.setState({ alternative: start ? { kind: 'start', start } : lesson });
     };
     const starts = mine.start ? getAlternativeStarts(session, broken) : [];
-    findInformativeStart(explorer, mine.request, starts, () => currentSearch === mine, offer);
+    probeSearchStarts(explorer, mine.request, starts, () => currentSearch === mine, offer);
   }
 
   async function searchAlternative(): Promise<void> {
@@ -359,7 +363,7 @@ function about(from: string, request: ExploreRequest) {
     covers: describeWorkload(snapshot),
     broken: snapshot.world.broken ?? [],
     property: (aim.kind === 'violation' && aim.property) || null,
-    priorViolation: priorViolation(request) ?? null,
+    priorViolation: findPriorViolation(request) ?? null,
     scope: describeScope(request, from),
   };
 }

@@ -1,5 +1,8 @@
 import type { ClusterEvent } from '../../cluster/world';
-import { beforeViolation, findOtherStartingPoints } from '../../scenario/explore/startingPoints';
+import {
+  findOtherStartingPoints,
+  findStartBeforeViolation,
+} from '../../scenario/explore/startingPoints';
 import type { ExploreRequest, SearchBounds } from '../../scenario/explore/types';
 import type { Run, Snapshot } from '../../scenario/run';
 import type { HistoryPoint } from '../../session/branchManager';
@@ -87,7 +90,7 @@ export function getStartBeforeViolation(
   const { snapshot } = session.store.getState();
   const end = snapshot.violations.find((violation) => violation.property === property)?.step;
   if (end === undefined) return null;
-  const { from, bounds } = beforeViolation((index) => session.record.eventAt(index), end);
+  const { from, bounds } = findStartBeforeViolation((index) => session.record.eventAt(index), end);
   return { start: startAt(session, from), bounds: { ...bounds, losses: 0, states: 4_000_000 } };
 }
 

@@ -10,19 +10,19 @@ interface FakeWorker extends WorkerLike {
 
 let workers: FakeWorker[] = [];
 let rings: { ms: number; ring: () => void; cancelled: boolean }[] = [];
-let told: unknown[] = [];
+let received: unknown[] = [];
 
 const latest = () => workers.at(-1) as FakeWorker;
-const say = (data: unknown) => latest().onmessage?.({ data });
+const postFromWorker = (data: unknown) => latest().onmessage?.({ data });
 const figures = { states: 7, transitions: 9, depth: 2, seconds: 0.1, phase: 'breadth' };
 const finding = { ...figures, verdict: 'exhausted', bytes: 1, collision: 0 };
 /** The contents do not matter. */
 const REQUEST = { shortest: true } as ExploreRequest;
 
 const listener = {
-  progress: (progress: unknown) => told.push(['progress', progress]),
-  found: (found: unknown) => told.push(['found', found]),
-  failed: (reason: string) => told.push(['failed', reason]),
+  progress: (progress: unknown) => received.push(['progress', progress]),
+  found: (found: unknown) => received.push(['found', found]),
+  failed: (reason: string) => received.push(['failed', reason]),
 };
 
 function explorer() {
@@ -59,7 +59,7 @@ function wait(): void {
 beforeEach(() => {
   workers = [];
   rings = [];
-  told = [];
+  received = [];
 });
 
 describe('a search in a worker', () => {
@@ -68,11 +68,11 @@ describe('a search in a worker', () => {
     expect(workers).toEqual([]);
     it.explore(REQUEST, listener);
     expect(latest().orders).toEqual([{ type: 'start', id: 1, request: REQUEST }]);
-    say({ type: 'progress', id: 1, progress: figures });
-    say({ type: 'result', id: 1, result: finding });
-    say({ type: 'result', id: 1, result: finding });
+    postFromWorker({ type: 'progress', id: 1, progress: figures });
+    postFromWorker({ type: 'result', id: 1, result: finding });
+    postFromWorker({ type: 'result', id: 1, result: finding });
     wait();
-    expect(told).toEqual([
+    expect(received).toEqual([
       ['progress', figures],
       ['found', finding],
     ]);
@@ -91,10 +91,10 @@ describe('a search in a worker', () => {
       'stop 1',
       'start 2',
     ]);
-    say({ type: 'result', id: 1, result: finding });
-    expect(told).toEqual([]);
-    say({ type: 'result', id: 2, result: finding });
-    expect(told).toEqual([['found', finding]]);
+    postFromWorker({ type: 'result', id: 1, result: finding });
+    expect(received).toEqual([]);
+    postFromWorker({ type: 'result', id: 2, result: finding });
+    expect(received).toEqual([['found', finding]]);
   });
 });
 
@@ -106,8 +106,8 @@ describe('reports a failure once, and uses a new worker for the next search:', (
       /out of memory/,
     ],
     ['what cannot be read', () => latest().onmessageerror?.(), /could not be read/],
-    ['nonsense', () => say({ type: 'progress', id: 1 }), /makes no sense/],
-    ['text', () => say('hello'), /makes no sense/],
+    ['nonsense', () => postFromWorker({ type: 'progress', id: 1 }), /makes no sense/],
+    ['text', () => postFromWorker('hello'), /makes no sense/],
     ['silence', wait, /no longer answers/],
     [
       'silence after a stop',
@@ -122,19 +122,19 @@ describe('reports a failure once, and uses a new worker for the next search:', (
     it.explore(REQUEST, listener);
     breaks(it.stop);
     wait();
-    expect(told).toEqual([['failed', expect.stringMatching(reason)]]);
+    expect(received).toEqual([['failed', expect.stringMatching(reason)]]);
     expect(latest().ended).toBe(true);
     it.explore(REQUEST, listener);
     expect(workers).toHaveLength(2);
-    say({ type: 'result', id: 2, result: finding });
-    expect(told.at(-1)).toEqual(['found', finding]);
+    postFromWorker({ type: 'result', id: 2, result: finding });
+    expect(received.at(-1)).toEqual(['found', finding]);
   });
 
   test('a search that the worker gives up itself', () => {
     const it = explorer();
     it.explore(REQUEST, listener);
-    say({ type: 'failed', id: 1, reason: 'no such rule' });
-    expect(told).toEqual([['failed', 'The search broke down: no such rule']]);
+    postFromWorker({ type: 'failed', id: 1, reason: 'no such rule' });
+    expect(received).toEqual([['failed', 'The search broke down: no such rule']]);
     expect(latest().ended).toBe(false);
   });
 
@@ -146,6 +146,6 @@ describe('reports a failure once, and uses a new worker for the next search:', (
       () => ({ cancel: () => {} }),
     );
     it.explore(REQUEST, listener);
-    expect(told).toEqual([['failed', 'The search could not begin: not allowed here']]);
+    expect(received).toEqual([['failed', 'The search could not begin: not allowed here']]);
   });
 });

@@ -13,7 +13,7 @@ export function NetworkConditionsForm() {
   const [error, setError] = useState<string | null>(null);
   return (
     <ActionFormDialog
-      title="Weather of the network"
+      title="Network conditions"
       submitLabel="Change"
       error={error}
       setError={setError}

@@ -26,7 +26,7 @@ export function PartitionForm() {
         )
       }
     >
-      <p>Servers talk only within their side. What is under way still arrives.</p>
+      <p>Servers talk only within their side. What is in flight still arrives.</p>
       <div className="form-sides">
         {nodes.map(({ address }, i) => (
           <fieldset key={address} className="form-side">

@@ -25,7 +25,10 @@ export function submitNetworkConditions(
     number,
   ];
   const networkConditions = { delay: [min, max] as const, loss, replyLoss, duplicate };
-  session.actions.perform({ type: 'weather', weather: networkConditions }, 'Changed the weather.');
+  session.actions.perform(
+    { type: 'weather', weather: networkConditions },
+    'Changed the network conditions.',
+  );
   return null;
 }
 

@@ -50,12 +50,13 @@ async function take(page: HTMLElement, act: (does: () => void) => Promise<void>,
     one.textContent?.includes(name),
   );
   await act(() => button?.click());
-  const told = () => page.querySelector('[aria-label="Pictures"] [role="status"]')?.textContent;
+  const statusText = () =>
+    page.querySelector('[aria-label="Pictures"] [role="status"]')?.textContent;
   await vi.waitFor(async () => {
     await act(() => {});
-    expect(told()).not.toBe('Drawing…');
+    expect(statusText()).not.toBe('Drawing…');
   }, 60_000);
-  return told();
+  return statusText();
 }
 
 describe('image export', () => {

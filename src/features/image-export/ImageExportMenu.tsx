@@ -14,9 +14,9 @@ import './imageExport.css';
  * These are rendered with the presentation's diagrams. The others are copied from the page as they
  * appear.
  */
-const SLIDE_EXPORTS: readonly (readonly ['Stage' | 'Cluster', ImageFormat])[] = [
-  ['Stage', 'svg'],
-  ['Stage', 'png'],
+const SLIDE_EXPORTS: readonly (readonly ['Presentation' | 'Cluster', ImageFormat])[] = [
+  ['Presentation', 'svg'],
+  ['Presentation', 'png'],
   ['Cluster', 'svg'],
   ['Cluster', 'png'],
 ];
@@ -73,7 +73,7 @@ export function ImageExportMenu() {
             checked={hasCaption}
             onChange={({ target }) => setHasCaption(target.checked)}
           />{' '}
-          Stage and cluster with what is said
+          Presentation and cluster with the caption
         </label>
       </div>
       <div className="picture-choices">
@@ -90,7 +90,7 @@ export function ImageExportMenu() {
       </div>
       <p className="share-told" role="status">
         {status ??
-          'Stage and cluster are as large as a slide; of timeline and log you get what is in view.'}
+          'Presentation and cluster are as large as a slide; of timeline and log you get what is in view.'}
       </p>
       {slide && (
         <OffscreenSlide

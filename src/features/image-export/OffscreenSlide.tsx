@@ -10,7 +10,7 @@ import '../presentation/presentation.css';
 
 interface OffscreenSlideProps {
   /** Everything the lesson shows, or only the servers and messages. */
-  readonly what: 'Stage' | 'Cluster';
+  readonly what: 'Presentation' | 'Cluster';
   readonly hasCaption: boolean;
   /**
    * Called when the slide is ready to capture. The element stays valid while this component is
@@ -26,16 +26,16 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
   const focus = useSession((state) => state.focus);
-  const spotlight = useMemo(
+  const slideHighlight = useMemo(
     () => resolveSlideHighlight(snapshot, slide.point ?? null),
     [snapshot, slide.point],
   );
   const current = lesson.findLast(({ eventIndex }) => eventIndex <= slide.eventIndex);
   const diagrams =
-    what === 'Stage'
+    what === 'Presentation'
       ? getSlideDiagrams(slide.show ?? current?.show, lesson, scenario)
       : (['cluster'] as const);
-  const seq = spotlight?.seq ?? focus;
+  const seq = slideHighlight?.seq ?? focus;
   const caption = slide.text || current?.text;
   const onReadyRef = useRef(onReady);
   useEffect(() => {
@@ -60,7 +60,7 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
         </p>
       )}
       <div className="st-regions">
-        <SlideDiagrams diagrams={diagrams} spotlight={spotlight} seq={seq} />
+        <SlideDiagrams diagrams={diagrams} spotlight={slideHighlight} seq={seq} />
       </div>
     </div>,
     document.body,

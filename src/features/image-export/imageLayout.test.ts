@@ -3,7 +3,11 @@ import { createSvgDocument, layoutImage } from './imageLayout';
 import { createSvgNode, serializeSvg } from './svgNode';
 
 const INK = { background: '#fff', ink: '#111', mutedColour: '#444', font: 'sans-serif', scale: 1 };
-const WORDS = { title: 'A <race> & "more"', subtitle: 'event 7', narration: 'S2 promises 1.S1.' };
+const CAPTIONS = {
+  title: 'A <race> & "more"',
+  subtitle: 'event 7',
+  narration: 'S2 promises 1.S1.',
+};
 const widthOf = (text: string) => text.length * 7;
 const piece = (width: number, height: number, d: string) => ({
   width,
@@ -12,11 +16,16 @@ const piece = (width: number, height: number, d: string) => ({
 });
 
 test('fragments are stacked between title and caption, on the theme’s background', () => {
-  const sheet = layoutImage(WORDS, [piece(600, 100, 'M1 1'), piece(300, 20, 'M2 2')], INK, widthOf);
+  const sheet = layoutImage(
+    CAPTIONS,
+    [piece(600, 100, 'M1 1'), piece(300, 20, 'M2 2')],
+    INK,
+    widthOf,
+  );
   expect(sheet.width).toBe(640);
   const text = serializeSvg(
     createSvgDocument(sheet, {
-      words: WORDS,
+      words: CAPTIONS,
       ink: INK,
       defs: [createSvgNode('pattern', { id: 'a' })],
       style: '@font-face{}',

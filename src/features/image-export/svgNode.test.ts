@@ -18,8 +18,8 @@ describe('an SVG node', () => {
   });
 
   test('replaces only the characters that XML cannot represent', () => {
-    const told = `a\u0000b\u001b\ud800c\uffff\n\t${'\u{1f980}'}`;
-    expect(serializeSvg(createSvgNode('text', {}, [told]))).toBe(
+    const rawText = `a\u0000b\u001b\ud800c\uffff\n\t${'\u{1f980}'}`;
+    expect(serializeSvg(createSvgNode('text', {}, [rawText]))).toBe(
       '<text>a\ufffdb\ufffd\ufffdc\ufffd\n\t\u{1f980}</text>',
     );
   });

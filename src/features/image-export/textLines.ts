@@ -58,9 +58,9 @@ const TOLERANCE_PX = 0.5;
 function clipText(chars: readonly CharBox[], { right, hasEllipsis }: TextClip): string {
   const whole = chars.map(({ text }) => text).join('');
   if (chars.every(({ box }) => box.right <= right + TOLERANCE_PX)) return whole;
-  const room = hasEllipsis ? right - (chars[0]?.box.width ?? 0) : right;
+  const rightLimit = hasEllipsis ? right - (chars[0]?.box.width ?? 0) : right;
   const visible = chars
-    .filter(({ box }) => box.right <= room + TOLERANCE_PX)
+    .filter(({ box }) => box.right <= rightLimit + TOLERANCE_PX)
     .map(({ text }) => text);
   return visible.join('') + (hasEllipsis ? '…' : '');
 }

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { Command } from '../../page/commands/command';
 import { dispatchKey } from '../../page/commands/keyDispatch';
-import { useCommandKeys } from '../../page/hooks/useCommand';
+import { useShortcutLookup } from '../../page/hooks/useCommand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
@@ -19,7 +19,7 @@ export function ActionButtons<T>({
 }) {
   const session = usePageSession();
   const snapshot = useSession((state) => state.snapshot);
-  const keysOf = useCommandKeys();
+  const keysOf = useShortcutLookup();
   const text = usePhraseFormatter();
   function onKeyDown(event: KeyboardEvent) {
     if (dispatchKey(session, actions, target, event)) event.preventDefault();

@@ -41,7 +41,7 @@ test('a rejection shows the promised ballot, and every message carries Done', ()
 
 test('a held message is not described as lost', () => {
   expect(describeFate('underWay', true)).toBe('held');
-  expect(describeFate('underWay', false)).toBe('under way');
+  expect(describeFate('underWay', false)).toBe('in flight');
   expect(describeFate(null, false)).toBe('not sent yet');
 });
 
@@ -108,7 +108,10 @@ describe('a message of Multi-Paxos', () => {
 
   test('a long decision is truncated around the focused slot', () => {
     const values = Array.from({ length: 64 }, (_, i) => `v${i + 10}`);
-    const [, [, told] = []] = factsOf({ kind: 'decision', ballot, first: 10, values, beat: 1 }, 30);
-    expect(told).toBe('{… 18 more, 28 → v28, 29 → v29, 30 → v30, 31 → v31, … and 42 more}');
+    const [, [, fieldText] = []] = factsOf(
+      { kind: 'decision', ballot, first: 10, values, beat: 1 },
+      30,
+    );
+    expect(fieldText).toBe('{… 18 more, 28 → v28, 29 → v29, 30 → v30, 31 → v31, … and 42 more}');
   });
 });

@@ -18,7 +18,7 @@ export function getMessageFields(
 }
 
 const FATE_LABELS: Readonly<Record<TracedMessage['fate'], string>> = {
-  underWay: 'under way',
+  underWay: 'in flight',
   received: 'received',
   dropped: 'dropped',
   crashed: 'lost: receiver down',

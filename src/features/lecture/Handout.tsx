@@ -20,7 +20,7 @@ export function Handout({ playlist }: { readonly playlist: LoadedPlaylist }) {
   const { title, beats: slides } = playlist;
   const asked = getNumberedQuestions(playlist);
   return (
-    <article className="handout" aria-label="Hand-out">
+    <article className="handout" aria-label="Handout">
       <h1>{title}</h1>
       <ol>
         {slides.map((slide, at) => (

@@ -29,9 +29,9 @@ export function LessonSlidePicker({ playlist, children }: LessonSlidePickerProps
     };
   }, [session, id]);
   return (
-    <section className="ar-story" aria-label="Add beats">
+    <section className="ar-story" aria-label="Add slides">
       <label className="ar-head">
-        Add beats of
+        Add slides of
         <select className="select" value={id} onChange={({ target }) => setId(target.value)}>
           <ScenarioOptions groups={shelves.map(({ title, entries }) => [title, entries])} />
         </select>

@@ -46,7 +46,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
 
   return (
     <div className="ar">
-      <section className="ar-order" aria-label="Running order">
+      <section className="ar-order" aria-label="Playlist">
         <div className="ar-head">
           <input
             aria-label="Title of the lecture"
@@ -91,7 +91,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                   <b className="ov-nth">{at + 1}</b> <SlideText of={entry} />
                 </p>
                 <textarea
-                  aria-label={`Notes for beat ${at + 1}`}
+                  aria-label={`Notes for slide ${at + 1}`}
                   placeholder="Notes for you"
                   rows={1}
                   maxLength={10_000}
@@ -103,21 +103,21 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
               </div>
               <div className="ar-acts">
                 <IconButton
-                  name={`Beat ${at + 1}: earlier`}
+                  name={`Slide ${at + 1}: earlier`}
                   disabled={at === 0}
                   onClick={() => move(at, at - 1)}
                 >
                   <ArrowUp />
                 </IconButton>
                 <IconButton
-                  name={`Beat ${at + 1}: later`}
+                  name={`Slide ${at + 1}: later`}
                   disabled={at === length - 1}
                   onClick={() => move(at, at + 1)}
                 >
                   <ArrowDown />
                 </IconButton>
                 <IconButton
-                  name={`Beat ${at + 1}: leave out`}
+                  name={`Slide ${at + 1}: leave out`}
                   disabled={length === 1}
                   onClick={() => setSlides(slides.toSpliced(at, 1))}
                 >
@@ -209,7 +209,7 @@ function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist 
         ref={field}
         className={entry === 'Copy it here:' ? 'mono' : 'visually-hidden'}
         tabIndex={entry === 'Copy it here:' ? 0 : -1}
-        aria-label="Link to the running order"
+        aria-label="Link to the playlist"
         readOnly
         value={link}
       />

@@ -42,7 +42,7 @@ export function SlideOverview({ playlist, presentation, onClose }: SlideOverview
           title={formatPresentationTooltip('hand-out')}
           onClick={() => presentation.ui.setState({ sheet: 'hand-out' })}
         >
-          <Printer aria-hidden="true" /> Hand-out
+          <Printer aria-hidden="true" /> Handout
         </button>
         <button
           type="button"
@@ -88,7 +88,7 @@ function SlideGrid({ playlist, onClose }: Pick<SlideOverviewProps, 'playlist' | 
   }
 
   return (
-    <ol ref={list} className="ov-beats" aria-label="Beats" onKeyDown={onKeyDown}>
+    <ol ref={list} className="ov-beats" aria-label="Slides" onKeyDown={onKeyDown}>
       {slides.map((slide, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a slide may appear twice, so only its index identifies it
         <li key={at}>

@@ -24,7 +24,7 @@ const LECTURE = order([
   { scenario: 'introduction', beat: 8 },
 ]);
 
-async function told(file = LECTURE, outside: Partial<PageOptions> = {}) {
+async function openLecture(file = LECTURE, outside: Partial<PageOptions> = {}) {
   const page = await openTestPage('view=stage', { prefersReducedMotion: () => true, ...outside });
   const { session, state } = page;
   if (file) await session.scenarios.openText(file);
@@ -38,7 +38,7 @@ async function told(file = LECTURE, outside: Partial<PageOptions> = {}) {
 
 describe('a playlist', () => {
   test('plays slide by slide, across lessons', async () => {
-    const { session, at, state } = await told();
+    const { session, at, state } = await openLecture();
     const { next, back } = session.lessonPlayer;
     expect([at(), state().lesson.isAtSlideStart]).toEqual([[0, 'introduction', 1], true]);
     next();
@@ -58,7 +58,7 @@ describe('a playlist', () => {
   });
 
   test('is navigated by number, clamped at both ends', async () => {
-    const { session, at } = await told();
+    const { session, at } = await openLecture();
     session.lessonPlayer.goToSlide(2);
     expect(at()).toEqual([2, 'multi/hole-takeover', 3]);
     session.lessonPlayer.goToSlide(Number.POSITIVE_INFINITY);
@@ -68,7 +68,7 @@ describe('a playlist', () => {
   });
 
   test('stops for questions only between consecutive slides', async () => {
-    const { session, asked, at } = await told(
+    const { session, asked, at } = await openLecture(
       order([1, 2, 3, 5].map((slide) => ({ scenario: 'introduction', beat: slide }))),
     );
     const { next } = session.lessonPlayer;
@@ -81,7 +81,7 @@ describe('a playlist', () => {
   });
 
   test('waits for a what-if', async () => {
-    const { session, state, at } = await told();
+    const { session, state, at } = await openLecture();
     session.lessonPlayer.goToSlide(2);
     session.lessonPlayer.perform({ type: 'crash', node: 2 }, 'Killed S2.');
     session.lessonPlayer.next();
@@ -91,7 +91,7 @@ describe('a playlist', () => {
   });
 
   test('ends when something else is opened', async () => {
-    const { session } = await told();
+    const { session } = await openLecture();
     await session.scenarios.openById('lost-decision');
     expect(session.order.getState()).toBeNull();
     session.lessonPlayer.next();
@@ -107,7 +107,7 @@ describe('a playlist', () => {
       cluster: { protocol: cluster.protocol, peers: 3 },
       script,
     };
-    const { session, state } = await told(
+    const { session, state } = await openLecture(
       order([2, 1].map((slide) => ({ scenario: own, beat: slide }))),
     );
     expect([state().lesson.text, session.layout.getState().view]).toEqual(['Two', 'stage']);
@@ -128,12 +128,12 @@ describe('a playlist is preserved', () => {
         kept = now;
       },
     };
-    const { session } = await told(LECTURE, { playlistStorage: orderStorage });
+    const { session } = await openLecture(LECTURE, { playlistStorage: orderStorage });
     session.lessonPlayer.goToSlide(2);
     const run = await session.sharing.share();
     const text = run.ok ? run.text : '';
     const lastSession = { load: () => text, save: () => {}, onIdle: () => {} };
-    const again = await told('', { playlistStorage: orderStorage, lastSession });
+    const again = await openLecture('', { playlistStorage: orderStorage, lastSession });
     expect(again.at()).toEqual([2, 'multi/hole-takeover', 3]);
     again.session.lessonPlayer.next();
     expect(again.at()).toEqual([3, 'introduction', 8]);
@@ -142,7 +142,7 @@ describe('a playlist is preserved', () => {
   test('in a link, which opens the presentation', async () => {
     const encoded = await encodePlaylistLink(LECTURE);
     const link = parseUrlOptions(`#order=${encoded.ok ? encoded.text : ''}`);
-    const { at, session } = await told('', { link });
+    const { at, session } = await openLecture('', { link });
     expect([at(), session.layout.getState().view]).toEqual([[0, 'introduction', 1], 'stage']);
   });
 });
@@ -153,15 +153,15 @@ test.each([
     order([], { format: 'paxoscope-order/2' }),
     /^\/format: .*paxoscope-order\/1/,
   ],
-  ['no beats', order([]), /^\/beats: expected at least one beat/],
+  ['no slides', order([]), /^\/beats: expected at least one beat/],
   ['an unknown scenario', order([{ scenario: 'nix', beat: 1 }]), /^\/beats\/0\/scenario: .*"nix"/],
   [
-    'a beat too far',
+    'a slide too far',
     order([{ scenario: 'introduction', beat: 9 }]),
     /^\/beats\/0\/beat: .*1 to 8, found 9/,
   ],
   [
-    'beat 0',
+    'slide 0',
     order([{ scenario: 'introduction', beat: 0 }]),
     /^\/beats\/0\/beat: .*from 1, found 0/,
   ],
@@ -171,14 +171,14 @@ test.each([
     /^\/beats\/0\/scenario: missing/,
   ],
   [
-    'a scenario without beats',
+    'a scenario without slides',
     order([{ scenario: SILENT, beat: 1 }]),
-    /^\/beats\/0\/beat: .*no beats/,
+    /^\/beats\/0\/beat: .*no slides/,
   ],
 ])(
   '%s is rejected with location and reason, and the lecture continues',
   async (_, file, reason) => {
-    const { session, state, at } = await told();
+    const { session, state, at } = await openLecture();
     await openPlaylistText(session, file);
     expect(state().problem?.reason).toMatch(reason);
     expect(at()).toEqual([0, 'introduction', 1]);

@@ -86,7 +86,7 @@ export function createPlaylistPlayer(session: Session, playlist: PlaylistStore):
       const current = playlist.getState();
       if (!current || isBusy() || follows(current, 1)) lessonPlayer.next();
       else if (current.at < current.beats.length - 1) goTo(current, current.at + 1);
-      else notices.showToast('This was the last beat.');
+      else notices.showToast('This was the last slide.');
     },
     back() {
       const current = playlist.getState();

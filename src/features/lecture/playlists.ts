@@ -46,14 +46,14 @@ export async function loadPlaylist(text: string, load: LoadScenario): Promise<Pl
 
 const toProblem = (pointer: string, reason: string): { problem: Problem } => ({
   problem: {
-    title: 'This running order cannot be opened',
+    title: 'This playlist cannot be opened',
     reason: pointer ? `${pointer}: ${reason}` : reason,
   },
 });
 
 const tooFar = (title: string, last: number, slide: number) =>
   last === 0
-    ? `“${title}” tells nothing: it has no beats`
+    ? `“${title}” has no slides`
     : `expected a beat of “${title}”, 1 to ${last}, found ${slide}`;
 
 /** On failure, the problem's title holds the JSON pointer within the scenario. */
@@ -127,8 +127,8 @@ async function isUnmodified(scenario: Scenario, id: string, load: LoadScenario):
 }
 
 /** Presents the playlist from the slide at index `at`. */
-export function startPlaylist(session: PageSession, programme: LoadedPlaylist, at = 0): void {
-  session.order.setState({ ...programme, at, file: serializePlaylist(programme) }, true);
+export function startPlaylist(session: PageSession, playlist: LoadedPlaylist, at = 0): void {
+  session.order.setState({ ...playlist, at, file: serializePlaylist(playlist) }, true);
   session.layout.setState({ view: 'stage' });
   session.lessonPlayer.goToSlide(at);
 }
@@ -139,15 +139,15 @@ export function startPlaylist(session: PageSession, programme: LoadedPlaylist, a
  */
 export function updatePlaylist(
   { order, store, lessonPlayer }: PageSession,
-  programme: LoadedPlaylist,
+  playlist: LoadedPlaylist,
 ): void {
   const current = order.getState();
   const { scenario, lesson } = store.getState();
   const was = current?.at ?? Math.max(0, lesson.slide);
   const here = current ? current.beats[was] : { scenario, beat: was };
-  const there = programme.beats.findIndex((one) => isSameSlide(one, here));
-  const at = there < 0 ? Math.min(was, programme.beats.length - 1) : there;
-  order.setState({ ...programme, at, file: serializePlaylist(programme) }, true);
+  const there = playlist.beats.findIndex((one) => isSameSlide(one, here));
+  const at = there < 0 ? Math.min(was, playlist.beats.length - 1) : there;
+  order.setState({ ...playlist, at, file: serializePlaylist(playlist) }, true);
   if (there < 0) lessonPlayer.goToSlide(at);
 }
 

@@ -18,22 +18,22 @@ const LESSON = scenario([
   ask('after C'),
 ]);
 
-const told = (...slides: number[]): LoadedPlaylist => ({
+const playlistOf = (...slides: number[]): LoadedPlaylist => ({
   title: 'L',
   beats: slides.map((slide) => ({ scenario: LESSON, id: null, beat: slide })),
 });
-const asked = (programme: LoadedPlaylist) =>
-  programme.beats.map((_, at) =>
-    getQuestionsAfterSlide(programme, at).map(({ question }) => question),
+const asked = (playlist: LoadedPlaylist) =>
+  playlist.beats.map((_, at) =>
+    getQuestionsAfterSlide(playlist, at).map(({ question }) => question),
   );
 
 test('a question is asked if its lesson continues, and after the last slide', () => {
-  expect(asked(told(0, 1, 2))).toEqual([['after A'], [], ['after C']]);
-  expect(asked(told(0, 2, 1))).toEqual([[], ['after C'], []]);
+  expect(asked(playlistOf(0, 1, 2))).toEqual([['after A'], [], ['after C']]);
+  expect(asked(playlistOf(0, 2, 1))).toEqual([[], ['after C'], []]);
 });
 
 test('a playlist’s notes replace the lesson’s, even if they are empty', () => {
-  const { title, beats: slides } = told(0, 1);
+  const { title, beats: slides } = playlistOf(0, 1);
   expect([
     getSpeakerNotes({ title, beats: slides }, 0),
     getSpeakerNotes({ title, beats: slides }, 1),

@@ -1,6 +1,6 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { DownloadDraft } from '../../page/components/DownloadDraft';
+import { DownloadDraftButton } from '../../page/components/DownloadDraftButton';
 import type { StoredDraft } from '../../page/draftStorage';
 
 interface DraftListProps {
@@ -55,7 +55,7 @@ function DraftRow({ draft, onOpen, onDelete }: DraftRowProps) {
             Delete permanently
           </button>
         ) : (
-          <DownloadDraft draft={draft} />
+          <DownloadDraftButton draft={draft} />
         )}
         {/* One button for both, so that it keeps the focus and a double click deletes nothing. */}
         <button

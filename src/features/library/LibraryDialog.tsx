@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/Dialog';
 import {
   type CatalogueCategory,
   type CatalogueSection,
-  draftsMatching,
+  filterDrafts,
   getCatalogueSections,
 } from './catalogueSections';
 import { DraftList } from './DraftList';
@@ -28,13 +28,13 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   const { catalogue, openById, openText } = useActions('scenarios');
   const [text, setText] = useState('');
   const drafts = useActions('drafts');
-  const shownDrafts = draftsMatching(useStore(drafts.store).all, text);
+  const shownDrafts = filterDrafts(useStore(drafts.store).all, text);
   const [recent] = useState(getRecentScenarioIds);
   const groups = useMemo(
     () => getCatalogueSections(catalogue, text, recent),
     [catalogue, text, recent],
   );
-  const entries = useMemo(() => groups.flatMap((shelf) => shelf.entries), [groups]);
+  const entries = useMemo(() => groups.flatMap((group) => group.entries), [groups]);
   const [activeIndex, setActiveIndex] = useState(0);
   const list = useRef<HTMLDivElement>(null);
   const openFileSection = useRef<HTMLElement>(null);
@@ -57,7 +57,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   }
 
   function goTo(part: CatalogueCategory): void {
-    const first = groups.findIndex((shelf) => shelf.category === part);
+    const first = groups.findIndex((group) => group.category === part);
     setActiveIndex(getGroupStartIndex(groups, first));
     list.current?.querySelectorAll('[role="group"]')[first]?.scrollIntoView();
     field.current?.focus({ preventScroll: true });
@@ -125,13 +125,13 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
           <p role="status">Nothing here has these words. Fewer letters find more.</p>
         )}
         <div id={name} role="listbox" aria-label="Scenarios">
-          {groups.map((shelf, groupIndex) => (
+          {groups.map((group, groupIndex) => (
             // biome-ignore lint/a11y/useSemanticElements: a listbox cannot contain a fieldset
-            <div key={shelf.title} role="group" aria-label={shelf.title}>
+            <div key={group.title} role="group" aria-label={group.title}>
               <div className="sheet-shelf" aria-hidden="true">
-                {shelf.title}
+                {group.title}
               </div>
-              {shelf.entries.map((entry, i) => {
+              {group.entries.map((entry, i) => {
                 const index = getGroupStartIndex(groups, groupIndex) + i;
                 return (
                   <LibraryItem

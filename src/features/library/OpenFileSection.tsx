@@ -45,7 +45,7 @@ export function OpenFileSection({ place }: { readonly place: RefObject<HTMLEleme
           <b>A scenario</b>, such as a run that was saved here: it plays again.
         </li>
         <li>
-          <b>A running order</b>, for a lecture: beats of several stories. Overview on the stage
+          <b>A playlist</b>, for a lecture: slides of several lessons. Overview in the presentation
           makes one.
         </li>
       </ul>

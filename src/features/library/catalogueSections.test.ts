@@ -53,9 +53,10 @@ describe('the scenario library', () => {
 
 describe('the next lesson', () => {
   test('leads from the introduction through the whole course, and ends', () => {
-    const told: string[] = [];
-    for (let id = 'introduction'; id; id = findNextLesson(catalogue, id)?.id ?? '') told.push(id);
-    expect(told).toHaveLength(catalogue.filter(({ course }) => course !== undefined).length);
+    const lessonIds: string[] = [];
+    for (let id = 'introduction'; id; id = findNextLesson(catalogue, id)?.id ?? '')
+      lessonIds.push(id);
+    expect(lessonIds).toHaveLength(catalogue.filter(({ course }) => course !== undefined).length);
   });
 
   test('after a scenario outside the course is the first lesson', () => {
@@ -67,7 +68,7 @@ describe('the next lesson', () => {
 
 test('a length is given in slides or events', () => {
   const entry = { id: 'a', title: 'A', group: '', says: '' };
-  expect(formatScenarioLength({ ...entry, beats: 8 })).toBe('8 beats');
+  expect(formatScenarioLength({ ...entry, beats: 8 })).toBe('8 slides');
   expect(formatScenarioLength({ ...entry, events: 2 })).toBe('up to you');
   expect(formatScenarioLength({ ...entry, events: 76 })).toBe('76 events');
   expect(formatScenarioLength({ ...entry, events: 1200 })).toBe('about 1200 events');

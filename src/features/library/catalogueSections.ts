@@ -12,16 +12,16 @@ export interface CatalogueSection {
 export const CATALOGUE_CATEGORIES = [
   'Recent',
   'Start here',
-  'Stories',
+  'Lessons',
   'Tests',
   'Bug lab',
 ] as const;
 export type CatalogueCategory = (typeof CATALOGUE_CATEGORIES)[number];
 
 const BUG_SECTION_TITLES: Readonly<Record<NonNullable<CatalogueEntry['breaks']>, string>> = {
-  safety: 'Bug lab: a wrong rule breaks safety',
-  progress: 'Bug lab: a wrong rule stops progress',
-  nothing: 'Bug lab: a wrong rule breaks nothing, and costs time or messages',
+  safety: 'Bugs that break safety',
+  progress: 'Bugs that stop progress',
+  nothing: 'Bugs that only cost time or messages',
 };
 
 /**
@@ -34,7 +34,7 @@ export function getCatalogueSections(
   text = '',
   recent: readonly string[] = [],
 ): readonly CatalogueSection[] {
-  const words = wordsOf(text);
+  const words = splitWords(text);
   const sections = new Map<string, { category: CatalogueCategory; entries: CatalogueEntry[] }>();
   for (const entry of sortEntries(catalogue)) {
     const [category, title] = getCategoryAndTitle(entry);
@@ -51,12 +51,12 @@ export function getCatalogueSections(
 }
 
 /** The drafts whose titles contain every word of the search text. */
-export const draftsMatching = (drafts: readonly StoredDraft[], text: string): StoredDraft[] =>
+export const filterDrafts = (drafts: readonly StoredDraft[], text: string): StoredDraft[] =>
   drafts.filter(({ title }) =>
-    wordsOf(text).every((word) => `${title} drafts`.toLowerCase().includes(word)),
+    splitWords(text).every((word) => `${title} drafts`.toLowerCase().includes(word)),
   );
 
-const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
+const splitWords = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
 
 /** For a scenario outside the course, returns the first lesson. */
 export function findNextLesson(
@@ -69,7 +69,7 @@ export function findNextLesson(
 
 /** "8 beats", "about 1200 events", "up to you". */
 export function formatScenarioLength({ beats: slides, events = 0 }: CatalogueEntry): string {
-  if (slides) return `${slides} beats`;
+  if (slides) return `${slides} slides`;
   // A scenario with hardly any scripted events is meant for free experimentation.
   if (events < 5) return 'up to you';
   return events < 100 ? `${events} events` : `about ${events} events`;
@@ -78,7 +78,7 @@ export function formatScenarioLength({ beats: slides, events = 0 }: CatalogueEnt
 function getCategoryAndTitle(entry: CatalogueEntry): readonly [CatalogueCategory, string] {
   const { id, course, breaks, group } = entry;
   if (breaks) return ['Bug lab', BUG_SECTION_TITLES[breaks]];
-  if (course) return ['Stories', 'Stories, in the order of a course'];
+  if (course) return ['Lessons', 'Lessons, in the order of a course'];
   return isLabTest(id) ? ['Tests', group] : ['Start here', 'Start here'];
 }
 

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { DownloadDraft } from '../../page/components/DownloadDraft';
+import { DownloadDraftButton } from '../../page/components/DownloadDraftButton';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import './notices.css';
 
@@ -22,7 +22,7 @@ export function UnsavedDraft() {
           Download it, or delete other drafts to make room.
         </p>
         <div className="problem-acts">
-          <DownloadDraft draft={draft} />
+          <DownloadDraftButton draft={draft} />
         </div>
       </div>
       <button

@@ -33,7 +33,7 @@ describe('the slide controls', () => {
   });
 
   test('keep their width when the slide number gets a second digit', async () => {
-    const many = Array.from({ length: 12 }, (_, i) => [{ run: 5 }, { say: `Beat ${i}` }]).flat();
+    const many = Array.from({ length: 12 }, (_, i) => [{ run: 5 }, { say: `Slide ${i}` }]).flat();
     const { session, page, act } = await renderWithSession(<SlideControls />, {}, many);
     const lengths = new Set<number>();
     for (let slide = -1; slide < 12; slide++) {

@@ -19,7 +19,7 @@ export function GoToSlideForm({ typed, onClose }: GoToSlideFormProps) {
     const wanted = Number(new FormData(event.currentTarget).get('beat'));
     onClose();
     if (Number.isInteger(wanted) && wanted >= 1 && wanted <= slides) goToSlide(wanted - 1);
-    else showToast(`The beats have the numbers 1 to ${slides}.`);
+    else showToast(`The slides have the numbers 1 to ${slides}.`);
   }
 
   function onKeyDown({ key }: KeyboardEvent): void {
@@ -29,7 +29,7 @@ export function GoToSlideForm({ typed, onClose }: GoToSlideFormProps) {
   return (
     <form className="st-beat-choice" onSubmit={onSubmit}>
       <label>
-        Go to beat
+        Go to slide
         <input
           name="beat"
           inputMode="numeric"

@@ -8,8 +8,8 @@ import {
 } from '../../page/commands/presentationCommands';
 import { MainNavigation } from '../../page/components/MainNavigation';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { getExpandedServer } from '../../session/expandRoles';
 import { getQuestionsToAsk } from '../../session/questions';
-import { getUnfoldedServer } from '../../session/unfoldRoles';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LectureTools } from '../lecture/LectureTools';
 import { ServerRolesView } from '../roles/ServerRolesView';
@@ -33,7 +33,7 @@ export function Presentation() {
   const openForm = useActions('openForm');
   const scenario = useSession((state) => state.scenario);
   const display = useSlideDisplay();
-  const expandedServer = useSession(getUnfoldedServer);
+  const expandedServer = useSession(getExpandedServer);
   const quizMe = useSession((state) => state.preferences.quizMe);
   const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
   const [speaker, openSpeakerWindow] = useSpeakerWindow();

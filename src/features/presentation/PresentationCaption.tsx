@@ -4,7 +4,7 @@ import { RichText } from '../../page/components/RichText';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { formatList } from '../../paxos/ruleText';
 import { simplifyForPresentation } from '../../session/selectors/presentationViews';
-import { obstacleToProgress } from '../../session/selectors/progress';
+import { describeProgressObstacle } from '../../session/selectors/progress';
 import { findFirstBallotMention } from './firstBallot';
 
 /**
@@ -64,7 +64,7 @@ function WhatIfCaption() {
   return (
     <p className="st-caption st-what-if" role="status" aria-live="polite">
       <strong>What if</strong> {done.length > 0 ? formatList(done) : 'it goes another way'}?{' '}
-      {obstacleToProgress(snapshot)}
+      {describeProgressObstacle(snapshot)}
       <small>{simplifyForPresentation(snapshot, headline)}</small>
     </p>
   );

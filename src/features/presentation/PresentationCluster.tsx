@@ -22,7 +22,7 @@ interface PresentationClusterProps {
 }
 
 /** The cluster diagram of a slide. It fills its grid cell. */
-export function PresentationCluster({ spotlight, seq }: PresentationClusterProps) {
+export function PresentationCluster({ spotlight: slideHighlight, seq }: PresentationClusterProps) {
   const { eventProgress } = useActions('lessonPlayer');
   const { snapshotAt, eventAt } = useActions('record');
   const { atCell } = useContext(ClickActionsContext);
@@ -39,7 +39,7 @@ export function PresentationCluster({ spotlight, seq }: PresentationClusterProps
 
   const [expandedAt, setExpandedAt] = useState<Snapshot | null>(null);
   // The editor, where cells are clickable, shows all messages so that the author can pick any.
-  const topic = atCell || expandedAt === snapshot ? null : (spotlight?.messages ?? null);
+  const topic = atCell || expandedAt === snapshot ? null : (slideHighlight?.messages ?? null);
   const { model, omittedCount } = useMemo(() => {
     const dropped = snapshot === current ? getDroppedMessages(traced, eventAt, eventIndex) : [];
     const { shown, omittedCount } = selectSlideMessages(snapshot, dropped, topic);
@@ -50,7 +50,7 @@ export function PresentationCluster({ spotlight, seq }: PresentationClusterProps
       density: 'presentation',
       preferences,
       messages: shown,
-      quorums: spotlight?.quorums ?? [],
+      quorums: slideHighlight?.quorums ?? [],
       getMessageName: (message) => getPresentationMessageName(snapshot, message),
     });
     return { model, omittedCount };
@@ -60,7 +60,7 @@ export function PresentationCluster({ spotlight, seq }: PresentationClusterProps
     current,
     seq,
     preferences,
-    spotlight,
+    slideHighlight,
     topic,
     traced,
     eventAt,
@@ -92,7 +92,7 @@ export function PresentationCluster({ spotlight, seq }: PresentationClusterProps
       <ClusterDiagram
         model={model}
         density="presentation"
-        highlight={spotlight}
+        highlight={slideHighlight}
         motion={motion}
         renderControls={(target) => <ClickActions target={target} />}
       />

@@ -45,7 +45,7 @@ export function PresentationControls({
       ) : (
         <div className="st-return">
           <button type="button" className="st-button" onClick={returnToLesson}>
-            <Undo2 aria-hidden="true" /> Back to the story
+            <Undo2 aria-hidden="true" /> Back to the lesson
           </button>
         </div>
       )}
@@ -66,12 +66,12 @@ function SlideDots() {
   const { goToSlide } = useActions('lessonPlayer');
   const { slides, slide } = useSlideProgress();
   return (
-    <ol className="st-dots" aria-label={`Beat ${slide + 1} of ${slides}`}>
+    <ol className="st-dots" aria-label={`Slide ${slide + 1} of ${slides}`}>
       {[...Array(slides).keys()].map((i) => (
         <li key={i}>
           <button
             type="button"
-            aria-label={`Beat ${i + 1}`}
+            aria-label={`Slide ${i + 1}`}
             aria-current={i === slide ? 'step' : undefined}
             data-seen={i <= slide}
             onClick={() => goToSlide(i)}

@@ -56,15 +56,15 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const hasPlaylist = useStore(useActions('order')) !== null;
   const choose = (choosing: LibraryMode) => layout.setState({ libraryMode: choosing });
 
-  const all: NextOption = { label: 'All stories', go: () => choose('all') };
+  const all: NextOption = { label: 'All lessons', go: () => choose('all') };
   if (hasPlaylist) return [{ label: 'From the beginning', go: () => goToSlide(0) }, all];
   if (id === INTRODUCTION_LESSON_ID)
     return [
-      { label: 'Stories', go: () => choose('all') },
+      { label: 'Lessons', go: () => choose('all') },
       { label: 'Try it yourself', go: () => void openInView(TRY_IT_SCENARIO_ID, 'sandbox') },
       { label: 'Your own lab', go: () => choose('own') },
     ];
   const next = findNextLesson(catalogue, id);
   if (!next) return [all];
-  return [{ kind: 'Next story', label: next.title, go: () => void openById(next.id) }, all];
+  return [{ kind: 'Next lesson', label: next.title, go: () => void openById(next.id) }, all];
 }

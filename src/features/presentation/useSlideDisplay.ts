@@ -18,12 +18,16 @@ export function useSlideDisplay(): SlideDisplay {
   const focus = useSession((state) => state.focus);
   const point = useSession(({ lesson }) => (lesson.isAtSlideStart ? lesson.point : null));
   const isWhatIf = useSession(({ lesson }) => lesson.leftAtSlide !== null);
-  const spotlight = useMemo(() => resolveSlideHighlight(snapshot, point), [snapshot, point]);
+  const slideHighlight = useMemo(() => resolveSlideHighlight(snapshot, point), [snapshot, point]);
   const show = useSession(({ lesson }) => lesson.show);
   const diagrams = useMemo(
     () => getSlideDiagrams(show, getSlides(scenario), scenario),
     [show, scenario],
   );
   // During a what-if the slide's highlights no longer apply, but its slot stays.
-  return { spotlight: isWhatIf ? null : spotlight, seq: spotlight?.seq ?? focus, diagrams };
+  return {
+    spotlight: isWhatIf ? null : slideHighlight,
+    seq: slideHighlight?.seq ?? focus,
+    diagrams,
+  };
 }

@@ -5,15 +5,15 @@ import { useCommand } from '../../page/hooks/useCommand';
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { formatBallot } from '../../paxos/ballot';
+import type {
+  ExpandedAcceptor,
+  ExpandedReplica,
+  ExpandedRoles,
+  QuorumProgress,
+} from '../../paxos/expandedRoles';
 import type { Leadership } from '../../paxos/leaderViewModels';
 import { majoritySize } from '../../paxos/quorum';
 import { pluralize } from '../../paxos/ruleText';
-import type {
-  QuorumProgress,
-  UnfoldedAcceptor,
-  UnfoldedReplica,
-  UnfoldedRoles,
-} from '../../paxos/unfoldedRoles';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { getInspector } from '../../protocols/inspectors';
 import { getLeaderView } from '../../session/selectors/leaderView';
@@ -77,7 +77,7 @@ function Role({ name, children }: { readonly name: string; readonly children: Re
   );
 }
 
-function Replica({ applied, window, waiting }: UnfoldedReplica) {
+function Replica({ applied, window, waiting }: ExpandedReplica) {
   const terms = useProtocolTerms();
   return (
     <>
@@ -97,7 +97,7 @@ function Replica({ applied, window, waiting }: UnfoldedReplica) {
 /** Space is reserved for this many commanders. */
 const MAX_COMMANDERS = 3;
 
-function Leader({ leadership, roles }: { leadership: Leadership; roles: UnfoldedRoles }) {
+function Leader({ leadership, roles }: { leadership: Leadership; roles: ExpandedRoles }) {
   const { scouts, commanders } = roles;
   const more = commanders.length - MAX_COMMANDERS;
   return (
@@ -186,7 +186,7 @@ function Acceptor({
   vote,
   storedVotes,
   slot,
-}: UnfoldedAcceptor & { readonly slot: number }) {
+}: ExpandedAcceptor & { readonly slot: number }) {
   const terms = useProtocolTerms();
   return (
     <>

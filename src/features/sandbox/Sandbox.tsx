@@ -54,7 +54,7 @@ export function Sandbox() {
             </ErrorBoundary>
           </div>
           <div className="app-regions">
-            <ErrorBoundary key={isEditing ? 'Story' : full} name={full ?? 'The layout'}>
+            <ErrorBoundary key={isEditing ? 'Lesson' : full} name={full ?? 'The layout'}>
               {isEditing ? (
                 <LessonEditor />
               ) : MaximizedPanel ? (

@@ -29,7 +29,7 @@ function NoteField() {
           layout.setState({ view: 'write', full: null });
         }}
       >
-        <PenLine size={16} aria-hidden="true" /> Write a story of several moments…
+        <PenLine size={16} aria-hidden="true" /> Write a lesson of several moments…
       </button>
     </>
   );

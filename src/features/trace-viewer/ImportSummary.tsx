@@ -80,10 +80,10 @@ function RunSelect({ imported, onChange }: Props) {
 
 function describeFirstViolation({
   violations: [broken],
-  possibleViolations: [doubt],
+  possibleViolations: [possibleViolation],
 }: TraceCheckResult): string[] {
   if (broken) return [`breaks ${broken.property}`];
-  return doubt ? [`may break ${doubt.property}`] : [];
+  return possibleViolation ? [`may break ${possibleViolation.property}`] : [];
 }
 
 interface VotersProps {

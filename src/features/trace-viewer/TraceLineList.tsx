@@ -24,14 +24,14 @@ export function TraceLineList({ run: { trace, checkResult }, selectedStep, onSel
   // Many logs have timestamps with a resolution of one second or worse.
   const isTimed = new Set(shown.map(({ at }) => at)).size > Math.max(1, shown.length / 4);
   const broken = groupPropertiesByStep(checkResult.violations);
-  const doubtful = groupPropertiesByStep(checkResult.possibleViolations);
+  const possibleByStep = groupPropertiesByStep(checkResult.possibleViolations);
   return (
     <Panel name="Lines" fixed>
       <ol className="foreign-lines" start={first + 1}>
         {shown.map((step, i) => {
           const index = first + i;
           const property = broken.get(index);
-          const doubt = doubtful.get(index);
+          const possibleViolation = possibleByStep.get(index);
           return (
             <li key={step.line}>
               <button
@@ -46,7 +46,9 @@ export function TraceLineList({ run: { trace, checkResult }, selectedStep, onSel
                 <span>
                   {describeTraceStep(trace, index)}
                   {property && <strong className="foreign-breaks">breaks {property}</strong>}
-                  {doubt && <span className="foreign-breaks">may break {doubt}</span>}
+                  {possibleViolation && (
+                    <span className="foreign-breaks">may break {possibleViolation}</span>
+                  )}
                 </span>
               </button>
             </li>

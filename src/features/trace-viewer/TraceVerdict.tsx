@@ -22,13 +22,15 @@ export function TraceVerdict({ run, onGoToLine, onDeclareComplete, children }: P
   const { trace, checkResult } = run;
   const [first, ...later] = checkResult.violations;
   // A possible violation after a certain one may be only its consequence.
-  const doubt = checkResult.possibleViolations.find(({ step }) => !first || step < first.step);
+  const possibleViolation = checkResult.possibleViolations.find(
+    ({ step }) => !first || step < first.step,
+  );
   return (
     <section
       className="foreign-verdict"
       aria-label="Verdict"
       data-broken={first !== undefined || undefined}
-      data-doubtful={doubt !== undefined || undefined}
+      data-doubtful={possibleViolation !== undefined || undefined}
     >
       {children}
       {first ? (
@@ -55,13 +57,13 @@ export function TraceVerdict({ run, onGoToLine, onDeclareComplete, children }: P
         </>
       ) : (
         <p role="status">
-          <strong>{`No ${trace.unit} breaks a safety property${doubt ? ' for certain' : ''}.`}</strong>{' '}
-          {judged(run)}
+          <strong>{`No ${trace.unit} breaks a safety property${possibleViolation ? ' for certain' : ''}.`}</strong>{' '}
+          {describeCheckedProperties(run)}
         </p>
       )}
-      {doubt && (
+      {possibleViolation && (
         <PossibleViolation
-          doubt={doubt}
+          doubt={possibleViolation}
           trace={trace}
           onGoToLine={onGoToLine}
           onDeclareComplete={onDeclareComplete}
@@ -112,7 +114,7 @@ function RelatedBugLessons({
   const text = usePhraseFormatter();
   return (
     <p className="foreign-same">
-      The rule, and the same mistake as a story:{' '}
+      The rule, and the same mistake as a lesson:{' '}
       {findRelatedBugs(protocol, property).map(({ title, lesson }) => (
         <a key={lesson} href={`#scenario=${lesson}&view=stage`} target="_blank" rel="noreferrer">
           {text(toPhrase(title))}
@@ -129,7 +131,7 @@ interface PossibleViolationProps extends Omit<ViolationProps, 'violation'> {
 
 /** A violation that could also be explained by missing log lines. */
 function PossibleViolation({
-  doubt,
+  doubt: possibleViolation,
   trace,
   onGoToLine,
   onDeclareComplete,
@@ -139,9 +141,10 @@ function PossibleViolation({
   return (
     <p className="foreign-doubt">
       If every message stands in {onDeclareComplete ? files : 'the lines that were read'},{' '}
-      {formatLineReference(trace, doubt.line)} breaks {doubt.property}: {text(doubt.sentence)}{' '}
-      <button type="button" className="button" onClick={() => onGoToLine(doubt.line)}>
-        Go to {formatLineReference(trace, doubt.line)}
+      {formatLineReference(trace, possibleViolation.line)} breaks {possibleViolation.property}:{' '}
+      {text(possibleViolation.sentence)}{' '}
+      <button type="button" className="button" onClick={() => onGoToLine(possibleViolation.line)}>
+        Go to {formatLineReference(trace, possibleViolation.line)}
       </button>{' '}
       {onDeclareComplete && (
         <button type="button" className="button" onClick={onDeclareComplete}>
@@ -153,13 +156,14 @@ function PossibleViolation({
 }
 
 /** A property that no line exercises is reported as untested, not as satisfied. */
-function judged({ checkResult: { verdicts } }: CheckedRun): string {
+function describeCheckedProperties({ checkResult: { verdicts } }: CheckedRun): string {
   const checkedCount = verdicts.filter((verdict) => verdict.judged > 0).length;
   const unexercised = verdicts.filter(
-    ({ judged, untold, doubt }) => judged + untold === 0 && !doubt,
+    ({ judged: describeCheckedProperties, untold, doubt: possibleViolation }) =>
+      describeCheckedProperties + untold === 0 && !possibleViolation,
   ).length;
   const rest = unexercised === 0 ? '' : `; this trace says nothing about ${unexercised} more`;
-  return `${checkedCount} ${checkedCount === 1 ? 'property was' : 'properties were'} judged${rest}.`;
+  return `${checkedCount} ${checkedCount === 1 ? 'property was' : 'properties were'} checked${rest}.`;
 }
 
 /** Properties that depend on lines that may be missing. They do not count as violations. */
@@ -174,8 +178,8 @@ function UncheckableProperties({
     <details>
       <summary>
         {untold.length === 1
-          ? 'One property cannot be judged from this'
-          : `${untold.length} properties cannot be judged from this`}
+          ? 'One property cannot be checked from this'
+          : `${untold.length} properties cannot be checked from this`}
       </summary>
       <ul>
         {untold.map(({ property, says }) => (

@@ -134,7 +134,7 @@ export function UnrecognizedLogPage({ open, onChange, onClose }: Props) {
               disabled={!read.ok}
               onClick={checkLines}
             >
-              Judge these lines
+              Check these lines
             </button>
             <button type="button" className="button" onClick={() => void copyLink()}>
               {copied ? 'Copied' : 'Copy a link to the patterns'}

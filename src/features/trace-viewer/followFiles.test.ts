@@ -34,14 +34,14 @@ afterEach(() => rmSync(folder, { recursive: true }));
 function following(...names: string[]) {
   const paths = names.map((name) => join(folder, name));
   const imported = createStore<ImportedContent | null>(() => null);
-  let tell: Parameters<WatchedFileSource['follow']>[0] | null = null;
+  let notify: Parameters<WatchedFileSource['follow']>[0] | null = null;
   followFiles(
     { imported, playback: { pause: () => {} } },
     {
-      follow(told) {
-        tell = told;
+      follow(listener) {
+        notify = listener;
         return () => {
-          tell = null;
+          notify = null;
         };
       },
       read: (index) => beginningOf(paths, index),
@@ -52,11 +52,11 @@ function following(...names: string[]) {
   return {
     imported,
     paths: paths as [string, ...string[]],
-    isFollowing: () => tell !== null,
-    endServer: () => tell?.(null),
+    isFollowing: () => notify !== null,
+    endServer: () => notify?.(null),
     /** Waits until the displayed trace matches `expected`. */
     async shows(expected: object): Promise<OpenedTrace> {
-      tell?.(await lookAt(paths));
+      notify?.(await lookAt(paths));
       await vi.waitFor(() => expect(imported.getState()).toMatchObject(expected), 100_000);
       return imported.getState() as OpenedTrace;
     },

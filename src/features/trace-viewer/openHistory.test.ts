@@ -23,7 +23,7 @@ describe('a history of client calls', () => {
       entry('invoke', 'read', 1, null),
       entry('ok', 'read', 1, 'a'),
     );
-    expect([title, reason]).toEqual(['This history is linearizable', '2 calls were judged.']);
+    expect([title, reason]).toEqual(['This history is linearizable', '2 calls were checked.']);
     expect(calls).toMatchObject([
       { label: 'put = a', number: 1 },
       { label: 'get → a', number: 2, description: 'P1 get → a: took effect as number 2.' },

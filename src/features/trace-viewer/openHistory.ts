@@ -54,10 +54,10 @@ function describeVerdict(answer: LinearizabilityResult, operations: readonly His
   const were = isOne ? 'was' : 'were';
   switch (answer.verdict) {
     case 'linearizable':
-      return { title: 'This history is linearizable', reason: `${calls} ${were} judged.` };
+      return { title: 'This history is linearizable', reason: `${calls} ${were} checked.` };
     case 'unknown':
       return {
-        title: 'This history is too hard to judge',
+        title: 'This history is too hard to check',
         reason: `Key ${JSON.stringify(answer.key)}: the search ran out of ${answer.ranOutOf}.`,
       };
     case 'not linearizable': {

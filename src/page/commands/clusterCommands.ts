@@ -1,14 +1,14 @@
 import type { ServerCall } from '../../cluster/protocol';
 import type { ClusterCall, ClusterMessage } from '../../cluster/world';
 import type { LeaderView } from '../../paxos/leaderViewModels';
-import { type PhraseOrString, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
+import { canExpandRoles, toggleExpandedServer } from '../../session/expandRoles';
 import { getLeaderView } from '../../session/selectors/leaderView';
 import { getMessageTitle } from '../../session/selectors/messageLabels';
 import type { SelectionTarget } from '../../session/selectors/selectionTarget';
 import type { Session } from '../../session/session';
-import { canUnfoldRoles, toggleUnfoldedServer } from '../../session/unfoldRoles';
 import { type Address, formatAddress } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { isLinkCut } from '../../sim/links';
@@ -23,7 +23,7 @@ const envelopeOf = (snapshot: Snapshot, id: number): Envelope<ClusterMessage> | 
 function description(session: Session, id: number, verb: string): PhraseOrString {
   const envelope = envelopeOf(session.store.getState().snapshot, id);
   return envelope
-    ? say`${verb} ${getMessageTitle(envelope.message)}, ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}.`
+    ? phrase`${verb} ${getMessageTitle(envelope.message)}, ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}.`
     : `${verb} the message.`;
 }
 
@@ -87,7 +87,7 @@ function serverCommand(
   label: string,
   hint: string,
   possible: (snapshot: Snapshot, server: Address) => boolean,
-  happening: (server: Address) => ClusterAction,
+  toAction: (server: Address) => ClusterAction,
   describe: (name: string) => string,
   keys?: string,
 ): Command<Address> {
@@ -98,7 +98,7 @@ function serverCommand(
     ...(keys && { keys }),
     isEnabled: possible,
     perform: (session, server) =>
-      session.actions.perform(happening(server), describe(formatAddress(server))),
+      session.actions.perform(toAction(server), describe(formatAddress(server))),
   };
 }
 
@@ -275,8 +275,8 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
     label: 'Unfold its roles',
     hint: 'Shows its replica, its leader with scout and commanders, and its acceptor apart; once more folds them.',
     keys: 'r',
-    isEnabled: canUnfoldRoles,
-    perform: toggleUnfoldedServer,
+    isEnabled: canExpandRoles,
+    perform: toggleExpandedServer,
   },
   {
     id: 'reconfigure',
@@ -332,13 +332,13 @@ export const LINK_COMMANDS: readonly Command<DirectedLink>[] = [
   },
   {
     id: 'mend',
-    label: 'Mend',
+    label: 'Heal',
     hint: 'Messages pass this way again.',
     isEnabled: ({ world }, { from, to }) => isLinkCut(world.cuts, from, to),
     perform: (session, link) =>
       session.actions.perform(
         { type: 'mend', link },
-        `Mended the link from ${formatAddress(link.from)} to ${formatAddress(link.to)}.`,
+        `Healed the link from ${formatAddress(link.from)} to ${formatAddress(link.to)}.`,
       ),
   },
 ];
@@ -355,14 +355,14 @@ export const NETWORK_COMMANDS: readonly Command<null>[] = [
   {
     id: 'heal',
     label: 'Heal the network',
-    hint: 'All links back, nobody deaf; the weather stays.',
+    hint: 'All links back, nobody deaf; network conditions are unchanged.',
     keys: 'l',
     isEnabled: ({ world }) => world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf),
     perform: (session) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
   },
   {
     id: 'weather',
-    label: 'Weather…',
+    label: 'Network conditions…',
     hint: 'Delay, loss and duplication from now on.',
     keys: 'w',
     isEnabled: () => true,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { normalizeKeyPress } from './command';
-import { findRemoteCommand } from './presentationCommands';
+import { findSpeakerCommand } from './presentationCommands';
 
 const PLAIN = { ctrlKey: false, metaKey: false, shiftKey: false, altKey: false };
 
@@ -17,7 +17,7 @@ test.each([
 });
 
 test('presentation shortcuts work on a Russian keyboard', () => {
-  const command = findRemoteCommand({ ...PLAIN, key: 'b' });
+  const command = findSpeakerCommand({ ...PLAIN, key: 'b' });
   expect(command).not.toBeNull();
-  expect(findRemoteCommand({ ...PLAIN, key: 'и', code: 'KeyB' })).toBe(command);
+  expect(findSpeakerCommand({ ...PLAIN, key: 'и', code: 'KeyB' })).toBe(command);
 });

@@ -58,7 +58,7 @@ describe('key bindings do not conflict', () => {
     'at the beginning': () => {},
     'with something selected': (session) => session.select({ kind: 'server', server: 1 }),
     'with a notice': (session) => session.notices.showToast('Hello.'),
-    'with one region in full size': () => setMaximizedPanel(layout, 'Log'),
+    'with one panel in full size': () => setMaximizedPanel(layout, 'Log'),
     'while it plays': (session) => session.playback.play(),
     'after acts, one undone, and a search'(session) {
       session.playback.step();

@@ -29,9 +29,9 @@ describe('the arrows and the keys of a clicker', () => {
   test.each([
     ['ArrowRight', 'ArrowLeft'],
     ['PageDown', 'PageUp'],
-  ])('step by slides in a lesson: %s and %s', (forth, back) => {
+  ])('step by slides in a lesson: %s and %s', (forwardKey, back) => {
     const { session, state } = lesson();
-    expect(press(session, forth)).toBe(true);
+    expect(press(session, forwardKey)).toBe(true);
     expect(state()).toMatchObject({ lesson: { text: 'B', isAtSlideStart: true } });
     expect(press(session, back)).toBe(true);
     expect(state()).toMatchObject({ lesson: { text: 'A' }, eventIndex: 0 });
@@ -40,10 +40,10 @@ describe('the arrows and the keys of a clicker', () => {
   test.each([
     ['ArrowRight', 'ArrowLeft'],
     ['PageDown', 'PageUp'],
-  ])('step by events elsewhere: %s and %s', (forth, back) => {
+  ])('step by events elsewhere: %s and %s', (forwardKey, back) => {
     const { session, state } = events();
-    press(session, forth);
-    press(session, forth);
+    press(session, forwardKey);
+    press(session, forwardKey);
     expect(state().eventIndex).toBe(2);
     press(session, back);
     expect(state().eventIndex).toBe(1);
@@ -73,11 +73,11 @@ describe('the arrows and the keys of a clicker', () => {
 
 describe('a clicker', () => {
   test('works wherever the focus is, but only in a lesson', () => {
-    const told = lesson();
-    expect(click(told.session, 'PageDown')).toBe(true);
-    expect(told.state().lesson.text).toBe('B');
-    expect(click(told.session, 'PageUp')).toBe(true);
-    expect(told.state().lesson.text).toBe('A');
+    const fixture = lesson();
+    expect(click(fixture.session, 'PageDown')).toBe(true);
+    expect(fixture.state().lesson.text).toBe('B');
+    expect(click(fixture.session, 'PageUp')).toBe(true);
+    expect(fixture.state().lesson.text).toBe('A');
     const played = events();
     expect(click(played.session, 'PageDown')).toBe(false);
     expect(played.state().eventIndex).toBe(0);

@@ -43,7 +43,7 @@ describe('the help', () => {
   });
 
   test('lists only the shortcuts that a lesson changes', () => {
-    const lesson = rows('While a story is told');
+    const lesson = rows('During a lesson');
     expect(lesson).toContainEqual({
       keys: ['→', 'PageDown'],
       description: 'Next slide of the lesson',
@@ -52,17 +52,17 @@ describe('the help', () => {
   });
 
   test('includes every command that has a key', () => {
-    const told = getAllShortcutGroups(DEFAULT_PREFERENCES)
+    const descriptions = getAllShortcutGroups(DEFAULT_PREFERENCES)
       .flatMap((group) => group.rows.map(({ description }) => description))
       .join('\n')
       .toLowerCase();
-    const words = [
+    const hints = [
       ...PAGE_COMMANDS.map(({ keys, hint }) => (keys ? hint : '')),
       ...[...NETWORK_COMMANDS, ...SERVER_COMMANDS, ...MESSAGE_COMMANDS].map(({ keys, label }) =>
         keys ? label : '',
       ),
     ];
-    expect(words.filter((text) => !told.includes(text.toLowerCase()))).toEqual([]);
+    expect(hints.filter((text) => !descriptions.includes(text.toLowerCase()))).toEqual([]);
   });
 
   test('lists no disabled letter', () => {

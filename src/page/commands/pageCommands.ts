@@ -1,5 +1,5 @@
+import { canExpandRoles, getDefaultServer, getExpandedServer } from '../../session/expandRoles';
 import type { SessionState } from '../../session/state';
-import { canUnfoldRoles, getDefaultServer, getUnfoldedServer } from '../../session/unfoldRoles';
 import { type LayoutStore, type PanelName, setMaximizedPanel } from '../layout';
 import type { Command } from './command';
 
@@ -147,7 +147,7 @@ const COMMANDS = [
     hint: 'One server with its roles apart: replica, leader with scout and commanders, acceptor',
     keys: 'r',
     yieldsToFocus: true,
-    isEnabled: (state) => canUnfoldRoles(state.snapshot) && getUnfoldedServer(state) === null,
+    isEnabled: (state) => canExpandRoles(state.snapshot) && getExpandedServer(state) === null,
     perform: ({ store, unfold }) => unfold(getDefaultServer(store.getState())),
   },
   {
@@ -156,7 +156,7 @@ const COMMANDS = [
     hint: 'Fold the roles of that server into one again',
     keys: 'r',
     yieldsToFocus: true,
-    isEnabled: (state) => getUnfoldedServer(state) !== null,
+    isEnabled: (state) => getExpandedServer(state) !== null,
     perform: ({ unfold }) => unfold(null),
   },
   {

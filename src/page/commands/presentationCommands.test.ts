@@ -21,22 +21,22 @@ const LESSON = [
 ];
 
 function inPresentation() {
-  const told = createLessonFixture(LESSON, { delivery: 'manual' });
+  const fixture = createLessonFixture(LESSON, { delivery: 'manual' });
   const place = createStore(() => INITIAL_PRESENTATION_UI);
   const layout = createLayoutStore();
   layout.setState({ view: 'stage' });
   const press = (key: string, more: object = {}) =>
     handlePresentationKey(
-      told.session,
+      fixture.session,
       { ui: place, layout, openSpeakerWindow: () => {} },
       { key, ctrlKey: false, metaKey: false, altKey: false, ...more },
     );
   const hear = (...keys: string[]) =>
     keys.map((key) => {
       press(key);
-      return told.said();
+      return fixture.said();
     });
-  return { ...told, place, layout, press, hear };
+  return { ...fixture, place, layout, press, hear };
 }
 
 describe('presentation shortcuts', () => {

@@ -1,11 +1,11 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Session } from '../../session/session';
 import {
-  canUnfoldRoles,
+  canExpandRoles,
   getDefaultServer,
-  getUnfoldedServer,
-  toggleUnfoldedServer,
-} from '../../session/unfoldRoles';
+  getExpandedServer,
+  toggleExpandedServer,
+} from '../../session/expandRoles';
+import type { Session } from '../../session/session';
 import type { LayoutStore } from '../layout';
 import { isCharacterKey, normalizeKeyPress } from './command';
 
@@ -47,31 +47,31 @@ interface PresentationCommand {
 const COMMANDS = [
   {
     id: 'next',
-    hint: 'On to the next beat',
+    hint: 'On to the next slide',
     keys: 'PageDown ArrowRight ArrowDown Space',
     perform: ({ lessonPlayer }) => lessonPlayer.next(),
   },
   {
     id: 'back',
-    hint: 'To the beat before; in a “What if …”, one step back',
+    hint: 'To the slide before; in a “What if …”, one step back',
     keys: 'PageUp ArrowLeft ArrowUp',
     perform: ({ lessonPlayer }) => lessonPlayer.back(),
   },
   {
     id: 'first-beat',
-    hint: 'To the first beat',
+    hint: 'To the first slide',
     keys: 'Home',
     perform: ({ lessonPlayer }) => lessonPlayer.goToSlide(0),
   },
   {
     id: 'last-beat',
-    hint: 'To the last beat',
+    hint: 'To the last slide',
     keys: 'End',
     perform: ({ lessonPlayer }) => lessonPlayer.goToSlide(Number.POSITIVE_INFINITY),
   },
   {
     id: 'go-to-beat',
-    hint: 'To a beat by its number, which can be typed at once',
+    hint: 'To a slide by its number, which can be typed at once',
     keys: 'g',
     perform: (_, { ui }) => ui.setState({ typedSlide: '' }),
   },
@@ -83,7 +83,7 @@ const COMMANDS = [
   },
   {
     id: 'overview',
-    hint: 'All beats at a glance',
+    hint: 'All slides at a glance',
     keys: 't',
     perform: (_, { ui }) => ui.setState({ sheet: 'overview' }),
   },
@@ -95,7 +95,7 @@ const COMMANDS = [
   },
   {
     id: 'speaker',
-    hint: 'The speaker window: notes, the next beat, a clock',
+    hint: 'The speaker window: notes, the next slide, a clock',
     keys: 's',
     perform(_, { ui, openSpeakerWindow }) {
       // Close the overview, so that the audience does not see upcoming slides.
@@ -105,7 +105,7 @@ const COMMANDS = [
   },
   {
     id: 'hand-out',
-    hint: 'Print a hand-out',
+    hint: 'Print a handout',
     keys: 'Ctrl+p',
     perform: (_, { ui }) => ui.setState({ sheet: 'hand-out' }),
   },
@@ -115,8 +115,8 @@ const COMMANDS = [
     keys: 'r',
     perform(session) {
       const state = session.store.getState();
-      if (canUnfoldRoles(state.snapshot))
-        toggleUnfoldedServer(session, getUnfoldedServer(state) ?? getDefaultServer(state));
+      if (canExpandRoles(state.snapshot))
+        toggleExpandedServer(session, getExpandedServer(state) ?? getDefaultServer(state));
     },
   },
   {
@@ -145,7 +145,7 @@ const COMMANDS = [
   },
   {
     id: 'close',
-    hint: 'Close what is open; from a “What if …”, back to the story',
+    hint: 'Close what is open; from a “What if …”, back to the lesson',
     keys: 'Escape',
     perform({ notices, lessonPlayer }) {
       notices.dismissToast();
@@ -196,22 +196,22 @@ function perform(
 }
 
 /** The only commands that the speaker window may send. */
-const REMOTE_COMMAND_IDS = ['next', 'back', 'first-beat', 'last-beat', 'blank'] as const;
-export type RemoteCommandId = (typeof REMOTE_COMMAND_IDS)[number];
+const SPEAKER_COMMAND_IDS = ['next', 'back', 'first-beat', 'last-beat', 'blank'] as const;
+export type SpeakerCommandId = (typeof SPEAKER_COMMAND_IDS)[number];
 
 /** The command for a key pressed in the speaker window, or null. */
-export function findRemoteCommand(press: Press): RemoteCommandId | null {
+export function findSpeakerCommand(press: Press): SpeakerCommandId | null {
   const id = commandAt(keyOfPress(press) ?? '')?.id;
-  return REMOTE_COMMAND_IDS.find((one) => one === id) ?? null;
+  return SPEAKER_COMMAND_IDS.find((one) => one === id) ?? null;
 }
 
-export function runRemoteCommand(
+export function runSpeakerCommand(
   session: Session,
   presentation: PresentationContext,
-  id: RemoteCommandId,
+  id: SpeakerCommandId,
 ): void {
   const command = PRESENTATION_COMMANDS.find(
-    (one) => one.id === id && REMOTE_COMMAND_IDS.includes(id),
+    (one) => one.id === id && SPEAKER_COMMAND_IDS.includes(id),
   );
   if (command) perform(session, presentation, command);
 }

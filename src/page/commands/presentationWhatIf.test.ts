@@ -16,12 +16,12 @@ const LESSON = [
   { say: 'C' },
 ];
 
-function toldTo(slide: number, cluster: object = { delivery: 'manual', edition: 2 }) {
-  const told = createLessonFixture(LESSON, cluster);
-  told.telling.goToSlide(slide);
-  const { session, state } = told;
+function openAtSlide(slide: number, cluster: object = { delivery: 'manual', edition: 2 }) {
+  const fixture = createLessonFixture(LESSON, cluster);
+  fixture.telling.goToSlide(slide);
+  const { session, state } = fixture;
   return {
-    ...told,
+    ...fixture,
     lose: (envelope: number) => getMessageClickAction(state().snapshot, envelope)?.perform(session),
     click: (server: number) => getServerClickAction(state().snapshot, server)?.perform(session),
     messages: () => state().snapshot.world.wires.map(({ message, to }) => `${message.kind} S${to}`),
@@ -30,7 +30,7 @@ function toldTo(slide: number, cluster: object = { delivery: 'manual', edition: 
 
 describe('an action in the presentation', () => {
   test('leaves the lesson, and is described', () => {
-    const { click, lose, telling, state } = toldTo(1);
+    const { click, lose, telling, state } = openAtSlide(1);
     click(2);
     expect(state().lesson.leftAtSlide).toBe(1);
     lose(2);
@@ -44,7 +44,7 @@ describe('an action in the presentation', () => {
   });
 
   test('leaves it even if the lesson would do the same next', () => {
-    const { lose, state, messages } = toldTo(1);
+    const { lose, state, messages } = openAtSlide(1);
     lose(2);
     expect([state().lesson.leftAtSlide, messages()]).toEqual([1, ['prepare S2']]);
   });
@@ -53,7 +53,7 @@ describe('an action in the presentation', () => {
     ['with more to come', 1],
     ['at its end', 2],
   ])('keeps the lesson: %s', (_, slide) => {
-    const { click, telling, state, said } = toldTo(slide);
+    const { click, telling, state, said } = openAtSlide(slide);
     const before = state();
     click(1);
     telling.next();
@@ -65,7 +65,7 @@ describe('an action in the presentation', () => {
   });
 
   test('goes back step by step, and from its start to the lesson', () => {
-    const { click, lose, telling, state, messages } = toldTo(1);
+    const { click, lose, telling, state, messages } = openAtSlide(1);
     const before = state().lesson;
     click(3);
     telling.next();
@@ -93,21 +93,21 @@ describe('an action in the presentation', () => {
       because: 'So.',
       starred: true,
     };
-    const told = createLessonFixture(
+    const fixture = createLessonFixture(
       [...LESSON.slice(0, 3), { ask: question }, ...LESSON.slice(3)],
       {
         delivery: 'manual',
       },
     );
-    for (let i = 0; i < 2; i++) told.telling.next();
-    getServerClickAction(told.state().snapshot, 3)?.perform(told.session);
-    expect(told.state().lesson.question).toBeNull();
-    told.telling.back();
-    expect(told.said()).toBe('Q');
+    for (let i = 0; i < 2; i++) fixture.telling.next();
+    getServerClickAction(fixture.state().snapshot, 3)?.perform(fixture.session);
+    expect(fixture.state().lesson.question).toBeNull();
+    fixture.telling.back();
+    expect(fixture.said()).toBe('Q');
   });
 
   test('returns from a run that was changed elsewhere, as after a reload', () => {
-    const { session, telling, said, state } = toldTo(1);
+    const { session, telling, said, state } = openAtSlide(1);
     session.actions.perform({ type: 'crash', node: 2 }, 'Killed S2.');
     telling.back();
     expect([said(), state().lesson.leftAtSlide]).toEqual(['B', null]);
@@ -118,7 +118,7 @@ describe('an action in the presentation', () => {
 
 describe('stepping in a what-if', () => {
   test('delivers the oldest message, or fires a timer if there is none', () => {
-    const { click, telling, messages, state } = toldTo(1);
+    const { click, telling, messages, state } = openAtSlide(1);
     click(3);
     telling.next();
     expect(messages()).toEqual(['prepare S3', 'promise S1']);
@@ -131,7 +131,7 @@ describe('stepping in a what-if', () => {
   });
 
   test('follows the simulation and ignores the script', () => {
-    const { click, telling, state } = toldTo(1, {});
+    const { click, telling, state } = openAtSlide(1, {});
     click(2);
     for (let i = 0; i < 4; i++) telling.next();
     expect(state().snapshot.world.nodes.map(({ status }) => status)).toEqual([

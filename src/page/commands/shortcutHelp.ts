@@ -34,7 +34,7 @@ export function getAllShortcutGroups(preferences: Preferences): readonly Shortcu
   return [
     { title: 'Everywhere', rows: events },
     {
-      title: 'While a story is told',
+      title: 'During a lesson',
       rows: rows(page, 'beats').filter((row) => !same.has(textOf(row))),
     },
     getPresentationShortcuts(preferences),
@@ -47,7 +47,7 @@ export function getAllShortcutGroups(preferences: Preferences): readonly Shortcu
 export function getPresentationShortcuts(preferences: Preferences): ShortcutGroup {
   const commands = PRESENTATION_COMMANDS.map(withHintAsLabel);
   return {
-    title: 'On the stage',
+    title: 'In the presentation',
     rows: rowsOf(commands, (command) => getActiveKeys(command, 'events', preferences)),
   };
 }

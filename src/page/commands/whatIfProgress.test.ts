@@ -6,7 +6,7 @@ import {
 } from '../../features/presentation/clickActions';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lessonPlayer.testkit';
-import { obstacleToProgress } from '../../session/selectors/progress';
+import { describeProgressObstacle } from '../../session/selectors/progress';
 
 function whatIfIn({ session, state }) {
   return {
@@ -151,11 +151,11 @@ describe('the calls of the lesson', () => {
     const page = await lesson('multi/stable-leader');
     page.click(2, 3);
     page.next(10);
-    expect(obstacleToProgress(page.state().snapshot)).toBe(
+    expect(describeProgressObstacle(page.state().snapshot)).toBe(
       'No majority: only 1 of 3 servers is up.',
     );
     page.click(2);
-    expect(obstacleToProgress(page.state().snapshot)).toBeNull();
+    expect(describeProgressObstacle(page.state().snapshot)).toBeNull();
     expect(page.finish()).toBe('5 slots are decided. Nothing is left to do.');
   });
 

@@ -2,7 +2,7 @@ import { ContextMenu } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import { toPhrase } from '../../paxos/phrase';
 import type { Command } from '../commands/command';
-import { useCommandKeys } from '../hooks/useCommand';
+import { useShortcutLookup } from '../hooks/useCommand';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { usePhraseFormatter } from '../hooks/useVocabulary';
 import '../../ui/menu.css';
@@ -49,7 +49,7 @@ interface CommandMenuItemsProps<T> {
 export function CommandMenuItems<T>({ actions, target }: CommandMenuItemsProps<T>) {
   const session = usePageSession();
   const snapshot = useSession((state) => state.snapshot);
-  const keysOf = useCommandKeys();
+  const keysOf = useShortcutLookup();
   const text = usePhraseFormatter();
   return actions
     .filter((action) => action.isEnabled(snapshot, target))

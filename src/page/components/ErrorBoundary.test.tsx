@@ -23,8 +23,8 @@ test('a rendering error keeps the run, which can be rendered again or saved', as
     </ErrorBoundary>
   );
   const { session, page, act } = await renderWithSession(view, {}, [{ kill: 'S2' }]);
-  const button = (words: string) =>
-    [...page.querySelectorAll('button')].find(({ textContent }) => textContent?.includes(words));
+  const button = (label: string) =>
+    [...page.querySelectorAll('button')].find(({ textContent }) => textContent?.includes(label));
   expect(page.textContent).toContain('The clock could not be drawn. The run is kept.');
   expect(page.textContent).toContain('a bad day');
   await act(() => stepTimes(session, 1));

@@ -1,8 +1,8 @@
 import type { MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { hashOf } from '../address';
 import { useActions, useSession } from '../hooks/useSession';
 import { INTRODUCTION_LESSON_ID } from '../initialView';
+import { createHash } from '../urlOptions';
 import './mainNavigation.css';
 
 /** Links to the three parts of the product. */
@@ -21,14 +21,14 @@ export function MainNavigation() {
   return (
     <nav className="main-navigation" aria-label="Main">
       <a
-        href={hashOf('stage', [`scenario=${INTRODUCTION_LESSON_ID}`])}
+        href={createHash('stage', [`scenario=${INTRODUCTION_LESSON_ID}`])}
         aria-current={isPresenting ? 'page' : undefined}
         onClick={onPlainClick(openCourse)}
       >
         Course
       </a>
       <a
-        href={hashOf('sandbox', [])}
+        href={createHash('sandbox', [])}
         aria-current={isPresenting ? undefined : 'page'}
         title="Start a new run with three servers and a client"
         onClick={onPlainClick(() => void openSandbox())}

@@ -20,7 +20,7 @@ export function getCommandContext({ layout }: PageSession): PageCommandContext {
 }
 
 /** Returns a lookup of a command's current keyboard shortcuts. */
-export function useCommandKeys(): (command: Pick<Command<never>, 'keys'>) => readonly string[] {
+export function useShortcutLookup(): (command: Pick<Command<never>, 'keys'>) => readonly string[] {
   const stepping = useSession((state) => state.lesson.stepping);
   const preferences = useSession((state) => state.preferences);
   return (command) => getActiveKeys(command, stepping, preferences);

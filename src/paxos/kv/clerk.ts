@@ -20,7 +20,9 @@ const clerk = setup({
     'ask the first server': assign(({ context, event }) =>
       rules.beginCall(context, event as ClerkCallEvent),
     ),
-    'queue the call': assign(({ context, event }) => rules.queue(context, event as ClerkCallEvent)),
+    'queue the call': assign(({ context, event }) =>
+      rules.enqueueCall(context, event as ClerkCallEvent),
+    ),
     'ask the next server': assign(({ context }) => rules.retryCall(context)),
     'return the answer': assign(({ context, event }) =>
       rules.finishCall(context, event as ClerkReplyEvent),

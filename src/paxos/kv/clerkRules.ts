@@ -6,7 +6,7 @@ import type { Outbox } from '../../sim/stepper';
 import type { KvMessage } from './messages';
 import type { KvRequest } from './operation';
 import { encodeOperation, type KvOperation } from './operation';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** A clerk has at most one outstanding call; later ones are queued. */
 export interface QueuedCall extends KvRequest {
@@ -58,8 +58,17 @@ type Update = Partial<ClerkContext> & Outbox<KvMessage>;
 export const CLERK_RETRY_TIMER = 'clerkRetry';
 
 export function createIdleClerk(self: Address, retryMs: number, asksAll = false): ClerkContext {
-  const queue = emptyIntMap<QueuedCall>();
-  return { self, retryMs, asksAll, calls: 0, operation: null, servers: [], attempt: 0, queue };
+  const enqueueCall = emptyIntMap<QueuedCall>();
+  return {
+    self,
+    retryMs,
+    asksAll,
+    calls: 0,
+    operation: null,
+    servers: [],
+    attempt: 0,
+    queue: enqueueCall,
+  };
 }
 
 /** The servers contacted by the current attempt. */
@@ -78,7 +87,7 @@ export function beginCall(clerk: ClerkContext, { call }: ClerkCallEvent): Update
   return {
     ...next,
     outbox: [
-      explain('clerk.call', {
+      explainRule('clerk.call', {
         operation: encodeOperation(operation),
         to: getTargetServers(next),
         among: servers,
@@ -88,12 +97,12 @@ export function beginCall(clerk: ClerkContext, { call }: ClerkCallEvent): Update
   };
 }
 
-export function queue(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
+export function enqueueCall(clerk: ClerkContext, { call }: ClerkCallEvent): Update {
   const waiting = setAt(clerk.queue, clerk.calls + clerk.queue.size + 1, call);
   return {
     queue: waiting,
     outbox: [
-      explain('clerk.queue', {
+      explainRule('clerk.queue', {
         op: call.op,
         key: call.key,
         waiting: waiting.size,
@@ -112,11 +121,14 @@ export function retryCall(clerk: ClerkContext): Update {
     to: getTargetServers(next),
     attempt: next.attempt,
   };
-  return { attempt: next.attempt, outbox: [explain('clerk.retry', facts), ...sendRequests(next)] };
+  return {
+    attempt: next.attempt,
+    outbox: [explainRule('clerk.retry', facts), ...sendRequests(next)],
+  };
 }
 
 export function finishCall(clerk: ClerkContext, { from, result }: ClerkReplyEvent): Update {
-  const explanation = explain('clerk.return', {
+  const explanation = explainRule('clerk.return', {
     operation: encodeOutstandingCall(clerk),
     from,
     result,
@@ -136,7 +148,7 @@ export function finishAndCallNext(clerk: ClerkContext, event: ClerkReplyEvent): 
   return { ...begun, outbox: [...finished.outbox, ...begun.outbox] };
 }
 
-const nextCall = ({ queue, calls }: ClerkContext) => getAt(queue, calls + 1);
+const nextCall = ({ queue: enqueueCall, calls }: ClerkContext) => getAt(enqueueCall, calls + 1);
 
 export function nextCallHasPause(clerk: ClerkContext): boolean {
   return (nextCall(clerk)?.pauseMs ?? 0) > 0;
@@ -157,13 +169,13 @@ export function finishAndPause(clerk: ClerkContext, event: ClerkReplyEvent): Upd
 
 export function callNext(clerk: ClerkContext): Update {
   const call = nextCall(clerk) as QueuedCall;
-  const queue = deleteKeysBelow(clerk.queue, clerk.calls + 2);
-  return beginCall({ ...clerk, queue }, { type: 'CALL', call });
+  const enqueueCall = deleteKeysBelow(clerk.queue, clerk.calls + 2);
+  return beginCall({ ...clerk, queue: enqueueCall }, { type: 'CALL', call });
 }
 
 export function ignoreReply(clerk: ClerkContext, { from, id }: ClerkReplyEvent): Update {
   return {
-    outbox: [explain('clerk.ignoreReply', { from, id, present: clerk.operation?.id ?? null })],
+    outbox: [explainRule('clerk.ignoreReply', { from, id, present: clerk.operation?.id ?? null })],
   };
 }
 

@@ -1,7 +1,7 @@
 import { isJsonEqual } from '../../lib/json';
 import type { RuleFacts } from '../../sim/actor';
 import { type Address, formatAddress } from '../../sim/address';
-import { type PhraseOrString, say } from '../phrase';
+import { type PhraseOrString, phrase } from '../phrase';
 import { formatServers, formatShortValue, type RuleDescription, type Sentence } from '../ruleText';
 import type { Value } from '../value';
 import { formatOperation } from './formatOperation';
@@ -14,45 +14,45 @@ export type KvRuleId = keyof KvRuleFacts;
 
 export const KV_RULE_DESCRIPTIONS: { readonly [Rule in KvRuleId]: Sentence<KvRuleFacts[Rule]> } = {
   'clerk.call': ({ operation, to, among, servers }, me) =>
-    say`${me} calls ${formatCall(operation)} and asks ${describeTargets(to, among, servers)}.`,
+    phrase`${me} calls ${formatCall(operation)} and asks ${describeTargets(to, among, servers)}.`,
   'clerk.queue': ({ waiting, isCalling }, me) =>
-    say`${me} ${isCalling ? 'has a call outstanding' : 'pauses before its next call'}: this one waits its turn, number ${waiting} in line.`,
+    phrase`${me} ${isCalling ? 'has a call outstanding' : 'pauses before its next call'}: this one waits its turn, number ${waiting} in line.`,
   'clerk.retry': ({ operation, silent, to, servers }, me) =>
-    say`${me} has no answer from ${formatTargets(silent, servers)} to ${formatCall(operation)}: it asks ${isJsonEqual(silent, to) ? 'again' : formatTargets(to, servers)}, not knowing whether it was done.`,
+    phrase`${me} has no answer from ${formatTargets(silent, servers)} to ${formatCall(operation)}: it asks ${isJsonEqual(silent, to) ? 'again' : formatTargets(to, servers)}, not knowing whether it was done.`,
   'clerk.return': ({ operation, from, result }, me) =>
-    say`${me} gets its answer from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
+    phrase`${me} gets its answer from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
   'clerk.ignoreReply': ({ from }, me) =>
-    say`${me} ignores ${formatAddress(from)}’s reply: that call has been answered already.`,
+    phrase`${me} ignores ${formatAddress(from)}’s reply: that call has been answered already.`,
   'replica.propose': ({ operation, seq }, me) =>
-    say`${me} takes instance ${seq} for the next free one and proposes ${formatCall(operation)} there.`,
+    phrase`${me} takes instance ${seq} for the next free one and proposes ${formatCall(operation)} there.`,
   'replica.proposeAgain': ({ operation, lost, seq }, me) =>
-    say`${me} did not get instance ${lost}, where something else is decided: it proposes ${formatCall(operation)} for ${seq} instead.`,
+    phrase`${me} did not get instance ${lost}, where something else is decided: it proposes ${formatCall(operation)} for ${seq} instead.`,
   'replica.pending': ({ operation }, me) =>
-    say`${me} is asked for ${formatCall(operation)} again and is already working on it: it starts nothing new.`,
+    phrase`${me} is asked for ${formatCall(operation)} again and is already working on it: it starts nothing new.`,
   'replica.duplicate': ({ operation, isLatest }, me) =>
     !isLatest
       ? describeOldRequest(operation, me)
-      : say`${me} has applied ${formatCall(operation)} before: it repeats the answer and changes nothing.`,
+      : phrase`${me} has applied ${formatCall(operation)} before: it repeats the answer and changes nothing.`,
   'replica.heard': ({ max, applied }, me) =>
-    say`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it begins to look at Status.`,
+    phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it begins to look at Status.`,
   'replica.poll': ({ waitsFor, pollMs }, me) =>
-    say`${me} looks at Status: it does not know yet what is decided in instance ${waitsFor}; it looks again in ${pollMs} ms.`,
+    phrase`${me} looks at Status: it does not know yet what is decided in instance ${waitsFor}; it looks again in ${pollMs} ms.`,
   'replica.apply': ({ operation, seq }, me) =>
-    say`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
+    phrase`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
   'replica.skipRepeated': ({ operation, seq }, me) =>
-    say`${me} skips instance ${seq}: ${formatCall(operation)} stood earlier in the log and counts once.`,
+    phrase`${me} skips instance ${seq}: ${formatCall(operation)} stood earlier in the log and counts once.`,
   'replica.fillHole': ({ seq, waitedMs }, me) =>
-    say`${me} has applied nothing for ${waitedMs} ms: it calls Start(${seq}, no-op), to learn what is decided there or to fill the hole.`,
+    phrase`${me} has applied nothing for ${waitedMs} ms: it calls Start(${seq}, no-op), to learn what is decided there or to fill the hole.`,
   'service.take': ({ operation }, me) =>
-    say`${me} leads, so it takes ${formatCall(operation)} in hand and will answer once it is applied.`,
+    phrase`${me} leads, so it takes ${formatCall(operation)} in hand and will answer once it is applied.`,
   'service.duplicate': ({ operation, isLatest }, me) =>
     !isLatest
       ? describeOldRequest(operation, me)
-      : say`${me} has applied ${formatCall(operation)} before: it repeats the answer and proposes nothing.`,
+      : phrase`${me} has applied ${formatCall(operation)} before: it repeats the answer and proposes nothing.`,
   'service.apply': ({ operation, slot }, me) =>
-    say`${me} applies slot ${slot}: ${formatEntry(operation)}.`,
+    phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`,
   'service.skipRepeated': ({ operation, slot }, me) =>
-    say`${me} passes over slot ${slot}: ${formatCall(operation)} stood earlier in the log and counts once.`,
+    phrase`${me} passes over slot ${slot}: ${formatCall(operation)} stood earlier in the log and counts once.`,
 };
 
 /** Null if the rule is not a clerk or replica rule. */

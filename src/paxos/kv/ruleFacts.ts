@@ -30,4 +30,4 @@ export type KvRuleFacts = {
   'service.skipRepeated': Call & { slot: number };
 };
 
-export const explain: Explain<KvRuleFacts> = createExplanation;
+export const explainRule: Explain<KvRuleFacts> = createExplanation;

@@ -13,7 +13,7 @@ import { encodeOperation, type KvOperation, NO_OP } from './operation';
 type AnyEvent = { readonly type: string };
 type AnyRole = RoleStepper<object, unknown, AnyEvent>;
 
-function told(snapshot: { value: unknown; context: object }, moved: boolean) {
+function summarize(snapshot: { value: unknown; context: object }, moved: boolean) {
   const { outbox, ...context } = snapshot.context as Outbox<unknown>;
   return { state: { value: snapshot.value, context }, effects: (moved && outbox) || [] };
 }
@@ -21,7 +21,7 @@ function told(snapshot: { value: unknown; context: object }, moved: boolean) {
 function byXState(machine: AnyStateMachine, state: RoleState<object>, event: AnyEvent) {
   const before = machine.resolveState({ value: state.value, context: state.context as never });
   const [after] = transition(machine, before, event);
-  return told(after, after !== before);
+  return summarize(after, after !== before);
 }
 
 function byOneLife(
@@ -32,7 +32,7 @@ function byOneLife(
   const snapshot = machine.resolveState({ value: state.value, context: state.context as never });
   const actor = createActor(machine, { snapshot } as never).start();
   for (const event of events) actor.send(event);
-  return told(actor.getSnapshot(), false).state;
+  return summarize(actor.getSnapshot(), false).state;
 }
 
 const kind = <T extends string>(type: T) => fc.constant(type);

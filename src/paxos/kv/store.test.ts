@@ -12,13 +12,19 @@ import {
 const C1 = 101;
 const C2 = 102;
 
-type Told = Partial<KvOperation> & Pick<KvOperation, 'op'>;
+type OperationFields = Partial<KvOperation> & Pick<KvOperation, 'op'>;
 
-const operation = (told: Told): KvOperation => ({ key: 'k', value: '', clerk: C1, id: 1, ...told });
+const operation = (fields: OperationFields): KvOperation => ({
+  key: 'k',
+  value: '',
+  clerk: C1,
+  id: 1,
+  ...fields,
+});
 
-const applied = (...operations: readonly Told[]): KvState =>
+const applied = (...operations: readonly OperationFields[]): KvState =>
   operations.reduce<KvState>(
-    (state, told) => applyOperation(state, operation(told)),
+    (state, fields) => applyOperation(state, operation(fields)),
     EMPTY_KV_STATE,
   );
 
@@ -45,7 +51,9 @@ describe('the map', () => {
 
   test('takes any text as a key', () => {
     const keys = ['__proto__', 'constructor', '', 'toString', '\n'];
-    const puts = keys.map((key, i): Told => ({ op: 'put', key, value: `${i}`, id: i + 1 }));
+    const puts = keys.map(
+      (key, i): OperationFields => ({ op: 'put', key, value: `${i}`, id: i + 1 }),
+    );
     const state = applied(...puts);
     expect(keys.map((key) => lookUpKey(state.database, key))).toEqual(['0', '1', '2', '3', '4']);
     expect(lookUpKey(state.database, 'valueOf')).toBeNull();
@@ -64,7 +72,7 @@ describe('at most once', () => {
   });
 
   test('equal operations of two calls, or of two clerks, both count', () => {
-    const append: Told = { op: 'append', value: 'x' };
+    const append: OperationFields = { op: 'append', value: 'x' };
     expect(
       lookUpKey(applied(append, { ...append, id: 2 }, { ...append, clerk: C2 }).database, 'k'),
     ).toBe('xxx');

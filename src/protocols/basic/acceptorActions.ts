@@ -2,7 +2,7 @@ import type { Ballot } from '../../paxos/ballot';
 import type { Outbox } from '../../sim/stepper';
 import type { AcceptEvent, AcceptorRegisters, AcceptorRules, PrepareEvent } from './acceptorRules';
 import type { BasicRoleMessage } from './messages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 type Update = Partial<AcceptorRegisters> & Outbox<BasicRoleMessage>;
 
@@ -16,7 +16,7 @@ export function promise(
   return {
     promised: ballot,
     outbox: [
-      explain('acceptor.promise', { from, ballot, promised, vote }),
+      explainRule('acceptor.promise', { from, ballot, promised, vote }),
       { type: 'send', to: from, message: { kind: 'promise', ballot, vote } },
     ],
   };
@@ -33,7 +33,7 @@ export function accept(
     promised: after.promised,
     vote: after.vote,
     outbox: [
-      explain('acceptor.accept', { from, ballot, value, promised, vote }),
+      explainRule('acceptor.accept', { from, ballot, value, promised, vote }),
       { type: 'send', to: from, message: { kind: 'accepted', ballot } },
     ],
   };
@@ -58,7 +58,7 @@ function reject(
   const { vote } = registers;
   return {
     outbox: [
-      explain(phase === 'prepare' ? 'acceptor.rejectPrepare' : 'acceptor.rejectAccept', {
+      explainRule(phase === 'prepare' ? 'acceptor.rejectPrepare' : 'acceptor.rejectAccept', {
         from,
         ballot,
         promised,

@@ -7,7 +7,7 @@ import type { PeerRules } from './peerRules';
 import type { ProposerState } from './proposer';
 import { getRetryTimerName } from './proposerActions';
 import { getUnackedServers } from './resendDecision';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 type Effects = Effect<BasicMessage>[];
 
@@ -24,8 +24,8 @@ export function receiveDone(
   if (done === before.done) return before;
   const min = rules.minOf(done);
   if (heard !== before.done && from !== before.self)
-    effects.push(explain('library.hearDone', { from, seq, min }));
-  if (done !== heard) effects.push(explain('library.hearAllDone', { from, seq: allDone, min }));
+    effects.push(explainRule('library.hearDone', { from, seq, min }));
+  if (done !== heard) effects.push(explainRule('library.hearAllDone', { from, seq: allDone, min }));
   return forget(rules, before, { ...before, done, min }, effects);
 }
 
@@ -60,7 +60,7 @@ function forget(rules: PeerRules, before: Peer, peer: Peer, effects: Effects): P
     if (seq < from && isWaiting(proposer))
       effects.push({ type: 'cancelTimer', name: getRetryTimerName(seq) });
   });
-  effects.push(explain('library.forget', { before: before.min, min: peer.min }));
+  effects.push(explainRule('library.forget', { before: before.min, min: peer.min }));
   const trimmed = { ...peer, instances: deleteKeysBelow(peer.instances, from) };
   const max = rules.maxAfterForgetting(trimmed);
   return max === trimmed.max ? trimmed : { ...trimmed, max };

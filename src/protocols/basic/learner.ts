@@ -4,7 +4,7 @@ import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
 import { createRoleStepper, type Outbox, type RoleState } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** The decided value of one instance, if this server knows it. */
 export interface LearnerContext {
@@ -23,12 +23,12 @@ export type LearnerState = RoleState<LearnerContext>;
 type Update = Partial<LearnerContext> & Outbox<BasicRoleMessage>;
 
 function learn({ from, ballot, value }: DecidedEvent): Update {
-  return { value, outbox: [explain('learner.learn', { from, ballot, value })] };
+  return { value, outbox: [explainRule('learner.learn', { from, ballot, value })] };
 }
 
 /** A decision is final, so hearing it again changes nothing. */
 function hearAgain(state: LearnerContext, { from, ballot }: DecidedEvent): Update {
-  return { outbox: [explain('learner.hearAgain', { from, ballot, value: state.value })] };
+  return { outbox: [explainRule('learner.hearAgain', { from, ballot, value: state.value })] };
 }
 
 const learner = setup({

@@ -15,7 +15,7 @@ import type {
   RetryEvent,
   RetryTimerTrigger,
 } from './proposerRules';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 type Update = Partial<ProposerContext> & Outbox<BasicRoleMessage>;
 
@@ -112,7 +112,7 @@ export function beginRound(
     acceptances: [],
     rejections: [],
     outbox: [
-      explain(rule, { ballot, own, rounds, seen, previous: proposer.ballot }),
+      explainRule(rule, { ballot, own, rounds, seen, previous: proposer.ballot }),
       ...broadcast(rules, proposer, { kind: 'prepare', ballot }),
       ...retryLater(rules, 'asks', proposer.retryMs, rounds),
     ],
@@ -128,7 +128,7 @@ export function countPromise(
   return {
     promises,
     outbox: [
-      explain(
+      explainRule(
         'proposer.countPromise',
         tally(from, ballot, promises.length, rules.promisesNeeded(proposer)),
       ),
@@ -151,7 +151,7 @@ export function sendAccepts(
     value,
     rejections: [],
     outbox: [
-      explain(rule, {
+      explainRule(rule, {
         ...tally(from, ballot, promises.length, rules.promisesNeeded(proposer)),
         value,
         own: proposer.own,
@@ -172,7 +172,7 @@ export function countVote(
   return {
     acceptances: [...proposer.acceptances, from],
     outbox: [
-      explain('proposer.countVote', tally(from, ballot, count, rules.votesNeeded(proposer))),
+      explainRule('proposer.countVote', tally(from, ballot, count, rules.votesNeeded(proposer))),
     ],
   };
 }
@@ -188,7 +188,7 @@ export function announceDecision(
   return {
     acceptances: [...proposer.acceptances, from],
     outbox: [
-      explain('proposer.decide', {
+      explainRule('proposer.decide', {
         ...tally(from, ballot, count, rules.votesNeeded(proposer)),
         value,
       }),
@@ -226,14 +226,16 @@ export function ignoreReply(proposer: ProposerContext, event: AcceptorReplyEvent
   const { from, ballot } = event;
   const reply = event.type.toLowerCase();
   return {
-    outbox: [explain('proposer.ignoreReply', { from, ballot, reply, present: proposer.ballot })],
+    outbox: [
+      explainRule('proposer.ignoreReply', { from, ballot, reply, present: proposer.ballot }),
+    ],
   };
 }
 
 export function ignoreSecondStart(proposer: ProposerContext, { value }: ProposeEvent): Update {
   return {
     outbox: [
-      explain('proposer.keepDriving', { ballot: proposer.ballot, own: proposer.own, value }),
+      explainRule('proposer.keepDriving', { ballot: proposer.ballot, own: proposer.own, value }),
     ],
   };
 }
@@ -241,7 +243,7 @@ export function ignoreSecondStart(proposer: ProposerContext, { value }: ProposeE
 export function stopProposing(proposer: ProposerContext): Update {
   return {
     outbox: [
-      explain('proposer.stop', { ballot: proposer.ballot, own: proposer.own }),
+      explainRule('proposer.stop', { ballot: proposer.ballot, own: proposer.own }),
       { type: 'cancelTimer', name: RETRY_TIMER },
     ],
   };
@@ -270,7 +272,7 @@ function rejection(
   return {
     rejections,
     highestSeen: maxBallot(proposer.highestSeen, promised),
-    outbox: [explain(rule, { ...facts, promised })],
+    outbox: [explainRule(rule, { ...facts, promised })],
   };
 }
 
@@ -302,10 +304,10 @@ function broadcast(
 
 function retryLater(
   rules: ProposerRules,
-  occasion: RetryTimerTrigger,
+  trigger: RetryTimerTrigger,
   retryMs: number,
   rounds: number,
 ): Effect<BasicRoleMessage>[] {
-  if (!rules.setsTimer(occasion)) return [];
+  if (!rules.setsTimer(trigger)) return [];
   return [{ type: 'setTimer', name: RETRY_TIMER, after: rules.retryAfter(retryMs, rounds) }];
 }

@@ -119,7 +119,7 @@ export interface ProposerRules {
   votesNeeded(proposer: ProposerContext): number;
   /** The vote count including the new vote from `from`. */
   votesWith(proposer: ProposerContext, from: Address): number;
-  setsTimer(occasion: RetryTimerTrigger): boolean;
+  setsTimer(trigger: RetryTimerTrigger): boolean;
   /** Minimum and maximum milliseconds until the next round. */
   retryAfter(retryMs: number, rounds: number): readonly [number, number];
   /** Whether a decision is resent to servers that have not acknowledged it. */
@@ -184,7 +184,7 @@ export const PROPOSER_RULES: ProposerRules = {
   votesWith: ({ acceptances }) => acceptances.length + 1,
 
   /** On every request, since the acceptors may have crashed. */
-  setsTimer: (occasion) => occasion === 'asks',
+  setsTimer: (trigger) => trigger === 'asks',
 
   /** Randomized exponential backoff, to separate duelling proposers. */
   retryAfter(retryMs, rounds) {

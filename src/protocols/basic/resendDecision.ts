@@ -6,7 +6,7 @@ import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
 import { RETRY_TIMER } from './proposerActions';
 import type { Announcement, AnsweredEvent, ProposerContext, ProposerRules } from './proposerRules';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /**
  * Resending state is kept only in memory. If the proposer crashes, a server that missed the
@@ -36,7 +36,7 @@ export function resendDecision(rules: ProposerRules, proposer: ProposerContext):
   return {
     announcement: { answered, attempt },
     outbox: [
-      explain('proposer.tellAgain', { ballot, value, silent }),
+      explainRule('proposer.tellAgain', { ballot, value, silent }),
       ...again,
       {
         type: 'setTimer',
@@ -52,7 +52,7 @@ export function recordAck(proposer: ProposerContext, { from }: AnsweredEvent): U
   const { answered, attempt } = proposer.announcement as Announcement;
   const announcement = { answered: [...answered, from], attempt };
   const silent = getUnackedServers({ ...proposer, announcement });
-  const explanation = explain('proposer.noteAnswer', { from, silent });
+  const explanation = explainRule('proposer.noteAnswer', { from, silent });
   return {
     announcement,
     outbox:

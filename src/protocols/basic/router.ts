@@ -36,7 +36,7 @@ import type { PeerRules } from './peerRules';
 import { createProposerRole, type ProposerRole } from './proposer';
 import { getRetryTimerName, RETRY_TIMER } from './proposerActions';
 import type { ProposerEvent } from './proposerRules';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import { BASIC_RULES, type BasicRules } from './rules';
 
 /** Calls from the application: Start(seq, value) and Done(seq). */
@@ -152,14 +152,14 @@ function start(roles: Roles, peer: Peer, seq: number, value: Value): ActorStep<P
   if (seq < peer.min) {
     return {
       state: peer,
-      effects: [explain('library.startForgotten', { seq, value, min: peer.min })],
+      effects: [explainRule('library.startForgotten', { seq, value, min: peer.min })],
     };
   }
   const heard = raiseMax(peer, seq);
   const instance = getOrCreateInstance(heard, seq);
   if (!roles.library.mayStart(instance)) {
     const known = instance.learner.context.value;
-    return { state: heard, effects: [explain('library.startDecided', { seq, value, known })] };
+    return { state: heard, effects: [explainRule('library.startDecided', { seq, value, known })] };
   }
   return runProposer(roles, heard, seq, instance, {
     type: 'PROPOSE',
@@ -175,7 +175,7 @@ function updateMax(rules: PeerRules, peer: Peer, seq: number): Peer {
 
 /** Done(seq) applies only to this peer. Nothing is forgotten until every peer has called it. */
 function done(rules: PeerRules, peer: Peer, seq: number): ActorStep<Peer, BasicMessage> {
-  const effects: Effects = [explain('library.done', { seq, before: getOwnDone(peer) })];
+  const effects: Effects = [explainRule('library.done', { seq, before: getOwnDone(peer) })];
   return { state: receiveDone(rules, peer, peer.self, { done: seq }, effects), effects };
 }
 
@@ -193,7 +193,7 @@ function rejectForgotten(
   const { kind, seq } = message;
   const roleMessage = replyForForgotten(message);
   const answer = roleMessage && { answer: roleMessage.kind };
-  const explanation = explain('library.ignoreForgotten', {
+  const explanation = explainRule('library.ignoreForgotten', {
     from,
     seq,
     min: peer.min,

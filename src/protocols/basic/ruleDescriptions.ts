@@ -1,5 +1,5 @@
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
-import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import {
   type ContextFacts,
   formatCountOfServers,
@@ -34,39 +34,39 @@ const describePromise: SentenceFor<'acceptor.promise'> = (
   me,
 ) => {
   const why = promised
-    ? say`: it is above ${formatBallot(promised)}, its promise until now`
+    ? phrase`: it is above ${formatBallot(promised)}, its promise until now`
     : forgot
       ? ': it has forgotten what it promised before'
       : ': it had promised nothing before';
-  if (!vote) return say`${me} promises ${formatBallot(ballot)}${why}.`;
-  const last = say`${formatShortValue(vote.value)} at ${formatBallot(vote.ballot)}`;
-  return say`${me} promises ${formatBallot(ballot)}${why}, and reports its vote: it accepted ${last}.`;
+  if (!vote) return phrase`${me} promises ${formatBallot(ballot)}${why}.`;
+  const last = phrase`${formatShortValue(vote.value)} at ${formatBallot(vote.ballot)}`;
+  return phrase`${me} promises ${formatBallot(ballot)}${why}, and reports its vote: it accepted ${last}.`;
 };
 
 const describeAccept: SentenceFor<'acceptor.accept'> = (because, me) => {
   const { ballot, value, promised, vote: earlier, forgot } = because;
-  const what = say`${me} accepts ${formatValue(value)} at ${formatBallot(ballot)}`;
+  const what = phrase`${me} accepts ${formatValue(value)} at ${formatBallot(ballot)}`;
   if (earlier && isSameBallot(earlier.ballot, ballot))
-    return say`${what} once more: nothing changes.`;
+    return phrase`${what} once more: nothing changes.`;
   const instead = earlier ? insteadOf(earlier, value) : '';
   if (!promised) {
     const why = forgot ? 'has forgotten what it promised' : 'has promised nothing at all';
-    return say`${what}${instead} without having promised it: it ${why}.`;
+    return phrase`${what}${instead} without having promised it: it ${why}.`;
   }
   if (isSameBallot(promised, ballot))
-    return say`${what}${instead}: it has promised nothing higher.`;
-  return say`${what}${instead} without having promised it: its promise, ${formatBallot(promised)}, is lower.`;
+    return phrase`${what}${instead}: it has promised nothing higher.`;
+  return phrase`${what}${instead} without having promised it: its promise, ${formatBallot(promised)}, is lower.`;
 };
 
 const describeAdoption: SentenceFor<'proposer.adoptHighest'> = (because, me) => {
   const { highest } = because;
   const [value, own] = [formatValue(because.value), formatValue(because.own)];
-  const found = highest ? say`${value} at ${formatBallot(highest.ballot)}` : value;
+  const found = highest ? phrase`${value} at ${formatBallot(highest.ballot)}` : value;
   const must =
     value === own
-      ? say`so it must ask for ${value}, as it wants anyway`
-      : say`so it must ask for ${value}, not its own ${own}`;
-  return say`${me} has promises from ${formatMajority(because)}; their highest vote is ${found}, ${must}.`;
+      ? phrase`so it must ask for ${value}, as it wants anyway`
+      : phrase`so it must ask for ${value}, not its own ${own}`;
+  return phrase`${me} has promises from ${formatMajority(because)}; their highest vote is ${found}, ${must}.`;
 };
 
 // ---- all rules ----
@@ -79,41 +79,43 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     sentence: (because, me) => {
       const [refused, held] = [formatBallot(because.ballot), formatBallot(because.promised)];
       if (refused === held && !hasVotedAt(because))
-        return say`${me} rejects prepare ${refused}: it has promised that very ballot already.`;
-      return say`${me} rejects prepare ${refused}: ${describeRejectionReason(because)}.`;
+        return phrase`${me} rejects prepare ${refused}: it has promised that very ballot already.`;
+      return phrase`${me} rejects prepare ${refused}: ${describeRejectionReason(because)}.`;
     },
   },
   'acceptor.rejectAccept': {
     title: 'Reject the accept',
     sentence: (because, me) =>
-      say`${me} rejects accept ${formatBallot(because.ballot)}: ${describeRejectionReason(because)}.`,
+      phrase`${me} rejects accept ${formatBallot(because.ballot)}: ${describeRejectionReason(because)}.`,
   },
 
   'proposer.start': {
     title: 'Start a round',
     sentence: ({ ballot, own, seen, seq = 0 }, me) => {
-      const above = seen ? say`, above ${formatBallot(seen)}, the highest ballot it remembers` : '';
-      return say`${me} wants ${formatValue(own)} in instance ${seq}: it asks everyone to promise ${formatBallot(ballot)}${above}.`;
+      const above = seen
+        ? phrase`, above ${formatBallot(seen)}, the highest ballot it remembers`
+        : '';
+      return phrase`${me} wants ${formatValue(own)} in instance ${seq}: it asks everyone to promise ${formatBallot(ballot)}${above}.`;
     },
   },
   'proposer.retry': {
     title: 'Try again',
     sentence: ({ ballot, previous, seen }, me) => {
       if (formatBallot(seen) !== formatBallot(previous)) {
-        return say`${me} tries again with ${formatBallot(ballot)}, above ${formatBallot(seen)}, the highest ballot it remembers.`;
+        return phrase`${me} tries again with ${formatBallot(ballot)}, above ${formatBallot(seen)}, the highest ballot it remembers.`;
       }
-      return say`${me} tries again with ${formatBallot(ballot)}: too few answers to ${formatBallot(previous)} came in time.`;
+      return phrase`${me} tries again with ${formatBallot(ballot)}: too few answers to ${formatBallot(previous)} came in time.`;
     },
   },
   'proposer.countPromise': {
     title: 'Count a promise',
     sentence: (because, me) =>
-      say`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
+      phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'proposer.proposeOwn': {
     title: 'Ask for its own value',
     sentence: (because, me) =>
-      say`${me} has promises from ${formatMajority(because)}; none reports a vote, so it may ask for its own value, ${formatValue(because.value)}.`,
+      phrase`${me} has promises from ${formatMajority(because)}; none reports a vote, so it may ask for its own value, ${formatValue(because.value)}.`,
   },
   'proposer.adoptHighest': { title: 'Adopt the highest vote', sentence: describeAdoption },
   'proposer.countVote': {
@@ -122,54 +124,54 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
       const who =
         formatServer(because.from) === me
           ? 'it accepted'
-          : say`${formatServer(because.from)} accepted`;
-      return say`${me} counts that ${who} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`;
+          : phrase`${formatServer(because.from)} accepted`;
+      return phrase`${me} counts that ${who} at ${formatBallot(because.ballot)}: ${formatTally(because)}.`;
     },
   },
   'proposer.decide': {
     title: 'Decide',
     sentence: (because, me) =>
-      say`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}: it decides so and tells everyone.`,
+      phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}: it decides so and tells everyone.`,
   },
   'proposer.noteRejection': {
     title: 'Note a rejection',
     sentence: ({ from, ballot, promised }, me) => {
-      const why = say`${formatServer(from) === me ? 'it' : formatServer(from)} promised ${formatBallot(promised)}`;
-      return say`${me} counts ${formatPossessive(from, me)} rejection of ${formatBallot(ballot)} (${why}): the others can still be a majority.`;
+      const why = phrase`${formatServer(from) === me ? 'it' : formatServer(from)} promised ${formatBallot(promised)}`;
+      return phrase`${me} counts ${formatPossessive(from, me)} rejection of ${formatBallot(ballot)} (${why}): the others can still be a majority.`;
     },
   },
   'proposer.loseRound': {
     title: 'Lose the round',
     sentence: (because, me) =>
-      say`${me} gives up ${formatBallot(because.ballot)}: ${formatCountOfServers(because)} rejected it, too many for a majority. It will try again later.`,
+      phrase`${me} gives up ${formatBallot(because.ballot)}: ${formatCountOfServers(because)} rejected it, too many for a majority. It will try again later.`,
   },
   'proposer.ignoreReply': {
     title: 'Ignore a late answer',
     sentence: (because, me) =>
-      say`${me} ignores ${formatPossessive(because.from, me)} ${describeReply(because)}: ${whyIgnored(because)}.`,
+      phrase`${me} ignores ${formatPossessive(because.from, me)} ${describeReply(because)}: ${whyIgnored(because)}.`,
   },
   'proposer.keepDriving': {
     title: 'Already proposing',
     sentence: ({ ballot, own, value }, me) =>
-      say`${me} is already at work for ${formatValue(own)} with ${formatBallot(ballot)}: a second Start, with ${formatValue(value)}, changes nothing.`,
+      phrase`${me} is already at work for ${formatValue(own)} with ${formatBallot(ballot)}: a second Start, with ${formatValue(value)}, changes nothing.`,
   },
   'proposer.stop': {
     title: 'Stop proposing',
     sentence: ({ ballot, own }, me) =>
-      say`${me} stops asking for ${formatValue(own)} with ${formatBallot(ballot)}: it knows the decision now.`,
+      phrase`${me} stops asking for ${formatValue(own)} with ${formatBallot(ballot)}: it knows the decision now.`,
   },
   'proposer.tellAgain': {
     title: 'Tell the decision again',
     sentence: ({ value, silent }, me) =>
-      say`${me} has no answer from ${formatServers(silent)}: it tells again that ${formatValue(value)} is decided.`,
+      phrase`${me} has no answer from ${formatServers(silent)}: it tells again that ${formatValue(value)} is decided.`,
   },
   'proposer.noteAnswer': {
     title: 'Note who knows',
     sentence: ({ from, silent }, me) => {
       const rest = silent.length
-        ? say`${formatServers(silent)} ${silent.length > 1 ? 'have' : 'has'} yet to answer`
+        ? phrase`${formatServers(silent)} ${silent.length > 1 ? 'have' : 'has'} yet to answer`
         : 'everyone does, and it need not tell again';
-      return say`${me} hears that ${formatServer(from)} knows the decision: ${rest}.`;
+      return phrase`${me} hears that ${formatServer(from)} knows the decision: ${rest}.`;
     },
   },
 
@@ -177,27 +179,27 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     title: 'Learn the decision',
     sentence: ({ from, ballot: chosenAt, value }, me) => {
       if (formatServer(from) === me)
-        return say`${me} writes down the decision: ${formatValue(value)}, at ${formatBallot(chosenAt)}.`;
-      return say`${me} learns from ${formatServer(from)} that a majority accepted ${formatValue(value)} at ${formatBallot(chosenAt)}: now ${me} has decided too.`;
+        return phrase`${me} writes down the decision: ${formatValue(value)}, at ${formatBallot(chosenAt)}.`;
+      return phrase`${me} learns from ${formatServer(from)} that a majority accepted ${formatValue(value)} at ${formatBallot(chosenAt)}: now ${me} has decided too.`;
     },
   },
   'learner.hearAgain': {
     title: 'Hear the decision again',
     sentence: ({ from, value }, me) => {
       const who = formatServer(from) === me ? 'itself' : formatServer(from);
-      return say`${me} hears the decision again, from ${who}: it knows ${formatValue(value)} already.`;
+      return phrase`${me} hears the decision again, from ${who}: it knows ${formatValue(value)} already.`;
     },
   },
 
   'library.startForgotten': {
     title: 'Start of a forgotten instance',
     sentence: ({ seq, value, min }, me) =>
-      say`${me} ignores Start(${seq}, ${formatValue(value)}): it has forgotten everything below instance ${min}.`,
+      phrase`${me} ignores Start(${seq}, ${formatValue(value)}): it has forgotten everything below instance ${min}.`,
   },
   'library.startDecided': {
     title: 'Start of a decided instance',
     sentence: ({ seq, value, known }, me) =>
-      say`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it knows the decision there, ${formatValue(known)}.`,
+      phrase`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it knows the decision there, ${formatValue(known)}.`,
   },
   'library.ignoreForgotten': {
     title: 'Message about a forgotten instance',
@@ -205,32 +207,33 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     sentence: ({ kind, answer, from, seq, min }, me) => {
       const ignored = answer === 'ack' ? 'only acknowledges' : 'ignores';
       const does = kind === 'prepare' || kind === 'accept' ? 'turns down' : ignored;
-      return say`${me} ${does} ${toPhrase(kind)} from ${formatServer(from)} for instance ${seq}: it has forgotten everything below ${min}.`;
+      return phrase`${me} ${does} ${toPhrase(kind)} from ${formatServer(from)} for instance ${seq}: it has forgotten everything below ${min}.`;
     },
   },
   'library.done': {
     title: 'Done',
     sentence: ({ seq, before }, me) => {
-      if (seq > before) return say`${me} is done with every instance up to ${seq}.`;
-      return say`${me} is done up to ${seq}, which changes nothing: it was done up to ${before} already.`;
+      if (seq > before) return phrase`${me} is done with every instance up to ${seq}.`;
+      return phrase`${me} is done up to ${seq}, which changes nothing: it was done up to ${before} already.`;
     },
   },
   'library.hearDone': {
     title: 'Hear another’s Done',
     sentence: ({ from, seq, min }, me) =>
-      say`${me} hears that ${formatServer(from)} is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
+      phrase`${me} hears that ${formatServer(from)} is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
   },
   'library.hearAllDone': {
     title: 'Hear what everybody is done with',
     sentence: ({ from, seq, min }, me) =>
-      say`${me} hears from ${formatServer(from)} that everyone is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
+      phrase`${me} hears from ${formatServer(from)} that everyone is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
   },
   'library.forget': {
     title: 'Forget',
     sentence: ({ before, min }, me) => {
       const [first, last] = [before, min - 1];
-      const which = first === last ? say`instance ${last}` : say`instances ${first} to ${last}`;
-      return say`${me} forgets ${which}: every server is done with ${first === last ? 'it' : 'them'}.`;
+      const which =
+        first === last ? phrase`instance ${last}` : phrase`instances ${first} to ${last}`;
+      return phrase`${me} forgets ${which}: every server is done with ${first === last ? 'it' : 'them'}.`;
     },
   },
 };
@@ -276,12 +279,12 @@ function whyIgnored({
 }: Facts<'proposer.ignoreReply'>): PhraseOrString {
   if (!present) return 'it is not proposing';
   if (!isSameBallot(answered, present))
-    return say`it comes late, the ballot is ${formatBallot(present)} now`;
-  if (phase === 'decided') return say`it knows the decision already`;
+    return phrase`it comes late, the ballot is ${formatBallot(present)} now`;
+  if (phase === 'decided') return phrase`it knows the decision already`;
   if (phase === 'outvoted') return 'it has given that ballot up';
   if (phase === 'accepting' && reply === 'promise') return 'it already has its majority';
   if (behind && isSameBallot(behind, present)) return 'it is not for a higher ballot';
   if (phase === 'preparing' || phase === 'accepting')
-    return say`${formatServer(from)} has answered that ballot already`;
+    return phrase`${formatServer(from)} has answered that ballot already`;
   return 'it needs no more answers of this kind';
 }

@@ -44,4 +44,4 @@ export type BasicRuleFacts = {
   'library.forget': { before: number; min: number };
 };
 
-export const explain: Explain<BasicRuleFacts> = createExplanation;
+export const explainRule: Explain<BasicRuleFacts> = createExplanation;

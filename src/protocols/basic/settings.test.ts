@@ -14,28 +14,28 @@ describe('Start of an instance that this server knows to be decided', () => {
     [1, 'proposer.start', 2],
     [2, 'library.startDecided', 0],
   ] as const)('edition %i: %s', (edition, rule, messages) => {
-    const office = new BasicTestCluster(3, { edition }).start(1, 0, 'x').run();
+    const cluster = new BasicTestCluster(3, { edition }).start(1, 0, 'x').run();
     for (const server of [1, 2]) {
-      office.start(server, 0, 'y');
-      expect(getFiredRules(office.effects)).toContain(rule);
-      expect(getSentMessages(office.effects)).toHaveLength(messages);
+      cluster.start(server, 0, 'y');
+      expect(getFiredRules(cluster.effects)).toContain(rule);
+      expect(getSentMessages(cluster.effects)).toHaveLength(messages);
     }
-    expect(office.run().statuses(0)).toEqual([decided('x'), decided('x'), decided('x')]);
+    expect(cluster.run().statuses(0)).toEqual([decided('x'), decided('x'), decided('x')]);
   });
 
   test('edition 2: a server that missed the decision runs a round', () => {
-    const office = new BasicTestCluster(3, { edition: 2 }).start(1, 0, 'x').run(onlyBetween(1, 2));
-    expect(office.status(3, 0)).toBe('pending');
-    expect(office.start(3, 0, 'y').run().status(3, 0)).toBe(decided('x'));
+    const cluster = new BasicTestCluster(3, { edition: 2 }).start(1, 0, 'x').run(onlyBetween(1, 2));
+    expect(cluster.status(3, 0)).toBe('pending');
+    expect(cluster.start(3, 0, 'y').run().status(3, 0)).toBe(decided('x'));
   });
 
   test('edition 2: also after a crash', () => {
-    const office = new BasicTestCluster(3, { edition: 2 })
+    const cluster = new BasicTestCluster(3, { edition: 2 })
       .start(1, 0, 'x')
       .run()
       .crash(1)
       .start(1, 0, 'y');
-    expect(getSentMessages(office.effects)).toEqual([]);
+    expect(getSentMessages(cluster.effects)).toEqual([]);
   });
 });
 
@@ -44,24 +44,24 @@ describe('a decision that is resent until acknowledged', () => {
   const lost = () => new BasicTestCluster(4, settings).start(1, 0, 'x').run(onlyBetween(1, 2, 3));
 
   test('is sent once if every server acknowledges', () => {
-    const office = new BasicTestCluster(3, settings).start(1, 0, 'x').run();
-    expect(office.sent.map(({ message }) => message.kind).slice(-4)).toEqual([
+    const cluster = new BasicTestCluster(3, settings).start(1, 0, 'x').run();
+    expect(cluster.sent.map(({ message }) => message.kind).slice(-4)).toEqual([
       'decided',
       'decided',
       'ack',
       'ack',
     ]);
-    expect(formatTimerEffects(office.effects)).toEqual(['-retry 0']);
-    expect(office.retry(1, 0).effects).toEqual([]);
+    expect(formatTimerEffects(cluster.effects)).toEqual(['-retry 0']);
+    expect(cluster.retry(1, 0).effects).toEqual([]);
   });
 
   test('is resent to silent servers with growing intervals', () => {
-    const office = lost();
-    expect(office.statuses(0)).toEqual([decided('x'), decided('x'), decided('x'), 'pending']);
+    const cluster = lost();
+    expect(cluster.statuses(0)).toEqual([decided('x'), decided('x'), decided('x'), 'pending']);
     const pauses = Array.from({ length: 13 }, () => {
-      office.retry(1, 0);
-      expect(kindsSent(office)).toEqual(['decided 4']);
-      return formatTimerEffects(office.effects)[0];
+      cluster.retry(1, 0);
+      expect(kindsSent(cluster)).toEqual(['decided 4']);
+      return formatTimerEffects(cluster.effects)[0];
     });
     expect(pauses.slice(0, 3)).toEqual([
       '+retry 0 80..160',
@@ -69,18 +69,18 @@ describe('a decision that is resent until acknowledged', () => {
       '+retry 0 320..640',
     ]);
     expect(pauses.slice(-3)).toEqual(new Array(3).fill('+retry 0 40960..81920'));
-    office.run();
-    expect(office.status(4, 0)).toBe(decided('x'));
-    expect(office.retry(1, 0).effects).toEqual([]);
+    cluster.run();
+    expect(cluster.status(4, 0)).toBe(decided('x'));
+    expect(cluster.retry(1, 0).effects).toEqual([]);
   });
 
   test('each attempt and its ack have their own random identity', () => {
-    const office = lost()
+    const cluster = lost()
       .retry(1, 0)
       .run(() => false)
       .retry(1, 0)
       .run();
-    const numbers = office.sent.flatMap(({ message }) =>
+    const numbers = cluster.sent.flatMap(({ message }) =>
       message.kind === 'ack' || message.kind === 'decided' ? [[message.kind, message.attempt]] : [],
     );
     expect(numbers.slice(-3)).toEqual([
@@ -91,34 +91,34 @@ describe('a decision that is resent until acknowledged', () => {
   });
 
   test('reaches a server that was down, and is acknowledged again if the ack was lost', () => {
-    const office = lost().crash(4).retry(1, 0);
-    office.run(({ to }) => to === 4);
-    expect(office.status(4, 0)).toBe(decided('x'));
-    expect(kindsSent(office)).toEqual(['ack 1']);
-    office.retry(1, 0).run();
-    expect(office.retry(1, 0).effects).toEqual([]);
+    const cluster = lost().crash(4).retry(1, 0);
+    cluster.run(({ to }) => to === 4);
+    expect(cluster.status(4, 0)).toBe(decided('x'));
+    expect(kindsSent(cluster)).toEqual(['ack 1']);
+    cluster.retry(1, 0).run();
+    expect(cluster.retry(1, 0).effects).toEqual([]);
   });
 
   test('stops being resent even if a server has already forgotten it', () => {
-    const office = lost()
+    const cluster = lost()
       .retry(1, 0)
       .run(({ to }) => to === 4);
-    for (const server of [1, 2, 3, 4]) office.done(server, 0);
-    for (const server of [1, 2, 3]) office.start(server, server, 'y').run(({ to }) => to === 4);
-    expect([1, 4].map((server) => office.status(server, 0))).toEqual([decided('x'), 'forgotten']);
-    office.retry(1, 0).run();
-    expect(office.retry(1, 0).effects).toEqual([]);
+    for (const server of [1, 2, 3, 4]) cluster.done(server, 0);
+    for (const server of [1, 2, 3]) cluster.start(server, server, 'y').run(({ to }) => to === 4);
+    expect([1, 4].map((server) => cluster.status(server, 0))).toEqual([decided('x'), 'forgotten']);
+    cluster.retry(1, 0).run();
+    expect(cluster.retry(1, 0).effects).toEqual([]);
   });
 
   test('is no longer resent once it is forgotten locally', () => {
-    const office = new BasicTestCluster(2, settings).start(1, 0, 'x');
-    office
+    const cluster = new BasicTestCluster(2, settings).start(1, 0, 'x');
+    cluster
       .run(({ message }) => message.kind !== 'ack')
       .done(1, 0)
       .done(2, 0)
       .start(2, 1, 'y');
-    office.deliver(office.take(({ to }) => to === 1));
-    expect(formatTimerEffects(office.effects)).toEqual(['-retry 0']);
+    cluster.deliver(cluster.take(({ to }) => to === 1));
+    expect(formatTimerEffects(cluster.effects)).toEqual(['-retry 0']);
   });
 
   test('a single server has no one to notify', () => {
@@ -131,35 +131,35 @@ describe('a decision that is resent until acknowledged', () => {
 describe('propagating the minimum Done', () => {
   /** S1 proposes everything, and the others hear of each other through it only. */
   function throughS1(tellDone: 'own' | 'all'): BasicTestCluster {
-    const office = new BasicTestCluster(3, { tellDone });
+    const cluster = new BasicTestCluster(3, { tellDone });
     for (let seq = 0; seq < 9; seq++) {
-      office.start(1, seq, 'x').run();
-      for (const server of [1, 2, 3]) office.done(server, seq);
+      cluster.start(1, seq, 'x').run();
+      for (const server of [1, 2, 3]) cluster.done(server, seq);
     }
-    return office;
+    return cluster;
   }
 
   test.each([
     ['own', [8, 0, 0]],
     ['all', [8, 8, 8]],
   ] as const)('with tellDone %s: Min %j', (tellDone, mins) => {
-    const office = throughS1(tellDone).start(1, 9, 'x').run();
-    expect(office.peers.map(({ min }) => min)).toEqual(
+    const cluster = throughS1(tellDone).start(1, 9, 'x').run();
+    expect(cluster.peers.map(({ min }) => min)).toEqual(
       mins.map((min) => (min === 0 ? 0 : min + 1)),
     );
   });
 
   test('never passes the slowest server’s Done', () => {
-    const office = new BasicTestCluster(4, { tellDone: 'all' }).start(1, 0, 'x').run();
-    for (const server of [1, 2, 3]) office.done(server, 0);
-    for (const server of [1, 2, 3, 4]) office.start(server, server, 'x').run();
-    expect(office.peers.map(({ min }) => min)).toEqual([0, 0, 0, 0]);
+    const cluster = new BasicTestCluster(4, { tellDone: 'all' }).start(1, 0, 'x').run();
+    for (const server of [1, 2, 3]) cluster.done(server, 0);
+    for (const server of [1, 2, 3, 4]) cluster.start(server, server, 'x').run();
+    expect(cluster.peers.map(({ min }) => min)).toEqual([0, 0, 0, 0]);
   });
 
   test('never raises a server’s own Done', () => {
-    const office = new BasicTestCluster(2, { tellDone: 'all' });
+    const cluster = new BasicTestCluster(2, { tellDone: 'all' });
     const message = { kind: 'accepted', ballot: { round: 1, server: 1 }, seq: 9, done: 5 } as const;
-    office.deliver({ from: 2, to: 1, message: { ...message, allDone: 5 } });
-    expect(office.peer(1)).toMatchObject({ done: [-1, 5], min: 0 });
+    cluster.deliver({ from: 2, to: 1, message: { ...message, allDone: 5 } });
+    expect(cluster.peer(1)).toMatchObject({ done: [-1, 5], min: 0 });
   });
 });

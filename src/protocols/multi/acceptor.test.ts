@@ -186,7 +186,7 @@ test('matches the pseudocode for any sequence of requests', () => {
     }),
   );
   // A ballot has one value per slot.
-  const valueFor = (told: object) => JSON.stringify(told);
+  const valueFor = (fields: object) => JSON.stringify(fields);
   fc.assert(
     fc.property(fc.array(asked, { maxLength: 30 }), (requests) => {
       let state = INITIAL_ACCEPTOR;

@@ -6,7 +6,7 @@ import { type Effect, send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { MultiMessage, P1A, P1B, P2A, P2B } from './messages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** Each server has one acceptor, with one ballot for all slots and one vote per slot. */
 export interface AcceptorContext {
@@ -84,7 +84,7 @@ export function adopt(rules: AcceptorRules, acceptor: AcceptorContext, event: P1
     ballot,
     accepted,
     outbox: [
-      explain('acceptor.adopt', { from, ballot, before: acceptor.ballot, votes }),
+      explainRule('acceptor.adopt', { from, ballot, before: acceptor.ballot, votes }),
       promise({ ...acceptor, accepted }, event),
     ],
   };
@@ -94,7 +94,7 @@ export function adopt(rules: AcceptorRules, acceptor: AcceptorContext, event: P1
 export function promiseAgain(acceptor: AcceptorContext, event: P1AEvent): Update {
   const { from, ballot } = event;
   return {
-    outbox: [explain('acceptor.promiseAgain', { from, ballot }), promise(acceptor, event)],
+    outbox: [explainRule('acceptor.promiseAgain', { from, ballot }), promise(acceptor, event)],
   };
 }
 
@@ -105,7 +105,7 @@ export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
   const { cleared } = acceptor;
   return {
     outbox: [
-      explain('acceptor.refuseP1A', { from, ballot, promised }),
+      explainRule('acceptor.refuseP1A', { from, ballot, promised }),
       send(from, { kind: 'p1b', ballot, promised, ...nothing, cleared, attempt }),
     ],
   };
@@ -124,7 +124,7 @@ export function accept(rules: AcceptorRules, acceptor: AcceptorContext, event: P
       ? acceptor.accepted
       : setAt(acceptor.accepted, slot, rules.voteFor(acceptor, event)),
     outbox: [
-      explain('acceptor.vote', { from, ballot, slot, value, before }),
+      explainRule('acceptor.vote', { from, ballot, slot, value, before }),
       send(from, answerTo(acceptor, event, true)),
     ],
   };
@@ -140,7 +140,7 @@ export function rejectP2A(
   return {
     accepted: rules.votesAfterRejection(acceptor, event),
     outbox: [
-      explain('acceptor.refuseP2A', { from, ballot, slot, value, promised: acceptor.ballot }),
+      explainRule('acceptor.refuseP2A', { from, ballot, slot, value, promised: acceptor.ballot }),
       send(from, answerTo(acceptor, event, false)),
     ],
   };
@@ -148,7 +148,7 @@ export function rejectP2A(
 
 export function ignoreCleared(acceptor: AcceptorContext, { from, ballot, slot }: P2AEvent): Update {
   const { cleared } = acceptor;
-  return { outbox: [explain('acceptor.ignoreCleared', { from, ballot, slot, cleared })] };
+  return { outbox: [explainRule('acceptor.ignoreCleared', { from, ballot, slot, cleared })] };
 }
 
 export function garbageCollect(acceptor: AcceptorContext, { bound }: ClearEvent): Update {

@@ -92,12 +92,12 @@ export const leaderEvent = fc
       { weight: 2, arbitrary: fc.record({ type: fc.constantFrom('BACKOFF', 'HEARTBEAT_DUE') }) },
       { weight: 2, arbitrary: fc.record({ type: kind('SEEN'), from, ballot }) },
       // Usually a promise, sometimes a rejection.
-      { weight: 8, arbitrary: promise.map((told) => ({ ...told, promised: told.ballot })) },
+      { weight: 8, arbitrary: promise.map((fields) => ({ ...fields, promised: fields.ballot })) },
       {
         weight: 1,
         arbitrary: fc
           .record({ told: promise, promised: ballot })
-          .map(({ told, ...by }) => ({ ...told, ...by })),
+          .map(({ told: fields, ...by }) => ({ ...fields, ...by })),
       },
       {
         weight: 6,

@@ -21,8 +21,8 @@ const ballotOf = (cluster: MultiTestCluster, server: Address) =>
 
 describe('a late rejection', () => {
   /** S4 leads again, with 2.S4, when P2As of its 1.S4 reach S1 and S2, who follow 2.S4 by now. */
-  function lateRefusals(wrong: readonly string[]): MultiTestCluster {
-    const cluster = new MultiTestCluster(5, {}, wrong).campaign(4).run().propose(4, 'c');
+  function lateRefusals(bugs: readonly string[]): MultiTestCluster {
+    const cluster = new MultiTestCluster(5, {}, bugs).campaign(4).run().propose(4, 'c');
     const late = [1, 2].map((server) => cluster.take(on('p2a', 4, server)));
     cluster.run(NOBODY);
     // S5 takes the lead from S4, and is gone before it hears an answer.
@@ -213,7 +213,7 @@ describe('two candidates', () => {
     const cluster = rivals(preemption);
     for (let i = 0; i < 4; i++)
       cluster.deliver(cluster.take(({ message }) => message.kind === 'p1a'));
-    const gaveWay = preemption === 'wait' ? 'following' : 'backing off';
-    expect(cluster.run().roles).toEqual([gaveWay, 'leading', 'following']);
+    const roleAfterPreemption = preemption === 'wait' ? 'following' : 'backing off';
+    expect(cluster.run().roles).toEqual([roleAfterPreemption, 'leading', 'following']);
   });
 });

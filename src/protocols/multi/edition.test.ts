@@ -8,8 +8,8 @@ const editions = [1, 2] as const;
 
 describe('a command of the same text', () => {
   test.each(editions)('is the same command when a clerk retries: edition %i', (edition) => {
-    const chair = new LeaderHarness(3, { edition }).lead().request('inc').request('inc');
-    expect([chair.rules, chair.proposals]).toEqual([['leader.proposeNothing'], '1=inc']);
+    const harness = new LeaderHarness(3, { edition }).lead().request('inc').request('inc');
+    expect([harness.rules, harness.proposals]).toEqual([['leader.proposeNothing'], '1=inc']);
   });
 
   test.each([
@@ -23,15 +23,15 @@ describe('a command of the same text', () => {
 });
 
 describe('a candidate that hears of garbage-collected slots it has not applied', () => {
-  const told = (edition: 1 | 2, executed: number) =>
+  const harnessFor = (edition: 1 | 2, executed: number) =>
     new LeaderHarness(3, { edition }).knows('', executed).campaign().p1b(1).p1b(2, { cleared: 3 });
 
   test('yields to a server that has', () => {
-    const chair = told(2, 2);
-    expect([chair.phase, chair.rules]).toEqual(['following', ['leader.leaveLead']]);
-    expect(chair.p1b(3).rules).toEqual(['leader.ignorePromise']);
+    const harness = harnessFor(2, 2);
+    expect([harness.phase, harness.rules]).toEqual(['following', ['leader.leaveLead']]);
+    expect(harness.p1b(3).rules).toEqual(['leader.ignorePromise']);
     // It waits longer than for a silent leader, so that the other server campaigns first.
-    expect([1, 2, 3].map(() => chair.check().phase)).toEqual([
+    expect([1, 2, 3].map(() => harness.check().phase)).toEqual([
       'following',
       'following',
       'electing',
@@ -39,7 +39,7 @@ describe('a candidate that hears of garbage-collected slots it has not applied',
   });
 
   test('leads when it has applied them itself, and in the first edition', () => {
-    expect([told(2, 3).phase, told(1, 0).phase]).toEqual(['leading', 'leading']);
+    expect([harnessFor(2, 3).phase, harnessFor(1, 0).phase]).toEqual(['leading', 'leading']);
   });
 });
 

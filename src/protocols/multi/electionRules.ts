@@ -21,7 +21,7 @@ import type {
 import type { LearnerContext } from './learnerRules';
 import type { MultiMessage } from './messages';
 import type { MultiRoleMessage } from './roleMessages';
-import { type ElectionReason, explain } from './ruleFacts';
+import { type ElectionReason, explainRule } from './ruleFacts';
 import {
   BACKOFF_TIMER,
   DEFAULT_MULTI_SETTINGS,
@@ -166,7 +166,7 @@ export function countMissedCheck(leader: LeaderContext): Update {
   return {
     misses,
     outbox: [
-      explain('leader.miss', { misses, leader: getPresumedLeader(leader) }),
+      explainRule('leader.miss', { misses, leader: getPresumedLeader(leader) }),
       scheduleHeartbeatCheck(leader),
     ],
   };
@@ -191,7 +191,7 @@ export function startElection(
     preempted,
     attempts: 1,
     outbox: [
-      explain('leader.elect', { ballot, seen: before, why: ELECTION_REASONS[event.type] }),
+      explainRule('leader.elect', { ballot, seen: before, why: ELECTION_REASONS[event.type] }),
       // A leader that was preempted stops sending heartbeats.
       { type: 'cancelTimer', name: HEARTBEAT_TIMER },
       ...sendToEach(leader.servers, { kind: 'p1a', ballot, attempt: 0 }),
@@ -223,7 +223,7 @@ export function resendP1A(leader: LeaderContext): Update {
   return {
     attempts: attempts + 1,
     outbox: [
-      explain('leader.askAgain', { ballot, silent }),
+      explainRule('leader.askAgain', { ballot, silent }),
       ...sendToEach(silent, message),
       scheduleHeartbeatCheck(leader),
     ],
@@ -236,7 +236,7 @@ export function followBallot(leader: LeaderContext, { from, ballot }: BallotSeen
     seen: ballot,
     heard: from === ballot.server,
     misses: 0,
-    outbox: [explain('leader.follow', { from, ballot, before: leader.seen })],
+    outbox: [explainRule('leader.follow', { from, ballot, before: leader.seen })],
   };
 }
 
@@ -246,7 +246,7 @@ export function stepDown(
   event: BallotSeenEvent,
 ): Update {
   const { ballot } = leader;
-  const explanation = explain('leader.stepDown', {
+  const explanation = explainRule('leader.stepDown', {
     from: event.from,
     ballot,
     higher: event.ballot,
@@ -277,7 +277,7 @@ export function abandonElection(
     ...rules.carriedToNextBallot(leader),
     heard: true,
     misses: 0,
-    outbox: [explain('leader.leaveLead', facts)],
+    outbox: [explainRule('leader.leaveLead', facts)],
   };
 }
 
@@ -298,7 +298,7 @@ export function countPromise(leader: LeaderContext, event: WithLog<P1BEvent>): U
   const { from, ballot } = event;
   return {
     reports,
-    outbox: [explain('leader.countPromise', tallyPromises(leader, from, ballot, reports))],
+    outbox: [explainRule('leader.countPromise', tallyPromises(leader, from, ballot, reports))],
   };
 }
 
@@ -306,7 +306,7 @@ export function ignorePromise(leader: LeaderContext, event: P1BEvent): Update {
   const { from, ballot, promised } = event;
   const isCounted = leader.reports.some((report) => report.from === from);
   const facts = { from, ballot, promised, present: leader.ballot, seen: leader.seen, isCounted };
-  return { outbox: [explain('leader.ignorePromise', facts)] };
+  return { outbox: [explainRule('leader.ignorePromise', facts)] };
 }
 
 // ---- helpers ----

@@ -40,7 +40,7 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
         preVote.hasFailedElection(leaderRules, context),
       'edition 3, policy pre-vote': ({ context }) => preVote.checksQuorum(leaderRules, context),
       'answers this ballot, edition 3, policy pre-vote': ({ context, event }) =>
-        preVote.isNewAnswer(leaderRules, context, event as BallotSeenEvent),
+        preVote.isNewResponder(leaderRules, context, event as BallotSeenEvent),
       'completes a majority that hears no leader': ({ context, event }) =>
         preVote.completesMajority(leaderRules, context, event as PreVoteReplyEvent),
       'ballot > any seen': ({ context, event }) =>
@@ -78,10 +78,10 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
       'count a miss': assign(({ context }) => election.countMissedCheck(context)),
       'ask first': assign(({ context }) => preVote.startPreVote(leaderRules, context)),
       'note who answers': assign(({ context, event }) =>
-        preVote.noteAnswer(context, event as BallotSeenEvent),
+        preVote.recordResponder(context, event as BallotSeenEvent),
       ),
       'check for a majority': assign(({ context }) => preVote.checkQuorum(context)),
-      'give up the ballot': assign(({ context }) => preVote.giveUp(context)),
+      'give up the ballot': assign(({ context }) => preVote.stepDownWithoutQuorum(context)),
       'count who hears no leader': assign(({ context, event }) =>
         preVote.countPreVoteReply(leaderRules, context, event as PreVoteReplyEvent),
       ),
@@ -112,7 +112,7 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
       ),
       lead: assign(({ context, event }) => ({
         ...proposing.becomeLeader(leaderRules, context, event as WithLog<P1BEvent>),
-        ...preVote.firstAnswers(leaderRules, context, event as P1BEvent),
+        ...preVote.getInitialResponders(leaderRules, context, event as P1BEvent),
       })),
       propose: assign(({ context, event }) =>
         proposing.propose(leaderRules, context, event as WithLog<ProposeEvent>),
@@ -134,7 +134,7 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
         proposing.ignoreVote(context, event as WithLog<P2BEvent>),
       ),
       'send heartbeats': assign(({ context, event }) =>
-        proposing.beat(leaderRules, context, event),
+        proposing.sendHeartbeats(leaderRules, context, event),
       ),
       'keep it in step': assign(({ context, event }) =>
         proposing.handleHeartbeatReply(leaderRules, context, event as WithLog<HeartbeatReplyEvent>),

@@ -84,48 +84,48 @@ export class LeaderHarness {
   }
 
   /** A P1B; by default an empty promise for the current ballot. */
-  p1b(from: Address, told: PromiseOf = {}): this {
-    const asked = told.ballot ?? this.ballot;
+  p1b(from: Address, overrides: PromiseOf = {}): this {
+    const asked = overrides.ballot ?? this.ballot;
     return this.take({
       type: 'P1B',
       kind: 'p1b',
       from,
       ballot: ballot(asked),
-      promised: ballot(told.promised ?? asked),
-      accepted: votes(told.votes),
-      decided: log(told.decided),
-      cleared: told.cleared ?? 0,
+      promised: ballot(overrides.promised ?? asked),
+      accepted: votes(overrides.votes),
+      decided: log(overrides.decided),
+      cleared: overrides.cleared ?? 0,
       attempt: 0,
     });
   }
 
   /** A P2B; by default a vote in the current ballot. */
-  p2b(from: Address, slot: number, told: VoteOf = {}): this {
-    const asked = told.ballot ?? this.ballot;
+  p2b(from: Address, slot: number, overrides: VoteOf = {}): this {
+    const asked = overrides.ballot ?? this.ballot;
     return this.take({
       type: 'P2B',
       kind: 'p2b',
       from,
       ballot: ballot(asked),
       slot,
-      accepted: told.accepted ?? true,
-      promised: ballotOrNone(told.promised ?? asked),
+      accepted: overrides.accepted ?? true,
+      promised: ballotOrNone(overrides.promised ?? asked),
       attempt: 0,
     });
   }
 
   /** A heartbeat reply; by default in the current ballot. */
-  reply(from: Address, executed: number, told: ReplyOf = {}): this {
-    const asked = told.ballot ?? this.ballot;
+  reply(from: Address, executed: number, overrides: ReplyOf = {}): this {
+    const asked = overrides.ballot ?? this.ballot;
     return this.take({
       type: 'HEARTBEAT_REPLY',
       kind: 'heartbeat-reply',
       from,
       ballot: ballot(asked),
-      promised: ballotOrNone(told.promised ?? asked),
+      promised: ballotOrNone(overrides.promised ?? asked),
       executed,
-      decidedUpTo: told.of ?? executed,
-      beat: told.beat ?? 1,
+      decidedUpTo: overrides.of ?? executed,
+      beat: overrides.beat ?? 1,
     });
   }
 

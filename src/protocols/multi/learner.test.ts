@@ -13,7 +13,7 @@ function holding(decided: string, executed: number, cleared = 0): LearnerState {
 }
 
 /** A DECIDED event for "1=a 2=b". */
-function told(text: string): LearnerEvent {
+function decidedEvent(text: string): LearnerEvent {
   const entries = text.split(' ').map((entry) => {
     const [slot, value = ''] = entry.split('=');
     return { slot: Number(slot), value };
@@ -36,7 +36,7 @@ const clear = (bound: number): LearnerEvent => ({ type: 'CLEAR', bound });
 /**
  * Formats a fired rule: "decide 2=b" (by vote or by message), "execute 1..2", "hole 1 before 2".
  */
-function words({ rule, because }: Explanation): string {
+function formatExplanation({ rule, because }: Explanation): string {
   const { slot, value, byVote, first, last, hole } = because;
   if (rule === 'learner.decide') return `decide ${slot}=${value}${byVote ? ' by its vote' : ''}`;
   if (rule === 'learner.execute') return `apply ${first}..${last}`;
@@ -50,7 +50,9 @@ function take(state: LearnerState, event: LearnerEvent) {
   return {
     state: step.state,
     now: `${step.state.value}: [${showLog(decided)}] applied ${executed} cleared ${cleared}`,
-    told: step.effects.flatMap((effect) => (effect.type === 'explain' ? [words(effect)] : [])),
+    told: step.effects.flatMap((effect) =>
+      effect.type === 'explain' ? [formatExplanation(effect)] : [],
+    ),
   };
 }
 
@@ -59,42 +61,42 @@ describe('a slot is applied when it and all before it are decided (DSLabs "stabl
     [
       'the first one',
       INITIAL_LEARNER,
-      told('1=a'),
+      decidedEvent('1=a'),
       'in order: [1=a] applied 1 cleared 0',
       ['decide 1=a', 'apply 1..1'],
     ],
     [
       'several at once',
       holding('1=a', 1),
-      told('2=b 3=c'),
+      decidedEvent('2=b 3=c'),
       'in order: [1=a 2=b 3=c] applied 3 cleared 0',
       ['decide 2=b', 'decide 3=c', 'apply 2..3'],
     ],
     [
       'not behind a hole',
       holding('1=a', 1),
-      told('3=c'),
+      decidedEvent('3=c'),
       'hole: [1=a 3=c] applied 1 cleared 0',
       ['decide 3=c', 'hole 2 before 3'],
     ],
     [
       'the hole is closed: all behind it is applied',
       holding('1=a 3=c 4=d', 1),
-      told('2=b'),
+      decidedEvent('2=b'),
       'in order: [1=a 2=b 3=c 4=d] applied 4 cleared 0',
       ['decide 2=b', 'apply 2..4'],
     ],
     [
       'the first of two holes is closed',
       holding('2=b 4=d', 0),
-      told('1=a'),
+      decidedEvent('1=a'),
       'hole: [1=a 2=b 4=d] applied 2 cleared 0',
       ['decide 1=a', 'apply 1..2'],
     ],
     [
       'behind what is cleared',
       holding('', 5, 5),
-      told('6=f'),
+      decidedEvent('6=f'),
       'in order: [6=f] applied 6 cleared 5',
       ['decide 6=f', 'apply 6..6'],
     ],
@@ -108,13 +110,16 @@ describe('a slot is applied when it and all before it are decided (DSLabs "stabl
 describe('a known decision is ignored', () => {
   test('and a decision never changes', () => {
     const before = holding('1=a 3=c', 1);
-    const step = take(before, told('1=z 3=z'));
+    const step = take(before, decidedEvent('1=z 3=z'));
     expect(step.now).toBe('hole: [1=a 3=c] applied 1 cleared 0');
     expect(step.told).toEqual([]);
   });
 
   test('of several, only the new ones are reported', () => {
-    expect(take(holding('1=a', 1), told('1=a 2=b')).told).toEqual(['decide 2=b', 'apply 2..2']);
+    expect(take(holding('1=a', 1), decidedEvent('1=a 2=b')).told).toEqual([
+      'decide 2=b',
+      'apply 2..2',
+    ]);
   });
 });
 
@@ -167,7 +172,7 @@ describe('slots applied by every server are garbage-collected', () => {
   });
 
   test('a late decision does not bring it back', () => {
-    for (const event of [told('1=z 3=z'), upTo(3, '1=1.S1:z 3=1.S1:z')]) {
+    for (const event of [decidedEvent('1=z 3=z'), upTo(3, '1=1.S1:z 3=1.S1:z')]) {
       const step = take(holding('4=d', 4, 3), event);
       expect(step.now).toBe('in order: [4=d] applied 4 cleared 3');
       expect(step.told).toEqual([]);

@@ -7,7 +7,7 @@ import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { ClearEvent } from './acceptorRules';
 import type { MultiMessage } from './messages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** A server's log and execution progress. */
 export interface LearnerContext {
@@ -101,11 +101,14 @@ export function learn(rules: LearnerRules, learner: LearnerContext, event: Learn
   const { decided, executed } = withEntries(rules, learner, newEntries);
   const from = 'from' in event ? event.from : 0;
   const explanations: Explanation[] = newEntries.map(({ slot, value }) =>
-    explain('learner.decide', { from, slot, value, byVote: event.type === 'DECIDED_UP_TO' }),
+    explainRule('learner.decide', { from, slot, value, byVote: event.type === 'DECIDED_UP_TO' }),
   );
   if (executed > learner.executed)
-    explanations.push(explain('learner.execute', { first: learner.executed + 1, last: executed }));
-  else explanations.push(explain('learner.hole', { hole: executed + 1, last: lastKey(decided) }));
+    explanations.push(
+      explainRule('learner.execute', { first: learner.executed + 1, last: executed }),
+    );
+  else
+    explanations.push(explainRule('learner.hole', { hole: executed + 1, last: lastKey(decided) }));
   return { decided, executed, outbox: explanations };
 }
 

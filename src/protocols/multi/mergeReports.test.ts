@@ -4,22 +4,25 @@ import type { PromiseReport } from './leaderTypes';
 import { mergeReports } from './mergeReports';
 import { log, votes } from './multi.testkit';
 
-interface Told {
+interface ReportSpec {
   readonly votes?: string;
   readonly decided?: string;
   readonly cleared?: number;
 }
 
-const report = (told: Told, i: number): PromiseReport => ({
+const report = (spec: ReportSpec, i: number): PromiseReport => ({
   from: i + 1,
-  accepted: votes(told.votes),
-  decided: log(told.decided),
-  cleared: told.cleared ?? 0,
+  accepted: votes(spec.votes),
+  decided: log(spec.decided),
+  cleared: spec.cleared ?? 0,
 });
 
 /** Merges the reports at a server whose log is `[decided, executed, cleared]`. */
-function merge([decided, executed = 0, cleared = 0]: [string, number?, number?], ...told: Told[]) {
-  const { known, open, last } = mergeReports(told.map(report), {
+function merge(
+  [decided, executed = 0, cleared = 0]: [string, number?, number?],
+  ...spec: ReportSpec[]
+) {
+  const { known, open, last } = mergeReports(spec.map(report), {
     decided: log(decided),
     executed,
     cleared,

@@ -98,15 +98,15 @@ export const getBugsById = (ids: readonly string[]) =>
 
 /** Multi-Paxos servers without a key/value service. */
 export class MultiTestCluster extends TestNetwork<MultiServer, MultiMessage, MultiCall> {
-  /** @param wrong the ids of the enabled bugs */
+  /** @param bugs the ids of the enabled bugs */
   constructor(
     servers: number,
     settings: Partial<MultiSettings> = {},
-    wrong: readonly string[] = [],
+    bugs: readonly string[] = [],
   ) {
     const all = { ...DEFAULT_MULTI_SETTINGS, ...settings };
     super(
-      wrong.length > 0 ? createMultiPeerWithBugs(all, getBugsById(wrong)) : createMultiPeer(all),
+      bugs.length > 0 ? createMultiPeerWithBugs(all, getBugsById(bugs)) : createMultiPeer(all),
       servers,
     );
   }

@@ -17,7 +17,7 @@ import type {
   PreVoteRound,
 } from './leaderTypes';
 import type { MultiRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import { HEARTBEAT_TIMER } from './settings';
 
 type Update = Partial<LeaderContext> & Outbox<MultiRoleMessage>;
@@ -37,7 +37,7 @@ export function startPreVote(rules: ElectionRules, leader: LeaderContext): Updat
     misses: leader.misses + 1,
     inquiry: { ballot, nth, unled: [self] },
     outbox: [
-      explain('leader.askFirst', { ballot, leader: getPresumedLeader(leader) }),
+      explainRule('leader.askFirst', { ballot, leader: getPresumedLeader(leader) }),
       ...sendToEach(others, { kind: 'pre-vote', ballot, attempt: nth }),
       scheduleHeartbeatCheck(leader),
     ],
@@ -61,7 +61,7 @@ function reply(leader: LeaderContext, event: PreVoteEvent, isLed: boolean): Upda
   const message = { kind: 'pre-vote-reply', ballot, isLed, seen, attempt } as const;
   return {
     outbox: [
-      explain('leader.answerFirst', { from, isLed, leader: getPresumedLeader(leader) }),
+      explainRule('leader.answerFirst', { from, isLed, leader: getPresumedLeader(leader) }),
       ...sendToEach([from], message),
     ],
   };
@@ -104,7 +104,9 @@ export function countPreVoteReply(
   const majority = majoritySize(leader.servers.length);
   return {
     ...(counts && { inquiry: { ...(leader.inquiry as PreVoteRound), unled } }),
-    outbox: [explain('leader.countUnled', { from, isLed, counts, count: unled.length, majority })],
+    outbox: [
+      explainRule('leader.countUnled', { from, isLed, counts, count: unled.length, majority }),
+    ],
   };
 }
 
@@ -132,7 +134,7 @@ export function hasFailedElection(rules: ElectionRules, leader: LeaderContext): 
   return checksQuorum(rules, leader) && leader.attempts >= MAX_ATTEMPTS;
 }
 
-export function isNewAnswer(
+export function isNewResponder(
   rules: ElectionRules,
   leader: LeaderContext,
   event: BallotSeenEvent,
@@ -142,7 +144,7 @@ export function isNewAnswer(
 }
 
 /** The promises that elect a leader count as its first answers. */
-export function firstAnswers(
+export function getInitialResponders(
   rules: ElectionRules,
   leader: LeaderContext,
   event: P1BEvent,
@@ -152,7 +154,10 @@ export function firstAnswers(
   return { answered: promisers.filter((server) => server !== leader.self) };
 }
 
-export function noteAnswer({ answered = [] }: LeaderContext, { from }: BallotSeenEvent): Update {
+export function recordResponder(
+  { answered = [] }: LeaderContext,
+  { from }: BallotSeenEvent,
+): Update {
   return { answered: [...answered, from], outbox: [] };
 }
 
@@ -161,14 +166,14 @@ export function checkQuorum(leader: LeaderContext): Update {
   return hasQuorum(leader) ? { answered: [], misses: 0, outbox } : { misses: 1, outbox };
 }
 
-export function giveUp(leader: LeaderContext): Update {
+export function stepDownWithoutQuorum(leader: LeaderContext): Update {
   return {
     ...initialBallotState(leader.servers),
     answered: [],
     heard: false,
     misses: 0,
     outbox: [
-      explain('leader.noQuorum', { ballot: leader.ballot }),
+      explainRule('leader.noQuorum', { ballot: leader.ballot }),
       { type: 'cancelTimer', name: HEARTBEAT_TIMER },
       scheduleHeartbeatCheck(leader),
     ],

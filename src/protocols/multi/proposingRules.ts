@@ -20,7 +20,7 @@ import type { LearnerContext } from './learnerRules';
 import { MERGE_RULES, type MergedReports, type MergeRules, mergeReports } from './mergeReports';
 import type { MultiMessage } from './messages';
 import { LOCAL_ADDRESS, type MultiRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import { HEARTBEAT_TIMER } from './settings';
 
 export type LeaderRules = ElectionRules & ProposingRules;
@@ -29,7 +29,7 @@ type Update = Partial<LeaderContext> & Outbox<MultiRoleMessage>;
 type Effects = Effect<MultiRoleMessage>[];
 
 /** Heartbeats before a P2A without a majority is resent; longer than a round trip. */
-const BEATS_TO_RESEND = 3;
+const HEARTBEATS_BEFORE_RESEND = 3;
 /** Per message. The follower's next heartbeat reply triggers the next batch. */
 const MAX_CATCH_UP_SLOTS = 64;
 
@@ -72,7 +72,8 @@ export const PROPOSING_RULES: ProposingRules = {
   // The acceptor's ballot is lower, so the P1A never reached it.
   needsP1A: (leader, { ballot, promised }) =>
     isSameBallot(ballot, leader.ballot) && compareBallots(promised, leader.ballot) < 0,
-  isOverdue: ({ beat: nth }, { sentAtBeat }) => nth - sentAtBeat >= BEATS_TO_RESEND,
+  isOverdue: ({ beat: nth }, { sentAtBeat: sentAtHeartbeat }) =>
+    nth - sentAtHeartbeat >= HEARTBEATS_BEFORE_RESEND,
   decidedUpTo: getAnnounceableSlot,
   // A server that has not reported counts as 0.
   gcBound: (executedBy) => Math.min(...executedBy),
@@ -157,8 +158,8 @@ export function becomeLeader(
   const next = rules.firstFreeSlot(merged, log);
   const explanations = open.map(({ slot, value, reported }) =>
     reported
-      ? explain('leader.adopt', { slot, value, ballot, reported })
-      : explain('leader.fillGap', { slot, ballot }),
+      ? explainRule('leader.adopt', { slot, value, ballot, reported })
+      : explainRule('leader.fillGap', { slot, ballot }),
   );
   const proposals = open.reduce<IntMap<LeaderProposal>>(
     (all, { slot, value, reported }) => setAt(all, slot, createProposal(value, reported, 0)),
@@ -172,7 +173,7 @@ export function becomeLeader(
     beat: 0,
     executedBy: leader.servers.map(() => 0),
     outbox: [
-      explain('leader.lead', facts),
+      explainRule('leader.lead', facts),
       ...explanations,
       ...(known.length > 0 ? [sendLocal({ kind: 'learn', entries: known })] : []),
       ...open.flatMap(({ slot, value }) => sendP2A(rules, leader, slot, value, log)),
@@ -195,7 +196,7 @@ export function propose(
     proposals: setAt(leader.proposals, slot, createProposal(value, null, leader.beat)),
     nextSlot: slot + 1,
     outbox: [
-      explain('leader.propose', { slot, value, ballot }),
+      explainRule('leader.propose', { slot, value, ballot }),
       ...sendP2A(rules, leader, slot, value, log),
     ],
   };
@@ -207,19 +208,22 @@ export function ignoreDuplicate(
 ): Update {
   const slot = slotOf(leader, log, value);
   const decided = slot !== null && isDecided(log, slot);
-  return { outbox: [explain('leader.proposeNothing', { value, slot, decided })] };
+  return { outbox: [explainRule('leader.proposeNothing', { value, slot, decided })] };
 }
 
 /** The client sends to every server, so the leader has the request too. */
 export function dropRequest(leader: LeaderContext, { value }: ProposeEvent): Update {
-  return { outbox: [explain('leader.dropRequest', { value, seen: leader.seen })] };
+  return { outbox: [explainRule('leader.dropRequest', { value, seen: leader.seen })] };
 }
 
 // ---- votes --------------------------------------------------------------------------------------------------------
 
 export function countVote(leader: LeaderContext, event: P2BEvent): Update {
   const proposals = withVote(leader, event);
-  return { proposals, outbox: [explain('leader.countVote', tallyVotes(leader, proposals, event))] };
+  return {
+    proposals,
+    outbox: [explainRule('leader.countVote', tallyVotes(leader, proposals, event))],
+  };
 }
 
 /**
@@ -234,7 +238,7 @@ export function decide(leader: LeaderContext, event: P2BEvent): Update {
     proposals,
     preempted: 0,
     outbox: [
-      explain('leader.decide', { ...tallyVotes(leader, proposals, event), value }),
+      explainRule('leader.decide', { ...tallyVotes(leader, proposals, event), value }),
       sendLocal({ kind: 'learn', entries: [{ slot, value }] }),
     ],
   };
@@ -248,13 +252,17 @@ export function ignoreVote(leader: LeaderContext, event: WithLog<P2BEvent>): Upd
   const { from, ballot, slot, accepted, promised, log } = event;
   const { ballot: present, seen } = leader;
   const facts = { from, ballot, slot, accepted, promised, present, seen, cleared: log.cleared };
-  return { outbox: [explain('leader.ignoreVote', facts)] };
+  return { outbox: [explainRule('leader.ignoreVote', facts)] };
 }
 
 // ---- heartbeats and catch-up ----
 
 /** Sends heartbeats with the decided and garbage-collected bounds, and resends overdue P2As. */
-export function beat(rules: LeaderRules, leader: LeaderContext, { log }: LeaderEvent): Update {
+export function sendHeartbeats(
+  rules: LeaderRules,
+  leader: LeaderContext,
+  { log }: LeaderEvent,
+): Update {
   const [ballot, nth] = [leader.ballot as Ballot, leader.beat + 1];
   const decidedUpTo = rules.decidedUpTo(leader, log);
   const { proposals, asked, effects } = resend(rules, { ...leader, beat: nth }, log);
@@ -264,8 +272,8 @@ export function beat(rules: LeaderRules, leader: LeaderContext, { log }: LeaderE
     beat: nth,
     proposals,
     outbox: [
-      explain('leader.beat', { ballot, decidedUpTo, cleared }),
-      ...(asked.length > 0 ? [explain('leader.resend', { ballot, slots: asked })] : []),
+      explainRule('leader.beat', { ballot, decidedUpTo, cleared }),
+      ...(asked.length > 0 ? [explainRule('leader.resend', { ballot, slots: asked })] : []),
       ...(bound > log.cleared ? [sendLocal({ kind: 'clear', bound })] : []),
       ...sendToEach(others(leader), { kind: 'heartbeat', ballot, decidedUpTo, cleared, beat: nth }),
       ...effects,
@@ -294,7 +302,7 @@ export function handleHeartbeatReply(
     executedBy,
     attempts: leader.attempts + (unaware ? 1 : 0),
     outbox: [
-      explain('leader.noteExecuted', { from, executed, bound, cleared: log.cleared }),
+      explainRule('leader.noteExecuted', { from, executed, bound, cleared: log.cleared }),
       ...(unaware ? resendP1ATo(leader, event) : []),
       ...sendMissingDecisions(leader, event),
       ...(bound > log.cleared ? [sendLocal({ kind: 'clear', bound })] : []),
@@ -322,8 +330,12 @@ export function garbageCollect(leader: LeaderContext, { bound }: ClearEvent): Up
 
 const others = ({ servers, self }: LeaderContext) => servers.filter((server) => server !== self);
 
-function createProposal(value: Value, reported: Ballot | null, sentAtBeat: number): LeaderProposal {
-  return { value, reported, votes: [], attempts: 1, sentAtBeat };
+function createProposal(
+  value: Value,
+  reported: Ballot | null,
+  sentAtHeartbeat: number,
+): LeaderProposal {
+  return { value, reported, votes: [], attempts: 1, sentAtBeat: sentAtHeartbeat };
 }
 
 function sendP2A(
@@ -377,7 +389,7 @@ function resendP1ATo(
 ): Effects {
   const { ballot, attempts } = leader;
   return [
-    explain('leader.sendP1A', { to: from, ballot, promised }),
+    explainRule('leader.sendP1A', { to: from, ballot, promised }),
     ...sendToEach([from], { kind: 'p1a', ballot: ballot as Ballot, attempt: attempts }),
   ];
 }
@@ -405,7 +417,7 @@ function sendMissingDecisions(
     beat: nth,
   };
   return [
-    explain('leader.teach', { to: from, first, last: first + values.length - 1 }),
+    explainRule('leader.teach', { to: from, first, last: first + values.length - 1 }),
     ...sendToEach([from], message),
   ];
 }

@@ -143,7 +143,7 @@ describe('messages to oneself use the network when configured (CS 505 slides)', 
 describe('every message shows the leader role its highest ballot', () => {
   const [low, high] = [ballot('1.S1'), ballot('9.S3')];
   const empty = { accepted: votes(), decided: log(), cleared: 0, attempt: 0 };
-  const told = { executed: 0, decidedUpTo: 0, beat: 1 };
+  const progress = { executed: 0, decidedUpTo: 0, beat: 1 };
   const questions: MultiMessage[] = [
     { kind: 'p1a', ballot: high, attempt: 0 },
     { kind: 'p2a', ballot: high, slot: 1, value: 'z', decidedUpTo: 0, attempt: 0 },
@@ -153,7 +153,7 @@ describe('every message shows the leader role its highest ballot', () => {
   const refusals: MultiMessage[] = [
     { kind: 'p1b', ballot: low, promised: high, ...empty },
     { kind: 'p2b', ballot: low, slot: 1, accepted: false, promised: high, attempt: 0 },
-    { kind: 'heartbeat-reply', ballot: low, promised: high, ...told },
+    { kind: 'heartbeat-reply', ballot: low, promised: high, ...progress },
   ];
 
   test.each([...questions, ...refusals])('a higher one deposes it: $kind', (message) => {
@@ -197,10 +197,10 @@ describe('a takeover', () => {
       .run(({ message }) => message.kind === 'p2a');
     cluster.campaign(3).deliver(cluster.take(({ to }) => to === 2));
     cluster.deliver(cluster.take(({ to }) => to === 3));
-    const told = cluster.effects.flatMap((effect) =>
+    const progress = cluster.effects.flatMap((effect) =>
       effect.type === 'explain' ? [`${effect.rule} ${effect.because.slot ?? ''}`.trim()] : [],
     );
-    expect(told).toEqual([
+    expect(progress).toEqual([
       'leader.lead',
       'leader.adopt 1',
       'leader.adopt 2',
@@ -219,7 +219,7 @@ describe('a takeover', () => {
 });
 
 describe('a heartbeat', () => {
-  const beat = {
+  const heartbeat = {
     kind: 'heartbeat',
     ballot: ballot('1.S1'),
     decidedUpTo: 3,
@@ -231,16 +231,16 @@ describe('a heartbeat', () => {
     const cluster = createClusterWithLeader()
       .propose(1, 'a', 'b')
       .run()
-      .deliver({ from: 1, to: 2, message: { ...beat, cleared: 0 } });
+      .deliver({ from: 1, to: 2, message: { ...heartbeat, cleared: 0 } });
     expect(cluster.said).toEqual(['S1: heartbeat-reply 1.S1 promised 1.S1 applied 2 of 3 #7']);
   });
 
   test('garbage-collects only previously executed slots, which the service has applied', () => {
     const cluster = createClusterWithLeader().propose(1, 'a', 'b', 'c').run();
-    cluster.deliver({ from: 1, to: 2, message: { ...beat, decidedUpTo: 1, cleared: 0 } });
-    cluster.deliver({ from: 1, to: 2, message: beat });
+    cluster.deliver({ from: 1, to: 2, message: { ...heartbeat, decidedUpTo: 1, cleared: 0 } });
+    cluster.deliver({ from: 1, to: 2, message: heartbeat });
     expect([cluster.executed(2), cluster.log(2)]).toEqual([3, '2=b 3=c']);
-    cluster.deliver({ from: 1, to: 2, message: beat });
+    cluster.deliver({ from: 1, to: 2, message: heartbeat });
     expect([cluster.log(2), cluster.votes(2)]).toEqual(['', '']);
     expect(cluster.said).toEqual(['S1: heartbeat-reply 1.S1 promised 1.S1 applied 3 of 3 #7']);
     expect(getFiredRules(cluster.effects)).toEqual(['log.clear', 'learner.report']);
@@ -249,7 +249,7 @@ describe('a heartbeat', () => {
   test('with no new garbage collection bound reports none', () => {
     const cluster = createClusterWithLeader().propose(1, 'a').run().beat(1).run().beat(1).run();
     expect(cluster.status(2, 1)).toBe('cleared');
-    cluster.deliver({ from: 1, to: 2, message: { ...beat, decidedUpTo: 1, cleared: 1 } });
+    cluster.deliver({ from: 1, to: 2, message: { ...heartbeat, decidedUpTo: 1, cleared: 1 } });
     expect(getFiredRules(cluster.effects)).toEqual(['learner.report']);
   });
 
@@ -262,7 +262,7 @@ describe('a heartbeat', () => {
   });
 
   test('from a server that no one follows yet is answered by one without a ballot', () => {
-    const cluster = new MultiTestCluster(3).deliver({ from: 1, to: 2, message: beat });
+    const cluster = new MultiTestCluster(3).deliver({ from: 1, to: 2, message: heartbeat });
     expect(cluster.said).toEqual(['S1: heartbeat-reply 1.S1 promised – applied 0 of 3 #7']);
     expect(cluster.status(2, 1)).toBe('empty');
   });

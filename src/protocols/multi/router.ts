@@ -22,7 +22,7 @@ import {
   type MultiMessageOfKind,
 } from './messages';
 import type { MultiRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import { CORRECT_MULTI_RULES, getCorrectMultiRules, type MultiRules } from './rules';
 import {
   createMultiServer,
@@ -182,9 +182,10 @@ function receiveHeartbeat(router: Router, from: Address, message: Heartbeat): vo
   const { ballot, decidedUpTo, beat } = message;
   const promised = router.server.acceptor.context.ballot;
   const now = router.server.learner.context.executed;
-  if (message.cleared > now) router.effects.push(explain('learner.lost', { from, slot: now + 1 }));
+  if (message.cleared > now)
+    router.effects.push(explainRule('learner.lost', { from, slot: now + 1 }));
   router.effects.push(
-    explain('learner.report', { from, ballot, executed: now, decidedUpTo }),
+    explainRule('learner.report', { from, ballot, executed: now, decidedUpTo }),
     send(from, { kind: 'heartbeat-reply', ballot, promised, executed: now, decidedUpTo, beat }),
   );
 }
@@ -202,7 +203,7 @@ function learnUpTo(
 function garbageCollect(router: Router, bound: number): void {
   const { cleared } = router.server.learner.context;
   if (bound <= cleared) return;
-  router.effects.push(explain('log.clear', { first: cleared + 1, last: bound }));
+  router.effects.push(explainRule('log.clear', { first: cleared + 1, last: bound }));
   const event = { type: 'CLEAR', bound } as const;
   runAcceptor(router, event);
   runLearner(router, event);

@@ -54,4 +54,4 @@ export type MultiRuleFacts = {
   'log.clear': SlotRange;
 };
 
-export const explain: Explain<MultiRuleFacts> = createExplanation;
+export const explainRule: Explain<MultiRuleFacts> = createExplanation;

@@ -4,9 +4,9 @@ import { send } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { P1A, P2A } from './messages';
-import { originOf, type P2B, type PmmcMessage, type Pvalue } from './messages';
+import { type P2B, type PmmcMessage, type Pvalue, pickOrigin } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** One ballot for all slots, and the accepted pvalues. */
 export interface AcceptorContext {
@@ -70,7 +70,10 @@ export const isAdoptedBallot = (acceptor: AcceptorContext, { ballot }: P1AEvent)
 export function adopt(acceptor: AcceptorContext, event: P1AEvent): Update {
   const { from, ballot } = event;
   const facts = { from, ballot, before: acceptor.ballot, pvalues: acceptor.accepted.size };
-  return { ballot, outbox: [explain('acceptor.followBallot', facts), promise(acceptor, event)] };
+  return {
+    ballot,
+    outbox: [explainRule('acceptor.followBallot', facts), promise(acceptor, event)],
+  };
 }
 
 /**
@@ -80,7 +83,7 @@ export function adopt(acceptor: AcceptorContext, event: P1AEvent): Update {
 export function promiseAgain(acceptor: AcceptorContext, event: P1AEvent): Update {
   const { from, ballot } = event;
   return {
-    outbox: [explain('acceptor.followStill', { from, ballot }), promise(acceptor, event)],
+    outbox: [explainRule('acceptor.followStill', { from, ballot }), promise(acceptor, event)],
   };
 }
 
@@ -90,7 +93,7 @@ export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
   const nothing = { accepted: emptyIntMap<never>(), earlier: emptyIntMap<never>() };
   return {
     outbox: [
-      explain('acceptor.refuseBallot', { from, ballot, promised }),
+      explainRule('acceptor.refuseBallot', { from, ballot, promised }),
       send(from, reportOf({ ...acceptor, ...nothing }, event, promised)),
     ],
   };
@@ -99,14 +102,14 @@ export function rejectP1A(acceptor: AcceptorContext, event: P1AEvent): Update {
 export function accept(acceptor: AcceptorContext, event: P2AEvent): Update {
   const { from, ballot, slot, value, configuration } = event;
   const before = getAt(acceptor.accepted, slot) ?? null;
-  const explanation = explain('acceptor.acceptPvalue', { from, ballot, slot, value, before });
+  const explanation = explainRule('acceptor.acceptPvalue', { from, ballot, slot, value, before });
   const outbox = [explanation, send(from, answerTo(acceptor, event, true))];
   if (before && isSameBallot(before.ballot, ballot)) return { outbox };
   const accepted = setAt(acceptor.accepted, slot, {
     ballot,
     value,
     configuration,
-    ...originOf(event),
+    ...pickOrigin(event),
   });
   if (!before || !acceptor.keepsAll) return { accepted, outbox };
   const older = getAt(acceptor.earlier, slot) ?? [];
@@ -123,7 +126,13 @@ export function rejectP2A(
   return {
     accepted: rules.acceptedAfterRejection(acceptor, event),
     outbox: [
-      explain('acceptor.refusePvalue', { from, ballot, slot, value, promised: acceptor.ballot }),
+      explainRule('acceptor.refusePvalue', {
+        from,
+        ballot,
+        slot,
+        value,
+        promised: acceptor.ballot,
+      }),
       send(from, answerTo(acceptor, event, false)),
     ],
   };
@@ -131,7 +140,7 @@ export function rejectP2A(
 
 export function ignoreCleared(acceptor: AcceptorContext, { from, slot }: P2AEvent): Update {
   return {
-    outbox: [explain('acceptor.passOverCleared', { from, slot, cleared: acceptor.cleared })],
+    outbox: [explainRule('acceptor.passOverCleared', { from, slot, cleared: acceptor.cleared })],
   };
 }
 
@@ -140,7 +149,7 @@ export function refuseCleared(acceptor: AcceptorContext, event: P2AEvent): Updat
   const { cleared } = acceptor;
   return {
     outbox: [
-      explain('acceptor.refuseCleared', { from, slot, cleared }),
+      explainRule('acceptor.refuseCleared', { from, slot, cleared }),
       send(from, { ...answerTo(acceptor, event, false), cleared }),
     ],
   };

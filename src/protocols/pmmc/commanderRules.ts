@@ -5,10 +5,10 @@ import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { PmmcConfiguration } from './configuration';
 import type { P2B } from './messages';
-import { type DecisionMessage, originOf, type PmmcMessage, type WithOrigin } from './messages';
+import { type DecisionMessage, type PmmcMessage, pickOrigin, type WithOrigin } from './messages';
 import { getReplyTally, hasMajorityReplied } from './quorums';
 import { LOCAL_ADDRESS, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** Phase 2 of one slot in one ballot. */
 export interface CommanderContext extends WithOrigin {
@@ -80,13 +80,13 @@ export function createCommanderContext(
   { ballot, slot, value, configuration, origin }: Extract<LocalCommand, { kind: 'commander' }>,
   replicas: readonly Address[],
 ): CommanderContext {
-  const about = { ballot, slot, value, configuration, replicas, ...originOf({ origin }) };
+  const about = { ballot, slot, value, configuration, replicas, ...pickOrigin({ origin }) };
   return { ...about, waitfor: configuration.acceptors, attempts: 0, hasWaited: false };
 }
 
 export function startCommander(commander: CommanderContext): Update {
   const { ballot, slot, value, waitfor } = commander;
-  const explanation = explain('commander.begin', { ballot, slot, value, to: waitfor });
+  const explanation = explainRule('commander.begin', { ballot, slot, value, to: waitfor });
   return { attempts: 1, outbox: [explanation, ...sendP2A(commander)] };
 }
 
@@ -94,24 +94,30 @@ export function resendP2A(commander: CommanderContext): Update {
   const { ballot, slot, waitfor, attempts } = commander;
   return {
     attempts: attempts + 1,
-    outbox: [explain('commander.askAgain', { ballot, slot, to: waitfor }), ...sendP2A(commander)],
+    outbox: [
+      explainRule('commander.askAgain', { ballot, slot, to: waitfor }),
+      ...sendP2A(commander),
+    ],
   };
 }
 
 export function countVote(commander: CommanderContext, event: P2BEvent): Update {
   const waitfor = without(commander, event);
-  return { waitfor, outbox: [explain('commander.count', tallyVotes(commander, waitfor, event))] };
+  return {
+    waitfor,
+    outbox: [explainRule('commander.count', tallyVotes(commander, waitfor, event))],
+  };
 }
 
 /** A majority accepted the pvalue, so every replica is sent the decision. */
 export function decide(commander: CommanderContext, event: P2BEvent): Update {
   const { slot, value, replicas } = commander;
   const waitfor = without(commander, event);
-  const explanation = explain('commander.decide', {
+  const explanation = explainRule('commander.decide', {
     ...tallyVotes(commander, waitfor, event),
     value,
   });
-  const done: PmmcRoleMessage = { kind: 'done', slot, value, ...originOf(commander) };
+  const done: PmmcRoleMessage = { kind: 'done', slot, value, ...pickOrigin(commander) };
   return {
     waitfor,
     outbox: [
@@ -130,14 +136,14 @@ export function reportPreempted(commander: CommanderContext, event: P2BEvent): U
   const report: PmmcMessage = { protocol: 'pmmc', kind: 'preempted', ...about, attempt: 0 };
   return {
     outbox: [
-      explain('commander.preempted', { from, ballot, slot, higher }),
+      explainRule('commander.preempted', { from, ballot, slot, higher }),
       { type: 'send', to: LOCAL_ADDRESS, message: report },
     ],
   };
 }
 
 export function stop({ ballot, slot }: CommanderContext): Update {
-  return { outbox: [explain('commander.stop', { ballot, slot })] };
+  return { outbox: [explainRule('commander.stop', { ballot, slot })] };
 }
 
 /** The acceptor missed this ballot's P1A and accepts nothing without it. */
@@ -147,7 +153,7 @@ export function sendP1A(commander: CommanderContext, { from, promised }: P2BEven
   const message: PmmcMessage = { protocol: 'pmmc', kind: 'p1a', ballot, since, attempt };
   return {
     outbox: [
-      explain('commander.sendP1A', { to: from, ballot, slot, promised }),
+      explainRule('commander.sendP1A', { to: from, ballot, slot, promised }),
       { type: 'send', to: from, message },
     ],
   };
@@ -174,7 +180,7 @@ export function sendDecision(
 
 function sendP2A(commander: CommanderContext) {
   const { ballot, slot, value, configuration, waitfor, attempts: attempt } = commander;
-  const pvalue = { ballot, slot, value, configuration, ...originOf(commander) };
+  const pvalue = { ballot, slot, value, configuration, ...pickOrigin(commander) };
   const message: PmmcMessage = { protocol: 'pmmc', kind: 'p2a', ...pvalue, attempt };
   return waitfor.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message }));
 }

@@ -21,9 +21,9 @@ import type {
   ProposeMessage,
   WithOrigin,
 } from './messages';
-import { originOf, type Pvalue } from './messages';
+import { type Pvalue, pickOrigin } from './messages';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import {
   BACKOFF_TIMER,
   PING_TIMER,
@@ -119,7 +119,7 @@ export interface LeaderRules {
 export const LEADER_RULES: LeaderRules = {
   // An accepted value may be chosen, so it overrides the leader's own. A known decision is kept.
   mergeReported: (own, { value, origin, configuration: { since } }) =>
-    own?.decided ? own : { value, since, asked: null, decided: false, ...originOf({ origin }) },
+    own?.decided ? own : { value, since, asked: null, decided: false, ...pickOrigin({ origin }) },
   // Another configuration's acceptors may have accepted values too, and have not promised this
   // ballot.
   isAdopted: ({ adoptedIn }, { since }) => adoptedIn.includes(since),
@@ -189,7 +189,7 @@ export function spawnScouts(leader: LeaderContext): Update {
     adoptedIn: [],
     misses: 0,
     outbox: [
-      explain('leader.sendScouts', { ballot, preemptedBy: leader.preemptedBy }),
+      explainRule('leader.sendScouts', { ballot, preemptedBy: leader.preemptedBy }),
       ...sent.map((configuration) => sendLocal({ kind: 'scout', ballot, configuration })),
     ],
   };
@@ -228,7 +228,7 @@ function stepDown(leader: LeaderContext, { ballot: higher }: PreemptedEvent): Up
     preemptedBy: higher,
     preempted: leader.preempted + 1,
     misses: 0,
-    outbox: [explain('leader.preempted', { ballot, higher, next, policy: preemption })],
+    outbox: [explainRule('leader.preempted', { ballot, higher, next, policy: preemption })],
   };
 }
 
@@ -241,7 +241,7 @@ export function recordHigherBallot(
   return {
     ballot: next,
     preemptedBy: higher,
-    outbox: [explain('leader.noteHigher', { higher, next })],
+    outbox: [explainRule('leader.noteHigher', { higher, next })],
   };
 }
 
@@ -255,7 +255,7 @@ export function ping(leader: LeaderContext, misses: number): Update {
     misses,
     pings: attempt + 1,
     outbox: [
-      explain('leader.ping', { to, misses }),
+      explainRule('leader.ping', { to, misses }),
       send(to, { protocol: 'pmmc', kind: 'ping', attempt }),
       schedulePing(leader),
     ],
@@ -270,7 +270,7 @@ export function pong(leader: LeaderContext, { from, attempt }: PingEvent): Updat
   const ballot = leader.preemptedBy ?? leader.ballot;
   return {
     outbox: [
-      explain('leader.pong', { from, ballot }),
+      explainRule('leader.pong', { from, ballot }),
       send(from, { protocol: 'pmmc', kind: 'pong', ballot, attempt }),
     ],
   };
@@ -278,7 +278,7 @@ export function pong(leader: LeaderContext, { from, attempt }: PingEvent): Updat
 
 export function recordPong(leader: LeaderContext, { from, ballot }: PongEvent): Update {
   const { preemptedBy } = leader;
-  const outbox = [explain('leader.hearPong', { from, ballot, preemptedBy })];
+  const outbox = [explainRule('leader.hearPong', { from, ballot, preemptedBy })];
   const order = compareBallots(ballot, preemptedBy);
   if (order < 0) return { outbox };
   if (order === 0) return { heard: true, misses: 0, outbox };
@@ -296,7 +296,7 @@ export function recordProposal(leader: LeaderContext, event: ProposeEvent): Upda
   return {
     proposals,
     configurations,
-    outbox: [explain('leader.note', { from, slot, value, kept })],
+    outbox: [explainRule('leader.note', { from, slot, value, kept })],
   };
 }
 
@@ -326,7 +326,7 @@ export function spawnCommander(leader: LeaderContext, event: ProposeEvent): Upda
     proposals: setAt(proposals, slot, { ...wanted, asked: ballot }),
     outbox: [
       ...(recorded.outbox ?? []),
-      sendLocal({ kind: 'commander', ballot, slot, value, configuration, ...originOf(wanted) }),
+      sendLocal({ kind: 'commander', ballot, slot, value, configuration, ...pickOrigin(wanted) }),
     ],
   };
 }
@@ -339,21 +339,23 @@ export function replyWithDecision(
   const decided = getAt(proposals, slot) as LeaderProposal;
   return {
     outbox: [
-      explain('leader.answerDecided', { from, slot, value: decided.value }),
+      explainRule('leader.answerDecided', { from, slot, value: decided.value }),
       ...sendDecision([from], slot, decided, attempt),
     ],
   };
 }
 
 export function ignoreCleared({ cleared }: LeaderContext, { from, slot }: ProposeEvent): Update {
-  return { outbox: [explain('leader.passOverCleared', { from, slot, cleared })] };
+  return { outbox: [explainRule('leader.passOverCleared', { from, slot, cleared })] };
 }
 
 /** The paper's proposals ◁ pmax(pvals), followed by a commander for every slot. */
 export function takeOver(rules: LeaderRules, leader: LeaderContext, event: AdoptedEvent): Update {
   const { ballot, since, pvalues } = event;
   const cleared = Math.max(leader.cleared, event.cleared);
-  const outbox: Effect<PmmcRoleMessage>[] = [explain('leader.active', { ballot, since, cleared })];
+  const outbox: Effect<PmmcRoleMessage>[] = [
+    explainRule('leader.active', { ballot, since, cleared }),
+  ];
   let proposals: IntMap<LeaderProposal> = deleteKeysBelow(leader.proposals, cleared + 1);
   forEachEntry(pvalues, (pvalue, slot) => {
     if (slot <= cleared) return;
@@ -363,7 +365,7 @@ export function takeOver(rules: LeaderRules, leader: LeaderContext, event: Adopt
     proposals = setAt(proposals, slot, wanted);
     const { value } = wanted;
     const facts = { slot, value, reported: pvalue.ballot, own: own?.value ?? null };
-    outbox.push(explain('leader.respect', facts));
+    outbox.push(explainRule('leader.respect', facts));
   });
   const configuration = leader.configurations.find((known) => known.since === since);
   forEachEntry(proposals, (wanted, slot) => {
@@ -371,7 +373,7 @@ export function takeOver(rules: LeaderRules, leader: LeaderContext, event: Adopt
     const { value } = wanted;
     proposals = setAt(proposals, slot, { ...wanted, asked: ballot });
     outbox.push(
-      sendLocal({ kind: 'commander', ballot, slot, value, configuration, ...originOf(wanted) }),
+      sendLocal({ kind: 'commander', ballot, slot, value, configuration, ...pickOrigin(wanted) }),
     );
   });
   return {
@@ -385,7 +387,7 @@ export function takeOver(rules: LeaderRules, leader: LeaderContext, event: Adopt
 }
 
 export function ignoreAdopted({ ballot }: AdoptedEvent): Update {
-  return { outbox: [explain('leader.ignoreAdopted', { ballot })] };
+  return { outbox: [explainRule('leader.ignoreAdopted', { ballot })] };
 }
 
 export function markDecided(
@@ -397,7 +399,7 @@ export function markDecided(
   if (slot <= cleared || known?.decided) return { outbox: [] };
   const since = known?.since ?? 1;
   const asked = known?.value === value ? known.asked : null;
-  const decided = { value, since, asked, decided: true, ...originOf(event) };
+  const decided = { value, since, asked, decided: true, ...pickOrigin(event) };
   return { proposals: setAt(proposals, slot, decided), outbox: [] };
 }
 
@@ -421,7 +423,7 @@ function withProposal(leader: LeaderContext, event: ProposeEvent) {
         since,
         asked: null,
         decided: false,
-        ...originOf(event),
+        ...pickOrigin(event),
       });
   return { proposals, configurations };
 }

@@ -39,18 +39,18 @@ const setUpLeaseHolder = (leaseRules: rules.LeaseRules) =>
         rules.completesMajority(context, event as GrantEvent),
     },
     actions: {
-      'ask for the lease': assign(({ context }) => rules.begin(context)),
+      'ask for the lease': assign(({ context }) => rules.startRequests(context)),
       'ask again': assign(({ context }) => rules.requestLease(context)),
-      'give it up and ask again': assign(({ context }) => rules.lapseAndAsk(context)),
+      'give it up and ask again': assign(({ context }) => rules.expireAndRequestLease(context)),
       'report that the lease is too short': assign(({ context, event }) =>
         rules.reportTooShort(context, event as GrantEvent),
       ),
       'wait until the old lease ends': assign(({ context, event }) =>
-        rules.move(context, event as ReconfiguredEvent),
+        rules.moveToConfiguration(context, event as ReconfiguredEvent),
       ),
       'ask to prolong it': assign(({ context }) => rules.requestLease(context)),
       'pause for a while': assign(({ context }) => rules.pauseRequests(context)),
-      'give it up': assign(({ context }) => rules.giveUpLease(context)),
+      'give it up': assign(({ context }) => rules.expireHeldLease(context)),
       'count the grant': assign(({ context, event }) =>
         rules.countGrant(context, event as GrantEvent),
       ),
@@ -132,9 +132,9 @@ const granter = setup({
     'is the holder': ({ context, event }) => context.holder === (event as LeaseRequestEvent).from,
   },
   actions: {
-    grant: assign(({ context, event }) => rules.grant(context, event as LeaseRequestEvent)),
+    grant: assign(({ context, event }) => rules.grantLease(context, event as LeaseRequestEvent)),
     refuse: assign(({ context, event }) => rules.denyLease(context, event as LeaseRequestEvent)),
-    'take it back': assign(({ context }) => rules.expireLease(context)),
+    'take it back': assign(({ context }) => rules.expireGrant(context)),
   },
 });
 

@@ -2,19 +2,25 @@ import { majoritySize } from '../../paxos/quorum';
 import type { Effect } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
-import { createTerm, hasExpired, ROUNDS_PER_LEASE, roundGranted, validGrants } from './leaseTerm';
+import {
+  createLeaseTerm,
+  getValidGrants,
+  hasExpired,
+  ROUNDS_PER_LEASE,
+  roundGranted,
+} from './leaseTerm';
 import type {
   GrantEvent,
   LeaseGranterContext,
   LeaseHolderContext,
   LeaseRequestEvent,
+  LeaseTerm,
   ReceivedGrant,
   ReconfiguredEvent,
-  Term,
 } from './leaseTypes';
 import type { PmmcMessage } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import { LEASE_EXPIRY_TIMER, LEASE_REQUEST_TIMER } from './settings';
 
 type HolderUpdate = Partial<LeaseHolderContext> & Outbox<PmmcRoleMessage>;
@@ -43,7 +49,7 @@ export function createLeaseHolderContext(
 /** Changes the term, in the editions that have one. */
 function withTerm(
   { term }: LeaseHolderContext,
-  change: Partial<Term>,
+  change: Partial<LeaseTerm>,
 ): Partial<LeaseHolderContext> {
   return term ? { term: { ...term, ...change } } : {};
 }
@@ -56,7 +62,7 @@ export function expiresNextRound(rules: LeaseRules, holder: LeaseHolderContext):
 }
 
 /** The first request after a pause. From edition 3 the replica keeps requesting for one lease length. */
-export function begin(holder: LeaseHolderContext): HolderUpdate {
+export function startRequests(holder: LeaseHolderContext): HolderUpdate {
   const { round } = holder;
   const rounds = { firstRound: round + 1, lastRound: round + ROUNDS_PER_LEASE };
   return { ...requestLease({ ...holder, grants: [] }), ...withTerm(holder, rounds) };
@@ -70,7 +76,7 @@ export function requestLease(holder: LeaseHolderContext): HolderUpdate {
     round,
     grants: term ? grants : [],
     outbox: [
-      explain('lease.ask', { to: acceptors, isHeld: holder.granted > 0 }),
+      explainRule('lease.ask', { to: acceptors, isHeld: holder.granted > 0 }),
       ...acceptors.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message })),
       scheduleLeaseRequest(every, every),
     ],
@@ -89,20 +95,20 @@ export function pauseRequests(holder: LeaseHolderContext): HolderUpdate {
 }
 
 /** The holder's own clock expires the lease before any acceptor's does. */
-export function giveUpLease(holder: LeaseHolderContext): HolderUpdate {
+export function expireHeldLease(holder: LeaseHolderContext): HolderUpdate {
   const { outbox = [] } = pauseRequests(holder);
-  return { granted: 0, upTo: null, outbox: [explain('lease.lapse', {}), ...outbox] };
+  return { granted: 0, upTo: null, outbox: [explainRule('lease.lapse', {}), ...outbox] };
 }
 
 /** Does not pause, because valid grants for later rounds may still be in flight. */
-export function lapseAndAsk(holder: LeaseHolderContext): HolderUpdate {
+export function expireAndRequestLease(holder: LeaseHolderContext): HolderUpdate {
   const { outbox = [], ...asked } = requestLease({ ...holder, granted: 0 });
   return {
     ...asked,
     ...withTerm(holder, { lastRound: holder.round + ROUNDS_PER_LEASE }),
     granted: 0,
     upTo: null,
-    outbox: [explain('lease.lapse', {}), ...outbox],
+    outbox: [explainRule('lease.lapse', {}), ...outbox],
   };
 }
 
@@ -113,7 +119,7 @@ export function lapseAndAsk(holder: LeaseHolderContext): HolderUpdate {
  * holding those grants must apply that slot before it reads, which moves it to the new
  * configuration too.
  */
-export function move(
+export function moveToConfiguration(
   holder: LeaseHolderContext,
   { configuration }: ReconfiguredEvent,
 ): HolderUpdate {
@@ -121,12 +127,12 @@ export function move(
   const length = lengthOf(holder);
   return {
     acceptors,
-    term: createTerm(since),
+    term: createLeaseTerm(since),
     granted: 0,
     grants: [],
     upTo: null,
     outbox: [
-      explain('lease.move', { since, acceptors, length }),
+      explainRule('lease.move', { since, acceptors, length }),
       scheduleLeaseRequest(length, 2 * length),
     ],
   };
@@ -142,7 +148,7 @@ export function isTooLate(holder: LeaseHolderContext, { attempt }: GrantEvent): 
 }
 
 export function reportTooShort(holder: LeaseHolderContext, { from }: GrantEvent): HolderUpdate {
-  const explanation = explain('lease.tooShort', { from, length: lengthOf(holder) });
+  const explanation = explainRule('lease.tooShort', { from, length: lengthOf(holder) });
   return { ...withTerm(holder, { isTooShort: true }), outbox: [explanation] };
 }
 
@@ -156,7 +162,7 @@ export function completesMajority(holder: LeaseHolderContext, event: GrantEvent)
 
 export function countGrant(holder: LeaseHolderContext, event: GrantEvent): HolderUpdate {
   const { from, granted } = event;
-  const explanation = explain('lease.count', { from, granted });
+  const explanation = explainRule('lease.count', { from, granted });
   return { ...(granted && { grants: withGrant(holder, event) }), outbox: [explanation] };
 }
 
@@ -171,7 +177,7 @@ export function acquireLease(holder: LeaseHolderContext, event: GrantEvent): Hol
     granted: holder.term ? roundGranted(holder, grants) : event.attempt,
     grants,
     upTo: null,
-    outbox: [explain('lease.hold', { from: event.from })],
+    outbox: [explainRule('lease.hold', { from: event.from })],
   };
 }
 
@@ -179,16 +185,18 @@ export function extendLease(holder: LeaseHolderContext, event: GrantEvent): Hold
   const { term } = holder;
   const grants = withGrant(holder, event);
   const granted = term ? roundGranted(holder, grants) : event.attempt;
-  const highest = (term ? grants : grantsOf(holder, event)).map((grant) => grant.highest);
+  const highest = (term ? grants : grantsOf(holder, event)).map((grantLease) => grantLease.highest);
   const upTo = granted < (term?.heldFrom ?? 0) ? null : Math.max(...highest, holder.upTo ?? 0);
-  const explanation = explain('lease.prolong', { from: event.from, upTo });
+  const explanation = explainRule('lease.prolong', { from: event.from, upTo });
   return { granted, grants, upTo, outbox: [explanation] };
 }
 
 function withGrant(holder: LeaseHolderContext, event: GrantEvent): readonly ReceivedGrant[] {
-  if (holder.term) return validGrants(holder, holder.term, event);
+  if (holder.term) return getValidGrants(holder, holder.term, event);
   const { from, attempt: round, highest } = event;
-  const others = holder.grants.filter((grant) => grant.from !== from || grant.round !== round);
+  const others = holder.grants.filter(
+    (grantLease) => grantLease.from !== from || grantLease.round !== round,
+  );
   return [...others, { from, round, highest }];
 }
 
@@ -197,12 +205,15 @@ const grantsOf = (holder: LeaseHolderContext, event: GrantEvent) =>
 
 // ---- the acceptor -------------------------------------------------------------------------------------------------
 
-export function grant({ length }: LeaseGranterContext, event: LeaseRequestEvent): GranterUpdate {
+export function grantLease(
+  { length }: LeaseGranterContext,
+  event: LeaseRequestEvent,
+): GranterUpdate {
   const { from, highest } = event;
   return {
     holder: from,
     outbox: [
-      explain('lease.grant', { from, highest }),
+      explainRule('lease.grant', { from, highest }),
       answer(event, true),
       { type: 'setTimer', name: LEASE_EXPIRY_TIMER, after: [length, length] },
     ],
@@ -213,11 +224,13 @@ export function denyLease(
   { holder }: LeaseGranterContext,
   event: LeaseRequestEvent,
 ): GranterUpdate {
-  return { outbox: [explain('lease.refuse', { from: event.from, holder }), answer(event, false)] };
+  return {
+    outbox: [explainRule('lease.refuse', { from: event.from, holder }), answer(event, false)],
+  };
 }
 
-export function expireLease({ holder }: LeaseGranterContext): GranterUpdate {
-  return { holder: null, outbox: [explain('lease.expire', { holder })] };
+export function expireGrant({ holder }: LeaseGranterContext): GranterUpdate {
+  return { holder: null, outbox: [explainRule('lease.expire', { holder })] };
 }
 
 function answer(

@@ -1,5 +1,5 @@
 import { majoritySize } from '../../paxos/quorum';
-import type { GrantEvent, LeaseHolderContext, ReceivedGrant, Term } from './leaseTypes';
+import type { GrantEvent, LeaseHolderContext, LeaseTerm, ReceivedGrant } from './leaseTypes';
 
 // The lease from edition 3. A replica numbers its requests by round, and a grant is valid for one lease from the start of
 // its round, however long it travelled. Each configuration has its own lease.
@@ -7,7 +7,7 @@ import type { GrantEvent, LeaseHolderContext, ReceivedGrant, Term } from './leas
 /** Asking four times per lease keeps the lease without gaps while a round trip takes less than three quarters of it. */
 export const ROUNDS_PER_LEASE = 4;
 
-export function createTerm(since: number): Term {
+export function createLeaseTerm(since: number): LeaseTerm {
   return { since, firstRound: 0, lastRound: 0, heldFrom: 0, isTooShort: false };
 }
 
@@ -17,9 +17,9 @@ export function hasExpired({ round }: LeaseHolderContext, asked: number): boolea
 }
 
 /** The latest valid grant of each acceptor, including this one; the newest first. */
-export function validGrants(
+export function getValidGrants(
   holder: LeaseHolderContext,
-  { firstRound }: Term,
+  { firstRound }: LeaseTerm,
   { from, attempt: round, highest }: GrantEvent,
 ): readonly ReceivedGrant[] {
   return [...holder.grants, { from, round, highest }]

@@ -3,7 +3,7 @@ import type { PmmcConfiguration } from './configuration';
 import type { LeaseGrantMessage, LeaseRequestMessage } from './messages';
 
 /** The state of the lease in one configuration, from edition 3. */
-export interface Term {
+export interface LeaseTerm {
   /** The first slot of the configuration whose acceptors grant the lease. */
   readonly since: number;
   /** The first round since the last pause or restart. The age of earlier rounds is unknown. */
@@ -30,7 +30,7 @@ export interface LeaseHolderContext {
   /** All slots up to this one must be performed before a local read; null if not known yet. */
   readonly upTo: number | null;
   /** Absent before edition 3. */
-  readonly term?: Term;
+  readonly term?: LeaseTerm;
 }
 
 export interface ReceivedGrant {

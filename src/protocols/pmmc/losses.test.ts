@@ -29,8 +29,8 @@ describe('progress survives the loss of the first', () => {
 });
 
 describe('an acceptor that missed the P1A', () => {
-  const missed = (wrong: readonly string[]) => {
-    const cluster = new PmmcTestCluster(3, ONE_LEADER, { wrong }).run(({ to }) => to !== 3);
+  const missed = (bugs: readonly string[]) => {
+    const cluster = new PmmcTestCluster(3, ONE_LEADER, { wrong: bugs }).run(({ to }) => to !== 3);
     // S2’s vote is lost, so that S3’s is needed.
     return cluster.propose(1, 'a').run(({ from }) => from !== 2);
   };

@@ -13,7 +13,7 @@ import type { PmmcConfiguration } from './configuration';
 export type WithOrigin = { readonly origin?: Address };
 
 /** Copies the origin. The key stays absent if there is none, because digests cover keys. */
-export const originOf = ({
+export const pickOrigin = ({
   origin,
 }: {
   readonly origin?: Address | null | undefined;

@@ -6,7 +6,7 @@ import {
   updateReplicaProgress,
 } from './garbageCollection';
 import type { ProgressMessage } from './messages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import {
   notifyCommanders,
   type PmmcRouter,
@@ -42,7 +42,7 @@ function collectGarbage(router: PmmcRouter, { slotOut, configurations }: Progres
     : getGcBound(progress, router.settings.roles.acceptors?.length ?? servers.length);
   const cleared = Math.max(acceptor?.context.cleared ?? 0, leader?.context.cleared ?? 0);
   if (bound <= cleared || !(acceptor || leader)) return;
-  router.effects.push(explain('acceptor.clearLog', { first: cleared + 1, last: bound }));
+  router.effects.push(explainRule('acceptor.clearLog', { first: cleared + 1, last: bound }));
   runAcceptor(router, { type: 'CLEAR', bound });
   runLeader(router, { type: 'CLEAR', bound });
   notifyCommanders(router, 1, bound);

@@ -8,9 +8,9 @@ import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import { getConfigurationAt, hasSameMembers, type PmmcConfiguration } from './configuration';
 import type { DecisionMessage, ProgressMessage } from './messages';
-import { originOf, type PmmcMessage } from './messages';
+import { type PmmcMessage, pickOrigin } from './messages';
 import type { PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** A replica turns requests into proposals and performs decisions in slot order. */
 export interface ReplicaContext {
@@ -158,13 +158,13 @@ export function request(
   replica: ReplicaContext,
   { value }: RequestEvent,
 ): Update {
-  const outbox: Effects = [explain('replica.request', { value })];
+  const outbox: Effects = [explainRule('replica.request', { value })];
   return propose(rules, { ...replica, requests: [...replica.requests, value] }, outbox);
 }
 
 export function ignoreRequest(replica: ReplicaContext, { value }: RequestEvent): Update {
   const slot = findDecidedSlot(replica, value);
-  return { outbox: [explain('replica.ignoreRequest', { value, slot })] };
+  return { outbox: [explainRule('replica.ignoreRequest', { value, slot })] };
 }
 
 export function learn(rules: ReplicaRules, replica: ReplicaContext, event: DecisionEvent): Update {
@@ -177,17 +177,17 @@ export function learn(rules: ReplicaRules, replica: ReplicaContext, event: Decis
     decisions = setAt(decisions, slot, value);
     const origin = event.origins?.[i];
     if (origins && origin) origins = setAt(origins, slot, origin);
-    outbox.push(explain('replica.learn', { from, slot, value }));
+    outbox.push(explainRule('replica.learn', { from, slot, value }));
   });
   let next: ReplicaContext = { ...replica, decisions, ...(origins && { origins }) };
   while (getAt(decisions, next.slotOut) !== undefined) next = perform(rules, next, outbox);
   const last = lastKey(decisions);
-  if (last >= next.slotOut) outbox.push(explain('replica.hole', { hole: next.slotOut, last }));
+  if (last >= next.slotOut) outbox.push(explainRule('replica.hole', { hole: next.slotOut, last }));
   return propose(rules, next, outbox);
 }
 
 export function ignoreDecision({ from, first }: DecisionEvent): Update {
-  return { outbox: [explain('replica.ignoreDecision', { from, slot: first })] };
+  return { outbox: [explainRule('replica.ignoreDecision', { from, slot: first })] };
 }
 
 /**
@@ -205,7 +205,7 @@ export function proposeAgain(rules: ReplicaRules, replica: ReplicaContext): Upda
     if (getAt(decisions, slot) !== undefined) continue;
     const value = getAt(proposals, slot) ?? NO_OP;
     proposals = setAt(proposals, slot, value);
-    outbox.push(explain('replica.askAgain', { slot, value }));
+    outbox.push(explainRule('replica.askAgain', { slot, value }));
     outbox.push(...toLeaders(rules, replica, slot, value, attempt + 1));
   }
   const slotIn = Math.max(replica.slotIn, last + 1);
@@ -221,7 +221,7 @@ export function report(
   const known = rules.reportsConfigurations && { configurations };
   const message: PmmcMessage = { protocol: 'pmmc', kind: 'progress', slotOut, attempt, ...known };
   const sent = servers.map((to): Effect<PmmcRoleMessage> => ({ type: 'send', to, message }));
-  return { outbox: [explain('replica.report', { slotOut }), ...sent] };
+  return { outbox: [explainRule('replica.report', { slotOut }), ...sent] };
 }
 
 /** Replicas learn from each other what they missed. Leaders and acceptors may have forgotten it, or be switched off. */
@@ -248,7 +248,7 @@ export function sendMissingDecisions(
   };
   return {
     outbox: [
-      explain('replica.teach', {
+      explainRule('replica.teach', {
         to: from,
         first: slotOut,
         last,
@@ -274,12 +274,12 @@ function propose(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects):
     requests = requests.slice(1);
     proposals = setAt(proposals, slotIn, value);
     const { since, leaders } = getConfigurationAt(replica.configurations, slotIn);
-    outbox.push(explain('replica.proposeSlot', { slot: slotIn, value, to: leaders, since }));
+    outbox.push(explainRule('replica.proposeSlot', { slot: slotIn, value, to: leaders, since }));
     outbox.push(...toLeaders(rules, replica, slotIn, value, 0));
   }
   if (requests.length > 0) {
     const { slotOut, window } = replica;
-    outbox.push(explain('replica.windowFull', { slotOut, window, waiting: requests.length }));
+    outbox.push(explainRule('replica.windowFull', { slotOut, window, waiting: requests.length }));
   }
   return { ...replica, slotIn, requests, proposals, outbox };
 }
@@ -299,7 +299,7 @@ function toLeaders(
     value,
     configuration,
     attempt,
-    ...(needsOrigin(rules, value) && originOf({ origin: self })),
+    ...(needsOrigin(rules, value) && pickOrigin({ origin: self })),
   };
   return configuration.leaders.map((to) => ({ type: 'send', to, message }));
 }
@@ -313,10 +313,10 @@ function perform(rules: ReplicaRules, replica: ReplicaContext, outbox: Effects):
   const value = getAt(decisions, slot) as Value;
   const next = { ...requeueDisplaced(rules, replica, slot, value, outbox), slotOut: slot + 1 };
   const reconfigured = reconfigure(rules, next, slot, value);
-  if (reconfigured === next) outbox.push(explain('replica.perform', { slot, value }));
+  if (reconfigured === next) outbox.push(explainRule('replica.perform', { slot, value }));
   else {
     const { since, acceptors, leaders } = reconfigured.configurations.at(-1) as PmmcConfiguration;
-    outbox.push(explain('replica.reconfigure', { slot, since, acceptors, leaders }));
+    outbox.push(explainRule('replica.reconfigure', { slot, since, acceptors, leaders }));
   }
   return reconfigured;
 }
@@ -344,7 +344,7 @@ function requeueDisplaced(
     ? own === decided && (origin ?? replica.self) === replica.self
     : own === decided || isSettled(replica, own) || requests.includes(own);
   if (isDone) return next;
-  outbox.push(explain('replica.putBack', { slot, value: own, decided }));
+  outbox.push(explainRule('replica.putBack', { slot, value: own, decided }));
   return { ...next, requests: [...requests, own] };
 }
 

@@ -11,11 +11,11 @@ import { createCommanderContext } from './commanderRules';
 import { getConfigurationAt } from './configuration';
 import { createLeaderRole } from './leader';
 import { createLeaseHolderRole } from './lease';
-import { originOf, type PmmcMessage, type PmmcMessageOfKind } from './messages';
+import { type PmmcMessage, type PmmcMessageOfKind, pickOrigin } from './messages';
 import { receiveProgress } from './progress';
 import { createReplicaRole } from './replica';
 import { isLocalCommand, type LocalCommand, type PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 import { getCorrectPmmcRules, type PmmcRules } from './rules';
 import {
   ensureAcceptor,
@@ -127,7 +127,7 @@ function receive(router: PmmcRouter, from: Address, message: PmmcMessage): void 
     case 'decision':
       runReplica(router, { type: 'DECISION', from, ...message });
       message.values.forEach((value, i) => {
-        const origin = originOf({ origin: message.origins?.[i] });
+        const origin = pickOrigin({ origin: message.origins?.[i] });
         runLeader(router, { type: 'DONE', slot: message.first + i, value, ...origin });
       });
       notifyCommanders(router, message.first, message.first + message.values.length - 1);
@@ -188,7 +188,7 @@ function handleLocalCommand(router: PmmcRouter, command: LocalCommand): void {
         type: 'DONE',
         slot: command.slot,
         value: command.value,
-        ...originOf(command),
+        ...pickOrigin(command),
       });
       notifyCommanders(router, command.slot, command.slot);
   }
@@ -233,7 +233,7 @@ function receiveP1B(router: PmmcRouter, from: Address, message: PmmcMessageOfKin
     ({ context }) => isSameBallot(context.ballot, ballot) && context.configuration.since === since,
   );
   if (!scout || !runScout(router, scout, { type: 'P1B', from, ...message }))
-    router.effects.push(explain('scout.late', { from, ballot }));
+    router.effects.push(explainRule('scout.late', { from, ballot }));
 }
 
 function receiveP2B(router: PmmcRouter, from: Address, message: PmmcMessageOfKind<'p2b'>): void {
@@ -242,7 +242,7 @@ function receiveP2B(router: PmmcRouter, from: Address, message: PmmcMessageOfKin
     ({ context }) => context.slot === slot && isSameBallot(context.ballot, ballot),
   );
   if (!commander || !runCommander(router, commander, { type: 'P2B', from, ...message }))
-    router.effects.push(explain('commander.late', { from, ballot, slot }));
+    router.effects.push(explainRule('commander.late', { from, ballot, slot }));
 }
 
 /** Garbage-collected slots count as accepted. */

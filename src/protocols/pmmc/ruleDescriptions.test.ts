@@ -18,7 +18,7 @@ function rulesOfTheProtocol(): string[] {
     .filter(isSource)
     .map((file) => readFileSync(folder + file, 'utf8'))
     .join('\n');
-  const ids = text.matchAll(/explain\(\s*'([\w.]+)'/g);
+  const ids = text.matchAll(/explainRule\(\s*'([\w.]+)'/g);
   return [...new Set([...ids].map(([, id]) => id as string))].sort();
 }
 

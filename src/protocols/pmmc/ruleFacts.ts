@@ -78,4 +78,4 @@ export type PmmcRuleFacts = {
   'lease.expire': { holder: Address | null };
 };
 
-export const explain: Explain<PmmcRuleFacts> = createExplanation;
+export const explainRule: Explain<PmmcRuleFacts> = createExplanation;

@@ -7,7 +7,7 @@ import type { PmmcConfiguration } from './configuration';
 import type { P1B, PmmcMessage, Pvalue } from './messages';
 import { getReplyTally, hasMajorityReplied } from './quorums';
 import { LOCAL_ADDRESS, type PmmcRoleMessage } from './roleMessages';
-import { explain } from './ruleFacts';
+import { explainRule } from './ruleFacts';
 
 /** Phase 1 of one ballot, for the slots of one configuration. */
 export interface ScoutContext {
@@ -83,7 +83,11 @@ export function createScoutContext(ballot: Ballot, configuration: PmmcConfigurat
 
 export function startScout(scout: ScoutContext): Update {
   const { ballot, configuration, waitfor } = scout;
-  const explanation = explain('scout.begin', { ballot, to: waitfor, since: configuration.since });
+  const explanation = explainRule('scout.begin', {
+    ballot,
+    to: waitfor,
+    since: configuration.since,
+  });
   return { attempts: 1, outbox: [explanation, ...sendP1A(scout)] };
 }
 
@@ -94,13 +98,16 @@ export function resendP1A(scout: ScoutContext): Update {
   const { ballot, waitfor, attempts } = scout;
   return {
     attempts: attempts + 1,
-    outbox: [explain('scout.askAgain', { ballot, to: waitfor }), ...sendP1A(scout)],
+    outbox: [explainRule('scout.askAgain', { ballot, to: waitfor }), ...sendP1A(scout)],
   };
 }
 
 export function countPromise(rules: ScoutRules, scout: ScoutContext, event: P1BEvent): Update {
   const next = withReport(rules, scout, event);
-  return { ...next, outbox: [explain('scout.count', tallyPromises({ ...scout, ...next }, event))] };
+  return {
+    ...next,
+    outbox: [explainRule('scout.count', tallyPromises({ ...scout, ...next }, event))],
+  };
 }
 
 export function reportAdopted(rules: ScoutRules, scout: ScoutContext, event: P1BEvent): Update {
@@ -112,7 +119,7 @@ export function reportAdopted(rules: ScoutRules, scout: ScoutContext, event: P1B
   return {
     ...next,
     outbox: [
-      explain('scout.adopted', { ...tallyPromises(next, event), pvalues: pvalues.size }),
+      explainRule('scout.adopted', { ...tallyPromises(next, event), pvalues: pvalues.size }),
       { type: 'send', to: LOCAL_ADDRESS, message: report },
     ],
   };
@@ -124,7 +131,7 @@ export function reportPreempted({ ballot }: ScoutContext, event: P1BEvent): Upda
   const report: PmmcMessage = { protocol: 'pmmc', kind: 'preempted', ...about, attempt: 0 };
   return {
     outbox: [
-      explain('scout.preempted', { from, ballot, higher: promised }),
+      explainRule('scout.preempted', { from, ballot, higher: promised }),
       { type: 'send', to: LOCAL_ADDRESS, message: report },
     ],
   };
@@ -132,7 +139,7 @@ export function reportPreempted({ ballot }: ScoutContext, event: P1BEvent): Upda
 
 /** The acceptors of an ended configuration may be switched off, so they might never answer. */
 export function stop({ ballot, configuration: { since } }: ScoutContext): Update {
-  return { outbox: [explain('scout.stop', { ballot, since })] };
+  return { outbox: [explainRule('scout.stop', { ballot, since })] };
 }
 
 // ---- helpers ----

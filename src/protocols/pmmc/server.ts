@@ -15,7 +15,7 @@ import {
   leaseHolderRole,
 } from './lease';
 import { createLeaseHolderContext } from './leaseRules';
-import { createTerm, ROUNDS_PER_LEASE } from './leaseTerm';
+import { createLeaseTerm, ROUNDS_PER_LEASE } from './leaseTerm';
 import { type ReplicaState, replicaRole } from './replica';
 import { createReplicaContext } from './replicaRules';
 import type { ScoutState } from './scout';
@@ -95,7 +95,7 @@ function leaseRoles(
     edition >= 3
       ? {
           ...createLeaseHolderContext(acceptors, pace.lease / ROUNDS_PER_LEASE),
-          term: createTerm(1),
+          term: createLeaseTerm(1),
         }
       : createLeaseHolderContext(acceptors, Math.floor(pace.lease / 2));
   return {

@@ -9,7 +9,7 @@ import { createExploreRequest, SMALL_PMMC, START_SCRIPTS } from './requests.test
 
 /** Removes the ghost state, so that it does not split states the servers cannot distinguish. */
 function unwatched(system: ClusterSystem): ClusterSystem {
-  const { watch: _watch, check: _judge, ...machines } = system;
+  const { watch: _watch, check: _check, ...machines } = system;
   return {
     ...machines,
     receive(...asked) {

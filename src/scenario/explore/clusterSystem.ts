@@ -65,7 +65,7 @@ export function createClusterSystem(
     moves,
     move: (_place, node, move) => simulator.act(node, toNodeAction(move)),
     ...(rounds !== undefined && {
-      within: (_place: number, node: ExplorerNodeState) => roundOf(node) <= rounds,
+      within: (_place: number, node: ExplorerNodeState) => getHighestRound(node) <= rounds,
     }),
     watch(facts, { extra }) {
       const step = withLogicalTime(extra as ObservedStep, facts);
@@ -86,7 +86,10 @@ export function createClusterSystem(
 }
 
 /** The highest round that a server has used; 0 for a client or a crashed server. */
-export function roundOf({ address, state }: Pick<ExplorerNodeState, 'address' | 'state'>): number {
+export function getHighestRound({
+  address,
+  state,
+}: Pick<ExplorerNodeState, 'address' | 'state'>): number {
   if (!state || isClerk(address)) return 0;
   return getProtocolOf(state as ServerState).getHighestRound(state as ServerState);
 }

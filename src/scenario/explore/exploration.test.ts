@@ -123,8 +123,8 @@ describe('where a search begins', () => {
       kind: 'goal',
       condition: { decided: { seq: 0, peers: { atLeast: 1 } } },
     } as const;
-    const at = (...acts: readonly object[]) =>
-      runExploration(createExploreRequest([START_SCRIPTS.basic[0], ...acts], {}, { aim: goal }))
+    const at = (...steps: readonly object[]) =>
+      runExploration(createExploreRequest([START_SCRIPTS.basic[0], ...steps], {}, { aim: goal }))
         .verdict;
     expect(at({ pause: 'S2' })).toBe('goal');
     expect(at({ pause: 'S2' }, { kill: 'S3' })).toBe('exhausted');

@@ -1,6 +1,6 @@
 import { canonicalizeFacts } from '../../check/canonicalFacts';
 import type { SystemAction, SystemState } from '../../check/explorer/actorSystem';
-import { createExploration, type Exploration } from '../../check/explorer/explore';
+import { type ActorSystemSearch, createActorSystemSearch } from '../../check/explorer/explore';
 import type { SearchLimits } from '../../check/explorer/limits';
 import type { SearchResult as Result, SearchBound } from '../../check/explorer/result';
 import type { WorkerSearch } from '../../check/explorer/worker/serveSearches';
@@ -11,7 +11,7 @@ import { digestToHex, EMPTY_DIGEST, updateDigest } from '../../lib/digest';
 import { canonicalJson } from '../../lib/json';
 import { createRun } from '../run';
 import { createBugEffectTracker } from './bugEffectTracker';
-import { createClusterSystem, roundOf } from './clusterSystem';
+import { createClusterSystem, getHighestRound } from './clusterSystem';
 import { findEarlyExpiry } from './earlyExpiry';
 import { createNodeSimulator, type ExplorerNodeState } from './nodeSimulator';
 import { replayPath } from './replayPath';
@@ -42,15 +42,15 @@ export function startExploration(
   const tracker = createBugEffectTracker(getClusterKernel(scenario.cluster), snapshot.world);
   const system = createClusterSystem(request, tracker);
   const { within } = system;
-  let highestRound = Math.max(...system.nodes.map(roundOf));
+  let highestRound = Math.max(...system.nodes.map(getHighestRound));
   const trackingRounds = within && {
     within(place: number, node: ExplorerNodeState): boolean {
       const isWithin = within(place, node);
-      if (isWithin) highestRound = Math.max(highestRound, roundOf(node));
+      if (isWithin) highestRound = Math.max(highestRound, getHighestRound(node));
       return isWithin;
     },
   };
-  const search = createExploration(
+  const search = createActorSystemSearch(
     { ...system, ...trackingRounds },
     {
       ...{ limits: limitsOf(bounds), now, shortest },
@@ -100,7 +100,7 @@ function toProgress({
   };
 }
 
-type Search = Exploration<ExplorerNodeState, ClusterMessage, GhostFacts>;
+type Search = ActorSystemSearch<ExplorerNodeState, ClusterMessage, GhostFacts>;
 
 function toSearchResult(request: ExploreRequest, search: Search): Finding {
   const { result } = search;

@@ -125,8 +125,8 @@ export function createNodeSimulator(kernel: ClusterKernel, present: ClusterWorld
       const world = { ...isolatedWorld(node), sent: 1, wires: envelopes };
       return applyEvent(world, { type: 'deliver', wire: 1, at: 0 }, node);
     },
-    act(node, act) {
-      return applyEvent(isolatedWorld(node), { ...act, node: node.address, at: 0 }, node);
+    act(node, action) {
+      return applyEvent(isolatedWorld(node), { ...action, node: node.address, at: 0 }, node);
     },
   };
 }

@@ -3,8 +3,8 @@ import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { decodeScenario, type Scenario } from '../format';
 import { createRun, type Snapshot } from '../run';
-import { roundOf } from './clusterSystem';
-import { plural } from './scope';
+import { getHighestRound } from './clusterSystem';
+import { formatCountOrNone } from './scope';
 import type { ExploreRequest, SearchBounds } from './types';
 
 /** A cluster small enough to explore exhaustively. */
@@ -59,7 +59,7 @@ function boundsOf(
   // Each timeout starts a proposer's next round. The first round starts with the call.
   const timeouts = proposers * (rounds - 1);
   // PMMC counts rounds from 0, the other protocols from 1.
-  const firstRound = Math.max(...start.world.nodes.map(roundOf));
+  const firstRound = Math.max(...start.world.nodes.map(getHighestRound));
   return {
     timeouts: getProtocol(protocol).hasLeader ? 2 * timeouts : timeouts,
     rounds: firstRound + rounds - 1,
@@ -75,7 +75,7 @@ function scenarioOf(size: ProofClusterSize, broken: readonly string[]): Scenario
   }));
   const { options, script } = getProtocol(protocol).createProofSetup(acceptors, proposers);
   const cluster = { protocol, peers: acceptors, delivery: 'manual', broken, ...options };
-  const title = `A proof: ${acceptors} acceptors, ${plural(size.proposers, 'proposer')}`;
+  const title = `A proof: ${acceptors} acceptors, ${formatCountOrNone(size.proposers, 'proposer')}`;
   const decoded = decodeScenario(JSON.stringify({ format: 'paxoscope/1', title, cluster, script }));
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   return decoded.scenario;

@@ -26,14 +26,14 @@ export function replayPath(
 ): ReplayedPath {
   const events: ClusterEvent[] = [];
   let snapshot = from;
-  const apply = (happening: UntimedEvent<ClusterCall>) => {
-    const event = { ...happening, at: getManualEventTime(snapshot.world, happening) };
+  const apply = (untimedEvent: UntimedEvent<ClusterCall>) => {
+    const event = { ...untimedEvent, at: getManualEventTime(snapshot.world, untimedEvent) };
     snapshot = run.step(snapshot, event).state;
     events.push(event);
   };
   const disableFaults = disableNetworkFaults(from.world);
   if (disableFaults) apply(disableFaults);
-  for (const action of path) apply(happeningOf(action, snapshot.world, simulator.addressOf));
+  for (const action of path) apply(toUntimedEvent(action, snapshot.world, simulator.addressOf));
   return { events, snapshot };
 }
 
@@ -50,7 +50,7 @@ function disableNetworkFaults({
 
 const EVENT_TYPE_BY_ACTION = { deliver: 'deliver', lose: 'drop', duplicate: 'duplicate' } as const;
 
-function happeningOf(
+function toUntimedEvent(
   action: SystemAction<ClusterMessage>,
   { wires: envelopes, held }: ClusterWorld,
   addressOf: NodeSimulator['addressOf'],

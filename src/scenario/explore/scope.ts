@@ -2,24 +2,24 @@ import { DEFAULT_MAX_STATES } from '../../check/explorer/limits';
 import type { ClusterWorld } from '../../cluster/world';
 import { forEachEntry } from '../../lib/intMap';
 import type { ClerkState } from '../../paxos/kv';
-import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import { formatList, formatThousands } from '../../paxos/ruleText';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { findBug } from '../bugCatalogue';
 import type { Snapshot } from '../run';
-import { roundOf } from './clusterSystem';
+import { getHighestRound } from './clusterSystem';
 import type { ExploreRequest, SearchBounds, SearchResult } from './types';
 
 /** The scope of a search. The page and the command line show it with every verdict. */
-export interface Scope {
+export interface SearchScopeSummary {
   readonly start: string;
   readonly bounds: string;
   readonly assumptions: readonly PhraseOrString[];
 }
 
 /** @param from names the starting point: "event 12" */
-export function describeScope(request: ExploreRequest, from: string): Scope {
+export function describeScope(request: ExploreRequest, from: string): SearchScopeSummary {
   return {
     start: describeStart(request.snapshot, from),
     bounds: describeBounds(request),
@@ -42,30 +42,30 @@ export function describeCaveats(
 }
 
 /** For a violation caused by an event that a search never takes. */
-export const notReproducible = (event: number): string =>
+export const describeUnsearchableEvent = (event: number): string =>
   `Event ${event} is a call or a change by hand, which a search does not repeat.`;
 
 /** "3 servers and 2 proposals". */
 export function describeWorkload({ protocol, world, facts }: Snapshot): string {
   const { nodes, clerks } = world;
-  const servers = plural(nodes.length, 'server');
+  const servers = formatCountOrNone(nodes.length, 'server');
   if (clerks.length > 0) {
     const calls = clerks.reduce((sum, { state }) => sum + (state ? callsOf(state) : 0), 0);
-    return `${servers} and ${plural(calls, 'call')}`;
+    return `${servers} and ${formatCountOrNone(calls, 'call')}`;
   }
   let proposals = facts.commands.length;
   if (getProtocol(protocol).calls.includes('start'))
     forEachEntry(facts.instances, ({ proposed }) => {
       proposals += proposed.length;
     });
-  return `${servers} and ${plural(proposals, 'proposal')}`;
+  return `${servers} and ${formatCountOrNone(proposals, 'proposal')}`;
 }
 
 /** Includes queued calls. */
 const callsOf = ({ context }: ClerkState): number => context.calls + context.queue.size;
 
 /** "1 server", "3 servers", "no server" */
-export function plural(number: number, one: string): string {
+export function formatCountOrNone(number: number, one: string): string {
   return number === 0
     ? `no ${one}`
     : `${formatThousands(number)} ${number === 1 ? one : `${one}s`}`;
@@ -73,7 +73,7 @@ export function plural(number: number, one: string): string {
 
 function describeStart(snapshot: Snapshot, from: string): string {
   const { world, violations } = snapshot;
-  const inFlight = plural(world.wires.length + world.held.length, 'message');
+  const inFlight = formatCountOrNone(world.wires.length + world.held.length, 'message');
   const violated = violations.map(({ property }) => property);
   const already = violated.length > 0 ? ` Already violated: ${formatList(violated)}.` : '';
   return `From ${from}, with ${describeWorkload(snapshot)}; ${inFlight} in flight.${already}`;
@@ -106,7 +106,7 @@ function atMost(number: number, one: string, many: string): string {
 function describeAssumptions(request: ExploreRequest): readonly PhraseOrString[] {
   const { protocol, world } = request.snapshot;
   const bugs = (world.broken ?? []).map(
-    (id) => say`Bug enabled: “${toPhrase(findBug(protocol, id)?.title ?? id)}”.`,
+    (id) => phrase`Bug enabled: “${toPhrase(findBug(protocol, id)?.title ?? id)}”.`,
   );
   return [
     ...bugs,
@@ -157,7 +157,10 @@ function describeServers({ snapshot: { world }, bounds }: ExploreRequest): reado
       : line('Crashed servers stay down', ({ status }) => status === 'crashed')),
     ...line('Suspended servers stay suspended', ({ status }) => status === 'paused'),
     ...line('Deaf servers stay deaf', ({ deaf }) => deaf),
-    ...line(`Servers already beyond round ${rounds} do not run`, (node) => roundOf(node) > rounds),
+    ...line(
+      `Servers already beyond round ${rounds} do not run`,
+      (node) => getHighestRound(node) > rounds,
+    ),
   ];
 }
 

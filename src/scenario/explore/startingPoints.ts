@@ -42,7 +42,7 @@ const MAX_STARTS = 8;
  * The violation that a search would look for, if it has happened before the start. Such a search must not be run: it
  * only finds new violations, and would call a broken run safe.
  */
-export function priorViolation({
+export function findPriorViolation({
   snapshot,
   aim,
 }: Pick<ExploreRequest, 'snapshot' | 'aim'>): Violation | undefined {
@@ -59,7 +59,7 @@ export function priorViolation({
  * network change or bug toggle before it. The bounds are derived from the known run.
  * @param eventAt counts from 1
  */
-export function beforeViolation(
+export function findStartBeforeViolation(
   eventAt: (index: number) => ClusterEvent | null | undefined,
   end: number,
 ): { readonly from: number; readonly bounds: SearchBounds } {

@@ -137,9 +137,11 @@ function shortSummary(summary: string): string {
 /** Strips the prefix that all bug summaries share. */
 function firstSentence(summary: string): string {
   const first = /^.*?[.!?](?=\s|$)/.exec(summary)?.[0] ?? summary;
-  const says = first.replace(/^The wrong rule: /, '');
+  const summaryText = first.replace(/^The bug: /, '');
   // Do not capitalize a variable name such as n_p.
-  return /^\w_/.test(says) ? says : says.charAt(0).toUpperCase() + says.slice(1);
+  return /^\w_/.test(summaryText)
+    ? summaryText
+    : summaryText.charAt(0).toUpperCase() + summaryText.slice(1);
 }
 
 function getBugImpact(id: string): BugImpact | undefined {

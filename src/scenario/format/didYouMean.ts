@@ -14,7 +14,8 @@ const VERB_SYNONYMS: Readonly<Record<string, string>> = {
 /** An error message for an unknown key or verb, with a suggestion if one is close. */
 export function describeUnknownWord(what: string, given: string, known: readonly string[]): string {
   const word = given.toLowerCase();
-  const distance = (name: string) => editDistance(word.slice(0, MAX_LETTERS), name.toLowerCase());
+  const distance = (name: string) =>
+    editDistance(word.slice(0, MAX_WORD_LENGTH), name.toLowerCase());
   const near = known.filter((name) => distance(name) <= Math.floor(name.length / 3));
   const other = known.find((name) => name === VERB_SYNONYMS[word]);
   const suggestion = other ?? near.sort((a, b) => distance(a) - distance(b))[0];
@@ -25,4 +26,4 @@ export function describeUnknownWord(what: string, given: string, known: readonly
     : `${unknown}, expected ${list}`;
 }
 
-const MAX_LETTERS = 80;
+const MAX_WORD_LENGTH = 80;

@@ -3,7 +3,7 @@ import type { UntimedEvent } from '../../sim/events';
 import type { Micros } from '../../sim/time';
 import type { Run, Snapshot } from '../run';
 
-export type ClusterHappening = UntimedEvent<ClusterCall>;
+export type UntimedClusterEvent = UntimedEvent<ClusterCall>;
 
 /**
  * A user action that replaced the event the run would have produced. A scenario plus its deviations
@@ -14,7 +14,7 @@ export interface Deviation {
   readonly eventIndex: number;
   /** Time since the previous event. */
   readonly late: Micros;
-  readonly happening: ClusterHappening;
+  readonly happening: UntimedClusterEvent;
 }
 
 /**
@@ -30,7 +30,7 @@ export function findDeviation(
 ): Deviation | null {
   if (expected && run.sameEvent(expected, event)) return null;
   const { at, ...happening } = event;
-  return { eventIndex, late: at - before.world.now, happening: happening as ClusterHappening };
+  return { eventIndex, late: at - before.world.now, happening: happening as UntimedClusterEvent };
 }
 
 /**

@@ -18,7 +18,7 @@ import {
 } from '../randomRun.testkit';
 import { createRun, type Run, type Snapshot } from '../run';
 import { digestStep } from '../verdict';
-import { type ClusterHappening, collectDeviations } from './deviations';
+import { collectDeviations, type UntimedClusterEvent } from './deviations';
 import type { SharedRun } from './link/sharedRun';
 import type { RunPath } from './replay';
 
@@ -75,14 +75,14 @@ export const arbitraryCluster = fc.record({
 
 export const scenarioWithCluster = (drawn: object): Scenario => scenario([], drawn);
 
-function handOn(snapshot: Snapshot, turn: DelayedTurn): ClusterHappening | null {
+function getTurnAction(snapshot: Snapshot, turn: DelayedTurn): UntimedClusterEvent | null {
   const { world } = snapshot;
   const { verb, pick, other } = turn;
   if (verb !== 'ask' && verb !== 'workload')
-    return getUserAction(world, { ...turn, verb }) as ClusterHappening | null;
+    return getUserAction(world, { ...turn, verb }) as UntimedClusterEvent | null;
   if (world.clerks.length === 0) return askServer(snapshot, turn);
   const one = createUniqueCall(snapshot, pick, other) as Extract<
-    ClusterHappening,
+    UntimedClusterEvent,
     { type: 'call' }
   >;
   if (verb === 'ask' || one.request.type !== 'call') return one;
@@ -110,14 +110,14 @@ function askServer({ world, protocol }: Snapshot, { pick, other }: DelayedTurn) 
 
 /** Happens now or later, but not after the next automatic event. */
 export function getUserEvent(run: Run, snapshot: Snapshot, turn: DelayedTurn): ClusterEvent | null {
-  const happening = handOn(snapshot, turn);
-  if (!happening) return null;
+  const untimedEvent = getTurnAction(snapshot, turn);
+  if (!untimedEvent) return null;
   const { now } = snapshot.world;
   const gap = Math.max(0, (run.next(snapshot)?.at ?? now + 50_000) - now - 1);
   const at = now + Math.floor((gap * turn.late) / 100);
   return {
-    ...happening,
-    at: Math.max(at, getManualEventTime(snapshot.world, happening)),
+    ...untimedEvent,
+    at: Math.max(at, getManualEventTime(snapshot.world, untimedEvent)),
   } as ClusterEvent;
 }
 

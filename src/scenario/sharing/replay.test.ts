@@ -24,7 +24,7 @@ import {
   runGeneratorToEnd,
 } from './replay';
 
-type Happening = Deviation['happening'];
+type UserAction = Deviation['happening'];
 
 type Tree = ReturnType<typeof grown>;
 
@@ -141,7 +141,7 @@ describe('a run is its scenario and its deviations:', () => {
 
 describe('a replay', () => {
   const run = createRun(scenarioWithCluster({}), true);
-  const begun = { eventIndex: 0, late: 0, happening: start(1, 0, 'x') as Happening };
+  const begun = { eventIndex: 0, late: 0, happening: start(1, 0, 'x') as UserAction };
   const course = { deviations: [begun], length: 9 };
 
   test('can be done in chunks', () => {
@@ -170,15 +170,15 @@ describe('a replay', () => {
     expect(() => runGeneratorToEnd(broken)).toThrow('a mistake');
   });
 
-  test.each<[reason: string, happening: Happening, late?: number]>([
+  test.each<[reason: string, happening: UserAction, late?: number]>([
     ['message 99 is not under way', { type: 'drop', wire: 99 }],
     ['message 4 is not held', { type: 'release', wire: 4 }],
     ['node 2 has no timer "retry 7"', { type: 'fire', node: 2, timer: 'retry 7' }],
     ['node 3 is up, not crashed', { type: 'restart', node: 3 }],
     ['there is no S4', { type: 'crash', node: 4 }],
     ['a run lasts at most 1000000000 ms', { type: 'heal' }, 1e12],
-  ])('ends at an impossible event: %s', (reason, happening, late = 0) => {
-    const deviations = [begun, { eventIndex: 3, late, happening }];
+  ])('ends at an impossible event: %s', (reason, untimedEvent, late = 0) => {
+    const deviations = [begun, { eventIndex: 3, late, happening: untimedEvent }];
     const ending = runGeneratorToEnd(replayRunPath(run, { deviations, length: 9 }));
     expect(ending).toMatchObject({ eventIndex: 3, stopped: reason });
     expect(ending.snapshot).toEqual(
@@ -240,7 +240,7 @@ describe('any deviation either happens or ends the replay with a reason:', () =>
     of('call', { call }),
     of('workload', { calls: fc.array(call, { maxLength: 3 }) }),
   );
-  const happening = fc.oneof(
+  const untimedEvent = fc.oneof(
     ...(['deliver', 'drop', 'hold', 'release', 'duplicate'] as const).map((type) =>
       of(type, { wire: fc.integer({ min: 1, max: 40 }) }),
     ),
@@ -260,11 +260,11 @@ describe('any deviation either happens or ends the replay with a reason:', () =>
       weather: fc.record({ delay, loss: ratio, replyLoss: ratio, duplicate: ratio }),
     }),
     of('wait', {}),
-  ) as unknown as fc.Arbitrary<Happening>;
+  ) as unknown as fc.Arbitrary<UserAction>;
   const deviation = fc.record({
     rest: fc.nat({ max: 4 }),
     late: fc.constantFrom(0, 0, 0, 1, 5_000, 1e9),
-    happening,
+    happening: untimedEvent,
   });
 
   test.each(['basic', 'multi'])('under %s', (protocol) => {

@@ -4,39 +4,41 @@ import { getProtocol } from '../../protocols/registry';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { isKnownBug } from '../bugCatalogue';
 import type { ClusterSettings } from '../format';
-import type { ClusterHappening } from './deviations';
+import type { UntimedClusterEvent } from './deviations';
 
 /** Returns the reason why an event is impossible in this cluster at any time, or null. */
 export function findClusterEventError(
-  happening: ClusterHappening,
+  untimedEvent: UntimedClusterEvent,
   cluster: ClusterSettings,
 ): string | null {
-  switch (happening.type) {
+  switch (untimedEvent.type) {
     case 'fire':
-      return findMissingNodeError([happening.node], cluster);
+      return findMissingNodeError([untimedEvent.node], cluster);
     case 'call':
-      return findMissingNodeError([happening.node], cluster) ?? findCallError(happening, cluster);
+      return (
+        findMissingNodeError([untimedEvent.node], cluster) ?? findCallError(untimedEvent, cluster)
+      );
     case 'crash':
     case 'restart':
     case 'pause':
     case 'resume':
-      return findNotServerError([happening.node], cluster);
+      return findNotServerError([untimedEvent.node], cluster);
     case 'partition':
       return (
-        findMissingNodeError(happening.groups.flat(), cluster) ??
-        findDuplicateNodeError(happening.groups.flat())
+        findMissingNodeError(untimedEvent.groups.flat(), cluster) ??
+        findDuplicateNodeError(untimedEvent.groups.flat())
       );
     case 'deaf':
     case 'hear':
-      return findNotServerError(happening.nodes, cluster);
+      return findNotServerError(untimedEvent.nodes, cluster);
     case 'cut':
     case 'mend': {
-      const { from, to } = happening.link;
+      const { from, to } = untimedEvent.link;
       if (from === to) return `${formatAddress(from)} has no link to itself`;
       return findMissingNodeError([from, to], cluster);
     }
     case 'rules': {
-      const unknown = happening.broken.find((rule) => !isKnownBug(cluster.protocol, rule));
+      const unknown = untimedEvent.broken.find((rule) => !isKnownBug(cluster.protocol, rule));
       return unknown === undefined ? null : `there is no wrong rule "${unknown}"`;
     }
     default:

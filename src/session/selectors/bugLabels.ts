@@ -1,4 +1,4 @@
-import { joinPhrases, type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { joinPhrases, type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import { findBug } from '../../scenario/bugCatalogue';
 import type { ClusterSettings } from '../../scenario/format';
 
@@ -13,7 +13,7 @@ export function formatQuotedBugTitles(
   protocol: Protocol,
   broken: readonly string[],
 ): PhraseOrString {
-  return joinPhrases(getBugTitles(protocol, broken).map((title) => say`“${toPhrase(title)}”`));
+  return joinPhrases(getBugTitles(protocol, broken).map((title) => phrase`“${toPhrase(title)}”`));
 }
 
 export function describeBugChange(
@@ -25,8 +25,8 @@ export function describeBugChange(
   const enabled = now.filter((id) => !before.includes(id));
   const disabled = before.filter((id) => !now.includes(id));
   if (enabled.length > 0)
-    return say`Wrong on purpose from here on: ${formatQuotedBugTitles(protocol, enabled)}.`;
+    return phrase`Wrong on purpose from here on: ${formatQuotedBugTitles(protocol, enabled)}.`;
   if (disabled.length > 0)
-    return say`Right again from here on: ${formatQuotedBugTitles(protocol, disabled)}.`;
-  return say`Still wrong on purpose: ${formatQuotedBugTitles(protocol, now)}.`;
+    return phrase`Right again from here on: ${formatQuotedBugTitles(protocol, disabled)}.`;
+  return phrase`Still wrong on purpose: ${formatQuotedBugTitles(protocol, now)}.`;
 }

@@ -14,12 +14,12 @@ import {
   messagesPerCommand,
 } from './counters';
 
-function branchOf(told: Scenario): Branch {
-  return createBranch(createRun(told));
+function branchOf(source: Scenario): Branch {
+  return createBranch(createRun(source));
 }
 
-function playedToEnd(told: Scenario): Branch {
-  const branch = branchOf(told);
+function playedToEnd(source: Scenario): Branch {
+  const branch = branchOf(source);
   while (!branch.run.isFinished(branch.snapshot) && branch.forward());
   return branch;
 }
@@ -30,14 +30,14 @@ const countersOf = ({ trace, snapshot, eventIndex }: Branch) =>
 type Expected = { readonly kinds?: readonly MessageKind[]; readonly is: number };
 
 /** Appends expectations about the number of messages sent to a scenario's script. */
-function expecting(told: Scenario, expected: readonly Expected[]): Scenario {
+function expecting(source: Scenario, expected: readonly Expected[]): Scenario {
   const steps = expected.map(({ kinds, is }) => {
     return { verb: 'expect', arg: { sent: { ...(kinds && { kinds }), count: { is } } } } as const;
   });
   return {
-    ...told,
-    script: [...told.script, ...steps],
-    origin: [...told.origin, ...steps.map(() => '/script')],
+    ...source,
+    script: [...source.script, ...steps],
+    origin: [...source.origin, ...steps.map(() => '/script')],
   };
 }
 
@@ -56,16 +56,16 @@ const SHIPPED: readonly (readonly [folder: string, file: string])[] = [
 ];
 
 describe.each(SHIPPED)('%s/%s', (folder, file) => {
-  const told = getBundledScenarios(folder).load(file);
-  const { byKind, messages, heartbeats } = countersOf(playedToEnd(told));
+  const source = getBundledScenarios(folder).load(file);
+  const { byKind, messages, heartbeats } = countersOf(playedToEnd(source));
   const count = (kind: MessageKind) => byKind.get(kind) ?? 0;
 
   test('matches the script’s own counts, per kind and in total', () => {
     const all = [...byKind.values()].reduce((sum, n) => sum + n, 0);
     const expected = MESSAGE_KINDS.map((kind) => ({ kinds: [kind], is: count(kind) }));
-    const verdict = runToVerdict(expecting(told, [...expected, { is: all }]));
+    const verdict = runToVerdict(expecting(source, [...expected, { is: all }]));
     expect(verdict.message).toBeUndefined();
-    expect(runToVerdict(expecting(told, [{ is: all + 1 }])).verdict).toBe('fail');
+    expect(runToVerdict(expecting(source, [{ is: all + 1 }])).verdict).toBe('fail');
   });
 
   test('counts client messages and heartbeats separately', () => {
@@ -93,8 +93,8 @@ describe('counters', () => {
 
   test('in basic Paxos: phase 1 for every command (3(n-1) calls, less the replies to Decided)', () => {
     const start = (seq: number) => ({ start: { peer: 'S1', seq, value: `v${seq}` } });
-    const told = scenario([start(0), { run: 500 }, start(1), { run: 500 }]);
-    const counters = countersOf(playedToEnd(told));
+    const source = scenario([start(0), { run: 500 }, start(1), { run: 500 }]);
+    const counters = countersOf(playedToEnd(source));
     expect(counters).toMatchObject({ commands: 2, phaseOneRuns: 2, messages: 20, takeovers: [] });
   });
 
@@ -146,15 +146,15 @@ describe('counters', () => {
 });
 
 describe('incremental counting', () => {
-  const told = getBundledScenarios('multi').load('stable-leader.json');
+  const source = getBundledScenarios('multi').load('stable-leader.json');
 
   test('matches a fresh count at every event index, forwards and backwards', () => {
-    const branch = playedToEnd(told);
+    const branch = playedToEnd(source);
     const counting = createCounterReader();
     const depths = Array.from({ length: branch.length + 1 }, (_, eventIndex) => eventIndex);
     for (const eventIndex of [...depths, ...depths.toReversed()]) {
       branch.seek(eventIndex);
-      const alone = branchOf(told);
+      const alone = branchOf(source);
       while (alone.eventIndex < eventIndex) alone.forward();
       expect(counting.at(branch.trace, branch.snapshot.facts, eventIndex)).toEqual(
         countersOf(alone),
@@ -163,7 +163,7 @@ describe('incremental counting', () => {
   });
 
   test('discards the old future after a fork', () => {
-    const branch = playedToEnd(told);
+    const branch = playedToEnd(source);
     const counting = createCounterReader();
     counting.at(branch.trace, branch.snapshot.facts, branch.eventIndex);
     branch.seek(20);
@@ -171,6 +171,6 @@ describe('incremental counting', () => {
     for (let i = 0; i < 30; i++) branch.forward();
     const read = counting.at(branch.trace, branch.snapshot.facts, branch.eventIndex);
     expect(read).toEqual(countersOf(branch));
-    expect(read.byKind).not.toEqual(countersOf(playedToEnd(told)).byKind);
+    expect(read.byKind).not.toEqual(countersOf(playedToEnd(source)).byKind);
   });
 });

@@ -6,7 +6,7 @@ import { narrateSummary } from './narrator';
 import { LATE_REJECTION_SCRIPT, TAKEOVER_SCRIPT } from './takeoverScripts.testkit';
 
 /** Returns each event's headline and all narration text, in order. */
-function told(script: readonly unknown[], peers = 3) {
+function describeScript(script: readonly unknown[], peers = 3) {
   const cluster = { protocol: 'multi', peers, delivery: 'manual' };
   const decoded = decodeScenario(
     JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster, script }),
@@ -24,22 +24,22 @@ function told(script: readonly unknown[], peers = 3) {
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 
 test('a heartbeat check reports that the leader is alive, also on the leader itself', () => {
-  expect(told(LATE_REJECTION_SCRIPT, 5)[10]?.headline).toBe(
+  expect(describeScript(LATE_REJECTION_SCRIPT, 5)[10]?.headline).toBe(
     'S4 has heard from S5 since its last check, and goes on following it.',
   );
-  expect(told([...TAKEOVER_SCRIPT, check('S3')]).at(-1)?.headline).toBe(
+  expect(describeScript([...TAKEOVER_SCRIPT, check('S3')]).at(-1)?.headline).toBe(
     'S3 leads: its check has nobody to wait for.',
   );
 });
 
 test('a leader’s headline describes its request, not its own vote', () => {
-  expect(told(TAKEOVER_SCRIPT)[4]?.headline).toBe(
+  expect(describeScript(TAKEOVER_SCRIPT)[4]?.headline).toBe(
     'S1 leads, so it asks for A in slot 1 under 1.S1 without another phase 1.',
   );
 });
 
 test('a lost message is named with its slot', () => {
-  const [, , , , asked] = told([
+  const [, , , , asked] = describeScript([
     ...TAKEOVER_SCRIPT.slice(0, 4),
     { partition: [['S1'], ['S2', 'S3']] },
     ...TAKEOVER_SCRIPT.slice(4, 6),

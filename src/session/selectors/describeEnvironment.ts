@@ -8,7 +8,7 @@ import {
   type ServerData,
   type ServerState,
 } from '../../cluster/world';
-import { type PhraseOrString, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatList, formatThousands } from '../../paxos/ruleText';
 import { getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
@@ -94,14 +94,14 @@ function describeTimer({ node, timer }: EventOf<'fire'>, world: ClusterWorld): s
 /** Why a message was dropped on sending; null if it is in flight. */
 export function describeMessageLoss({ wire: envelope, fate }: Posted): PhraseOrString | null {
   const slots = formatMessageSlots(envelope.message);
-  const message = say`${getMessageTitle(envelope.message)}${slots ? say` of ${slots}` : ''} to ${formatAddress(envelope.to)}`;
+  const message = phrase`${getMessageTitle(envelope.message)}${slots ? phrase` of ${slots}` : ''} to ${formatAddress(envelope.to)}`;
   switch (fate) {
     case 'lost':
-      return say`${message} is lost on the way.`;
+      return phrase`${message} is lost on the way.`;
     case 'cut':
-      return say`${message} is lost: the link from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)} is cut.`;
+      return phrase`${message} is lost: the link from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)} is cut.`;
     case 'deaf':
-      return say`${message} is lost: ${formatAddress(envelope.to)} is deaf.`;
+      return phrase`${message} is lost: ${formatAddress(envelope.to)} is deaf.`;
     case 'underWay':
       return null;
   }
@@ -114,7 +114,7 @@ export function describeStillInFlight(
 ): string | null {
   if (event.type !== 'partition' && event.type !== 'cut') return null;
   if (!envelopes.some(({ from, to }) => isLinkCut(cuts, from, to))) return null;
-  return 'Messages that are under way already will still arrive.';
+  return 'Messages that are in flight already will still arrive.';
 }
 
 /** "S1, S2 and S5". */
@@ -127,24 +127,24 @@ function describeMessageEvent(
   context: EventContext,
 ): PhraseOrString {
   const envelope = context.outcome.ended?.wire ?? findEnvelope(context.before, id);
-  if (!envelope) return 'A message is no longer under way.';
+  if (!envelope) return 'A message is no longer in flight.';
   const to = formatAddress(envelope.to);
-  const message = say`The ${getMessageTitle(envelope.message)} from ${formatAddress(envelope.from)} to ${to}`;
+  const message = phrase`The ${getMessageTitle(envelope.message)} from ${formatAddress(envelope.from)} to ${to}`;
   switch (type) {
     case 'deliver':
       return context.outcome.ended?.how === 'crashed'
-        ? say`The ${getMessageTitle(envelope.message)} from ${formatAddress(envelope.from)} reaches ${to}, which is down: it is lost.${describeLostDecision(envelope, context.after)}`
-        : say`${message} arrives.`;
+        ? phrase`The ${getMessageTitle(envelope.message)} from ${formatAddress(envelope.from)} reaches ${to}, which is down: it is lost.${describeLostDecision(envelope, context.after)}`
+        : phrase`${message} arrives.`;
     case 'drop':
       return hasCopy(context.after, envelope)
-        ? say`${message} is dropped, but a copy of it is still under way.`
-        : say`${message} is dropped: ${to} will never see it.${describeLostDecision(envelope, context.after)}`;
+        ? phrase`${message} is dropped, but a copy of it is still in flight.`
+        : phrase`${message} is dropped: ${to} will never see it.${describeLostDecision(envelope, context.after)}`;
     case 'hold':
-      return say`${message} is held back, for as long as anybody likes: to ${to} it is merely slow.`;
+      return phrase`${message} is held back, for as long as anybody likes: to ${to} it is merely slow.`;
     case 'release':
-      return say`${message} is released and on its way again.`;
+      return phrase`${message} is released and on its way again.`;
     case 'duplicate':
-      return say`${message} is duplicated: ${to} will see it once more.`;
+      return phrase`${message} is duplicated: ${to} will see it once more.`;
   }
 }
 

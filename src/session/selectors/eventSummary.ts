@@ -4,7 +4,7 @@ import { findHeadlineRule } from '../../cluster/describeRule';
 import { getSlotState, getTouchedSlots } from '../../cluster/serverQueries';
 import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../cluster/world';
 import { formatBallot } from '../../paxos/ballot';
-import { type PhraseOrString, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatShortValue } from '../../paxos/ruleText';
 import { getPresenter } from '../../protocols/presenters';
 import { getProtocolOf } from '../../protocols/registry';
@@ -145,8 +145,8 @@ function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
   const losses = outcome.posted.flatMap((posted) => {
     const loss = describeMessageLoss(posted);
     if (loss === null) return [];
-    const said = say`${loss}${describeLostDecision(posted.wire, after.world)}`;
-    return [{ rule: `network.${posted.fate}`, said }];
+    const description = phrase`${loss}${describeLostDecision(posted.wire, after.world)}`;
+    return [{ rule: `network.${posted.fate}`, said: description }];
   });
   const arriving = describeStillInFlight(event, after.world);
   return arriving ? [...losses, { rule: 'network.underWay', said: arriving }] : losses;
@@ -155,7 +155,7 @@ function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
 function newViolations({ before, after }: Step): EventSummaryItem[] {
   return after.violations.slice(before.violations.length).map(({ property }) => ({
     rule: property,
-    said: say`Safety is broken. This is no longer true: ${getPropertyStatement(property)}`,
+    said: phrase`Safety is broken. This is no longer true: ${getPropertyStatement(property)}`,
   }));
 }
 
@@ -164,8 +164,8 @@ function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | nul
   if (outcome.node === null || isClerk(outcome.node)) return null;
   const step = { event, outcome, before: before.world, after: after.world };
   for (const seq of getTouchedSlots(step, outcome.node)) {
-    const said = chosenIn(seq, before, after);
-    if (said !== null) return said;
+    const description = chosenIn(seq, before, after);
+    if (description !== null) return description;
   }
   return null;
 }
@@ -179,7 +179,7 @@ function chosenIn(seq: number, before: Snapshot, after: Snapshot): PhraseOrStrin
   const unseen = learned.length === 0 ? ' — and no server knows it yet' : '';
   const [other] = earlier;
   const though = other ? `, although ${formatShortValue(other.value)} already was` : unseen;
-  return say`${describeChoice(choice, seq, getProtocolLabels(after.protocol).position)}${though}.`;
+  return phrase`${describeChoice(choice, seq, getProtocolLabels(after.protocol).position)}${though}.`;
 }
 
 function describeChoice(
@@ -188,5 +188,5 @@ function describeChoice(
   slot: string,
 ): PhraseOrString {
   const who = formatServerList(acceptors.toSorted((a, b) => a - b));
-  return say`${formatShortValue(value)} is now chosen in ${slot} ${seq}: ${who} accepted it at ${formatBallot(ballot)}`;
+  return phrase`${formatShortValue(value)} is now chosen in ${slot} ${seq}: ${who} accepted it at ${formatBallot(ballot)}`;
 }

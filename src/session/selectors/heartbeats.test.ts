@@ -3,7 +3,7 @@ import { playToEnd } from '../branch.testkit';
 import { isRoutineHeartbeat } from './heartbeats';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
-const beat = { fire: { peer: 'S1', timer: 'heartbeat' } };
+const fireHeartbeat = { fire: { peer: 'S1', timer: 'heartbeat' } };
 const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });
 
 test('only heartbeats that carry no news are routine', () => {
@@ -12,7 +12,7 @@ test('only heartbeats that carry no news are routine', () => {
     check('S1'), // 2: an election
     deliver('p1a', 'S1', 'S2'),
     deliver('p1b', 'S2', 'S1'), // 4: S1 leads
-    beat,
+    fireHeartbeat,
     deliver('heartbeat', 'S1', 'S2'),
     deliver('heartbeat-reply', 'S2', 'S1'),
     check('S2'), // 8: it heard from its leader
@@ -20,7 +20,7 @@ test('only heartbeats that carry no news are routine', () => {
     { propose: { peer: 'S1', value: 'x' } },
     deliver('p2a', 'S1', 'S2'),
     deliver('p2b', 'S2', 'S1'), // 12: decided
-    beat,
+    fireHeartbeat,
     deliver('heartbeat', 'S1', 'S2'), // 14: S2 learns of it
   ]);
   const routine = Array.from({ length: 14 }, (_, i) => i + 1).filter((eventIndex) => {

@@ -19,9 +19,9 @@ import {
 } from './takeoverScripts.testkit';
 
 function branchOf(cluster: object, script: readonly unknown[], max = 400): Branch {
-  const told = { protocol: 'basic', peers: 3, ...cluster };
+  const settings = { protocol: 'basic', peers: 3, ...cluster };
   const decoded = decodeScenario(
-    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: told, script }),
+    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: settings, script }),
   );
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   const scenario: Scenario = decoded.scenario;
@@ -163,7 +163,7 @@ describe('the inspector’s subject', () => {
 
 describe('with a leader, the inspector', () => {
   const branch = branchOf({ protocol: 'multi', delivery: 'manual' }, TAKEOVER_SCRIPT);
-  const told = (eventIndex: number) => {
+  const settings = (eventIndex: number) => {
     branch.seek(eventIndex);
     const { trace } = branch;
     const subject = getInspectorSubject(null, { eventIndex, focus: 1, trace, records: branch });
@@ -172,13 +172,13 @@ describe('with a leader, the inspector', () => {
   };
 
   test('shows the event’s slot and opens the role in the headline', () => {
-    expect(told(STEP_SLOT_2_DECIDED)).toMatchObject([{ server: 3, seq: 2 }, 'leader']);
-    expect(told(STEP_SLOT_2_DECIDED - 1)).toMatchObject([{ server: 2, seq: 2 }, 'acceptor']);
-    expect(told(STEP_SLOT_1_DECIDED)).toMatchObject([{ server: 3, seq: 1 }, 'leader']);
+    expect(settings(STEP_SLOT_2_DECIDED)).toMatchObject([{ server: 3, seq: 2 }, 'leader']);
+    expect(settings(STEP_SLOT_2_DECIDED - 1)).toMatchObject([{ server: 2, seq: 2 }, 'acceptor']);
+    expect(settings(STEP_SLOT_1_DECIDED)).toMatchObject([{ server: 3, seq: 1 }, 'leader']);
   });
 
   test('shows the focused slot when the event has none', () => {
-    expect(told(2)).toMatchObject([{ server: 1, seq: 1 }, 'leader']);
+    expect(settings(2)).toMatchObject([{ server: 1, seq: 1 }, 'leader']);
   });
 });
 

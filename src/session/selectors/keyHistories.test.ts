@@ -30,12 +30,12 @@ function call(
   };
 }
 
-const judge = (...calls: readonly ClerkCall[]) => createKeyHistoryChecker()(calls);
-const view = (...calls: readonly ClerkCall[]) => getLinearizabilityView(judge(...calls), null);
+const checkCalls = (...calls: readonly ClerkCall[]) => createKeyHistoryChecker()(calls);
+const view = (...calls: readonly ClerkCall[]) => getLinearizabilityView(checkCalls(...calls), null);
 
 describe('a linearization', () => {
   test('gives the key’s value after each call', () => {
-    const [history] = judge(
+    const [history] = checkCalls(
       call(1, 'put', 'x', 'a', [0, 5]),
       call(2, 'append', 'x', 'b', [6, 9]),
       call(1, 'get', 'x', 'ab', [10, 12]),
@@ -45,7 +45,7 @@ describe('a linearization', () => {
   });
 
   test('numbers calls across all keys, and separately per key', () => {
-    const histories = judge(
+    const histories = checkCalls(
       call(1, 'put', 'y', '1', [0, 1]),
       call(2, 'put', 'x', '1', [2, 3]),
       call(1, 'get', 'y', '1', [4, 5]),
@@ -109,7 +109,7 @@ describe('when there is no linearization', () => {
   });
 
   test('the other keys are still linearized', () => {
-    const histories = judge(...STALE, call(3, 'put', 'y', '1', [0, 1]));
+    const histories = checkCalls(...STALE, call(3, 'put', 'y', '1', [0, 1]));
     expect(getLinearizabilityView(histories, 'y').state).toBe('holds');
     expect(getLinearizabilityView(histories, null).state).toBe('broken');
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getLegendEntries } from './legendEntries';
 
-const words = (...asked: Parameters<typeof getLegendEntries>) =>
+const labelsOf = (...asked: Parameters<typeof getLegendEntries>) =>
   getLegendEntries(...asked).map(({ label }) => label);
 
 test('the same icons have different names in different protocols', () => {
@@ -9,7 +9,7 @@ test('the same icons have different names in different protocols', () => {
   expect(getLegendEntries('basic', alone).map(({ sign }) => sign)).toEqual(
     getLegendEntries('multi', alone).map(({ sign }) => sign),
   );
-  expect(words('multi', alone)).toEqual(['p1a', 'p1b', 'p2a', 'p2b', 'refused', 'decision']);
+  expect(labelsOf('multi', alone)).toEqual(['p1a', 'p1b', 'p2a', 'p2b', 'refused', 'decision']);
 });
 
 test('a legend has no duplicates, and lists heartbeats only if they are visible', () => {

@@ -19,22 +19,22 @@ const LESSONS = ['.', 'multi'].flatMap((folder) => {
   });
 });
 
-type Say = StepOf<'say'>['arg'];
+type SlideArg = StepOf<'say'>['arg'];
 
 /** Each slide with the snapshot at which it starts. A failing claim ends the run. */
 function slidesIn(
   { load, play }: ReturnType<typeof getBundledScenarios>,
   name: string,
-): [Say, Snapshot][] {
-  const says = load(name).script.flatMap((step, i) =>
+): [SlideArg, Snapshot][] {
+  const slideSteps = load(name).script.flatMap((step, i) =>
     step.verb === 'say' ? [[i, step.arg] as const] : [],
   );
-  const told: [Say, Snapshot][] = [];
+  const reached: [SlideArg, Snapshot][] = [];
   play(name, undefined, (snapshot) => {
-    for (const [place, say] of says.slice(told.length))
-      if (place <= (snapshot.cue.saying ?? -1)) told.push([say, snapshot]);
+    for (const [place, slideArg] of slideSteps.slice(reached.length))
+      if (place <= (snapshot.cue.saying ?? -1)) reached.push([slideArg, snapshot]);
   });
-  return told;
+  return reached;
 }
 
 /** The length that fits in two lines that are readable from the back row. */
@@ -52,7 +52,7 @@ describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s', (_,
     expect(slides.filter(([{ expect: claim }]) => !claim)).toEqual([]);
   });
 
-  test.each(slides.map(([say, snapshot]) => [say.text, say, snapshot] as const))(
+  test.each(slides.map(([slideArg, snapshot]) => [slideArg.text, slideArg, snapshot] as const))(
     '%s',
     (_, { text, show, point = [] }, snapshot) => {
       expect(text.replaceAll(/[*`]/g, '').length).toBeLessThanOrEqual(MAX_CHARACTERS);
@@ -74,9 +74,10 @@ function unseen(
 ): readonly ScriptHighlightTarget[] {
   const { wires: envelopes, held, nodes } = snapshot.world;
   return point.filter((target) => {
-    const spotlight = resolveSlideHighlight(snapshot, [target]);
-    if (!('message' in target)) return [...(spotlight?.servers ?? [])].some((at) => !nodes[at - 1]);
-    const envelope = [...envelopes, ...held].find(({ id }) => spotlight?.messages.has(id));
+    const slideHighlight = resolveSlideHighlight(snapshot, [target]);
+    if (!('message' in target))
+      return [...(slideHighlight?.servers ?? [])].some((at) => !nodes[at - 1]);
+    const envelope = [...envelopes, ...held].find(({ id }) => slideHighlight?.messages.has(id));
     return (
       !envelope || isHeartbeat(envelope.message) || nodes[envelope.to - 1]?.status === 'crashed'
     );

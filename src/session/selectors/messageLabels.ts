@@ -6,7 +6,7 @@ import {
 } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
 import { formatBallot } from '../../paxos/ballot';
-import { type PhraseOrString, say, toPhrase } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
 import { ALL_PRESENTERS } from '../../protocols/presenters';
 import { getProtocolOf } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
@@ -34,7 +34,7 @@ export function getMessageTag(message: ClusterMessage): string {
 
 /** "prepare 1.S1", "request C1.3". */
 export function getMessageTitle(message: ClusterMessage): PhraseOrString {
-  return say`${toPhrase(message.kind)} ${getMessageTag(message)}`;
+  return phrase`${toPhrase(message.kind)} ${getMessageTag(message)}`;
 }
 
 /** A leader uses one ballot in every slot, so its messages are told apart by their slots. */
@@ -55,5 +55,5 @@ export function getMessageAccessibleName({
   const more = [placeOf(message), getRejectionLabel(message)]
     .map((part) => (part ? `, ${part}` : ''))
     .join('');
-  return say`${getMessageTitle(message)}, ${formatAddress(from)} to ${formatAddress(to)}${more}`;
+  return phrase`${getMessageTitle(message)}, ${formatAddress(from)} to ${formatAddress(to)}${more}`;
 }

@@ -11,16 +11,16 @@ import { type EventNarration, narrateEvent } from './narrator';
 type Json = Record<string, unknown>;
 
 function scenario(cluster: Json, script: readonly unknown[]): Scenario {
-  const told = { protocol: 'basic', peers: 3, ...cluster };
-  const file = { format: 'paxoscope/1', title: 'A test', cluster: told, script };
+  const source = { protocol: 'basic', peers: 3, ...cluster };
+  const file = { format: 'paxoscope/1', title: 'A test', cluster: source, script };
   const decoded = decodeScenario(JSON.stringify(file));
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   return decoded.scenario;
 }
 
 /** Each event's narration, until the script ends or for at most `max` events. */
-function lessonOf(told: Scenario, max = 200): { lesson: EventNarration[]; snapshot: Snapshot } {
-  const run = createRun(told);
+function lessonOf(source: Scenario, max = 200): { lesson: EventNarration[]; snapshot: Snapshot } {
+  const run = createRun(source);
   const lesson: EventNarration[] = [];
   let snapshot = run.initial;
   while (!run.isFinished(snapshot) && lesson.length < max) {
@@ -101,9 +101,9 @@ describe('two proposers race', () => {
 describe('a headline', () => {
   test('has a priority for every rule', () => {
     const protocols = PROTOCOL_NAMES.map(getProtocol);
-    const telling = protocols.flatMap((protocol) => protocol.headlinePriority);
+    const headlineRules = protocols.flatMap((protocol) => protocol.headlinePriority);
     const rules = protocols.flatMap((protocol) => Object.keys(protocol.rules));
-    expect([...new Set(telling)].sort()).toEqual(
+    expect([...new Set(headlineRules)].sort()).toEqual(
       [...rules, ...Object.keys(KV_RULE_DESCRIPTIONS)].sort(),
     );
   });
@@ -167,7 +167,7 @@ describe('user actions on messages', () => {
       'The prepare 1.S1 from S1 to S3 is held back, for as long as anybody likes: to S3 it is merely slow.',
       'The prepare 1.S1 from S1 to S3 is released and on its way again.',
       'The prepare 1.S1 from S1 to S3 is duplicated: S3 will see it once more.',
-      'The prepare 1.S1 from S1 to S3 is dropped, but a copy of it is still under way.',
+      'The prepare 1.S1 from S1 to S3 is dropped, but a copy of it is still in flight.',
     ]);
   });
 
@@ -186,15 +186,15 @@ describe('a lost decision', () => {
     deliver('S1', 'S2', 'accept'),
     deliver('S2', 'S1', 'accepted'),
   ];
-  const told = (cluster: Json, ...script: readonly unknown[]) =>
+  const source = (cluster: Json, ...script: readonly unknown[]) =>
     lessonOf(scenario({ delivery: 'manual', ...cluster }, [...decide, ...script])).lesson;
 
   test('is not resent by the lecture’s pseudocode, however it is lost', () => {
     const never = 'The lecture’s pseudo-code does not send a lost decision again.';
-    expect(told({}, { drop: toS3 }).at(-1)?.headline).toBe(
+    expect(source({}, { drop: toS3 }).at(-1)?.headline).toBe(
       `The decided 1.S1 from S1 to S3 is dropped: S3 will never see it. ${never}`,
     );
-    expect(told({}, { kill: 'S3' }, { deliver: toS3 }).at(-1)?.headline).toBe(
+    expect(source({}, { kill: 'S3' }, { deliver: toS3 }).at(-1)?.headline).toBe(
       `The decided 1.S1 from S1 reaches S3, which is down: it is lost. ${never}`,
     );
     const cut = lessonOf(
@@ -211,17 +211,17 @@ describe('a lost decision', () => {
 
   test('is resent if acknowledgements are required and the sender is up', () => {
     const asking = { announce: 'until-answered' };
-    expect(told(asking, { drop: toS3 }).at(-1)?.headline).toMatch(
+    expect(source(asking, { drop: toS3 }).at(-1)?.headline).toMatch(
       / never see it\. S1 will send it again, until S3 answers\.$/,
     );
-    expect(told(asking, { kill: 'S1' }, { drop: toS3 }).at(-1)?.headline).toMatch(
+    expect(source(asking, { kill: 'S1' }, { drop: toS3 }).at(-1)?.headline).toMatch(
       / never see it\.$/,
     );
   });
 
   test('does not matter to a server that already knows it', () => {
     const again = [{ duplicate: toS3 }, { deliver: toS3 }, { drop: toS3 }];
-    expect(told({}, ...again).at(-1)?.headline).toMatch(/ never see it\.$/);
+    expect(source({}, ...again).at(-1)?.headline).toMatch(/ never see it\.$/);
   });
 });
 
@@ -324,7 +324,7 @@ describe('network faults', () => {
   test('details say that a partition does not affect messages in flight', () => {
     const { lesson } = lessonOf(scenario({}, [start('S1', 'a'), { partition: [['S1']] }]));
     expect(lesson.at(-1)?.details).toEqual([
-      { rule: 'network.underWay', text: 'Messages that are under way already will still arrive.' },
+      { rule: 'network.underWay', text: 'Messages that are in flight already will still arrive.' },
     ]);
   });
 });
@@ -344,16 +344,19 @@ describe('a step in which no rule fires', () => {
   test('is still narrated', () => {
     const { snapshot } = lessonOf(scenario({ delivery: 'manual' }, [start('S1', 'a')]));
     const quiet = { node: 1, posted: [], ended: null, explanations: [] };
-    const say = (event: ClusterEvent) => narrateEvent(event, quiet, snapshot, snapshot).headline;
-    expect(say({ type: 'fire', node: 1, timer: 'retry 3', at: 0 })).toBe(
+    const headlineOf = (event: ClusterEvent) =>
+      narrateEvent(event, quiet, snapshot, snapshot).headline;
+    expect(headlineOf({ type: 'fire', node: 1, timer: 'retry 3', at: 0 })).toBe(
       'The timer “retry 3” of S1 fires: there is nothing left to do.',
     );
-    expect(say({ type: 'call', node: 1, request: { type: 'done', seq: 0 }, at: 0 })).toBe(
+    expect(headlineOf({ type: 'call', node: 1, request: { type: 'done', seq: 0 }, at: 0 })).toBe(
       'The application calls S1.',
     );
-    expect(say({ type: 'deliver', wire: 1, at: 0 })).toBe(
+    expect(headlineOf({ type: 'deliver', wire: 1, at: 0 })).toBe(
       'The prepare 1.S1 from S1 to S2 arrives.',
     );
-    expect(say({ type: 'deliver', wire: 99, at: 0 })).toBe('A message is no longer under way.');
+    expect(headlineOf({ type: 'deliver', wire: 99, at: 0 })).toBe(
+      'A message is no longer in flight.',
+    );
   });
 });

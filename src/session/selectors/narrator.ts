@@ -1,7 +1,7 @@
 import { describeRule } from '../../cluster/describeRule';
 import type { ClusterEvent, ClusterOutcome } from '../../cluster/world';
 import { describeKvRule } from '../../paxos/kv';
-import { type PhraseOrString, renderPhrase, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -45,7 +45,7 @@ export function narrateSummary(summary: EventSummary, vocabulary: VocabularyName
   const first = describeSummaryItem(headline);
   const narration = {
     headline: renderPhrase(
-      instance === null ? first : say`Instance ${instance}: ${first}`,
+      instance === null ? first : phrase`Instance ${instance}: ${first}`,
       vocabulary,
     ),
     details: details.map((item) => ({

@@ -26,8 +26,8 @@ test('a message is named by its displayed label in both protocols', () => {
 });
 
 test('the sandbox’s narration is reworded in the presentation’s terms', () => {
-  const told = 'S1 ignores S2’s P1B for 1.S1: the p2a of 2.S1 is out.';
-  expect(simplifyForPresentation(snapshotOf('multi'), told)).toBe(
+  const sentence = 'S1 ignores S2’s P1B for 1.S1: the p2a of 2.S1 is out.';
+  expect(simplifyForPresentation(snapshotOf('multi'), sentence)).toBe(
     'S1 ignores S2’s answer for 1.S1: the accept of 2.S1 is out.',
   );
   const asked = 'S1 wants x in instance 0.';

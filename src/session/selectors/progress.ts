@@ -3,7 +3,7 @@ import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
 import { isProposing } from '../../cluster/serverQueries';
 import type { ClusterWorld } from '../../cluster/world';
 import { forEachEntry } from '../../lib/intMap';
-import { type PhraseOrString, say } from '../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import { formatShortEntry } from '../../paxos/valueLabels';
 import { getProtocol } from '../../protocols/registry';
@@ -17,7 +17,7 @@ import { getProtocolLabels } from './protocolLabels';
 import { getServerRoles } from './serverRoles';
 
 /** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */
-export function obstacleToProgress(snapshot: Snapshot): string | null {
+export function describeProgressObstacle(snapshot: Snapshot): string | null {
   return (
     missingMajority(snapshot) ??
     missingRole(snapshot) ??
@@ -32,8 +32,8 @@ export function obstacleToProgress(snapshot: Snapshot): string | null {
  */
 export function describeOutcome(snapshot: Snapshot, pending: readonly Step[]): PhraseOrString {
   const reason =
-    obstacleToProgress(snapshot) ?? unfinished(snapshot) ?? notProposed(snapshot, pending);
-  return say`${decidedSoFar(snapshot)} ${reason ?? 'Nothing is left to do.'}`;
+    describeProgressObstacle(snapshot) ?? unfinished(snapshot) ?? notProposed(snapshot, pending);
+  return phrase`${decidedSoFar(snapshot)} ${reason ?? 'Nothing is left to do.'}`;
 }
 
 const isUp = (world: ClusterWorld, node: Address): boolean => getNode(world, node).status === 'up';
@@ -112,14 +112,14 @@ function slotsOf({ facts }: Snapshot): readonly SlotFacts[] {
 function decidedSoFar(snapshot: Snapshot): PhraseOrString {
   const decided = slotsOf(snapshot).filter(({ learned }) => learned.length > 0);
   const [only] = decided;
-  if (!only) return say`Nothing is decided.`;
+  if (!only) return phrase`Nothing is decided.`;
   if (decided.length > 1) {
     const kind = `${getProtocolLabels(snapshot.protocol).position}s`;
-    return say`${decided.length} ${kind} are decided.`;
+    return phrase`${decided.length} ${kind} are decided.`;
   }
   // With a bug switched on, servers can decide different values.
   const values = [...new Set(only.learned.map(({ value }) => value))];
-  return say`${formatList(values.map(quoted))} ${isOrAre(values.length)} decided.`;
+  return phrase`${formatList(values.map(quoted))} ${isOrAre(values.length)} decided.`;
 }
 
 /** The first proposal that no server has seen through. */
@@ -131,12 +131,12 @@ function unfinished(snapshot: Snapshot): PhraseOrString | null {
   if (!open) return null;
   const [choice] = open.chosen;
   const state = choice
-    ? say`A majority accepted ${quoted(choice.value)}, but no server knows that`
-    : say`No majority accepted ${open.proposed.map(quoted).join(' or ')}`;
+    ? phrase`A majority accepted ${quoted(choice.value)}, but no server knows that`
+    : phrase`No majority accepted ${open.proposed.map(quoted).join(' or ')}`;
   const proposers = open.begun.map(({ proposer }) => proposer);
-  if (proposers.length === 0 || proposers.some((one) => isUp(world, one))) return say`${state}.`;
+  if (proposers.length === 0 || proposers.some((one) => isUp(world, one))) return phrase`${state}.`;
   const who = proposers.length === 1 ? 'the only proposer' : 'the only proposers';
-  return say`${state}: ${formatServerList(proposers)}, ${who}, ${isOrAre(proposers.length)} down.`;
+  return phrase`${state}: ${formatServerList(proposers)}, ${who}, ${isOrAre(proposers.length)} down.`;
 }
 
 function notProposed({ world }: Snapshot, pending: readonly Step[]): string | null {

@@ -11,9 +11,9 @@ import type { TracedMessage } from './runTrace';
 import { CATCH_UP_SCRIPT, LATE_REJECTION_SCRIPT } from './takeoverScripts.testkit';
 
 function played(cluster: object, script: readonly unknown[], max = 3000): Branch {
-  const told = { protocol: 'multi', peers: 3, ...cluster };
+  const settings = { protocol: 'multi', peers: 3, ...cluster };
   const decoded = decodeScenario(
-    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: told, script }),
+    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: settings, script }),
   );
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   const branch = createBranch(createRun(decoded.scenario));
@@ -39,7 +39,7 @@ function named({ trace }: Branch, name: string): TracedMessage {
   return found;
 }
 
-const saidBy = ({ server, message, isRejection }: QuorumMember) =>
+const formatMember = ({ server, message, isRejection }: QuorumMember) =>
   [`S${server}`, message?.message.kind ?? 'itself', isRejection ? 'no' : ''].join(' ').trim();
 
 describe('the quorums behind a leader’s message', () => {
@@ -49,7 +49,7 @@ describe('the quorums behind a leader’s message', () => {
     const [quorum, ...more] = behind(branch, named(branch, 'p2a 1.S3, S3 to S2, slot 2'));
     expect(more).toEqual([]);
     expect(quorum).toMatchObject({ kind: 'promise', slot: 2 });
-    expect(quorum?.members.map(saidBy)).toEqual(['S3 itself', 'S2 p1b']);
+    expect(quorum?.members.map(formatMember)).toEqual(['S3 itself', 'S2 p1b']);
     expect(quorum?.members.map(({ report }) => report)).toEqual([
       { vote: null, decided: null },
       { vote: { ballot: { round: 1, server: 1 }, value: 'B' }, decided: null },
@@ -64,7 +64,8 @@ describe('the quorums behind a leader’s message', () => {
       ['accepted', 1],
       ['accepted', 2],
     ]);
-    for (const { members } of quorums) expect(members.map(saidBy)).toEqual(['S3 itself', 'S2 p2b']);
+    for (const { members } of quorums)
+      expect(members.map(formatMember)).toEqual(['S3 itself', 'S2 p2b']);
   });
 
   test('a heartbeat: the votes for the last slot that it announces as decided', () => {
@@ -83,7 +84,7 @@ test('with the bug enabled, shows the counted replies and which were rejections'
   const cluster = { peers: 5, delivery: 'manual', broken: ['late-rejections'] };
   const branch = played(cluster, [...LATE_REJECTION_SCRIPT, heartbeat]);
   const [quorum] = behind(branch, named(branch, 'heartbeat 2.S4, S4 to S1'));
-  expect(quorum?.members.map(saidBy)).toEqual(['S4 itself', 'S2 p2b no', 'S1 p2b']);
+  expect(quorum?.members.map(formatMember)).toEqual(['S4 itself', 'S2 p2b no', 'S1 p2b']);
   const no = named(branch, 'p2b 1.S4, S2 to S4, slot 1, refused');
   expect(quorum?.members[1]?.message?.id).toBe(no.id);
   expect(evidenceFor(branch, no).isCountedRejection).toBe(true);
@@ -123,8 +124,8 @@ test('every P2A is backed by a majority of promises, and every decision by a maj
       expect(new Set(members.map(({ server }) => server)).size).toBe(members.length);
       for (const member of members) {
         expect(member.isRejection).toBe(false);
-        const said = member.message?.message;
-        if (said) expect('ballot' in said && said.ballot).toEqual(ballot);
+        const reply = member.message?.message;
+        if (reply) expect('ballot' in reply && reply.ballot).toEqual(ballot);
         else expect(member.server).toBe(message.from);
       }
     }

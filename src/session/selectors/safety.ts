@@ -102,11 +102,11 @@ function propertyView(
   index: number,
   snapshot: Snapshot,
 ): PropertyView {
-  const says = toPhrase(about.says);
+  const statement = toPhrase(about.says);
   const violation = findViolation(snapshot, id);
-  if (violation) return { id, says, state: 'broken', at: violation.step };
+  if (violation) return { id, says: statement, state: 'broken', at: violation.step };
   const last = snapshot.judged.lastAt[index] || null;
-  return { id, says, state: last === null ? 'untested' : 'holds', at: last };
+  return { id, says: statement, state: last === null ? 'untested' : 'holds', at: last };
 }
 
 function groupsOf(views: readonly PropertyView[]): PropertyGroup[] {

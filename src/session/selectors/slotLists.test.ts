@@ -23,9 +23,9 @@ import {
 } from './takeoverScripts.testkit';
 
 function played(script: readonly unknown[], cluster: object = {}) {
-  const told = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };
+  const settings = { protocol: 'multi', peers: 3, delivery: 'manual', ...cluster };
   const decoded = decodeScenario(
-    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: told, script }),
+    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: settings, script }),
   );
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   const branch = createBranch(createRun(decoded.scenario));
@@ -34,8 +34,8 @@ function played(script: readonly unknown[], cluster: object = {}) {
   return branch;
 }
 
-const words = <T>({ entries }: SlotList<T>, say: (entry: T) => string) =>
-  entries.map(([slot, entry]) => `${slot} → ${say(entry)}`).join(', ');
+const formatEntries = <T>({ entries }: SlotList<T>, formatEntry: (entry: T) => string) =>
+  entries.map(([slot, entry]) => `${slot} → ${formatEntry(entry)}`).join(', ');
 
 describe('the lecture slide notation for a server that takes over', () => {
   const branch = played(TAKEOVER_SCRIPT);
@@ -47,10 +47,10 @@ describe('the lecture slide notation for a server that takes over', () => {
     const { proposals, votes, accepted, log } = getSlotLists(getServerContext(snapshot, server), 1);
     return [
       getLeaderView(snapshot, server).leadership?.active,
-      words(proposals, formatCourseProposal),
-      words(votes, formatCourseVoters),
-      words(accepted, formatCourseVote),
-      words(log, formatCourseValue),
+      formatEntries(proposals, formatCourseProposal),
+      formatEntries(votes, formatCourseVoters),
+      formatEntries(accepted, formatCourseVote),
+      formatEntries(log, formatCourseValue),
     ];
   }
 
@@ -102,25 +102,25 @@ describe('a long map', () => {
     (map, slot) => setAt(map, slot, `v${slot}`),
     emptyIntMap(),
   );
-  const say = (value: string) => value;
+  const formatEntry = (value: string) => value;
 
   test('shows the slots around the focus and the number omitted', () => {
-    expect(formatCourseSlotMap(getSlotEntries(long), 20, say)).toBe(
+    expect(formatCourseSlotMap(getSlotEntries(long), 20, formatEntry)).toBe(
       '{… 17 more, 18 → v18, 19 → v19, 20 → v20, 21 → v21, … and 19 more}',
     );
   });
 
   test('shows its beginning, its end, or all of it', () => {
-    expect(formatCourseSlotMap(getSlotEntries(long), 0, say)).toMatch(
+    expect(formatCourseSlotMap(getSlotEntries(long), 0, formatEntry)).toMatch(
       /^{1 → v1, .*, … and 36 more}$/,
     );
-    expect(formatCourseSlotMap(getSlotEntries(long), 99, say)).toMatch(
+    expect(formatCourseSlotMap(getSlotEntries(long), 99, formatEntry)).toMatch(
       /^{… 36 more, 37 → v37, .* 40 → v40}$/,
     );
     expect(getEntriesAroundSlot(getSlotEntries(long).slice(0, 3), 2)).toMatchObject({
       earlier: 0,
       later: 0,
     });
-    expect(formatCourseSlotMap(getSlotEntries<string>(undefined), 1, say)).toBe('{}');
+    expect(formatCourseSlotMap(getSlotEntries<string>(undefined), 1, formatEntry)).toBe('{}');
   });
 });

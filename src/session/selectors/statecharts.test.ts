@@ -51,7 +51,7 @@ const SILENT = [
   'note a sign of life',
 ];
 
-interface Way {
+interface TransitionConfig {
   readonly target?: string;
   readonly guard?: string;
   readonly actions?: string | readonly string[];
@@ -62,8 +62,9 @@ function written(machine: AnyStateMachine): string[] {
   const states = machine.config.states ?? {};
   return Object.entries(states).flatMap(([state, { on = {} }]) =>
     Object.entries(on).flatMap(([event, entry]) =>
-      [entry as string | Way | Way[]].flat().map((way) => {
-        const { target, guard, actions }: Way = typeof way === 'string' ? { target: way } : way;
+      [entry as string | TransitionConfig | TransitionConfig[]].flat().map((transitionConfig) => {
+        const { target, guard, actions }: TransitionConfig =
+          typeof transitionConfig === 'string' ? { target: transitionConfig } : transitionConfig;
         const does = [actions ?? []].flat();
         return JSON.stringify([state, event, guard ?? null, does, target ?? state]);
       }),
@@ -164,9 +165,9 @@ describe('with one leader policy selected', () => {
 });
 
 function scenario(cluster: object, script: readonly unknown[]): Scenario {
-  const told = { protocol: 'basic', peers: 3, ...cluster };
+  const settings = { protocol: 'basic', peers: 3, ...cluster };
   const decoded = decodeScenario(
-    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: told, script }),
+    JSON.stringify({ format: 'paxoscope/1', title: 'A test', cluster: settings, script }),
   );
   if (!decoded.ok) throw new Error(`${decoded.pointer}: ${decoded.reason}`);
   return decoded.scenario;
@@ -248,7 +249,7 @@ type Step = readonly [from: string, event: string, to: string];
 const ROLES = { leader: leaderRole, acceptor: acceptorRole, learner: learnerRole };
 
 /** Runs a scenario and records each machine's transitions for every event. */
-function listen(told: Scenario, max: number) {
+function listen(settings: Scenario, max: number) {
   const heard: Record<string, Step[]>[] = [{}];
   const spies = Object.entries(ROLES).map(([role, { step }]) =>
     vi.spyOn(ROLES[role as 'leader'], 'step').mockImplementation((state, event) => {
@@ -261,7 +262,7 @@ function listen(told: Scenario, max: number) {
       return result as never;
     }),
   );
-  const branch = createBranch(createRun(told));
+  const branch = createBranch(createRun(settings));
   for (let eventIndex = 1; eventIndex <= max; eventIndex++) {
     heard.push({});
     if (!branch.forward()) break;
@@ -281,7 +282,7 @@ describe.each([
   ['that asks first', 'pre-vote', 3, 30],
   ['that is alone', 'wait', 1, 10],
 ] as const)('the transitions just taken by a server %s', (_name, preemption, peers, kinds) => {
-  const told = scenario(
+  const settings = scenario(
     {
       protocol: 'multi',
       preemption,
@@ -306,7 +307,7 @@ describe.each([
       { run: 900 },
     ],
   );
-  const { branch, heard } = listen(told, 900);
+  const { branch, heard } = listen(settings, 900);
 
   test('match the machines’ real transitions at every event', () => {
     const seen = new Set<string>();

@@ -18,8 +18,8 @@ const rebel = (peer: string) => [check(peer), ...run(peer)];
 const led = (peer: string) => [...run(peer), until(peer), { run: 100 }];
 
 function played(script: readonly unknown[], cluster: object = {}): Branch {
-  const told = scenario(script, { protocol: 'multi', ...cluster });
-  const branch = createBranch(createRun(told));
+  const source = scenario(script, { protocol: 'multi', ...cluster });
+  const branch = createBranch(createRun(source));
   while (!branch.run.isFinished(branch.snapshot) && branch.forward());
   expect(branch.snapshot.cue.failure).toBeNull();
   return branch;

@@ -45,7 +45,10 @@ export function getProofView(
   const { quorums, deeds, position: slot, calls } = proof;
   return {
     quorums: quorums.map((quorum, i) => quorumView(quorum, majority, i)),
-    deeds: deeds.map((deed) => ({ node: deed.node, said: describeEvidence(deed) })),
+    deeds: deeds.map((evidenceItem) => ({
+      node: evidenceItem.node,
+      said: describeEvidence(evidenceItem),
+    })),
     shared: describeQuorumOverlap(quorums)[0] ?? null,
     slot,
     messages: getProofMessages(proof, step, trace),

@@ -8,7 +8,7 @@ const textOf = ({ headline, details, chosen }: EventNarration): string =>
   [headline, ...details.map(({ text }) => text), chosen ?? ''].join('\n');
 
 /** The narration of a lesson's first events, in both vocabularies. */
-function told(folder: string, file: string, max: number) {
+function collectTexts(folder: string, file: string, max: number) {
   const run = createRun(getBundledScenarios(folder).load(file));
   const pairs: { papers: string; dslabs: string }[] = [];
   let snapshot = run.initial;
@@ -38,7 +38,7 @@ test.each(
     getBundledScenarios(folder).files.map((file) => [folder, file] as const),
   ),
 )('%s/%s is narrated in one vocabulary', (folder, file) => {
-  const lesson = told(folder, file, 250);
+  const lesson = collectTexts(folder, file, 250);
   expect(lesson.length).toBeGreaterThan(3);
   for (const { papers, dslabs } of lesson) {
     expect(dslabs).not.toMatch(OF_THE_PAPERS);

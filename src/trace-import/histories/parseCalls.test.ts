@@ -69,9 +69,12 @@ describe('a history in a file', () => {
 
   test('may contain the result of an append', () => {
     const append = { ...PUT, op: 'append' };
-    const told = { ...append, result: '1a' };
-    const operations = [told, { ...append, result: '12' }];
-    expect(parseHistory(lines(told, { ...append, result: 12 }))).toEqual({ ok: true, operations });
+    const withResult = { ...append, result: '1a' };
+    const operations = [withResult, { ...append, result: '12' }];
+    expect(parseHistory(lines(withResult, { ...append, result: 12 }))).toEqual({
+      ok: true,
+      operations,
+    });
   });
 
   test.each([undefined, null, '', true])('treats %j as an append without a result', (result) => {

@@ -20,9 +20,9 @@ function translate(page: HTMLElement): void {
   while (texts.nextNode()) found.push(texts.currentNode as ChildNode);
   for (const text of found) {
     if (!text.textContent?.trim()) continue;
-    const words = document.createElement('font');
-    words.textContent = text.textContent;
-    text.replaceWith(words);
+    const wrapper = document.createElement('font');
+    wrapper.textContent = text.textContent;
+    text.replaceWith(wrapper);
   }
 }
 
@@ -75,9 +75,9 @@ test.each([Sentence, Neighbour, Gone, InPlace, List, Fragments, Picture])(
 
 test('siblings of a conditional text are preserved', async () => {
   const { page, draw } = drawing();
-  const view = (words: string | null) => (
+  const view = (wrapper: string | null) => (
     <p>
-      {words}
+      {wrapper}
       <input />
     </p>
   );

@@ -77,7 +77,7 @@ interface Tables {
 function systemOf(tables: Tables): RandomSystem['system'] {
   const movesOf = (place: number, { n }: Numbered) =>
     n === tables.dead ? [] : (tables.moves[place * NODES + n] ?? []);
-  const told = (
+  const toReaction = (
     { node, sent }: { node: number; sent: [number, number][] },
     above: number,
   ): NodeReaction<Numbered, Numbered> => ({
@@ -93,7 +93,7 @@ function systemOf(tables: Tables): RandomSystem['system'] {
       if (n === tables.dead) return null;
       const found = tables.handlers[(place * NODES + n) * MESSAGES + message.n];
       // Some handlers also depend on the sender.
-      return found && (from + message.n) % 4 !== 3 ? told(found, message.n) : null;
+      return found && (from + message.n) % 4 !== 3 ? toReaction(found, message.n) : null;
     },
     ignores: (_place, { n }) => n === tables.dead,
     moves: (place, node) =>
@@ -102,7 +102,7 @@ function systemOf(tables: Tables): RandomSystem['system'] {
       const found = movesOf(place, node)[Number(name.slice('move '.length))];
       if (!found) throw new RangeError(`node ${node.n} at ${place} has no ${name}`);
       // Unbounded moves must not send.
-      return told(found.reaction, kind === 'restart' ? MESSAGES : MESSAGES - 2);
+      return toReaction(found.reaction, kind === 'restart' ? MESSAGES : MESSAGES - 2);
     },
     watch: (ghost, { place, after, sent }) => {
       const next = (ghost.n + (tables.watched[after.n] ?? 0) + (place === 0 ? sent.length : 0)) % 3;

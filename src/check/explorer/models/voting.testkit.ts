@@ -56,7 +56,8 @@ export function votingModel({
             if (!mayVote(row, a, b, v)) continue;
             const next = row.with(a * width, b).with(a * width + b, v);
             for (const quorum of quorums) {
-              for (let ways = showsSafe(row, quorum, b, v); ways > 0; ways--) emit(next);
+              for (let witnesses = showsSafe(row, quorum, b, v); witnesses > 0; witnesses--)
+                emit(next);
             }
           }
         }

@@ -67,7 +67,7 @@ describe('the frontier', () => {
   const ids = fc.array(fc.oneof({ weight: 50, arbitrary: fc.nat({ max: 0xffff }) }, fc.nat()), {
     maxLength: 30,
   });
-  const act = fc.oneof(
+  const operation = fc.oneof(
     { weight: 2, arbitrary: ids },
     { weight: 1, arbitrary: fc.constant('take' as const) },
   );
@@ -77,10 +77,10 @@ describe('the frontier', () => {
     ['stack', createStackFrontier, (all) => all.pop()],
   ])('as a %s returns the entries that were added', (_name, make, next) => {
     fc.assert(
-      fc.property(fc.array(act, { maxLength: 600, size: 'max' }), (acts) => {
+      fc.property(fc.array(operation, { maxLength: 600, size: 'max' }), (operations) => {
         const frontier = make();
         const model: unknown[] = [];
-        acts.forEach((it, i) => {
+        operations.forEach((it, i) => {
           if (it === 'take') {
             if (model.length > 0) expect(taken(frontier)).toEqual(next(model));
             return;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createExploration } from '../explore';
+import { createActorSystemSearch } from '../explore';
 import type { SearchLimits } from '../limits';
 import { paxosRegister } from '../models/paxosRegister.testkit';
 import type { SearchProgress, SearchResult } from '../result';
@@ -19,12 +19,12 @@ function fakeWorker(wrap: (search: A) => A = (search) => search) {
   const reports: WorkerReport<SearchProgress, SearchResult<unknown>>[] = [];
   const waiting: (() => void)[] = [];
   let time = 0;
-  let tell: (order: WorkerCommand<Request>) => void = () => {};
+  let sendCommand: (order: WorkerCommand<Request>) => void = () => {};
   const now = () => time++;
   serveSearches<Request, SearchProgress, SearchResult<unknown>>(
     {
       listen: (listener) => {
-        tell = listener;
+        sendCommand = listener;
       },
       post: (report) => reports.push(structuredClone(report)),
       now,
@@ -32,12 +32,12 @@ function fakeWorker(wrap: (search: A) => A = (search) => search) {
     },
     ({ clients, limits = {} }) => {
       if (clients < 1) throw new RangeError('nobody asks');
-      return wrap(createExploration(paxosRegister(3, clients), { now, limits }));
+      return wrap(createActorSystemSearch(paxosRegister(3, clients), { now, limits }));
     },
   );
   return {
     reports,
-    tell: (order: WorkerCommand<Request>) => tell(order),
+    tell: (order: WorkerCommand<Request>) => sendCommand(order),
     clock: () => time,
     /** Runs this many slices, or to the end. */
     goOn(slices = Number.POSITIVE_INFINITY) {
@@ -60,14 +60,14 @@ describe('the worker', () => {
   test('searches to the end and reports progress at least four times a second', () => {
     const worker = fakeWorker();
     worker.tell(start(1, 2));
-    let toldAt = worker.clock();
-    let told = 0;
+    let reportedAt = worker.clock();
+    let reportCount = 0;
     while (worker.reports.at(-1)?.type !== 'result') {
       worker.goOn(1);
-      if (worker.reports.length === told) continue;
-      told = worker.reports.length;
-      expect(worker.clock() - toldAt).toBeLessThanOrEqual(250);
-      toldAt = worker.clock();
+      if (worker.reports.length === reportCount) continue;
+      reportCount = worker.reports.length;
+      expect(worker.clock() - reportedAt).toBeLessThanOrEqual(250);
+      reportedAt = worker.clock();
     }
     expect(worker.reports.length).toBeGreaterThan(3);
     expect(worker.reports.at(-1)).toMatchObject({

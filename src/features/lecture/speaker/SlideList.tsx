@@ -17,7 +17,7 @@ export function SlideList({ slides, currentIndex, onSelect }: SlideListProps) {
       list.current.scrollTop = currentItem.offsetTop - list.current.clientHeight / 3;
   }, [currentIndex]);
   return (
-    <ol ref={list} className="sp-beats" aria-label="Beats">
+    <ol ref={list} className="sp-beats" aria-label="Slides">
       {slides.map((slide, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a slide may appear twice, so only its index identifies it
         <li key={i}>

@@ -1,7 +1,7 @@
 import { ArrowLeft, ArrowRight, MonitorOff } from 'lucide-react';
 import {
-  findRemoteCommand,
-  type RemoteCommandId,
+  findSpeakerCommand,
+  type SpeakerCommandId,
 } from '../../../page/commands/presentationCommands';
 import { formatList } from '../../../paxos/ruleText';
 import { useWindowKeys } from '../../../ui/useWindowKeys';
@@ -44,7 +44,7 @@ export function SpeakerView({ playlist, status, isDisconnected, sendCommand }: S
         </div>
         <div className="sp-right">
           <section className="sp-next" aria-label="Next">
-            <h2>{next ? 'Next' : 'This is the last beat'}</h2>
+            <h2>{next ? 'Next' : 'This is the last slide'}</h2>
             {next && (
               <>
                 <SlideThumbnail of={next} />
@@ -98,7 +98,7 @@ function Notes({ of, notes }: { readonly of: LoadedSlide; readonly notes: string
         </LessonTextScope>
       ) : (
         <small>
-          No notes for this beat. On the stage, Overview and Arrange have a place for them.
+          No notes for this slide. In the presentation, Overview and Arrange have a place for them.
         </small>
       )}
     </section>
@@ -116,9 +116,9 @@ function CurrentSlide({
   return (
     <section className="sp-now" aria-label="Now">
       <h2>
-        Now: beat {at + 1} of {slides.length}
+        Now: slide {at + 1} of {slides.length}
         <em role="status">
-          {isDisconnected ? 'Looking for the stage …' : isBlank ? 'The screen is blank' : ''}
+          {isDisconnected ? 'Looking for the presentation …' : isBlank ? 'The screen is blank' : ''}
         </em>
       </h2>
       <p className="sp-said">
@@ -141,7 +141,7 @@ function CurrentSlide({
  */
 function useSpeakerKeys(sendCommand: SendSpeakerCommand): void {
   useWindowKeys((event) => {
-    const command: RemoteCommandId | null = findRemoteCommand(event);
+    const command: SpeakerCommandId | null = findSpeakerCommand(event);
     const isOnButton = event.key === ' ' && event.target instanceof HTMLButtonElement;
     if (!command || isOnButton) return;
     event.preventDefault();

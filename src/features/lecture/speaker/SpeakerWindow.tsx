@@ -70,8 +70,8 @@ export function SpeakerWindow({ pairId, preferences }: SpeakerWindowProps) {
   if (!programme || !standing || !session)
     return (
       <main className="sp-waiting" role="status">
-        <h1>Looking for the stage …</h1>
-        <p>Open a story on the stage in the window that this one belongs to.</p>
+        <h1>Looking for the presentation …</h1>
+        <p>Open a lesson in the window that this one belongs to.</p>
       </main>
     );
   return (

@@ -1,4 +1,4 @@
-import type { RemoteCommandId } from '../../../page/commands/presentationCommands';
+import type { SpeakerCommandId } from '../../../page/commands/presentationCommands';
 import type { Snapshot } from '../../../scenario/run';
 import type { LoadedPlaylist } from '../playlistPlayer';
 
@@ -28,5 +28,5 @@ export type MessageFromPresentation = { readonly stage: string } & (
 export interface MessageFromSpeaker {
   readonly to: string | null;
   readonly asks?: 'programme';
-  readonly does?: RemoteCommandId | { readonly goTo: number };
+  readonly does?: SpeakerCommandId | { readonly goTo: number };
 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import {
   type PresentationContext,
-  runRemoteCommand,
+  runSpeakerCommand,
 } from '../../../page/commands/presentationCommands';
 import { usePageSession } from '../../../page/hooks/useSession';
 import type { PageSession } from '../../../page/pageSession';
@@ -62,17 +62,17 @@ function connectToSpeaker(
     if (does && typeof does === 'object') {
       presentation.ui.setState({ isBlank: false });
       session.lessonPlayer.goToSlide(does.goTo);
-    } else if (does) runRemoteCommand(session, presentation, does);
+    } else if (does) runSpeakerCommand(session, presentation, does);
     if (asks) void sendPlaylist();
     else channel.send({ stage: ownId, standing: getStatus(session, presentation) });
   }
 
   async function sendPlaylist(): Promise<void> {
     const request = ++latestRequest;
-    const programme = await getCurrentPlaylist(session);
+    const playlist = await getCurrentPlaylist(session);
     // A newer request has superseded this one.
     if (request !== latestRequest) return;
-    channel.send({ stage: ownId, standing: getStatus(session, presentation), programme });
+    channel.send({ stage: ownId, standing: getStatus(session, presentation), programme: playlist });
   }
 
   function sendStatusIfChanged(): void {

@@ -9,7 +9,7 @@ export function EmptyHistory() {
   if (hasClerks)
     return (
       <p className="hist-empty">
-        No client has called yet: press Play, or let one call in the Key/value region.
+        No client has called yet: press Play, or let one call in the Key/value panel.
       </p>
     );
   return (

@@ -7,11 +7,11 @@ function view(
   clerk: number,
   [calledAt, returnedAt]: readonly [number, number | null],
   number: number | null,
-  words = 'get k',
+  label = 'get k',
 ): CallView {
-  const told = { op: 'get', key: 'k', value: '', result: null, tries: [], answeredBy: null };
-  const call = { ...told, clerk, id: calledAt, calledAt, returnedAt } as CallView['call'];
-  return { call, label: words, number, description: '', stuck: false };
+  const defaults = { op: 'get', key: 'k', value: '', result: null, tries: [], answeredBy: null };
+  const call = { ...defaults, clerk, id: calledAt, calledAt, returnedAt } as CallView['call'];
+  return { call, label, number, description: '', stuck: false };
 }
 
 const plan = (...calls: readonly CallView[]) => layoutHistory(calls, [101, 102, 103], 1);

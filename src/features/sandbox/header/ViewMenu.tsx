@@ -43,7 +43,7 @@ const getToggles = ({
 /** Theme, vocabulary and display options. */
 export function ViewMenu() {
   const prefer = useActions('updatePreferences');
-  const words = useProtocolTerms();
+  const terms = useProtocolTerms();
   const preferences = useSession((state) => state.preferences);
   const { hasLeader } = useProtocolTraits();
   return (
@@ -63,7 +63,7 @@ export function ViewMenu() {
             title="Vocabulary"
             options={VOCABULARIES}
             chosen={preferences.words}
-            onChoose={(words) => prefer({ words })}
+            onChoose={(terms) => prefer({ words: terms })}
           />
           {hasLeader && (
             <RadioSection
@@ -75,7 +75,7 @@ export function ViewMenu() {
           )}
           <PanelToggles />
           <DropdownMenu.Label className="menu-title">Show</DropdownMenu.Label>
-          {getToggles(words)
+          {getToggles(terms)
             .filter(({ key }) => !hasLeader || key !== 'polls')
             .map(({ key, label }) => (
               <DropdownMenu.CheckboxItem

@@ -12,8 +12,8 @@ import {
   isBasicReply,
   type PaxosInstance,
 } from '..';
+import { BASIC_BUGS_BY_PROPERTY } from '../bugs/bugsByProperty';
 import { BASIC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
-import { BASIC_LIKELY_BUGS } from '../bugs/likelyBugs';
 import { BASIC_INVARIANTS } from '../invariants';
 import { BASIC_FACT_RECORDER } from '../invariants/facts';
 import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
@@ -65,7 +65,7 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   bugs: BASIC_BUG_GROUPS,
   serviceBugs: BASIC_KV_BUGS,
   bugDescriptions: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
-  likelyBugs: BASIC_LIKELY_BUGS,
+  likelyBugs: BASIC_BUGS_BY_PROPERTY,
   invariants: BASIC_INVARIANTS,
   factRecorder: BASIC_FACT_RECORDER,
   createProofSetup: (_acceptors, proposers) => ({

@@ -8,7 +8,7 @@ export const BASIC_OPTIONS: OptionDefinitions<BasicOptions> = {
   announce: {
     default: DEFAULT_BASIC_SETTINGS.announce,
     description:
-      'whether a decision is sent once (default), as in the lecture’s pseudo-code, or again until everyone has answered, as in the notes of the hand-out.',
+      'whether a decision is sent once (default), as in the lecture’s pseudo-code, or again until everyone has answered, as in the notes of the handout.',
     createSchema: () =>
       v.picklist(['once', 'until-answered'], 'expected "once" or "until-answered"'),
   },

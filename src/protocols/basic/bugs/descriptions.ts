@@ -4,7 +4,7 @@ export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
   'no-promise-check': {
     summary:
       'An acceptor accepts whatever it is asked to; the right one refuses an accept(n) below the n_p it has promised.',
-    hint: 'Let a second proposer pass its phase 1 while the first one’s accept is still under way.',
+    hint: 'Let a second proposer pass its phase 1 while the first one’s accept is still in flight.',
   },
   'accept-keeps-np': {
     summary:
@@ -139,7 +139,7 @@ export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
   'one-promise-for-all': {
     summary:
       'What an acceptor promises in one instance it promises in every other one that it has a record of; the right one has an n_p for each instance, and a message about one changes nothing in another.',
-    hint: 'Have two instances under way, and let somebody prepare a high ballot in one of them.',
+    hint: 'Have two instances in flight, and let somebody prepare a high ballot in one of them.',
   },
   'new-ballot-reopens': {
     summary:

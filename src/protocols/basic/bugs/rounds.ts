@@ -27,7 +27,7 @@ const retryOnlyWhenRefused: BasicBug = {
   alsoKnownAs: ['BL-19'],
   title: 'A new round only after refusals',
   breaks: null,
-  applyTo: overrideProposer(() => ({ setsTimer: (occasion) => occasion === 'has lost' })),
+  applyTo: overrideProposer(() => ({ setsTimer: (trigger) => trigger === 'has lost' })),
 };
 
 const givesUp: BasicBug = {

@@ -1,7 +1,7 @@
 import { getAt } from '../../../lib/intMap';
 import { formatBallot } from '../../../paxos/ballot';
 import { type DetailBlock, factsBlock, type TableCell } from '../../../paxos/detailBlocks';
-import { type PhraseOrString, say } from '../../../paxos/phrase';
+import { type PhraseOrString, phrase } from '../../../paxos/phrase';
 import { capitalize } from '../../../paxos/protocolLabels';
 import { majoritySize } from '../../../paxos/quorum';
 import { formatCountdown } from '../../../paxos/ruleText';
@@ -154,11 +154,11 @@ function describeRetry(
     ({ node, name }) => node === address && name.endsWith(` ${slot}`),
   );
   if (!timer || !state) return 'No retry timer is running.';
-  const action = isDecided ? say`Tells the decision again` : 'Tries again';
+  const action = isDecided ? phrase`Tells the decision again` : 'Tries again';
   if (world.delivery === 'manual')
-    return say`${action} when you let it: here no timer fires by itself.`;
-  const unless = isDecided ? 'everyone has answered' : say`it is decided`;
-  return say`${action} ${formatCountdown(timer.at - world.now)} unless ${unless}.`;
+    return phrase`${action} when you let it: here no timer fires by itself.`;
+  const unless = isDecided ? 'everyone has answered' : phrase`it is decided`;
+  return phrase`${action} ${formatCountdown(timer.at - world.now)} unless ${unless}.`;
 }
 
 /** Min follows the lowest Done value that this server has heard from all servers. */

@@ -24,27 +24,27 @@ export const noInventionProperty = instanceProperty(
       }
       return null;
     },
-    prove: (_step, _facts, { server, vote, ballot, said }) => {
+    prove: (_step, _facts, { server, vote, ballot, said: replies }) => {
       const node = server as number;
       const held = (vote ?? null) as Vote | null;
-      const deeds: ServerEvidence[] = [
+      const evidence: ServerEvidence[] = [
         { node, did: 'voted', ballot: held?.ballot ?? null, value: held?.value ?? null },
       ];
       if (ballot !== undefined)
-        deeds.push({ node, did: 'promised', ballot: ballot as Ballot, value: null });
-      const other = (said ?? null) as Vote | null;
-      if (other) deeds.push({ node, did: 'voted', ...other });
-      return { deeds };
+        evidence.push({ node, did: 'promised', ballot: ballot as Ballot, value: null });
+      const other = (replies ?? null) as Vote | null;
+      if (other) evidence.push({ node, did: 'voted', ...other });
+      return { deeds: evidence };
     },
   },
 );
 
 /** The promise and accepted messages sent for this slot. */
 function getSentReplies({ step, seq }: InstanceStep): readonly AcceptorReply[] {
-  const said: AcceptorReply[] = [];
+  const replies: AcceptorReply[] = [];
   for (const { wire: envelope } of step.outcome.posted)
-    if (isAcceptorReply(envelope.message, seq)) said.push(envelope.message);
-  return said;
+    if (isAcceptorReply(envelope.message, seq)) replies.push(envelope.message);
+  return replies;
 }
 
 function sendsReply({ step, seq }: InstanceStep): boolean {

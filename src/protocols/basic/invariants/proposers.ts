@@ -151,13 +151,13 @@ const safeProposalProperty = instanceProperty(
     prove: (_step, facts, { seq, server, ballot, value }) => {
       const slot = seq as number;
       const number = ballot as Ballot;
-      const deeds: ServerEvidence[] = [
+      const evidence: ServerEvidence[] = [
         { node: server as Address, did: 'asked', ballot: number, value: value as string },
       ];
       for (const given of getSlotFacts(facts, slot).promises)
         if (given.vote && isSameBallot(given.ballot, number))
-          deeds.push({ node: given.acceptor, did: 'voted', ...given.vote });
-      return { quorums: [getPromiseQuorum(facts, slot, number)], deeds };
+          evidence.push({ node: given.acceptor, did: 'voted', ...given.vote });
+      return { quorums: [getPromiseQuorum(facts, slot, number)], deeds: evidence };
     },
   },
 );

@@ -4,7 +4,7 @@ import {
   isSameOperation,
   type KvOperation,
 } from '../../../paxos/kv/operation';
-import { explain } from '../../../paxos/kv/ruleFacts';
+import { explainRule } from '../../../paxos/kv/ruleFacts';
 import {
   EMPTY_KV_STATE,
   executeOperation,
@@ -81,7 +81,7 @@ export function answerAgain(
 ): Update {
   const session = rules.knownAnswer(replica, operation);
   const isLatest = session?.id === operation.id;
-  const explanation = explain('replica.duplicate', {
+  const explanation = explainRule('replica.duplicate', {
     operation: encodeOperation(operation),
     isLatest,
   });
@@ -98,7 +98,7 @@ export function recordAttempt(
   );
   return {
     pending,
-    outbox: [explain('replica.pending', { operation: encodeOperation(operation) })],
+    outbox: [explainRule('replica.pending', { operation: encodeOperation(operation) })],
   };
 }
 
@@ -112,7 +112,7 @@ export function propose(
     pending: [...replica.pending, { operation, seq, attempt }],
     pollMs: FIRST_POLL_MS,
     outbox: [
-      explain('replica.propose', { operation: value, seq }),
+      explainRule('replica.propose', { operation: value, seq }),
       start(seq, value),
       schedulePoll(FIRST_POLL_MS),
     ],
@@ -124,7 +124,7 @@ export function startPolling(replica: ReplicaContext, { max }: InstanceHeardEven
     pollMs: FIRST_POLL_MS,
     waitedMs: 0,
     outbox: [
-      explain('replica.heard', { max, applied: replica.applied }),
+      explainRule('replica.heard', { max, applied: replica.applied }),
       schedulePoll(FIRST_POLL_MS),
     ],
   };
@@ -161,7 +161,7 @@ export function applyAndPollAgain(
   const explanation =
     effects.length > 0
       ? []
-      : [explain('replica.poll', { waitsFor: firstOpen(next, event), pollMs, max: event.max })];
+      : [explainRule('replica.poll', { waitsFor: firstOpen(next, event), pollMs, max: event.max })];
   return {
     ...filled.next,
     waitedMs,
@@ -212,7 +212,7 @@ function applyEntry(
   const repeated = operation !== null && rules.isRepeated(before, operation);
   const after = operation && !repeated ? apply(rules, before, operation) : before;
   effects.push(
-    explain(repeated ? 'replica.skipRepeated' : 'replica.apply', { seq, operation: value }),
+    explainRule(repeated ? 'replica.skipRepeated' : 'replica.apply', { seq, operation: value }),
   );
   const waiting = replica.pending.find((pending) => rules.isOutcome(pending, seq, operation));
   if (waiting)
@@ -263,7 +263,7 @@ function proposeAgain(replica: ReplicaContext, taken: TakenInstances): PartialUp
     const seq = nextFree(next, taken);
     const value = encodeOperation(lost.operation);
     effects.push(
-      explain('replica.proposeAgain', { operation: value, lost: lost.seq, seq }),
+      explainRule('replica.proposeAgain', { operation: value, lost: lost.seq, seq }),
       start(seq, value),
     );
     next = {
@@ -283,7 +283,7 @@ function fillHoles(
   const own = new Set([...replica.filling, ...replica.pending.map(({ seq }) => seq)]);
   const holes = rules.shouldFillHoles(replica) ? undecided.filter((seq) => !own.has(seq)) : [];
   const effects = holes.flatMap((seq) => [
-    explain('replica.fillHole', { seq, waitedMs: replica.waitedMs }),
+    explainRule('replica.fillHole', { seq, waitedMs: replica.waitedMs }),
     start(seq, rules.getFillerValue(replica)),
   ]);
   return { next: { ...replica, filling: [...replica.filling, ...holes] }, effects };

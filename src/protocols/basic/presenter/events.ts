@@ -1,11 +1,11 @@
 import { getAt } from '../../../lib/intMap';
-import { say } from '../../../paxos/phrase';
+import { phrase } from '../../../paxos/phrase';
 import type { EventPresenter } from '../../../paxos/presenter';
 import { formatAddress } from '../../../sim/address';
 import { getEventInstance } from '../adapter/getEventInstance';
 import type { BasicTypes } from './types';
 
-export const events: EventPresenter<BasicTypes> = {
+export const eventPresenter: EventPresenter<BasicTypes> = {
   marks: {
     'proposer.start': 'start',
     'proposer.retry': 'retry',
@@ -34,11 +34,11 @@ export const events: EventPresenter<BasicTypes> = {
   describeLostDecision(message, sender, to) {
     if (message.kind !== 'decided') return '';
     if (message.attempt === undefined)
-      return say` The lecture’s pseudo-code does not send a lost decision again.`;
+      return phrase` The lecture’s pseudo-code does not send a lost decision again.`;
     if (!sender) return '';
     const announcement = getAt(sender.instances, message.seq)?.proposer.context.announcement;
     return announcement && !announcement.answered.includes(to)
-      ? say` ${formatAddress(sender.self)} will send it again, until ${formatAddress(to)} answers.`
+      ? phrase` ${formatAddress(sender.self)} will send it again, until ${formatAddress(to)} answers.`
       : '';
   },
 };

@@ -1,7 +1,7 @@
 import type { Presenter } from '../../../paxos/presenter';
 import { createProtocolLabels } from '../../../paxos/protocolLabels';
-import { events } from './events';
-import { log } from './log';
+import { eventPresenter } from './events';
+import { logPresenter } from './log';
 import { describeMessage, getMessageFields, getMessageLegend } from './messages';
 import { describeServer } from './server';
 import type { BasicTypes } from './types';
@@ -25,6 +25,6 @@ export const basicPresenter: Presenter<BasicTypes> = {
     { id: 'start', label: 'Start…' },
     { id: 'done', label: 'Done…' },
   ],
-  log,
-  events,
+  log: logPresenter,
+  events: eventPresenter,
 };

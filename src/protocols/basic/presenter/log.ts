@@ -25,7 +25,7 @@ const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] =>
   },
 ];
 
-export const log: LogPresenter<BasicTypes> = {
+export const logPresenter: LogPresenter<BasicTypes> = {
   getMarkers,
   getDone: ({ done }, server) => done[server - 1],
   describeGarbageCollection({ data }) {

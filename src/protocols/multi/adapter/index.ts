@@ -20,8 +20,8 @@ import {
   MULTI_BUGS,
   type MultiMessage,
 } from '..';
+import { MULTI_BUGS_BY_PROPERTY } from '../bugs/bugsByProperty';
 import { MULTI_BUG_DESCRIPTIONS } from '../bugs/descriptions';
-import { MULTI_LIKELY_BUGS } from '../bugs/likelyBugs';
 import { MULTI_INVARIANTS } from '../invariants';
 import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
@@ -81,7 +81,7 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
   bugs: MULTI_BUG_GROUPS,
   serviceBugs: MULTI_KV_BUGS,
   bugDescriptions: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
-  likelyBugs: MULTI_LIKELY_BUGS,
+  likelyBugs: MULTI_BUGS_BY_PROPERTY,
   invariants: MULTI_INVARIANTS,
   factRecorder: LEADER_FACT_RECORDER,
   createProofSetup,

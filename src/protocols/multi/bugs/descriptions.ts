@@ -4,7 +4,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   'late-rejections': {
     summary:
       'A leader counts every P2B that names its ballot, yes or no. It must count only a yes to its present P2A: who refuses an old P2A names the ballot it follows, too.',
-    hint: 'Depose and re-elect a leader while its first P2A is under way; then deliver that one.',
+    hint: 'Depose and re-elect a leader while its first P2A is in flight; then deliver that one.',
   },
   'old-votes-count': {
     summary:
@@ -69,7 +69,7 @@ export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   'lower-ballot-accepted': {
     summary:
       'An acceptor says yes to every P2A. It must vote only in the very ballot that it follows: following a ballot is the promise to take part in no lower one.',
-    hint: 'Let a second leader be elected while a P2A of the first is under way; deliver it late.',
+    hint: 'Let a second leader be elected while a P2A of the first is in flight; deliver it late.',
   },
   'stores-every-pvalue': {
     summary:

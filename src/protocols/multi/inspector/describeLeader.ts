@@ -14,7 +14,7 @@ type Server = InspectedServer<MultiTypes>;
 
 const COUNTS_REJECTIONS: DetailBlock = {
   kind: 'bug',
-  text: 'A wrong rule is on: a P2B that names its ballot counts, yes or no.',
+  text: 'A bug is on: a P2B that names its ballot counts, yes or no.',
 };
 
 /** The leader that a server believes in, its next timer and the replies it received. */

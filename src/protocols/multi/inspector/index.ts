@@ -5,10 +5,10 @@ import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
 import type { ProtocolInspector } from '../../protocolInspector';
 import type { MultiTypes } from '../presenter/types';
 import { MULTI_PSEUDOCODE } from '../pseudocode';
+import { getExpandedRoles } from './expandedRoles';
 import { inspectServer } from './inspectServer';
 import { getMessageEvidence } from './messageEvidence';
 import { statecharts } from './statecharts';
-import { unfoldRoles } from './unfoldRoles';
 
 export const multiInspector: ProtocolInspector<MultiTypes> = {
   pseudocode: MULTI_PSEUDOCODE,
@@ -18,7 +18,7 @@ export const multiInspector: ProtocolInspector<MultiTypes> = {
   formatValue: formatCourseValue,
   unfolding: {
     note: 'In the lab one server is all of this. What it counts are fields of its leader.',
-    getRoles: unfoldRoles,
+    getRoles: getExpandedRoles,
   },
   conflictRules: ['acceptor.refuseP1A', 'acceptor.refuseP2A', 'leader.stepDown'],
   iconByMessageKind: LEADER_MESSAGE_ICONS,

@@ -79,14 +79,14 @@ const promiseReportProperty = leaderServerProperty(
     prove: (step, _facts, { server, ballot, follows, slots }) => {
       const node = server as Address;
       const [slot] = slots as readonly number[];
-      const deeds: ServerEvidence[] = [
+      const evidence: ServerEvidence[] = [
         { node, did: 'promised', ballot: ballot as Ballot, value: null },
         { node, did: 'promised', ballot: follows as Ballot | null, value: null },
       ];
       const { acceptor } = getServerState(step.after, node) as MultiServerState;
       const vote = slot === undefined ? null : getAt(acceptor.context.accepted, slot);
-      if (vote) deeds.push({ node, did: 'voted', ...vote });
-      return { position: slot ?? null, deeds };
+      if (vote) evidence.push({ node, did: 'voted', ...vote });
+      return { position: slot ?? null, deeds: evidence };
     },
   },
 );
@@ -181,13 +181,13 @@ const mergeReportsProperty = leaderServerProperty(
       if (typeof slot !== 'number' || !promised) return part;
       const votes = votesBelow(facts, slot, promised.acceptors, promised.ballot).map(toVoteQuorum);
       const value = (asked ?? null) as Value | null;
-      const deed: ServerEvidence = {
+      const evidenceItem: ServerEvidence = {
         node: server as Address,
         did: 'asked',
         ballot: promised.ballot,
         value,
       };
-      return { ...part, quorums: [promised, ...votes], deeds: [deed] };
+      return { ...part, quorums: [promised, ...votes], deeds: [evidenceItem] };
     },
   },
 );

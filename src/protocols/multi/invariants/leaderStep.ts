@@ -1,6 +1,6 @@
 import type { GhostFacts } from '../../../check/ghostFacts';
-import { keptBefore } from '../../../check/properties/keptBefore';
 import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
+import { getServerDataBefore } from '../../../check/properties/serverDataBefore';
 import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
 import { getServerState, type ObservedStep } from '../../../cluster/world';
 import type { KvMessage } from '../../../paxos/kv';
@@ -32,7 +32,7 @@ function createLeaderStep(step: ObservedStep, facts: GhostFacts): LeaderStep | n
   const is = getServerState(step.after, server) as MultiServerState | null;
   const was = getServerState(step.before, server) as MultiServerState | null;
   if (!is) return null;
-  const kept = keptBefore(step, server) as MultiRecords | null;
+  const kept = getServerDataBefore(step, server) as MultiRecords | null;
   const changed = getChangedSlots(kept, is);
   const proposalSlots = getChangedProposalSlots(step, server);
   return { server, is, previous: was, kept, changed, proposalSlots, step, facts };

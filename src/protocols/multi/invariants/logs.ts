@@ -121,7 +121,7 @@ const logsConsistentProperty = leaderServerProperty(
     },
     prove: ({ after }, facts, { slot }) => {
       if (typeof slot !== 'number') return {};
-      const deeds = recordsIn(after).map((record, i): ServerEvidence => {
+      const evidence = recordsIn(after).map((record, i): ServerEvidence => {
         const value = record ? getCommandAt(record, slot) : null;
         const knows = record !== null && getMultiSlotStatus(record, slot) === 'chosen';
         const vote = record ? getAt(record.acceptor.context.accepted, slot) : undefined;
@@ -129,7 +129,7 @@ const logsConsistentProperty = leaderServerProperty(
           ? { node: i + 1, did: 'learned', ballot: null, value: knows ? value : null }
           : { node: i + 1, did: 'voted', ...vote };
       });
-      return { quorums: getChosenQuorums(facts, slot), deeds };
+      return { quorums: getChosenQuorums(facts, slot), deeds: evidence };
     },
   },
 );

@@ -8,7 +8,7 @@ import {
   type KvOperation,
   type OperationId,
 } from '../../../paxos/kv/operation';
-import { explain } from '../../../paxos/kv/ruleFacts';
+import { explainRule } from '../../../paxos/kv/ruleFacts';
 import {
   applyOperation,
   type ClerkSession,
@@ -116,7 +116,7 @@ export function createMultiKvServerWithRules(
     const session = rules.findPriorSession(state.service, operation);
     if (session) {
       const isLatest = rules.answersAgain(session, operation);
-      const explanation = explain('service.duplicate', { operation: value, isLatest });
+      const explanation = explainRule('service.duplicate', { operation: value, isLatest });
       const again = isLatest ? [sendReply(operation, session.result, attempt)] : [];
       return { state, effects: [explanation, ...again] };
     }
@@ -125,7 +125,7 @@ export function createMultiKvServerWithRules(
       service,
       paxos.call(state, { type: 'propose', value, isRequest: true }),
     );
-    const explanation = explain('service.take', { operation: value });
+    const explanation = explainRule('service.take', { operation: value });
     const early = rules.answersEarly(operation)
       ? [sendReply(operation, resultOf(rules, state.service, operation), attempt)]
       : [];
@@ -183,7 +183,7 @@ function execute(
   const executed = operation ? rules.execute(service, operation) : service;
   const repeated = operation !== null && executed === service;
   effects.push(
-    explain(repeated ? 'service.skipRepeated' : 'service.apply', { slot, operation: value }),
+    explainRule(repeated ? 'service.skipRepeated' : 'service.apply', { slot, operation: value }),
   );
   if (!operation) return { ...service, applied: slot };
   const { database, sessions } = executed;

@@ -3,7 +3,7 @@ import {
   getKnownExecutedSlots,
   getLeaderLogMarkers,
   getLeaderMessageLegend,
-  LEADER_LABELS,
+  LEADER_PROTOCOL_LABELS,
   LEADER_TIMERS,
 } from '../../../paxos/leaderPresenter';
 import type { Presenter } from '../../../paxos/presenter';
@@ -13,7 +13,7 @@ import { describeMessage, getMessageFields } from './messages';
 import type { MultiTypes } from './types';
 
 export const multiPresenter: Presenter<MultiTypes> = {
-  labels: LEADER_LABELS,
+  labels: LEADER_PROTOCOL_LABELS,
   describeMessage,
   getMessageFields,
   getMessageLegend: getLeaderMessageLegend,

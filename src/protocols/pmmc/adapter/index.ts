@@ -18,8 +18,8 @@ import {
   type PmmcRecords,
   type PmmcRoleAssignment,
 } from '..';
+import { PMMC_BUGS_BY_PROPERTY } from '../bugs/bugsByProperty';
 import { PMMC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
-import { PMMC_LIKELY_BUGS } from '../bugs/likelyBugs';
 import { getConfigurationAt } from '../configuration';
 import { PMMC_INVARIANTS } from '../invariants';
 import { createPmmcKvServer } from '../kv/server';
@@ -78,7 +78,7 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   bugs: PMMC_BUG_GROUPS,
   serviceBugs: [],
   bugDescriptions: PMMC_BUG_DESCRIPTIONS,
-  likelyBugs: PMMC_LIKELY_BUGS,
+  likelyBugs: PMMC_BUGS_BY_PROPERTY,
   invariants: PMMC_INVARIANTS,
   factRecorder: LEADER_FACT_RECORDER,
   // Every leader starts with a running scout and knows its proposal for slot 1.

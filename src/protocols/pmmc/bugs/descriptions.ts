@@ -3,7 +3,7 @@ import type { BugDescriptions } from '../../../paxos/bug';
 export const PMMC_BUG_DESCRIPTIONS: BugDescriptions = {
   'no-window': {
     summary:
-      'A new configuration decides from the very next slot on. It must wait for WINDOW slots: other replicas have proposals under way there, and ask the old acceptors.',
+      'A new configuration decides from the very next slot on. It must wait for WINDOW slots: other replicas have proposals in flight there, and ask the old acceptors.',
     hint: 'Let one replica propose slot 3 before it knows that slot 2 holds a reconfiguration.',
   },
   'beyond-the-window': {

@@ -6,9 +6,9 @@ import type { ProtocolInspector } from '../../protocolInspector';
 import type { PmmcTypes } from '../presenter/types';
 import { PMMC_PSEUDOCODE } from '../pseudocode';
 import type { PmmcImprovement } from '../settings';
+import { getExpandedRoles } from './expandedRoles';
 import { inspectServer } from './inspectServer';
 import { statecharts } from './statecharts';
-import { unfoldRoles } from './unfoldRoles';
 
 export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
   pseudocode: PMMC_PSEUDOCODE,
@@ -17,7 +17,7 @@ export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
   formatValue: formatCourseValue,
   unfolding: {
     note: 'In PMMC each of these is a machine of its own, and could live on another server.',
-    getRoles: unfoldRoles,
+    getRoles: getExpandedRoles,
   },
   conflictRules: ['acceptor.refuseBallot', 'acceptor.refusePvalue', 'leader.preempted'],
   iconByMessageKind: LEADER_MESSAGE_ICONS,

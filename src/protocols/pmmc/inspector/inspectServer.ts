@@ -6,14 +6,14 @@ import {
   formatCourseVote,
 } from '../../../paxos/courseNotation';
 import { type DetailBlock, type Fact, factsBlock } from '../../../paxos/detailBlocks';
+import type { QuorumProgress } from '../../../paxos/expandedRoles';
 import { getSlotEntries } from '../../../paxos/slotLists';
-import type { QuorumProgress } from '../../../paxos/unfoldedRoles';
 import { formatAddress } from '../../../sim/address';
 import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
 import type { PmmcServer } from '..';
 import { getConfigurationAt } from '../configuration';
 import type { PmmcTypes } from '../presenter/types';
-import { unfoldRoles } from './unfoldRoles';
+import { getExpandedRoles } from './expandedRoles';
 
 type Server = InspectedServer<PmmcTypes>;
 type Role<Name extends keyof PmmcServer> = NonNullable<PmmcServer[Name]>;
@@ -30,7 +30,7 @@ export function inspectServer(server: Server): ServerInspection {
   const addRole = (role: string, ...blocks: DetailBlock[]) => roles.push({ role, blocks });
   if (replica) addRole('replica', describeReplica(replica, tenant, slot));
   if (leader) {
-    const unfolded = unfoldRoles(state, slot);
+    const unfolded = getExpandedRoles(state, slot);
     const scouts = unfolded.scouts.map((one): Fact => [formatBallot(one.ballot), formatTally(one)]);
     const commanders = unfolded.commanders.map(
       (one): Fact => [`slot ${one.slot}: ${formatCourseValue(one.value)}`, formatTally(one)],

@@ -1,8 +1,8 @@
 import type { GhostFacts } from '../../../check/ghostFacts';
 import { createFollowerProperties } from '../../../check/properties/followers';
-import { keptBefore } from '../../../check/properties/keptBefore';
 import type { PropertyInfo, SafetyProperty } from '../../../check/properties/property';
 import { createProposalProperties, type ProposalStep } from '../../../check/properties/proposals';
+import { getServerDataBefore } from '../../../check/properties/serverDataBefore';
 import { checksFromStepView, type StepChecks } from '../../../check/properties/stepChecks';
 import { getServerState, type ObservedStep } from '../../../cluster/world';
 import { getAt, type IntMap } from '../../../lib/intMap';
@@ -37,7 +37,7 @@ function createPmmcStep(step: ObservedStep, facts: GhostFacts): PmmcStep | null 
   const is = getServerState(step.after, server) as PmmcServerState | null;
   if (!is) return null;
   const was = getServerState(step.before, server) as PmmcServerState | null;
-  const kept = keptBefore(step, server) as PmmcRecords | null;
+  const kept = getServerDataBefore(step, server) as PmmcRecords | null;
   const changed = getTouchedSlots(step, server);
   const proposalSlots = getChangedProposalSlots(step, server);
   return { server, is, previous: was, kept, changed, proposalSlots, step, facts };

@@ -3,7 +3,7 @@ import type { Json } from '../../../lib/json';
 import type { KvMessage, KvRequestMessage } from '../../../paxos/kv/messages';
 import { sendReply } from '../../../paxos/kv/messages';
 import { decodeOperation, encodeOperation } from '../../../paxos/kv/operation';
-import { explain as explainKv } from '../../../paxos/kv/ruleFacts';
+import { explainRule as explainKv } from '../../../paxos/kv/ruleFacts';
 import {
   applyOperation,
   EMPTY_KV_STATE,
@@ -21,7 +21,7 @@ import {
   type PmmcServer,
   servesClients,
 } from '..';
-import { explain } from '../ruleFacts';
+import { explainRule } from '../ruleFacts';
 
 export interface PmmcKvState extends KvState {
   /** The last slot performed; 0 for none. */
@@ -63,11 +63,11 @@ export function createPmmcKvServer(paxos: PmmcActor): PmmcKvActor {
   function request(state: PmmcKvServer, { operation, attempt }: KvRequestMessage) {
     const value = encodeOperation(operation);
     if (!servesClients(state))
-      return { state, effects: [explain('replica.leaveRequest', { operation: value })] };
+      return { state, effects: [explainRule('replica.leaveRequest', { operation: value })] };
     const session = findAnsweringSession(state.service, operation);
     if (!session && operation.op === 'get' && mayReadLocally(state)) {
       const result = lookUpKey(state.service.database, operation.key);
-      const explanation = explain('replica.readLocally', { operation: value, result });
+      const explanation = explainRule('replica.readLocally', { operation: value, result });
       return { state, effects: [explanation, sendReply(operation, result, attempt)] };
     }
     if (!session)

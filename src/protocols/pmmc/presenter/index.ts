@@ -1,17 +1,17 @@
 import {
   getLeaderMessageLegend,
-  LEADER_LABELS,
+  LEADER_PROTOCOL_LABELS,
   LEADER_TIMERS,
 } from '../../../paxos/leaderPresenter';
 import type { Presenter } from '../../../paxos/presenter';
 import { getLeaderView, getSlotView } from './leader';
-import { log } from './log';
+import { logPresenter } from './log';
 import { describeMessage, getMessageFields } from './messages';
 import { describeServer, getRoles } from './server';
 import type { PmmcTypes } from './types';
 
 export const pmmcPresenter: Presenter<PmmcTypes> = {
-  labels: LEADER_LABELS,
+  labels: LEADER_PROTOCOL_LABELS,
   describeMessage,
   getMessageFields,
   getMessageLegend: (options) => [
@@ -27,7 +27,7 @@ export const pmmcPresenter: Presenter<PmmcTypes> = {
     { id: 'retryAll', label: 'Ask again' },
   ],
   leader: { getLeaderView, getSlotView },
-  log,
+  log: logPresenter,
 
   events: {
     marks: {

@@ -4,7 +4,7 @@ import type { LogPresenter } from '../../../paxos/presenter';
 import { describeProgress, NO_PROGRESS_HEARD } from '../../../paxos/presenterHelpers';
 import type { PmmcTypes } from './types';
 
-export const log: LogPresenter<PmmcTypes> = {
+export const logPresenter: LogPresenter<PmmcTypes> = {
   getMarkers: getLeaderLogMarkers,
   describeGarbageCollection({ state }, { improvements }) {
     if (!state) return NO_PROGRESS_HEARD;

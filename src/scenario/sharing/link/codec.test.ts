@@ -69,8 +69,8 @@ describe('released links keep opening:', () => {
   });
 
   test('a bug toggle is included', async () => {
-    const happening = { type: 'rules', broken: ['late-rejections'] } as const;
-    const course = { deviations: [{ eventIndex: 0, late: 0, happening }], length: 1 };
+    const untimedEvent = { type: 'rules', broken: ['late-rejections'] } as const;
+    const course = { deviations: [{ eventIndex: 0, late: 0, happening: untimedEvent }], length: 1 };
     const shared = { ...LINK_WITH_EVERY_FEATURE, course, cursor: 1 };
     const packed = await encodeRunLink(shared, testSelectionSchema);
     const link = packed.ok && (await decodeRunLink(packed.text, testSelectionSchema));
@@ -153,7 +153,11 @@ function swapped(text: string, at: number): string {
 
 describe('an invalid link body is rejected with its location and reason:', () => {
   const heal = [0, 0, ['heal']];
-  const happening = (list: unknown) => ({ deviations: [heal, [0, 0, list]], events: 2, cursor: 0 });
+  const untimedEvent = (list: unknown) => ({
+    deviations: [heal, [0, 0, list]],
+    events: 2,
+    cursor: 0,
+  });
 
   test.each<[change: Record<string, unknown>, pointer: string, reason: RegExp]>([
     [{ more: 1 }, '/more', /^unknown key "more"/],
@@ -178,36 +182,40 @@ describe('an invalid link body is rejected with its location and reason:', () =>
     [{ deviations: [[0, 0.5, ['heal']]] }, '/deviations/0/1', /^expected microseconds/],
     [{ deviations: [[0, 2e12, ['heal']]] }, '/deviations/0/1', /^expected microseconds/],
     [{ deviations: [heal, heal], events: 1, cursor: 0 }, '/deviations/1', /before the last event$/],
-    [happening('heal'), '/deviations/1/2', /^expected a list, found "heal"$/],
-    [happening(['heal', 1]), '/deviations/1/2', /^expected at most 1 values$/],
-    [happening(['explode']), '/deviations/1/2/0', /^unknown kind "explode"$/],
-    [happening(['constructor']), '/deviations/1/2/0', /^unknown kind "constructor"$/],
-    [happening([]), '/deviations/1/2/0', /^unknown kind nothing$/],
-    [happening(['drop']), '/deviations/1/2', /^missing "wire"$/],
-    [happening(['drop', 0]), '/deviations/1/2/1', /^expected a message/],
-    [happening(['drop', 1e300]), '/deviations/1/2/1', /^expected a message/],
-    [happening(['crash', 140]), '/deviations/1/2/1', /^expected an address/],
-    [happening(['crash', 1, 'burnt']), '/deviations/1/2/2', /^expected "kept" or "lost"/],
-    [happening(['deaf', 3]), '/deviations/1/2/1', /^expected a list/],
-    [happening(['deaf', new Array(40).fill(1)]), '/deviations/1/2/1', /^expected at most 39$/],
-    [happening(['cut', [1]]), '/deviations/1/2/1', /^missing "to"$/],
-    [happening(['weather', [[9, 3], 0, 0, 0]]), '/deviations/1/2/1/0', /^expected \[least, most\]/],
-    [happening(['weather', [[1, 3], 0, 0, 2]]), '/deviations/1/2/1/3', /^expected a ratio/],
-    [happening(['fire', 1, '']), '/deviations/1/2/2', /^expected a name/],
-    [happening(['call', 1, ['sing']]), '/deviations/1/2/2/0', /^unknown kind "sing"$/],
-    [happening(['call', 1, ['start', 1, 7]]), '/deviations/1/2/2/2', /^expected a text/],
+    [untimedEvent('heal'), '/deviations/1/2', /^expected a list, found "heal"$/],
+    [untimedEvent(['heal', 1]), '/deviations/1/2', /^expected at most 1 values$/],
+    [untimedEvent(['explode']), '/deviations/1/2/0', /^unknown kind "explode"$/],
+    [untimedEvent(['constructor']), '/deviations/1/2/0', /^unknown kind "constructor"$/],
+    [untimedEvent([]), '/deviations/1/2/0', /^unknown kind nothing$/],
+    [untimedEvent(['drop']), '/deviations/1/2', /^missing "wire"$/],
+    [untimedEvent(['drop', 0]), '/deviations/1/2/1', /^expected a message/],
+    [untimedEvent(['drop', 1e300]), '/deviations/1/2/1', /^expected a message/],
+    [untimedEvent(['crash', 140]), '/deviations/1/2/1', /^expected an address/],
+    [untimedEvent(['crash', 1, 'burnt']), '/deviations/1/2/2', /^expected "kept" or "lost"/],
+    [untimedEvent(['deaf', 3]), '/deviations/1/2/1', /^expected a list/],
+    [untimedEvent(['deaf', new Array(40).fill(1)]), '/deviations/1/2/1', /^expected at most 39$/],
+    [untimedEvent(['cut', [1]]), '/deviations/1/2/1', /^missing "to"$/],
     [
-      happening(['call', 101, ['call', ['get', 'k', '', []]]]),
+      untimedEvent(['weather', [[9, 3], 0, 0, 0]]),
+      '/deviations/1/2/1/0',
+      /^expected \[least, most\]/,
+    ],
+    [untimedEvent(['weather', [[1, 3], 0, 0, 2]]), '/deviations/1/2/1/3', /^expected a ratio/],
+    [untimedEvent(['fire', 1, '']), '/deviations/1/2/2', /^expected a name/],
+    [untimedEvent(['call', 1, ['sing']]), '/deviations/1/2/2/0', /^unknown kind "sing"$/],
+    [untimedEvent(['call', 1, ['start', 1, 7]]), '/deviations/1/2/2/2', /^expected a text/],
+    [
+      untimedEvent(['call', 101, ['call', ['get', 'k', '', []]]]),
       '/deviations/1/2/2/1/3',
       /^expected at least one server/,
     ],
     [
-      happening(['call', 101, ['workload', new Array(1001).fill(0)]]),
+      untimedEvent(['call', 101, ['workload', new Array(1001).fill(0)]]),
       '/deviations/1/2/2/1',
       /^expected at most 1000$/,
     ],
     [
-      happening(['call', 101, ['workload', [['get', 'k', '', [1], -1]]]]),
+      untimedEvent(['call', 101, ['workload', [['get', 'k', '', [1], -1]]]]),
       '/deviations/1/2/2/1/0/4',
       /^expected milliseconds/,
     ],

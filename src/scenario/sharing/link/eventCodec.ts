@@ -9,7 +9,7 @@ import {
   MAX_WORKLOAD_CALLS,
 } from '../../format/limits';
 import * as a from '../../format/primitiveSchemas';
-import type { ClusterHappening } from '../deviations';
+import type { UntimedClusterEvent } from '../deviations';
 import {
   type CodecField,
   type CompactCodec,
@@ -19,7 +19,7 @@ import {
   unionCodec,
 } from './compactCodecs';
 
-type Request = Extract<ClusterHappening, { type: 'call' }>['request'];
+type Request = Extract<UntimedClusterEvent, { type: 'call' }>['request'];
 
 const address = a.wholeNumber(1, CLERK_ADDRESS_BASE + MAX_CLERKS, 'an address');
 const MAX_NODES = MAX_PEERS + MAX_CLERKS;
@@ -104,4 +104,4 @@ export const clusterEventCodec: CompactCodec = unionCodec({
   weather: [['weather', networkConditions]],
   rules: [['broken', listCodec(schemaCodec(a.name), MAX_ENABLED_BUGS)]],
   wait: [],
-} satisfies Record<ClusterHappening['type'], readonly CodecField[]>);
+} satisfies Record<UntimedClusterEvent['type'], readonly CodecField[]>);

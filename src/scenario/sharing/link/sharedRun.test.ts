@@ -144,11 +144,11 @@ describe('a bundled scenario', () => {
   test('that has changed since is detected, along with whether that matters', async () => {
     const lecture = playInteractiveRun(own, turns);
     const link = await linkOf(await textOf(toSharedRun(lecture, 50, origin)));
-    const told = { ...own, title: 'New', script: [{ verb: 'note', arg: { text: '' } } as const] };
+    const edited = { ...own, title: 'New', script: [{ verb: 'note', arg: { text: '' } } as const] };
     expect(opened(link, { ...own, title: 'New', summary: 'New' }).changed).toBe(false);
-    expect(opened(link, told).changed).toBe(true);
+    expect(opened(link, edited).changed).toBe(true);
     const { snapshot } = runGeneratorToEnd(
-      replayRunPath(createRun(told, true), { ...link.course, length: 50 }),
+      replayRunPath(createRun(edited, true), { ...link.course, length: 50 }),
     );
     expect(matchesSharedSnapshot(link, snapshot)).toBe(false);
   });
@@ -175,10 +175,10 @@ describe('an event that is impossible in this cluster is rejected with its locat
     selection: null,
     check: '00000000',
   };
-  type Happening = RunLink<null>['course']['deviations'][number]['happening'];
+  type UserAction = RunLink<null>['course']['deviations'][number]['happening'];
   const call = { op: 'get', key: 'k', value: '', servers: [1] } as const;
 
-  test.each<[happening: Happening, reason: string]>([
+  test.each<[happening: UserAction, reason: string]>([
     [{ type: 'crash', node: 4 }, 'there is no S4'],
     [{ type: 'rules', broken: ['none-such'] }, 'there is no wrong rule "none-such"'],
     [{ type: 'crash', node: 101 }, 'C1 is no server'],
@@ -202,14 +202,16 @@ describe('an event that is impossible in this cluster is rejected with its locat
       },
       'there is no S4',
     ],
-  ])('%j: %s', (happening, reason) => {
+  ])('%j: %s', (untimedEvent, reason) => {
     const fine = { eventIndex: 0, late: 0, happening: { type: 'heal' } } as const;
-    const deviations = [fine, { ...fine, happening }];
+    const deviations = [fine, { ...fine, happening: untimedEvent }];
     const answer = resolveLinkScenario({ ...link, course: { deviations, length: 2 } }, null);
     expect(answer).toEqual({ ok: false, pointer: '/deviations/1', reason });
     const run = createRun(opened(link, null).scenario, true);
     expect(
-      runGeneratorToEnd(replayRunPath(run, { deviations: [{ ...fine, happening }], length: 1 })),
+      runGeneratorToEnd(
+        replayRunPath(run, { deviations: [{ ...fine, happening: untimedEvent }], length: 1 }),
+      ),
     ).toMatchObject({
       eventIndex: 0,
       stopped: reason,
@@ -239,7 +241,7 @@ describe('no link is created for:', () => {
       testSelectionSchema,
     );
   };
-  const say = (value: string, depth = 0) =>
+  const deviationWith = (value: string, depth = 0) =>
     ({
       depth,
       late: 0,
@@ -254,7 +256,7 @@ describe('no link is created for:', () => {
   });
 
   test('a value of too many characters', async () => {
-    const deviations = [say('x'.repeat(10_001))];
+    const deviations = [deviationWith('x'.repeat(10_001))];
     expect(await refusal({ deviations, length: 1 })).toMatchObject({
       ok: false,
       pointer: '/deviations/0/2/2/2',
@@ -266,7 +268,7 @@ describe('no link is created for:', () => {
     ['packed', 20, (i: number) => noise(2_000, i)],
     ['not packed yet', 40, () => 'x'.repeat(9_000)],
   ])('too many characters, %s', async (_when, count, value) => {
-    const deviations = Array.from({ length: count }, (_, i) => say(value(i), i));
+    const deviations = Array.from({ length: count }, (_, i) => deviationWith(value(i), i));
     expect(await refusal({ deviations, length: count })).toEqual({
       ok: false,
       pointer: '',

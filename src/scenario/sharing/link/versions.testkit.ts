@@ -1,10 +1,10 @@
-import type { ClusterHappening, Deviation } from '../deviations';
+import type { Deviation, UntimedClusterEvent } from '../deviations';
 import type { RunLink } from './linkBody';
 
 const call = { op: 'append', key: 'k', value: 'é "\u2028', servers: [2, 1] } as const;
 
 /** One of every kind. */
-const HAPPENINGS: readonly ClusterHappening[] = [
+const HAPPENINGS: readonly UntimedClusterEvent[] = [
   { type: 'deliver', wire: 1 },
   { type: 'drop', wire: 2 },
   { type: 'hold', wire: 345 },
@@ -35,8 +35,8 @@ const HAPPENINGS: readonly ClusterHappening[] = [
   { type: 'wait' },
 ];
 
-const deviations = HAPPENINGS.map((happening, i): Deviation => {
-  return { eventIndex: 3 * i + (i % 2), late: (i % 3) * 12_345, happening };
+const deviations = HAPPENINGS.map((untimedEvent, i): Deviation => {
+  return { eventIndex: 3 * i + (i % 2), late: (i % 3) * 12_345, happening: untimedEvent };
 });
 
 export const LINK_WITH_EVERY_FEATURE: RunLink<{ kind: 'server'; server: number }> = {

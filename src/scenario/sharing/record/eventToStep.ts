@@ -13,9 +13,9 @@ export function eventToStep(event: ClusterEvent, world: ClusterWorld): Step | st
   const step = toStep(event, world);
   if (!step) return `a script has no word for "${event.type}"`;
   const present = world.now === event.at ? world : { ...world, now: event.at };
-  const act = getStepAction(step, present);
-  if (act && 'refused' in act) return act.refused;
-  return act && isJsonEqual(act.event, event)
+  const action = getStepAction(step, present);
+  if (action && 'refused' in action) return action.refused;
+  return action && isJsonEqual(action.event, event)
     ? step
     : `a script cannot say what "${event.type}" was`;
 }

@@ -37,8 +37,8 @@ function expectTheSame(
   } = runGeneratorToEnd(recordAsScenario(run, course, options));
   expect({ refused, stopped: ending.stopped }).toEqual({ refused: null, stopped: null });
   expect(read(text)).toEqual(written);
-  const { verdict, ...told } = runToVerdict(written);
-  expect({ verdict, events: told.events, hash: told.hash }).toEqual({
+  const { verdict, ...narrated } = runToVerdict(written);
+  expect({ verdict, events: narrated.events, hash: narrated.hash }).toEqual({
     verdict: 'pass',
     events: events.length,
     hash,
@@ -50,16 +50,16 @@ const HEAVY = ['d11-garbage.json', 't-k02-done.json', 't-p05-forget-memory.json'
 
 describe('a recording reproduces the run:', () => {
   test('random interactive runs of both protocols', () => {
-    let acts = 0;
+    let actions = 0;
     fc.assert(
       fc.property(arbitraryCluster, arbitraryDelayedTurns(25, 12), (cluster, turns) => {
         const lecture = playInteractiveRun(scenarioWithCluster(cluster), turns);
-        acts += lecture.course.deviations.length;
+        actions += lecture.course.deviations.length;
         expectTheSame(lecture);
       }),
       { numRuns: 100 },
     );
-    expect(acts).toBeGreaterThan(900);
+    expect(actions).toBeGreaterThan(900);
   });
 
   describe.each([
@@ -82,7 +82,7 @@ describe('a recording reproduces the run:', () => {
  * Records a three-peer run with these user actions, each after the given number of further events.
  */
 function recordingOf(
-  acts: readonly (readonly [rest: number, act: object, late?: number])[],
+  actions: readonly (readonly [rest: number, act: object, late?: number])[],
   script: readonly unknown[] = [],
   cluster: object = {},
 ): Recording & { readonly lines: readonly Step[] } {
@@ -93,9 +93,9 @@ function recordingOf(
     events.push(event);
     snapshot = run.step(snapshot, event).state;
   };
-  for (const [rest, act, late = 0] of acts) {
+  for (const [rest, action, late = 0] of actions) {
     for (let i = 0; i < rest; i++) happen(run.next(snapshot) as ClusterEvent);
-    happen({ ...act, at: snapshot.world.now + late } as ClusterEvent);
+    happen({ ...action, at: snapshot.world.now + late } as ClusterEvent);
   }
   const course = { deviations: collectDeviations(run, events), length: events.length };
   const recording = runGeneratorToEnd(recordAsScenario(run, course));
@@ -217,17 +217,19 @@ describe('a recording contains', () => {
       text: `at ${eventIndex}`,
     }));
     expectTheSame(lecture, { narration });
-    const { scenario: told } = runGeneratorToEnd(
+    const { scenario: narrated } = runGeneratorToEnd(
       recordAsScenario(lecture.run, lecture.course, { narration }),
     );
-    const run = createRun(told);
+    const run = createRun(narrated);
     let snapshot = run.initial;
     const heard = [
       snapshot,
       ...lecture.events.map((event) => (snapshot = run.step(snapshot, event).state)),
     ];
-    const said = heard.map(({ cue }) => cue.saying !== null && told.script[cue.saying]?.arg);
-    expect(said.map((words) => words && 'text' in words && words.text)).toEqual(
+    const captions = heard.map(
+      ({ cue }) => cue.saying !== null && narrated.script[cue.saying]?.arg,
+    );
+    expect(captions.map((caption) => caption && 'text' in caption && caption.text)).toEqual(
       heard.map(
         (_, eventIndex) =>
           `at ${eventIndex === last ? last : eventIndex > 3 ? 4 : eventIndex === 3 ? 3 : 0}`,
@@ -256,11 +258,11 @@ describe('the recording ends with a reason at an event that a script cannot expr
     ['a script cannot let time pass over what is due', { type: 'wait' }, 10_000],
     ['a script cannot wait for no time at all', { type: 'wait' }],
     ['a script cannot say what "crash" was', { type: 'crash', node: 1, storage: 'kept', more: 1 }],
-  ])('%s', (stopped, act, late = 0) => {
+  ])('%s', (stopped, action, late = 0) => {
     const { ending, text, refused } = recordingOf(
       [
         [0, start],
-        [1, act, late],
+        [1, action, late],
         [2, { type: 'heal' }],
       ],
       [],

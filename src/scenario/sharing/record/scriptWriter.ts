@@ -120,8 +120,8 @@ const WAIT: Step = { verb: 'run', arg: { ms: 0 } };
 function waitEndsAfterEvent({ before, event }: ReplayedEvent, now: Micros, step?: Step): boolean {
   if (before.world.now === now) return false;
   // An identical automatic event would be mistaken for the script's action.
-  const act = step && getStepAction(step, { ...before.world, now });
-  return !(act && 'event' in act && isJsonEqual(act.event, event));
+  const action = step && getStepAction(step, { ...before.world, now });
+  return !(action && 'event' in action && isJsonEqual(action.event, event));
 }
 
 /** @param own the event that the simulation would have produced */

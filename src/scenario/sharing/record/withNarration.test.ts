@@ -15,8 +15,8 @@ test('a caption appears at the last snapshot at or before its time', () => {
     { at: 19.999, text: 'the prepares' },
     { at: 1000, text: 'the end' },
   ];
-  const { scenario: told } = withNarration(scenario(script, steady), notes);
-  expect(told.script).toEqual([
+  const { scenario: narrated } = withNarration(scenario(script, steady), notes);
+  expect(narrated.script).toEqual([
     { verb: 'start', at: 0, arg: { peer: 'S1', seq: 0, value: 'x' } },
     { verb: 'say', arg: { text: 'begin' } },
     { verb: 'run', arg: { events: 2 } },
@@ -31,15 +31,15 @@ test('a caption appears at the last snapshot at or before its time', () => {
 test('the run is unchanged, and more captions can be added', () => {
   const opening = getBundledScenarios('.').load('opening.json');
   const { hash, events } = runToVerdict(opening);
-  let told = opening;
+  let narrated = opening;
   for (const at of [500, 0, 2250]) {
-    const { text } = withNarration(told, [{ at, text: `at ${at}` }]);
+    const { text } = withNarration(narrated, [{ at, text: `at ${at}` }]);
     const decoded = decodeScenario(text);
     if (!decoded.ok) throw new Error(decoded.reason);
-    told = decoded.scenario;
-    expect(runToVerdict(told)).toMatchObject({ verdict: 'pass', hash, events });
-    expect(told.title).toBe(opening.title);
+    narrated = decoded.scenario;
+    expect(runToVerdict(narrated)).toMatchObject({ verdict: 'pass', hash, events });
+    expect(narrated.title).toBe(opening.title);
   }
   const slides = (script: readonly Step[]) => script.filter(({ verb }) => verb === 'say').length;
-  expect(slides(told.script)).toBe(slides(opening.script) + 3);
+  expect(slides(narrated.script)).toBe(slides(opening.script) + 3);
 });

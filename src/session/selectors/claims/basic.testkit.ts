@@ -199,9 +199,9 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     [
       [
         '{me} now knows that {n} of {all}, a majority, accepted {value} at {ballot}',
-        (seen, said) =>
-          isMajority(seen, said) &&
-          seen.votersOf(seen.seq, said.ballot, said.value).length >= said.n,
+        (seen, stated) =>
+          isMajority(seen, stated) &&
+          seen.votersOf(seen.seq, stated.ballot, stated.value).length >= stated.n,
       ],
     ],
     [
@@ -254,9 +254,9 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
       ],
     ],
     [
-      ['promise of {ballot}', (seen, said) => isAnswer(seen, 'promise', said)],
-      ['acceptance at {ballot}', (seen, said) => isAnswer(seen, 'accepted', said)],
-      ['rejection of {ballot}', (seen, said) => isAnswer(seen, 'reject', said)],
+      ['promise of {ballot}', (seen, stated) => isAnswer(seen, 'promise', stated)],
+      ['acceptance at {ballot}', (seen, stated) => isAnswer(seen, 'accepted', stated)],
+      ['rejection of {ballot}', (seen, stated) => isAnswer(seen, 'reject', stated)],
     ],
     [
       [
@@ -321,7 +321,8 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
           hasDecided(seen, value) &&
           seen.toAll(
             'decided',
-            (told) => told.seq === seen.seq && isValueShownAs(told.value, value),
+            (sentMessage) =>
+              sentMessage.seq === seen.seq && isValueShownAs(sentMessage.value, value),
             servers,
           ),
       ],
@@ -335,8 +336,14 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
       ],
     ],
     [
-      ['{servers} has yet to answer.', (seen, said) => said.servers.length === 1 && awaits(seen)],
-      ['{servers} have yet to answer.', (seen, said) => said.servers.length > 1 && awaits(seen)],
+      [
+        '{servers} has yet to answer.',
+        (seen, stated) => stated.servers.length === 1 && awaits(seen),
+      ],
+      [
+        '{servers} have yet to answer.',
+        (seen, stated) => stated.servers.length > 1 && awaits(seen),
+      ],
       ['everyone does, and it need not tell again.', (seen) => !awaits(seen) && isKnownToAll(seen)],
     ],
   ],
@@ -510,10 +517,10 @@ function isHeldBack(seen: ObservedEvent, { held }: PlaceholderValues): boolean {
   );
 }
 
-function isHeldByVote(seen: ObservedEvent, said: PlaceholderValues): boolean {
+function isHeldByVote(seen: ObservedEvent, stated: PlaceholderValues): boolean {
   return (
-    seen.votersOf(seen.seq, said.held).includes(seen.node) &&
-    (isHeldBack(seen, said) || seen.received?.kind === 'prepare')
+    seen.votersOf(seen.seq, stated.held).includes(seen.node) &&
+    (isHeldBack(seen, stated) || seen.received?.kind === 'prepare')
   );
 }
 
@@ -532,11 +539,11 @@ function isHighestSeen({ was }: ObservedEvent, { seen }: PlaceholderValues): boo
   );
 }
 
-function isMajorityOfPromises(seen: ObservedEvent, said: PlaceholderValues): boolean {
+function isMajorityOfPromises(seen: ObservedEvent, stated: PlaceholderValues): boolean {
   const { ballot, promises } = seen.is.proposer.context;
   return (
-    isMajority(seen, said) &&
-    new Set(promises.map(({ from }) => from)).size === said.n &&
+    isMajority(seen, stated) &&
+    new Set(promises.map(({ from }) => from)).size === stated.n &&
     promises.every(({ from }) =>
       seen
         .factsAt()

@@ -78,7 +78,7 @@ const EDITION_3_CLUSTERS = [['clearing'], ['lease']].map((improvements) => ({
 }));
 
 /** The user action for this turn, or null if it has no target. */
-function actFor(snapshot: Snapshot, turn: RandomTurn<Verb>): UntimedClusterEvent | null {
+function getAction(snapshot: Snapshot, turn: RandomTurn<Verb>): UntimedClusterEvent | null {
   const { verb, pick, other } = turn;
   const { world, protocol } = snapshot;
   const up = world.nodes.filter(({ status }) => status === 'up').map(({ address }) => address);
@@ -110,7 +110,7 @@ function actFor(snapshot: Snapshot, turn: RandomTurn<Verb>): UntimedClusterEvent
 }
 
 function playRandomRuns(
-  judge: SentenceChecker,
+  checker: SentenceChecker,
   numRuns: number,
   actions: readonly Verb[],
   clusters: readonly object[],
@@ -125,10 +125,10 @@ function playRandomRuns(
         for (const turn of turns) {
           for (let i = 0; i < turn.rest; i++) {
             const event = run.next(snapshot);
-            if (event) snapshot = judge.step(run, snapshot, event);
+            if (event) snapshot = checker.step(run, snapshot, event);
           }
-          const act = actFor(snapshot, turn);
-          if (act) snapshot = judge.step(run, snapshot, atCurrentTime(snapshot.world, act));
+          const action = getAction(snapshot, turn);
+          if (action) snapshot = checker.step(run, snapshot, atCurrentTime(snapshot.world, action));
         }
       },
     ),
@@ -157,24 +157,24 @@ function lessons() {
 
 // Phrase coverage can only be checked together with the random runs, so the lessons are checked there again.
 test('every sentence in the lessons and the rare cases is true', () => {
-  const judge = new SentenceChecker();
+  const checker = new SentenceChecker();
   for (const scenario of [...lessons(), ...RARE_SCENARIOS])
-    for (const told of collectRuleSentences(scenario)) judge.judge(told);
-  expect(judge.falsehoods).toEqual([]);
-  expect(judge.sentences).toBeGreaterThan(1_000);
+    for (const ruleSentence of collectRuleSentences(scenario)) checker.judge(ruleSentence);
+  expect(checker.falsehoods).toEqual([]);
+  expect(checker.sentences).toBeGreaterThan(1_000);
 });
 
 test('every sentence is true, and every phrase was used', { tags: ['slow'] }, () => {
-  const judge = new SentenceChecker();
+  const checker = new SentenceChecker();
   for (const scenario of [...lessons(), ...RARE_SCENARIOS])
-    for (const told of collectRuleSentences(scenario)) judge.judge(told);
-  playRandomRuns(judge, 250, ACTIONS, CLUSTERS);
-  playRandomRuns(judge, 200, PMMC_ACTIONS, PMMC_CLUSTERS);
-  playRandomRuns(judge, 50, PMMC_ACTIONS, EDITION_3_CLUSTERS);
-  playRandomRuns(judge, 15, ACTIONS, [{ protocol: 'multi', edition: 3, preemption: 'pre-vote' }]);
-  expect(judge.falsehoods).toEqual([]);
-  expect(judge.unsaid).toEqual([]);
-  expect(judge.sentences).toBeGreaterThan(90_000);
+    for (const ruleSentence of collectRuleSentences(scenario)) checker.judge(ruleSentence);
+  playRandomRuns(checker, 250, ACTIONS, CLUSTERS);
+  playRandomRuns(checker, 200, PMMC_ACTIONS, PMMC_CLUSTERS);
+  playRandomRuns(checker, 50, PMMC_ACTIONS, EDITION_3_CLUSTERS);
+  playRandomRuns(checker, 15, ACTIONS, [{ protocol: 'multi', edition: 3, preemption: 'pre-vote' }]);
+  expect(checker.falsehoods).toEqual([]);
+  expect(checker.unsaid).toEqual([]);
+  expect(checker.sentences).toBeGreaterThan(90_000);
 });
 
 describe('a sentence that claims too much is caught:', () => {
@@ -200,19 +200,19 @@ describe('a sentence that claims too much is caught:', () => {
       'S1 ignores an old request for append(k, x): C1 was answered long ago.',
       'S1 has applied append(k, x) before: it repeats the answer and changes nothing.',
     ],
-  ])('%s', (_what, scenario, rule, says, tooMuch) => {
-    const told = collectRuleSentences(scenario)
-      .filter((said) => said.rule === rule)
+  ])('%s', (_what, scenario, rule, expectedSentence, tooMuch) => {
+    const ruleSentence = collectRuleSentences(scenario)
+      .filter((candidate) => candidate.rule === rule)
       .at(-1);
-    expect(told?.sentence).toBe(says);
-    const judge = new SentenceChecker();
-    judge.judge(told as RuleSentence);
-    expect(judge.falsehoods).toEqual([]);
-    judge.judge({
-      ...(told as RuleSentence),
+    expect(ruleSentence?.sentence).toBe(expectedSentence);
+    const checker = new SentenceChecker();
+    checker.judge(ruleSentence as RuleSentence);
+    expect(checker.falsehoods).toEqual([]);
+    checker.judge({
+      ...(ruleSentence as RuleSentence),
       sentence: tooMuch,
       inDslabs: translateVocabulary(tooMuch, 'dslabs'),
     });
-    expect(judge.falsehoods).toHaveLength(1);
+    expect(checker.falsehoods).toHaveLength(1);
   });
 });

@@ -153,7 +153,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
     [
       [
         '{me} has applied {value} before: it repeats the answer and changes nothing.',
-        (seen, said) => hasDone(seen, said) && repeatsTheAnswer(seen),
+        (seen, stated) => hasDone(seen, stated) && repeatsTheAnswer(seen),
       ],
       ['{me} ignores an old request for {value}: {from} was answered long ago.', ignoresOld],
     ],
@@ -184,8 +184,10 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
     [
       [
         '{me} skips instance {n}: {value} stood earlier in the log and counts once.',
-        (seen, said) =>
-          wasApplied(seen, said.n) && seen.isChosen(said.n, said.value) && stoodEarlier(seen, said),
+        (seen, stated) =>
+          wasApplied(seen, stated.n) &&
+          seen.isChosen(stated.n, stated.value) &&
+          stoodEarlier(seen, stated),
       ],
     ],
   ],
@@ -217,7 +219,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
     [
       [
         '{me} has applied {value} before: it repeats the answer and proposes nothing.',
-        (seen, said) => hasDone(seen, said) && repeatsTheAnswer(seen),
+        (seen, stated) => hasDone(seen, stated) && repeatsTheAnswer(seen),
       ],
       ['{me} ignores an old request for {value}: {from} was answered long ago.', ignoresOld],
     ],
@@ -227,8 +229,10 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
     [
       [
         '{me} passes over slot {n}: {value} stood earlier in the log and counts once.',
-        (seen, said) =>
-          wasApplied(seen, said.n) && seen.isChosen(said.n, said.value) && stoodEarlier(seen, said),
+        (seen, stated) =>
+          wasApplied(seen, stated.n) &&
+          seen.isChosen(stated.n, stated.value) &&
+          stoodEarlier(seen, stated),
       ],
     ],
   ],
@@ -296,12 +300,12 @@ const repeatsTheAnswer = (seen: ObservedEvent): boolean =>
   seen.sent('reply').length > 0 &&
   seen.outcome.posted.every(({ wire: envelope }) => envelope.message.kind === 'reply');
 
-function ignoresOld(seen: ObservedEvent, said: PlaceholderValues): boolean {
+function ignoresOld(seen: ObservedEvent, stated: PlaceholderValues): boolean {
   const { after, isSilent } = seen;
   const call = after.facts.calls.find(
-    ({ clerk, id }) => clerk === said.from && id === requested(seen)?.id,
+    ({ clerk, id }) => clerk === stated.from && id === requested(seen)?.id,
   );
-  return hasDone(seen, said) && isSilent && call?.returnedAt != null;
+  return hasDone(seen, stated) && isSilent && call?.returnedAt != null;
 }
 
 function stoodEarlier(seen: ObservedEvent, { n }: PlaceholderValues): boolean {

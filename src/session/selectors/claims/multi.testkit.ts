@@ -167,7 +167,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ['', ({ size }) => size === 1],
       [
         ': it asks everyone to follow {ballot}',
-        (seen, said) => seen.toAll('p1a', ({ ballot }) => isBallotNamed(ballot, said.ballot)),
+        (seen, stated) => seen.toAll('p1a', ({ ballot }) => isBallotNamed(ballot, stated.ballot)),
       ],
     ],
     [
@@ -354,7 +354,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       [
         '{n} of {all}, a majority, promised to follow it. ',
-        (seen, said) => isMajority(seen, said) && promisers(seen).length >= said.n,
+        (seen, stated) => isMajority(seen, stated) && promisers(seen).length >= stated.n,
       ],
     ],
     [
@@ -459,10 +459,10 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       [
         '{me} now knows that {n} of {all}, a majority, accepted {value} in slot {slot} at {ballot}: it is decided.',
-        (seen, said) =>
-          isMajority(seen, said) &&
-          seen.votersOf(said.slot, said.ballot, said.value).length >= said.n &&
-          isDecidedHere(seen, said.slot, said.value),
+        (seen, stated) =>
+          isMajority(seen, stated) &&
+          seen.votersOf(stated.slot, stated.ballot, stated.value).length >= stated.n &&
+          isDecidedHere(seen, stated.slot, stated.value),
       ],
     ],
   ],
@@ -775,10 +775,10 @@ function teaches(seen: ObservedEvent, first: number, last: number): boolean {
   return seen
     .sent('decision')
     .every(
-      (told) =>
-        told.first === first &&
-        told.values.length === last - first + 1 &&
-        told.values.every((value, i) => seen.hasChosen(first + i, value)),
+      (sentMessage) =>
+        sentMessage.first === first &&
+        sentMessage.values.length === last - first + 1 &&
+        sentMessage.values.every((value, i) => seen.hasChosen(first + i, value)),
     );
 }
 

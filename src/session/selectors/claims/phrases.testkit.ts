@@ -15,7 +15,7 @@ export type SentenceClaim = readonly (readonly ClaimPhrase[])[];
  */
 export type ClaimPhrase = readonly [
   words: string,
-  isSo: (seen: ObservedEvent, said: PlaceholderValues) => boolean,
+  isSo: (seen: ObservedEvent, stated: PlaceholderValues) => boolean,
 ];
 
 const BALLOT = { pattern: String.raw`\d+\.S\d+`, read: (text: string) => text };
@@ -80,7 +80,7 @@ export function matchPhrases(
   const phrases = claim.flatMap((part, p) =>
     part.filter((_, i) => groups[`p${p}_${i}`] !== undefined),
   );
-  return { phrases, said: saidIn(groups) };
+  return { phrases, said: parsePlaceholders(groups) };
 }
 
 const patterns = new Map<SentenceClaim, Map<string, RegExp>>();
@@ -98,40 +98,42 @@ function patternOf(claim: SentenceClaim, me: string, vocabulary: VocabularyName)
 const partPattern =
   (me: string, vocabulary: VocabularyName) => (part: readonly ClaimPhrase[], p: number) => {
     const patterns = part.map(
-      ([words], i) => `(?<p${p}_${i}>${phrasePattern(words, me, vocabulary, `_${p}_${i}`)})`,
+      ([template], i) => `(?<p${p}_${i}>${phrasePattern(template, me, vocabulary, `_${p}_${i}`)})`,
     );
     return `(?:${patterns.join('|')})`;
   };
 
 function phrasePattern(
-  words: string,
+  template: string,
   me: string,
   vocabulary: VocabularyName,
   suffix: string,
 ): string {
-  return words
+  return template
     .split(/(\{\w+\})/)
     .map((piece) => {
       if (!/^\{\w+\}$/.test(piece))
         return translateVocabulary(piece, vocabulary).replace(/[.()[\]*+?^$|\\]/g, String.raw`\$&`);
       const name = piece.slice(1, -1);
       if (name === 'me') return me;
-      if (!(name in HOLES)) throw new Error(`no hole is called ${piece}: ${words}`);
+      if (!(name in HOLES)) throw new Error(`no hole is called ${piece}: ${template}`);
       return `(?<${name}${suffix}>${HOLES[name as keyof typeof HOLES].pattern})`;
     })
     .join('');
 }
 
 /** A placeholder that appears twice must have the same value. */
-function saidIn(groups: Readonly<Record<string, string | undefined>>): PlaceholderValues {
-  const said: Record<string, unknown> = {};
+function parsePlaceholders(
+  groups: Readonly<Record<string, string | undefined>>,
+): PlaceholderValues {
+  const stated: Record<string, unknown> = {};
   for (const [group, text] of Object.entries(groups)) {
     const name = group.split('_')[0] as keyof typeof HOLES;
     if (text === undefined || !(name in HOLES)) continue;
     const read = HOLES[name].read(text);
-    if (name in said && said[name] !== read)
-      throw new Error(`{${name}} is ${said[name]} and ${read}`);
-    said[name] = read;
+    if (name in stated && stated[name] !== read)
+      throw new Error(`{${name}} is ${stated[name]} and ${read}`);
+    stated[name] = read;
   }
-  return said as PlaceholderValues;
+  return stated as PlaceholderValues;
 }

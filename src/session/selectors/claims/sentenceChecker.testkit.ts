@@ -52,7 +52,8 @@ export class SentenceChecker {
   /** Applies an event and checks its description. */
   step(run: Run, before: Snapshot, event: ClusterEvent): Snapshot {
     const { state, record } = run.step(before, event);
-    for (const told of toldOf(event, record, before, state)) this.judge(told);
+    for (const ruleSentence of getRuleSentences(event, record, before, state))
+      this.judge(ruleSentence);
     return state;
   }
 
@@ -64,9 +65,9 @@ export class SentenceChecker {
     if (!isDeepStrictEqual(matchPhrases(RULE_CLAIMS[rule], inDslabs, seen.me, 'dslabs'), heard))
       this.wrong.set(`${rule} claims something else in the words of DSLabs`, inDslabs);
     for (const phrase of heard?.phrases ?? []) {
-      const [words, isSo] = phrase;
+      const [template, isSo] = phrase;
       this.said.add(phrase);
-      if (heard && !isSo(seen, heard.said)) this.wrong.set(`${rule} “${words}”`, sentence);
+      if (heard && !isSo(seen, heard.said)) this.wrong.set(`${rule} “${template}”`, sentence);
     }
   }
 }
@@ -79,7 +80,7 @@ export interface RuleSentence {
   readonly seen: ObservedEvent;
 }
 
-function toldOf(
+function getRuleSentences(
   event: ClusterEvent,
   outcome: ClusterOutcome,
   before: Snapshot,
@@ -109,7 +110,7 @@ export function collectRuleSentences(scenario: Scenario): readonly RuleSentence[
     event = run.next(snapshot)
   ) {
     const { state, record } = run.step(snapshot, event);
-    lesson.push(...toldOf(event, record, snapshot, state));
+    lesson.push(...getRuleSentences(event, record, snapshot, state));
     snapshot = state;
   }
   if (snapshot.cue.failure) throw new Error(`${scenario.title}: ${snapshot.cue.failure.message}`);

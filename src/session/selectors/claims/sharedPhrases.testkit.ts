@@ -7,10 +7,13 @@ import type { ClaimPhrase, PlaceholderValues } from './phrases.testkit';
 /** Matches "its own" or "S4’s", and checks that this server did it. */
 export const senderPhrases = (
   what: string,
-  didIt: (seen: ObservedEvent, who: Address, said: PlaceholderValues) => boolean,
+  didIt: (seen: ObservedEvent, who: Address, stated: PlaceholderValues) => boolean,
 ): readonly ClaimPhrase[] => [
-  [`its own ${what}`, (seen, said) => didIt(seen, seen.node, said)],
-  [`{from}’s ${what}`, (seen, said) => said.from !== seen.node && didIt(seen, said.from, said)],
+  [`its own ${what}`, (seen, stated) => didIt(seen, seen.node, stated)],
+  [
+    `{from}’s ${what}`,
+    (seen, stated) => stated.from !== seen.node && didIt(seen, stated.from, stated),
+  ],
 ];
 
 /**

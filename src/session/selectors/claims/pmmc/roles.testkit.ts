@@ -33,10 +33,10 @@ export const getServerBefore = (seen: ObservedEvent) => serverIn(seen.before, se
 type Fields = Readonly<Record<string, string | number | boolean>>;
 
 function carries(message: ClusterMessage, fields: Fields): boolean {
-  return Object.entries(fields).every(([key, said]) => {
+  return Object.entries(fields).every(([key, stated]) => {
     const held = (message as unknown as Record<string, never>)[key] ?? null;
-    if (key === 'value') return isValueShownAs(held, String(said));
-    return key === 'ballot' || key === 'promised' ? formatBallot(held) === said : held === said;
+    if (key === 'value') return isValueShownAs(held, String(stated));
+    return key === 'ballot' || key === 'promised' ? formatBallot(held) === stated : held === stated;
   });
 }
 

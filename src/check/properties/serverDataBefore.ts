@@ -6,7 +6,10 @@ import type { Address } from '../../sim/address';
  * A server's data before a step, in memory or on disk. A disk that the step's restart discards does
  * not count.
  */
-export function keptBefore({ before, event }: ObservedStep, server: Address): ServerData | null {
+export function getServerDataBefore(
+  { before, event }: ObservedStep,
+  server: Address,
+): ServerData | null {
   return event.type === 'restart' && event.storage === 'lost'
     ? null
     : getServerDataAt(before, server);

@@ -23,28 +23,28 @@ const LESSONS: readonly (readonly [id: string, about: RegExp, beat: number, last
 for (const [id, about, asked, last] of LESSONS) {
   test(`${id} is presented with a clicker`, async ({ page }) => {
     await page.goto(`./#view=stage&scenario=multi/${id}`);
-    const dots = page.getByRole('button', { name: /^Beat \d+$/ });
+    const dots = page.getByRole('button', { name: /^Slide \d+$/ });
     await expect(dots.first()).toBeVisible();
     const slides = await dots.count();
     const press = async (keys: string, slide: number) => {
       for (const key of keys.split(' ')) await page.keyboard.press(key);
-      await expect(page.getByRole('list', { name: `Beat ${slide} of ${slides}` })).toBeVisible();
+      await expect(page.getByRole('list', { name: `Slide ${slide} of ${slides}` })).toBeVisible();
       return seen(page);
     };
 
-    const told = [await seen(page)];
-    for (let slide = 2; slide <= slides; slide++) told.push(await press('PageDown', slide));
-    expect(told.at(-1)).toMatch(last);
-    expect(new Set(told).size).toBe(slides);
+    const screens = [await seen(page)];
+    for (let slide = 2; slide <= slides; slide++) screens.push(await press('PageDown', slide));
+    expect(screens.at(-1)).toMatch(last);
+    expect(new Set(screens).size).toBe(slides);
     for (let slide = slides - 1; slide >= 1; slide--)
-      expect(await press('PageUp', slide)).toBe(told[slide - 1]);
+      expect(await press('PageUp', slide)).toBe(screens[slide - 1]);
 
     // The key that ends the blank screen does nothing else.
-    expect(await press('b PageDown', 1)).toBe(told[0]);
+    expect(await press('b PageDown', 1)).toBe(screens[0]);
     const fifth = Math.min(5, slides);
-    expect(await press(`${fifth} Enter`, fifth)).toBe(told[fifth - 1]);
+    expect(await press(`${fifth} Enter`, fifth)).toBe(screens[fifth - 1]);
 
-    expect(await press(`${asked} Enter`, asked)).toBe(told[asked - 1]);
+    expect(await press(`${asked} Enter`, asked)).toBe(screens[asked - 1]);
     await page.getByRole('button', { name: about }).first().click();
     const caption = page.getByRole('status').first();
     await expect(caption).toContainText(/^What if .* (is lost|crashes)\?/);
@@ -53,7 +53,7 @@ for (const [id, about, asked, last] of LESSONS) {
     await expect.poll(() => seen(page)).not.toBe(first);
     await page.keyboard.press('PageUp');
     await expect.poll(() => seen(page)).toBe(first);
-    expect(await press('PageUp', asked)).toBe(told[asked - 1]);
+    expect(await press('PageUp', asked)).toBe(screens[asked - 1]);
   });
 }
 

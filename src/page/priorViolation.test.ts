@@ -10,22 +10,24 @@ import { createTestSession } from '../session/session.testkit';
 function atEndOf(id) {
   const { scenario } = decodeScenario(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
   const { session } = createTestSession(scenario);
-  const hand = createFakeExplorer();
-  const exploring = createExploreController(session, hand.explorer, { hasLesson: () => false });
+  const fakeExplorer = createFakeExplorer();
+  const exploring = createExploreController(session, fakeExplorer.explorer, {
+    hasLesson: () => false,
+  });
   session.playback.goToEnd();
   const verdict = () => {
     const { finding, question } = exploring.store.getState();
     return summarizeSearchResult(finding, question);
   };
-  return { session, hand, exploring, verdict };
+  return { session, hand: fakeExplorer, exploring, verdict };
 }
 
 test.each(['bugs/same-ballots', 'bugs/accept-keeps-np'])(
   '%s is already broken at its end; the offered search finds the violation',
   async (id) => {
-    const { session, hand, exploring, verdict } = atEndOf(id);
+    const { session, hand: fakeExplorer, exploring, verdict } = atEndOf(id);
     exploring.explore();
-    expect(hand.asked).toHaveLength(0);
+    expect(fakeExplorer.asked).toHaveLength(0);
     expect(verdict()).toMatchObject({
       tone: 'bad',
       headline: expect.stringMatching(/^Safety is already broken/),
@@ -35,17 +37,17 @@ test.each(['bugs/same-ballots', 'bugs/accept-keeps-np'])(
     // The offer does not depend on where the cursor is by then.
     session.playback.seek(0);
     await exploring.searchAlternative();
-    const { request, listener } = hand.latest();
+    const { request, listener } = fakeExplorer.latest();
     listener.found(runExploration(request));
     expect(verdict().headline).toMatch(/^Broken in \d+ steps?\./);
   },
 );
 
 test('two values that are already chosen are not reported as unreachable', () => {
-  const { hand, exploring, verdict } = atEndOf('bugs/same-ballots');
+  const { hand: fakeExplorer, exploring, verdict } = atEndOf('bugs/same-ballots');
   const { goal } = exploring.store.getState().choices;
   exploring.choose({ aim: 'goal', goal: { ...goal, kind: 'differ' } });
   exploring.explore();
-  expect(hand.asked).toHaveLength(0);
+  expect(fakeExplorer.asked).toHaveLength(0);
   expect(verdict().detail).toContain('SD-agreement');
 });

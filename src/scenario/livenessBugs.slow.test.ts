@@ -26,7 +26,7 @@ const VERBS = [
   ...repeatVerb(2, 'crash' as const),
   ...repeatVerb(3, 'restart' as const),
 ];
-type Hand = RandomTurn<(typeof VERBS)[number]>;
+type Turn = RandomTurn<(typeof VERBS)[number]>;
 
 const RUNS = 40;
 
@@ -38,7 +38,7 @@ const plan = fc.record({
 });
 
 /** The user action for this turn, or null if it has no target. */
-function actFor(snapshot: Snapshot, turn: Hand): UntimedClusterEvent | null {
+function getAction(snapshot: Snapshot, turn: Turn): UntimedClusterEvent | null {
   const { verb, pick, other } = turn;
   const { world } = snapshot;
   if (verb === 'hurry') return fireTimerAction(world, () => true, pick);
@@ -48,7 +48,7 @@ function actFor(snapshot: Snapshot, turn: Hand): UntimedClusterEvent | null {
     : callOfLibrary(world, turn);
 }
 
-function callOfLibrary({ nodes }: ClusterWorld, { pick, other }: Hand): UntimedClusterEvent | null {
+function callOfLibrary({ nodes }: ClusterWorld, { pick, other }: Turn): UntimedClusterEvent | null {
   const up = nodes.filter(({ status }) => status === 'up');
   const node = pickItem(up, pick);
   if (!node) return null;
@@ -73,8 +73,8 @@ function inRuns(cluster: object): number {
           const event = run.next(snapshot);
           if (event) step(event);
         }
-        const act = actFor(snapshot, turn);
-        if (act) step(atCurrentTime(snapshot.world, act));
+        const action = getAction(snapshot, turn);
+        if (action) step(atCurrentTime(snapshot.world, action));
       }
       expect(snapshot.violations.map(({ property }) => property)).toEqual([]);
     }),

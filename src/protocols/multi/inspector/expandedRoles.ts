@@ -1,11 +1,11 @@
 import { getAt } from '../../../lib/intMap';
 import type { Ballot } from '../../../paxos/ballot';
+import type { ExpandedRoles } from '../../../paxos/expandedRoles';
 import { getSlotEntries } from '../../../paxos/slotLists';
-import type { UnfoldedRoles } from '../../../paxos/unfoldedRoles';
 import type { MultiServer } from '..';
 
 /** Shows the counted promises as a scout, and the votes of each open slot as a commander. */
-export function unfoldRoles(server: MultiServer, focus: number): UnfoldedRoles {
+export function getExpandedRoles(server: MultiServer, focus: number): ExpandedRoles {
   const { leader, learner, acceptor, servers } = server;
   const { ballot, proposals, reports } = leader.context;
   const { decided, cleared, executed } = learner.context;

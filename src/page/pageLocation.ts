@@ -8,7 +8,7 @@ import type { LayoutStore, PageLayout } from './layout';
 import type { ImportedContent } from './pageSession';
 
 /** The stores that determine the page's content. */
-export interface PlaceHolder {
+export interface PageStores {
   readonly session: Session;
   readonly layout: LayoutStore;
   readonly order: PlaylistStore;
@@ -17,7 +17,7 @@ export interface PlaceHolder {
 }
 
 /** The page state that Back and Forward restore. It holds the run's actions, not its snapshots. */
-export interface Place
+export interface PageLocation
   extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'> {
   readonly course: RunPath;
   readonly layout: Pick<PageLayout, 'view' | 'columns' | 'full'>;
@@ -26,7 +26,13 @@ export interface Place
   readonly draftId: string | null;
 }
 
-export function capturePlace({ session, layout, order, imported, drafts }: PlaceHolder): Place {
+export function captureLocation({
+  session,
+  layout,
+  order,
+  imported,
+  drafts,
+}: PageStores): PageLocation {
   const { scenario, scenarioId, eventIndex, selection, lesson } = session.store.getState();
   const { view, columns, full } = layout.getState();
   return {
@@ -43,20 +49,20 @@ export function capturePlace({ session, layout, order, imported, drafts }: Place
   };
 }
 
-export async function restorePlace(page: PlaceHolder, place: Place): Promise<void> {
+export async function restoreLocation(page: PageStores, pageLocation: PageLocation): Promise<void> {
   const { session, layout, order, imported, drafts } = page;
-  const { scenario, scenarioId, course, eventIndex, selection, lesson } = place;
-  imported.setState(place.imported, true);
-  layout.setState({ view: place.layout.view, libraryMode: null });
+  const { scenario, scenarioId, course, eventIndex, selection, lesson } = pageLocation;
+  imported.setState(pageLocation.imported, true);
+  layout.setState({ view: pageLocation.layout.view, libraryMode: null });
   await session.openRunPath(scenario, scenarioId, course, eventIndex, selection);
   if (session.store.getState().scenario !== scenario) return;
-  await showLatestDraft(drafts, place.draftId, eventIndex);
+  await showLatestDraft(drafts, pageLocation.draftId, eventIndex);
   // Several slides can share one event.
   const now = session.store.getState().lesson;
   const isAtSlide = lesson.isAtSlideStart && now.isAtSlideStart && now.leftAtSlide === null;
   if (isAtSlide && now.slide !== lesson.slide) session.lesson.goToSlide(lesson.slide);
-  order.setState(place.order, true);
-  layout.setState(place.layout);
+  order.setState(pageLocation.order, true);
+  layout.setState(pageLocation.layout);
 }
 
 /** Opens the stored draft if the run on the screen is an older version of it. */

@@ -5,17 +5,17 @@ import { getActiveLeaders } from './selectors/leaderView';
 import type { Session } from './session';
 import type { SessionState } from './state';
 
-export const canUnfoldRoles = ({ protocol }: Pick<Snapshot, 'protocol'>): boolean =>
+export const canExpandRoles = ({ protocol }: Pick<Snapshot, 'protocol'>): boolean =>
   getInspector(protocol).unfolding !== undefined;
 
 /** The server shown as separate roles; null if there is none or it does not exist in this run. */
-export function getUnfoldedServer({ snapshot, unfolded }: SessionState): Address | null {
+export function getExpandedServer({ snapshot, unfolded }: SessionState): Address | null {
   const isThere = unfolded !== null && unfolded <= snapshot.world.nodes.length;
-  return isThere && canUnfoldRoles(snapshot) ? unfolded : null;
+  return isThere && canExpandRoles(snapshot) ? unfolded : null;
 }
 
-export function toggleUnfoldedServer({ store, unfold }: Session, server: Address): void {
-  unfold(getUnfoldedServer(store.getState()) === server ? null : server);
+export function toggleExpandedServer({ store, unfold }: Session, server: Address): void {
+  unfold(getExpandedServer(store.getState()) === server ? null : server);
 }
 
 /** The selected server, otherwise a leader, otherwise the first. */

@@ -6,7 +6,7 @@ import type { SearchStart } from './searchStarts';
  * Runs a small search from each start and reports the first informative one, or null.
  * @param isWanted if it returns false, `onResult` is not called
  */
-export function findInformativeStart(
+export function probeSearchStarts(
   explorer: Explorer,
   request: ExploreRequest,
   starts: readonly SearchStart[],

@@ -4,7 +4,7 @@ import type { StoredDraft } from '../draftStorage';
 import { createExportFileName } from '../sessionExport';
 
 /** Saves a draft as a scenario file. */
-export function DownloadDraft({ draft: { title, text } }: { readonly draft: StoredDraft }) {
+export function DownloadDraftButton({ draft: { title, text } }: { readonly draft: StoredDraft }) {
   return (
     <button
       type="button"

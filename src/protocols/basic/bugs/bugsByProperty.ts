@@ -1,5 +1,5 @@
 /** By property id, the bugs that violate it, the most common mistakes first. */
-export const BASIC_LIKELY_BUGS: Readonly<Record<string, readonly string[]>> = {
+export const BASIC_BUGS_BY_PROPERTY: Readonly<Record<string, readonly string[]>> = {
   'SD-promise-monotone': ['amnesia-np'],
   'SD-accept-guard': ['no-promise-check', 'accept-keeps-np', 'amnesia-np'],
   'SD-no-invention': ['one-register', 'amnesia-vote'],

@@ -2,18 +2,18 @@ import { isJsonEqual } from '../lib/json';
 import { getProtocol } from '../protocols/registry';
 import type { ClusterSettings } from '../scenario/format';
 import type { PageLayout, PageView } from './layout';
-import { optionsIn, parseUrlOptions, type UrlOptions } from './urlHash';
+import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
 
 /** Whether a link names content to open, rather than only display options. */
-export const namesContent = ({ scenario, run, order, draft }: UrlOptions): boolean =>
+export const hasContentOption = ({ scenario, run, order, draft }: UrlOptions): boolean =>
   [scenario, run, order, draft].some((option) => option !== null);
 
 /** Whether a link opens a new sandbox run. */
 export const opensNewSandbox = (link: UrlOptions): boolean =>
-  link.view === 'sandbox' && !namesContent(link);
+  link.view === 'sandbox' && !hasContentOption(link);
 
 /** The options that open a built-in scenario with this cluster. `original` is its cluster as shipped, if known. */
-export function scenarioOptions(
+export function getScenarioUrlOptions(
   id: string,
   cluster: ClusterSettings,
   original?: ClusterSettings,
@@ -28,7 +28,7 @@ export function scenarioOptions(
 }
 
 /** The URL's display options that are still in effect. */
-export function displayOptions(hash: string, layout: PageLayout, theme: string): string[] {
+export function getDisplayUrlOptions(hash: string, layout: PageLayout, theme: string): string[] {
   const link = parseUrlOptions(hash);
   const inEffect = new Map([
     ['paused', true],
@@ -36,17 +36,17 @@ export function displayOptions(hash: string, layout: PageLayout, theme: string):
     ['full', link.full === layout.full],
     ['regions', isJsonEqual(link.regions, layout.columns)],
   ]);
-  return optionsIn(hash).filter((option) => inEffect.get(nameOf(option)));
+  return splitHashOptions(hash).filter((option) => inEffect.get(nameOf(option)));
 }
 
 /** The same URL hash with another view. */
-export const withView = (hash: string, view: PageView): string =>
-  hashOf(
+export const setHashView = (hash: string, view: PageView): string =>
+  createHash(
     view,
-    optionsIn(hash).filter((option) => nameOf(option) !== 'view'),
+    splitHashOptions(hash).filter((option) => nameOf(option) !== 'view'),
   );
 
-export const hashOf = (view: PageView, options: readonly string[]): string =>
+export const createHash = (view: PageView, options: readonly string[]): string =>
   `#${[`view=${view}`, ...options].join('&')}`;
 
 const nameOf = (option: string): string => option.replace(/=.*/, '');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { say } from '../paxos/phrase';
+import { phrase } from '../paxos/phrase';
 import { scenario } from '../scenario/cluster.testkit';
 import { createTestSession } from './session.testkit';
 
@@ -7,35 +7,35 @@ const START = { start: { peer: 'S1', seq: 0, value: 'decided' } };
 
 test('changing the vocabulary rewords existing text but not values', () => {
   const { session, state } = createTestSession(scenario([START, { run: 100 }]));
-  const told = () => state().narration?.headline;
-  while (!told()?.includes('decides so')) session.playback.step();
+  const getHeadline = () => state().narration?.headline;
+  while (!getHeadline()?.includes('decides so')) session.playback.step();
   const at = state().eventIndex;
   session.playback.step();
   session.playback.seek(at);
   session.actions.perform(
     { type: 'crash', node: 3 },
-    say`Killed S3, which has not decided ${'decided'}.`,
+    phrase`Killed S3, which has not decided ${'decided'}.`,
   );
-  const said = () => {
+  const getTexts = () => {
     const { toast, branches } = state();
     return [toast?.text, branches[1]?.by, session.record.narrationAt(at)?.headline];
   };
-  const inPapers = said();
+  const inPapers = getTexts();
   expect(inPapers[0]).toBe('Killed S3, which has not decided decided.');
 
   session.updatePreferences({ words: 'dslabs' });
   const killed = 'Killed S3, which has not chosen decided.';
-  expect(said()).toEqual([
+  expect(getTexts()).toEqual([
     killed,
     killed,
     'S1 now knows that 2 of 3, a majority, accepted decided at 1.S1: it takes it for chosen and tells everyone.',
   ]);
   session.playback.seek(at);
-  expect(told()).toBe(said()[2]);
+  expect(getHeadline()).toBe(getTexts()[2]);
 
   session.updatePreferences({ words: 'papers' });
-  expect(told()).toBe(inPapers[2]);
-  expect(said()).toEqual(inPapers);
+  expect(getHeadline()).toBe(inPapers[2]);
+  expect(getTexts()).toEqual(inPapers);
 });
 
 test('a search matches the text as displayed', () => {

@@ -8,17 +8,17 @@ import type { Vote } from './vote';
  * Multi-Paxos uses it too, so that one diagram serves both: there, the promises that a leader counts
  * are shown as a scout, and the votes for one slot as a commander.
  */
-export interface UnfoldedRoles {
-  readonly replica: UnfoldedReplica | null;
+export interface ExpandedRoles {
+  readonly replica: ExpandedReplica | null;
   readonly scouts: readonly QuorumProgress[];
   readonly commanders: readonly (QuorumProgress & {
     readonly slot: number;
     readonly value: Value;
   })[];
-  readonly acceptor: UnfoldedAcceptor | null;
+  readonly acceptor: ExpandedAcceptor | null;
 }
 
-export interface UnfoldedReplica {
+export interface ExpandedReplica {
   /** The last slot applied in order; 0 for none. */
   readonly applied: number;
   /** The slots in which it may propose; null if the leader assigns slots. */
@@ -34,7 +34,7 @@ export interface QuorumProgress {
   readonly agreed: readonly Address[];
 }
 
-export interface UnfoldedAcceptor {
+export interface ExpandedAcceptor {
   readonly promised: Ballot | null;
   /** For the focused slot. */
   readonly vote: Vote | null;

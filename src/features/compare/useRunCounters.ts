@@ -3,7 +3,7 @@ import { useSession } from '../../page/hooks/useSession';
 import { createCounterReader, type RunCounters } from '../../session/selectors/counters';
 
 /** The run's costs up to the cursor. */
-export function useCounters(): RunCounters {
+export function useRunCounters(): RunCounters {
   const [counting] = useState(createCounterReader);
   const trace = useSession((state) => state.trace);
   const facts = useSession(({ snapshot }) => snapshot.facts);

@@ -33,9 +33,9 @@ const VERBS = [
   ...repeatVerb(6, 'call' as const),
   ...COMMON_USER_VERBS,
 ];
-type Hand = RandomTurn<(typeof VERBS)[number]>;
+type Turn = RandomTurn<(typeof VERBS)[number]>;
 
-const planOf = (wrong: readonly string[]) =>
+const planOf = (bugs: readonly string[]) =>
   fc.record({
     peers: fc.constantFrom(1, 2, 3, 3, 3, 4, 5),
     seed: fc.nat(),
@@ -43,18 +43,18 @@ const planOf = (wrong: readonly string[]) =>
     storage: fc.constantFrom('durable', 'durable', 'volatile'),
     broken: fc.oneof(
       fc.constant([]),
-      fc.constantFrom(...wrong).map((rule) => [rule]),
+      fc.constantFrom(...bugs).map((rule) => [rule]),
     ),
     turns: fc.array(arbitraryTurn(VERBS, 12), { minLength: 8, maxLength: 30 }),
   });
 
 const idsOf = (all: readonly { readonly id: string }[]) => all.map(({ id }) => id);
-const WRONG = {
+const BUG_IDS = {
   basic: idsOf([...BASIC_BUGS, ...BASIC_KV_BUGS]),
   multi: idsOf([...MULTI_BUGS, ...MULTI_KV_BUGS]),
 };
 
-function actFor(snapshot: Snapshot, turn: Hand): UntimedClusterEvent | null {
+function getAction(snapshot: Snapshot, turn: Turn): UntimedClusterEvent | null {
   const { verb, pick, other } = turn;
   const { world, protocol } = snapshot;
   const up = pickItem(
@@ -75,7 +75,7 @@ function actFor(snapshot: Snapshot, turn: Hand): UntimedClusterEvent | null {
 
 type See = (step: ObservedStep, before: Snapshot, after: Snapshot) => void;
 
-function play(cluster: object, turns: readonly Hand[], see: See): Snapshot {
+function play(cluster: object, turns: readonly Turn[], see: See): Snapshot {
   const run = createRun(scenario([], cluster));
   let snapshot = run.initial;
   const happen = (event: ObservedStep['event']) => {
@@ -88,8 +88,8 @@ function play(cluster: object, turns: readonly Hand[], see: See): Snapshot {
       const event = run.next(snapshot);
       if (event) happen(event);
     }
-    const act = actFor(snapshot, turn);
-    if (act) happen(atCurrentTime(snapshot.world, act));
+    const action = getAction(snapshot, turn);
+    if (action) happen(atCurrentTime(snapshot.world, action));
   }
   return snapshot;
 }
@@ -107,7 +107,7 @@ const CLUSTERS = [
 function inRuns(protocol: 'basic' | 'multi', clerks: number, see: See) {
   let [steps, broken] = [0, 0];
   fc.assert(
-    fc.property(planOf(WRONG[protocol]), ({ turns, ...cluster }) => {
+    fc.property(planOf(BUG_IDS[protocol]), ({ turns, ...cluster }) => {
       const end = play({ ...cluster, protocol, clerks }, turns, see);
       steps += end.judged.steps;
       broken += end.violations.length;
@@ -118,7 +118,10 @@ function inRuns(protocol: 'basic' | 'multi', clerks: number, see: See) {
 }
 
 /** The properties that apply to a step of this node. */
-function judges({ outcome: { node }, after }: ObservedStep): readonly SafetyProperty[] {
+function getApplicableProperties({
+  outcome: { node },
+  after,
+}: ObservedStep): readonly SafetyProperty[] {
   if (node === null) return [];
   if (node > 100) return KEY_VALUE_PROPERTIES.filter(({ of }) => of === 'clerk');
   const state = getServerState(after, node);
@@ -127,7 +130,11 @@ function judges({ outcome: { node }, after }: ObservedStep): readonly SafetyProp
 }
 
 /** "SD-agreement broken" or "SD-future holds" for each property that the step tests. */
-function verdicts(step: ObservedStep, facts: GhostFacts, which = judges(step)): string[] {
+function verdicts(
+  step: ObservedStep,
+  facts: GhostFacts,
+  which = getApplicableProperties(step),
+): string[] {
   return which
     .filter((property) => property.concerns(step, facts))
     .map(({ id, check }) => `${id} ${check(step, facts) ? 'broken' : 'holds'}`);
@@ -152,7 +159,7 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
 
   test('a single-node property reads no other node, no message in flight and no time', () => {
     const { steps } = inRuns(protocol, clerks, (step, before, after) => {
-      const own = judges(step);
+      const own = getApplicableProperties(step);
       const alone = { ...step, before: onlyOf(step, 'before'), after: onlyOf(step, 'after') };
       const mine = own.filter(({ scope }) => scope === 'server');
       const { facts } = after;
@@ -168,7 +175,7 @@ describe.each(CLUSTERS)('%s with %i clerks:', (protocol, clerks) => {
   test('a step violates no property that it does not test', () => {
     const { broken } = inRuns(protocol, clerks, (step, _before, { facts, violations }) => {
       const known = violations.map(({ property }) => property);
-      for (const { id, concerns, check } of judges(step))
+      for (const { id, concerns, check } of getApplicableProperties(step))
         if (!known.includes(id) && !concerns(step, facts)) expect(check(step, facts)).toBeNull();
     });
     expect(broken).toBeGreaterThan(0);

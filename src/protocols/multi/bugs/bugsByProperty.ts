@@ -1,5 +1,5 @@
 /** By property id, the bugs that violate it, the most common mistakes first. */
-export const MULTI_LIKELY_BUGS: Readonly<Record<string, readonly string[]>> = {
+export const MULTI_BUGS_BY_PROPERTY: Readonly<Record<string, readonly string[]>> = {
   'SD-promise-monotone': ['amnesia-np'],
   'SD-accept-guard': ['lower-ballot-accepted', 'same-ballots'],
   'SD-no-invention': ['new-ballot-wipes-votes', 'amnesia-vote'],

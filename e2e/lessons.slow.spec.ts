@@ -18,20 +18,20 @@ for (const [id, slides, last] of LESSONS) {
     const lesson = new Lesson(page);
     await lesson.scope.openPaused(id);
     await expect(lesson.place).toContainText(`Slide 1 of ${slides}`);
-    const forth = [await lesson.seen()];
+    const forwards = [await lesson.seen()];
     for (let slide = 2; slide <= slides; slide++) {
       await lesson.press('PageDown', slide, slides);
-      forth.push(await lesson.seen());
+      forwards.push(await lesson.seen());
     }
-    expect(forth.at(-1)?.said).toMatch(last);
-    expect(new Set(forth.map(({ said }) => said)).size).toBe(slides);
+    expect(forwards.at(-1)?.said).toMatch(last);
+    expect(new Set(forwards.map(({ said }) => said)).size).toBe(slides);
     for (let slide = slides - 1; slide >= 1; slide--) {
       await lesson.press('PageUp', slide, slides);
       const { said, picture } = await lesson.seen();
-      expect(said).toBe(forth[slide - 1]?.said);
+      expect(said).toBe(forwards[slide - 1]?.said);
       expect(
-        describeFirstDifference(picture, forth[slide - 1]?.picture ?? ''),
-        `beat ${slide}`,
+        describeFirstDifference(picture, forwards[slide - 1]?.picture ?? ''),
+        `slide ${slide}`,
       ).toBe('');
     }
   });

@@ -5,7 +5,7 @@ import { expect, test } from './test';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const slide = (page: Page, n: number, of: number) =>
-  page.getByRole('list', { name: `Beat ${n} of ${of}` });
+  page.getByRole('list', { name: `Slide ${n} of ${of}` });
 
 test('the address follows the lesson; Back, Forward and reload keep the slide', async ({
   page,

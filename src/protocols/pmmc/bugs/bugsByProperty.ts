@@ -1,5 +1,5 @@
 /** By property id, the bugs that violate it, the most common mistakes first. */
-export const PMMC_LIKELY_BUGS: Readonly<Record<string, readonly string[]>> = {
+export const PMMC_BUGS_BY_PROPERTY: Readonly<Record<string, readonly string[]>> = {
   'SD-accept-guard': ['stores-every-pvalue'],
   'SD-quorum-distinct': ['scout-needs-one'],
   'SD-P2c': ['wish-beats-accepted'],

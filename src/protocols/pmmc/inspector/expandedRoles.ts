@@ -1,9 +1,9 @@
 import { forEachEntry, getAt } from '../../../lib/intMap';
-import type { QuorumProgress, UnfoldedRoles } from '../../../paxos/unfoldedRoles';
+import type { ExpandedRoles, QuorumProgress } from '../../../paxos/expandedRoles';
 import type { PmmcServer } from '..';
 import type { AcceptorState } from '../acceptor';
 
-export function unfoldRoles(server: PmmcServer, slot: number): UnfoldedRoles {
+export function getExpandedRoles(server: PmmcServer, slot: number): ExpandedRoles {
   const { replica, scouts, commanders, acceptor } = server;
   return {
     replica: replica && {
