@@ -74,8 +74,6 @@ export function measureLateEventCost(protocol: ProtocolName, hasManyKeys = false
       what: `${protocol}, ${CALLS} calls${hasManyKeys ? ' on many keys' : ''}, late ÷ early`,
       reached: late.ms / early.ms,
       unit: '×',
-      target: 1.3,
-      atMost: true,
     },
     { what: '  early', ...perEvent(early) },
     { what: '  late', ...perEvent(late) },

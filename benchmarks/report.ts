@@ -2,8 +2,6 @@ export interface Measurement {
   readonly what: string;
   readonly reached: number;
   readonly unit: string;
-  readonly target?: number;
-  readonly atMost?: true;
 }
 
 /**
@@ -12,12 +10,10 @@ export interface Measurement {
  * which is comparable across machines.
  */
 export function printReport(lines: readonly Measurement[], job?: number): void {
-  const heads = ['', 'now', 'to reach', '', ...(job === undefined ? [] : ['in fixed jobs'])];
-  const rows = lines.map(({ what, reached, unit, target, atMost }) => [
+  const heads = ['', 'result', ...(job === undefined ? [] : ['in calibration jobs'])];
+  const rows = lines.map(({ what, reached, unit }) => [
     what,
     `${show(reached)} ${unit}`,
-    target === undefined ? '' : `${atMost ? '≤' : '≥'} ${show(target)}`,
-    verdict(reached, target, atMost),
     ...(job === undefined ? [] : [inJobs(reached, unit, job)]),
   ]);
   printTable(heads, rows);
@@ -40,11 +36,6 @@ export function printTable(heads: readonly string[], rows: readonly (readonly st
 function inJobs(reached: number, unit: string, job: number): string {
   if (unit === 'ms') return show(reached / job);
   return unit === 'a second' ? `${show((reached * job) / 1000)} a job` : '';
-}
-
-function verdict(reached: number, target: number | undefined, atMost = false): string {
-  if (target === undefined) return '';
-  return (atMost ? reached <= target : reached >= target) ? 'reached' : 'missed';
 }
 
 export function show(n: number): string {

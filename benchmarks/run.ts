@@ -28,34 +28,23 @@ async function repeat<T>(visit: () => Promise<T>): Promise<readonly T[]> {
   return found;
 }
 
-async function stepping(
-  what: string,
-  target: number,
-  visit: () => Promise<CpuMs>,
-): Promise<Measurement> {
+async function stepping(what: string, visit: () => Promise<CpuMs>): Promise<Measurement> {
   const cost = median(await repeat(visit));
   return {
     what: `events stepped and drawn, ${what}`,
     reached: 1000 / cost,
     unit: 'a second',
-    target,
   };
 }
 
-async function frames(
-  what: string,
-  target: number,
-  visit: () => Promise<CpuMs[]>,
-): Promise<Measurement[]> {
+async function frames(what: string, visit: () => Promise<CpuMs[]>): Promise<Measurement[]> {
   const rounds = await repeat(visit);
-  const max = { unit: 'ms', atMost: true } as const;
   return [
-    { what: `a frame, ${what}`, reached: median(rounds.map(mean)), target, ...max },
+    { what: `a frame, ${what}`, reached: median(rounds.map(mean)), unit: 'ms' },
     {
       what: '  the worst of a hundred',
       reached: median(rounds.map((costs) => Math.max(...costs))),
-      target: 25,
-      ...max,
+      unit: 'ms',
     },
   ];
 }
@@ -64,7 +53,6 @@ async function longRun(): Promise<Measurement[]> {
   const short = await benchmarks.longRun(BUSY_SCENARIO, LONG / 20);
   const rounds = await repeat(() => benchmarks.longRun(BUSY_SCENARIO, LONG));
   const sought = rounds.flatMap((round) => round.seekCosts);
-  const max = { unit: 'ms', atMost: true } as const;
   return [
     { what: 'a step drawn after 1 000 events', reached: short.stepped, unit: 'ms' },
     {
@@ -78,8 +66,8 @@ async function longRun(): Promise<Measurement[]> {
       unit: 'ms',
     },
     { what: '  all 200 000', reached: median(await benchmarks.zoomedOut(10 * LONG)), unit: 'ms' },
-    { what: 'seek and draw among 20 000 events, p50', reached: median(sought), target: 4, ...max },
-    { what: '  p95', reached: median(sought, 0.95), target: 16, ...max },
+    { what: 'seek and draw among 20 000 events, p50', reached: median(sought), unit: 'ms' },
+    { what: '  p95', reached: median(sought, 0.95), unit: 'ms' },
     {
       what: 'the model in the page, events',
       reached: 1000 / median(rounds.map(({ played }) => played)),
@@ -89,35 +77,27 @@ async function longRun(): Promise<Measurement[]> {
       what: 'the model alone, messages',
       reached: measureHeadlessThroughput(),
       unit: 'a second',
-      target: 175_000,
     },
     {
       what: 'history of 1 000 events',
       reached: median(rounds.map(({ bytes }) => bytes)) / 1000,
       unit: 'MB',
-      target: 0.1,
-      atMost: true,
     },
   ];
 }
 
 async function firstView(): Promise<Measurement[]> {
   const rounds = await repeat(() => benchmarks.firstView());
-  const max = { atMost: true } as const;
   return [
     {
       what: 'script and style of the first view',
       reached: median(rounds.map(({ bytes }) => bytes)) / 1000,
       unit: 'kB',
-      target: 400,
-      ...max,
     },
     {
       what: '  until something is seen',
       reached: median(rounds.map(({ paint }) => paint)),
       unit: 'ms',
-      target: 300,
-      ...max,
     },
   ];
 }
@@ -128,13 +108,13 @@ const benchmarks = createPageBenchmarks(browser, address);
 const job = median(await repeat(() => measureCalibrationJob(browser)));
 printReport(
   [
-    await stepping('bench', 350, benchmarks.stepInSandbox),
-    await stepping('stage', 500, benchmarks.stepInPresentation),
-    ...(await frames('bench at 1/10 speed', 5, () => benchmarks.playInSandbox('opening', 0.1))),
-    ...(await frames('bench at 20× speed', 7, () => benchmarks.playInSandbox(BUSY_SCENARIO, 20))),
-    ...(await frames('bench at rest', 0.4, () => benchmarks.playInSandbox('opening', 0))),
-    ...(await frames('presentation, a lesson', 3, () => benchmarks.playLesson('introduction'))),
-    ...(await frames('presentation, a busy lesson', 5, () =>
+    await stepping('sandbox', benchmarks.stepInSandbox),
+    await stepping('presentation', benchmarks.stepInPresentation),
+    ...(await frames('sandbox at 1/10 speed', () => benchmarks.playInSandbox('opening', 0.1))),
+    ...(await frames('sandbox at 20× speed', () => benchmarks.playInSandbox(BUSY_SCENARIO, 20))),
+    ...(await frames('sandbox at rest', () => benchmarks.playInSandbox('opening', 0))),
+    ...(await frames('presentation, a lesson', () => benchmarks.playLesson('introduction'))),
+    ...(await frames('presentation, a busy lesson', () =>
       benchmarks.playLesson('multi/stable-leader'),
     )),
     ...(await longRun()),
@@ -144,6 +124,6 @@ printReport(
 );
 console.log('');
 printReport(measureEventCostScaling());
-console.log(`\nThe fixed job takes ${job.toFixed(1)} ms here.`);
+console.log(`\nThe calibration job takes ${job.toFixed(1)} ms here.`);
 await browser.close();
 process.exit();

@@ -1,4 +1,5 @@
 // `npm run screenshots`: takes the README's screenshots of the built page.
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
@@ -9,15 +10,12 @@ import { buildPage } from './build/build.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const docs = join(root, 'docs');
 
-/** The event of the opening scenario at which a value is chosen but no server knows it yet. */
-const OPENING_EVENT = 174;
-
 const address = await serve(await buildPage());
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
 try {
   await presentation();
-  await opening();
+  await sandbox();
   await takeover();
   await bugLab();
 } finally {
@@ -44,21 +42,23 @@ async function presentation() {
   await page.getByRole('button', { name: 'Slide 4', exact: true }).click();
   await page.getByText('is chosen').waitFor();
   await page.evaluate(() => document.fonts.ready);
-  await page.screenshot({ path: join(docs, 'stage.png') });
+  await page.screenshot({ path: join(docs, 'presentation.png') });
   await page.close();
 }
 
-async function opening() {
-  const page = await open('scenario=opening');
-  await page.getByRole('button', { name: 'Go to end' }).click();
-  const position = page.getByRole('slider', { name: 'Position' });
-  // Seeking is spread over several frames.
-  await page.waitForFunction(
-    ([slider, event]) => Number(slider?.getAttribute('max')) > event,
-    /** @type {const} */ ([await position.elementHandle(), OPENING_EVENT]),
-  );
-  await position.fill(String(OPENING_EVENT));
-  await page.screenshot({ path: join(docs, 'opening.png') });
+/** The sandbox with a hole, a no-op, Min and the key/value stores. */
+async function sandbox() {
+  const page = await open('view=sandbox');
+  const text = await readFile(join(root, 'scripts', 'screenshotRun.json'), 'utf8');
+  await page.evaluate((scenario) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', scenario);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, text);
+  await page.getByText('C2').first().waitFor();
+  await page.keyboard.press('End');
+  await page.getByText('hole', { exact: true }).first().waitFor();
+  await page.screenshot({ path: join(docs, 'sandbox.png') });
   await page.close();
 }
 

@@ -6,7 +6,6 @@ import { ClusterPanel } from '../features/cluster/ClusterPanel';
 import { EventsPanel } from '../features/events/EventsPanel';
 import { ExploreTab } from '../features/explore/ExploreTab';
 import { InspectorPanel } from '../features/inspector/InspectorPanel';
-import { KeyValuePanel } from '../features/key-value/KeyValuePanel';
 import { LogPanel } from '../features/log/LogPanel';
 import { PropertyList } from '../features/safety/PropertyList';
 import { TimelinePanel } from '../features/timeline/TimelinePanel';
@@ -16,7 +15,6 @@ import type { VocabularyName } from '../paxos/vocabulary';
 const PANELS: readonly (readonly [string, ReactElement])[] = [
   ['Timeline', <TimelinePanel key="timeline" />],
   ['Log', <LogPanel key="log" />],
-  ['Key/value', <KeyValuePanel key="kv" />],
 ];
 
 /**

@@ -53,6 +53,7 @@ function recordSkippedSlots(facts: GhostFacts, { outcome }: ObservedStep, node: 
   let { instances } = facts;
   for (const { rule, because } of outcome.explanations) {
     if (rule !== 'replica.skipRepeated' && rule !== 'service.skipRepeated') continue;
+    if (because.appliedAgain) continue;
     const slot = Number(because.seq ?? because.slot);
     const known = getSlotFacts(facts, slot);
     if (!known.skippedBy?.includes(node))

@@ -1,4 +1,3 @@
-import type { ValueBadge } from '../session/selectors/valueBadges';
 import type { CornerRadii } from './roundedBox';
 
 const SHAPES: readonly CornerRadii[] = [
@@ -13,5 +12,8 @@ const SHAPES: readonly CornerRadii[] = [
 const NO_OP: CornerRadii = [0.45, 0.45, 0.45, 0.45];
 
 /** The corner radii of a value's badge, in em. */
-export const getBadgeCorners = ({ styleIndex }: ValueBadge): CornerRadii =>
-  (styleIndex === null ? NO_OP : SHAPES[styleIndex]) ?? NO_OP;
+export const getBadgeCorners = ({
+  styleIndex,
+}: {
+  readonly styleIndex: number | null;
+}): CornerRadii => (styleIndex === null ? NO_OP : SHAPES[styleIndex]) ?? NO_OP;

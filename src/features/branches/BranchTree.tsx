@@ -18,16 +18,16 @@ export function BranchTree() {
   const x = (fraction: number) => PADDING + fraction * Math.max(0, width - 2 * PADDING);
   const y = (row: number) => PADDING + row * rowGap;
   const lines = layoutBranchTree(branches);
-  const shown = lines.find((line) => line.shown);
+  const shown = lines.find((line) => line.isCurrent);
   return (
     <div ref={containerRef} className="branches-sketch" aria-hidden="true">
       <svg width={width} height={HEIGHT} aria-hidden="true">
         {[...lines]
-          .sort((a, b) => Number(a.shown) - Number(b.shown))
-          .map(({ id, from, to, row, parentRow, shown }) => (
+          .sort((a, b) => Number(a.isCurrent) - Number(b.isCurrent))
+          .map(({ id, from, to, row, parentRow, isCurrent }) => (
             <path
               key={id}
-              data-shown={shown || undefined}
+              data-shown={isCurrent || undefined}
               d={`M${x(from)} ${y(parentRow)}V${y(row)}H${x(to)}`}
             />
           ))}

@@ -34,8 +34,8 @@ test('a comparison lists the actions of all intermediate branches and each sideâ
   expect(page.textContent).toContain('Both went the same way up to event 1.');
   expect(page.textContent).toContain('In what if 2: Killed S2. Killed S3.');
   expect(page.textContent).toContain('event 3 of 3, 0\u00a0ms: its end');
-  const marked = [...page.querySelectorAll('td[data-differs]')].map(
-    ({ textContent }) => textContent,
+  const marked = [...page.querySelectorAll('.log-cell[data-lit="difference"]')].map((cell) =>
+    cell.getAttribute('aria-label'),
   );
   // S2 promised on main. On the other branch it had crashed, which is shown beside its name.
   expect(marked.every((text) => text?.includes('differs'))).toBe(true);

@@ -8,7 +8,7 @@ interface BranchLine {
   readonly row: number;
   /** The parent's row; for the root branch, its own row. */
   readonly parentRow: number;
-  readonly shown: boolean;
+  readonly isCurrent: boolean;
 }
 
 /** Gives each branch its own row, spanning from its fork point to its end. */
@@ -23,7 +23,7 @@ export function layoutBranchTree(branches: readonly BranchView[]): readonly Bran
       to: length / longest,
       row,
       parentRow,
-      shown: isCurrent,
+      isCurrent,
     };
   });
 }

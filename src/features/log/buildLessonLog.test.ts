@@ -125,6 +125,8 @@ describe('duplicates', () => {
 
   test('a duplicate that a bug applies does look applied', () => {
     expect(logAt('bugs/append-twice', 3).cells(1)[1]?.kind).toBe('applied');
+    const { cells } = logAt('bugs/multi-append-twice', -1);
+    expect([1, 2].map((slot) => cells(slot)[0]?.kind)).not.toContain('skipped');
   });
 });
 

@@ -114,7 +114,7 @@ describe('Escape', () => {
     const { eventIndex } = state();
     press(session, 'Escape');
     expect(state()).toMatchObject({ eventIndex, lesson: { stepping: 'events', text: 'B' } });
-    expect(state().toast?.text).toMatch(/event by event/);
+    expect(state().toast?.text).toMatch(/step by events/);
     press(session, 'ArrowRight');
     expect(state().eventIndex).toBe(eventIndex + 1);
   });

@@ -51,8 +51,10 @@ export const KV_RULE_DESCRIPTIONS: { readonly [Rule in KvRuleId]: Sentence<KvRul
       : phrase`${me} has applied ${formatCall(operation)} before: it repeats the answer and proposes nothing.`,
   'service.apply': ({ operation, slot }, me) =>
     phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`,
-  'service.skipRepeated': ({ operation, slot }, me) =>
-    phrase`${me} passes over slot ${slot}: ${formatCall(operation)} stood earlier in the log and counts once.`,
+  'service.skipRepeated': ({ operation, slot, appliedAgain }, me) =>
+    appliedAgain
+      ? phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`
+      : phrase`${me} passes over slot ${slot}: ${formatCall(operation)} stood earlier in the log and counts once.`,
 };
 
 /** Null if the rule is not a clerk or replica rule. */

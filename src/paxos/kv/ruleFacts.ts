@@ -27,7 +27,8 @@ export type KvRuleFacts = {
   'service.take': Call;
   'service.duplicate': Call & { isLatest: boolean };
   'service.apply': Call & { slot: number };
-  'service.skipRepeated': Call & { slot: number };
+  /** A bug can apply the duplicate anyway. The rule id stays the same, since run hashes cover it. */
+  'service.skipRepeated': Call & { slot: number; appliedAgain?: boolean };
 };
 
 export const explainRule: Explain<KvRuleFacts> = createExplanation;

@@ -181,9 +181,12 @@ function execute(
 ): MultiKvState {
   const operation = decodeOperation(value);
   const executed = operation ? rules.execute(service, operation) : service;
-  const repeated = operation !== null && executed === service;
+  const repeated = operation !== null && findAnsweringSession(service, operation) !== null;
+  const facts = { slot, operation: value };
   effects.push(
-    explainRule(repeated ? 'service.skipRepeated' : 'service.apply', { slot, operation: value }),
+    repeated
+      ? explainRule('service.skipRepeated', { ...facts, appliedAgain: executed !== service })
+      : explainRule('service.apply', facts),
   );
   if (!operation) return { ...service, applied: slot };
   const { database, sessions } = executed;

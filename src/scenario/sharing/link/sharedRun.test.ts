@@ -241,9 +241,9 @@ describe('no link is created for:', () => {
       testSelectionSchema,
     );
   };
-  const deviationWith = (value: string, depth = 0) =>
+  const deviationWith = (value: string, eventIndex = 0) =>
     ({
-      depth,
+      eventIndex,
       late: 0,
       happening: { type: 'call', node: 1, request: { type: 'start', seq: 0, value } },
     }) as const;

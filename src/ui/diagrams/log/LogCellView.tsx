@@ -20,7 +20,7 @@ export function LogCellView({ cell, row, slot, isChange, gridProps, children }: 
     <div
       className="log-cell"
       title={accessibleName}
-      aria-label={accessibleName}
+      aria-label={cell.highlight === 'difference' ? `${accessibleName}, differs` : accessibleName}
       aria-selected={cell.isSelected}
       data-server={row}
       data-seq={slot}
