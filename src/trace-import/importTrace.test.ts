@@ -78,7 +78,7 @@ test('TLC’s traces and Quint’s field names import like Apalache’s', () => 
   }
 });
 
-test('runs exported as ITF import without violations', () => {
+test('runs exported as ITF import without violations', { tags: ['slow'] }, () => {
   let chosen = 0;
   fc.assert(
     fc.property(anyRun, (run) => {

@@ -192,7 +192,7 @@ const samples = ['right', 'wrong'].map((name) =>
 );
 
 describe('any text is parsed or rejected without throwing:', () => {
-  test('300 samples with a corrupted line', () => {
+  test('300 samples with a corrupted line', { tags: ['slow'] }, () => {
     let [good, bad] = [0, 0];
     const mutation = fc.tuple(fc.nat(), fc.nat(), fc.nat({ max: 9 }), fc.string({ maxLength: 6 }));
     fc.assert(
@@ -213,7 +213,9 @@ describe('any text is parsed or rejected without throwing:', () => {
     expect(bad).toBeGreaterThan(90);
   });
 
-  test('400 samples with shuffled, dropped and duplicated lines are checked as they are', () => {
+  test('400 samples with shuffled, dropped and duplicated lines are checked as they are', {
+    tags: ['slow'],
+  }, () => {
     let broken = 0;
     fc.assert(
       fc.property(

@@ -159,7 +159,9 @@ describe('the checker and the definition', () => {
     expect(counts['not linearizable']).toBeGreaterThan(HISTORIES / 4);
   });
 
-  test('agree when calls share a few timestamps and each key is linearizable on its own', () => {
+  test('agree when calls share a few timestamps and each key is linearizable on its own', {
+    tags: ['slow'],
+  }, () => {
     const mismatches: unknown[] = [];
     let [together, apart] = [0, 0];
     for (let seed = 0; seed < 4_000; seed++) {
@@ -196,7 +198,9 @@ describe('the checker and the definition', () => {
     expect(needed).toBeGreaterThan(50);
   });
 
-  test('agree on longer histories, whose set of placed operations no longer fits a word', () => {
+  test('agree on longer histories, whose set of placed operations no longer fits a word', {
+    tags: ['slow'],
+  }, () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
     const mismatches: number[] = [];
     for (let seed = 0; seed < 600; seed++) {

@@ -37,7 +37,7 @@ const statesOf = ({ initial, steps }: RecordedRun) =>
   [initial, ...steps.map(({ after }) => after)].map(snapshotToItfState);
 
 describe('a run written as ITF', () => {
-  test('reads back as the same states, runs of both protocols', () => {
+  test('reads back as the same states, runs of both protocols', { tags: ['slow'] }, () => {
     let states = 0;
     fc.assert(
       fc.property(anyRun, (run) => {
