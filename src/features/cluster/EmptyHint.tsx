@@ -9,11 +9,14 @@ export function EmptyHint() {
   );
   const call = useSession(({ snapshot }) => getProposeCallLabel(snapshot.protocol));
   const scenario = useSession((state) => state.scenario);
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   if (!empty) return null;
   const [first, second] =
     scenario.script.length === 0
       ? getFirstStepHints(scenario.cluster)
-      : ['Press Play or Step, or call', `${call}… at a server.`];
+      : hasClients
+        ? ['Press Play or Step, or send', 'a Put, Append or Get.']
+        : ['Press Play or Step, or call', `${call}… at a server.`];
   return (
     <p className="empty-hint">
       {first}

@@ -1,8 +1,7 @@
-import { findPropertyById } from '../../check/properties/lookup';
 import type { Violation } from '../../check/properties/property';
 import { getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory } from '../../cluster/messages';
-import { renderPhrase, toPhrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
 import { majoritySize } from '../../paxos/quorum';
 import type { ServerView } from '../../paxos/viewModels';
 import { getPresenter } from '../../protocols/presenters';
@@ -14,6 +13,7 @@ import type { Preferences } from '../../session/preferences';
 import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import { getServerView } from '../../session/selectors/serverView';
 import { getValueBadge } from '../../session/selectors/valueBadges';
+import { summarizeViolations } from '../../session/selectors/violationSummaries';
 import { getSlides } from '../../session/slides';
 import { type Address, formatAddress } from '../../sim/address';
 import type { ClusterModel, Density, QuorumModel, TextLine } from '../../ui/diagrams/cluster/model';
@@ -68,7 +68,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     cuts: world.cuts,
     quorums: (options.quorums ?? []).map((servers) => getQuorumModel(servers, views)),
     chosen: preferences.observer ? getChosenLine(snapshot, context) : null,
-    violation: shown[0] ? describeViolation(shown[0], preferences) : null,
+    violation: shown.length > 0 ? describeViolations(shown, preferences) : null,
   };
 }
 
@@ -100,8 +100,11 @@ function getChosenLine({ facts }: Snapshot, context: TextContext): TextLine | nu
   ];
 }
 
-function describeViolation({ property }: Violation, { words }: Pick<Preferences, 'words'>): string {
-  if (property === 'SD-agreement') return 'Agreement is broken: there are two different values.';
-  const rule = findPropertyById(property)?.says;
-  return rule ? `Broken rule: ${renderPhrase(toPhrase(rule), words)}` : property;
+function describeViolations(
+  violations: readonly Violation[],
+  { words }: Pick<Preferences, 'words'>,
+): string {
+  if (violations[0]?.property === 'SD-agreement')
+    return 'Agreement is broken: there are two different values.';
+  return `${capitalize(summarizeViolations(violations, words))}.`;
 }

@@ -98,7 +98,7 @@ function getStateRows(
   if (gone) rows.push({ parts: [{ text: terms.forgotten }], priority: PRIORITY.value });
   else if (decided !== null)
     rows.push({
-      parts: [{ text: isDecisionWrong ? '✗' : '✓' }, term(terms.decided), formatValue(decided)],
+      parts: [{ text: isDecisionWrong ? '⚠' : '✓' }, term(terms.decided), formatValue(decided)],
       priority: PRIORITY.value,
       tone: isDecisionWrong ? 'violation' : 'decided',
     });

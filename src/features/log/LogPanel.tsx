@@ -71,7 +71,11 @@ function SessionLog({ fields }: { readonly fields: readonly LogFieldId[] }) {
       showsWindow: true,
     });
     if (built.columnCount > 0) return built;
-    const text = `Nothing has been proposed yet. ${labels.emptyLogHint}`;
+    const hint =
+      snapshot.world.clerks.length > 0
+        ? 'Play or step, or send a Put, Append or Get.'
+        : labels.emptyLogHint;
+    const text = `Nothing has been proposed yet. ${hint}`;
     return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
   }, [snapshot, scenario, labels, fields, highlights, showsChosen]);
   const actions = useMemo<LogGridActions>(

@@ -76,8 +76,15 @@ test('the introduction ends safely, with two majorities that overlap', () => {
 test('broken agreement shows a banner and no tick', () => {
   const { model, card } = showSlide('introduction-wrong', 7);
   expect(model.violation).toMatch(/^Agreement is broken/);
-  expect(card(1)).toContain('✗ decided apple');
-  expect(card(3)).toContain('✗ decided banana');
+  expect(card(1)).toContain('⚠ decided apple');
+  expect(card(3)).toContain('⚠ decided banana');
+});
+
+test('the banner names the violation, even beside the log', () => {
+  const { model } = showSlide('bugs/forget-at-own-Done', 3);
+  const counts = { servers: 3, clients: 0, cardLines: 3 };
+  const scene = layoutScene(model, layoutNodes({ width: 35, height: 29 }, counts, 'presentation'));
+  expect(scene.violation?.detail).toBe('Garbage collection came too early.');
 });
 
 test('only the servers whose decisions conflict are marked', () => {

@@ -42,7 +42,12 @@ test.each([
   ['hole-and-no-op', 5, ['accept 2.S2 no-op', '★ no-op is chosen', 'hole filled']],
   ['life-of-an-append', 5, ['request k+=x', 'applied inst. 0, Done 0', 'reply']],
   ['who-may-forget', 2, ['Min 3']],
-  ['multi/late-rejections-wrong', 7, ['1.S4: promised 2.S4', 'safety violated', 'cut off']],
+  [
+    'multi/late-rejections-wrong',
+    7,
+    ['1.S4: promised 2.S4', 'safety violated the leader counted a vote never cast', 'cut off'],
+  ],
+  ['multi/hole-takeover', 9, ['no-op slot 1, B slot 2']],
   ['pmmc/takeover', 5, ['accepted 0.S2 x slot 2', 'accept 0.S2 y slot 3']],
 ])('%s, slide %i shows its point in labels that do not overlap', (lesson, slide, expected) => {
   const { labels } = layOut(lesson, slide);

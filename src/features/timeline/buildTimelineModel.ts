@@ -17,6 +17,7 @@ import {
   type TraceMark,
 } from '../../session/selectors/runTrace';
 import { getPropertyStatement } from '../../session/selectors/safety';
+import { summarizeViolations } from '../../session/selectors/violationSummaries';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import type {
@@ -258,6 +259,10 @@ function getSafetyMarkers(
     kind: 'violation' as const,
     at: getMoment(step),
     label: '⚠ safety violated',
+    detail: summarizeViolations(
+      snapshot.violations.filter((violation) => violation.step === step),
+      vocabulary,
+    ),
     tooltip: snapshot.violations
       .filter((violation) => violation.step === step)
       .map(

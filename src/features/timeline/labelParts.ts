@@ -42,6 +42,16 @@ export function getSlotPart(
     : { text: range, slot: range };
 }
 
+/** The slot of one value in a list, with a comma unless it is the last. */
+export function getListedSlotPart(
+  slot: number,
+  isLast: boolean,
+  context: LabelContext,
+): LabelPart | '' {
+  const part = getSlotPart(slot, slot, context);
+  return part && !isLast ? { ...part, text: `${part.text},` } : part;
+}
+
 /** Joins neighbouring words into one part, and leaves out empty ones. */
 export function createLabel(
   items: readonly (string | LabelPart)[],
@@ -86,7 +96,7 @@ export function getMessageLabel(message: ClusterMessage, context: LabelContext):
       .flatMap((report, i, all) => [
         isSameBallot(report.ballot, all[i - 1]?.ballot ?? null) ? '' : formatBallot(report.ballot),
         getValuePart(report.value, context),
-        getSlotPart(report.slot, report.slot, context),
+        getListedSlotPart(report.slot, i === all.length - 1, context),
       ]);
     return createLabel([`${head}:`, terms.accepted, ...reported, more(reports.length)]);
   }

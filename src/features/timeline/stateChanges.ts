@@ -14,7 +14,13 @@ import type { Snapshot } from '../../scenario/run';
 import { getLogProgress } from '../../session/selectors/logMarkers';
 import type { Address } from '../../sim/address';
 import type { Label } from '../../ui/diagrams/timeline/model';
-import { createLabel, getSlotPart, getValuePart, type LabelContext } from './labelParts';
+import {
+  createLabel,
+  getListedSlotPart,
+  getSlotPart,
+  getValuePart,
+  type LabelContext,
+} from './labelParts';
 
 export interface ServerStep {
   readonly server: Address;
@@ -71,7 +77,10 @@ export function describeStateChanges(
         : `${items.length} ${terms.position}s`;
       return [createLabel([words, slots], tone)];
     }
-    const values = items.flatMap(({ slot, value }) => [getValuePart(value, context), where(slot)]);
+    const values = items.flatMap(({ slot, value }) => [
+      getValuePart(value, context),
+      getListedSlotPart(slot, slot === last.slot, context),
+    ]);
     return [createLabel([words, ...values], tone)];
   };
 

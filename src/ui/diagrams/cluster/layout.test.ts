@@ -106,6 +106,14 @@ test('a link that is cut in one direction says which', () => {
   expect(scene.notes.map(({ line }) => line[0]?.text)).toEqual(['× cut S3 to S2']);
 });
 
+test('the chosen value names its slot', () => {
+  const { scene } = draw([], {
+    slotLabel: 'slot 2',
+    chosen: [{ text: '★ chosen' }, { text: 'A' }],
+  });
+  expect(scene.notes[0]?.line.map(({ text }) => text)).toEqual(['★ chosen', 'in slot 2:', 'A']);
+});
+
 test('a small card keeps the value and drops the rest', () => {
   const value = { text: 'apple', kind: 'value' } as const;
   const rows: ServerModel['rows'] = [

@@ -44,6 +44,8 @@ export interface Scene {
 }
 
 export const VIOLATION_TITLE = 'Safety violated';
+/** Fits the title on one line. */
+const MIN_BANNER_WIDTH = 11;
 const ICON: Size = { width: 1.8, height: 1.8 };
 /** Once this many messages have found no room for a label, the diagram is full. */
 const MAX_FAILED_LABELS = 6;
@@ -83,11 +85,16 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
   });
 
   const notes: PlacedNote[] = [];
-  function addNote(kind: PlacedNote['kind'], line: TextLine, candidates: readonly Point[]): void {
+  function addNote(
+    kind: PlacedNote['kind'],
+    line: TextLine,
+    candidates: readonly Point[],
+  ): boolean {
     const box = findFreeBox(candidates, getLabelSize([line]), obstacles);
-    if (!box) return;
+    if (!box) return false;
     labels.push(box);
     notes.push({ kind, line, box });
+    return true;
   }
 
   const cuts = new Set(model.cuts.map(({ from, to }) => `${from} ${to}`));
@@ -115,7 +122,13 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
     return getQuorumPath(members, layout.servers);
   });
 
-  if (model.chosen) addNote('chosen', model.chosen, getCornerPoints(bounds, bounds.width));
+  if (model.chosen) {
+    // Without its slot, the note can be mistaken for the label of the node beside it.
+    const slot = model.slotLabel && ({ text: `in ${model.slotLabel}:`, kind: 'strong' } as const);
+    const corner = getCornerPoints(bounds, bounds.width);
+    const isPlaced = slot && addNote('chosen', model.chosen.toSpliced(1, 0, slot), corner);
+    if (!isPlaced) addNote('chosen', model.chosen, corner);
+  }
   messages.sort((a, b) => a.message.id - b.message.id);
   return { links, quorums, messages, notes, violation };
 }
@@ -180,20 +193,21 @@ function findFreeBox(
 /** The banner stays near the top left corner. It drops its detail if space is short, never its title. */
 function placeViolation(detail: string, obstacles: Obstacles): Scene['violation'] {
   const { bounds } = obstacles;
-  const nearCorner = getCornerPoints(bounds, 0).slice(0, 12);
+  const points = getCornerPoints(bounds, 0);
   const words = detail.split(' ').map(getTextWidth);
-  for (const width of [22, 18, 15, 12.5]) {
+  for (const width of [22, 18, 15, 12.5, MIN_BANNER_WIDTH]) {
     const height = (countLines(words, width - 1.2) + 1) * LINE_HEIGHT + 0.9;
-    const box = findFreeBox(nearCorner.slice(0, 3), { width, height }, obstacles);
+    const candidates = points.slice(0, width === MIN_BANNER_WIDTH ? 20 : 3);
+    const box = findFreeBox(candidates, { width, height }, obstacles);
     if (box) return { box, detail };
   }
   const [wide, narrow] = [
-    { width: 11, height: 2.2 },
+    { width: MIN_BANNER_WIDTH, height: 2.2 },
     { width: 6, height: 3.6 },
   ];
   const box =
-    findFreeBox(nearCorner, wide, obstacles) ??
-    findFreeBox(getCornerPoints(bounds, 0), narrow, obstacles) ??
+    findFreeBox(points.slice(0, 12), wide, obstacles) ??
+    findFreeBox(points, narrow, obstacles) ??
     fitBox({ x: 0, y: 0 }, wide, bounds);
   return { box, detail: null };
 }

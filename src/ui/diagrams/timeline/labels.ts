@@ -52,18 +52,23 @@ export function getLabelRequests(model: TimelineModel, lanes: LaneLayout): Label
   ];
 }
 
-function getMarkerRequest({ kind, at, label }: TimelineMarker, lanes: LaneLayout): LabelRequest {
-  const row = [{ text: label }];
-  const width = getLabelWidth(row);
+function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelRequest {
+  const { kind, at, label, detail } = marker;
+  const rows = (detail ? [label, detail] : [label]).map((text) => [{ text }]);
+  const width = Math.max(...rows.map(getLabelWidth));
+  const height = rows.length * LINE_HEIGHT;
+  // A detail is long. On the left of the line, or across it, it takes no room from the events.
+  const getXs = (x: number) =>
+    detail ? [Math.max(0, x - width - 0.2), x + 0.2] : [x + 0.1, x - width - 0.1];
   return {
     key: `${kind} ${at.step}`,
     kind: 'marker',
     step: at.step,
-    rows: [row],
+    rows,
     tone: kind === 'cursor' ? 'cursor' : 'fault',
     getCandidates: (xOf) =>
-      [0, lanes.bottom - LINE_HEIGHT].flatMap((y) =>
-        [0.1, -width - 0.1].map((dx) => ({ x: xOf(at.step) + dx, y, width, height: LINE_HEIGHT })),
+      [0, lanes.bottom - height].flatMap((y) =>
+        getXs(xOf(at.step)).map((x) => ({ x, y, width, height })),
       ),
   };
 }

@@ -95,6 +95,8 @@ export interface TimelineMarker {
   readonly kind: 'cursor' | 'network' | 'bug' | 'violation';
   readonly at: Moment;
   readonly label: string;
+  /** A second line below the label. */
+  readonly detail?: string;
   readonly tooltip?: string;
 }
 
