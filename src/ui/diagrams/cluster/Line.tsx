@@ -31,7 +31,7 @@ export function Line({ parts, tone }: LineProps) {
         const key = `${i} ${kind}`;
         if (kind === 'strong') return <b key={key}>{text}</b>;
         if (kind !== 'value') return <span key={key}>{text}</span>;
-        const borderRadius = getBadgeCorners({ text, styleIndex }).map(toEm).join(' ');
+        const borderRadius = getBadgeCorners({ styleIndex }).map(toEm).join(' ');
         return (
           <span
             key={key}

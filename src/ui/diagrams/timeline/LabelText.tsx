@@ -24,9 +24,9 @@ export function LabelText({ label, px }: { readonly label: PlacedLabel; readonly
       return { part, width, x, y: box.y + (i + 0.5) * LINE_HEIGHT };
     });
   });
-  const getBadgePath = ({ text, look }: LabelPart, x: number, y: number, width: number) => {
+  const getBadgePath = ({ look }: LabelPart, x: number, y: number, width: number) => {
     const size = { width: px(width), height: px(BADGE_HEIGHT) };
-    const corners = getBadgeCorners({ text, styleIndex: typeof look === 'number' ? look : null });
+    const corners = getBadgeCorners({ styleIndex: typeof look === 'number' ? look : null });
     return getRoundedBoxPath(
       { ...size, x: px(x - width / 2), y: px(y - BADGE_HEIGHT / 2) },
       fitCornerRadii(corners.map(px) as unknown as CornerRadii, size),
