@@ -114,8 +114,8 @@ test('presentation and cluster export at slide size, with or without the caption
   const found = await inspect(alone, await readFile(presentation.path, 'utf8'));
   expect(found).toMatchObject({ wellFormed: true, root: 'svg', active: 0, reaching: 0 });
   expect(found.texts.join(' ')).toContain('have promised');
-  // A card shows one slot; the log shows several.
-  expect(found.texts).toContain('slot 2');
+  // The heading of the log's first column.
+  expect(found.texts).toContain('slot');
 
   const bytes = await readFile((await take(page, 'Presentation as PNG')).path);
   expect([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]).toEqual([2560, 1440]);
@@ -127,7 +127,7 @@ test('presentation and cluster export at slide size, with or without the caption
   );
   expect(cluster.texts).toContain('S3');
   expect(cluster.texts.join(' ')).not.toContain('have promised');
-  expect(cluster.texts).not.toContain('slot 2');
+  expect(cluster.texts).not.toContain('slot');
 });
 
 /** The corner's colour and the number of distinct colours. */

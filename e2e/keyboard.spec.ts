@@ -40,7 +40,7 @@ test('the keyboard alone: see an instance decided, then step and step back to th
   await expect(scope.position).toHaveValue('0');
   await page.keyboard.press('End');
   await scope.arrived();
-  await scope.firstInstances();
+  await scope.showInstance(5);
   await expect(scope.decidedCells(5)).toHaveCount(5);
   expect(new Set(await scope.decidedValues(5)).size).toBe(1);
 });

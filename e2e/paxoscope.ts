@@ -71,6 +71,12 @@ export class Paxoscope {
     await this.page.keyboard.press('Control+Home');
   }
 
+  /** Scrolls the log to an instance by keyboard. */
+  async showInstance(instance: number): Promise<void> {
+    await this.firstInstances();
+    for (let i = 0; i <= instance; i++) await this.page.keyboard.press('ArrowRight');
+  }
+
   async toEnd(): Promise<void> {
     await this.button('Go to end').click();
     await this.arrived();
