@@ -105,7 +105,7 @@ test('comparing branches marks the slot that differs @slow', async ({ page }) =>
   await expect(rowOf('what if 1', 'S1')).toContainText(/banana\s*\d\.S5\s*≠ accepted/);
   await expect(rowOf('main', 'S1')).toContainText(/banana\s*≠ ✓ decided/);
   await expect(rowOf('main', 'S2')).not.toContainText('≠');
-  await expect(comparison.getByRole('img', { name: / messages, / })).toHaveCount(2);
+  await expect(comparison.getByRole('group', { name: / messages, / })).toHaveCount(2);
   expect(await branches.violations()).toEqual([]);
 
   // The branches cannot differ yet at the fork.

@@ -60,7 +60,7 @@ test('an instance is decided with a minority crashed @slow', async ({ page }) =>
   await scope.server('S3, up').click();
   await expect(scope.server('S3, crashed')).toBeVisible();
   await scope.toEnd();
-  await scope.firstInstances();
+  await scope.showInstance(5);
   await expect(scope.decidedCells(5)).toHaveCount(3);
 });
 
@@ -87,7 +87,7 @@ test('two proposers race and exactly one value is chosen @slow', async ({ page }
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.toEnd();
-  await scope.firstInstances();
+  await scope.showInstance(5);
   const values = await scope.decidedValues(5);
   expect(values).toHaveLength(5);
   expect(new Set(values).size).toBe(1);

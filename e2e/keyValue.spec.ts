@@ -69,15 +69,18 @@ test('a server in a minority does not answer a get until it is healed @slow', as
   await scope.openPaused('life-of-an-append');
   await scope.toEnd();
   const service = new KeyValue(scope);
+  const answers = service.panel.getByText('get(k) → x');
+  // The lesson itself ends with such a get.
+  await expect(answers).toHaveCount(1);
   await scope.server('S3, up').focus();
   await page.keyboard.press('i');
   await service.call('C2', 'get', 'k', '', 'only S3');
   await scope.step(40);
-  await expect(service.panel.getByText('get(k) → x')).toHaveCount(0);
+  await expect(answers).toHaveCount(1);
   await scope.panel('Cluster').getByRole('button', { name: /Heal/ }).click();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
   await scope.button('Play').click();
-  await expect(service.panel.getByText('get(k) → x')).toBeVisible();
+  await expect(answers).toHaveCount(2);
 });
 
 test('a hole blocks execution until a no-op fills it @slow', async ({ page }) => {

@@ -77,7 +77,7 @@ test('the keyboard alone: crash a minority and decide, crash a majority and stal
   }
   await page.keyboard.press('End');
   await scope.arrived();
-  await scope.firstInstances();
+  await scope.showInstance(5);
   await expect(scope.decidedCells(5)).toHaveCount(3);
   await pressTimes(page, 'u', 2);
   await expect(scope.server('S2, up')).toBeVisible();

@@ -122,10 +122,12 @@ export class Paxoscope {
   private async drawn(): Promise<string> {
     const parts = ['Cluster', 'Timeline', 'Log'].map((name) => {
       return this.panel(name).evaluate((element) => {
-        // Like `outerHTML`, but ignoring attribute order.
+        // Like `outerHTML`, but ignoring attribute order and the empty `style` that React leaves.
         const written = (node: Node): string => {
           if (!(node instanceof Element)) return node.textContent ?? '';
-          const attributes = [...node.attributes].map((one) => `${one.name}="${one.value}"`);
+          const attributes = [...node.attributes]
+            .filter((one) => one.name !== 'style' || one.value !== '')
+            .map((one) => `${one.name}="${one.value}"`);
           const inside = [...node.childNodes].map(written).join('');
           return `<${[node.localName, ...attributes.sort()].join(' ')}>${inside}</${node.localName}>`;
         };

@@ -58,8 +58,7 @@ export function BranchComparison({ shown, other }: { shown: BranchView; other: B
       </p>
       <ComparisonTimeSlider time={time} times={times} onChange={setTime} />
       <p className="apart-key">
-        An outline in the logs, or <b>≠</b> in the table, marks what differs.{' '}
-        {summarizeDifferences(slots, position)}
+        <b>≠</b> marks what differs. {summarizeDifferences(slots, position)}
       </p>
       <BranchCostTable sides={sides} />
       <div className="apart-sides">
