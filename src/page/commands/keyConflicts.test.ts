@@ -14,7 +14,7 @@ import {
 import { getCommandKeys, type KeyBinding } from './command';
 import { PAGE_COMMANDS } from './pageCommands';
 
-type Keyed = { readonly id: string; readonly keys?: KeyBinding; readonly yields?: true };
+type Keyed = { readonly id: string; readonly keys?: KeyBinding; readonly yieldsToFocus?: true };
 
 /**
  * Commands that share a key, as "x: kill, restart". None may be enabled at the same time in the

@@ -94,9 +94,14 @@ export function fitCardContent(
   const slot = slotLabel !== null && fits([...tags, slotLabel]) ? slotLabel : null;
   let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
 
+  // Only values can be truncated, so a row with any other part wider than the card never fits.
+  const countRowLines = (parts: CardRow['parts']) =>
+    parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
+      ? Number.POSITIVE_INFINITY
+      : countLines(parts.map(getPartWidth), available);
   const kept = new Map<CardRow, CardRow>();
   for (const row of server.rows.toSorted((a, b) => b.priority - a.priority)) {
-    const lines = countLines(row.parts.map(getPartWidth), available);
+    const lines = countRowLines(row.parts);
     if (lines <= linesLeft) {
       kept.set(row, row);
       linesLeft -= lines;
@@ -105,7 +110,7 @@ export function fitCardContent(
       const data = row.parts.filter(({ kind }) => kind !== 'term');
       const upToValue = data.slice(0, data.findIndex(({ kind }) => kind === 'value') + 1);
       const parts = [data, upToValue, data.slice(0, 1)].find(
-        (one) => one.length > 0 && countLines(one.map(getPartWidth), available) <= linesLeft,
+        (one) => one.length > 0 && countRowLines(one) <= linesLeft,
       );
       if (!parts) continue;
       kept.set(row, { ...row, parts });
