@@ -97,8 +97,7 @@ describe('a run is its scenario and its deviations:', () => {
             history,
             asked.map((pick) => pick % history.size),
           );
-          for (const what of ['slots', 'forks', 'deviations'] as const)
-            total[what] += counts[what];
+          for (const what of ['slots', 'forks', 'deviations'] as const) total[what] += counts[what];
         },
       ),
       { numRuns: 70 },
