@@ -10,7 +10,8 @@ test('the page opens on a running cluster, and an instance is decided without in
   await scope.open();
   await expect(scope.button('Pause')).toBeVisible();
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('1');
-  await expect(scope.decidedCells(0)).toHaveCount(5);
+  // The log follows the newest instance, so which one is in view depends on the moment.
+  await expect(scope.cell(/^S\d, instance \d+, decided/).first()).toBeVisible();
   await expect(scope.narration).not.toBeEmpty();
 });
 
