@@ -1,0 +1,6 @@
+import type { CoursePart } from './types';
+
+export const ONE_VALUE: CoursePart = {
+  title: 'One value',
+  lessons: [],
+};

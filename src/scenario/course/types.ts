@@ -1,0 +1,19 @@
+/** A lesson of the course: one or more scenarios that are presented in order, as one slide deck. */
+export interface CourseLesson {
+  readonly title: string;
+  /** The question that the lesson answers, in one sentence. */
+  readonly summary: string;
+  /** Scenario ids. The first one also identifies the lesson. */
+  readonly scenarios: readonly string[];
+  /** What to remember, in two to four sentences. Shown on the last slide. */
+  readonly recap: readonly string[];
+  /** Ids of library scenarios that go further. */
+  readonly related: readonly string[];
+}
+
+export interface CoursePart {
+  readonly title: string;
+  /** The lab that this part prepares for. */
+  readonly lab?: string;
+  readonly lessons: readonly CourseLesson[];
+}
