@@ -1,3 +1,5 @@
+import { findExerciseFlaw } from '../scenario/exercise/findExerciseFlaw';
+import { formatParseError } from '../scenario/format/parseError';
 import { runToVerdict, type ScenarioVerdict } from '../scenario/verdict';
 import { type FlagValues, runCommand } from './command';
 import { readScenarioFile } from './readScenarioFile';
@@ -15,20 +17,25 @@ function* checkFile(file: string, { seeds = 1 }: FlagValues): Generator<ResultLi
   for (let i = 0; i < seeds; i++) {
     const seed = (loaded.cluster.seed + i) >>> 0;
     const verdict = runToVerdict({ ...loaded, cluster: { ...loaded.cluster, seed } });
-    yield { file, ...(seeds > 1 && { seed }), ...verdict };
+    // A solution is written for the file's own seed.
+    const flaw = i === 0 && verdict.verdict === 'pass' ? findExerciseFlaw(loaded) : null;
+    const failure = flaw && { verdict: 'fail' as const, message: formatParseError(flaw) };
+    yield { file, ...(seeds > 1 && { seed }), ...verdict, ...failure };
   }
 }
 
 function formatLine(line: ResultLine): string {
   if (line.verdict === 'invalid') return `invalid  ${line.file}  ${line.message}`;
   const seed = line.seed === undefined ? '' : `  seed ${line.seed}`;
-  const where = line.verdict === 'fail' ? `  step ${line.step}: ${line.message}` : '';
+  const step = line.step === undefined ? '' : `step ${line.step}: `;
+  const where = line.verdict === 'fail' ? `  ${step}${line.message}` : '';
   return `${line.verdict}  ${line.file}${seed}  ${line.events} events, ${line.virtualMs} ms, ${line.hash}${where}`;
 }
 
 runCommand<ResultLine>({
   name: 'scenario',
-  about: 'Plays each scenario to the end of its script and checks it.',
+  about:
+    'Plays each scenario to the end of its script and checks it, including the solution and decoys of an exercise.',
   flags: {
     seeds: { about: 'play it with N seeds: its own and the ones after it', min: 1 },
   },

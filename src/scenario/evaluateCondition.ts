@@ -1,4 +1,5 @@
 import { toLinearizabilityHistory } from '../check/clerkCalls';
+import { getSlotFacts } from '../check/ghostFacts';
 import { checkLinearizability } from '../check/linearizability/check';
 import { findPropertyById, propertyHasName } from '../check/properties/lookup';
 import type { Violation } from '../check/properties/property';
@@ -41,6 +42,12 @@ export function conditionHolds(condition: Condition, evidence: ConditionContext)
   return CONDITION_CHECKS.every((check) => check(condition, evidence));
 }
 
+/** The condition and all those nested in it. */
+export function flattenCondition(condition: Condition): Condition[] {
+  const { all = [], any = [], not } = condition;
+  return [condition, ...[...all, ...any, ...(not ? [not] : [])].flatMap(flattenCondition)];
+}
+
 type ConditionCheck = (condition: Condition, evidence: ConditionContext) => boolean;
 
 const CONDITION_CHECKS: readonly ConditionCheck[] = [
@@ -51,6 +58,7 @@ const CONDITION_CHECKS: readonly ConditionCheck[] = [
   ({ max }, { world }) =>
     !max || numberHolds(max.test, queryServer(world, max.peer, getLastKnownSlot)),
   ({ slot }, { world }) => !slot || slotHolds(slot, world),
+  ({ chosen }, { facts }) => !chosen || chosenHolds(chosen, facts),
   ({ hole }, { world }) =>
     !hole || queryServer(world, hole.peer, (state) => isHole(state, hole.slot)) === true,
   ({ leader }, { world }) => leader === undefined || leaderHolds(leader, world),
@@ -115,6 +123,15 @@ function slotHolds(
   const held = getSlotState(state, slot);
   const command = held?.decided ?? held?.vote?.value ?? null;
   return allowed === undefined || allowed.includes(command === NO_OP ? null : command);
+}
+
+function chosenHolds(
+  { slot, allowed }: NonNullable<Condition['chosen']>,
+  facts: GhostFacts,
+): boolean {
+  return getSlotFacts(facts, slot).chosen.some(
+    ({ value }) => allowed === undefined || allowed.includes(value === NO_OP ? null : value),
+  );
 }
 
 /** True if exactly this server considers itself leader or, for null, if none does. */

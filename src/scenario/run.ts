@@ -1,3 +1,5 @@
+import { SAFETY_PROPERTIES } from '../check/properties/all';
+import { propertyHasName } from '../check/properties/lookup';
 import type { Violation } from '../check/properties/property';
 import { createInitialFacts, type GhostFacts, recordFacts } from '../check/recordFacts';
 import { type CheckState, createSafetyChecker } from '../check/safetyChecker';
@@ -8,7 +10,8 @@ import { getProtocol } from '../protocols/registry';
 import type { HistoryStep } from '../sim/history';
 import type { WorldConfig } from '../sim/kernel';
 import { isKnownBug } from './bugCatalogue';
-import type { ClusterSettings, Scenario, ScriptVerb, Step } from './format';
+import { flattenCondition } from './evaluateCondition';
+import type { Challenge, ClusterSettings, Scenario, ScriptVerb, Step } from './format';
 import { createScriptRunner, type ScriptPosition, type ScriptRunner } from './scriptRunner';
 
 /**
@@ -46,6 +49,13 @@ export interface Run {
   sameEvent(a: ClusterEvent, b: ClusterEvent): boolean;
   /** Whether the script has ended or failed. */
   isFinished(snapshot: Snapshot): boolean;
+  /** Whether the goal of the scenario's exercise holds; false if it has none. */
+  isGoalReached(snapshot: Snapshot): boolean;
+}
+
+export interface ScenarioError {
+  readonly pointer: string;
+  readonly reason: string;
 }
 
 /** Returns the reason why the scenario cannot run, or null. */
@@ -53,7 +63,8 @@ export function findScenarioError({
   cluster,
   script,
   origin,
-}: Scenario): { pointer: string; reason: string } | null {
+  challenge,
+}: Scenario): ScenarioError | null {
   const { protocol, clerks, broken } = cluster;
   const unknownIndex = broken.findIndex((rule) => !isKnownBug(protocol, rule));
   if (unknownIndex >= 0)
@@ -72,11 +83,34 @@ export function findScenarioError({
     return { pointer: '/cluster/clerks', reason: 'the script calls a clerk, and there is none' };
   }
   const index = script.findIndex(({ verb }) => isUnsupportedVerb(verb, protocol));
-  if (index < 0) return null;
+  if (index < 0) return challenge ? findChallengeError(challenge, cluster) : null;
   return {
     pointer: origin[index] ?? '/script',
     reason: `"${script[index]?.verb}" is not for the protocol "${protocol}"`,
   };
+}
+
+function findChallengeError(
+  { goal, allow, solution = [], decoys = [] }: Challenge,
+  cluster: ClusterSettings,
+): ScenarioError | null {
+  const unknown = flattenCondition(goal).find(
+    ({ violated }) => violated && !SAFETY_PROPERTIES.some((one) => propertyHasName(one, violated)),
+  );
+  if (unknown)
+    return { pointer: '/challenge/goal', reason: `there is no property "${unknown.violated}"` };
+  const index = allow.findIndex((verb) => isUnsupportedVerb(verb, cluster.protocol));
+  if (index >= 0)
+    return {
+      pointer: `/challenge/allow/${index}`,
+      reason: `"${allow[index]}" is not for the protocol "${cluster.protocol}"`,
+    };
+  const errors = [solution, ...decoys].map((script, i) => {
+    const place = i === 0 ? '/challenge/solution' : `/challenge/decoys/${i - 1}`;
+    const origin = script.map((_, step) => `${place}/${step}`);
+    return findScenarioError({ title: '', cluster, script, origin });
+  });
+  return errors.find((error) => error !== null) ?? null;
 }
 
 function findUnknownBug(step: Step, protocol: ClusterSettings['protocol']): string | undefined {
@@ -139,6 +173,7 @@ export function createRun(scenario: Scenario, lenient = false): Run {
     step,
     sameEvent,
     isFinished: ({ cue: scriptPosition }) => scriptRunner.isFinished(scriptPosition),
+    isGoalReached: (snapshot) => scriptRunner.isGoalReached(snapshot.cue, snapshot),
   };
 }
 

@@ -5,8 +5,9 @@ import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../cluster/worl
 import { CLERK_ADDRESS_BASE, parseAddress } from '../sim/address';
 import { getSentEnvelopes } from '../sim/events';
 import { type Micros, microsToMs, msToMicros } from '../sim/time';
-import { type ConditionContext, conditionHolds } from './evaluateCondition';
+import { type ConditionContext, conditionHolds, flattenCondition } from './evaluateCondition';
 import type { Condition, Scenario, ScriptVerb, Step, StepOf } from './format';
+import { PASSIVE_VERBS } from './format/types';
 import { getStepAction } from './stepEvents';
 
 /**
@@ -44,16 +45,7 @@ export interface ScriptContext {
   readonly violations: readonly Violation[];
 }
 
-/** Verbs that do not change the world. */
-const PASSIVE_VERBS: ReadonlySet<ScriptVerb> = new Set([
-  'run',
-  'until',
-  'expect',
-  'say',
-  'never',
-  'note',
-  'ask',
-]);
+const PASSIVE: ReadonlySet<ScriptVerb> = new Set(PASSIVE_VERBS);
 
 type SentCondition = NonNullable<Condition['sent']>;
 interface Never {
@@ -81,6 +73,7 @@ export interface ScriptRunner {
     context: ScriptContext,
   ): ScriptPosition;
   isFinished(position: ScriptPosition): boolean;
+  isGoalReached(position: ScriptPosition, context: ScriptContext): boolean;
 }
 
 /**
@@ -88,10 +81,10 @@ export interface ScriptRunner {
  * that a user who kills a server still sees the rest of the scenario.
  */
 export function createScriptRunner(
-  { script }: Pick<Scenario, 'script'>,
+  { script, challenge }: Pick<Scenario, 'script' | 'challenge'>,
   lenient = false,
 ): ScriptRunner {
-  const watched = collectSentConditions(script);
+  const watched = [...collectSentConditions(script), ...sentConditions(challenge?.goal ?? {})];
   const indexes = new Map(watched.map((condition, i) => [condition, i]));
   const nevers = script.flatMap((step, index): Never[] =>
     step.verb === 'never' ? [{ index, condition: step.arg }] : [],
@@ -218,7 +211,7 @@ export function createScriptRunner(
    */
   function getDueStep(position: ScriptPosition, at: Micros): Step | undefined {
     const step = script[position.step];
-    if (!step || PASSIVE_VERBS.has(step.verb) || position.failure || position.awaited !== null)
+    if (!step || PASSIVE.has(step.verb) || position.failure || position.awaited !== null)
       return undefined;
     return step.at !== undefined && at < msToMicros(step.at) ? undefined : step;
   }
@@ -254,6 +247,8 @@ export function createScriptRunner(
       return settle(acted ? afterAction(counted, context) : counted, context);
     },
     isFinished: (position) => position.failure !== null || position.step >= script.length,
+    isGoalReached: (position, context) =>
+      challenge !== undefined && conditionHolds(challenge.goal, evidence(position, context)),
   };
 }
 
@@ -302,11 +297,8 @@ function collectSentConditions(script: readonly Step[]): readonly SentCondition[
   });
 }
 
-function sentConditions({ sent, all = [], any = [], not }: Condition): SentCondition[] {
-  return [
-    ...(sent ? [sent] : []),
-    ...[...all, ...any, ...(not ? [not] : [])].flatMap(sentConditions),
-  ];
+function sentConditions(condition: Condition): SentCondition[] {
+  return flattenCondition(condition).flatMap(({ sent }) => sent ?? []);
 }
 
 function countSent(

@@ -44,7 +44,9 @@ export function withProtocol(
       timers,
     };
     const script = hasLeader ? scenario.script.map(callAllServers) : scenario.script;
-    return { ...scenario, cluster: { ...changed, broken: [] }, script };
+    // An exercise is written for one protocol.
+    const { challenge: _challenge, ...rest } = scenario;
+    return { ...rest, cluster: { ...changed, broken: [] }, script };
   }
   if (!hasLeader || cluster.preemption === preemption) return scenario;
   const timers = { backoff: scaled.backoff, ...cluster.timers };

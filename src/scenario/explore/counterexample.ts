@@ -25,8 +25,9 @@ export function createCounterexampleScenario(
   }
   const played = scenario.script.filter(({ verb }) => verb !== 'never');
   const script = [...played, ...found, ...(end ? [end] : [])];
+  const { challenge: _challenge, ...rest } = scenario;
   return {
-    ...scenario,
+    ...rest,
     title: `Counterexample: ${scenario.title}`.slice(0, MAX_TITLE_LENGTH),
     script,
     origin: script.map((_, i) => `/script/${i}`),

@@ -181,6 +181,17 @@ const leaf = {
   min: optional(ofPeer("The library's Min() at that peer.")),
   max: optional(ofPeer("The library's Max() at that peer; -1 before it heard of any instance.")),
   slot: optional(slotIs),
+  chosen: optional(
+    v.pipe(
+      object({
+        slot,
+        value: optional(v.pipe(v.nullable(value), v.description('null is a no-op.'))),
+      }),
+      v.description(
+        'A majority has accepted that value (default: any) in one ballot in that slot or instance, whether or not a server knows.',
+      ),
+    ),
+  ),
   hole: optional(
     v.pipe(
       object({ peer, slot }),

@@ -1,12 +1,14 @@
 import { resolveBugIds } from '../bugCatalogue';
 import { applyClusterDefaults, validateClusterOptions } from './clusterSchema';
 import { SCENARIO_FORMAT, scenarioFileSchema } from './fileSchema';
+import { parseChallenge } from './parseChallenge';
 import { describeJsonValue, ParseError, parseWithSchema } from './parseError';
 import { parseSteps } from './parseSteps';
 import { isObject } from './primitiveSchemas';
 import { parseUntrustedJson } from './safeJson';
-import type { ClusterSettings, Scenario, Step } from './types';
+import type { Scenario } from './types';
 import { unrollScript } from './unroll';
+import { createValueResolver } from './valueResolver';
 
 export type DecodeScenarioResult =
   | { readonly ok: true; readonly scenario: Scenario }
@@ -35,21 +37,18 @@ export function parseScenario(raw: unknown): Scenario {
   const completed = applyClusterDefaults(rest.cluster);
   const cluster = { ...completed, broken: resolveBugIds(completed.protocol, completed.broken) };
   const steps = unrollScript(rest.script, '/script');
+  const texts = createValueResolver();
   return {
     title,
     ...(summary === undefined ? {} : { summary }),
     cluster,
-    script: parseSteps(steps, cluster).map((step) => withBugIds(step, cluster)),
+    script: parseSteps(steps, cluster, texts),
     origin: steps.map((step) => step.pointer),
     ...(playback && { playback }),
+    ...(rest.challenge && {
+      challenge: parseChallenge(rest.challenge, cluster, texts, steps.length),
+    }),
   };
-}
-
-/** A script may name a bug by any alias, but runs use its id. */
-function withBugIds(step: Step, { protocol }: ClusterSettings): Step {
-  return step.verb === 'broken'
-    ? { ...step, arg: { rules: resolveBugIds(protocol, step.arg.rules) } }
-    : step;
 }
 
 /** Runs first, so that a file of another version is not reported as having unknown keys. */

@@ -1,12 +1,12 @@
 import { isJsonEqual } from '../../lib/json';
 import { applyClusterDefaults, type RawCluster } from './clusterSchema';
 import { SCENARIO_FORMAT } from './fileSchema';
-import { stepToJson } from './stepToJson';
-import type { ClusterSettings, Scenario } from './types';
+import { conditionToJson, stepToJson } from './stepToJson';
+import type { Challenge, ClusterSettings, Scenario } from './types';
 
 /** Repeats are expanded and default values omitted. */
 export function scenarioToJson(scenario: Scenario): Record<string, unknown> {
-  const { title, summary, cluster, playback, script } = scenario;
+  const { title, summary, cluster, playback, script, challenge } = scenario;
   return {
     format: SCENARIO_FORMAT,
     title,
@@ -14,15 +14,26 @@ export function scenarioToJson(scenario: Scenario): Record<string, unknown> {
     cluster: rawCluster(cluster),
     ...(playback && { playback }),
     script: script.map(stepToJson),
+    ...(challenge && { challenge: challengeToJson(challenge) }),
+  };
+}
+
+function challengeToJson({ goal, solution, decoys, ...rest }: Challenge): object {
+  return {
+    goal: conditionToJson(goal),
+    ...rest,
+    ...(solution && { solution: solution.map(stepToJson) }),
+    ...(decoys && { decoys: decoys.map((decoy) => decoy.map(stepToJson)) }),
   };
 }
 
 /** Serializes a scenario with one step per line. Decoding the text gives the same scenario. */
 export function encodeScenario(scenario: Scenario): string {
-  const { script, ...head } = scenarioToJson(scenario);
+  const { script, challenge, ...head } = scenarioToJson(scenario);
   const lines = (script as readonly unknown[]).map((step) => `\n    ${inOneLine(step)}`);
   const opening = JSON.stringify(head, null, 2).slice(0, -2);
-  return `${opening},\n  "script": [${lines.join(',')}${lines.length > 0 ? '\n  ' : ''}]\n}\n`;
+  const closing = challenge ? `,${JSON.stringify({ challenge }, null, 2).slice(1)}` : '\n}';
+  return `${opening},\n  "script": [${lines.join(',')}${lines.length > 0 ? '\n  ' : ''}]${closing}\n`;
 }
 
 /** Line breaks inside strings are escaped, so the remaining ones are only formatting. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { createChallengeSchema } from './challengeSchema';
 import { cluster } from './clusterSchema';
 import { MAX_SCRIPT_STEPS } from './limits';
 import { object, optional, prose, title } from './primitiveSchemas';
@@ -47,6 +48,7 @@ export function createScenarioFileSchema<const S extends v.GenericSchema>(step: 
       v.maxLength(MAX_SCRIPT_STEPS, `expected at most ${MAX_SCRIPT_STEPS} steps`),
       v.description('What happens to the cluster, in order.'),
     ),
+    challenge: optional(createChallengeSchema(step)),
   });
 }
 

@@ -17,6 +17,10 @@ export const MAX_TOTAL_FILL_LENGTH = 64_000_000;
 export const MAX_TITLE_LENGTH = 200;
 export const MAX_TEXT_LENGTH = 10_000;
 export const MAX_ENABLED_BUGS = 64;
+/** Applies to an exercise's solution and to each of its decoys. */
+export const MAX_SOLUTION_STEPS = 1000;
+export const MAX_DECOYS = 10;
+export const MAX_HINTS = 10;
 export const MAX_NAME_LENGTH = 100;
 /** Kept small because the evaluator recurses into parentheses. */
 export const MAX_EXPRESSION_LENGTH = 200;

@@ -1,3 +1,4 @@
+import { resolveBugIds } from '../bugCatalogue';
 import { describeUnknownWord } from './didYouMean';
 import { withRepeatContext } from './expression';
 import { validateNodeNames } from './nodeNames';
@@ -9,20 +10,31 @@ import { SCRIPT_VERBS, stepArgSchemas } from './stepSchemas';
 import { createTimeOrderCheck } from './timeOrderCheck';
 import type { ClusterSettings, ScriptVerb, Step } from './types';
 import type { UnrolledStep } from './unroll';
-import { createValueResolver, type ValueResolver } from './valueResolver';
+import type { ValueResolver } from './valueResolver';
 
 /** Validates the expanded script and converts each step to its tagged form. */
-export function parseSteps(steps: readonly UnrolledStep[], cluster: ClusterSettings): Step[] {
-  const texts = createValueResolver();
+export function parseSteps(
+  steps: readonly UnrolledStep[],
+  cluster: ClusterSettings,
+  texts: ValueResolver,
+  firstIndex = 0,
+): Step[] {
   const checkTime = createTimeOrderCheck();
   return steps.map(({ raw, pointer, scope }, index) => {
-    texts.begin(index, pointer);
+    texts.begin(firstIndex + index, pointer);
     return withRepeatContext(scope, () => {
       const step = parseStep(raw, pointer, cluster, texts);
       checkTime(step, pointer);
-      return step;
+      return withBugIds(step, cluster);
     });
   });
+}
+
+/** A script may name a bug by any alias, but runs use its id. */
+function withBugIds(step: Step, { protocol }: ClusterSettings): Step {
+  return step.verb === 'broken'
+    ? { ...step, arg: { rules: resolveBugIds(protocol, step.arg.rules) } }
+    : step;
 }
 
 function parseStep(

@@ -95,11 +95,12 @@ function convertMatch(raw: RawMatch): MessageMatch {
   return { ...raw, nth: raw.nth ?? 1 };
 }
 
-function convertCondition(raw: RawCondition, values: ValueResolver): Condition {
+export function convertCondition(raw: RawCondition, values: ValueResolver): Condition {
   const {
     decided,
     status,
     slot,
+    chosen,
     min,
     max,
     executed,
@@ -122,6 +123,7 @@ function convertCondition(raw: RawCondition, values: ValueResolver): Condition {
     }),
     ...(status && { status: withAllowedValues(status, values) }),
     ...(slot && { slot: withAllowedValues(slot, values) }),
+    ...(chosen && { chosen: withAllowedValues(chosen, values) }),
     ...(min && { min: ofPeer(min) }),
     ...(max && { max: ofPeer(max) }),
     ...(executed && { executed: ofPeer(executed) }),

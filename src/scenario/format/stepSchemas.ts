@@ -10,7 +10,7 @@ const EVENTS = 'expected a whole number of events, from 0';
 const TIMES = `expected a whole number of times, 0 to ${MAX_SCRIPT_STEPS}`;
 
 /** Attaches the description that editors show. */
-const described = <const S extends v.GenericSchema>(schema: S, description: string) =>
+export const described = <const S extends v.GenericSchema>(schema: S, description: string) =>
   v.pipe(schema, v.description(description));
 
 const peers = v.pipe(

@@ -118,11 +118,12 @@ function rawList(allowed: AllowedValues): RawValue | RawValue[] {
   return texts.length === 1 ? only : texts;
 }
 
-function conditionToJson(condition: Condition): RawCondition {
+export function conditionToJson(condition: Condition): RawCondition {
   const {
     decided,
     status,
     slot,
+    chosen,
     min,
     max,
     executed,
@@ -144,7 +145,8 @@ function conditionToJson(condition: Condition): RawCondition {
     ...plain,
     ...(decided && { decided: decidedToJson(decided) }),
     ...(status && { status: statusToJson(status) }),
-    ...(slot && { slot: slotToJson(slot) }),
+    ...(slot && { slot: withRawValue(slot) }),
+    ...(chosen && { chosen: withRawValue(chosen) }),
     ...(min && { min: ofPeer(min) }),
     ...(max && { max: ofPeer(max) }),
     ...(executed && { executed: ofPeer(executed) }),
@@ -183,7 +185,7 @@ function statusToJson({ allowed, ...rest }: Parsed<'status'>): Raw<'status'> {
   return { ...rest, ...(allowed && { value: rawValue(allowed) ?? NO_FILL }) };
 }
 
-function slotToJson({ allowed, ...rest }: Parsed<'slot'>): Raw<'slot'> {
+function withRawValue<T extends { readonly allowed?: AllowedValues }>({ allowed, ...rest }: T) {
   return { ...rest, ...(allowed && { value: rawValue(allowed) }) };
 }
 

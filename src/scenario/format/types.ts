@@ -64,6 +64,8 @@ export interface Condition {
     readonly is: 'empty' | 'accepted' | 'chosen' | 'cleared';
     readonly allowed?: AllowedValues;
   };
+  /** A majority has accepted it in one ballot, whether or not any server knows. */
+  readonly chosen?: { readonly slot: number; readonly allowed?: AllowedValues };
   readonly hole?: { readonly peer: PeerName; readonly slot: number };
   readonly leader?: PeerName | null;
   readonly promised?: {
@@ -243,6 +245,28 @@ export interface ScenarioPlayback {
   readonly step?: 'beats' | 'events';
 }
 
+/** Verbs that do not change the world. */
+export const PASSIVE_VERBS = ['run', 'until', 'expect', 'say', 'never', 'note', 'ask'] as const;
+
+export type ActionVerb = Exclude<ScriptVerb, (typeof PASSIVE_VERBS)[number]>;
+
+/** An exercise that starts where the script ends. */
+export interface Challenge {
+  /** Judged after every event. */
+  readonly goal: Condition;
+  readonly allow: readonly ActionVerb[];
+  /** The number of actions in the solution. */
+  readonly par?: number;
+  readonly hints?: readonly string[];
+  readonly solution?: readonly Step[];
+  /** Known wrong ideas, which must not reach the goal. */
+  readonly decoys?: readonly (readonly Step[])[];
+  /** What was learned, shown with the verdict. */
+  readonly after?: string;
+  /** Asks whether the goal can be reached at all. The model checker gives the answer. */
+  readonly explore?: boolean;
+}
+
 export interface Scenario {
   readonly title: string;
   readonly summary?: string;
@@ -252,4 +276,5 @@ export interface Scenario {
   /** For each step, a JSON pointer to its source in the file. */
   readonly origin: readonly string[];
   readonly playback?: ScenarioPlayback;
+  readonly challenge?: Challenge;
 }

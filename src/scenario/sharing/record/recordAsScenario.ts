@@ -51,7 +51,7 @@ export function* recordAsScenario(
 }
 
 function finished(
-  { title, summary, ...rest }: Scenario,
+  { title, summary, challenge: _challenge, ...rest }: Scenario,
   script: readonly Step[],
   ending: ReplayEnd,
   options: RecordingOptions,

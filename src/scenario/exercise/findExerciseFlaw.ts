@@ -1,0 +1,52 @@
+import type { Scenario, Step } from '../format';
+import type { ScenarioError } from '../run';
+import { type AttemptProgress, judgeAttempt } from './attempt';
+import { createExercise, type Exercise, findScriptFailure, playSteps } from './exercise';
+
+/** Checks an exercise for its author. Returns null if it is sound, or if there is none. */
+export function findExerciseFlaw(scenario: Scenario): ScenarioError | null {
+  const { challenge } = scenario;
+  if (!challenge) return null;
+  const exercise = createExercise(scenario, challenge);
+  const decoyFlaws = (challenge.decoys ?? []).map((decoy, i) =>
+    checkSteps(exercise, decoy, `/challenge/decoys/${i}`, ({ hasReachedGoal }) =>
+      hasReachedGoal ? 'the decoy reaches the goal' : null,
+    ),
+  );
+  return findSetupFlaw(exercise) ?? findSolutionFlaw(exercise) ?? decoyFlaws.find(Boolean) ?? null;
+}
+
+/** A flaw that makes it pointless to grade anything. */
+export function findSetupFlaw(exercise: Exercise): ScenarioError | null {
+  const { run, start } = exercise;
+  const failure = findScriptFailure(run, start);
+  if (failure)
+    return { pointer: run.scenario.origin[failure.step] ?? '/script', reason: failure.message };
+  return run.isGoalReached(start) || judgeAttempt(exercise, []).hasReachedGoal
+    ? { pointer: '/challenge/goal', reason: 'the goal is reached by doing nothing' }
+    : null;
+}
+
+function findSolutionFlaw(exercise: Exercise): ScenarioError | null {
+  const { solution, par } = exercise.challenge;
+  if (!solution) return null;
+  return checkSteps(exercise, solution, '/challenge/solution', ({ hasReachedGoal, actions }) => {
+    if (!hasReachedGoal) return 'the solution does not reach the goal';
+    return par === undefined || actions === par
+      ? null
+      : `par is ${par}, but the solution reaches the goal with ${actions}`;
+  });
+}
+
+function checkSteps(
+  exercise: Exercise,
+  steps: readonly Step[],
+  pointer: string,
+  findProblem: (progress: AttemptProgress) => string | null,
+): ScenarioError | null {
+  const { events, failure } = playSteps(exercise, steps);
+  if (failure) return { pointer, reason: `step ${failure.step}: ${failure.message}` };
+  const progress = judgeAttempt(exercise, events);
+  const reason = progress.forbidden ?? findProblem(progress);
+  return reason === null ? null : { pointer, reason };
+}

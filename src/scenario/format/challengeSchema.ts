@@ -1,0 +1,58 @@
+import * as v from 'valibot';
+import { condition } from './conditionSchema';
+import { MAX_DECOYS, MAX_HINTS, MAX_SOLUTION_STEPS } from './limits';
+import { object, optional, prose, wholeNumber } from './primitiveSchemas';
+import { described, SCRIPT_VERBS } from './stepSchemas';
+import { type ActionVerb, PASSIVE_VERBS } from './types';
+
+const ACTION_VERBS = SCRIPT_VERBS.filter(
+  (verb): verb is ActionVerb => !PASSIVE_VERBS.some((passive) => passive === verb),
+);
+
+const allow = v.pipe(
+  v.array(
+    v.picklist(ACTION_VERBS, `expected an action: ${ACTION_VERBS.join(', ')}`),
+    'expected a list of actions, such as ["drop", "kill"]',
+  ),
+  v.minLength(1, 'expected at least one action'),
+  v.check((verbs) => new Set(verbs).size === verbs.length, 'expected each action once'),
+);
+
+const hints = v.pipe(
+  v.array(prose, 'expected a list of texts'),
+  v.maxLength(MAX_HINTS, `expected at most ${MAX_HINTS} hints`),
+);
+
+export const TOO_MANY_STEPS = `expected at most ${MAX_SOLUTION_STEPS} steps`;
+
+export function createChallengeSchema<const S extends v.GenericSchema>(step: S) {
+  const steps = v.pipe(
+    v.array(step, 'expected a list of steps'),
+    v.maxLength(MAX_SOLUTION_STEPS, TOO_MANY_STEPS),
+  );
+  const decoys = v.pipe(
+    v.array(steps, 'expected a list of scripts'),
+    v.maxLength(MAX_DECOYS, `expected at most ${MAX_DECOYS} decoys`),
+  );
+  const par = wholeNumber(1, MAX_SOLUTION_STEPS, `a number of actions, 1 to ${MAX_SOLUTION_STEPS}`);
+  return described(
+    object({
+      goal: described(condition, 'What the student must bring about. Judged after every event.'),
+      allow: described(allow, 'The actions that the student may use.'),
+      par: optional(described(par, 'The number of actions in the solution.')),
+      hints: optional(described(hints, 'Revealed one at a time.')),
+      solution: optional(described(steps, 'Steps that reach the goal at par.')),
+      decoys: optional(described(decoys, 'Known wrong ideas, which must not reach the goal.')),
+      after: optional(described(prose, 'What was learned, shown with the verdict.')),
+      explore: optional(
+        described(
+          v.boolean('expected true or false'),
+          'Asks whether the goal can be reached at all; Explore answers. No par or solution.',
+        ),
+      ),
+    }),
+    'An exercise that starts where the script ends.',
+  );
+}
+
+export type RawChallenge = v.InferOutput<ReturnType<typeof createChallengeSchema<v.UnknownSchema>>>;

@@ -1,0 +1,38 @@
+import { type RawChallenge, TOO_MANY_STEPS } from './challengeSchema';
+import { MAX_SOLUTION_STEPS } from './limits';
+import { validateNodeNames } from './nodeNames';
+import { ParseError } from './parseError';
+import { parseSteps } from './parseSteps';
+import { convertCondition } from './stepFromJson';
+import type { Challenge, ClusterSettings, Step } from './types';
+import { unrollScript } from './unroll';
+import type { ValueResolver } from './valueResolver';
+
+/** @param texts the script's resolver, so that the goal can refer to the script's fills */
+export function parseChallenge(
+  { goal, solution, decoys, ...rest }: RawChallenge,
+  cluster: ClusterSettings,
+  texts: ValueResolver,
+  scriptLength: number,
+): Challenge {
+  if (rest.explore && (solution || rest.par))
+    throw new ParseError(
+      `/challenge/${solution ? 'solution' : 'par'}`,
+      'an exercise with "explore" has no solution and no par',
+    );
+  validateNodeNames(goal, 'goal', '/challenge/goal', cluster);
+  texts.begin(scriptLength, '/challenge/goal');
+
+  function parse(raw: readonly unknown[], pointer: string): Step[] {
+    const steps = unrollScript(raw, pointer);
+    if (steps.length > MAX_SOLUTION_STEPS) throw new ParseError(pointer, TOO_MANY_STEPS);
+    return parseSteps(steps, cluster, texts, scriptLength);
+  }
+
+  return {
+    goal: convertCondition(goal, texts),
+    ...rest,
+    ...(solution && { solution: parse(solution, '/challenge/solution') }),
+    ...(decoys && { decoys: decoys.map((decoy, i) => parse(decoy, `/challenge/decoys/${i}`)) }),
+  };
+}
