@@ -43,6 +43,8 @@ export interface MessageView {
   readonly reports: readonly (SlotValue & Vote)[];
   /** The higher ballot that caused a rejection. */
   readonly higherBallot: Ballot | null;
+  /** The sender's piggybacked Done value; absent until it has called Done. */
+  readonly done?: number;
   /**
    * The acceptors for the message's slot. Present only if the protocol supports reconfiguration.
    */

@@ -1,6 +1,7 @@
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import { decodeOperation, NO_OP } from '../../paxos/kv';
+import { formatOperationId } from '../../paxos/kv/operation';
 import type { Value } from '../../paxos/value';
 import type { LogCellState, LogRowView } from '../../paxos/viewModels';
 import { getPresenter } from '../../protocols/presenters';
@@ -9,7 +10,6 @@ import type { ConfigurationChange } from '../../session/selectors/configurations
 import { formatLogCellLabel, getLogCell, getServerData } from '../../session/selectors/logCells';
 import { getProposalWindow } from '../../session/selectors/logMarkers';
 import { getValueBadge } from '../../session/selectors/valueBadges';
-import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import type { LogCell, LogChosen, LogColumn, LogValue } from '../../ui/diagrams/log/model';
 import type { LogSource } from './logSource';
@@ -153,5 +153,5 @@ function describeState(source: LogSource, row: LogRowView, cell: LogCellState): 
 /** "C1.3", as in the duplicate table. */
 function formatRequestId(value: Value | null): string {
   const operation = decodeOperation(value ?? '');
-  return operation ? `${formatAddress(operation.clerk)}.${operation.id}` : '';
+  return operation ? formatOperationId(operation) : '';
 }

@@ -40,8 +40,8 @@ test.each([
     ],
   ],
   ['hole-and-no-op', 5, ['accept 2.S2 no-op', '★ no-op is chosen', 'hole filled']],
-  ['life-of-an-append', 5, ['request k+=x', 'applied inst. 0, Done 0', 'reply']],
-  ['who-may-forget', 2, ['Min 3']],
+  ['life-of-an-append', 5, ['request k+=x C1.1', 'applied inst. 0', 'reply']],
+  ['who-may-forget', 2, ['Min 3', '+ Done 2']],
   [
     'multi/late-rejections-wrong',
     7,
@@ -62,6 +62,11 @@ test.each([
     expect(labels.slice(0, i).filter((other) => boxesOverlap(box, other.box))).toEqual([]);
     expect(box.x + box.width).toBeLessThan(SLIDE.width + 0.1);
   }
+});
+
+test('a lesson that is not about garbage collection does not mention Done', () => {
+  const { labels } = layOut('life-of-an-append', 5);
+  expect(JSON.stringify(labels.map(({ request }) => request.rows))).not.toContain('Done');
 });
 
 test('heartbeats that change nothing appear only if the caption mentions them', () => {

@@ -1,3 +1,4 @@
+import { getLessonTopics } from '../../session/lessonTopics';
 import { getMessageFateAt, type TracedMessage } from '../../session/selectors/runTrace';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { buildTimelineModel, type TimelineSource } from '../timeline/buildTimelineModel';
@@ -38,6 +39,7 @@ export function buildSlideTimeline(
     lastStep: eventIndex,
     messageCount: MAX_MESSAGES,
     pinned: highlighted ?? [],
+    topics: getLessonTopics(source.scenario),
     isOmitted,
   });
   const usedLanes = new Set(model.arrows.flatMap(({ from, to }) => [from, to]));

@@ -52,6 +52,7 @@ interface TimelineOptions extends EventWindow {
   readonly filter: TimelineFilter;
   /** Messages to draw whatever the filter says. */
   readonly pinned?: Iterable<number>;
+  readonly topics?: LabelContext['topics'];
   /** Leaves out messages that would only distract. */
   isOmitted?(message: TracedMessage): boolean;
 }
@@ -79,7 +80,7 @@ export function buildTimelineModel(
   options: TimelineOptions,
 ): TimelineModel {
   const { scenario, trace, records, eventIndex, snapshot, vocabulary } = source;
-  const { filter, lastStep } = options;
+  const { filter, lastStep, topics } = options;
   const visible = getVisibleEvents(trace, records.eventAt, filter, options);
   const { firstStep, marks } = visible;
   const terms = getProtocolLabels(snapshot.protocol, vocabulary);
@@ -100,7 +101,7 @@ export function buildTimelineModel(
     .filter((one) => one.sentEventIndex <= lastStep && (one.endEventIndex ?? Infinity) >= firstStep)
     .filter((one) => !options.isOmitted?.(one))
     .sort((a, b) => a.id - b.id);
-  const context = { scenario, terms, namesSlots: getHighestSlot(snapshot) > 0 };
+  const context = { scenario, terms, topics, namesSlots: getHighestSlot(snapshot) > 0 };
 
   const clients = snapshot.world.clerks.map(({ address }) => address);
   const sharesLane = clients.length > MAX_CLIENT_LANES;

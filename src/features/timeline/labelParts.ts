@@ -2,10 +2,12 @@ import { isPaxosMessage } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
 import { encodeOperation, NO_OP } from '../../paxos/kv';
+import { formatOperationId } from '../../paxos/kv/operation';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
 import { describeMessage } from '../../protocols/presenters';
 import type { Scenario } from '../../scenario/format';
+import type { LessonTopics } from '../../session/lessonTopics';
 import { getValueBadge } from '../../session/selectors/valueBadges';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
 
@@ -14,6 +16,8 @@ export interface LabelContext {
   readonly terms: ProtocolLabels;
   /** False if the run has only one instance, which then needs no mention. */
   readonly namesSlots: boolean;
+  /** What the lesson discusses; absent in the sandbox. */
+  readonly topics?: LessonTopics | undefined;
 }
 
 const MAX_VALUE_LENGTH = 14;
@@ -69,8 +73,19 @@ export function createLabel(
   return parts;
 }
 
-/** For example, "accept 1.S1 apple" or "promise 1.S3: accepted 1.S1 apple". */
+/** The message's content, then its request id or piggybacked Done if the lesson is about those. */
 export function getMessageLabel(message: ClusterMessage, context: LabelContext): Label {
+  const label = getContentLabel(message, context);
+  const { done } = describeMessage(message);
+  if (context.topics?.garbageCollection && done !== undefined)
+    return [...label, { text: `+ Done ${done}` }];
+  if (context.topics?.duplicates && !isPaxosMessage(message) && message.kind === 'request')
+    return [...label, { text: formatOperationId(message.operation) }];
+  return label;
+}
+
+/** For example, "accept 1.S1 apple" or "promise 1.S3: accepted 1.S1 apple". */
+function getContentLabel(message: ClusterMessage, context: LabelContext): Label {
   const { terms } = context;
   const { name, ballot, slots, values, reports, higherBallot, routine, coversAllSlots } =
     describeMessage(message);

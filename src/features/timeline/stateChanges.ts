@@ -117,20 +117,24 @@ export function describeStateChanges(
   ];
 }
 
-/** For example, "applied 4, Done 4, Min 3". */
-function describeProgress({ server, before, after }: ServerStep, { terms }: LabelContext): Label[] {
+/** For example, "applied 4, Done 4, Min 3". Only lessons that discuss Done and Min show them. */
+function describeProgress(
+  { server, before, after }: ServerStep,
+  { terms, topics }: LabelContext,
+): Label[] {
   const [was, is] = [getLogProgress(before, server), getLogProgress(after, server)];
   const markers = getPresenter(after.protocol).log.getMarkers(terms);
   const advanced = (key: keyof LogProgress, name = markers.find(({ of }) => of === key)?.name) =>
     name && (is[key] ?? -1) > (was[key] ?? -1) ? [`${name} ${is[key]}`] : [];
   const appliedCount = (is.applied ?? 0) - (was.applied ?? terms.first - 1);
-  const collected = advanced('firstKept');
+  const showsCollection = topics?.garbageCollection ?? true;
+  const collected = showsCollection ? advanced('firstKept') : [];
   const words = [
     ...advanced(
       'applied',
       `${terms.applied} ${appliedCount > 1 ? 'up to ' : ''}${terms.shortPosition}`,
     ),
-    ...advanced('done'),
+    ...(showsCollection ? advanced('done') : []),
     ...collected,
   ];
   if (words.length === 0) return [];

@@ -60,6 +60,10 @@ function parseStringArray(json: string): readonly string[] | null {
 
 export type OperationId = Pick<KvOperation, 'clerk' | 'id'>;
 
+/** For example, "C1.3". */
+export const formatOperationId = ({ clerk, id }: OperationId): string =>
+  `${formatAddress(clerk)}.${id}`;
+
 export function isSameOperation(a: OperationId | null, b: OperationId): boolean {
   return a !== null && a.clerk === b.clerk && a.id === b.id;
 }

@@ -12,6 +12,7 @@ export function describeMessage(message: BasicMessage): MessageView {
     ...createMessageView(kind, 'attempt' in message ? message.attempt : 0),
     ballot,
     slots: [slot, slot],
+    ...(message.done >= 0 && { done: message.done }),
   };
   switch (message.kind) {
     case 'promise':
