@@ -3,7 +3,7 @@ import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledg
 import { inferLogCoverage } from './logCoverage';
 import { IMPORTED_PROPERTIES } from './properties';
 import type { ImportedProperty, LineCheckContext, PropertyFailure } from './property';
-import type { ImportedTrace } from './trace';
+import type { ImportedStep, ImportedTrace } from './trace';
 
 /** The first line that violates a property. */
 export interface ImportedViolation {
@@ -14,6 +14,8 @@ export interface ImportedViolation {
   readonly line: number;
   /** 0-based index of that step. */
   readonly step: number;
+  /** The instance or slot; null if the line concerns all of them or none. */
+  readonly slot: number | null;
   /** One-sentence explanation of the violation. */
   readonly sentence: PhraseOrString;
   /** The earlier lines that the explanation cites. */
@@ -106,7 +108,7 @@ function checkProperty(tally: Tally, context: LineCheckContext, index: number): 
     return;
   }
   const { trace, step } = context;
-  const found = result === 'holds' ? null : violationOf(tally.property, result, step.line, index);
+  const found = result === 'holds' ? null : violationOf(tally.property, result, step, index);
   if (result !== 'holds' && result.assumesCompleteTrace && trace.shows !== 'all')
     tally.doubt ??= found;
   else {
@@ -118,10 +120,10 @@ function checkProperty(tally: Tally, context: LineCheckContext, index: number): 
 function violationOf(
   { id, says }: ImportedProperty,
   { sentence, because }: PropertyFailure,
-  line: number,
+  { line, position: slot }: ImportedStep,
   step: number,
 ): ImportedViolation {
-  return { property: id, says, line, step, sentence, because };
+  return { property: id, says, line, step, slot, sentence, because };
 }
 
 function verdictOf({ property, violation, doubt, ...counts }: Tally): ImportedPropertyVerdict {

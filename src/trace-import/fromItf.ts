@@ -20,7 +20,8 @@ export function importAbstractPaxosItf(trace: ItfTrace): ImportResult {
   try {
     const lines = trace.states.length;
     const run = { title: null, trace: stepsOf(trace) };
-    return { ok: true, runs: [run], lineStats: { lines, read: lines, unread: [] } };
+    const lineStats = { lines, read: lines, unread: [], unknownMessages: [] };
+    return { ok: true, runs: [run], lineStats, files: [] };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     return { ok: false, line: 0, reason: `${error.pointer}: ${error.reason}`.replace(/^: /, '') };

@@ -22,7 +22,8 @@ import type {
 export function importPaxoscopeItf(trace: ItfTrace): ImportResult {
   const lines = trace.states.length;
   const run = { title: null, trace: traceOf(trace) };
-  return { ok: true, runs: [run], lineStats: { lines, read: lines, unread: [] } };
+  const lineStats = { lines, read: lines, unread: [], unknownMessages: [] };
+  return { ok: true, runs: [run], lineStats, files: [] };
 }
 
 function traceOf({ meta, states }: ItfTrace): ImportedTrace {

@@ -12,9 +12,9 @@ export function importTraceText(text: string): ImportResult {
 
 /** Imports several files, such as one log per server. */
 export function importTraceFiles(files: readonly TextFile[]): ImportResult {
-  for (const { text } of files) {
+  for (const { name, text } of files) {
     const checked = importStateTrace(text);
-    if (checked) return checked;
+    if (checked) return checked.ok ? { ...checked, files: [{ name, before: 0 }] } : checked;
   }
   return parseLogFiles(files);
 }

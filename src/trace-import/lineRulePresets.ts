@@ -44,3 +44,8 @@ export const LINE_RULE_PRESETS: readonly LineRulePreset[] = [
     rules: String.raw`* \b(?<kind>\w+) (?<ballot>\d[\w.]*)(?:, (?:instance|slot) (?<seq>\d+))?(?:: (?<value>.*))?\n(?<peer>\S+) \{"`,
   },
 ];
+
+/** The patterns for rules that only map message names. */
+export const MESSAGE_PATTERNS: string = LINE_RULE_PRESETS.slice(0, 2)
+  .map(({ rules }) => rules)
+  .join('\n');

@@ -1,5 +1,6 @@
 import { normalizeProtocolKinds } from './inferProtocol';
 import { findLineKind } from './lineKinds';
+import { MESSAGE_PATTERNS } from './lineRulePresets';
 import { findTestTitle, type LogEntry, type ParsedLogEntries } from './logEntries';
 import {
   extractMessageFields,
@@ -38,6 +39,38 @@ export interface LineRules {
   readonly problems: readonly string[];
 }
 
+/** Maps a message that is not part of Paxos, so that it no longer counts as unknown. */
+export const IGNORED_KIND = 'ignore';
+
+/** What an unknown message name can be mapped to. */
+export const MAPPABLE_KINDS = [
+  'prepare',
+  'promise',
+  'accept',
+  'accepted',
+  'reject',
+  'decided',
+  'heartbeat',
+  IGNORED_KIND,
+] as const;
+
+/**
+ * Returns the rules with a line such as "promise = Paxos1b", which replaces any earlier mapping of
+ * that name. A null kind only removes it. Rules that consist of such lines alone use the built-in
+ * patterns.
+ */
+export function setMessageKind(rules: string, name: string, kind: string | null): string {
+  const rows = rules.split('\n').flatMap((row) => {
+    const [, mapped, list] = /^\s*(\S+)\s+=(.*)$/.exec(row.trimEnd()) ?? [];
+    if (list === undefined) return row.trim() === '' ? [] : [row];
+    const others = list
+      .split(',')
+      .filter((it) => normalizeTypeName(it) !== normalizeTypeName(name));
+    return others.length === 0 ? [] : [`${mapped} = ${others.join(',').trim()}`];
+  });
+  return [...rows, ...(kind === null ? [] : [`${kind} = ${name}`])].join('\n');
+}
+
 const MAX_RULES = 50;
 const MAX_RULE_LENGTH = 500;
 
@@ -54,6 +87,10 @@ export function parseLineRules(text: string): LineRules {
       continue;
     }
     const kind = name === '*' ? null : guessKindFromName(name);
+    if (name === IGNORED_KIND && source.startsWith('=')) {
+      for (const called of source.slice(1).split(',')) names.set(normalizeTypeName(called), name);
+      continue;
+    }
     if (kind && source.startsWith('=')) {
       for (const called of source.slice(1).split(',')) names.set(normalizeTypeName(called), kind);
       continue;
@@ -63,6 +100,8 @@ export function parseLineRules(text: string): LineRules {
     if (typeof pattern === 'string') problems.push(`line ${index + 1}: ${pattern}`);
     else rules.push({ kind: kind ?? null, pattern });
   }
+  if (rules.length === 0 && structs.size === 0 && names.size > 0)
+    return { rules: parseLineRules(MESSAGE_PATTERNS).rules, names, structs, problems };
   if (rules.length === 0 && structs.size > 0)
     problems.push('A pattern must find these structs: keep the lines that begin with *.');
   return { rules, names, structs, problems };
@@ -110,6 +149,7 @@ export function parseEntriesWithRules(text: string, rules: LineRules): ParsedLog
   const entries: LogEntry[] = [];
   const tests: ParsedLogEntries['tests'][number][] = [];
   const unread: ParsedLogEntries['unread'][number][] = [];
+  const unknownNames: string[] = [];
   let count = 0;
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue;
@@ -119,12 +159,15 @@ export function parseEntriesWithRules(text: string, rules: LineRules): ParsedLog
     const fields = found && fieldsIn(found, rules);
     if (typeof fields === 'string') unread.push({ line, reason: fields });
     else if (fields) entries.push({ line, fields, before: content });
-    else {
+    else if (found) {
+      const name = nameIn(found.match.groups ?? {});
+      if (name !== '' && !rules.names.has(normalizeTypeName(name))) unknownNames.push(name);
+    } else {
       const title = findTestTitle(content);
       if (title !== null) tests.push({ line, title });
     }
   }
-  return { entries: normalizeProtocolKinds(entries), unread, tests, lines: count };
+  return { entries: normalizeProtocolKinds(entries), unread, tests, unknownNames, lines: count };
 }
 
 type Groups = Readonly<Record<string, string | undefined>>;
@@ -165,7 +208,7 @@ function fieldsIn(
   const struct = message === undefined ? null : structIn(message, structs);
   const name = groups.kind ?? struct?.name ?? '';
   const kind = rule.kind ?? names.get(normalizeTypeName(name)) ?? guessKindFromName(name);
-  if (kind === undefined) return null;
+  if (kind === undefined || kind === IGNORED_KIND) return null;
   const listed = structs.get(normalizeTypeName(name));
   if (listed && struct?.fields.size === 0)
     return `this ${name} does not have the ${listed.length} fields that are named for it`;

@@ -23,6 +23,8 @@ export interface ParsedLogEntries {
   readonly unread: readonly UnparsedLine[];
   /** Lines on which a test runner announces a test. */
   readonly tests: readonly { readonly line: number; readonly title: string }[];
+  /** The name on each line whose message maps to no kind. */
+  readonly unknownNames?: readonly string[];
   /** Number of non-empty lines or, for a pure JSON file, of its values. */
   readonly lines: number;
 }

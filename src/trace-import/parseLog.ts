@@ -31,11 +31,26 @@ export interface LineStats {
   readonly read: number;
   /** Lines that look like events but could not be parsed. */
   readonly unread: readonly UnparsedLine[];
+  /** Most frequent first. */
+  readonly unknownMessages: readonly UnknownMessage[];
+}
+
+/** A message name that a pattern found but that maps to no kind. */
+export interface UnknownMessage {
+  readonly name: string;
+  /** The number of lines that use it. */
+  readonly count: number;
+}
+
+export interface ImportedLog {
+  readonly runs: readonly ImportedRun[];
+  readonly lineStats: LineStats;
+  readonly files: readonly ImportedFile[];
 }
 
 /** The runs, or the first invalid line with a one-sentence reason. */
 export type ImportResult =
-  | { readonly ok: true; readonly runs: readonly ImportedRun[]; readonly lineStats: LineStats }
+  | ({ readonly ok: true } & ImportedLog)
   /** `line` is 1-based; 0 refers to the whole text. */
   | {
       readonly ok: false;
@@ -50,6 +65,10 @@ export interface TextFile {
   readonly text: string;
   /** The file exceeds the size limit and was truncated. */
   readonly isLong?: boolean;
+  /** Lines that were blanked because they contain invalid bytes. */
+  readonly undecodableLines?: readonly number[];
+  /** The file is being written, and its incomplete last line was held back. */
+  readonly hasPendingLine?: boolean;
 }
 
 /**
@@ -92,6 +111,7 @@ export function parseLogFiles(
     lines,
     read: read + sum(parsedFiles.map(({ clusters }) => clusters)),
     unread: problems,
+    unknownMessages: countNames(parsedFiles.flatMap(({ unknownNames }) => unknownNames)),
   };
   const seen = problems.length > 0 ? 'some' : completeness;
   const runs = groupRuns(parsedFiles).map(({ title, parts, from }): ImportedRun => {
@@ -103,7 +123,13 @@ export function parseLogFiles(
       line: 0,
       reason: `expected at most ${MAX_IMPORTED_PEERS} peers, found ${oversized.trace.peers}`,
     });
-  return { ok: true, runs, lineStats };
+  return { ok: true, runs, lineStats, files: parsedFiles.map(({ file }) => file) };
+}
+
+function countNames(names: readonly string[]): UnknownMessage[] {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
 }
 
 function toFailure({ line, reason }: UnparsedLine): Extract<ImportResult, { ok: false }> {
@@ -125,12 +151,13 @@ interface ParsedFile {
   readonly unread: readonly UnparsedLine[];
   /** The first object that is not an event at all, such as another tool's output. */
   readonly other: UnparsedLine | null;
+  readonly unknownNames: readonly string[];
   readonly clusters: number;
   readonly lines: number;
 }
 
 function parseFile(
-  { entries, unread, tests, lines }: ParsedLogEntries,
+  { entries, unread, tests, lines, unknownNames = [] }: ParsedLogEntries,
   before: number,
 ): ParsedFile {
   const marks: RunMarker[] = getTestMarkers(tests);
@@ -162,6 +189,7 @@ function parseFile(
     ),
     unread: kept.sort((a, b) => a.line - b.line).map((it) => ({ ...it, line: it.line + before })),
     other,
+    unknownNames,
     clusters: marks.length - tests.length,
     lines,
   };

@@ -151,6 +151,20 @@ export function formatLineReference(
   return `${trace.unit} ${getLineNumberInFile(trace, line)}${file ? ` of ${file.name}` : ''}`;
 }
 
+export interface LineLocation {
+  /** Empty for pasted text. */
+  readonly file: string;
+  /** The line within that file, or the state of a model checker's trace. */
+  readonly line: number;
+  /** The line counted through all files, as in {@link ImportedStep}. */
+  readonly traceLine: number;
+}
+
+export function locateLine(files: readonly ImportedFile[], traceLine: number): LineLocation {
+  const file = fileOf(files, traceLine);
+  return { file: file?.name ?? '', line: traceLine - (file?.before ?? 0), traceLine };
+}
+
 const fileOf = (files: readonly ImportedFile[], line: number) =>
   files.findLast(({ before }) => before < line);
 
