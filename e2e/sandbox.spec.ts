@@ -121,8 +121,6 @@ test('Details opens the other panels, and the address and the links follow', asy
   await expect(scope.button('Next')).toBeVisible();
   await page.goBack();
   await expect(scope.panel('Inspector')).toBeVisible();
-  await scope.button('Check your lab').click();
-  await expect(
-    page.getByRole('dialog').getByRole('heading', { name: /lab$/ }).last(),
-  ).toBeVisible();
+  await page.getByRole('link', { name: 'Check your lab' }).click();
+  await expect(scope.button('Choose files…')).toBeVisible();
 });

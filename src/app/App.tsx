@@ -20,10 +20,12 @@ const loadImportedView = () => import('../features/trace-viewer');
 const Presentation = lazy(async () => ({ default: (await loadPresentation()).Presentation }));
 const Sandbox = lazy(async () => ({ default: (await loadSandbox()).Sandbox }));
 const ImportedView = lazy(async () => ({ default: (await loadImportedView()).ImportedView }));
+const CheckStartPage = lazy(async () => ({ default: (await loadImportedView()).CheckStartPage }));
 
 /** Starts loading a view's code. A failed load is retried when the view renders. */
 export function preloadView(view: PageView): void {
-  (view === 'stage' ? loadPresentation() : loadSandbox()).catch(() => {});
+  if (view === 'check') loadImportedView().catch(() => {});
+  else (view === 'stage' ? loadPresentation() : loadSandbox()).catch(() => {});
 }
 
 /**
@@ -43,6 +45,10 @@ export function App() {
           {shown ? (
             <div className="app-page">
               <ImportedView shown={shown} onChange={(next) => imported.setState(next, true)} />
+            </div>
+          ) : view === 'check' ? (
+            <div className="app-page">
+              <CheckStartPage />
             </div>
           ) : view === 'stage' ? (
             <Presentation />

@@ -65,7 +65,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   if ((saved ?? link.run ?? link.order ?? link.draft) === null) {
     startPresentation(session, view);
     const isLesson = view === 'stage' || session.store.getState().lesson.stepping === 'beats';
-    if (!isLesson && !link.paused && view !== 'sandbox') session.playback.play();
+    if (!isLesson && !link.paused && view !== 'sandbox' && view !== 'check')
+      session.playback.play();
   }
   applyPreferences(session, link);
 
@@ -93,7 +94,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       session.open(scenario, id);
       imported.setState(null, true);
       const isLesson = session.store.getState().lesson.stepping === 'beats';
-      if (!isLesson && layout.getState().view !== 'sandbox') layout.setState({ view: 'bench' });
+      const { view } = layout.getState();
+      if (view === 'check' || (!isLesson && view !== 'sandbox')) layout.setState({ view: 'bench' });
     });
   const openIn =
     (view: PageView): Session['open'] =>

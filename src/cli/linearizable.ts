@@ -15,6 +15,7 @@ interface ResultLine {
 }
 
 const DEFAULT_SECONDS = 30;
+const NO_EFFECTIVE_CALLS = 'no call took effect, so there was nothing to check';
 
 /** Uses a monotonic clock. */
 function secondsSince(start: bigint): number {
@@ -22,7 +23,7 @@ function secondsSince(start: bigint): number {
 }
 
 function load(file: string): readonly HistoryOperation[] | string {
-  const decoded = readText(file);
+  const decoded = readText(file, 'history');
   if (!decoded.ok) return decoded.reason;
   const read = parseHistory(decoded.text);
   return read.ok ? read.operations : read.reason;
@@ -63,7 +64,7 @@ function explainVerdict(
 ): { key?: string; message?: string } {
   switch (answer.verdict) {
     case 'linearizable':
-      return {};
+      return history.length === 0 ? { message: NO_EFFECTIVE_CALLS } : {};
     case 'not linearizable': {
       const stuck = formatHistoryOperation(history[answer.stuck] as HistoryOperation);
       const rest = `before it ${answer.prefix.length} can be, which leave ${quoteValue(answer.holds)}`;
@@ -76,7 +77,8 @@ function explainVerdict(
 
 function formatLine({ verdict, file, operations, seconds, key, message }: ResultLine): string {
   if (verdict === 'invalid') return `invalid  ${file}  ${message}`;
-  const reason = key === undefined ? '' : `  key ${quoteValue(key)}: ${message}`;
+  const subject = key === undefined ? '' : `key ${quoteValue(key)}: `;
+  const reason = message === undefined ? '' : `  ${subject}${message}`;
   return `${verdict}  ${file}  ${operations} operations, ${seconds} s${reason}`;
 }
 

@@ -5,7 +5,7 @@ import { readText } from './readText';
 
 /** Returns the scenario, or an error message with the location and reason. */
 export function readScenarioFile(file: string): Scenario | string {
-  const read = readText(file);
+  const read = readText(file, 'scenario');
   if (!read.ok) return read.reason;
   const decoded = decodeScenario(read.text);
   if (!decoded.ok) return formatParseError(decoded);

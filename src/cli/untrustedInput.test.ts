@@ -24,7 +24,7 @@ function fileOfSize(bytes) {
 }
 
 test('the limit is exactly 5 MiB', () => {
-  expect(readText(fileOfSize(5 * 2 ** 20)).ok).toBe(true);
+  expect(readText(fileOfSize(5 * 2 ** 20), 'scenario').ok).toBe(true);
   expect(readScenarioFile(fileOfSize(5 * 2 ** 20 + 1))).toBe('expected at most 5 MiB');
 });
 

@@ -33,7 +33,7 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     id: 'jepsen-json',
     title: 'Jepsen history (JSON)',
     summary:
-      'The clerks’ calls and answers, for Knossos and Elle; dropped on the page it is judged again.',
+      'The clients’ calls and results as Jepsen events, for paxoscope linearizable or your own checker.',
     extension: '.history.json',
     type: 'application/json',
     needsClerks: true,
@@ -42,7 +42,7 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
   {
     id: 'jepsen-edn',
     title: 'Jepsen history (EDN)',
-    summary: 'The clerks’ calls and answers, for Jepsen, Knossos and Elle.',
+    summary: 'The same events in EDN, the notation of Jepsen’s history.edn.',
     extension: '.history.edn',
     type: 'application/edn',
     needsClerks: true,

@@ -26,18 +26,21 @@ export function trimPartialLine(bytes: Uint8Array): Uint8Array {
 
 /** Strips ANSI colours and converts CR-only line endings, which Mac spreadsheets still write. */
 function normalizeText(text: string): string {
-  const uncoloured = text.includes('\x1b') ? text.replace(ANSI_COLOUR, '') : text;
+  const uncoloured = stripColours(text);
   return uncoloured.includes('\n') ? uncoloured : uncoloured.replaceAll('\r', '\n');
 }
 
+export const stripColours = (text: string): string =>
+  text.includes('\x1b') ? text.replace(ANSI_COLOUR, '') : text;
+
 // biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI colour codes start with ESC.
-const ANSI_COLOUR = /\x1b\[[\d;]*m/g;
+const ANSI_COLOUR = /\x1b\[[\d;]*[mK]/g;
 
 /**
  * Uses the byte-order mark if present. Otherwise relies on mostly-ASCII UTF-16 having a zero in
  * every other byte.
  */
-function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+export function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';

@@ -22,7 +22,7 @@ export async function followLink(
   if (opens || link.view)
     layout.setState({ view: link.view ?? (link.draft ? 'write' : 'bench'), libraryMode: null });
   const { view } = layout.getState();
-  if (link.paused || view === 'stage') session.playback.pause();
+  if (link.paused || view === 'stage' || view === 'check') session.playback.pause();
 
   const before = session.record.getCurrentRun().run;
   if (link.run) await openers.openRun(link.run);

@@ -5,14 +5,16 @@ import { isObject } from '../scenario/format/primitiveSchemas';
 import { parseUntrustedJson } from '../scenario/format/safeJson';
 
 /**
- * Parses the output of TLC's `_JsonTrace` module: `{"state":[[1,{…}],…]}` or a bare list of states.
- * It is untyped, so sets appear as lists and functions as objects. Returns null for any other text.
+ * Parses the output of TLC's `_JsonTrace` module: `{"state":[[1,{…}],…]}`, which newer versions
+ * wrap in `{"counterexample":…}`, or a bare list of states. It is untyped, so sets appear as lists
+ * and functions as objects. Returns null for any other text.
  * @throws ParseError
  */
 export function parseTlcTrace(text: string): ItfTrace | null {
   if (!looksLikeTlc(text)) return null;
   const json = parseUntrustedJson(text);
-  const listed = isObject(json) ? json.state : json;
+  const trace = (isObject(json) && json.counterexample) || json;
+  const listed = isObject(trace) ? trace.state : trace;
   if (!Array.isArray(listed)) return null;
   const numbered = listed.map((item, i) => (Array.isArray(item) ? item : [i + 1, item]));
   const states = numbered.sort(([a], [b]) => Number(a) - Number(b)).map(([, state]) => state);
@@ -29,7 +31,7 @@ export function parseTlcTrace(text: string): ItfTrace | null {
 }
 
 function looksLikeTlc(text: string): boolean {
-  return text.includes('"maxVBal"') && text.includes('"msgs"') && !text.includes('"vars"');
+  return text.includes('"maxVBal"') && text.includes('"msgs"') && !text.includes('"states"');
 }
 
 function valueOfTlc(name: string, json: unknown, pointer: string): ItfValue {

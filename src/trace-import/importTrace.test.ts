@@ -72,6 +72,8 @@ test('TLC’s traces and Quint’s field names import like Apalache’s', () => 
     const expected = checkedLines(text);
     const numbered = { state: states.map((state, i) => [i + 1, state]).reverse(), action: [] };
     expect(checkedLines(JSON.stringify(numbered))).toEqual(expected);
+    const wrapped = { counterexample: numbered, vars: Object.keys(states[0]) };
+    expect(checkedLines(JSON.stringify(wrapped))).toEqual(expected);
     expect(checkedLines(JSON.stringify(states))).toEqual(expected);
     const ofQuint = text.replaceAll('"acc":', '"acceptor":').replaceAll('"val":', '"value":');
     expect(checkedLines(ofQuint)).toEqual(expected);

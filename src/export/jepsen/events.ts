@@ -4,7 +4,7 @@ import { CLERK_ADDRESS_BASE } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import { type CallEndpoint, getOrderedEndpoints } from './endpoints';
 
-/** One entry of a history as Jepsen, Knossos and Elle write it. */
+/** One entry of a history in Jepsen's format. */
 export interface JepsenEvent {
   readonly index: number;
   /** `info` means the outcome is unknown, and the process makes no further calls. */

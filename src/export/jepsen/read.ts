@@ -55,7 +55,28 @@ interface Entry {
 function operationsIn(events: readonly unknown[]): HistoryOperation[] {
   if (events.length > MAX_EVENTS)
     throw new ParseError('', `expected at most ${MAX_EVENTS} entries`);
-  return pairCallsWithReturns(events.flatMap((raw, i) => entryOf(raw, i) ?? []));
+  const entries = events.flatMap((raw, i) => entryOf(raw, i) ?? []);
+  return pairCallsWithReturns(distinguishNumbers(entries));
+}
+
+/**
+ * The checker compares strings, so a number is labelled if its key also holds the string with the
+ * same digits. Appended numbers are left alone, because they become part of a string.
+ */
+function distinguishNumbers(entries: readonly Entry[]): Entry[] {
+  const appendedKeys = new Set(entries.flatMap(({ f, key }) => (f === 'append' ? [key] : [])));
+  const strings = new Set(
+    entries.flatMap(({ key, argument }) =>
+      [argument].flat().flatMap((value) => (typeof value === 'string' ? `${value} ${key}` : [])),
+    ),
+  );
+  return entries.map((entry) => {
+    const { key, argument } = entry;
+    if (appendedKeys.has(key)) return entry;
+    const label = (value: unknown) =>
+      typeof value === 'number' && strings.has(`${value} ${key}`) ? `${value} (a number)` : value;
+    return { ...entry, argument: Array.isArray(argument) ? argument.map(label) : label(argument) };
+  });
 }
 
 function entryOf(raw: unknown, at: number): Entry | null {
@@ -63,7 +84,8 @@ function entryOf(raw: unknown, at: number): Entry | null {
   if (!isObject(raw))
     throw new ParseError(pointer, `expected an object, found ${describeJsonValue(raw)}`);
   const { value, result } = raw;
-  const [process, type, f] = [raw.process, raw.type, raw.f].map(normalize);
+  const [process, type, name] = [raw.process, raw.type, raw.f].map(normalize);
+  const f = FUNCTION_ALIASES.get(name) ?? name;
   if (process === 'nemesis') return null;
   if (!isCount(process)) throw fieldError(pointer, 'process', 'a whole number from 0', process);
   if (!isOneOf(TYPES, type)) throw fieldError(pointer, 'type', `one of ${TYPES.join(', ')}`, type);
@@ -75,7 +97,9 @@ function entryOf(raw: unknown, at: number): Entry | null {
     f,
     at,
     result,
-    ...splitKeyAndArgument(f, value, appendPointer(pointer, 'value')),
+    ...(raw.key === undefined || raw.key === null
+      ? splitKeyAndArgument(f, value, appendPointer(pointer, 'value'))
+      : { key: textOf(raw.key, appendPointer(pointer, 'key')), argument: value }),
   };
 }
 
@@ -88,6 +112,11 @@ function normalize(given: unknown): unknown {
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 const FUNCTIONS = ['read', 'write', 'append', 'cas'] as const;
+/** The names in Porcupine's key/value histories, which also have a separate `key`. */
+const FUNCTION_ALIASES = new Map<unknown, JepsenFunction>([
+  ['get', 'read'],
+  ['put', 'write'],
+]);
 
 function isOneOf<T extends string>(names: readonly T[], given: unknown): given is T {
   return (names as readonly unknown[]).includes(given);

@@ -54,6 +54,11 @@ function describeVerdict(answer: LinearizabilityResult, operations: readonly His
   const were = isOne ? 'was' : 'were';
   switch (answer.verdict) {
     case 'linearizable':
+      if (operations.length === 0)
+        return {
+          title: 'This history is empty',
+          reason: 'No call took effect, so there was nothing to check.',
+        };
       return { title: 'This history is linearizable', reason: `${calls} ${were} checked.` };
     case 'unknown':
       return {

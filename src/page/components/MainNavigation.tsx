@@ -9,7 +9,8 @@ import './mainNavigation.css';
 export function MainNavigation() {
   const layout = useActions('layout');
   const { openSandbox, openInView } = useActions('scenarios');
-  const isPresenting = useStore(layout, ({ view }) => view === 'stage');
+  const view = useStore(layout, (state) => state.view);
+  const isPresenting = view === 'stage';
   const hasLesson = useSession(({ scenario }) => scenario.playback?.step === 'beats');
 
   function openCourse(): void {
@@ -29,19 +30,15 @@ export function MainNavigation() {
       </a>
       <a
         href={createHash('sandbox', [])}
-        aria-current={isPresenting ? undefined : 'page'}
+        aria-current={isPresenting || view === 'check' ? undefined : 'page'}
         title="Start a new run with three servers and a client"
         onClick={onPlainClick(() => void openSandbox())}
       >
         Sandbox
       </a>
-      <button
-        type="button"
-        aria-haspopup="dialog"
-        onClick={() => layout.setState({ libraryMode: 'own' })}
-      >
+      <a href={createHash('check', [])} aria-current={view === 'check' ? 'page' : undefined}>
         Check your lab
-      </button>
+      </a>
     </nav>
   );
 }

@@ -21,7 +21,9 @@ export type HistoryParseResult =
  */
 export function parseHistory(text: string): HistoryParseResult {
   if (exceedsSizeLimit(text)) return toFailure('expected at most 5 MiB');
-  if (isEdn(text)) return parseEdnHistory(text);
+  if (looksLikeEdn(text)) return parseEdnHistory(text);
+  if (looksLikeJepsenTable(text))
+    return toFailure("this is Jepsen's history.txt: use history.edn from the same folder");
   const { entries, unread } = parseLogEntries(text);
   const [bad] = unread;
   const isJepsen = entries.some(({ fields }) => fields.has('type') && fields.has('process'));
@@ -38,7 +40,8 @@ const toFailure = (reason: string): HistoryParseResult => ({ ok: false, reason }
 export function looksLikeHistory(text: string): boolean {
   const beginning = text.slice(0, 20_000);
   return (
-    isEdn(text) ||
+    looksLikeEdn(text) ||
+    looksLikeJepsenTable(text) ||
     JEPSEN_EVENT_TYPE.test(beginning) ||
     (/"op"\s*:/i.test(beginning) && CLIENT_KEY.test(beginning))
   );
@@ -50,7 +53,11 @@ const CLIENT_KEY = /"client"\s*:/i;
 /** An EDN map starts with a keyword. Comments and type tags may precede it. */
 const EDN = /^\s*(?:;[^\n]*\s+)*(?:\[\s*)?(?:#[\w.]+\s*)?\{\s*:[a-z]/i;
 
-const isEdn = (text: string) => EDN.test(text.slice(0, 20_000));
+export const looksLikeEdn = (text: string): boolean => EDN.test(text.slice(0, 20_000));
+
+/** Jepsen's table for people to read, whose columns are process, type, function and value. */
+export const looksLikeJepsenTable = (text: string): boolean =>
+  /^\s*(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:/.test(text.slice(0, 20_000));
 
 function parseEdnHistory(text: string): HistoryParseResult {
   try {

@@ -1,0 +1,13 @@
+import type { FileKind } from '../trace-import/input/fileKind';
+
+const SUGGESTIONS: Readonly<Record<FileKind, string>> = {
+  scenario: 'this is a scenario: use "paxoscope scenario"',
+  playlist: 'this is a playlist: run "paxoscope" and open it in the page',
+  history: 'this is a history of client calls: use "paxoscope linearizable"',
+  trace: 'this is a trace: use "paxoscope check"',
+  states: 'this is a model checker\'s trace: use "paxoscope check"',
+  'tlc-text': 'this is TLC\'s output: use "paxoscope check" on the file from "-dumpTrace json"',
+};
+
+/** The error for a file that was given to the wrong command. */
+export const suggestCommand = (kind: FileKind): string => SUGGESTIONS[kind];

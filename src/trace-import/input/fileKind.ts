@@ -1,0 +1,35 @@
+import { looksLikeEdn, looksLikeJepsenTable } from '../histories/parseHistory';
+import { parseLogEntries } from '../logEntries';
+
+export type FileKind =
+  | 'scenario'
+  | 'playlist'
+  | 'history'
+  | 'trace'
+  /** A model checker's states in JSON. */
+  | 'states'
+  /** The states that TLC prints on the terminal. */
+  | 'tlc-text';
+
+/** How much of a file's beginning determines its kind. */
+export const FILE_HEAD_LENGTH = 65_536;
+
+/** "1 -> 0 PrepareReply {", as in Go, or "MessageSend(", as in DSLabs. */
+const PRINTED_MESSAGE = /\w (?:->|<-) \w+:? [*&\w.]+ ?&?\{|\bMessage(?:Send|Receive)?\(\w/;
+
+/** Returns null for anything else, such as a log that needs patterns. */
+export function detectFileKind(text: string): FileKind | null {
+  const head = text.slice(0, FILE_HEAD_LENGTH);
+  // Top-level keys come first, because a logged value may contain any key.
+  for (const { fields } of parseLogEntries(head).entries) {
+    const has = (...keys: string[]) => keys.every((key) => fields.has(key));
+    if (has('kind', 'peer') || has('kind', 'peers')) return 'trace';
+    if (has('client', 'op') || has('type', 'process')) return 'history';
+  }
+  if (/"format"\s*:\s*"paxoscope-order/.test(head)) return 'playlist';
+  if (/"#meta"\s*:|"vars"\s*:|"maxVBal"\s*:/.test(head)) return 'states';
+  if (/"format"\s*:\s*"paxoscope|^\s*\{[\s\S]*"script"\s*:\s*\[/.test(head)) return 'scenario';
+  if (looksLikeEdn(head) || looksLikeJepsenTable(head)) return 'history';
+  if (/^State \d+: .*\r?\n\/\\ /m.test(head)) return 'tlc-text';
+  return PRINTED_MESSAGE.test(head) ? 'trace' : null;
+}
