@@ -111,19 +111,13 @@ function drawnIn(panel: Locator): Promise<string> {
 /** The presentation's labels for message kinds. */
 const MESSAGE_NAME_PATTERNS: Readonly<Record<string, string>> = {
   p1a: 'prepare',
-  p1b: '(promise|refusal)',
+  p1b: '(promise|reject)',
   p2a: 'accept',
-  p2b: '(accepted|refusal)',
+  p2b: '(accepted|reject)',
   decision: 'decided',
-  ack: 'known',
-  heartbeat: 'alive',
-  'heartbeat-reply': 'alive too',
-  'pre-vote': 'leader\\?',
-  'pre-vote-reply': '(has a leader|hears none)',
-  reject: 'refusal',
-  ping: 'alive\\?',
-  pong: 'alive',
-  lease: 'lease\\?',
+  'heartbeat-reply': 'heartbeat reply',
+  'pre-vote-reply': 'pre-vote (denied|granted)',
+  lease: 'lease request',
 };
 
 /**

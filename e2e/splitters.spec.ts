@@ -8,13 +8,13 @@ test('panel splitters move by pointer and keyboard, and keep their position', as
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const cluster = scope.panel('Cluster');
-  const edge = page.getByRole('separator', { name: 'Resize left and middle' });
+  const edge = page.getByRole('separator', { name: 'Resize cluster and timeline' });
   const before = await widthOf(cluster);
 
   await edge.press('ArrowRight');
-  await expect(edge).toHaveAttribute('aria-valuenow', '39');
+  await expect(edge).toHaveAttribute('aria-valuenow', '52');
   await edge.press('ArrowLeft');
-  await expect(edge).toHaveAttribute('aria-valuenow', '34');
+  await expect(edge).toHaveAttribute('aria-valuenow', '47');
 
   const { x = 0, y = 0 } = (await edge.boundingBox()) ?? {};
   // Slightly off the line, as a real pointer would be.

@@ -2,26 +2,22 @@ import { formatAddress } from '../sim/address';
 import { formatBallot } from './ballot';
 import type { ProposalView } from './leaderViewModels';
 import { getEntriesAroundSlot, type SlotEntry } from './slotLists';
-import { NO_OP, type Value } from './value';
+import { NO_OP } from './value';
 import { formatShortEntry } from './valueLabels';
 import type { Vote } from './vote';
 
 /** Formats slot maps in the notation of the CS 505 lecture slides: {2 → (B, 1.S2)}. */
 
-/** "B". A no-op is spelled out. */
-export const formatCourseValue = (value: Value): string =>
-  value === NO_OP ? NO_OP : formatShortEntry(value);
-
 /** "(B, 1.S2)". */
 export const formatCourseVote = ({ value, ballot }: Vote): string =>
-  `(${formatCourseValue(value)}, ${formatBallot(ballot)})`;
+  `(${formatShortEntry(value)}, ${formatBallot(ballot)})`;
 
 /**
  * "(B, 1.S2)" with the ballot that phase 1 reported. An unreported value is marked "gap" or "new".
  */
 export function formatCourseProposal({ value, reported }: ProposalView): string {
   if (reported) return formatCourseVote({ value, ballot: reported });
-  return `(${formatCourseValue(value)}, ${value === NO_OP ? 'gap' : 'new'})`;
+  return `(${formatShortEntry(value)}, ${value === NO_OP ? 'gap' : 'new'})`;
 }
 
 /** "[S2, S3]". */

@@ -8,20 +8,12 @@ import type {
   ServerRole,
 } from './viewModels';
 
-const CATEGORY_NAMES: Partial<Record<MessageCategory, string>> = {
-  reject: 'refusal',
-  'heartbeat-reply': 'alive too',
-  heartbeat: 'alive',
-  'pre-vote': 'leader?',
-  ack: 'known',
-};
-
 /** A message that carries nothing and is named after its category. Presenters override the rest. */
 export function createMessageView(category: MessageCategory, attempt = 0): MessageView {
   const isHeartbeat = category === 'heartbeat' || category === 'heartbeat-reply';
   return {
     category,
-    name: CATEGORY_NAMES[category] ?? category,
+    name: category.replace('-reply', ' reply'),
     ballot: null,
     slots: null,
     coversAllSlots: false,

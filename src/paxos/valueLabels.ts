@@ -1,5 +1,5 @@
 import { formatAddress } from '../sim/address';
-import { decodeOperation, NO_OP } from './kv';
+import { decodeOperation } from './kv';
 import { decodeReconfiguration, type Reconfiguration } from './reconfiguration';
 import { formatShortValue as shortText } from './ruleText';
 import type { Value } from './value';
@@ -7,7 +7,7 @@ import type { Value } from './value';
 /** A compact label for a log cell, distinguishable without colour. */
 export interface LogEntryLabel {
   /**
-   * `a=1` for a put, `a+=1` an append, `a?` a get, `∅` a no-op, `{2,3,5}` new acceptors. Other
+   * `a=1` for a put, `a+=1` an append, `get a`, `no-op`, and `{2,3,5}` for new acceptors. Other
    * values are unchanged.
    */
   readonly text: string;
@@ -15,16 +15,16 @@ export interface LogEntryLabel {
   readonly owner: string | null;
 }
 
-const OPERATOR = { put: '=', append: '+=', get: '?' } as const;
+const OPERATOR = { put: '=', append: '+=' } as const;
 
 export function getLogEntryLabel(value: Value): LogEntryLabel {
-  if (value === NO_OP) return { text: '∅', owner: null };
   const members = decodeReconfiguration(value);
   if (members) return { text: formatMembers(members), owner: null };
   const operation = decodeOperation(value);
   if (!operation) return { text: value, owner: null };
   const { op, key, value: argument, clerk } = operation;
-  return { text: `${key}${OPERATOR[op]}${argument}`, owner: formatAddress(clerk) };
+  const text = op === 'get' ? `get ${key}` : `${key}${OPERATOR[op]}${argument}`;
+  return { text, owner: formatAddress(clerk) };
 }
 
 /** `{2,3,5}`; with new leaders `{2,3,5} led by {1}`. */

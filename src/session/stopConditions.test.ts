@@ -90,7 +90,7 @@ describe('run until', () => {
 
   test('reports an unmet condition when no events remain', () => {
     const { state } = until(QUIET, 'conflict');
-    expect(state().toast?.text).toBe('No refusal came: nothing is left to happen by itself.');
+    expect(state().toast?.text).toBe('No rejection came: nothing is left to happen by itself.');
     expect(state().playing).toBe(false);
   });
 

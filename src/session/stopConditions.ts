@@ -90,8 +90,8 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
   },
   {
     id: 'conflict',
-    label: () => 'Ballots in conflict: a refusal',
-    noun: () => 'refusal came',
+    label: () => 'Ballots in conflict: a rejection',
+    noun: () => 'rejection came',
     isAvailable: always,
     describeIfMet: (step) =>
       describeFiredRule(step, getInspector(step.after.protocol).conflictRules),

@@ -84,7 +84,7 @@ function getLongestValueLength(scenario: Scenario): number {
       if (verb === 'reconfigure') return Math.max(longest, '{1,2,3}'.length);
       if (verb !== 'call' || arg.op === 'get') return longest;
       return Math.max(longest, arg.key.length + arg.op.length / 3 + (arg.value?.length ?? 0));
-    }, 3);
+    }, 'no-op'.length);
   valueLengths.set(scenario, length);
   return length;
 }

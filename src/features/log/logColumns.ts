@@ -36,12 +36,8 @@ export function buildLogColumn(
 
 /** Client operations explain themselves. Other values get a badge, to tell rivals apart. */
 export function toLogValue(scenario: Scenario, value: Value): LogValue {
-  if (value === NO_OP) return { text: 'no-op', styleIndex: null };
-  const operation = decodeOperation(value);
-  if (operation?.op === 'get')
-    return { text: `get ${truncateLongValue(operation.key)}`, styleIndex: null };
   const badge = getValueBadge(scenario, value);
-  return operation ? { text: badge.text, styleIndex: null } : badge;
+  return decodeOperation(value) ? { text: badge.text, styleIndex: null } : badge;
 }
 
 function buildChosen(

@@ -21,7 +21,7 @@ export function Toast() {
           <span>{toast.text}</span>
           {toast.undo && (
             <button type="button" className="toast-undo" onClick={undo}>
-              Take back
+              Undo this
             </button>
           )}
         </div>

@@ -6,6 +6,7 @@ import {
   type PanelGroup,
   UNLIMITED_CAPACITY,
 } from '../../page/layout';
+import { DEFAULT_WIDTHS, DetailsLayout } from './DetailsLayout';
 import { PANEL_COMPONENTS } from './panelComponents';
 import { SplitView } from './SplitView';
 import { TabbedPanels } from './TabbedPanels';
@@ -17,6 +18,15 @@ export function ColumnLayout() {
   const layout = useStore(useActions('layout'));
   const columns = getVisibleColumns(layout, hasClerks, useScreenCapacity());
   const name = useSizesKey('desk', columns.map(sideOf));
+  const [[cluster, below] = [], middle, right] = columns;
+  const hasAllDiagrams = cluster?.join() === 'Cluster' && middle?.join() === 'Timeline,Log';
+  if (hasAllDiagrams && below && right && columns.length === 3 && columns[0]?.length === 2)
+    return (
+      <DetailsLayout
+        besideLog={<GroupView place={below} />}
+        details={<ColumnView side="right" column={right} />}
+      />
+    );
   return (
     <SplitView
       storageKey={name}
@@ -70,14 +80,15 @@ function GroupView({ place }: { place: PanelGroup }) {
   return <View />;
 }
 
-type Side = 'left' | 'middle' | 'right';
+type Side = keyof typeof DEFAULT_WIDTHS;
 
 /** In percent. */
-const DEFAULT_WIDTHS: Readonly<Record<Side, number>> = { left: 34, middle: 38, right: 28 };
 const DEFAULT_HEIGHTS: Readonly<Record<string, readonly number[]>> = {
   'Cluster,Events': [65, 35],
   'Cluster,Key/value': [54, 46],
   'Timeline,Log': [47, 53],
+  'Inspector,Safety': [62, 38],
+  'Inspector,Events': [62, 38],
 };
 
 function sideOf(column: PanelColumn): Side {

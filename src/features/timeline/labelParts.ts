@@ -1,7 +1,7 @@
 import { isPaxosMessage } from '../../cluster/messages';
 import type { ClusterMessage } from '../../cluster/world';
 import { formatBallot, isSameBallot } from '../../paxos/ballot';
-import { encodeOperation, NO_OP } from '../../paxos/kv';
+import { encodeOperation } from '../../paxos/kv';
 import { formatOperationId } from '../../paxos/kv/operation';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
@@ -29,7 +29,7 @@ export const truncate = (text: string): string =>
 
 export function getValuePart(value: Value, { scenario }: LabelContext): LabelPart {
   const { text, styleIndex } = getValueBadge(scenario, value);
-  return { text: value === NO_OP ? 'no-op' : truncate(text), look: styleIndex ?? 'none' };
+  return { text: truncate(text), look: styleIndex ?? 'none' };
 }
 
 /** "slot 2" or "slots 2–4"; empty if slots need no mention. */

@@ -3,11 +3,11 @@ import { emptyIntMap, type IntMap, setAt } from '../../lib/intMap';
 import {
   formatCourseProposal,
   formatCourseSlotMap,
-  formatCourseValue,
   formatCourseVote,
   formatCourseVoters,
 } from '../../paxos/courseNotation';
 import { getEntriesAroundSlot, getSlotEntries, type SlotList } from '../../paxos/slotLists';
+import { formatShortEntry } from '../../paxos/valueLabels';
 import { getSlotLists } from '../../protocols/multi/presenter/leader';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
@@ -50,7 +50,7 @@ describe('the lecture slide notation for a server that takes over', () => {
       formatEntries(proposals, formatCourseProposal),
       formatEntries(votes, formatCourseVoters),
       formatEntries(accepted, formatCourseVote),
-      formatEntries(log, formatCourseValue),
+      formatEntries(log, formatShortEntry),
     ];
   }
 

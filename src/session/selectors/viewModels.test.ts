@@ -54,7 +54,7 @@ test('a promise reports its accepted ballot, and a rejection the higher one', ()
   ]);
   expect(
     describeMessage({ kind: 'reject', phase: 'accept', ballot: low, promised: high, ...header }),
-  ).toMatchObject({ name: 'refusal', higherBallot: high });
+  ).toMatchObject({ name: 'reject', higherBallot: high });
   expect(
     describeMessage({
       kind: 'p2b',
@@ -64,7 +64,7 @@ test('a promise reports its accepted ballot, and a rejection the higher one', ()
       promised: high,
       attempt: 1,
     }),
-  ).toMatchObject({ name: 'refusal', higherBallot: high, routine: 'retry' });
+  ).toMatchObject({ name: 'reject', higherBallot: high, routine: 'retry' });
 });
 
 test('a PMMC server lists its scout', () => {

@@ -1,9 +1,9 @@
 import { formatBallot } from '../../../paxos/ballot';
-import { formatCourseValue } from '../../../paxos/courseNotation';
 import { type DetailBlock, factsBlock, type TableCell } from '../../../paxos/detailBlocks';
 import { getKnownExecutedSlots } from '../../../paxos/leaderPresenter';
 import type { Leadership, LeaderView, SlotReport, SlotView } from '../../../paxos/leaderViewModels';
 import { formatCountdown } from '../../../paxos/ruleText';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { Vocabulary } from '../../../paxos/vocabulary';
 import { type Address, formatAddress } from '../../../sim/address';
 import type { InspectedServer } from '../../protocolInspector';
@@ -107,8 +107,8 @@ function getPromiseCell(report: SlotReport, terms: Vocabulary): TableCell {
 
 function describeReport({ vote, decided, cleared }: SlotReport, terms: Vocabulary): string {
   if (cleared) return 'cleared';
-  if (decided !== null) return `${terms.decided}: ${formatCourseValue(decided)}`;
-  return vote ? `${formatBallot(vote.ballot)}: ${formatCourseValue(vote.value)}` : 'no vote';
+  if (decided !== null) return `${terms.decided}: ${formatShortEntry(decided)}`;
+  return vote ? `${formatBallot(vote.ballot)}: ${formatShortEntry(vote.value)}` : 'no vote';
 }
 
 function getVoteCell(proposal: SlotView['proposal'], voter: Address): TableCell {

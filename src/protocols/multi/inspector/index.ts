@@ -1,5 +1,5 @@
-import { formatCourseValue } from '../../../paxos/courseNotation';
 import { formatList, pluralize } from '../../../paxos/ruleText';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import { formatAddress } from '../../../sim/address';
 import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
 import type { ProtocolInspector } from '../../protocolInspector';
@@ -15,7 +15,7 @@ export const multiInspector: ProtocolInspector<MultiTypes> = {
   statecharts,
   inspectServer,
   getMessageEvidence,
-  formatValue: formatCourseValue,
+  formatValue: formatShortEntry,
   unfolding: {
     note: 'In the lab one server is all of this. What it counts are fields of its leader.',
     getRoles: getExpandedRoles,

@@ -1,13 +1,13 @@
 import { formatBallot } from '../../../paxos/ballot';
 import {
   formatCourseProposal,
-  formatCourseValue,
   formatCourseVote,
   formatCourseVoters,
 } from '../../../paxos/courseNotation';
 import { type DetailBlock, factsBlock } from '../../../paxos/detailBlocks';
 import type { LeaderView, SlotView } from '../../../paxos/leaderViewModels';
 import type { SlotList } from '../../../paxos/slotLists';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { Vocabulary } from '../../../paxos/vocabulary';
 import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
 import { getLeaderView, getSlotLists, getSlotView } from '../presenter/leader';
@@ -56,7 +56,7 @@ function listState(
         state: 'accepted',
         cleared,
       },
-      { name: 'Log', ...formatEntries(log, formatCourseValue), state: 'decided', cleared },
+      { name: 'Log', ...formatEntries(log, formatShortEntry), state: 'decided', cleared },
     ],
   };
 }
@@ -92,7 +92,7 @@ function describeLog(
     {
       kind: 'text',
       text: `Slot ${slot} is ${label} here`,
-      ...(value !== undefined && { value: formatCourseValue(value) }),
+      ...(value !== undefined && { value: formatShortEntry(value) }),
     },
     factsBlock(
       [`${terms.applied} up to`, executed || 'nothing'],

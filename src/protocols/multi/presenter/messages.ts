@@ -1,13 +1,10 @@
 import { formatBallot } from '../../../paxos/ballot';
-import {
-  formatCourseSlotMap,
-  formatCourseValue,
-  formatCourseVote,
-} from '../../../paxos/courseNotation';
+import { formatCourseSlotMap, formatCourseVote } from '../../../paxos/courseNotation';
 import { listDecisions, listReports } from '../../../paxos/leaderPresenter';
 import { createMessageView, getAttemptField } from '../../../paxos/presenterHelpers';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import { getSlotEntries } from '../../../paxos/slotLists';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { MessageField, MessageView } from '../../../paxos/viewModels';
 import { multiProtocol } from '../adapter';
 import { getMultiMessageSlots, type MultiMessage } from '../messages';
@@ -36,7 +33,7 @@ export function describeMessage(message: MultiMessage): MessageView {
     case 'decision':
       return { ...view, values: listDecisions(message.first, message.values) };
     case 'pre-vote-reply':
-      return { ...view, name: message.isLed ? 'has a leader' : 'hears none' };
+      return { ...view, name: message.isLed ? 'pre-vote denied' : 'pre-vote granted' };
     default:
       return view;
   }
@@ -61,13 +58,13 @@ export function getMessageFields(
             ],
             [
               decided,
-              formatCourseSlotMap(getSlotEntries(message.decided), focus, formatCourseValue),
+              formatCourseSlotMap(getSlotEntries(message.decided), focus, formatShortEntry),
             ],
             ['cleared up to', upTo(message.cleared)],
           ];
     case 'p2a':
       return [
-        ['value', formatCourseValue(message.value)],
+        ['value', formatShortEntry(message.value)],
         [`${decided} up to`, upTo(message.decidedUpTo)],
         ...getAttemptField(message.attempt),
       ];
@@ -96,7 +93,7 @@ export function getMessageFields(
       ];
     case 'decision': {
       const values = message.values.map((value, i) => [message.first + i, value] as const);
-      return [[decided, formatCourseSlotMap(values, focus, formatCourseValue)]];
+      return [[decided, formatCourseSlotMap(values, focus, formatShortEntry)]];
     }
   }
 }

@@ -1,5 +1,5 @@
-import { formatCourseValue } from '../../../paxos/courseNotation';
 import { formatList, pluralize } from '../../../paxos/ruleText';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import { formatAddress } from '../../../sim/address';
 import { LEADER_MESSAGE_ICONS } from '../../leaderMessageIcons';
 import type { ProtocolInspector } from '../../protocolInspector';
@@ -14,7 +14,7 @@ export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
   pseudocode: PMMC_PSEUDOCODE,
   statecharts,
   inspectServer,
-  formatValue: formatCourseValue,
+  formatValue: formatShortEntry,
   unfolding: {
     note: 'In PMMC each of these is a machine of its own, and could live on another server.',
     getRoles: getExpandedRoles,

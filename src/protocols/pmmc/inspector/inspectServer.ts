@@ -1,13 +1,10 @@
 import { getAt } from '../../../lib/intMap';
 import { formatBallot } from '../../../paxos/ballot';
-import {
-  formatCourseSlotMap,
-  formatCourseValue,
-  formatCourseVote,
-} from '../../../paxos/courseNotation';
+import { formatCourseSlotMap, formatCourseVote } from '../../../paxos/courseNotation';
 import { type DetailBlock, type Fact, factsBlock } from '../../../paxos/detailBlocks';
 import type { QuorumProgress } from '../../../paxos/expandedRoles';
 import { getSlotEntries } from '../../../paxos/slotLists';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import { formatAddress } from '../../../sim/address';
 import type { InspectedServer, RoleDetails, ServerInspection } from '../../protocolInspector';
 import type { PmmcServer } from '..';
@@ -33,7 +30,7 @@ export function inspectServer(server: Server): ServerInspection {
     const unfolded = getExpandedRoles(state, slot);
     const scouts = unfolded.scouts.map((one): Fact => [formatBallot(one.ballot), formatTally(one)]);
     const commanders = unfolded.commanders.map(
-      (one): Fact => [`slot ${one.slot}: ${formatCourseValue(one.value)}`, formatTally(one)],
+      (one): Fact => [`slot ${one.slot}: ${formatShortEntry(one.value)}`, formatTally(one)],
     );
     addRole('leader', describeLeader(leader, state, server));
     addRole('scout', factsOrText(scouts, 'No scout is out.'));
@@ -62,8 +59,8 @@ function describeReplica(
     ['slot_out', slotOut],
     ['slot_in', slotIn],
     ['window', `slots ${slotOut} to ${slotOut + window - 1}`],
-    ['requests', requests.length === 0 ? 'none' : requests.map(formatCourseValue).join(', ')],
-    ['proposals', formatCourseSlotMap(getSlotEntries(proposals), slot, formatCourseValue)],
+    ['requests', requests.length === 0 ? 'none' : requests.map(formatShortEntry).join(', ')],
+    ['proposals', formatCourseSlotMap(getSlotEntries(proposals), slot, formatShortEntry)],
     [`slot ${slot} is decided by`, acceptors.map(formatAddress).join(', ')],
   ];
   if (lease) {
@@ -82,7 +79,7 @@ function describeLeader(
   const proposals = formatCourseSlotMap(
     getSlotEntries(context.proposals),
     slot,
-    ({ value, decided }) => `${formatCourseValue(value)}${decided ? `, ${terms.decided}` : ''}`,
+    ({ value, decided }) => `${formatShortEntry(value)}${decided ? `, ${terms.decided}` : ''}`,
   );
   return factsBlock(
     [isPassive ? 'next ballot' : 'ballot', formatBallot(context.ballot)],

@@ -1,13 +1,10 @@
 import { formatBallot } from '../../../paxos/ballot';
-import {
-  formatCourseSlotMap,
-  formatCourseValue,
-  formatCourseVote,
-} from '../../../paxos/courseNotation';
+import { formatCourseSlotMap, formatCourseVote } from '../../../paxos/courseNotation';
 import { listDecisions, listReports } from '../../../paxos/leaderPresenter';
 import { createMessageView } from '../../../paxos/presenterHelpers';
 import type { ProtocolLabels } from '../../../paxos/protocolLabels';
 import { getSlotEntries } from '../../../paxos/slotLists';
+import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { MessageField, MessageView } from '../../../paxos/viewModels';
 import { formatAddress } from '../../../sim/address';
 import { pmmcProtocol } from '../adapter';
@@ -19,11 +16,11 @@ const isRejection = (message: PmmcMessage): boolean =>
 /** For kinds that their category does not describe well. */
 const NAMES: Partial<Record<PmmcMessageKind, string>> = {
   propose: 'propose',
-  ping: 'alive?',
-  pong: 'alive',
+  ping: 'ping',
+  pong: 'pong',
   progress: 'progress',
-  lease: 'lease?',
-  grant: 'lease',
+  lease: 'lease request',
+  grant: 'lease grant',
 };
 
 export function describeMessage(message: PmmcMessage): MessageView {
@@ -78,7 +75,7 @@ export function getMessageFields(
   switch (message.kind) {
     case 'propose':
       return [
-        ['value', formatCourseValue(message.value)],
+        ['value', formatShortEntry(message.value)],
         ['acceptors of the slot', message.configuration.acceptors.map(formatAddress).join(', ')],
       ];
     case 'p1a':
@@ -95,7 +92,7 @@ export function getMessageFields(
             ],
           ];
     case 'p2a':
-      return [['value', formatCourseValue(message.value)]];
+      return [['value', formatShortEntry(message.value)]];
     case 'p2b':
       if (message.cleared !== undefined)
         return [['answer', `no: garbage-collected up to slot ${message.cleared}`]];
@@ -111,7 +108,7 @@ export function getMessageFields(
       return [['says', 'a higher ballot is in use']];
     case 'decision': {
       const values = message.values.map((value, i) => [message.first + i, value] as const);
-      return [[decided, formatCourseSlotMap(values, focus, formatCourseValue)]];
+      return [[decided, formatCourseSlotMap(values, focus, formatShortEntry)]];
     }
     case 'pong':
       return [['says', 'alive']];

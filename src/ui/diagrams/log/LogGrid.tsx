@@ -56,8 +56,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     maxColumns,
   });
 
-  // One empty column after the last shows where the log continues.
-  const used = model.columnCount + (model.isOpenEnded && actions ? 1 : 0);
+  // One empty column after the last shows where the log continues, if it can be spared.
+  const hasSpareColumn = model.isOpenEnded && actions && layout.visibleColumns > 3;
+  const used = model.columnCount + (hasSpareColumn ? 1 : 0);
   const total = model.isOpenEnded ? Math.max(used, layout.visibleColumns) : used;
   const visible = Math.min(total, layout.visibleColumns);
   const view = useColumnWindow({
@@ -82,6 +83,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     start,
     firstField: total + 1,
     hasFieldsBelow: layout.hasFieldsBelow,
+    hasBallotBelow: layout.hasBallotBelow,
     getCellProps: actions ? focus.getCellProps : getStaticCellProps,
   };
   const isScrollable = layout.overflows || (total > visible && density === 'compact');

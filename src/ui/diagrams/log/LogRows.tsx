@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { LogCellView, LogValueView } from './LogCellView';
 import { hasFields } from './layout';
-import type { LogColumn, LogField, LogFieldValue, LogGridModel, LogRow } from './model';
+import type { LogCell, LogColumn, LogField, LogFieldValue, LogGridModel, LogRow } from './model';
 import type { GetCellProps, GridCellProps } from './useGridFocus';
 
 /** What all rows share. */
@@ -13,6 +13,7 @@ export interface RowContext {
   /** The grid column of the first field. */
   readonly firstField: number;
   readonly hasFieldsBelow: boolean;
+  readonly hasBallotBelow: boolean;
   readonly getCellProps: GetCellProps;
 }
 
@@ -95,7 +96,7 @@ export function renderHeadRows(context: RowContext): ReactNode {
 
 /** Returns an element rather than being a component, so that a caller can add handlers to it. */
 export function renderServerRow(
-  { model, columns, start, firstField, hasFieldsBelow, getCellProps }: RowContext,
+  { model, columns, start, firstField, hasFieldsBelow, hasBallotBelow, getCellProps }: RowContext,
   row: LogRow,
   index: number,
   renderCellOverlay?: (row: number, slot: number) => ReactNode,
@@ -129,7 +130,7 @@ export function renderServerRow(
         return (
           <LogCellView
             key={slot}
-            cell={cell}
+            cell={hasBallotBelow ? moveBallotToStatus(cell) : cell}
             row={row.id}
             slot={slot}
             isChange={change !== undefined}
@@ -149,6 +150,11 @@ export function renderServerRow(
     </div>
   );
 }
+
+const moveBallotToStatus = (cell: LogCell): LogCell =>
+  cell.kind === 'accepted' && cell.detail
+    ? { ...cell, detail: '', status: `${cell.status} ${cell.detail}` }
+    : cell;
 
 interface FieldCellProps {
   readonly field: LogField;

@@ -13,6 +13,8 @@ export interface LogLayout {
   readonly hasFieldsBelow: boolean;
   /** A low box has each cell's value and status on one line. */
   readonly isSingleLine: boolean;
+  /** Long values have their ballot next to the status, which keeps the columns narrow. */
+  readonly hasBallotBelow: boolean;
   readonly overflows: boolean;
 }
 
@@ -36,9 +38,15 @@ const ARRANGEMENTS: readonly Arrangement[] = [
 ];
 
 const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.4, compact: 1.15 };
+const TWO_LINE_HEIGHT: Readonly<Record<LogDensity, number>> = { presentation: 2.6, compact: 2.5 };
 const MIN_USEFUL_COLUMNS = 4;
 const COMPACT_COLUMNS = 7;
 const CHARACTER_WIDTH = 0.53;
+/** Values are bold. */
+const VALUE_CHARACTER_WIDTH = 0.57;
+const BALLOT_WIDTH = 2.8;
+/** The width of "accepted 1.S1". */
+const STATUS_WITH_BALLOT = 7.1;
 const LINE_HEIGHT = 1.4;
 const GAP = 0.3;
 const NOTE_WIDTH = 36;
@@ -61,7 +69,11 @@ function arrange(
 ): LogLayout {
   const longestName = Math.max(0, ...rows.map(({ name }) => name.length));
   const nameWidth = clamp(longestName * CHARACTER_WIDTH + 1, isSingleLine ? 6.6 : 4.9, 13);
-  const valueWidth = clamp(valueLength * CHARACTER_WIDTH + 0.8, 3, 9);
+  const fullWidth = valueLength * VALUE_CHARACTER_WIDTH + 0.8;
+  const hasBallotBelow = density === 'compact' && !isSingleLine && fullWidth > STATUS_WITH_BALLOT;
+  const valueWidth = hasBallotBelow
+    ? clamp(fullWidth - BALLOT_WIDTH, STATUS_WITH_BALLOT, 9)
+    : clamp(fullWidth, 3, 9);
   const cellWidth = GAP + (isSingleLine ? valueWidth + 5 : Math.max(valueWidth, 5.8));
   const fixedWidth =
     nameWidth + (hasFieldsBelow ? 0 : sum(fields.map((field) => field.width + GAP)));
@@ -79,7 +91,7 @@ function arrange(
   // In a narrow box, a note takes two lines.
   const getFooterHeight = (scale: number) =>
     (footerLines + (footerLines > 1 && width / scale < NOTE_WIDTH ? 1 : 0)) * LINE_HEIGHT;
-  const minCellHeight = isSingleLine ? 1.55 : 2.6;
+  const minCellHeight = isSingleLine ? 1.55 : TWO_LINE_HEIGHT[density];
   const headHeight = (chosenHeading ? 2 : 1) * LINE_HEIGHT + 3 * GAP;
   const getSpareHeight = (scale: number) =>
     height / scale -
@@ -94,6 +106,8 @@ function arrange(
 
   const fitting = Math.floor((width / scale - fixedWidth) / cellWidth + 0.001);
   const spareHeight = getSpareHeight(scale);
+  // A panel would rather scroll to a second note than keep room for it.
+  const footerSlack = density === 'compact' && footerLines > 1 ? LINE_HEIGHT : 0;
   const maxGrowth = Number.isFinite(height) ? 0.9 : 0.2;
   return {
     scale,
@@ -101,10 +115,11 @@ function arrange(
     nameWidth,
     cellHeight: minCellHeight + clamp(spareHeight / Math.max(1, rows.length), 0, maxGrowth),
     fieldsHeight: getFieldsHeight(scale),
-    footerHeight: getFooterHeight(scale),
+    footerHeight: getFooterHeight(scale) + clamp(spareHeight, -footerSlack, 0),
     hasFieldsBelow,
     isSingleLine,
-    overflows: spareHeight < 0,
+    hasBallotBelow,
+    overflows: spareHeight < -footerSlack,
   };
 }
 
