@@ -54,6 +54,7 @@ const LIBRARY: Readonly<Record<string, Hunt>> = {
   'most-votes-wins': hunt('proposers', RETRY),
   'small-quorum': hunt('proposers', RETRY),
   'small-vote-quorum': hunt('proposers'),
+  'skip-phase-1': hunt('proposers'),
   'count-rejections': hunt('proposers'),
   'same-value-is-chosen': hunt('proposers', RETRY),
   'stale-promise': hunt('proposers', RETRY),
@@ -140,9 +141,13 @@ const ROLES: Readonly<Record<string, Hunt>> = {
 /** These need more than three servers: with three, two replies are already a true majority. */
 const LARGER: readonly string[] = ['majority-of-replies'];
 
+/** The calls to Start already break agreement, which leaves no schedule to search for. */
+const IMMEDIATE: readonly string[] = ['decides-alone'];
+
 /** These have already taken effect where their search starts; only the consequences remain. */
 const HARM_IS_DONE: readonly string[] = [
   'basic small-quorum',
+  'basic skip-phase-1',
   'basic ballot-reused',
   'basic done-starts-at-0',
   'pmmc beyond-the-window',
@@ -213,7 +218,9 @@ const HUNTS = {
 } as const;
 
 describe.each(Object.entries(HUNTS))('the %s', (_name, { protocol, rules, hunts }) => {
-  const unsafe = rules.filter(({ id, breaks }) => breaks !== null && !LARGER.includes(id));
+  const unsafe = rules.filter(
+    ({ id, breaks }) => breaks !== null && !LARGER.includes(id) && !IMMEDIATE.includes(id),
+  );
 
   test('every bug that violates safety with three servers is searched for', () => {
     expect(Object.keys(hunts).sort()).toEqual(unsafe.map(({ id }) => id).sort());

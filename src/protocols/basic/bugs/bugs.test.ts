@@ -197,6 +197,24 @@ const ROWS: readonly Row[] = [
     [2, 1],
   ],
   [
+    'skip-phase-1',
+    ({ proposer }) => [
+      proposer.recipients(campaign(3), 'prepare'),
+      proposer.promisesNeeded(campaign(3)),
+    ],
+    [[1, 2, 3], 2],
+    [[1], 1],
+  ],
+  [
+    'decides-alone',
+    ({ proposer }) => [
+      proposer.recipients(campaign(3), 'accept'),
+      proposer.votesNeeded(campaign(3)),
+    ],
+    [[1, 2, 3], 2],
+    [[1], 1],
+  ],
+  [
     'majority-of-replies',
     ({ proposer }) => proposer.promisesNeeded(campaign(5, { promises: promises('') })),
     3,

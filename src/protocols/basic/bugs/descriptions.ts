@@ -66,6 +66,16 @@ export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
       'A proposer decides with one vote less than a majority; the right one needs votes of more than half in phase 2 as well.',
     hint: 'Hold the accepts: the proposer’s own vote is enough for it.',
   },
+  'skip-phase-1': {
+    summary:
+      'A proposer sends accept without asking other servers for promises; the right one first learns from a majority what may be chosen.',
+    hint: 'Get a value chosen, then propose another from the server that missed it.',
+  },
+  'decides-alone': {
+    summary:
+      'A server decides its own value at once and tells the others; the right one first needs promises and votes from a majority.',
+    hint: 'Propose different values at two servers before either hears from the other.',
+  },
   'majority-of-replies': {
     summary:
       'A proposer takes silent servers for dead and counts a majority of the answers; the right one needs a majority of all servers.',

@@ -20,6 +20,31 @@ const smallVoteQuorum: BasicBug = {
   applyTo: overrideProposer(() => ({ votesNeeded: offByOne })),
 };
 
+const skipPhase1: BasicBug = {
+  id: 'skip-phase-1',
+  alsoKnownAs: [],
+  title: 'The proposer skips phase 1',
+  breaks: 'SD-quorum-distinct',
+  applyTo: overrideProposer((correct) => ({
+    recipients: (proposer, kind) =>
+      kind === 'prepare' ? [proposer.self] : correct.recipients(proposer, kind),
+    promisesNeeded: () => 1,
+  })),
+};
+
+const decidesAlone: BasicBug = {
+  id: 'decides-alone',
+  alsoKnownAs: [],
+  title: 'Each server decides alone',
+  breaks: 'SD-quorum-distinct',
+  applyTo: overrideProposer((correct) => ({
+    recipients: (proposer, kind) =>
+      kind === 'decided' ? correct.recipients(proposer, kind) : [proposer.self],
+    promisesNeeded: () => 1,
+    votesNeeded: () => 1,
+  })),
+};
+
 /** At least two, so a proposer that hears only itself keeps waiting. */
 const majorityOfAnswers = (answers: number, { servers }: ProposerContext) =>
   Math.min(servers.length, Math.max(2, majoritySize(answers)));
@@ -77,6 +102,8 @@ const sameValueIsChosen: BasicBug = {
 export const QUORUM_BUGS: readonly BasicBug[] = [
   smallQuorum,
   smallVoteQuorum,
+  skipPhase1,
+  decidesAlone,
   majorityOfReplies,
   countRejections,
   countReplies,
