@@ -48,7 +48,6 @@ describe('throttled parts of the page', () => {
           .join(),
       );
     }
-    expect(session.renderScheduler.isBlurred()).toBe(true);
     expect([...drawn].sort(), 'words and pictures never together').toEqual([
       '-,-',
       '-,drawn',
@@ -56,7 +55,6 @@ describe('throttled parts of the page', () => {
     ]);
     frames(8);
     expect(eventIndexes()).toEqual([40, 40]);
-    expect(session.renderScheduler.isBlurred()).toBe(false);
   });
 
   test('that follow closely render together between steps, and take turns during playback', () => {
@@ -119,32 +117,37 @@ describe('throttled parts of the page', () => {
     expect(drawings).toBeGreaterThan(pictures / 10);
   });
 
-  test('omit details while fast-forwarding, even under the pointer, and restore them afterwards', () => {
+  test('do not render a hover at once while fast-forwarding, and catch up afterwards', () => {
     const { session, playback, frames, ring, words: textView, state } = watched();
     playback.setSpeed(20);
     playback.play();
     frames(30);
     session.hover({ kind: 'server', server: 2 });
-    expect(ring.store.getState().isFastForwarding).toBe(true);
     expect(textView.store.getState().hover).toBeNull();
     playback.pause();
     expect(ring.store.getState()).toBe(state());
     expect(ring.clock.now()).toBe(session.clock.now());
   });
 
-  test('omit details while the slider moves fast, but not while it moves slowly', () => {
-    const { session, playback, frames, ring, state } = watched();
+  test('follow a drag once per frame, and text periodically', () => {
+    const { session, playback, frames, ring, eventIndexes } = watched();
     for (let i = 0; i < 200; i++) playback.step();
-    function dragTo(eventIndex: number) {
-      session.renderScheduler.markRapidStep();
-      playback.seek(eventIndex);
-      frames(4);
-      return ring.store.getState();
+    const shown: number[] = [];
+    ring.store.subscribe(({ eventIndex }) => shown.push(eventIndex));
+    const texts = new Set<number | undefined>();
+    const targets = Array.from({ length: 40 }, (_, i) => 190 - 4 * i);
+    for (const target of targets) {
+      for (const eventIndex of [target + 1, target]) {
+        session.renderScheduler.markDragStep();
+        playback.seek(eventIndex);
+      }
+      frames(1);
+      texts.add(eventIndexes()[1]);
     }
-    expect(dragTo(195)).toBe(state());
-    expect(dragTo(20)).toMatchObject({ eventIndex: 20, isFastForwarding: true });
+    expect(shown).toEqual(targets);
+    expect(texts.size).toBe(3);
     frames(8);
-    expect(ring.store.getState()).toBe(state());
+    expect(eventIndexes()).toEqual([34, 34]);
   });
 
   test('show a user action immediately during playback', () => {

@@ -25,8 +25,8 @@ const LEAP_EVENTS = 50;
 /** From this speed on, messages that take less than a frame are not animated. */
 const FAST_FORWARD_SPEED = 2;
 const FRAME_MS = 16;
-/** During fast-forward, details reappear after this many frames without an event. */
-const DETAIL_AFTER_FRAMES = 30;
+/** During fast-forward, animation resumes after this many frames without an event. */
+const ANIMATE_AFTER_FRAMES = 30;
 
 function shouldFastForward(now: SessionState, before: SessionState): boolean {
   const { playing, goal, speed, eventIndex, snapshot } = now;
@@ -52,8 +52,8 @@ export interface RenderScheduler {
   createThrottledSession(pace: RenderPace): ThrottledSession;
   /** Marks the next step as one of a rapid series. */
   markRapidStep(): void;
-  /** Whether the run moves too fast for single events to be seen. */
-  isBlurred(): boolean;
+  /** Marks the next step as part of a drag, which the diagrams follow in the next frame. */
+  markDragStep(): void;
 }
 
 /** One component's throttled copy of the session. */
@@ -89,6 +89,7 @@ export function createRenderScheduler(
   let isAwake = false;
   let isBlurred = false;
   let isFastForwarding = false;
+  let isDragged = false;
 
   const isPlaying = () => session.store.getState().playing;
   const isHurried = () => frameCount < hurriedUntil;
@@ -98,10 +99,7 @@ export function createRenderScheduler(
     subscriber.due = frameCount + FRAMES_BETWEEN_RENDERS[subscriber.pace];
     subscriber.clock.set(session.clock.now());
     subscriber.shown = session.store.getState();
-    subscriber.store.setState(
-      isFastForwarding ? { ...subscriber.shown, isFastForwarding } : subscriber.shown,
-      true,
-    );
+    subscriber.store.setState(subscriber.shown, true);
   }
 
   function drawAll(): void {
@@ -112,15 +110,16 @@ export function createRenderScheduler(
   /**
    * During playback every frame animates, so components take turns, longest waiting first. Between
    * manual steps nothing moves, and one frame costs the browser the same for several components as
-   * for one, so all 'close' ones render together.
+   * for one, so all 'close' ones render together. A drag leaves no frame free for text, so text
+   * that is due renders with them.
    */
   function drawDue(): void {
     const state = session.store.getState();
-    const due = [...subscribers]
-      .filter((subscriber) => subscriber.shown !== state && subscriber.due <= frameCount)
-      .sort((a, b) => a.due - b.due);
+    const stale = [...subscribers].filter(({ shown }) => shown !== state);
+    const due = stale.filter(({ due }) => due <= frameCount).sort((a, b) => a.due - b.due);
     const close = isPlaying() ? [] : due.filter(({ pace }) => pace === 'close');
-    (close.length > 0 ? close : due.slice(0, 1)).forEach(draw);
+    if (isDragged) stale.filter((one) => one.pace === 'close' || due.includes(one)).forEach(draw);
+    else (close.length > 0 ? close : due.slice(0, 1)).forEach(draw);
   }
 
   function wake(): void {
@@ -130,10 +129,11 @@ export function createRenderScheduler(
 
   function frame(): void {
     frameCount++;
+    isDragged &&= isHurried();
     isAwake = isPlaying() || isHurried();
     if (isAwake) {
       frames.request(frame);
-      if (isFastForwarding && frameCount - lastStep > DETAIL_AFTER_FRAMES) drawAll();
+      if (isFastForwarding && frameCount - lastStep > ANIMATE_AFTER_FRAMES) drawAll();
       else if (!isRunningToGoal() || frameCount % FAST_FORWARD_FRAME_INTERVAL === 0) drawDue();
     } else {
       isBlurred = false;
@@ -161,11 +161,16 @@ export function createRenderScheduler(
     if (isPlaying() || !isHurried()) for (const { clock } of subscribers) clock.set(now);
   });
 
+  function markRapidStep(): void {
+    hurriedUntil = frameCount + IDLE_AFTER_FRAMES;
+    wake();
+  }
+
   return {
-    isBlurred: () => isBlurred,
-    markRapidStep() {
-      hurriedUntil = frameCount + IDLE_AFTER_FRAMES;
-      wake();
+    markRapidStep,
+    markDragStep() {
+      markRapidStep();
+      isDragged = true;
     },
     createThrottledSession(pace) {
       const store = createStore(() => session.store.getState());

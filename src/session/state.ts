@@ -57,8 +57,6 @@ export interface SessionState {
   readonly playing: boolean;
   /** Autoplay skips idle time, and is 'waiting' for the user's next action once the cluster is idle. */
   readonly autoplay: 'playing' | 'waiting' | null;
-  /** Set only in a component's throttled copy: the run moves too fast to show details. */
-  readonly isFastForwarding?: true;
   /** The goal being run to at full speed; null during normal playback or when paused. */
   readonly goal: RunGoal | null;
   /** Progress of a long seek or replay, whose result is shown at the end; null if there is none. */

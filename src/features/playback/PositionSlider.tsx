@@ -5,7 +5,7 @@ import { useBranchViolations } from '../../page/hooks/useViolations';
 /** A slider with one step per event, and a tick at each safety violation. */
 export function PositionSlider() {
   const { seek } = useActions('playback');
-  const { markRapidStep } = useActions('renderScheduler');
+  const { markDragStep } = useActions('renderScheduler');
   const eventIndex = useSession((state) => state.eventIndex);
   const length = useSession((state) => state.length);
   const headline = useSession((state) => state.narration?.headline ?? 'the beginning');
@@ -31,8 +31,8 @@ export function PositionSlider() {
         onChange={({ target }) => {
           const wanted = Number(target.value);
           setDragValue(wanted);
-          // More seeks follow during a drag, so rendering may be throttled.
-          if (target.matches(':active')) markRapidStep();
+          // More seeks follow during a drag, so they are rendered at most once per frame.
+          if (target.matches(':active')) markDragStep();
           seek(wanted);
         }}
       />

@@ -9,6 +9,7 @@ import {
   type ReactNode,
 } from 'react';
 import { useElementSize } from '../../useElementSize';
+import { useRecycledKeys } from '../../useRecycledKeys';
 import { type RowContext, renderHeadRows, renderServerRow } from './LogRows';
 import { type LogLayout, layoutLogGrid } from './layout';
 import type { LogColumn, LogDensity, LogGridModel, LogRow, LogTarget } from './model';
@@ -76,10 +77,15 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     { rowCount, slotCount: total, fieldCount, start, visible, chosenRow },
     view.show,
   );
+  const columnKeys = useRecycledKeys(
+    columns.map(({ slot }) => slot),
+    focus.grid,
+  );
 
   const context: RowContext = {
     model,
     columns,
+    columnKeys,
     start,
     firstField: total + 1,
     hasFieldsBelow: layout.hasFieldsBelow,

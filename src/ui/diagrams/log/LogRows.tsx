@@ -10,6 +10,8 @@ export interface RowContext {
   /** The visible columns, and the index of the first. */
   readonly columns: readonly LogColumn[];
   readonly start: number;
+  /** The React key of each visible column. */
+  readonly columnKeys: readonly number[];
   /** The grid column of the first field. */
   readonly firstField: number;
   readonly hasFieldsBelow: boolean;
@@ -26,7 +28,7 @@ const getRowProps = (index: number) => ({ role: 'row', 'aria-rowindex': index + 
 
 /** The slot numbers and field headings, above the chosen values. */
 export function renderHeadRows(context: RowContext): ReactNode {
-  const { model, columns, start, firstField, getCellProps } = context;
+  const { model, columns, columnKeys, start, firstField, getCellProps } = context;
   return (
     <>
       <div className="log-row" {...getRowProps(0)}>
@@ -35,7 +37,7 @@ export function renderHeadRows(context: RowContext): ReactNode {
         </div>
         {columns.map((column, i) => (
           <div
-            key={column.slot}
+            key={columnKeys[i]}
             className="log-column"
             title={column.change && column.accessibleName}
             data-seq={column.slot}
@@ -72,7 +74,7 @@ export function renderHeadRows(context: RowContext): ReactNode {
           </div>
           {columns.map(({ slot, chosen }, i) => (
             <div
-              key={slot}
+              key={columnKeys[i]}
               className="log-content"
               title={chosen?.accessibleName}
               data-seq={slot}
@@ -96,7 +98,16 @@ export function renderHeadRows(context: RowContext): ReactNode {
 
 /** Returns an element rather than being a component, so that a caller can add handlers to it. */
 export function renderServerRow(
-  { model, columns, start, firstField, hasFieldsBelow, hasBallotBelow, getCellProps }: RowContext,
+  {
+    model,
+    columns,
+    columnKeys,
+    start,
+    firstField,
+    hasFieldsBelow,
+    hasBallotBelow,
+    getCellProps,
+  }: RowContext,
   row: LogRow,
   index: number,
   renderCellOverlay?: (row: number, slot: number) => ReactNode,
@@ -129,7 +140,7 @@ export function renderServerRow(
         if (!cell) return null;
         return (
           <LogCellView
-            key={slot}
+            key={columnKeys[i]}
             cell={hasBallotBelow ? moveBallotToStatus(cell) : cell}
             row={row.id}
             slot={slot}

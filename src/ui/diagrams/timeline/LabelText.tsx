@@ -12,16 +12,16 @@ const BADGE_HEIGHT = 1.16;
 /** From the middle of a line down to its baseline. */
 export const BASELINE = 0.35;
 
-/** A label's background, text and value badges. */
+/** A label's background, text and value badges, relative to its top left corner. */
 export function LabelText({ label, px }: { readonly label: PlacedLabel; readonly px: ToPixels }) {
   const { box, request } = label;
   const parts = request.rows.flatMap((row, i) => {
-    let left = box.x + (box.width - getLabelWidth(row)) / 2 + LABEL_PADDING;
+    let left = (box.width - getLabelWidth(row)) / 2 + LABEL_PADDING;
     return row.map((part) => {
       const width = getPartWidth(part);
       const x = left + width / 2;
       left += width + PART_GAP;
-      return { part, width, x, y: box.y + (i + 0.5) * LINE_HEIGHT };
+      return { part, width, x, y: (i + 0.5) * LINE_HEIGHT };
     });
   });
   const getBadgePath = ({ look }: LabelPart, x: number, y: number, width: number) => {
@@ -34,13 +34,7 @@ export function LabelText({ label, px }: { readonly label: PlacedLabel; readonly
   };
   return (
     <>
-      <rect
-        x={px(box.x)}
-        y={px(box.y)}
-        width={px(box.width)}
-        height={px(box.height)}
-        rx={px(0.3)}
-      />
+      <rect width={px(box.width)} height={px(box.height)} rx={px(0.3)} />
       {parts.map(({ part, x, y, width }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity
         <Fragment key={i}>

@@ -55,9 +55,9 @@ export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
           {tooltip && <title>{tooltip}</title>}
         </path>
       ))}
-      {model.notes.map(({ lane, at, isCrash }) => {
+      {model.notes.map(({ lane, at, isCrash }, i) => {
         const [x, y] = [px(xOf(at.step)), px(lanes.yOf(lane))];
-        const key = `${lane} ${at.step}`;
+        const key = `note ${i}`;
         if (at.step < model.firstStep) return null;
         return isCrash ? (
           <path
@@ -80,8 +80,9 @@ export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
       <g className="timeline-axis">
         {ticks
           .filter(({ x, text }) => x + getTextWidth(text) < axisEnd)
-          .map(({ x, text }) => (
-            <text key={x} x={px(x - 0.3)} y={axisY}>
+          .map(({ x, text }, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: ticks have no identity
+            <text key={i} transform={`translate(${px(x - 0.3)})`} y={axisY}>
               {text}
             </text>
           ))}

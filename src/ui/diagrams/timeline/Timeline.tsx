@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, memo, useMemo, useRef, useState } from 'react';
 import { useElementSize } from '../../useElementSize';
+import { useRecycledKeys } from '../../useRecycledKeys';
 import { getTextWidth } from './geometry';
 import { LabelText } from './LabelText';
 import { Lanes } from './Lanes';
@@ -73,6 +74,15 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   );
   const px = (em: number) => Math.round(em * fontSize * 10) / 10;
 
+  const arrowKeys = useRecycledKeys(
+    layout.arrows.map(({ arrow }) => arrow.id),
+    svgRef,
+  );
+  const labelKeys = useRecycledKeys(
+    layout.labels.map(({ request }) => request.key),
+    svgRef,
+  );
+
   const { isArrowClickable = () => onArrowClick !== undefined } = props;
   const clickableIds = layout.model.arrows.filter(isArrowClickable).map(({ id }) => id);
   const tabStopId = clickableIds.find((id) => id === focusedId) ?? clickableIds.at(-1);
@@ -138,12 +148,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       >
         <g transform={`translate(${px(nameWidth)})`}>
           <Lanes layout={layout} width={plotWidth} nameWidth={nameWidth} px={px} />
-          {layout.arrows.map((placed) => {
+          {layout.arrows.map((placed, i) => {
             const { arrow } = placed;
             const { line, tip } = getArrowPaths(placed, layout.lanes, px);
             return (
               <g
-                key={arrow.id}
+                key={arrowKeys[i]}
                 className="timeline-arrow"
                 data-message={arrow.id}
                 data-tone={getArrowTone(arrow)}
@@ -160,12 +170,14 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               </g>
             );
           })}
-          {layout.labels.map((label) => {
-            const { key, kind, tone, step, arrow } = label.request;
+          {layout.labels.map((label, i) => {
+            const { kind, tone, step, arrow } = label.request;
             return (
               <g
-                key={key}
+                key={labelKeys[i]}
                 className="timeline-label"
+                // Unlike new coordinates, a translation needs no new layout of the text.
+                transform={`translate(${px(label.box.x)} ${px(label.box.y)})`}
                 data-kind={kind}
                 data-tone={tone}
                 {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}

@@ -1,4 +1,5 @@
 import type { Box } from '../../../lib/geometry';
+import { memoize } from '../../../lib/memoize';
 import type { Label, LabelPart, TimelineArrow, TimelineLane } from './model';
 
 // All lengths are in em, so that one layout serves every text size.
@@ -28,11 +29,13 @@ function getCharWidth(char: string): number {
   return char > '\u2100' ? 1 : 0.645;
 }
 
-export function getTextWidth(text: string): number {
+const MAX_CACHED_WIDTHS = 1000;
+
+export const getTextWidth = memoize((text) => {
   let width = 0;
   for (const char of text) width += getCharWidth(char);
   return width;
-}
+}, MAX_CACHED_WIDTHS);
 
 export const getPartWidth = ({ text, look }: LabelPart): number =>
   getTextWidth(text) + (look === undefined ? 0 : 2 * BADGE_PADDING);

@@ -121,15 +121,20 @@ function getArrowRequests(arrows: readonly TimelineArrow[], lanes: LaneLayout): 
     const isReply = category === 'promise' || category === 'accepted';
     const group = isReply ? `${text} to ${to}` : `${text} from ${from} at ${sent.step}`;
     const rows = wrapLabel(label, lanes);
-    const common = { step: end.step, arrow };
+    // Computed on demand: many labels are cut off before they are placed.
+    let candidates: LabelRequest['getCandidates'] | undefined;
     const request: LabelRequest = {
-      ...common,
+      step: end.step,
+      arrow,
       key: `arrow ${id}`,
       kind: 'arrow',
       rows,
       tone: getArrowTone(arrow),
       isRepeat: isRepeat(group),
-      getCandidates: getArrowCandidates(arrow, rows, lanes),
+      getCandidates(xOf) {
+        candidates ??= getArrowCandidates(arrow, rows, lanes);
+        return candidates(xOf);
+      },
     };
     if (!dropLabel) return [request];
     const row = [{ text: dropLabel }];
@@ -142,7 +147,8 @@ function getArrowRequests(arrows: readonly TimelineArrow[], lanes: LaneLayout): 
     return [
       ...(request.isRepeat ? [] : [request]),
       {
-        ...common,
+        step: end.step,
+        arrow,
         key: `drop ${id}`,
         kind: 'drop',
         rows: [row],
@@ -193,13 +199,15 @@ function getArrowCandidates(arrow: TimelineArrow, rows: readonly Label[], lanes:
   const reach = Math.max(0, width / 2 - 1);
   return (xOf: StepScale): Box[] => {
     const [x1, x2] = [xOf(arrow.sent.step), xOf(arrow.end.step)];
-    return [0, reach, -reach].flatMap((dx) =>
-      points.map(({ along, y }) => ({
-        x: x1 + along * (x2 - x1) + dx - width / 2,
-        y: y - height / 2,
-        width,
-        height,
-      })),
-    );
+    const boxes: Box[] = [];
+    for (const dx of [0, reach, -reach])
+      for (const { along, y } of points)
+        boxes.push({
+          x: x1 + along * (x2 - x1) + dx - width / 2,
+          y: y - height / 2,
+          width,
+          height,
+        });
+    return boxes;
   };
 }

@@ -1,3 +1,4 @@
+import { group } from 'd3';
 import type { Box } from '../../../lib/geometry';
 import {
   boxesOverlap,
@@ -41,8 +42,11 @@ export const placeArrow = (
 function findPosition(request: LabelRequest, xOf: StepScale, obstacles: Obstacles) {
   let best: (PlacedLabel & { crossings: number }) | null = null;
   const candidates = request.getCandidates(xOf);
-  const left = Math.min(...candidates.map(({ x }) => x)) - 1;
-  const right = Math.max(...candidates.map(({ x, width }) => x + width)) + 1;
+  let [left, right] = [Infinity, -Infinity];
+  for (const { x, width } of candidates) {
+    left = Math.min(left, x - 1);
+    right = Math.max(right, x + width + 1);
+  }
   const labels = obstacles.labels.filter(({ box }) => box.x < right && box.x + box.width > left);
   const arrows = obstacles.arrows.filter(({ x1, x2 }) => x1 < right && x2 > left);
   for (const [candidate, box] of candidates.entries()) {
@@ -115,12 +119,18 @@ export function packSteps(
   const placedArrows: PlacedArrow[] = [];
   const laneEnds = new Map<number, number>();
   let x = 0;
+  const arrowsByStart = group(arrows, ({ sent }) => sent.step);
+  const arrowsByEnd = group(arrows, ({ end }) => end.step);
+  const requestsByStep = group(
+    requests.filter(({ isRepeat }) => !isRepeat),
+    ({ step }) => step,
+  );
   for (const step of steps) {
-    const ending = arrows.filter(({ end }) => end.step === step);
-    const due = requests.filter((request) => request.step === step && !request.isRepeat);
+    const ending = arrowsByEnd.get(step) ?? [];
+    const due = requestsByStep.get(step) ?? [];
     const touched = [
       ...ending.map(({ to }) => to),
-      ...arrows.filter(({ sent }) => sent.step === step).map(({ from }) => from),
+      ...(arrowsByStart.get(step) ?? []).map(({ from }) => from),
       ...due.flatMap(({ note }) => note?.lane ?? []),
     ];
     const leftmost = Math.max(

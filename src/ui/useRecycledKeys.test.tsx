@@ -1,0 +1,48 @@
+// @vitest-environment happy-dom
+import { useRef } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test } from 'vitest';
+import { useRecycledKeys } from './useRecycledKeys';
+
+function List({ ids }) {
+  const container = useRef(null);
+  const keys = useRecycledKeys(ids, container);
+  return (
+    <div ref={container}>
+      {ids.map((id, i) => (
+        <button key={keys[i]} type="button">
+          {id}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** Returns a function that renders one button per letter and returns the buttons. */
+function mountList() {
+  const host = document.body.appendChild(document.createElement('div'));
+  const root = createRoot(host);
+  onTestFinished(() => {
+    root.unmount();
+    host.remove();
+  });
+  return (letters) => {
+    flushSync(() => root.render(<List ids={[...letters]} />));
+    expect(host.textContent).toBe(letters);
+    return [...host.querySelectorAll('button')];
+  };
+}
+
+test('items that stay keep their elements, and new items take over the others', () => {
+  const render = mountList();
+  const before = render('abc');
+  expect(render('cdef').map((button) => before.indexOf(button))).toEqual([2, 0, 1, -1]);
+});
+
+test('a focused element is never given to another item', () => {
+  const render = mountList();
+  const before = render('ab');
+  before[0].focus();
+  expect(render('bc').map((button) => before.indexOf(button))).toEqual([1, -1]);
+});
