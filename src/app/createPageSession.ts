@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { compareProtocolVariants } from '../features/compare/runComparison';
+import { createLessonDecks } from '../features/course/lessonDecks';
 import { presentDraft } from '../features/editor/draftLesson';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
 import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
@@ -45,10 +46,12 @@ export const DEFAULT_SCENARIO_ID = 'opening';
 
 export async function createPageSession(options: PageOptions): Promise<PageSession> {
   const { link, lastSession, playlistStorage } = options;
-  const { loadScenario, originalCluster } = rememberingClusters(options.loadScenario);
+  const clusters = rememberingClusters(options.loadScenario);
+  const { loadScenario, findDeck } = createLessonDecks(clusters.loadScenario);
   const saved = lastSession.load(
     hasContentOption(link) || opensNewSandbox(link) || link.protocol !== null,
   );
+  const savedPlaylist = saved === null ? null : (playlistStorage?.load() ?? null);
   const visit: VisitInfo = {
     link,
     hasSavedSession: saved !== null,
@@ -73,6 +76,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const layout = createPageLayout(session, link, view, options.layoutStorage);
   const draft = createStore<LessonDraft | null>(() => null);
   const playlistStore = createStore<ActivePlaylist | null>(() => null);
+  const lessonPlayer = createPlaylistPlayer(session, playlistStore, findDeck);
   const imported = createStore<ImportedContent | null>(() => null);
   const failures = createFailureReporter(session, options.isUpdated ?? (async () => false));
   const links = createRunLinks({ session, draft, first, loadScenario });
@@ -82,7 +86,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     page: stores,
     history: options.history,
     follow,
-    originalCluster,
+    originalCluster: clusters.originalCluster,
   });
 
   /**
@@ -125,6 +129,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   async function openRun(text: string): Promise<void> {
     const problem = await links.open(text);
     if (problem) session.notices.report(problem);
+    // A shared run opens at its event, not at the title of its lesson.
+    playlistStore.setState(
+      (deck) => (deck?.lesson && deck.at === 0 ? { ...deck, at: 1 } : deck),
+      true,
+    );
   }
 
   const followPlaylistLink = (text: string) => openPlaylistLink(page, text);
@@ -137,7 +146,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const page: PageSession = {
     ...session,
     open: openChosen,
-    lessonPlayer: createPlaylistPlayer(session, playlistStore),
+    lessonPlayer,
     order: playlistStore,
     scenarios: {
       ...opening,
@@ -175,6 +184,9 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       return;
     }
     const problem = await links.open(saved);
+    // Someone who left off in the course returns to it, also in a new tab.
+    if (!link.view && !visit.lastView && playlistStore.getState())
+      layout.setState({ view: 'stage' });
     // A reload in the presentation needs no notice, since the lesson simply continues.
     if (problem || layout.getState().view === 'bench') notifySessionRestored(session, problem);
     // From now on the session belongs to this tab.
@@ -183,16 +195,16 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   }
 
   async function restoreSavedPlaylist(): Promise<void> {
-    const last = saved === null ? null : (playlistStorage?.load() ?? null);
-    const isRestored = last !== null && (await restorePlaylist(page, last));
-    if (isRestored) return;
-    playlistStorage?.save(null);
+    if (savedPlaylist !== null && (await restorePlaylist(page, savedPlaylist))) return;
+    savePlaylist(playlistStore.getState());
     if (link.order !== null) await followPlaylistLink(link.order);
   }
 
-  playlistStore.subscribe((value) =>
-    playlistStorage?.save(value && { file: value.file, at: value.at }),
-  );
+  function savePlaylist(playlist: ActivePlaylist | null): void {
+    playlistStorage?.save(playlist && { file: playlist.file, at: playlist.at });
+  }
+
+  playlistStore.subscribe(savePlaylist);
 
   // Render without waiting for a long run to be restored, so that its progress is visible.
   await Promise.race([
@@ -200,7 +212,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     whenBusy(session),
   ]);
   presentDraftOnViewChange(layout, session, draft);
-  const keep = startAutosave(session, links.encodeForAutosave, lastSession, draft);
+  const keep = startAutosave(session, links.encodeForAutosave, lastSession, draft, playlistStore);
   notifyOfInvalidPreferences(session, options);
   return page;
 }

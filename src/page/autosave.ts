@@ -7,13 +7,14 @@ import type { SavedSessionStorage } from './pageSession';
 /**
  * Saves the session after it changes, at the latest when the page is left. Warns once if a run
  * cannot be saved.
+ * @param others further stores whose changes count
  * @returns a function that saves immediately
  */
 export function startAutosave(
   session: Session,
   share: () => Promise<EncodedLink>,
   storage: SavedSessionStorage,
-  draft: Pick<StoreApi<unknown>, 'subscribe'>,
+  ...others: readonly Pick<StoreApi<unknown>, 'subscribe'>[]
 ): () => Promise<void> {
   let isSaved = true;
   let hasMoved = false;
@@ -48,7 +49,7 @@ export function startAutosave(
     const moved = now.eventIndex !== before.eventIndex || now.scenario !== before.scenario;
     if (moved || now.selection !== before.selection) scheduleSave();
   });
-  draft.subscribe(scheduleSave);
+  for (const other of others) other.subscribe(scheduleSave);
   storage.onPageHide?.(() => hasMoved && void save());
   return save;
 }

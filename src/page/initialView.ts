@@ -1,9 +1,8 @@
+import { COURSE_LESSONS } from '../scenario/course/course';
 import type { PageView } from './layout';
 import type { UrlOptions } from './urlHash';
 
-export const INTRODUCTION_LESSON_ID = 'introduction';
-/** The sandbox scenario that follows the introduction. */
-export const TRY_IT_SCENARIO_ID = 'try-it';
+export const INTRODUCTION_LESSON_ID = COURSE_LESSONS[0]?.id ?? 'introduction';
 
 /** Known before the first render. */
 export interface VisitInfo {

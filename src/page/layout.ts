@@ -44,8 +44,8 @@ export interface PageLayout {
   readonly front: readonly PanelName[];
 }
 
-/** 'all' lists every scenario; 'own' explains how to open the user's own files. */
-export type LibraryMode = 'all' | 'own';
+/** 'course' lists the lessons, 'all' the library, and 'own' explains how to open one's own files. */
+export type LibraryMode = 'course' | 'all' | 'own';
 
 export type LayoutStore = StoreApi<PageLayout>;
 

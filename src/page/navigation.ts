@@ -67,7 +67,8 @@ export function createNavigation(options: NavigationOptions): Navigation {
     const { scenario, scenarioId } = session.store.getState();
     const { openId } = drafts.store.getState();
     if (openId !== null) return [`draft=${openId}`];
-    if (scenarioId === null || order.getState()) return [];
+    const playlist = order.getState();
+    if (scenarioId === null || (playlist && !playlist.lesson)) return [];
     return getScenarioUrlOptions(scenarioId, scenario.cluster, originalCluster(scenarioId));
   }
 
@@ -140,6 +141,11 @@ export function createNavigation(options: NavigationOptions): Navigation {
     if (view !== before.view) replace(history.hash() && setHashView(history.hash(), view));
   });
   order.subscribe((now, before) => now?.file !== before?.file && replace(address()));
+  session.store.subscribe(({ scenarioId }, before) => {
+    // The URL follows a lesson from one of its scenarios to the next.
+    if (scenarioId !== before.scenarioId && order.getState()?.lesson)
+      replace(history.hash() && address());
+  });
   drafts.store.subscribe(({ openId }, before) => {
     if (openId !== null || before.openId !== null) followDraft();
   });

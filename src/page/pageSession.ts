@@ -75,7 +75,7 @@ export interface PageSession extends Session {
   /** UI state of the Safety panel. */
   readonly safety: SafetyPanelStore;
   readonly layout: LayoutStore;
-  /** The active playlist; null for a single lesson. */
+  /** The active playlist or course lesson; null for a single scenario. */
   readonly order: PlaylistStore;
   /**
    * An imported trace or history shown in place of the cluster. The session underneath is

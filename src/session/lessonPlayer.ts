@@ -109,7 +109,7 @@ export function createLessonPlayer(
       return;
     }
     const { eventIndex } = branch();
-    const { leftAtSlide, slide, question } = getPosition();
+    const { leftAtSlide, slide, slides, question } = getPosition();
     if (leftAtSlide !== null) {
       if (whatIf.stepForward()) animateFrom(branch().eventIndex - 1);
       else playing.setState(false, true);
@@ -118,7 +118,10 @@ export function createLessonPlayer(
     const ahead = questionAhead();
     if (question) updateAnswer(question, { isSubmitted: true });
     if (ahead) lesson.goToQuestion(ahead);
-    else lesson.nextSlide();
+    // Events after the last slide have no caption, so they are not played.
+    else if (slides === 0 || slide < slides - 1) lesson.nextSlide();
+    else if (question) lesson.goToSlide(slide);
+    else core.tell('This was the last slide.');
     animateFrom(eventIndex, { slide, question, isTransitioning: true });
   }
 

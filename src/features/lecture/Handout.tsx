@@ -1,7 +1,9 @@
 import type { QuizQuestion } from '../../session/questions';
-import type { LoadedPlaylist, LoadedSlide } from './playlistPlayer';
+import type { LoadedPlaylist } from './playlistPlayer';
+import { isRunSlide, type LoadedSlide, startsNewRun } from './playlistSlides';
 import { LessonTextScope, SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getQuestionsAfterSlide } from './slideExtras';
+import { TextSlideBody } from './TextSlideBody';
 import './handout.css';
 
 const letterOf = (option: number) => 'ABCDEFGHI'[option];
@@ -27,13 +29,17 @@ export function Handout({ playlist }: { readonly playlist: LoadedPlaylist }) {
           // biome-ignore lint/suspicious/noArrayIndexKey: a slide may appear twice, so only its index identifies it
           <li key={at}>
             <section className="ho-beat">
-              <p className="ho-said">
+              <div className="ho-said">
                 <b>{at + 1}</b>
-                <span>
-                  <SlideText of={slide} />
-                </span>
-              </p>
-              <SlideThumbnail of={slide} />
+                {isRunSlide(slide) ? (
+                  <span>
+                    <SlideText of={slide} isNewRun={startsNewRun(slides, at)} />
+                  </span>
+                ) : (
+                  <TextSlideBody slide={slide} />
+                )}
+              </div>
+              {isRunSlide(slide) && <SlideThumbnail of={slide} />}
             </section>
             {asked
               .filter(({ after }) => after === slide)

@@ -5,6 +5,7 @@ import type { PresentationContext } from '../../page/commands/presentationComman
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { Handout } from './Handout';
 import type { LoadedPlaylist } from './playlistPlayer';
+import { getRunSlideAt } from './playlistSlides';
 import { getCurrentPlaylist } from './playlists';
 import { SlideOverview } from './SlideOverview';
 import { type SpeakerWindowHandle, useSpeakerSync } from './speaker/useSpeakerSync';
@@ -49,7 +50,7 @@ function useCurrentPlaylist(): LoadedPlaylist | null {
       isCurrent = false;
     };
   }, [session, scenario, isLesson]);
-  return order ?? (lesson?.beats[0]?.scenario === scenario ? lesson : null);
+  return order ?? (lesson && getRunSlideAt(lesson.beats, 0)?.scenario === scenario ? lesson : null);
 }
 
 /**

@@ -2,12 +2,13 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { ScenarioOptions } from '../../page/components/ScenarioOptions';
 import { usePageSession } from '../../page/hooks/useSession';
 import { getCatalogueSections } from '../library/catalogueSections';
-import type { LoadedPlaylist, LoadedSlide } from './playlistPlayer';
+import type { LoadedPlaylist } from './playlistPlayer';
+import { isRunSlide, type RunSlide } from './playlistSlides';
 import { loadLessonSlides } from './playlists';
 
 interface LessonSlidePickerProps {
   readonly playlist: LoadedPlaylist;
-  children(slide: LoadedSlide): ReactNode;
+  children(slide: RunSlide): ReactNode;
 }
 
 /** Lists the slides of any built-in lesson, for adding to a playlist. */
@@ -18,8 +19,10 @@ export function LessonSlidePicker({ playlist, children }: LessonSlidePickerProps
     () => getCatalogueSections(catalogue.filter(({ beats: slides }) => slides)),
     [catalogue],
   );
-  const [id, setId] = useState(() => playlist.beats.at(-1)?.id ?? shelves[0]?.entries[0]?.id ?? '');
-  const [slides, setSlides] = useState<readonly LoadedSlide[]>([]);
+  const [id, setId] = useState(
+    () => playlist.beats.findLast(isRunSlide)?.id ?? shelves[0]?.entries[0]?.id ?? '',
+  );
+  const [slides, setSlides] = useState<readonly RunSlide[]>([]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lesson does not depend on the playlist
   useEffect(() => {
     let isCurrent = true;

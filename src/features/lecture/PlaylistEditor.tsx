@@ -8,7 +8,8 @@ import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
 import { copyText } from '../../ui/copyText';
 import { downloadFile } from '../../ui/downloadFile';
 import { LessonSlidePicker } from './LessonSlidePicker';
-import type { LoadedPlaylist, LoadedSlide } from './playlistPlayer';
+import type { LoadedPlaylist } from './playlistPlayer';
+import { type LoadedSlide, startsNewRun } from './playlistSlides';
 import { serializePlaylist, updatePlaylist } from './playlists';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getSpeakerNotes } from './slideExtras';
@@ -88,7 +89,8 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
               </div>
               <div className="ar-words">
                 <p>
-                  <b className="ov-nth">{at + 1}</b> <SlideText of={entry} />
+                  <b className="ov-nth">{at + 1}</b>{' '}
+                  <SlideText of={entry} isNewRun={startsNewRun(slides, at)} />
                 </p>
                 <textarea
                   aria-label={`Notes for slide ${at + 1}`}

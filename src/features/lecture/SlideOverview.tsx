@@ -8,6 +8,7 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { Dialog } from '../../ui/Dialog';
 import { PlaylistEditor } from './PlaylistEditor';
 import type { LoadedPlaylist } from './playlistPlayer';
+import { startsNewRun } from './playlistSlides';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getQuestionsAfterSlide } from './slideExtras';
 import './slideOverview.css';
@@ -26,7 +27,7 @@ export function SlideOverview({ playlist, presentation, onClose }: SlideOverview
     <Dialog title={title} className="overview" onClose={onClose}>
       <div className="ov-acts">
         <span className="ov-length">
-          {slides.length} {slides.length === 1 ? 'beat' : 'beats'}
+          {slides.length} {slides.length === 1 ? 'slide' : 'slides'}
         </span>
         <button
           type="button"
@@ -68,7 +69,6 @@ function SlideGrid({ playlist, onClose }: Pick<SlideOverviewProps, 'playlist' | 
   const currentIndex = useSession(({ lesson }) => order.getState()?.at ?? lesson.slide);
   const list = useRef<HTMLOListElement>(null);
   const { beats: slides } = playlist;
-  const spansLessons = slides.some(({ scenario }) => scenario !== slides[0]?.scenario);
 
   /** Arrow keys move through the grid in both directions. */
   function onKeyDown(event: KeyboardEvent): void {
@@ -106,10 +106,7 @@ function SlideGrid({ playlist, onClose }: Pick<SlideOverviewProps, 'playlist' | 
             <span className="ov-said">
               <b className="ov-nth">{at + 1}</b>
               <span>
-                {spansLessons && slides[at - 1]?.scenario !== slide.scenario && (
-                  <small>{slide.scenario.title}</small>
-                )}
-                <SlideText of={slide} />
+                <SlideText of={slide} isNewRun={startsNewRun(slides, at)} />
               </span>
             </span>
             {getQuestionsAfterSlide(playlist, at).length > 0 && (

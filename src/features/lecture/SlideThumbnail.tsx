@@ -4,7 +4,9 @@ import { SessionProvider, useSession } from '../../page/hooks/useSession';
 import type { Snapshot } from '../../scenario/run';
 import { SlideDiagrams } from '../presentation/SlideDiagrams';
 import { useSlideDisplay } from '../presentation/useSlideDisplay';
-import type { LoadedSlide } from './playlistPlayer';
+import { isRunSlide, type LoadedSlide, type RunSlide } from './playlistSlides';
+import { SlideMarks } from './SlideMarks';
+import { TextSlideBody } from './TextSlideBody';
 import { createThumbnailSession, getSlideState } from './thumbnailSessions';
 import '../presentation/presentation.css';
 import './slideThumbnail.css';
@@ -15,22 +17,40 @@ interface SlideThumbnailProps {
   readonly snapshot?: Snapshot | null;
 }
 
-/** A slide's presentation diagram, scaled to its container. Not interactive. */
+/** A slide's diagrams or text, scaled to its container. Not interactive. */
 export const SlideThumbnail = memo(function SlideThumbnail({
-  of: { scenario, beat: slide },
+  of,
   snapshot = null,
 }: SlideThumbnailProps) {
-  const preferences = useSession((state) => state.preferences);
-  const staticSession = useMemo(
-    () => createThumbnailSession(scenario, slide, preferences, snapshot),
-    [scenario, slide, preferences, snapshot],
-  );
+  if (!isRunSlide(of))
+    return (
+      <div className="still" data-wide inert aria-hidden="true">
+        <div className="still-regions">
+          <TextSlideBody slide={of} />
+        </div>
+      </div>
+    );
   return (
-    <SessionProvider value={staticSession}>
+    <SlideScope of={of} snapshot={snapshot}>
       <ThumbnailContent />
-    </SessionProvider>
+    </SlideScope>
   );
 });
+
+interface SlideScopeProps extends SlideThumbnailProps {
+  readonly of: RunSlide;
+  readonly children: ReactNode;
+}
+
+/** Renders its children in a session that is frozen at the slide. */
+function SlideScope({ of: { scenario, beat }, snapshot = null, children }: SlideScopeProps) {
+  const preferences = useSession((state) => state.preferences);
+  const staticSession = useMemo(
+    () => createThumbnailSession(scenario, beat, preferences, snapshot),
+    [scenario, beat, preferences, snapshot],
+  );
+  return <SessionProvider value={staticSession}>{children}</SessionProvider>;
+}
 
 function ThumbnailContent() {
   const display = useSlideDisplay();
@@ -50,25 +70,23 @@ interface LessonTextScopeProps {
 }
 
 /** Provides a function that renders text with the value badges of the slide's lesson. */
-export function LessonTextScope({ of: { scenario, beat: slide }, children }: LessonTextScopeProps) {
-  const preferences = useSession((state) => state.preferences);
-  const staticSession = useMemo(
-    () => createThumbnailSession(scenario, slide, preferences),
-    [scenario, slide, preferences],
-  );
-  return (
-    <SessionProvider value={staticSession}>
-      {children((text) => (
-        <RichText text={text} />
-      ))}
-    </SessionProvider>
-  );
+export function LessonTextScope({ of, children }: LessonTextScopeProps) {
+  const content = children((text) => <RichText text={text} />);
+  return isRunSlide(of) ? <SlideScope of={of}>{content}</SlideScope> : content;
 }
 
-export function SlideText({ of }: { readonly of: LoadedSlide }) {
+interface SlideTextProps {
+  readonly of: LoadedSlide;
+  readonly isNewRun?: boolean;
+}
+
+/** A slide's marks and caption. For a text slide, its heading or else its first line. */
+export function SlideText({ of, isNewRun = false }: SlideTextProps) {
+  if (!isRunSlide(of)) return of.heading || <RichText text={of.text.split('\n', 1).join()} />;
   return (
-    <LessonTextScope of={of}>
-      {(prose) => prose(getSlideState(of.scenario, of.beat).lesson.text ?? '')}
-    </LessonTextScope>
+    <SlideScope of={of}>
+      <SlideMarks isNewRun={isNewRun} />
+      <RichText text={getSlideState(of.scenario, of.beat).lesson.text ?? ''} />
+    </SlideScope>
   );
 }

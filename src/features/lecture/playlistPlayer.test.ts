@@ -153,7 +153,7 @@ test.each([
     order([], { format: 'paxoscope-order/2' }),
     /^\/format: .*paxoscope-order\/1/,
   ],
-  ['no slides', order([]), /^\/beats: expected at least one beat/],
+  ['no slides', order([]), /^\/beats: expected at least one slide/],
   ['an unknown scenario', order([{ scenario: 'nix', beat: 1 }]), /^\/beats\/0\/scenario: .*"nix"/],
   [
     'a slide too far',

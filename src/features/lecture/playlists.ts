@@ -1,18 +1,31 @@
 import type { ScenarioLoadResult } from '../../page/loadScenario';
 import type { PageSession } from '../../page/pageSession';
+import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
 import type { Scenario } from '../../scenario/format';
+import { ParseError } from '../../scenario/format/parseError';
 import {
   decodePlaylist,
   encodePlaylist,
-  type Playlist,
-  type PlaylistSlide,
+  MAX_PLAYLIST_SLIDES,
+  type PlaylistEntry,
+  type ScenarioEntry,
 } from '../../scenario/format/playlist';
 import { findScenarioError } from '../../scenario/run';
 import { digestScenario } from '../../scenario/sharing/digests';
 import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
-import { getDefaultSteppingMode, getSlides } from '../../session/slides';
+import { getDefaultSteppingMode } from '../../session/slides';
 import type { Problem } from '../../session/state';
-import type { LoadedPlaylist, LoadedSlide, SavedPlaylist } from './playlistPlayer';
+import type { ActivePlaylist, LoadedPlaylist, SavedPlaylist } from './playlistPlayer';
+import {
+  getLessonRecapSlide,
+  getLessonSlides,
+  getLessonTitleSlide,
+  getRunSlideAt,
+  getScenarioSlides,
+  isRunSlide,
+  type LoadedSlide,
+  type RunSlide,
+} from './playlistSlides';
 
 /** Loading, editing and saving playlists. */
 
@@ -23,25 +36,64 @@ type LoadScenario = (id: string) => Promise<ScenarioLoadResult>;
 export async function loadPlaylist(text: string, load: LoadScenario): Promise<PlaylistLoadResult> {
   const decoded = decodePlaylist(text);
   if (!decoded.ok) return toProblem(decoded.pointer, decoded.reason);
-  const { title, beats: slides } = decoded.order;
-  const known = new Map<string | Scenario, ScenarioLoadResult>();
-  const resolved: LoadedSlide[] = [];
-  for (const [i, { scenario, beat: slide, notes }] of slides.entries()) {
-    const loaded = known.get(scenario) ?? (await scenarioOf(scenario, load));
-    known.set(scenario, loaded);
-    if ('problem' in loaded)
-      return toProblem(`/beats/${i}/scenario${loaded.problem.title}`, loaded.problem.reason);
-    const last = getSlides(loaded.scenario).length;
-    if (slide > last)
-      return toProblem(`/beats/${i}/beat`, tooFar(loaded.scenario.title, last, slide));
-    resolved.push({
-      scenario: loaded.scenario,
-      id: typeof scenario === 'string' ? scenario : null,
-      beat: slide - 1,
-      ...(notes === undefined ? {} : { notes }),
-    });
+  const { title, beats: entries } = decoded.order;
+  const known = new Map<ScenarioEntry['scenario'], Scenario>();
+
+  async function getScenario(written: ScenarioEntry['scenario'], pointer: string) {
+    const scenario = known.get(written) ?? (await resolveScenario(written, pointer, load));
+    known.set(written, scenario);
+    return scenario;
   }
-  return { programme: { title, beats: resolved } };
+
+  const slides: LoadedSlide[] = [];
+  try {
+    for (const [i, { notes, ...entry }] of entries.entries()) {
+      const added = await expandEntry(entry, `/beats/${i}`, getScenario);
+      slides.push(
+        ...added.map((slide, j) => (j === 0 && notes !== undefined ? { ...slide, notes } : slide)),
+      );
+      if (slides.length > MAX_PLAYLIST_SLIDES)
+        return toProblem(`/beats/${i}`, `expected at most ${MAX_PLAYLIST_SLIDES} slides in all`);
+    }
+  } catch (error) {
+    if (error instanceof ParseError) return toProblem(error.pointer, error.reason);
+    throw error;
+  }
+  return { programme: { title, beats: slides } };
+}
+
+/** The slides that an entry stands for. Throws a ParseError if they do not exist. */
+async function expandEntry(
+  entry: PlaylistEntry,
+  pointer: string,
+  getScenario: (written: ScenarioEntry['scenario'], pointer: string) => Promise<Scenario>,
+): Promise<readonly LoadedSlide[]> {
+  if ('scenario' in entry) {
+    const scenario = await getScenario(entry.scenario, `${pointer}/scenario`);
+    const id = typeof entry.scenario === 'string' ? entry.scenario : null;
+    const slides = getScenarioSlides(scenario, id);
+    const { beat } = entry;
+    const wanted = beat === undefined ? slides : slides.slice(beat - 1, beat);
+    if (wanted.length > 0) return wanted;
+    throw new ParseError(
+      `${pointer}/${beat === undefined ? 'scenario' : 'beat'}`,
+      slides.length === 0
+        ? `“${scenario.title}” has no slides`
+        : `expected a slide of “${scenario.title}”, 1 to ${slides.length}, found ${beat}`,
+    );
+  }
+  if ('title' in entry) return [{ kind: 'title', heading: entry.title, text: entry.text ?? '' }];
+  if ('text' in entry) return [{ kind: 'text', heading: entry.heading ?? '', text: entry.text }];
+  const lesson = findLesson(entry.lesson);
+  if (!lesson)
+    throw new ParseError(
+      `${pointer}/lesson`,
+      `expected a course lesson such as "${COURSE_LESSONS[0]?.id}", found "${entry.lesson.slice(0, 80)}"`,
+    );
+  if (entry.only)
+    return [entry.only === 'title' ? getLessonTitleSlide(lesson) : getLessonRecapSlide(lesson)];
+  const scenarios = lesson.scenarios.map((id) => getScenario(id, `${pointer}/lesson`));
+  return getLessonSlides(lesson, await Promise.all(scenarios));
 }
 
 const toProblem = (pointer: string, reason: string): { problem: Problem } => ({
@@ -51,38 +103,30 @@ const toProblem = (pointer: string, reason: string): { problem: Problem } => ({
   },
 });
 
-const tooFar = (title: string, last: number, slide: number) =>
-  last === 0
-    ? `“${title}” has no slides`
-    : `expected a beat of “${title}”, 1 to ${last}, found ${slide}`;
-
-/** On failure, the problem's title holds the JSON pointer within the scenario. */
-async function scenarioOf(
-  written: PlaylistSlide['scenario'],
+async function resolveScenario(
+  written: ScenarioEntry['scenario'],
+  pointer: string,
   load: LoadScenario,
-): Promise<ScenarioLoadResult> {
+): Promise<Scenario> {
   if (typeof written !== 'string') {
     const error = findScenarioError(written);
-    return error
-      ? { problem: { title: error.pointer, reason: error.reason } }
-      : { scenario: withSlideStepping(written) };
+    if (error) throw new ParseError(pointer + error.pointer, error.reason);
+    return withSlideStepping(written);
   }
   const loaded = await load(written);
-  if ('scenario' in loaded) return { scenario: withSlideStepping(loaded.scenario) };
-  return { problem: { title: '', reason: `there is no scenario "${written.slice(0, 80)}" here` } };
+  if ('scenario' in loaded) return withSlideStepping(loaded.scenario);
+  throw new ParseError(pointer, `there is no scenario "${written.slice(0, 80)}" here`);
 }
 
-/** All slides of a bundled lesson. Reuses the scenario object if the playlist already has it. */
+/** All slides of a bundled scenario. Reuses the scenario object if the playlist already has it. */
 export async function loadLessonSlides(
   { scenarios }: PageSession,
   { beats: slides }: LoadedPlaylist,
   id: string,
-): Promise<readonly LoadedSlide[]> {
-  const resolved = slides.find((one) => one.id === id)?.scenario;
-  const loaded = resolved ? { scenario: resolved } : await scenarioOf(id, scenarios.load);
-  if ('problem' in loaded) return [];
-  const { scenario } = loaded;
-  return getSlides(scenario).map((_, slide) => ({ scenario, id, beat: slide }));
+): Promise<readonly RunSlide[]> {
+  const known = slides.filter(isRunSlide).find((one) => one.id === id);
+  const loaded = known ?? (await scenarios.load(id));
+  return 'scenario' in loaded ? getScenarioSlides(withSlideStepping(loaded.scenario), id) : [];
 }
 
 /** In a playlist every scenario is stepped by slides, whatever its own setting. */
@@ -92,15 +136,19 @@ function withSlideStepping(scenario: Scenario): Scenario {
 }
 
 export function serializePlaylist({ title, beats: slides }: LoadedPlaylist): string {
-  const order: Playlist = {
-    title,
-    beats: slides.map(({ scenario, id, beat: slide, notes }) => ({
-      scenario: id ?? scenario,
-      beat: slide + 1,
-      ...(notes === undefined ? {} : { notes }),
-    })),
-  };
-  return encodePlaylist(order);
+  const entries = slides.map(({ notes, ...slide }) => ({
+    ...toEntry(slide),
+    ...(notes !== undefined && { notes }),
+  }));
+  return encodePlaylist({ title, beats: entries });
+}
+
+function toEntry(slide: LoadedSlide): PlaylistEntry {
+  if (isRunSlide(slide)) return { scenario: slide.id ?? slide.scenario, beat: slide.beat + 1 };
+  const { kind, heading, text, lesson } = slide;
+  if (lesson) return { lesson, only: kind === 'title' ? 'title' : 'recap' };
+  if (kind === 'title') return { title: heading, ...(text && { text }) };
+  return { ...(heading && { heading }), text };
 }
 
 /** The active playlist or, if there is none, all slides of the current lesson. */
@@ -114,10 +162,7 @@ export async function getCurrentPlaylist({
   const { scenario, scenarioId } = store.getState();
   const id =
     scenarioId && (await isUnmodified(scenario, scenarioId, scenarios.load)) ? scenarioId : null;
-  return {
-    title: scenario.title,
-    beats: getSlides(scenario).map((_, slide) => ({ scenario, id, beat: slide })),
-  };
+  return { title: scenario.title, beats: getScenarioSlides(scenario, id) };
 }
 
 /** A scenario with a changed seed or protocol has to be written out in full. */
@@ -126,9 +171,16 @@ async function isUnmodified(scenario: Scenario, id: string, load: LoadScenario):
   return 'scenario' in loaded && digestScenario(loaded.scenario) === digestScenario(scenario);
 }
 
+const activate = ({ title, beats }: LoadedPlaylist, at: number): ActivePlaylist => ({
+  title,
+  beats,
+  at,
+  file: serializePlaylist({ title, beats }),
+});
+
 /** Presents the playlist from the slide at index `at`. */
 export function startPlaylist(session: PageSession, playlist: LoadedPlaylist, at = 0): void {
-  session.order.setState({ ...playlist, at, file: serializePlaylist(playlist) }, true);
+  session.order.setState(activate(playlist, at), true);
   session.layout.setState({ view: 'stage' });
   session.lessonPlayer.goToSlide(at);
 }
@@ -144,17 +196,17 @@ export function updatePlaylist(
   const current = order.getState();
   const { scenario, lesson } = store.getState();
   const was = current?.at ?? Math.max(0, lesson.slide);
-  const here = current ? current.beats[was] : { scenario, beat: was };
+  const here = current ? current.beats[was] : { scenario, id: null, beat: was };
   const there = playlist.beats.findIndex((one) => isSameSlide(one, here));
   const at = there < 0 ? Math.min(was, playlist.beats.length - 1) : there;
-  order.setState({ ...playlist, at, file: serializePlaylist(playlist) }, true);
+  order.setState(activate(playlist, at), true);
   if (there < 0) lessonPlayer.goToSlide(at);
 }
 
-const isSameSlide = (
-  one: LoadedSlide,
-  other: Pick<LoadedSlide, 'scenario' | 'beat'> | undefined,
-): boolean => one.scenario === other?.scenario && one.beat === other.beat;
+const isSameSlide = (one: LoadedSlide, other: LoadedSlide | undefined): boolean =>
+  isRunSlide(one) && isRunSlide(other)
+    ? one.scenario === other.scenario && one.beat === other.beat
+    : one === other;
 
 /** An invalid playlist is reported and leaves the current run intact. */
 export async function openPlaylistText(
@@ -179,20 +231,31 @@ export async function openPlaylistLink(session: PageSession, link: string): Prom
  */
 export async function restorePlaylist(
   session: PageSession,
-  { file, at }: SavedPlaylist,
+  { file, at: savedAt }: SavedPlaylist,
 ): Promise<boolean> {
-  const read = await loadPlaylist(file, session.scenarios.load);
-  if ('problem' in read) return false;
+  const playlist = await reloadPlaylist(session, file);
+  if (!playlist) return false;
   const { scenario, lesson } = session.store.getState();
-  const digest = getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
-  const slides = read.programme.beats.map((one) =>
-    digestScenario(one.scenario) === digest ? { ...one, scenario } : one,
-  );
-  const here = slides[at];
-  session.order.setState({ ...read.programme, beats: slides, file, at }, true);
+  const at = Math.max(0, Math.min(savedAt, playlist.beats.length - 1));
+  const here = getRunSlideAt(playlist.beats, at);
+  session.order.setState({ ...playlist, file, at }, true);
   // Preserves a what-if and any actions taken in the sandbox.
   const isThere =
     here?.scenario === scenario && (lesson.leftAtSlide !== null || lesson.slide === here.beat);
   if (!isThere) session.lessonPlayer.goToSlide(at);
   return true;
+}
+
+/** Its slides of the open scenario refer to that very run. */
+async function reloadPlaylist(session: PageSession, file: string): Promise<LoadedPlaylist | null> {
+  const deck = session.order.getState();
+  if (deck?.file === file) return deck;
+  const read = await loadPlaylist(file, session.scenarios.load);
+  if ('problem' in read) return null;
+  const { scenario } = session.store.getState();
+  const digest = getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
+  const beats = read.programme.beats.map((one) =>
+    isRunSlide(one) && digestScenario(one.scenario) === digest ? { ...one, scenario } : one,
+  );
+  return { ...read.programme, beats };
 }

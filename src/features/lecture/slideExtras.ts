@@ -1,6 +1,7 @@
 import { getQuestions, getQuestionsBetween, type QuizQuestion } from '../../session/questions';
 import { getSlides } from '../../session/slides';
 import type { LoadedPlaylist } from './playlistPlayer';
+import { isRunSlide } from './playlistSlides';
 
 /** The questions after a slide, provided that the playlist continues with the same lesson. */
 export function getQuestionsAfterSlide(
@@ -8,11 +9,12 @@ export function getQuestionsAfterSlide(
   at: number,
 ): readonly QuizQuestion[] {
   const here = slides[at];
-  if (!here) return [];
+  if (!isRunSlide(here)) return [];
   const { scenario, beat: slide } = here;
   const [present, following] = getSlides(scenario).slice(slide);
   const next = slides[at + 1];
-  const continues = !following || (next?.scenario === scenario && next.beat === slide + 1);
+  const continues =
+    !following || (isRunSlide(next) && next.scenario === scenario && next.beat === slide + 1);
   if (!present || !continues) return [];
   return getQuestionsBetween(
     getQuestions(scenario),
@@ -24,7 +26,8 @@ export function getQuestionsAfterSlide(
 /** Notes in the playlist override those in the lesson. */
 export function getSpeakerNotes({ beats: slides }: LoadedPlaylist, at: number): string {
   const here = slides[at];
-  const step = here && getSlides(here.scenario)[here.beat]?.step;
-  const sayStep = step === undefined ? undefined : here?.scenario.script[step];
-  return here?.notes ?? (sayStep?.verb === 'say' ? (sayStep.arg.notes ?? '') : '');
+  if (!isRunSlide(here)) return here?.notes ?? '';
+  const step = getSlides(here.scenario)[here.beat]?.step;
+  const sayStep = step === undefined ? undefined : here.scenario.script[step];
+  return here.notes ?? (sayStep?.verb === 'say' ? (sayStep.arg.notes ?? '') : '');
 }

@@ -12,15 +12,18 @@ import { getExpandedServer } from '../../session/expandRoles';
 import { getQuestionsToAsk } from '../../session/questions';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { LectureTools } from '../lecture/LectureTools';
+import { SlideMarks } from '../lecture/SlideMarks';
 import { ServerRolesView } from '../roles/ServerRolesView';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationControls } from './PresentationControls';
 import { PresentationHelp } from './PresentationHelp';
 import { PresentationQuestion } from './PresentationQuestion';
+import { PresentationTextSlide } from './PresentationTextSlide';
 import { PresentationTitle } from './PresentationTitle';
 import { QuizSwitch } from './QuizSwitch';
 import { SlideDiagrams } from './SlideDiagrams';
 import type { SlideDiagram } from './slideLayout';
+import { useDeckSlide } from './useDeckSlide';
 import { usePresentationKeys } from './usePresentationKeys';
 import { useSlideDisplay } from './useSlideDisplay';
 import { useSpeakerWindow } from './useSpeakerWindow';
@@ -33,6 +36,7 @@ export function Presentation() {
   const openForm = useActions('openForm');
   const scenario = useSession((state) => state.scenario);
   const display = useSlideDisplay();
+  const { textSlide, isNewRun, isPending } = useDeckSlide();
   const expandedServer = useSession(getExpandedServer);
   const quizMe = useSession((state) => state.preferences.quizMe);
   const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
@@ -104,20 +108,28 @@ export function Presentation() {
           ?
         </button>
       </header>
-      <PresentationCaption />
-      <main className="st-regions">
-        <SlideDiagrams
-          {...display}
-          diagrams={diagrams}
-          isTall={isTall}
-          logReplacement={
-            expandedServer === null ? null : <ServerRolesView server={expandedServer} />
-          }
-        />
-        <div className="st-questions">
-          <PresentationQuestion />
-        </div>
-      </main>
+      {textSlide && <PresentationTextSlide slide={textSlide} />}
+      {!textSlide && !isPending && (
+        <>
+          <div className="st-marks" aria-live="polite">
+            <SlideMarks isNewRun={isNewRun} />
+          </div>
+          <PresentationCaption />
+          <main className="st-regions">
+            <SlideDiagrams
+              {...display}
+              diagrams={diagrams}
+              isTall={isTall}
+              logReplacement={
+                expandedServer === null ? null : <ServerRolesView server={expandedServer} />
+              }
+            />
+            <div className="st-questions">
+              <PresentationQuestion />
+            </div>
+          </main>
+        </>
+      )}
       <PresentationControls presentation={presentation} />
       <BlankScreen presentation={presentation} />
       {isHelpOpen && (

@@ -7,6 +7,7 @@ import {
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { GoToSlideForm } from './GoToSlideForm';
 import { PresentationNext } from './PresentationNext';
+import { useDeckSlide } from './useDeckSlide';
 import { useSlideProgress } from './useSlideProgress';
 
 /** Back, next, slide progress and play. */
@@ -21,10 +22,13 @@ export function PresentationControls({
   const { leftAtSlide } = useSession((state) => state.lesson);
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useActions('order')) !== null;
+  const { textSlide } = useDeckSlide();
   const isFirst = useSession(({ eventIndex, lesson }) =>
     hasPlaylist ? lesson.isAtSlideStart && lesson.leftAtSlide === null : eventIndex === 0,
   );
-  const atStart = useSession(({ lesson }) => slide <= 0 && isFirst && !lesson.question);
+  const atStart = useSession(
+    ({ lesson }) => slide <= 0 && (textSlide !== null || (isFirst && !lesson.question)),
+  );
   return (
     <footer className="st-controls">
       <button
@@ -49,7 +53,9 @@ export function PresentationControls({
           </button>
         </div>
       )}
-      <span className="st-hint">Click a message to drop it, a server to crash it</span>
+      <span className="st-hint" data-off={textSlide !== null}>
+        Click a message to drop it, a server to crash it
+      </span>
       <button
         type="button"
         className="st-button"

@@ -1,9 +1,7 @@
 import { ArrowRight } from 'lucide-react';
 import { useStore } from 'zustand';
-import { useActions, useSession } from '../../page/hooks/useSession';
-import { INTRODUCTION_LESSON_ID, TRY_IT_SCENARIO_ID } from '../../page/initialView';
-import type { LibraryMode } from '../../page/layout';
-import { findNextLesson } from '../library/catalogueSections';
+import { useActions } from '../../page/hooks/useSession';
+import { findLesson, findNextLesson } from '../../scenario/course/course';
 import { useIsLessonOver } from './useIsLessonOver';
 import './presentationNext.css';
 
@@ -44,27 +42,23 @@ export function PresentationNext() {
   );
 }
 
-/**
- * Three options after the introduction, the next lesson after any other lesson, and a restart after
- * a playlist.
- */
+/** The next lesson after a lesson of the course, a restart after a playlist, and the course. */
 function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const layout = useActions('layout');
-  const { catalogue, openById, openInView } = useActions('scenarios');
-  const id = useSession((state) => state.scenarioId);
+  const { openById } = useActions('scenarios');
   const { goToSlide } = useActions('lessonPlayer');
-  const hasPlaylist = useStore(useActions('order')) !== null;
-  const choose = (choosing: LibraryMode) => layout.setState({ libraryMode: choosing });
+  const playlist = useStore(useActions('order'));
 
-  const all: NextOption = { label: 'All lessons', go: () => choose('all') };
-  if (hasPlaylist) return [{ label: 'From the beginning', go: () => goToSlide(0) }, all];
-  if (id === INTRODUCTION_LESSON_ID)
-    return [
-      { label: 'Lessons', go: () => choose('all') },
-      { label: 'Try it yourself', go: () => void openInView(TRY_IT_SCENARIO_ID, 'sandbox') },
-      { label: 'Your own lab', go: () => choose('own') },
-    ];
-  const next = findNextLesson(catalogue, id);
-  if (!next) return [all];
+  const all: NextOption = {
+    label: 'All lessons',
+    go: () => layout.setState({ libraryMode: 'course' }),
+  };
+  if (!playlist)
+    return [all, { label: 'Library', go: () => layout.setState({ libraryMode: 'all' }) }];
+  const lesson = findLesson(playlist.lesson);
+  if (!lesson) return [{ label: 'From the beginning', go: () => goToSlide(0) }, all];
+  const next = findNextLesson(lesson);
+  if (!next)
+    return [all, { label: 'Check your lab', go: () => layout.setState({ libraryMode: 'own' }) }];
   return [{ kind: 'Next lesson', label: next.title, go: () => void openById(next.id) }, all];
 }

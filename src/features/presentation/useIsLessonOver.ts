@@ -1,6 +1,5 @@
 import { useStore } from 'zustand';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { isLessonOver } from '../../session/isLessonOver';
 
 /** Whether the lesson or playlist has ended, including its questions and its last animation. */
 export function useIsLessonOver(): boolean {
@@ -11,7 +10,7 @@ export function useIsLessonOver(): boolean {
   );
   const hasPlaylist = useStore(session.order) !== null;
   const isOver = useSession(
-    () => session.lessonPlayer.isOver() && (hasPlaylist || isLessonOver(session)),
+    ({ lesson }) => (hasPlaylist || lesson.slides > 0) && session.lessonPlayer.isOver(),
   );
   return isAnimationDone && isOver;
 }

@@ -31,8 +31,8 @@ export function buildPlaylistJsonSchema(): JsonSchema {
   });
   return {
     ...schema,
-    title: 'Paxoscope running order',
-    description: 'Beats of several scenarios in a lecturer’s order, format paxoscope-order/1.',
+    title: 'Paxoscope playlist',
+    description: 'Slides of several scenarios, arranged for a lecture, format paxoscope-order/1.',
     $defs: { wholeScenario: { $ref: 'scenario.schema.json' } },
   };
 }

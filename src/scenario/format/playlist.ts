@@ -8,21 +8,26 @@ import { parseUntrustedJson } from './safeJson';
 import type { Scenario } from './types';
 
 export const PLAYLIST_FORMAT = 'paxoscope-order/1';
-const MAX_SLIDES = 500;
+export const MAX_PLAYLIST_SLIDES = 500;
 
-export interface PlaylistSlide {
+/** One slide of a scenario, or all of them. */
+export interface ScenarioEntry {
   /** The id of a bundled scenario, or an inline scenario. */
   readonly scenario: string | Scenario;
   /** 1-based slide number. */
-  readonly beat: number;
+  readonly beat?: number;
   /** Speaker notes that replace the scenario's own. */
   readonly notes?: string;
 }
 
+export type PlaylistEntry =
+  | ScenarioEntry
+  | v.InferOutput<typeof lessonEntrySchema | typeof titleEntrySchema | typeof textEntrySchema>;
+
 /** Slides from several scenarios, arranged for a lecture. */
 export interface Playlist {
   readonly title: string;
-  readonly beats: readonly PlaylistSlide[];
+  readonly beats: readonly PlaylistEntry[];
 }
 
 export type DecodePlaylistResult =
@@ -34,32 +39,81 @@ const SCENARIO = 'expected the id of a scenario that comes with the page, or a w
 /** Validated later by the scenario decoder. */
 export const inlineScenarioSchema = v.record(v.string(), v.unknown());
 
-const playlistSlideSchema = object({
+const notes = optional(
+  v.pipe(
+    prose,
+    v.description('Speaker notes. An entry with several slides has them on its first.'),
+  ),
+);
+const markdown = v.pipe(
+  prose,
+  v.description('Paragraphs and lists ("- " or "1. "), with **bold**, *emphasis* and `code`.'),
+);
+
+const scenarioEntrySchema = object({
   scenario: v.pipe(
     v.union([text(1, 200, 'the id of a scenario'), inlineScenarioSchema], SCENARIO),
     v.description('The id of a scenario that comes with the page, or a whole scenario.'),
   ),
-  beat: v.pipe(
-    wholeNumber(1, MAX_SCRIPT_STEPS, 'the number of a beat, from 1'),
-    v.description('Which of its beats, from 1.'),
+  beat: optional(
+    v.pipe(
+      wholeNumber(1, MAX_SCRIPT_STEPS, 'a slide number, from 1'),
+      v.description('Which of its slides, from 1. Leave it out for all of them.'),
+    ),
   ),
-  notes: optional(v.pipe(prose, v.description('For whoever tells it.'))),
+  notes,
 });
 
-export const playlistFileSchema = object({
-  $schema: optional(v.pipe(prose, v.description('Where an editor finds the schema.'))),
-  format: v.pipe(
-    v.literal(PLAYLIST_FORMAT, `expected "${PLAYLIST_FORMAT}"`),
-    v.description('This version of the format.'),
+const lessonEntrySchema = object({
+  lesson: v.pipe(
+    text(1, 200, 'the id of a course lesson'),
+    v.description('A lesson of the course, by the id of its first scenario.'),
   ),
-  title: v.pipe(title, v.description('What the lecture is called.')),
-  beats: v.pipe(
-    v.array(playlistSlideSchema, 'expected a list of beats'),
-    v.minLength(1, 'expected at least one beat'),
-    v.maxLength(MAX_SLIDES, `expected at most ${MAX_SLIDES} beats`),
-    v.description('What is told, in order.'),
+  only: optional(
+    v.pipe(
+      v.picklist(['title', 'recap'], 'expected "title" or "recap"'),
+      v.description('Shows only this slide of the lesson.'),
+    ),
   ),
+  notes,
 });
+
+const titleEntrySchema = object({
+  title: v.pipe(title, v.description('Makes this a title slide.')),
+  text: optional(markdown),
+  notes,
+});
+
+const textEntrySchema = object({ heading: optional(title), text: markdown, notes });
+
+const createFileSchema = <S extends v.GenericSchema>(entry: S) =>
+  object({
+    $schema: optional(v.pipe(prose, v.description('Where an editor finds the schema.'))),
+    format: v.pipe(
+      v.literal(PLAYLIST_FORMAT, `expected "${PLAYLIST_FORMAT}"`),
+      v.description('This version of the format.'),
+    ),
+    title: v.pipe(title, v.description('What the lecture is called.')),
+    beats: v.pipe(
+      v.array(entry, 'expected a list of slides'),
+      v.minLength(1, 'expected at least one slide'),
+      v.maxLength(MAX_PLAYLIST_SLIDES, `expected at most ${MAX_PLAYLIST_SLIDES} slides`),
+      v.description('The slides, in order.'),
+    ),
+  });
+
+export const playlistFileSchema = createFileSchema(
+  v.union([scenarioEntrySchema, lessonEntrySchema, titleEntrySchema, textEntrySchema]),
+);
+
+/** Choosing the schema by the entry's keys gives more precise errors than trying all four. */
+function getEntrySchema(entry: unknown) {
+  const has = (key: string) => isObject(entry) && key in entry;
+  if (has('scenario')) return scenarioEntrySchema;
+  if (has('lesson')) return lessonEntrySchema;
+  if (has('title')) return titleEntrySchema;
+  return has('text') || has('heading') ? textEntrySchema : scenarioEntrySchema;
+}
 
 /**
  * Like the scenario decoder, it limits size, validates strictly, evaluates nothing and never
@@ -81,7 +135,11 @@ function parsePlaylist(raw: unknown): Playlist {
       '/format',
       `expected "${PLAYLIST_FORMAT}", found ${describeJsonValue(raw.format)}`,
     );
-  const { title, beats: slides } = parseWithSchema(playlistFileSchema, raw, '');
+  const { title, beats: entries } = parseWithSchema(
+    createFileSchema(v.lazy(getEntrySchema)),
+    raw,
+    '',
+  );
   const known = new Map<string, Scenario>();
   let steps = 0;
 
@@ -101,11 +159,15 @@ function parsePlaylist(raw: unknown): Playlist {
 
   return {
     title,
-    beats: slides.map(({ scenario, ...rest }, i) => ({
-      ...rest,
-      scenario:
-        typeof scenario === 'string' ? scenario : scenarioAt(scenario, `/beats/${i}/scenario`),
-    })),
+    beats: entries.map((entry, i) => {
+      if (!('scenario' in entry)) return entry;
+      const { scenario } = entry;
+      const pointer = `/beats/${i}/scenario`;
+      return {
+        ...entry,
+        scenario: typeof scenario === 'string' ? scenario : scenarioAt(scenario, pointer),
+      };
+    }),
   };
 }
 
@@ -118,14 +180,14 @@ function readAt(raw: unknown, pointer: string): Scenario {
   }
 }
 
-/** Writes one slide per line. */
-export function encodePlaylist({ title, beats: slides }: Playlist): string {
-  const lines = slides.map(({ scenario, beat: slide, notes }) =>
-    JSON.stringify({
-      scenario: typeof scenario === 'string' ? scenario : scenarioToJson(scenario),
-      beat: slide,
-      ...(notes === undefined ? {} : { notes }),
-    }),
+/** Writes one entry per line. */
+export function encodePlaylist({ title, beats: entries }: Playlist): string {
+  const lines = entries.map((entry) =>
+    JSON.stringify(
+      'scenario' in entry && typeof entry.scenario !== 'string'
+        ? { ...entry, scenario: scenarioToJson(entry.scenario) }
+        : entry,
+    ),
   );
   const head = `{\n  "format": "${PLAYLIST_FORMAT}",\n  "title": ${JSON.stringify(title)},`;
   return `${head}\n  "beats": [\n    ${lines.join(',\n    ')}\n  ]\n}\n`;

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
 import type { QuizQuestion } from '../../../session/questions';
-import type { LoadedSlide } from '../playlistPlayer';
+import type { LoadedSlide } from '../playlistSlides';
 import { LessonTextScope } from '../SlideThumbnail';
 
 interface QuestionPreviewProps {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { LoadedSlide } from '../playlistPlayer';
+import { type LoadedSlide, startsNewRun } from '../playlistSlides';
 import { SlideText } from '../SlideThumbnail';
 
 interface SlideListProps {
@@ -28,7 +28,7 @@ export function SlideList({ slides, currentIndex, onSelect }: SlideListProps) {
           >
             <b className="sp-nth">{i + 1}</b>
             <span>
-              <SlideText of={slide} />
+              <SlideText of={slide} isNewRun={startsNewRun(slides, i)} />
             </span>
           </button>
         </li>

@@ -5,7 +5,8 @@ import {
 } from '../../../page/commands/presentationCommands';
 import { formatList } from '../../../paxos/ruleText';
 import { useWindowKeys } from '../../../ui/useWindowKeys';
-import type { LoadedPlaylist, LoadedSlide } from '../playlistPlayer';
+import type { LoadedPlaylist } from '../playlistPlayer';
+import { type LoadedSlide, startsNewRun } from '../playlistSlides';
 import { LessonTextScope, SlideText, SlideThumbnail } from '../SlideThumbnail';
 import { getQuestionsAfterSlide, getSpeakerNotes } from '../slideExtras';
 import { LectureClock } from './LectureClock';
@@ -49,7 +50,7 @@ export function SpeakerView({ playlist, status, isDisconnected, sendCommand }: S
               <>
                 <SlideThumbnail of={next} />
                 <p>
-                  <SlideText of={next} />
+                  <SlideText of={next} isNewRun={startsNewRun(slides, at + 1)} />
                 </p>
               </>
             )}
@@ -127,7 +128,7 @@ function CurrentSlide({
             <strong>What if</strong> {formatList(whatIf.done)}?
           </>
         ) : (
-          <SlideText of={current} />
+          <SlideText of={current} isNewRun={startsNewRun(slides, at)} />
         )}
       </p>
       <SlideThumbnail of={current} snapshot={whatIf?.snapshot ?? null} />

@@ -2,7 +2,9 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { ErrorBoundary } from '../../../page/components/ErrorBoundary';
 import { SessionProvider } from '../../../page/hooks/useSession';
 import { useApplyTheme } from '../../../page/hooks/useTheme';
+import { createSandboxScenario } from '../../../session/newRun';
 import type { Preferences } from '../../../session/preferences';
+import { getRunSlideAt } from '../playlistSlides';
 import { createThumbnailSession } from '../thumbnailSessions';
 import { type SendSpeakerCommand, SpeakerView } from './SpeakerView';
 import {
@@ -62,12 +64,13 @@ export function SpeakerWindow({ pairId, preferences }: SpeakerWindowProps) {
     [],
   );
   const { programme, standing } = connection;
-  const first = programme?.beats[0];
+  const scenario = programme && getRunSlideAt(programme.beats, standing?.at ?? 0)?.scenario;
+  // A playlist of text slides has no run.
   const session = useMemo(
-    () => first && createThumbnailSession(first.scenario, first.beat, preferences),
-    [first, preferences],
+    () => createThumbnailSession(scenario ?? createSandboxScenario(), 0, preferences),
+    [scenario, preferences],
   );
-  if (!programme || !standing || !session)
+  if (!programme || !standing)
     return (
       <main className="sp-waiting" role="status">
         <h1>Looking for the presentation …</h1>

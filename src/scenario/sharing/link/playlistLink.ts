@@ -14,7 +14,7 @@ export function encodePlaylistLink(file: string): Promise<EncodedLink> {
   });
 }
 
-const TOO_LARGE = 'this running order is too large for a link; save it as a file';
+const TOO_LARGE = 'this playlist is too large for a link; save it as a file';
 
 /** Returns the text of the playlist file, which still has to be validated. */
 export function decodePlaylistLink(
