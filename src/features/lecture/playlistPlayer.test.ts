@@ -4,6 +4,8 @@ import type { PageOptions } from '../../page/pageSession';
 import { parseUrlOptions } from '../../page/urlHash';
 import { scenario } from '../../scenario/cluster.testkit';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
+import { isSlidePending } from './playlistPlayer';
+import { startsNewRun } from './playlistSlides';
 import { getCurrentPlaylist, openPlaylistText, serializePlaylist } from './playlists';
 
 const order = (slides: readonly object[], more: object = {}) =>
@@ -119,6 +121,84 @@ describe('a playlist', () => {
   });
 });
 
+describe('a playlist with title and text slides', () => {
+  const ENTRIES = [
+    { title: 'Paxos', text: 'Week 5', notes: 'Welcome.' },
+    { scenario: 'lost-decision' },
+    { heading: 'So far', text: '- one\n- two' },
+    { scenario: 'introduction', beat: 4 },
+    { text: 'Questions?' },
+  ];
+
+  test('steps through every slide once, in both directions', async () => {
+    const { session, at } = await openLecture(order(ENTRIES));
+    const { next, back, isOver } = session.lessonPlayer;
+    const seen = [at()];
+    while (!isOver()) {
+      next();
+      seen.push(at());
+    }
+    // Behind a title is the next run, and behind a text the previous one.
+    expect(seen).toEqual([
+      [0, 'lost-decision', 1],
+      ...[1, 2, 3, 4, 5, 6].map((slide) => [slide, 'lost-decision', slide]),
+      [7, 'lost-decision', 6],
+      [8, 'introduction', 4],
+      [9, 'introduction', 4],
+    ]);
+    for (const expected of seen.toReversed().slice(1)) {
+      back();
+      expect(at()).toEqual(expected);
+    }
+  });
+
+  test('marks only the slide on which the run changes', async () => {
+    const { session } = await openLecture(order(ENTRIES));
+    const { beats } = await getCurrentPlaylist(session);
+    expect([...beats.keys()].filter((at) => startsNewRun(beats, at))).toEqual([8]);
+  });
+
+  test('is saved without loss', async () => {
+    const { session } = await openLecture(order(ENTRIES));
+    const before = await getCurrentPlaylist(session);
+    await session.scenarios.openText(serializePlaylist(before));
+    expect((await getCurrentPlaylist(session)).beats).toEqual(before.beats);
+    expect(before.beats[0]).toMatchObject({ heading: 'Paxos', text: 'Week 5', notes: 'Welcome.' });
+  });
+
+  test('needs no scenario', async () => {
+    const { session } = await openLecture(order([{ title: 'A' }, { text: 'B' }]));
+    session.lessonPlayer.next();
+    expect([session.order.getState()?.at, session.lessonPlayer.isOver()]).toEqual([1, true]);
+  });
+});
+
+test('an omitted slide is hidden while a slow machine simulates up to the wanted one', async () => {
+  const waiting: ((now: number) => void)[] = [];
+  let time = 0;
+  // Every event uses up a frame's time budget.
+  const frames = { request: (draw) => void waiting.push(draw), now: () => (time += 100) };
+  const { session, state } = await openLecture(LECTURE, { frames });
+  const drawn = new Set<string>();
+  for (const index of [2, 3]) {
+    session.lessonPlayer.goToSlide(index);
+    for (let isLast = false; !isLast; waiting.shift()?.(time)) {
+      isLast = state().work === null;
+      const isHidden = isSlidePending(session.order.getState(), state());
+      drawn.add(isHidden ? 'nothing' : `${state().scenarioId} ${state().lesson.slide + 1}`);
+    }
+  }
+  expect([...drawn]).toEqual(['nothing', 'multi/hole-takeover 3', 'introduction 8']);
+});
+
+test('a lone scenario ends at its last slide, although its script goes on', async () => {
+  const script = [{ say: 'Only' }, { start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }];
+  const file = { ...SILENT, playback: { speed: 0.1, step: 'beats' }, script };
+  const { session, state } = await openLecture(JSON.stringify(file));
+  session.lessonPlayer.next();
+  expect([state().eventIndex, state().toast?.text]).toEqual([0, 'This was the last slide.']);
+});
+
 describe('a playlist is preserved', () => {
   test('across a reload, at its slide', async () => {
     let kept: { file: string; at: number } | null = null;
@@ -155,6 +235,14 @@ test.each([
   ],
   ['no slides', order([]), /^\/beats: expected at least one slide/],
   ['an unknown scenario', order([{ scenario: 'nix', beat: 1 }]), /^\/beats\/0\/scenario: .*"nix"/],
+  ['an unknown lesson', order([{ lesson: 'nix' }]), /^\/beats\/0\/lesson: .*"nix"/],
+  ['a heading without text', order([{ heading: 'A' }]), /^\/beats\/0: missing "text"/],
+  ['a misspelt key', order([{ title: 'A', txt: 'B' }]), /^\/beats\/0\/txt: .*"text"/],
+  [
+    'too many slides',
+    order(Array(63).fill({ scenario: 'introduction' })),
+    /^\/beats\/62: expected at most 500 slides/,
+  ],
   [
     'a slide too far',
     order([{ scenario: 'introduction', beat: 9 }]),
