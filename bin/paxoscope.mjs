@@ -7,6 +7,7 @@ import { askedPort, servePage } from './servePage.mjs';
 import { watch } from './watch.mjs';
 
 const USAGE = `usage: paxoscope                      serves the page on this machine and opens it
+       paxoscope check FILE…          checks the log of your implementation
        paxoscope watch FILE…          shows a trace while it is written
        paxoscope scenario FILE…       plays scenarios and checks them
        paxoscope explore FILE…        tries every order of what can happen
@@ -15,7 +16,7 @@ const USAGE = `usage: paxoscope                      serves the page on this mac
 
 PORT=8080 asks for that port. BROWSER=none opens no browser.`;
 
-const COMMANDS = ['scenario', 'explore', 'linearizable'];
+const COMMANDS = ['check', 'scenario', 'explore', 'linearizable'];
 
 // Removes the subcommand's name, so that process.argv holds only its arguments.
 const [command] = process.argv.splice(2, 1);

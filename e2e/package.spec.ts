@@ -65,6 +65,12 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         expect(await installed.paxoscope(explore)).toMatchObject(expected);
       });
 
+      await test.step('a trace', async () => {
+        const trace = join(CHECKOUT_DIR, 'public/foreign/wrong.jsonl');
+        const expected = { status: 1, output: expect.stringContaining(':50: SD-accept-guard') };
+        expect(await installed.paxoscope(['check', trace])).toMatchObject(expected);
+      });
+
       await test.step('a history of calls', async () => {
         const call = { client: 'C1', op: 'put', key: 'x', value: '1', call: 0, return: 1 };
         writeFileSync(join(installed.folder, 'history.jsonl'), `${JSON.stringify(call)}\n`);
@@ -76,7 +82,14 @@ for (const origin of ['a packed file', 'a git address'] as const) {
 
       await test.step('its --help output matches the command reference', async () => {
         const reference = readFileSync(join(CHECKOUT_DIR, 'docs/commands.md'), 'utf8');
-        for (const command of [[], ['watch'], ['scenario'], ['explore'], ['linearizable']]) {
+        for (const command of [
+          [],
+          ['check'],
+          ['watch'],
+          ['scenario'],
+          ['explore'],
+          ['linearizable'],
+        ]) {
           const { status, output } = await installed.paxoscope([...command, '--help']);
           expect(status).toBe(0);
           expect(reference).toContain(output);
@@ -101,7 +114,7 @@ async function plainLines(installed: InstalledPackage): Promise<void> {
   const errors = `Port ${PORT} is taken. Set PORT to another one.\n`;
   expect(taken).toEqual({ status: 1, output: '', errors });
 
-  for (const command of ['scenario', 'explore', 'linearizable']) {
+  for (const command of ['check', 'scenario', 'explore', 'linearizable']) {
     const output = expect.stringMatching(/^invalid {2}none {2}cannot be read: ENOENT.*\n$/);
     const missing = await installed.paxoscope([command, 'none']);
     expect(missing).toEqual({ status: 2, output, errors: '' });

@@ -9,15 +9,20 @@ interface NumberFlag {
   readonly fractions?: boolean;
 }
 
+interface FileFlag {
+  readonly about: string;
+  readonly isFile: true;
+}
+
 /** Usage information, apart from the file arguments and `--json`, which all commands share. */
 interface CommandHelp {
   readonly name: string;
   readonly about: string;
-  readonly flags: Readonly<Record<string, NumberFlag>>;
-  /**
-   * Exit status for each verdict. The command exits with the highest status of all result lines.
-   */
+  readonly flags: Readonly<Record<string, NumberFlag | FileFlag>>;
+  /** Exit status for each verdict. */
   readonly statuses: Readonly<Record<string, number>>;
+  /** Which result line determines the exit status, if not the one with the highest. */
+  readonly statusRule?: string;
 }
 
 export type FlagValues = Readonly<Record<string, number>>;
@@ -34,20 +39,27 @@ interface Arguments {
   readonly files: readonly string[];
   readonly json: boolean;
   readonly numbers: FlagValues;
+  readonly paths: Readonly<Record<string, string>>;
 }
 
 const USAGE_ERROR_STATUS = 2;
 
 export function runCommand<Line extends { readonly verdict: string }>(command: CliCommand<Line>) {
+  const args = readCommandLine(command);
+  if (args) process.exitCode = checkFiles(command, args);
+}
+
+/** Returns null after printing the help or a usage error. */
+export function readCommandLine(command: CommandHelp): Arguments | null {
   const read = readArguments(command.flags, process.argv.slice(2));
+  if (typeof read !== 'string') return read;
   if (read === 'help') {
     console.log(help(command));
-  } else if (typeof read === 'string') {
+  } else {
     console.error(`${usage(command)}\n${escapeControls(read)}; --help says more`);
     process.exitCode = USAGE_ERROR_STATUS;
-  } else {
-    process.exitCode = checkFiles(command, read);
   }
+  return null;
 }
 
 function checkFiles<Line extends { readonly verdict: string }>(
@@ -80,12 +92,15 @@ function readArguments(flags: CommandHelp['flags'], args: string[]): Arguments |
     });
     if (values.help) return 'help';
     if (positionals.length === 0) return 'no file is named';
-    const given = Object.entries(flags).flatMap(([flag, kind]) => {
+    const numbers: Record<string, number> = {};
+    const paths: Record<string, string> = {};
+    for (const [flag, kind] of Object.entries(flags)) {
       const text = (values as Record<string, unknown>)[flag];
-      return typeof text === 'string' ? [[flag, numberOf(text, flag, kind)] as const] : [];
-    });
-    const json = values.json === true;
-    return { files: positionals, json, numbers: Object.fromEntries(given) };
+      if (typeof text !== 'string') continue;
+      if ('isFile' in kind) paths[flag] = text;
+      else numbers[flag] = numberOf(text, flag, kind);
+    }
+    return { files: positionals, json: values.json === true, numbers, paths };
   } catch (error) {
     // Some messages of parseArgs have several lines.
     return (error as Error).message.replaceAll('\n', ' ');
@@ -109,13 +124,19 @@ function usage({ name }: CommandHelp): string {
 }
 
 function help(manual: CommandHelp): string {
-  const flags = Object.entries(manual.flags).map(([flag, { about }]) => [`--${flag} N`, about]);
+  const flags = Object.entries(manual.flags).map(([flag, kind]) => [
+    `--${flag} ${'isFile' in kind ? 'FILE' : 'N'}`,
+    kind.about,
+  ]);
   const rows = [...flags, ['--json', 'one JSON object a line']];
   const width = Math.max(...rows.map(([flag = '']) => flag.length));
   const verdicts = Object.entries(manual.statuses).map(([verdict, it]) => `${it} ${verdict}`);
   return [
     ...[usage(manual), '', manual.about, ''],
     ...rows.map(([flag = '', about]) => `  ${flag.padEnd(width)}  ${about}`),
-    ...['', `Exit status: ${verdicts.join(', ')}; the highest of all counts.`],
+    ...[
+      '',
+      `Exit status: ${verdicts.join(', ')}; ${manual.statusRule ?? 'the highest of all'} counts.`,
+    ],
   ].join('\n');
 }

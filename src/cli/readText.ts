@@ -8,7 +8,7 @@ import { suggestCommand } from './suggestCommand';
  * Reads a command's input file. Stops just past the size limit, so huge files and endless pipes are
  * refused at once. For a file of another kind, names the right command.
  */
-export function readText(file: string, expected: 'scenario' | 'history'): DecodedText {
+export function readText(file: string, expected?: 'scenario' | 'history'): DecodedText {
   let bytes: Uint8Array;
   try {
     bytes = readAtMost(file, MAX_FILE_BYTES + 1);
@@ -16,8 +16,8 @@ export function readText(file: string, expected: 'scenario' | 'history'): Decode
     return { ok: false, reason: `cannot be read: ${(error as Error).message}` };
   }
   const head = new TextDecoder(detectEncoding(bytes)).decode(bytes.subarray(0, FILE_HEAD_LENGTH));
-  const kind = detectFileKind(head) ?? expected;
-  if (kind !== expected) return { ok: false, reason: suggestCommand(kind) };
+  const kind = expected && detectFileKind(head);
+  if (kind && kind !== expected) return { ok: false, reason: suggestCommand(kind) };
   if (bytes.length > MAX_FILE_BYTES) return { ok: false, reason: 'expected at most 5 MiB' };
   const decoded = decodeText(bytes);
   return decoded.ok ? decoded : { ok: false, reason: `cannot be read: ${decoded.reason}` };

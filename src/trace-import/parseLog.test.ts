@@ -179,8 +179,6 @@ test.each<[string, string, number, string]>([
   ['a Python dictionary', "{'kind': 'prepare'}", 1, 'a single quote: JSON wants "double quotes"'],
   ['a doubled key', '{"kind":"crash","peer":1,"peer":2}', 1, 'the key "peer" stands here twice'],
   ['an object of another kind', '{"a":1}', 1, 'missing "kind"'],
-  ['too much', 'x'.repeat(6_000_000), 0, 'expected at most 5 MiB'],
-  ['too much in UTF-8', '漢'.repeat(2_000_000), 0, 'expected at most 5 MiB'],
 ])('a file of %s is rejected', (_what, text, line, reason) => {
   const answer = parseLogText(text);
   expectClean(answer);

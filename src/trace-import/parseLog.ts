@@ -1,7 +1,5 @@
 import type { ProtocolName } from '../cluster/settings';
-import { MAX_SCRIPT_STEPS } from '../scenario/format/limits';
 import { ParseError } from '../scenario/format/parseError';
-import { exceedsSizeLimit } from '../scenario/format/safeJson';
 import { assembleTrace, getStatementBallots } from './assemble';
 import { type DeclaredCluster, parseDeclaredCluster } from './declaredCluster';
 import { convertPerSlotPromises } from './inferProtocol';
@@ -72,8 +70,7 @@ export interface TextFile {
 }
 
 /**
- * Parses untrusted text. Lenient about everything except the meaning of events. Limits its size and
- * never throws.
+ * Parses untrusted text. Lenient about everything except the meaning of events. Never throws.
  */
 export function parseLogText(text: string): ImportResult {
   return parseLogFiles([{ name: '', text }]);
@@ -85,8 +82,6 @@ export function parseLogFiles(
   findEntries: (text: string) => ParsedLogEntries = parseLogEntries,
   completeness: TraceCompleteness = 'what is written',
 ): ImportResult {
-  if (exceedsSizeLimit(files.map(({ text }) => text).join('')))
-    return toFailure({ line: 0, reason: 'expected at most 5 MiB' });
   let before = 0;
   const parsedFiles = files.map(({ name, text }) => {
     const parsedFile = { file: { name, before }, ...parseFile(findEntries(text), before) };
@@ -105,8 +100,6 @@ export function parseLogFiles(
     );
     return lines > 1 ? { ...other, isLog: true } : other;
   }
-  if (read > MAX_SCRIPT_STEPS)
-    return toFailure({ line: 0, reason: `expected at most ${MAX_SCRIPT_STEPS} lines` });
   const lineStats = {
     lines,
     read: read + sum(parsedFiles.map(({ clusters }) => clusters)),

@@ -15,13 +15,6 @@ export interface LogSource {
   read(): AsyncIterable<Uint8Array>;
 }
 
-export interface LogFile extends TextFile {
-  /** The numbers of the lines that were left out because they contain invalid bytes. */
-  readonly undecodableLines: readonly number[];
-  /** The last line was left out because it is still being written. */
-  readonly hasPendingLine: boolean;
-}
-
 /** Input that cannot be checked. The message is meant for the user. */
 export class InvalidInputError extends Error {
   /** Null if the error concerns all files together. */
@@ -52,11 +45,11 @@ interface Totals {
 export async function readLogs(
   sources: readonly LogSource[],
   onBytesRead: (bytes: number) => void = () => {},
-): Promise<LogFile[]> {
+): Promise<TextFile[]> {
   if (sources.reduce((sum, { size }) => sum + size, 0) > MAX_TRACE_BYTES)
     throw new InvalidInputError(TOO_MANY_BYTES);
   const totals: Totals = { bytes: 0, lines: 0, keptLength: 0 };
-  const files: LogFile[] = [];
+  const files: TextFile[] = [];
   for (const source of sources) {
     const collector = createLineCollector(source, totals);
     let decoder: TextDecoder | null = null;
@@ -107,7 +100,7 @@ function concat(chunks: readonly Uint8Array[], length: number): Uint8Array {
 
 interface LineCollector {
   add(text: string): void;
-  finish(): LogFile;
+  finish(): TextFile;
 }
 
 function createLineCollector({ name, isGrowing }: LogSource, totals: Totals): LineCollector {

@@ -1,0 +1,27 @@
+import { expandWildcards } from '../../bin/expandWildcards.mjs';
+import { checkTraceFiles, formatCheckLine } from './checkTraceFiles';
+import { readCommandLine } from './command';
+import { escapeControls } from './escapeControls';
+
+const STATUSES = { invalid: 2, violation: 1, inconclusive: 3, ok: 0 };
+
+const args = readCommandLine({
+  name: 'check',
+  about:
+    'Checks the log of your own Paxos implementation. Several files are one trace. Prints one line per run.',
+  flags: {
+    patterns: { about: 'patterns for your log format, as saved by the page', isFile: true },
+  },
+  statuses: STATUSES,
+  statusRule: 'the first that applies to any run',
+});
+
+if (args) {
+  const lines = await checkTraceFiles(expandWildcards(args.files), {
+    patternsFile: args.paths.patterns,
+  });
+  for (const line of lines)
+    console.log(escapeControls(args.json ? JSON.stringify(line) : formatCheckLine(line)));
+  const applies = ([verdict]: [string, number]) => lines.some((line) => line.verdict === verdict);
+  process.exitCode = Object.entries(STATUSES).find(applies)?.[1] ?? STATUSES.invalid;
+}

@@ -1,0 +1,111 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { checkTraceFiles, formatCheckLine } from './checkTraceFiles';
+
+const folder = mkdtempSync(join(tmpdir(), 'check-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function file(name, content) {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+const jsonl = (...events) => events.map((event) => `${JSON.stringify(event)}\n`).join('');
+const promise = (peer, ballot) => ({ peer, kind: 'promise', from: peer, to: 0, seq: 0, ballot });
+const decide = (peer, seq, value) => ({ peer, kind: 'decide', seq, value });
+const [RIGHT, WRONG] = ['right', 'wrong'].map((name) => `public/foreign/${name}.jsonl`);
+
+function check(...args) {
+  const command = ['--import', 'tsx', 'src/cli/check.ts', ...args];
+  const { status, stdout } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+  return { status, lines: stdout.trim().split('\n') };
+}
+
+test('the exit status puts invalid input before a violation, and that before inconclusive', () => {
+  const undecided = file('undecided.jsonl', jsonl(promise('S1', '5.S1')));
+  expect(check(RIGHT)).toEqual({ status: 0, lines: [expect.stringMatching(/^ok {2}run 1/)] });
+  expect(check(undecided)).toMatchObject({ status: 3 });
+  expect(check(WRONG, 'missing.log')).toMatchObject({ status: 2 });
+  const { status, lines } = check('--json', undecided, WRONG);
+  expect(status).toBe(1);
+  expect(lines.map((line) => JSON.parse(line))).toMatchObject([
+    { run: 1, verdict: 'inconclusive', violations: [] },
+    {
+      run: 2,
+      verdict: 'violation',
+      violations: [{ property: 'SD-accept-guard', file: WRONG, line: 50 }, {}, {}],
+    },
+  ]);
+});
+
+test('a trace with megabyte values is checked to its last line', async () => {
+  const large = 'x'.repeat(1e6);
+  const agreed = [0, 1, 2].flatMap((seq) => [decide(0, seq, large), decide(1, seq, large)]);
+  const text = jsonl(...agreed, decide(0, 3, `${large}a`), decide(1, 3, `${large}b`));
+  const [line] = await checkTraceFiles([file('long.jsonl', text)]);
+  expect(line.violations).toMatchObject([{ property: 'SD-agreement', line: 8 }]);
+  expect(JSON.stringify(line).length).toBeLessThan(5_000);
+});
+
+test('several files are one trace, and a violation names its file', async () => {
+  const noise = 'debug\n'.repeat(20_000);
+  const paths = [
+    file('s1.log', jsonl(promise(1, 5))),
+    file('s2.log', jsonl(promise(0, 5)) + noise + jsonl(promise(0, 3))),
+  ];
+  expect(await checkTraceFiles(paths)).toMatchObject([
+    { violations: [{ property: 'SD-promise-monotone', file: paths[1], line: 20_002 }] },
+  ]);
+});
+
+test('a line with a bad byte is reported, and the others are checked', async () => {
+  const text = Buffer.concat([Buffer.from('debug: caf\xe9\n', 'latin1'), readFileSync(WRONG)]);
+  const [line] = await checkTraceFiles([file('latin.log', text)]);
+  expect(line.violations[0]).toMatchObject({ property: 'SD-accept-guard', line: 51 });
+});
+
+const OWN_LOG = `INFO paxos peer 0 promised 5 for seq 0
+2026/01/12 10:15:02 dial unix px-basic-2: connect: connection refused
+INFO paxos peer 0 promised 3 for seq 0\n`;
+const OWN_PATTERN = String.raw`peer (?<peer>\d+) promised (?<ballot>\d+) for seq (?<seq>\d+)`;
+
+async function checkOwnLog(patterns) {
+  const patternsFile = patterns && file('patterns.txt', patterns);
+  const [line] = await checkTraceFiles([file('own.log', OWN_LOG)], { patternsFile });
+  return formatCheckLine(line);
+}
+
+test('a patterns file describes a log of another format', async () => {
+  expect(await checkOwnLog()).toMatch(/^invalid .*--patterns FILE/);
+  expect(await checkOwnLog(`promise ${OWN_PATTERN}\r\n`)).toMatch(
+    /^violation .*own\.log:3: SD-promise-monotone/,
+  );
+  expect(await checkOwnLog('promise (')).toMatch(/^invalid .*patterns\.txt {2}line 1: /);
+});
+
+test('a slow pattern is stopped and named', async () => {
+  const slow = String.raw`^(\S+ ?)+ ${OWN_PATTERN}`;
+  const line = await checkOwnLog(`reject never\npromise ${slow}`);
+  expect(line).toMatch(/^invalid /);
+  expect(line).toContain(`too slow and was stopped: ${slow}`);
+});
+
+test.each([
+  ['a scenario', 'paxoscope scenario', readFileSync('public/scenarios/opening.json')],
+  ['a history', 'paxoscope linearizable', '{:type :invoke, :process 0, :f :read, :value nil}'],
+  ['an empty file', 'the file is empty', ''],
+])('%s is invalid: %s', async (_name, message, content) => {
+  expect(await checkTraceFiles([file('other', content)])).toMatchObject([
+    { verdict: 'invalid', message: expect.stringContaining(message) },
+  ]);
+});
+
+test.skipIf(process.platform === 'win32')('a huge file is refused by its size', async () => {
+  const sparse = file('huge.log', '');
+  truncateSync(sparse, 2 ** 31 + 1);
+  const [line] = await checkTraceFiles([sparse]);
+  expect(line.message).toContain('at most 2 GiB');
+});

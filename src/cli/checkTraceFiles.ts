@@ -1,0 +1,122 @@
+import { createReadStream, statSync } from 'node:fs';
+import { createContext, Script } from 'node:vm';
+import { checkFiles } from '../trace-import/checkFiles';
+import { InvalidInputError, type LogSource, readLogs } from '../trace-import/input/readLog';
+import { LINE_RULE_PRESETS } from '../trace-import/lineRulePresets';
+import { parseLineRules } from '../trace-import/lineRules';
+import type { PatternGuard } from '../trace-import/patternGuard';
+import { PATTERN_TIMEOUT_MS, SlowPatternError } from '../trace-import/slowPattern';
+import type { LogVerdict, RunVerdict } from '../trace-import/verdict';
+import { readText } from './readText';
+import { suggestCommand } from './suggestCommand';
+
+type RunLine = RunVerdict & Omit<LogVerdict, 'verdict' | 'runs'>;
+
+interface InvalidLine {
+  readonly run: null;
+  readonly verdict: 'invalid';
+  readonly violations: readonly [];
+  readonly file: string;
+  readonly message: string;
+}
+
+/** One line of output: a run's verdict, or why the input is invalid. */
+export type CheckLine = RunLine | InvalidLine;
+
+const invalidLine = (file: string, message: string): InvalidLine => {
+  return { run: null, verdict: 'invalid', violations: [], file, message };
+};
+
+interface Options {
+  readonly patternsFile?: string | undefined;
+  /** The files are still being written. */
+  readonly isGrowing?: boolean;
+}
+
+/** Checks the files as one trace. */
+export async function checkTraceFiles(
+  paths: readonly string[],
+  { patternsFile, isGrowing = false }: Options = {},
+): Promise<CheckLine[]> {
+  const allFiles = paths.join(' ');
+  try {
+    const patterns = patternsFile === undefined ? null : readPatterns(patternsFile);
+    const files = await readLogs(paths.map((path) => openLog(path, isGrowing)));
+    const outcome = checkFiles(files, { patterns }, createPatternGuard());
+    if (outcome.type !== 'checked') {
+      const advice = outcome.type === 'unrecognized' ? `; ${getPatternAdvice(patterns)}` : '';
+      return [invalidLine(allFiles, outcome.reason + advice)];
+    }
+    const { verdict: _, runs, ...reading } = outcome.log.verdict;
+    const assumed = LINE_RULE_PRESETS.find(({ rules }) => rules === outcome.patterns)?.assumes;
+    return runs.map((run) => ({
+      ...run,
+      ...reading,
+      assumptions: assumed ? [...run.assumptions, assumed] : run.assumptions,
+    }));
+  } catch (error) {
+    if (error instanceof SlowPatternError) return [invalidLine(allFiles, error.message)];
+    if (!(error instanceof InvalidInputError)) throw error;
+    const { file, fileKind, message } = error;
+    return [invalidLine(file ?? allFiles, fileKind ? suggestCommand(fileKind) : message)];
+  }
+}
+
+const getPatternAdvice = (patterns: string | null): string =>
+  patterns === null
+    ? 'describe its lines with --patterns FILE, which the page helps you write'
+    : 'the patterns match no line either';
+
+function readPatterns(file: string): string {
+  const read = readText(file);
+  if (!read.ok) throw new InvalidInputError(read.reason, file);
+  const { rules, problems } = parseLineRules(read.text);
+  if (problems[0] !== undefined) throw new InvalidInputError(problems[0], file);
+  if (rules.length === 0) throw new InvalidInputError('expected at least one pattern', file);
+  return read.text;
+}
+
+function openLog(name: string, isGrowing: boolean): LogSource {
+  return { name, size: getSize(name), isGrowing, read: () => createReadStream(name) };
+}
+
+/** Reading reports the error if there is one. */
+function getSize(path: string): number {
+  try {
+    return statSync(path).size;
+  } catch {
+    return 0;
+  }
+}
+
+function createPatternGuard(): PatternGuard {
+  const script = new Script('match()');
+  const context = createContext({});
+  return (pattern, match) => {
+    try {
+      script.runInContext(Object.assign(context, { match }), { timeout: PATTERN_TIMEOUT_MS });
+    } catch (error) {
+      const isTimeout = (error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
+      throw isTimeout ? new SlowPatternError(pattern) : error;
+    }
+  };
+}
+
+export function formatCheckLine(line: CheckLine): string {
+  if (line.verdict === 'invalid') return `invalid  ${line.file}  ${line.message}`;
+  const { verdict, run, title, violations, reasons, assumptions } = line;
+  const [first, ...later] = violations;
+  const finding = first
+    ? [`${first.file}:${first.line}: ${first.property}: ${first.message}`]
+    : reasons.flatMap(({ problem, advice }) => [problem, advice]);
+  const sentences = [
+    ...(finding.length > 0 ? finding : [line.summary]),
+    ...(later.length > 0 ? [`Also violated: ${later.map((it) => it.property).join(', ')}.`] : []),
+    line.readSummary,
+    line.checkSummary,
+    ...assumptions.map((assumption) => `Assumed: ${assumption}`),
+    ...line.notes,
+  ];
+  const name = `run ${run}${title === null ? '' : ` (${title})`}`;
+  return `${verdict}  ${name}  ${sentences.join(' ')}`;
+}

@@ -1,0 +1,105 @@
+import { importTraceFiles } from './importTrace';
+import { LINE_RULE_PRESETS } from './lineRulePresets';
+import { parseEntriesWithRules, parseLineRules } from './lineRules';
+import { type ImportedRun, type ImportResult, parseLogFiles, type TextFile } from './parseLog';
+import { type PatternGuard, probePatterns } from './patternGuard';
+import { type CheckedLog, checkLog, type InputGap } from './verdict';
+
+/** Facts about a run that the user supplies because the log does not show them. */
+export interface RunCorrection {
+  /** By name, because a peer that appears later may change the others' addresses. */
+  readonly acceptors?: readonly string[];
+  /** Every message is in the log. */
+  readonly isComplete?: boolean;
+}
+
+export interface CheckOptions {
+  /** Patterns chosen for these files. Other formats are tried only if they match nothing. */
+  readonly patterns?: string | null;
+  /** Patterns that compete with the built-in ones; those that understand the most lines win. */
+  readonly candidatePatterns?: readonly string[];
+  /** By run index. */
+  readonly corrections?: Readonly<Record<number, RunCorrection>>;
+  /** The files may have changed since they were read. */
+  readonly isStale?: boolean;
+}
+
+export type CheckOutcome =
+  /** `patterns` is null for JSON. */
+  | { readonly type: 'checked'; readonly log: CheckedLog; readonly patterns: string | null }
+  /** Patterns might parse unrecognized files, but not invalid ones. */
+  | { readonly type: 'unrecognized' | 'invalid'; readonly reason: string };
+
+/** Detects the format of the files, parses them and checks each run, for the page and the commands. */
+export function checkFiles(
+  files: readonly TextFile[],
+  options: CheckOptions,
+  guard: PatternGuard,
+): CheckOutcome {
+  const { result, patterns } = parseFiles(files, options, guard);
+  if (!result.ok) {
+    const { line, reason, isLog } = result;
+    return {
+      type: isLog ? 'unrecognized' : 'invalid',
+      reason: line === 0 ? reason : `line ${line}: ${reason}`,
+    };
+  }
+  const runs = result.runs.map((run, i) => applyCorrection(run, options.corrections?.[i]));
+  const gaps = files.flatMap(({ name, hasPendingLine }): InputGap[] =>
+    hasPendingLine ? [{ type: 'truncated', file: name }] : [],
+  );
+  if (options.isStale) gaps.push({ type: 'stale' });
+  return { type: 'checked', log: checkLog({ ...result, runs }, gaps), patterns };
+}
+
+/** Treats the log as incomplete: events that it does not show may still have happened. */
+export function parseFilesWithPatterns(
+  files: readonly TextFile[],
+  patterns: string,
+  guard: PatternGuard,
+): ImportResult {
+  probePatterns(files, patterns, guard);
+  const rules = parseLineRules(patterns);
+  return parseLogFiles(files, (text) => parseEntriesWithRules(text, rules), 'some');
+}
+
+interface ParsedFiles {
+  readonly result: ImportResult;
+  readonly patterns: string | null;
+}
+
+function parseFiles(
+  files: readonly TextFile[],
+  { patterns: chosen, candidatePatterns = [] }: CheckOptions,
+  guard: PatternGuard,
+): ParsedFiles {
+  const parseWith = (patterns: string): ParsedFiles => {
+    return { result: parseFilesWithPatterns(files, patterns, guard), patterns };
+  };
+  const withChosen = chosen ? parseWith(chosen) : null;
+  if (withChosen?.result.ok) return withChosen;
+  let best: ParsedFiles = { result: importTraceFiles(files), patterns: null };
+  if (best.result.ok) return best;
+  const presets = LINE_RULE_PRESETS.filter(({ isTemplate }) => !isTemplate);
+  for (const patterns of [...candidatePatterns, ...presets.map(({ rules }) => rules)]) {
+    const parsed = parseWith(patterns);
+    if (countUnderstood(parsed.result) > countUnderstood(best.result)) best = parsed;
+  }
+  return best;
+}
+
+const countUnderstood = (result: ImportResult): number => (result.ok ? result.lineStats.read : -1);
+
+function applyCorrection(run: ImportedRun, correction: RunCorrection = {}): ImportedRun {
+  const { trace } = run;
+  const { acceptors: names, isComplete } = correction;
+  const acceptors = trace.names.flatMap((name, i) => (names?.includes(name) ? [i + 1] : []));
+  return {
+    ...run,
+    trace: {
+      ...trace,
+      ...(acceptors.length > 0 && { voters: { acceptors, isDeclared: true } }),
+      ...(isComplete !== undefined && { shows: isComplete ? 'all' : 'what is written' }),
+    },
+  };
+}

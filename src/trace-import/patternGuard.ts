@@ -1,0 +1,39 @@
+import { LINE_RULE_PRESETS } from './lineRulePresets';
+import { matchLine, parseLineRules } from './lineRules';
+import type { TextFile } from './parseLog';
+
+/**
+ * Runs `match`, and stops it if it takes too long. A regular expression cannot be interrupted from
+ * within, so the page ends its worker and the command line uses Node's script timeout.
+ */
+export type PatternGuard = (pattern: string, match: () => void) => void;
+
+/** Ordinary patterns need a few milliseconds for this many lines. */
+const BATCH_LINES = 2_000;
+
+const BUILT_IN_PATTERNS = new Set(
+  LINE_RULE_PRESETS.flatMap(({ rules }) =>
+    parseLineRules(rules).rules.map(({ pattern }) => pattern.source),
+  ),
+);
+
+/** Tries each of the user's patterns under the guard, on the lines that parsing will apply it to. */
+export function probePatterns(
+  files: readonly TextFile[],
+  patterns: string,
+  guard: PatternGuard,
+): void {
+  const { rules } = parseLineRules(patterns);
+  if (rules.every(({ pattern }) => BUILT_IN_PATTERNS.has(pattern.source))) return;
+  for (const { text } of files) {
+    const lines = text.split('\n');
+    for (let start = 0; start < lines.length; start += BATCH_LINES) {
+      const length = Math.min(BATCH_LINES, lines.length - start);
+      let unmatched = Array.from({ length }, (_, i) => start + i);
+      for (const rule of rules)
+        guard(rule.pattern.source, () => {
+          unmatched = unmatched.filter((at) => !matchLine(lines, at, { rules: [rule] }));
+        });
+    }
+  }
+}
