@@ -114,9 +114,15 @@ export type TraceMarkKind =
   | 'pause'
   | 'resume'
   | 'poll'
+  | 'missedHeartbeat'
+  | 'droppedRequest'
   | 'elect'
   | 'lead'
   | 'stepDown';
+
+/** Marks of events that change nothing. They are drawn only along with heartbeats and retries. */
+export const isRoutineMark = (kind: TraceMarkKind): boolean =>
+  kind === 'missedHeartbeat' || kind === 'droppedRequest';
 
 /** Interprets the protocol's rule ids, which are unique across protocols. */
 export interface EventPresenter<T extends ProtocolTypes> {

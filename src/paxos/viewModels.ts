@@ -49,6 +49,8 @@ export interface MessageView {
    * The acceptors for the message's slot. Present only if the protocol supports reconfiguration.
    */
   readonly acceptors?: readonly Address[];
+  /** The last slot that a heartbeat or its reply reports as decided, applied or garbage-collected. */
+  readonly upTo?: readonly (readonly [state: 'decided' | 'applied' | 'forgotten', slot: number])[];
   /** Set for periodic messages and for resends, which a diagram may fold away. */
   readonly routine: 'heartbeat' | 'retry' | null;
   /** The kind of reply that the sender collected from a majority before sending this message. */

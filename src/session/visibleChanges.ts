@@ -1,4 +1,5 @@
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../cluster/world';
+import { isRoutineMark } from '../paxos/presenter';
 import { ALL_PRESENTERS } from '../protocols/presenters';
 import type { Micros } from '../sim/time';
 import { findServer } from '../sim/world';
@@ -33,7 +34,8 @@ function isVisibleChange(
   if (ended && !isHeartbeat(ended.wire.message)) return true;
   // What is left is a timer or a heartbeat.
   const marks = explanations.map(({ rule }) => MARKS.get(rule));
-  if (marks.some((mark) => mark && mark !== 'poll' && mark !== 'retry')) return true;
+  if (marks.some((mark) => mark && mark !== 'poll' && mark !== 'retry' && !isRoutineMark(mark)))
+    return true;
   if (!ended && posted.length === 0) return marks.some((mark) => mark !== 'poll');
   return posted.some(
     ({ wire, fate }) => !isHeartbeat(wire.message) && fate !== 'cut' && !isCrashed(world, wire.to),

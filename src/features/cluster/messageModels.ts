@@ -57,7 +57,7 @@ export function getMessageLines(
   isVerbose: boolean,
 ): readonly TextLine[] {
   const { terms, slot, formatValue } = context;
-  const { name, category, values, reports, higherBallot, slots, coversAllSlots } =
+  const { name, category, values, reports, higherBallot, slots, coversAllSlots, upTo } =
     describeMessage(message);
   const tag = getMessageTag(message);
   const [only] = values.length === 1 ? values : [];
@@ -73,6 +73,8 @@ export function getMessageLines(
   if (message.kind === 'reply' && message.result)
     lines.push([{ text: formatShortEntry(message.result) }]);
   if (higherBallot) lines.push([term(`has ${terms.promised}`), ballotPart(higherBallot)]);
+  if (isVerbose && upTo)
+    lines.push(...upTo.map(([state, last]) => [term(terms[state]), strong(`≤ ${last}`)]));
   if (values.length > 1)
     lines.push(...listValues(values, slot, (one) => [slotPart(one), formatValue(one.value)]));
   lines.push(

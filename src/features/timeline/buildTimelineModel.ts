@@ -216,6 +216,8 @@ function describeMark({ kind, ballot }: TraceMark): Label[] {
     resume: createLabel(['resumed'], 'strong'),
     retry: createLabel(['tries again']),
     poll: createLabel(['polls Status']),
+    missedHeartbeat: createLabel(['no heartbeat'], 'fault'),
+    droppedRequest: createLabel(['not the leader: drops it']),
     lead: createLabel(['leader', formatBallot(ballot ?? null)], 'strong'),
     stepDown: createLabel(['preempted'], 'fault'),
   };

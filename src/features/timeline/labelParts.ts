@@ -87,7 +87,7 @@ export function getMessageLabel(message: ClusterMessage, context: LabelContext):
 /** For example, "accept 1.S1 apple" or "promise 1.S3: accepted 1.S1 apple". */
 function getContentLabel(message: ClusterMessage, context: LabelContext): Label {
   const { terms } = context;
-  const { name, ballot, slots, values, reports, higherBallot, routine, coversAllSlots } =
+  const { name, ballot, slots, values, reports, higherBallot, routine, coversAllSlots, upTo } =
     describeMessage(message);
   if (!isPaxosMessage(message) && message.kind === 'reply')
     return createLabel([name, message.result ? `“${truncate(message.result)}”` : '']);
@@ -105,6 +105,11 @@ function getContentLabel(message: ClusterMessage, context: LabelContext): Label 
   const more = (count: number) => (count > MAX_VALUES ? `+${count - MAX_VALUES}` : '');
   if (higherBallot)
     return createLabel([`${head}:`, terms.promised, formatBallot(higherBallot), where]);
+  if (upTo?.length)
+    return createLabel([
+      `${head}:`,
+      upTo.map(([state, slot]) => `${terms[state]} ≤ ${slot}`).join(', '),
+    ]);
   if (reports.length > 0) {
     const reported = reports
       .slice(-MAX_VALUES)

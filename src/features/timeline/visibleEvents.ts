@@ -1,5 +1,6 @@
 import { isMessageAboutSlot } from '../../cluster/messages';
 import { binarySearchFirst } from '../../lib/binarySearch';
+import { isRoutineMark } from '../../paxos/presenter';
 import { describeMessage } from '../../protocols/presenters';
 import { createAppendOnlyIndex } from '../../session/selectors/appendOnlyIndex';
 import type { EventLookup } from '../../session/selectors/highlight';
@@ -53,6 +54,7 @@ const createSelections = (filter: TimelineFilter) => ({
   marks: createSelection<TraceMark>(
     ({ kind, seq }) =>
       (kind !== 'poll' || filter.showsPolls) &&
+      (!isRoutineMark(kind) || filter.showsRoutine) &&
       (filter.slot === null || seq === null || seq === filter.slot),
     ({ eventIndex }) => eventIndex,
   ),

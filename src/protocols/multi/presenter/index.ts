@@ -43,6 +43,8 @@ export const multiPresenter: Presenter<MultiTypes> = {
 
   events: {
     marks: {
+      'leader.miss': 'missedHeartbeat',
+      'leader.dropRequest': 'droppedRequest',
       'leader.elect': 'elect',
       'leader.lead': 'lead',
       'leader.stepDown': 'stepDown',

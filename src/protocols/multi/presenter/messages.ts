@@ -30,6 +30,19 @@ export function describeMessage(message: MultiMessage): MessageView {
         values: [{ slot: message.slot, value: message.value }],
         quorumReplyKind: 'p1b',
       };
+    case 'heartbeat':
+      // Once everything is garbage-collected, the decided bound says nothing more.
+      return {
+        ...view,
+        upTo: [
+          ...(message.decidedUpTo > message.cleared
+            ? [['decided', message.decidedUpTo] as const]
+            : []),
+          ...(message.cleared > 0 ? [['forgotten', message.cleared] as const] : []),
+        ],
+      };
+    case 'heartbeat-reply':
+      return message.executed > 0 ? { ...view, upTo: [['applied', message.executed]] } : view;
     case 'decision':
       return { ...view, values: listDecisions(message.first, message.values) };
     case 'pre-vote-reply':
