@@ -3,5 +3,110 @@ import type { CoursePart } from './types';
 export const STABLE_LEADER: CoursePart = {
   title: 'A stable leader',
   lab: 'CS 505, DSLabs',
-  lessons: [],
+  lessons: [
+    {
+      title: 'A stable leader skips phase 1',
+      summary: 'Why does Multi-Paxos elect a leader, and what happens when the leader fails?',
+      scenarios: [
+        'course/09-stable-leader',
+        'course/09-stable-leader-election',
+        'course/09-stable-leader-heartbeats',
+        'course/09-stable-leader-clients',
+        'course/09-stable-leader-split-brain',
+        'course/09-stable-leader-step-down',
+        'course/09-stable-leader-exercise',
+      ],
+      recap: [
+        'A leader runs phase 1 once for all slots, so a command takes one round trip and proposers stop competing.',
+        'A slot is a position in the log. A ballot is one server’s attempt to lead, and covers many slots.',
+        'Followers drop client requests, and start an election when the heartbeats stop.',
+        'Two servers may both believe that they lead. The acceptors’ ballot check keeps that safe.',
+      ],
+      related: [
+        'dslabs/d10-message-count',
+        'multi/duel-wait',
+        'multi/split-leader',
+        'bugs/multi-local-read',
+      ],
+    },
+    {
+      title: 'Takeover with holes',
+      summary: 'What must a new leader do with the slots that the old one left unfinished?',
+      scenarios: [
+        'course/10-takeover',
+        'course/10-takeover-no-op',
+        'course/10-takeover-other-majority',
+        'course/10-takeover-exercise',
+      ],
+      recap: [
+        'A promise reports the accepted value of every slot.',
+        'In each slot, the new leader proposes the reported value with the highest ballot, because it may be chosen.',
+        'It proposes a no-op in each gap, because a hole blocks all later slots from being applied.',
+        'A command that loses its slot gets a new one when the client retries.',
+      ],
+      related: [
+        'multi/hole-slides',
+        'bugs/holes-left-open',
+        'bugs/merge-without-ballots',
+        'bugs/slot-in-not-moved',
+      ],
+    },
+    {
+      title: 'Late rejections',
+      summary: 'How can a leader mistake a rejection for a vote, and what must a reply contain?',
+      scenarios: [
+        'course/11-late-rejections',
+        'course/11-late-rejections-fix',
+        'course/11-late-rejections-exercise',
+      ],
+      recap: [
+        'A server can lead twice, while messages from its first ballot are still in flight.',
+        'A rejection of such a message carries the leader’s current ballot, so that ballot alone does not prove a vote.',
+        'A reply must name the ballot and slot that it answers. Count it only if it accepts the current request.',
+      ],
+      related: ['bugs/late-rejections', 'bugs/old-votes-count', 'bugs/multi-stale-promise'],
+    },
+    {
+      title: 'Garbage collection with a leader',
+      summary: 'When may a slot be deleted, and how do the servers find out?',
+      scenarios: [
+        'course/12-leader-garbage-collection',
+        'course/12-leader-garbage-collection-three',
+        'course/12-leader-garbage-collection-five',
+        'course/12-leader-garbage-collection-exercise',
+      ],
+      recap: [
+        'A slot may be cleared only when every server has applied it. A majority is not enough.',
+        'Heartbeat replies carry each follower’s last applied slot, and heartbeats carry the lowest one back.',
+        'The same numbers tell the leader which decisions a follower is missing.',
+        'One silent server stops garbage collection, but not progress.',
+      ],
+      related: ['bugs/min-over-answers', 'bugs/no-clear-bound', 'dslabs/d11-garbage'],
+    },
+    {
+      title: 'PMMC and reconfiguration',
+      summary:
+        'How does Paxos Made Moderately Complex differ from the lab, and what is WINDOW for?',
+      scenarios: [
+        'course/13-pmmc',
+        'course/13-pmmc-preemption',
+        'course/13-pmmc-lab',
+        'course/13-pmmc-no-window',
+        'course/13-pmmc-window',
+        'course/13-pmmc-exercise',
+      ],
+      recap: [
+        'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',
+        'The lab folds them into one server, which waits for heartbeats to stop instead of retrying at once.',
+        'A reconfiguration takes effect WINDOW slots later, so everyone uses the same acceptors for each slot.',
+        'The lab never reconfigures, so it needs no WINDOW.',
+      ],
+      related: [
+        'pmmc/same-slot',
+        'pmmc/duel-pings',
+        'pmmc/lease',
+        'bugs/no-scout-for-new-acceptors',
+      ],
+    },
+  ],
 };

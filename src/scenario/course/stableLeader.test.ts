@@ -1,0 +1,133 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { decodeScenario } from '../format';
+import { runToVerdict } from '../verdict';
+import { STABLE_LEADER } from './stableLeader';
+
+const slot = (peer, slot, is, value?) => ({ slot: { peer, slot, is, value } });
+const asked = (peer, seq, value) => ({ asked: { peer, seq, value } });
+const applied = (peer, is) => ({ executed: { peer, is } });
+const firstKept = (is) => ({ min: { peer: 'S1', is } });
+const sent = (kind, from, is) => ({ sent: { kind, from, is } });
+const chosen = (slot) => ({ chosen: { slot } });
+const all = (...conditions) => ({ all: conditions });
+const not = (condition) => ({ not: condition });
+const hasNewAcceptors = (slot) => ({
+  configuration: { peer: 'S1', slot, acceptors: ['S2', 'S3', 'S5'] },
+});
+const firstWithNewAcceptors = (slot) => all(hasNewAcceptors(slot), not(hasNewAcceptors(slot - 1)));
+/** The election took four messages. */
+const afterElection = (count) => ({ sent: { is: 4 + count } });
+const decisionTo = (to) => ({ sent: { kind: 'decision', to, atLeast: 1 } });
+
+/** For each question of a scenario, what each option predicts for the next slide. */
+const PREDICTIONS = {
+  '09-stable-leader-election': [
+    { 2: afterElection(2), 4: afterElection(4), 10: afterElection(10) },
+  ],
+  '09-stable-leader-heartbeats': [
+    {
+      'A prepare with ballot 1.S3': all(sent('p1a', 'S3', 2), {
+        promised: { peer: 'S2', ballot: '1.S3' },
+      }),
+      'An accept with ballot 1.S1': sent('p1a', 'S3', 0),
+      'An accept with ballot 1.S3': sent('p1a', 'S3', 0),
+    },
+  ],
+  '09-stable-leader-step-down': [
+    {
+      'It resends its accept': not(sent('p2a', 'S1', 2)),
+      'It starts an election at once': not(sent('p1a', 'S1', 2)),
+      'It follows S3': all({ leader: 'S3' }, sent('p1a', 'S1', 2)),
+    },
+  ],
+  '10-takeover': [
+    {
+      Neither: all(not(chosen(1)), not(chosen(2))),
+      'Only slot 2': all(not(chosen(1)), chosen(2)),
+      Both: all(chosen(1), chosen(2)),
+    },
+  ],
+  '10-takeover-no-op': [
+    {
+      'Command A': asked('S3', 1, 'A'),
+      Nothing: slot('S3', 1, 'empty'),
+      'A no-op': asked('S3', 1, null),
+    },
+    {
+      'Decides it, but waits to apply it': all(slot('S3', 2, 'chosen', 'B'), applied('S3', 0)),
+      'Decides and applies it': applied('S3', 2),
+      'Waits to decide it': slot('S3', 2, 'accepted'),
+    },
+    {
+      'Command A: it beats a no-op': asked('S1', 1, 'A'),
+      'The no-op': asked('S1', 1, null),
+      'Command A: it came first': asked('S1', 1, 'A'),
+    },
+  ],
+  '11-late-rejections': [
+    {
+      'Accepts A, since S1 is its leader': slot('S2', 1, 'accepted'),
+      'Accepts A, since the value is the same': slot('S2', 1, 'accepted'),
+      'Rejects it': all(slot('S2', 1, 'empty'), sent('p2b', 'S2', 1)),
+    },
+    {
+      'It decides A': slot('S1', 1, 'chosen', 'A'),
+      'It steps down': { leader: null },
+      'It ignores the reply': slot('S1', 1, 'accepted'),
+    },
+  ],
+  '11-late-rejections-fix': [
+    {
+      'It counts a second vote': slot('S1', 1, 'chosen'),
+      'It ignores the reply': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'A')),
+      'It steps down, as it was rejected': { leader: null },
+    },
+  ],
+  '12-leader-garbage-collection': [
+    { 0: applied('S3', 0), 1: applied('S3', 1), 3: applied('S3', 3) },
+  ],
+  '12-leader-garbage-collection-three': [
+    { None: firstKept(1), 'Slots 1 to 3': firstKept(4), 'Slots 1 to 4': firstKept(5) },
+  ],
+  '12-leader-garbage-collection-five': [
+    { None: firstKept(1), 'Slots 1 to 3': firstKept(4), 'Slots 1 to 4': firstKept(5) },
+  ],
+  '13-pmmc': [
+    {
+      'The acceptors': decisionTo(['S3', 'S4', 'S5']),
+      'The replica': decisionTo('S1'),
+      'Every server': all(decisionTo('S1'), decisionTo('S3')),
+    },
+  ],
+  '13-pmmc-window': [
+    {
+      'Slot 2': firstWithNewAcceptors(2),
+      'Slot 3': firstWithNewAcceptors(3),
+      'Slot 4': firstWithNewAcceptors(4),
+    },
+  ],
+};
+
+const questions = STABLE_LEADER.lessons
+  .flatMap(({ scenarios }) => scenarios)
+  .flatMap((id) => {
+    const file = JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
+    const predictions = PREDICTIONS[id.replace('course/', '')];
+    return file.script
+      .filter(({ ask }) => ask)
+      .map((step, i) => ({ ...step.ask, id, file, step, predictions: predictions?.[i] }));
+  });
+
+test.each(questions)('$id: only the answer to $question comes true', (question) => {
+  const { file, step, options, answer, predictions } = question;
+  const asking = file.script.indexOf(step);
+  const nextSlide = file.script.findIndex(({ say }, i) => say && i > asking);
+  function comesTrue(option) {
+    const script = [...file.script.slice(0, nextSlide), { expect: predictions[option] }];
+    const decoded = decodeScenario(JSON.stringify({ ...file, script }));
+    if (!decoded.ok) throw new Error(`${option}: ${decoded.reason}`);
+    return runToVerdict(decoded.scenario).verdict === 'pass';
+  }
+  expect(options.filter(comesTrue)).toEqual([options[answer]]);
+});
