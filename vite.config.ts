@@ -10,6 +10,7 @@ export default defineConfig({
     outDir: 'dist',
     // The Content-Security-Policy forbids fonts and workers from data: URLs.
     assetsInlineLimit: 0,
+    license: { fileName: 'third-party-licenses.txt' },
     modulePreload: { polyfill: false },
     // e2e/bundleSize.spec.ts guards the compressed size of each screen.
     chunkSizeWarningLimit: 1000,

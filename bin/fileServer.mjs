@@ -11,6 +11,7 @@ const TYPES = new Map([
   ['.json', 'application/json'],
   ['.png', 'image/png'],
   ['.svg', 'image/svg+xml'],
+  ['.txt', 'text/plain; charset=utf-8'],
   ['.woff2', 'font/woff2'],
 ]);
 

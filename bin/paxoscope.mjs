@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // The package's executable: serves the page or runs a subcommand.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { escapeControls, giveUp } from './giveUp.mjs';
 import { askedPort, servePage } from './servePage.mjs';
@@ -12,7 +12,8 @@ const USAGE = `usage: paxoscope                      serves the page on this mac
        paxoscope scenario FILE…       plays scenarios and checks them
        paxoscope explore FILE…        tries every order of what can happen
        paxoscope linearizable FILE…   checks histories of calls
-       paxoscope COMMAND --help       says more
+       paxoscope COMMAND --help       describes a command
+       paxoscope --version            prints the version
 
 PORT=8080 asks for that port. BROWSER=none opens no browser.`;
 
@@ -27,7 +28,13 @@ if (command === undefined) await servePage(findPage(), askedPort());
 else if (command === 'watch') await watch('paxoscope watch', findPage);
 else if (COMMANDS.includes(command)) await import(built(`dist-commands/${command}.js`).href);
 else if (command === '--help' || command === '-h') console.log(USAGE);
+else if (command === '--version') console.log(readVersion());
 else giveUp(`${USAGE}\n\nThere is no command "${escapeControls(command)}".`, 2);
+
+/** @returns {string} */
+function readVersion() {
+  return JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')).version;
+}
 
 /** @param {string} path */
 function built(path) {

@@ -96,6 +96,16 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         }
       });
 
+      await test.step('its version, and the licences of what it bundles', async () => {
+        const { version } = JSON.parse(readFileSync(join(CHECKOUT_DIR, 'package.json'), 'utf8'));
+        const expected = { status: 0, output: `${version}\n`, errors: '' };
+        expect(await installed.paxoscope(['--version'])).toEqual(expected);
+        const notices = await (await page.request.get('third-party-licenses.txt')).text();
+        for (const name of ['react', 'xstate', 'd3-scale', 'inter', 'jetbrains-mono'])
+          expect(notices).toMatch(new RegExp(`^## (@\\S+/)?${name} - `, 'm'));
+        expect(notices).toContain('SIL OPEN FONT LICENSE');
+      });
+
       await test.step('an error is reported in one plain line', () => plainLines(installed));
     });
   });

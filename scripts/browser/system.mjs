@@ -1,4 +1,4 @@
-// Finds Chromium-based browsers that are already installed.
+// Finds browsers that are already installed.
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -26,7 +26,10 @@ const WINDOWS_PROGRAMS = [
   'Microsoft\\Edge\\Application\\msedge.exe',
 ];
 
-/** @returns {import('./record.mjs').Browser[]} */
+/**
+ * The Chromium-based browsers.
+ * @returns {import('./record.mjs').Browser[]}
+ */
 export function systemBrowsers() {
   /** @type {Map<string, string>} */
   const found = new Map();
@@ -52,9 +55,20 @@ function placesToLook() {
       WINDOWS_PROGRAMS,
     );
   }
-  const onPath = (env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
-  return COMMANDS.flatMap((command) => combine([...onPath, '/usr/bin', '/snap/bin'], [command]));
+  return COMMANDS.flatMap((command) => combine([...onPath(), '/usr/bin', '/snap/bin'], [command]));
 }
+
+/** @returns {string | undefined} */
+export function findFirefox() {
+  return [
+    ...combine(onPath(), ['firefox-esr', 'firefox']),
+    '/Applications/Firefox.app/Contents/MacOS/firefox',
+    join(process.env.PROGRAMFILES ?? '', 'Mozilla Firefox', 'firefox.exe'),
+  ].find(existsSync);
+}
+
+/** @returns {string[]} */
+const onPath = () => (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
 
 /**
  * @param {string[]} folders

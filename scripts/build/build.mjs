@@ -25,6 +25,7 @@ export async function buildCommands() {
     build: {
       ssr: true,
       outDir: 'dist-commands',
+      license: { fileName: 'third-party-licenses.txt' },
       rolldownOptions: { input: commands.map((name) => `src/cli/${name}.ts`) },
     },
   });
