@@ -8,7 +8,7 @@ import { getPresenter } from '../../protocols/presenters';
 import { getProtocol } from '../../protocols/registry';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { getHighlightedSlots } from '../../session/lessonTopics';
+import { getHighlightedSlots, getLessonTopics } from '../../session/lessonTopics';
 import type { Preferences } from '../../session/preferences';
 import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import { getServerView } from '../../session/selectors/serverView';
@@ -38,13 +38,14 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   const { scenario, snapshot, slot, density, preferences } = options;
   const { world, protocol, violations } = snapshot;
   const terms = getProtocolLabels(protocol, preferences.words);
+  const isPresentation = density === 'presentation';
   const context: TextContext = {
     terms,
     slot,
+    showsDone: isPresentation && getLessonTopics(scenario).garbageCollection,
     formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
   };
   const views = world.nodes.map(({ address }) => getServerView(snapshot, address, slot));
-  const isPresentation = density === 'presentation';
   const namesSlot = !isPresentation || slot !== terms.first || hasSeveralSlots(scenario, snapshot);
   // Broken agreement outweighs the violations that led to it.
   const disagreements = violations.filter(({ property }) => property === 'SD-agreement');

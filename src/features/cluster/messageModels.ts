@@ -57,7 +57,7 @@ export function getMessageLines(
   isVerbose: boolean,
 ): readonly TextLine[] {
   const { terms, slot, formatValue } = context;
-  const { name, category, values, reports, higherBallot, slots, coversAllSlots, upTo } =
+  const { name, category, values, reports, higherBallot, slots, coversAllSlots, upTo, done } =
     describeMessage(message);
   const tag = getMessageTag(message);
   const [only] = values.length === 1 ? values : [];
@@ -87,6 +87,7 @@ export function getMessageLines(
   );
   if (isVerbose && category === 'promise' && !coversAllSlots && reports.length === 0)
     lines.push([term(`nothing ${terms.accepted}`)]);
+  if (context.showsDone && done !== undefined) lines.push([strong(`+ Done ${done}`)]);
   const place = values.length > 1 || coversAllSlots ? null : formatMessageSlots(message);
   const remarks = [
     ...(place && slots && ((isVerbose && sharesBallotAcrossSlots(message)) || slots[0] !== slot)

@@ -12,6 +12,8 @@ export interface TextContext {
   readonly terms: ProtocolLabels;
   /** The instance or slot that the cards show. */
   readonly slot: number;
+  /** Whether messages show the Done value that they carry. */
+  readonly showsDone?: boolean;
   formatValue(value: Value): TextPart;
 }
 

@@ -16,8 +16,8 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
   const previousSlideEvent = session.record.getSlideEventIndex(previousSlide) ?? -1;
   const highlighted = spotlight?.messages ?? null;
   const model = useMemo(
-    () => buildSlideTimeline(source, previousSlideEvent, lesson.text ?? '', highlighted),
-    [source, previousSlideEvent, lesson.text, highlighted],
+    () => buildSlideTimeline(source, previousSlideEvent, lesson.text ?? '', spotlight),
+    [source, previousSlideEvent, lesson.text, spotlight],
   );
   return (
     <section aria-label="Timeline" data-region="Timeline">

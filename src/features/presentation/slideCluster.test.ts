@@ -48,6 +48,10 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
   expect(showSlide('multi/hole-slides', 5).label(2, 3)).toBe('promise 1.S3; slot 2: B at 1.S2');
 });
 
+test('a lesson about garbage collection shows the Done value on a message', () => {
+  expect(showSlide('course/08-garbage-collection-min', 3).label(1, 2)).toContain('+ Done 2');
+});
+
 test('a rejection shows the higher ballot', () => {
   expect(showSlide('multi/late-rejections-wrong', 6).label(2, 4)).toMatch(
     /1\.S4; has promised 2\.S4; slot 1$/,

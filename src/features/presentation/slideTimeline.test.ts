@@ -21,7 +21,7 @@ function layOut(lesson: string, slide: number, caption?: string) {
     { ...state, records: record, vocabulary: 'papers' },
     record.getSlideEventIndex(slide - 2) ?? -1,
     caption ?? state.lesson.text ?? '',
-    resolveSlideHighlight(state.snapshot, state.lesson.point)?.messages ?? null,
+    resolveSlideHighlight(state.snapshot, state.lesson.point),
   );
   return layoutTimeline(model, SLIDE);
 }
@@ -67,6 +67,12 @@ test.each([
 test('a lesson that is not about garbage collection does not mention Done', () => {
   const { labels } = layOut('life-of-an-append', 5);
   expect(JSON.stringify(labels.map(({ request }) => request.rows))).not.toContain('Done');
+});
+
+test('a slide about one instance shows its earlier round, and no other instance', () => {
+  const names = layOut('course/06-holes-recovery', 2).arrows.map(({ arrow }) => arrow.name);
+  expect(names).toContainEqual(expect.stringMatching(/^accept 1\.S1/i));
+  expect(names.filter((name) => name.includes('instance 1'))).toEqual([]);
 });
 
 test('heartbeats that change nothing appear only if the caption mentions them', () => {

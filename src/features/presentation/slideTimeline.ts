@@ -1,5 +1,8 @@
+import { isMessageAboutSlot } from '../../cluster/messages';
+import { getPresenter } from '../../protocols/presenters';
 import { getLessonTopics } from '../../session/lessonTopics';
 import { getMessageFateAt, type TracedMessage } from '../../session/selectors/runTrace';
+import type { SlideHighlight } from '../../session/selectors/slideHighlight';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { buildTimelineModel, type TimelineSource } from '../timeline/buildTimelineModel';
 import { findStepAfterMessages } from '../timeline/visibleEvents';
@@ -13,17 +16,19 @@ const ROUTINE_TOPIC = /\b(heartbeat|ping|retr(y|ies|ied)\b|retransmi|resend|ackn
 /**
  * The events since the previous slide, after some context if there is room. Heartbeats and retries
  * appear if the slide points at them or its caption mentions them.
- * @param highlighted the messages that the slide points at; null if it points at nothing at all
+ * @param highlight null if the slide points at nothing
  */
 export function buildSlideTimeline(
   source: TimelineSource,
   previousSlideEvent: number,
   caption: string,
-  highlighted: ReadonlySet<number> | null,
+  highlight: SlideHighlight | null,
 ): TimelineModel {
   const { trace, eventIndex } = source;
-  const filter = { slot: null, showsRoutine: ROUTINE_TOPIC.test(caption), showsPolls: false };
+  const highlighted = highlight?.messages ?? null;
   const topicStep = previousSlideEvent + 1;
+  const slot = findOnlyInstance(source, topicStep, highlight?.seq ?? null);
+  const filter = { slot, showsRoutine: ROUTINE_TOPIC.test(caption), showsPolls: false };
   const contextStep = findStepAfterMessages(trace, filter, eventIndex + 1, -MIN_MESSAGES) ?? 0;
   /** Where a slide points at something, other messages in flight are its future, not its topic. */
   function isOmitted(message: TracedMessage): boolean {
@@ -45,4 +50,21 @@ export function buildSlideTimeline(
   const usedLanes = new Set(model.arrows.flatMap(({ from, to }) => [from, to]));
   const lanes = model.lanes.filter(({ id, isClient }) => !isClient || usedLanes.has(id));
   return { ...model, lanes, topicStep };
+}
+
+/**
+ * The instance that the slide points at, if every message since the previous slide concerns it.
+ * Without a leader instances are independent, so the others would be no use as context.
+ */
+function findOnlyInstance(
+  { trace, eventIndex, snapshot }: TimelineSource,
+  topicStep: number,
+  seq: number | null,
+): number | null {
+  if (seq === null || getPresenter(snapshot.protocol).leader) return null;
+  const isOffTopic = ({ sentEventIndex, message }: TracedMessage) =>
+    sentEventIndex >= topicStep &&
+    sentEventIndex <= eventIndex &&
+    !isMessageAboutSlot(message, seq);
+  return trace.messages.some(isOffTopic) ? null : seq;
 }

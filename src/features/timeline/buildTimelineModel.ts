@@ -101,7 +101,8 @@ export function buildTimelineModel(
     .filter((one) => one.sentEventIndex <= lastStep && (one.endEventIndex ?? Infinity) >= firstStep)
     .filter((one) => !options.isOmitted?.(one))
     .sort((a, b) => a.id - b.id);
-  const context = { scenario, terms, topics, namesSlots: getHighestSlot(snapshot) > 0 };
+  const namesSlots = getHighestSlot(snapshot) > 0 || (topics?.slots.length ?? 0) > 1;
+  const context = { scenario, terms, topics, namesSlots };
 
   const clients = snapshot.world.clerks.map(({ address }) => address);
   const sharesLane = clients.length > MAX_CLIENT_LANES;

@@ -3,5 +3,98 @@ import type { CoursePart } from './types';
 export const REPLICATED_STORE: CoursePart = {
   title: 'A replicated store',
   lab: 'MIT 6.824',
-  lessons: [],
+  lessons: [
+    {
+      title: 'From one value to a log',
+      summary: 'How does agreeing on one value become a key/value store with many operations?',
+      scenarios: [
+        'course/05-replicated-log',
+        'course/05-replicated-log-store',
+        'course/05-replicated-log-exercise',
+      ],
+      recap: [
+        'Each operation is chosen in its own instance of Paxos. The instances, in order, are the log.',
+        'An instance is a position in the log. A ballot is one attempt to fill that position.',
+        'A server that loses an instance proposes its operation again in the next free one.',
+        'Instances are decided in any order but applied in log order, so all stores end up the same.',
+      ],
+      related: [
+        'bugs/decided-is-mine',
+        'bugs/one-promise-for-all',
+        'bugs/serial-instances',
+        'mit-paxos/t-p01-basic',
+        'mit-kvpaxos/t-k01-basic',
+      ],
+    },
+    {
+      title: 'Holes and no-ops',
+      summary: 'What should a server do about an instance whose decision never arrives?',
+      scenarios: [
+        'course/06-holes',
+        'course/06-holes-no-op',
+        'course/06-holes-recovery',
+        'course/06-holes-exercise',
+      ],
+      recap: [
+        'A hole may hide a chosen operation, so a server must neither skip it nor fill it locally.',
+        'The server proposes a no-op there, and runs both phases of Paxos.',
+        'If a promise reports a value, the round recovers that value. Otherwise the no-op can be chosen.',
+        'A server that has fallen behind catches up in the same way.',
+      ],
+      related: [
+        'bugs/holes-never-filled',
+        'bugs/real-filler',
+        'bugs/reply-before-prefix',
+        'mit-paxos/t-p02-deaf',
+        'mit-kvpaxos/t-k05-hole',
+      ],
+    },
+    {
+      title: 'At-most-once, and why Get goes through the log',
+      summary: 'How do clients get correct results despite lost replies and servers that lag?',
+      scenarios: [
+        'course/07-at-most-once',
+        'course/07-at-most-once-table',
+        'course/07-at-most-once-twice',
+        'course/07-at-most-once-stale-read',
+        'course/07-at-most-once-get',
+        'course/07-at-most-once-exercise',
+      ],
+      recap: [
+        'Clients retry, so one request can be chosen in several instances.',
+        'Servers check the duplicate table when they apply, so each request takes effect at most once.',
+        'A server cannot tell that its store is out of date, so a local read may be stale.',
+        'A Get in the log needs a majority and comes after every finished write, so it is linearizable.',
+      ],
+      related: [
+        'bugs/filter-on-arrival-only',
+        'bugs/noted-when-proposing',
+        'bugs/answers-kept-for-ever',
+        'mit-kvpaxos/t-k03-partition',
+        'mit-kvpaxos/t-k04-unreliable',
+      ],
+    },
+    {
+      title: 'Garbage collection',
+      summary: 'When may a server forget an instance, and how does it find out?',
+      scenarios: [
+        'course/08-garbage-collection',
+        'course/08-garbage-collection-min',
+        'course/08-garbage-collection-exercise',
+      ],
+      recap: [
+        'Done(n) says that this server has applied every instance up to n. Others may still need them.',
+        'Min is the lowest Done of all servers, plus one. Instances below Min are forgotten.',
+        'Done values are piggybacked on Paxos messages, so Min lags until those arrive.',
+        'One crashed or silent server stops garbage collection for everyone.',
+      ],
+      related: [
+        'bugs/min-without-plus-one',
+        'bugs/apply-below-min-only',
+        'bugs/done-before-applied',
+        'mit-paxos/t-p03-forget',
+        'mit-kvpaxos/t-k02-done',
+      ],
+    },
+  ],
 };
