@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { compareProtocolVariants } from '../features/compare/runComparison';
+import { trackLessonProgress } from '../features/course/courseProgress';
 import { createLessonDecks } from '../features/course/lessonDecks';
 import { presentDraft } from '../features/editor/draftLesson';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
@@ -9,12 +10,7 @@ import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { createDrafts } from '../page/drafts';
 import { createFailureReporter } from '../page/failureReporter';
 import { applyPreferences, followLink, startPresentation } from '../page/followLink';
-import {
-  getInitialView,
-  INTRODUCTION_LESSON_ID,
-  isFirstVisit,
-  type VisitInfo,
-} from '../page/initialView';
+import { FIRST_LESSON_ID, getInitialView, isFirstVisit, type VisitInfo } from '../page/initialView';
 import {
   createLayoutStore,
   type LayoutStorage,
@@ -205,6 +201,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   }
 
   playlistStore.subscribe(savePlaylist);
+  trackLessonProgress(playlistStore);
 
   // Render without waiting for a long run to be restored, so that its progress is visible.
   await Promise.race([
@@ -222,8 +219,7 @@ async function createInitialSession(options: PageOptions, visit: VisitInfo) {
   const { link, loadScenario } = options;
   const isNewSandbox = opensNewSandbox(link);
   const startsWithLesson = link.order !== null || isFirstVisit(visit);
-  const askedFor =
-    link.scenario ?? (startsWithLesson ? INTRODUCTION_LESSON_ID : DEFAULT_SCENARIO_ID);
+  const askedFor = link.scenario ?? (startsWithLesson ? FIRST_LESSON_ID : DEFAULT_SCENARIO_ID);
   const [catalogue, found] = await Promise.all([
     options.loadCatalogue().catch(() => []),
     isNewSandbox ? { scenario: createSandboxScenario() } : loadScenario(askedFor),

@@ -15,6 +15,7 @@ describe('opening the page', () => {
     expect(getInitialView(at(''))).toBe('stage');
     expect(getInitialView(at('#theme=dark'))).toBe('stage');
     expect(isFirstVisit(at(''))).toBe(true);
+    expect(isFirstVisit(at('#view=stage'))).toBe(true);
   });
 
   test.each([
@@ -47,10 +48,10 @@ describe('opening the page', () => {
 describe('the page', () => {
   const bare = { link: parseUrlOptions('') };
 
-  test('begins with the introduction, paused at its first slide', async () => {
+  test('begins with lesson 1, paused at its first slide', async () => {
     const { session, state } = await openTestPage('', bare);
     expect(session.layout.getState().view).toBe('stage');
-    expect(state()).toMatchObject({ scenarioId: 'introduction', eventIndex: 0, playing: false });
+    expect(state()).toMatchObject({ scenarioId: 'course/01-why-consensus', playing: false });
     expect(state().lesson).toMatchObject({ stepping: 'beats', slide: 0, isAtSlideStart: true });
   });
 

@@ -2,7 +2,7 @@ import { COURSE_LESSONS } from '../scenario/course/course';
 import type { PageView } from './layout';
 import type { UrlOptions } from './urlHash';
 
-export const INTRODUCTION_LESSON_ID = COURSE_LESSONS[0]?.id ?? 'introduction';
+export const FIRST_LESSON_ID = COURSE_LESSONS[0]?.id as string;
 
 /** Known before the first render. */
 export interface VisitInfo {
@@ -13,9 +13,9 @@ export interface VisitInfo {
   readonly lastView: PageView | null;
 }
 
-/** True for the bare URL with no saved session. */
+/** True for the bare URL or `#view=stage`, with no saved session. */
 export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
-  return !hasSavedSession && isBareUrl(link);
+  return !hasSavedSession && isBareUrl(link.view === 'stage' ? { ...link, view: null } : link);
 }
 
 /** A link's own view wins, then a returning visitor's last view. Other links open the sandbox. */

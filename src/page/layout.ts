@@ -44,8 +44,8 @@ export interface PageLayout {
   readonly front: readonly PanelName[];
 }
 
-/** 'course' lists the lessons, 'all' the library, and 'own' explains how to open one's own files. */
-export type LibraryMode = 'course' | 'all' | 'own';
+/** 'course' lists the lessons, and 'all' the other scenarios. */
+export type LibraryMode = 'course' | 'all';
 
 export type LayoutStore = StoreApi<PageLayout>;
 

@@ -13,6 +13,7 @@ import { findServer } from '../../sim/world';
 import { getTabPanelProps, TabBar } from '../../ui/TabBar';
 import { Pseudocode } from './Pseudocode';
 import { Statechart } from './Statechart';
+import './roleTabs.css';
 
 interface RoleTab {
   readonly role: string;
@@ -22,6 +23,8 @@ interface RoleTab {
 
 interface RoleTabsProps {
   readonly scope: RoleScope;
+  /** The event whose lines and transitions are marked. */
+  readonly eventIndex: number;
   readonly roles: readonly RoleTab[];
   /** The user's choice of tab is discarded when this changes. */
   readonly tabResetKey: string;
@@ -31,9 +34,8 @@ interface RoleTabsProps {
  * A tab for each of a server's roles, with pseudocode and statechart. The role that acted last is
  * open unless the user picked another.
  */
-export function RoleTabs({ scope, roles, tabResetKey }: RoleTabsProps) {
+export function RoleTabs({ scope, eventIndex, roles, tabResetKey }: RoleTabsProps) {
   const record = useActions('record');
-  const eventIndex = useSession((state) => state.eventIndex);
   const protocol = useSession(({ snapshot }) => snapshot.protocol);
   const prefix = useId();
   const [picked, setPicked] = useState<{ tabResetKey: string; role: string } | null>(null);

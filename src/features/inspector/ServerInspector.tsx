@@ -38,6 +38,7 @@ export function ServerInspector({
       <RoleTabs
         key={snapshot.protocol}
         scope={{ server, seq: roleSlot }}
+        eventIndex={eventIndex}
         roles={roles.map(({ role, blocks }) => ({
           role,
           facts: <DetailBlocks blocks={blocks} subject={subject} />,

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { ScenarioOptions } from '../../page/components/ScenarioOptions';
 import { usePageSession } from '../../page/hooks/useSession';
-import { getCatalogueSections } from '../library/catalogueSections';
+import { FIRST_LESSON_ID } from '../../page/initialView';
 import type { LoadedPlaylist } from './playlistPlayer';
 import { isRunSlide, type RunSlide } from './playlistSlides';
 import { loadLessonSlides } from './playlists';
@@ -15,13 +15,8 @@ interface LessonSlidePickerProps {
 export function LessonSlidePicker({ playlist, children }: LessonSlidePickerProps) {
   const session = usePageSession();
   const { catalogue } = session.scenarios;
-  const shelves = useMemo(
-    () => getCatalogueSections(catalogue.filter(({ beats: slides }) => slides)),
-    [catalogue],
-  );
-  const [id, setId] = useState(
-    () => playlist.beats.findLast(isRunSlide)?.id ?? shelves[0]?.entries[0]?.id ?? '',
-  );
+  const lessons = useMemo(() => catalogue.filter(({ beats: slides }) => slides), [catalogue]);
+  const [id, setId] = useState(() => playlist.beats.findLast(isRunSlide)?.id ?? FIRST_LESSON_ID);
   const [slides, setSlides] = useState<readonly RunSlide[]>([]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lesson does not depend on the playlist
   useEffect(() => {
@@ -36,7 +31,7 @@ export function LessonSlidePicker({ playlist, children }: LessonSlidePickerProps
       <label className="ar-head">
         Add slides of
         <select className="select" value={id} onChange={({ target }) => setId(target.value)}>
-          <ScenarioOptions groups={shelves.map(({ title, entries }) => [title, entries])} />
+          <ScenarioOptions catalogue={lessons} />
         </select>
       </label>
       <ol>

@@ -1,19 +1,26 @@
-import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useId, useMemo, useReducer, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import { OpenFileButton } from '../../page/components/OpenFileButton';
 import { useActions } from '../../page/hooks/useSession';
 import type { LibraryMode } from '../../page/layout';
 import type { CatalogueEntry } from '../../page/loadScenario';
+import { findLesson } from '../../scenario/course/course';
 import { Dialog } from '../../ui/Dialog';
+import { ResetProgressButton } from '../course/ResetProgressButton';
+import { TermDefinition } from '../glossary/TermDefinition';
 import {
   type CatalogueCategory,
   type CatalogueSection,
   filterDrafts,
-  getCatalogueSections,
+  getCourseSections,
+  getLibrarySections,
+  searchCatalogue,
 } from './catalogueSections';
 import { DraftList } from './DraftList';
 import { LibraryItem } from './LibraryItem';
-import { OpenFileSection } from './OpenFileSection';
 import { addRecentScenario, getRecentScenarioIds } from './recentScenarios';
+import { parseQuery } from './searchQuery';
 import './libraryDialog.css';
 
 const KEY_OFFSETS: Readonly<Record<string, number>> = {
@@ -23,31 +30,45 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
   PageUp: -8,
 };
 
-/** A searchable list of all scenarios. Typing filters, the arrow keys move and Enter opens. */
+const LIBRARY_CATEGORIES: readonly CatalogueCategory[] = ['More scenarios', 'Bugs', 'Lab tests'];
+
+/**
+ * The course and, behind it, the library. Typing searches both, the arrow keys move and Enter
+ * opens.
+ */
 export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; onClose(): void }) {
-  const { catalogue, openById, openText } = useActions('scenarios');
+  const { catalogue, openById, openInView, openText } = useActions('scenarios');
   const [text, setText] = useState('');
+  const [isCourseChosen, setCourseChosen] = useState(from === 'course');
+  const isSearching = text.trim() !== '';
+  const showsCourse = isCourseChosen && !isSearching;
   const drafts = useActions('drafts');
-  const shownDrafts = filterDrafts(useStore(drafts.store).all, text);
+  const allDrafts = useStore(drafts.store).all;
+  const shownDrafts = showsCourse ? [] : filterDrafts(allDrafts, text);
   const [recent] = useState(getRecentScenarioIds);
-  const groups = useMemo(
-    () => getCatalogueSections(catalogue, text, recent),
-    [catalogue, text, recent],
-  );
+  const library = useMemo(() => getLibrarySections(catalogue, recent), [catalogue, recent]);
+  const groups = useMemo(() => {
+    if (isSearching) return searchCatalogue(catalogue, text);
+    return showsCourse ? getCourseSections(catalogue) : library;
+  }, [catalogue, text, isSearching, showsCourse, library]);
   const entries = useMemo(() => groups.flatMap((group) => group.entries), [groups]);
-  const [activeIndex, setActiveIndex] = useState(0);
+  const lessonIndex = (findLesson(useActions('store').getState().scenarioId)?.number ?? 1) - 1;
+  const [activeIndex, setActiveIndex] = useState(showsCourse ? lessonIndex : 0);
+  const [, showProgress] = useReducer((resets: number) => resets + 1, 0);
   const list = useRef<HTMLDivElement>(null);
-  const openFileSection = useRef<HTMLElement>(null);
   const field = useRef<HTMLInputElement>(null);
   const name = useId();
   useCloseWhenOpened(onClose);
   useEffect(() => {
-    if (from === 'own') openFileSection.current?.scrollIntoView();
-  }, [from]);
+    list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
+  }, []);
 
   function choose({ id }: CatalogueEntry): void {
-    addRecentScenario(id);
-    void openById(id);
+    if (findLesson(id)) void openInView(id, 'stage');
+    else {
+      addRecentScenario(id);
+      void openById(id);
+    }
   }
 
   function moveTo(next: number, block: ScrollLogicalPosition = 'nearest'): void {
@@ -56,11 +77,22 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
     list.current?.querySelectorAll('[role="option"]')[clamped]?.scrollIntoView({ block });
   }
 
-  function goTo(part: CatalogueCategory): void {
-    const first = groups.findIndex((group) => group.category === part);
-    setActiveIndex(getGroupStartIndex(groups, first));
+  /** Renders at once, so that the caller can scroll to what appears. */
+  function show(isCourse: boolean, index: number): void {
+    flushSync(() => {
+      setText('');
+      setCourseChosen(isCourse);
+      setActiveIndex(index);
+    });
+    list.current?.scrollTo({ top: 0 });
+    // On a touch screen, focusing the field would bring up the keyboard.
+    if (matchMedia('(hover: hover)').matches) field.current?.focus({ preventScroll: true });
+  }
+
+  function goTo(category: CatalogueCategory): void {
+    const first = library.findIndex((group) => group.category === category);
+    show(false, getGroupStartIndex(library, first));
     list.current?.querySelectorAll('[role="group"]')[first]?.scrollIntoView();
-    field.current?.focus({ preventScroll: true });
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -74,7 +106,11 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   }
 
   return (
-    <Dialog title="What would you like to see?" className="sheet" onClose={onClose}>
+    <Dialog
+      title={showsCourse ? 'Course' : isSearching ? 'Search' : 'Library'}
+      className="sheet"
+      onClose={onClose}
+    >
       <input
         ref={field}
         data-focus
@@ -84,7 +120,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
         aria-expanded="true"
         aria-controls={name}
         aria-activedescendant={entries[activeIndex] && `${name}-${activeIndex}`}
-        placeholder="Search: hole, partition, leader …"
+        placeholder="Search lessons and scenarios: no-op, livelock, stale read …"
         autoComplete="off"
         spellCheck={false}
         enterKeyHint="go"
@@ -103,16 +139,29 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
         }}
       />
       <nav className="sheet-parts" aria-label="Parts">
-        {[...new Set(groups.map(({ category }) => category))].map((part) => (
-          <button key={part} type="button" onClick={() => goTo(part)}>
-            {part}
+        <button type="button" aria-pressed={showsCourse} onClick={() => show(true, lessonIndex)}>
+          Course
+        </button>
+        <button
+          type="button"
+          aria-pressed={!isCourseChosen && !isSearching}
+          onClick={() => show(false, 0)}
+        >
+          Library
+        </button>
+        {LIBRARY_CATEGORIES.map((category) => (
+          <button key={category} type="button" onClick={() => goTo(category)}>
+            {category}
           </button>
         ))}
-        <button type="button" onClick={() => openFileSection.current?.scrollIntoView()}>
-          Your own
-        </button>
+        <OpenFileButton className="sheet-open">Open a file…</OpenFileButton>
       </nav>
       <div ref={list} className="sheet-all">
+        {parseQuery(text).terms.map((entry) => (
+          <p key={entry.term}>
+            <TermDefinition entry={entry} />
+          </p>
+        ))}
         <DraftList
           drafts={shownDrafts}
           onOpen={(id) => void drafts.open(id)}
@@ -122,9 +171,9 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
           }}
         />
         {entries.length + shownDrafts.length === 0 && (
-          <p role="status">Nothing here has these words. Fewer letters find more.</p>
+          <p role="status">No lesson or scenario matches. Try fewer words.</p>
         )}
-        <div id={name} role="listbox" aria-label="Scenarios">
+        <div id={name} role="listbox" aria-label={showsCourse ? 'Lessons' : 'Scenarios'}>
           {groups.map((group, groupIndex) => (
             // biome-ignore lint/a11y/useSemanticElements: a listbox cannot contain a fieldset
             <div key={group.title} role="group" aria-label={group.title}>
@@ -146,7 +195,15 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
             </div>
           ))}
         </div>
-        <OpenFileSection place={openFileSection} />
+        {showsCourse ? (
+          <p className="sheet-foot">
+            Your progress is saved on this device. <ResetProgressButton onReset={showProgress} />
+          </p>
+        ) : (
+          <p className="sheet-foot">
+            You can also drop a scenario or playlist file on the page, or paste its text.
+          </p>
+        )}
       </div>
     </Dialog>
   );

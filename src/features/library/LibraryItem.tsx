@@ -1,4 +1,6 @@
 import type { CatalogueEntry } from '../../page/loadScenario';
+import { findLesson } from '../../scenario/course/course';
+import { getLessonProgress } from '../course/courseProgress';
 import { formatScenarioLength } from './catalogueSections';
 
 interface LibraryItemProps {
@@ -8,7 +10,11 @@ interface LibraryItemProps {
   onChoose(): void;
 }
 
+const NO_PROGRESS = { started: false, finished: false, solved: false };
+
 export function LibraryItem({ id, entry, isActive, onChoose }: LibraryItemProps) {
+  const lesson = findLesson(entry.id);
+  const { started, finished, solved } = lesson ? getLessonProgress(lesson) : NO_PROGRESS;
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: focus stays in the search field, which handles Enter
     <div
@@ -21,7 +27,10 @@ export function LibraryItem({ id, entry, isActive, onChoose }: LibraryItemProps)
     >
       <b>{entry.title}</b>
       <span className="sheet-says">{entry.says}</span>
-      <span className="sheet-length">{formatScenarioLength(entry)}</span>
+      <span className="sheet-length">
+        {finished ? <b>✓ Finished</b> : started ? 'Started' : formatScenarioLength(entry)}
+        {solved && <b>✓ Exercise solved</b>}
+      </span>
     </div>
   );
 }

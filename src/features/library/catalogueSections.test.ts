@@ -1,68 +1,57 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
+import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
+import { UNLISTED_IDS } from '../../scenario/course/unlisted';
 import {
-  CATALOGUE_CATEGORIES,
-  findNextLesson,
   formatScenarioLength,
-  getCatalogueSections,
+  getCourseSections,
+  getLibrarySections,
+  getScenarioGroups,
+  searchCatalogue,
 } from './catalogueSections';
 
 const { catalogue } = (await openTestPage('')).session.scenarios;
-const ids = (text: string) =>
-  getCatalogueSections(catalogue, text).flatMap(({ entries }) => entries.map(({ id }) => id));
+const idsOf = (sections) => sections.flatMap(({ entries }) => entries.map(({ id }) => id));
+const search = (text: string) => idsOf(searchCatalogue(catalogue, text));
+const ALL_IDS = catalogue.map(({ id }) => id).sort();
 
-describe('the scenario library', () => {
-  test('lists every scenario once, by category', () => {
-    const shelves = getCatalogueSections(catalogue);
-    expect(ids('').sort()).toEqual(catalogue.map(({ id }) => id).sort());
-    expect([...new Set(shelves.map(({ category }) => category))]).toEqual(
-      CATALOGUE_CATEGORIES.slice(1),
-    );
+test('the course lists each lesson once, in order', () => {
+  expect(idsOf(getCourseSections(catalogue))).toEqual(COURSE_LESSONS.map(({ id }) => id));
+});
+
+describe('the library', () => {
+  test('lists once every scenario that is neither unlisted nor in the course', () => {
+    const expected = ALL_IDS.filter((id) => !UNLISTED_IDS.has(id) && !findLesson(id));
+    expect(idsOf(getLibrarySections(catalogue)).sort()).toEqual(expected);
   });
 
-  test('begins with the introduction, followed by the playgrounds', () => {
-    const [start] = getCatalogueSections(catalogue);
-    expect(start?.entries.map(({ id }) => id)).toEqual([
-      'introduction',
-      'opening',
-      'try-it',
-      'two-proposals',
-      'multi/kill-the-leader',
-    ]);
-  });
-
-  test('lists harmless bugs last', () => {
-    const last = getCatalogueSections(catalogue).at(-1);
-    expect(last?.entries.every(({ breaks }) => breaks === 'nothing')).toBe(true);
-  });
-
-  test('is narrowed by every word, in any letter case', () => {
-    expect(ids('HOLE slides')).toEqual(['multi/hole-slides']);
-    expect(ids('no such thing at all')).toEqual([]);
-    expect(ids('dslabs partition').every((id) => id.startsWith('dslabs/'))).toBe(true);
-  });
-
-  test('has the recent ones first, unless something is searched for', () => {
-    const recent = ['multi/split-leader', 'gone-since', 'opening'];
-    const [first] = getCatalogueSections(catalogue, '', recent);
-    expect(first).toMatchObject({ category: 'Recent' });
-    expect(first?.entries.map(({ id }) => id)).toEqual(['multi/split-leader', 'opening']);
-    expect(getCatalogueSections(catalogue, 'leader', recent)[0]?.category).not.toBe('Recent');
+  test('has the recent scenarios first, if they are still listed', () => {
+    const [first] = getLibrarySections(catalogue, ['try-it', 'gone', 'opening', 'pmmc/lease']);
+    expect([first.title, idsOf([first])]).toEqual(['Recent', ['try-it', 'pmmc/lease']]);
   });
 });
 
-describe('the next lesson', () => {
-  test('leads from the introduction through the whole course, and ends', () => {
-    const lessonIds: string[] = [];
-    for (let id = 'introduction'; id; id = findNextLesson(catalogue, id)?.id ?? '')
-      lessonIds.push(id);
-    expect(lessonIds).toHaveLength(catalogue.filter(({ course }) => course !== undefined).length);
+test('the Scenario combobox has every scenario, and the unlisted ones last', () => {
+  const groups = getScenarioGroups(catalogue);
+  expect(idsOf(groups).sort()).toEqual(ALL_IDS);
+  expect(new Set(idsOf(groups.slice(-1)))).toEqual(UNLISTED_IDS);
+});
+
+describe('search', () => {
+  test('is narrowed by every word, in any letter case', () => {
+    expect(search('HOLE multi/ slides')).toEqual(['multi/hole-slides']);
+    expect(search('no such thing at all')).toEqual([]);
+    expect(search('dslabs partition').every((id) => id.startsWith('dslabs/'))).toBe(true);
   });
 
-  test('after a scenario outside the course is the first lesson', () => {
-    expect(findNextLesson(catalogue, 'bugs/gives-up')?.id).toBe('introduction');
-    expect(findNextLesson(catalogue, null)?.id).toBe('introduction');
-    expect(findNextLesson([], null)).toBeUndefined();
+  test('finds a term that only a caption uses, by its synonym', () => {
+    const entry = { id: 'a', title: 'A', group: '', says: '', terms: 'ballot, majority' };
+    expect(idsOf(searchCatalogue([entry], 'quorum'))).toContain('a');
+    expect(idsOf(searchCatalogue([entry], 'quorum noop'))).not.toContain('a');
+  });
+
+  test('leaves out unlisted scenarios', () => {
+    expect(search('pmmc').filter((id) => UNLISTED_IDS.has(id))).toEqual([]);
   });
 });
 

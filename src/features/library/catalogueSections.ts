@@ -1,22 +1,25 @@
 import type { StoredDraft } from '../../page/draftStorage';
 import type { CatalogueEntry } from '../../page/loadScenario';
+import {
+  COURSE_LESSONS,
+  findLesson,
+  formatLessonTitle,
+  formatPartTitle,
+  type NumberedLesson,
+} from '../../scenario/course/course';
+import { listTerms } from '../../scenario/course/findTerms';
+import { UNLISTED_IDS } from '../../scenario/course/unlisted';
+import { parseQuery, scoreEntry, splitWords } from './searchQuery';
 
-/** A group of scenarios under one heading. */
+/** Categories that the user can jump to without searching. */
+export type CatalogueCategory = 'Course' | 'Recent' | 'More scenarios' | 'Bugs' | 'Lab tests';
+
+/** A group of lessons or scenarios under one heading. */
 export interface CatalogueSection {
   readonly category: CatalogueCategory;
   readonly title: string;
   readonly entries: readonly CatalogueEntry[];
 }
-
-/** Categories that the user can jump to without searching. */
-export const CATALOGUE_CATEGORIES = [
-  'Recent',
-  'Start here',
-  'Lessons',
-  'Tests',
-  'Bug lab',
-] as const;
-export type CatalogueCategory = (typeof CATALOGUE_CATEGORIES)[number];
 
 const BUG_SECTION_TITLES: Readonly<Record<NonNullable<CatalogueEntry['breaks']>, string>> = {
   safety: 'Bugs that break safety',
@@ -24,31 +27,95 @@ const BUG_SECTION_TITLES: Readonly<Record<NonNullable<CatalogueEntry['breaks']>,
   nothing: 'Bugs that only cost time or messages',
 };
 
+/** One section per part, and one entry per lesson. */
+export function getCourseSections(catalogue: readonly CatalogueEntry[]): CatalogueSection[] {
+  return [...new Set(COURSE_LESSONS.map(({ part }) => part))].map((part) => ({
+    category: 'Course',
+    title: formatPartTitle(part),
+    entries: COURSE_LESSONS.filter((lesson) => lesson.part === part).map((lesson) =>
+      toLessonEntry(lesson, catalogue),
+    ),
+  }));
+}
+
+function toLessonEntry(lesson: NumberedLesson, catalogue: readonly CatalogueEntry[]) {
+  const entries = findEntries(catalogue, lesson.scenarios);
+  const terms = [...entries.map(({ terms }) => terms), ...listTerms(lesson.recap.join(' '))];
+  return {
+    id: lesson.id,
+    title: formatLessonTitle(lesson),
+    group: 'Course',
+    says: lesson.summary,
+    // With the title and the recap.
+    beats: entries.reduce((sum, { beats = 0 }) => sum + beats, 2),
+    terms: terms.join(', '),
+  };
+}
+
 /**
- * Groups the scenarios in course order.
- * @param text keeps only entries that contain all these words, and omits the "Recent" section
+ * The listed scenarios outside the course.
  * @param recent scenario ids, most recent first
  */
-export function getCatalogueSections(
+export function getLibrarySections(
   catalogue: readonly CatalogueEntry[],
-  text = '',
   recent: readonly string[] = [],
-): readonly CatalogueSection[] {
-  const words = splitWords(text);
-  const sections = new Map<string, { category: CatalogueCategory; entries: CatalogueEntry[] }>();
-  for (const entry of sortEntries(catalogue)) {
-    const [category, title] = getCategoryAndTitle(entry);
-    const searchText = [entry.title, entry.says, entry.id, title].join(' ').toLowerCase();
-    if (!words.every((word) => searchText.includes(word))) continue;
-    const section = sections.get(title) ?? { category, entries: [] };
-    section.entries.push(entry);
-    sections.set(title, section);
-  }
-  const all = [...sections].map(([title, section]) => ({ title, ...section }));
-  const latest = recent.flatMap((id) => catalogue.find((entry) => entry.id === id) ?? []);
-  if (words.length > 0 || latest.length === 0) return all;
-  return [{ category: 'Recent', title: 'Recent', entries: latest }, ...all];
+): CatalogueSection[] {
+  const listed = catalogue.filter(({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id));
+  const tests = listed.filter(({ id }) => /^(mit-|dslabs)/.test(id));
+  const others = listed.filter((entry) => !entry.breaks && !tests.includes(entry));
+  const sections: CatalogueSection[] = [
+    { category: 'Recent', title: 'Recent', entries: findEntries(listed, recent) },
+    { category: 'More scenarios', title: 'More scenarios', entries: others },
+    ...Object.entries(BUG_SECTION_TITLES).map(([impact, title]) => ({
+      category: 'Bugs' as const,
+      title,
+      entries: listed.filter(({ breaks }) => breaks === impact),
+    })),
+    ...[...new Set(tests.map(({ group }) => group))].map((title) => ({
+      category: 'Lab tests' as const,
+      title,
+      entries: tests.filter(({ group }) => group === title),
+    })),
+  ];
+  return sections.filter(({ entries }) => entries.length > 0);
 }
+
+/** The lessons and listed scenarios that match the text, the best first in each section. */
+export function searchCatalogue(
+  catalogue: readonly CatalogueEntry[],
+  text: string,
+): CatalogueSection[] {
+  const query = parseQuery(text);
+  const lessons = getCourseSections(catalogue).flatMap(({ entries }) => entries);
+  const course: CatalogueSection = { category: 'Course', title: 'Course', entries: lessons };
+  return [course, ...getLibrarySections(catalogue)]
+    .map((section) => ({
+      ...section,
+      entries: section.entries
+        .map((entry) => ({ entry, score: scoreEntry(query, entry, section.title) }))
+        .filter(({ score }) => score > 0)
+        .sort((a, b) => b.score - a.score)
+        .map(({ entry }) => entry),
+    }))
+    .filter(({ entries }) => entries.length > 0);
+}
+
+/** Every scenario, for a `<select>`: by lesson, then the library, and the unlisted ones last. */
+export function getScenarioGroups(
+  catalogue: readonly CatalogueEntry[],
+): Pick<CatalogueSection, 'title' | 'entries'>[] {
+  return [
+    ...COURSE_LESSONS.map((lesson) => ({
+      title: formatLessonTitle(lesson),
+      entries: findEntries(catalogue, lesson.scenarios),
+    })),
+    ...getLibrarySections(catalogue),
+    { title: 'Archive', entries: catalogue.filter(({ id }) => UNLISTED_IDS.has(id)) },
+  ];
+}
+
+const findEntries = (catalogue: readonly CatalogueEntry[], ids: readonly string[]) =>
+  ids.flatMap((id) => catalogue.find((entry) => entry.id === id) ?? []);
 
 /** The drafts whose titles contain every word of the search text. */
 export const filterDrafts = (drafts: readonly StoredDraft[], text: string): StoredDraft[] =>
@@ -56,42 +123,10 @@ export const filterDrafts = (drafts: readonly StoredDraft[], text: string): Stor
     splitWords(text).every((word) => `${title} drafts`.toLowerCase().includes(word)),
   );
 
-const splitWords = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
-
-/** For a scenario outside the course, returns the first lesson. */
-export function findNextLesson(
-  catalogue: readonly CatalogueEntry[],
-  id: string | null,
-): CatalogueEntry | undefined {
-  const present = catalogue.find((entry) => entry.id === id)?.course ?? -1;
-  return catalogue.find(({ course }) => course === present + 1);
-}
-
-/** "8 beats", "about 1200 events", "up to you". */
+/** "8 slides", "about 1200 events", "up to you". */
 export function formatScenarioLength({ beats: slides, events = 0 }: CatalogueEntry): string {
   if (slides) return `${slides} slides`;
   // A scenario with hardly any scripted events is meant for free experimentation.
   if (events < 5) return 'up to you';
   return events < 100 ? `${events} events` : `about ${events} events`;
-}
-
-function getCategoryAndTitle(entry: CatalogueEntry): readonly [CatalogueCategory, string] {
-  const { id, course, breaks, group } = entry;
-  if (breaks) return ['Bug lab', BUG_SECTION_TITLES[breaks]];
-  if (course) return ['Lessons', 'Lessons, in the order of a course'];
-  return isLabTest(id) ? ['Tests', group] : ['Start here', 'Start here'];
-}
-
-const isLabTest = (id: string) => /^(mit-|dslabs)/.test(id);
-
-/** Sorts by category, then keeps the catalogue's order, except that lessons follow the course. */
-function sortEntries(catalogue: readonly CatalogueEntry[]): readonly CatalogueEntry[] {
-  const rank = (entry: CatalogueEntry) =>
-    CATALOGUE_CATEGORIES.indexOf(getCategoryAndTitle(entry)[0]);
-  const harm = ({ breaks }: CatalogueEntry) =>
-    Object.keys(BUG_SECTION_TITLES).indexOf(breaks ?? '');
-  const place = ({ course = Number.MAX_SAFE_INTEGER }: CatalogueEntry) => course;
-  return [...catalogue].sort(
-    (a, b) => rank(a) - rank(b) || harm(a) - harm(b) || place(a) - place(b),
-  );
 }

@@ -1,4 +1,4 @@
-import { ChartNoAxesGantt, LayoutGrid } from 'lucide-react';
+import { ChartNoAxesGantt, Code, LayoutGrid } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
@@ -21,6 +21,7 @@ import { PresentationQuestion } from './PresentationQuestion';
 import { PresentationTextSlide } from './PresentationTextSlide';
 import { PresentationTitle } from './PresentationTitle';
 import { QuizSwitch } from './QuizSwitch';
+import { SlideCodeDialog } from './SlideCodeDialog';
 import { SlideDiagrams } from './SlideDiagrams';
 import type { SlideDiagram } from './slideLayout';
 import { useDeckSlide } from './useDeckSlide';
@@ -51,6 +52,7 @@ export function Presentation() {
   // The roles view takes the log's place in the layout.
   const diagrams: readonly SlideDiagram[] =
     expandedServer === null ? chosenDiagrams : ['cluster', 'log'];
+  const isCodeOpen = useStore(uiStore, ({ sheet }) => sheet === 'pseudocode');
   const isHelpOpen = useSession(({ form }) => form?.kind === 'help');
   usePresentationKeys(presentation);
   useClearHoverOnStep();
@@ -69,6 +71,17 @@ export function Presentation() {
         <PresentationTitle />
         <MainNavigation />
         <QuizSwitch />
+        <button
+          type="button"
+          className="st-bench st-overview"
+          aria-label="Code"
+          aria-haspopup="dialog"
+          title={formatPresentationTooltip('pseudocode')}
+          onClick={() => uiStore.setState({ sheet: 'pseudocode' })}
+        >
+          <Code aria-hidden="true" />
+          <span>Code</span>
+        </button>
         <button
           type="button"
           className="st-bench st-overview"
@@ -137,6 +150,7 @@ export function Presentation() {
           showsMaps={display.diagrams.includes('log') && scenario.cluster.clerks > 0}
         />
       )}
+      {isCodeOpen && <SlideCodeDialog onClose={() => uiStore.setState({ sheet: null })} />}
       <LectureTools presentation={presentation} speaker={speaker} />
     </div>
   );

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { isRightToLeft } from '../../lib/textDirection';
-import { RichText } from '../../page/components/RichText';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { formatList } from '../../paxos/ruleText';
 import { simplifyForPresentation } from '../../session/selectors/presentationViews';
 import { describeProgressObstacle } from '../../session/selectors/progress';
+import { TextWithTerms } from '../glossary/TextWithTerms';
 import { findFirstBallotMention } from './firstBallot';
 
 /**
@@ -32,7 +32,7 @@ export function PresentationCaption() {
       data-length={length}
       tabIndex={canScroll ? 0 : undefined}
     >
-      {caption === null ? shown : <RichText text={caption} />}
+      {caption === null ? shown : <TextWithTerms key={caption} text={caption} />}
       {ballot && caption === ballot.text && (
         <small>
           {ballot.name} is a ballot: round {ballot.round}, by {ballot.server}. The higher one wins.

@@ -54,7 +54,8 @@ export function PresentationControls({
         </div>
       )}
       <span className="st-hint" data-off={textSlide !== null}>
-        Click a message to drop it, a server to crash it
+        <span className="st-hint-click">Click</span>
+        <span className="st-hint-tap">Tap</span> a message to drop it, a server to crash it
       </span>
       <button
         type="button"

@@ -1,7 +1,7 @@
 import { getPresentationShortcuts } from '../../page/commands/shortcutHelp';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { Dialog } from '../../ui/Dialog';
-import { PaxosGlossary } from '../sandbox/header/PaxosGlossary';
+import { Glossary } from '../glossary/Glossary';
 import { ShortcutTable } from '../sandbox/header/ShortcutTable';
 import '../sandbox/header/helpDialog.css';
 
@@ -10,10 +10,11 @@ export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean })
   const openForm = useActions('openForm');
   const preferences = useSession((state) => state.preferences);
   return (
-    <Dialog title="What you see" className="stage-help" onClose={() => openForm(null)}>
+    <Dialog title="Help" className="stage-help" onClose={() => openForm(null)}>
       <p>
-        Servers agree on a value in two phases: <b>prepare</b> asks for a promise, <b>accept</b> for
-        a vote. Papers and labs call the messages of a leader P1A, P1B (its answer), P2A and P2B.
+        Every diagram is a running simulation. Click or tap a message to drop it, or a server to
+        crash it; <b>Back to the lesson</b> undoes that. A word with a dotted underline opens its
+        definition, and <b>Code</b> shows the pseudo-code behind the slide.
       </p>
       {showsMaps && (
         <p>
@@ -21,7 +22,7 @@ export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean })
           applied, which may be less than its log holds. Each client’s latest call is listed below.
         </p>
       )}
-      <PaxosGlossary />
+      <Glossary />
       <ShortcutTable {...getPresentationShortcuts(preferences)} />
     </Dialog>
   );

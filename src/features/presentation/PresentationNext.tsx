@@ -59,6 +59,6 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   if (!lesson) return [{ label: 'From the beginning', go: () => goToSlide(0) }, all];
   const next = findNextLesson(lesson);
   if (!next)
-    return [all, { label: 'Check your lab', go: () => layout.setState({ libraryMode: 'own' }) }];
+    return [all, { label: 'Check your lab', go: () => layout.setState({ view: 'check' }) }];
   return [{ kind: 'Next lesson', label: next.title, go: () => void openById(next.id) }, all];
 }

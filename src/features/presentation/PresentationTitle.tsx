@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import './presentationNext.css';
 
-/** The lesson or playlist title, as a button that opens the library. */
+/** The lesson or playlist title, as a button that opens the list of lessons. */
 export function PresentationTitle() {
   const layout = useActions('layout');
   const playlist = useStore(useActions('order'));
@@ -16,7 +16,7 @@ export function PresentationTitle() {
         className="st-title"
         aria-haspopup="dialog"
         title="Choose another lesson (O)"
-        onClick={() => layout.setState({ libraryMode: 'all' })}
+        onClick={() => layout.setState({ libraryMode: 'course' })}
       >
         <span>{title}</span> <ChevronDown aria-hidden="true" />
       </button>

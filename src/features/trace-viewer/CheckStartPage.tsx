@@ -2,7 +2,7 @@ import { FileUp } from 'lucide-react';
 import { MainNavigation } from '../../page/components/MainNavigation';
 import { OpenFileButton } from '../../page/components/OpenFileButton';
 import { usePageSession } from '../../page/hooks/useSession';
-import { openSampleTrace } from '../library/openSampleTrace';
+import { openSampleTrace } from './openSampleTrace';
 import '../sandbox/header/sandboxHeader.css';
 import './checkStartPage.css';
 

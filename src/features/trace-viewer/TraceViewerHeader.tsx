@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { MainNavigation } from '../../page/components/MainNavigation';
 // The sandbox imports this style sheet too, but may not have been loaded.
 import '../sandbox/header/sandboxHeader.css';
 import './traceViewer.css';
@@ -9,6 +10,7 @@ export function TraceViewerHeader({ children, onClose }: { children: ReactNode; 
   return (
     <header className="header foreign-header">
       <h1 className="header-name">Paxoscope</h1>
+      <MainNavigation />
       <p className="foreign-title">{children}</p>
       <button type="button" className="button" onClick={onClose}>
         <X size={16} aria-hidden="true" /> Back to the cluster

@@ -15,8 +15,8 @@ export interface PresentationUiState {
   readonly isBlank: boolean;
   /** The digits typed so far in the "go to slide" prompt; null if it is closed. */
   readonly typedSlide: string | null;
-  /** The open overlay: the slide overview or the printable handout. */
-  readonly sheet: 'overview' | 'hand-out' | null;
+  /** The open overlay: the slide overview, the printable handout or the slide's pseudo-code. */
+  readonly sheet: 'overview' | 'hand-out' | 'pseudocode' | null;
   /** The lecturer has switched to the timeline, whatever the slide asks for. */
   readonly showsTimeline: boolean;
 }
@@ -94,6 +94,12 @@ const COMMANDS = [
     perform: (_, { ui }) => ui.setState({ showsTimeline: !ui.getState().showsTimeline }),
   },
   {
+    id: 'pseudocode',
+    hint: 'Show the pseudo-code and statechart for this slide',
+    keys: 'p',
+    perform: (_, { ui }) => ui.setState({ sheet: 'pseudocode' }),
+  },
+  {
     id: 'speaker',
     hint: 'The speaker window: notes, the next slide, a clock',
     keys: 's',
@@ -133,13 +139,13 @@ const COMMANDS = [
   },
   {
     id: 'browse',
-    hint: 'Browse scenarios',
+    hint: 'Browse the course and the library',
     keys: 'o',
-    perform: (_, { layout }) => layout.setState({ libraryMode: 'all' }),
+    perform: (_, { layout }) => layout.setState({ libraryMode: 'course' }),
   },
   {
     id: 'help',
-    hint: 'These keys, and the words of Paxos',
+    hint: 'Help, glossary and keyboard shortcuts',
     keys: '?',
     perform: (session) => session.openForm({ kind: 'help' }),
   },

@@ -1,17 +1,25 @@
+import type { ReactNode } from 'react';
 import { isolateNames, isRightToLeft } from '../../lib/textDirection';
 import { findBadgeForWord } from '../../session/selectors/valueBadges';
 import { useSession } from '../hooks/useSession';
 import { StyledValueBadge } from './InlineValueBadge';
 
+interface RichTextProps {
+  readonly text: string;
+  /** Renders a span of prose that starts at `offset` in the text. Not used for right-to-left text. */
+  renderSpan?(span: string, offset: number): ReactNode;
+}
+
 /**
  * Renders **bold**, *emphasis* and `code`. A marked word that names a value becomes that value's
  * badge. Everything else stays plain text. Right-to-left text becomes a block of its own.
  */
-export function RichText({ text }: { readonly text: string }) {
+export function RichText({ text, renderSpan }: RichTextProps) {
   const scenario = useSession((state) => state.scenario);
   const isRtl = isRightToLeft(text);
   const spans = parseRichText(text).map(({ mark, content: word, offset }) => {
-    const content = isRtl ? isolateNames(word) : word;
+    const prose = renderSpan && mark !== '`' ? renderSpan(word, offset + mark.length) : word;
+    const content = isRtl ? isolateNames(word) : prose;
     const badge = mark === '' ? null : findBadgeForWord(scenario, word);
     if (badge) return <StyledValueBadge key={offset} face={badge} />;
     if (mark === '**') return <strong key={offset}>{content}</strong>;

@@ -1,12 +1,11 @@
+import { useMemo } from 'react';
+import { getScenarioGroups } from '../../features/library/catalogueSections';
 import type { CatalogueEntry } from '../loadScenario';
 
 /** Grouped `<option>` elements for a scenario `<select>`. */
-export function ScenarioOptions({
-  groups,
-}: {
-  readonly groups: Iterable<readonly [heading: string, entries: readonly CatalogueEntry[]]>;
-}) {
-  return [...groups].map(([heading, entries]) => (
+export function ScenarioOptions({ catalogue }: { readonly catalogue: readonly CatalogueEntry[] }) {
+  const groups = useMemo(() => getScenarioGroups(catalogue), [catalogue]);
+  return groups.map(({ title: heading, entries }) => (
     <optgroup key={heading} label={heading}>
       {entries.map(({ id, title }) => (
         <option key={id} value={id}>

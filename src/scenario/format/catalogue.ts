@@ -1,6 +1,7 @@
 import { PROTOCOL_NAMES, PROTOCOLS } from '../../protocols/registry';
 import { type BugCard, getAvailableBugs } from '../bugCatalogue';
 import { getBugLessonId } from '../bugLesson';
+import { listTerms } from '../course/findTerms';
 import { decodeScenario } from './decode';
 import type { Scenario } from './types';
 
@@ -15,8 +16,8 @@ export interface CatalogueEntry {
   /** Length: the number of slides for a lesson, otherwise the approximate number of events. */
   readonly beats?: number;
   readonly events?: number;
-  /** 0-based position in the course. */
-  readonly course?: number;
+  /** The glossary terms that its captions and questions use, separated by commas. For search. */
+  readonly terms?: string;
   /** The impact of the scenario's bug. */
   readonly breaks?: BugImpact;
 }
@@ -43,45 +44,6 @@ const GROUPS: Readonly<Record<string, string>> = {
 
 const OPENING_SCENARIO_ID = 'opening';
 
-/**
- * Course order: one decision, many decisions, the service on top, then a leader, its replacement
- * and its roles.
- */
-const COURSE_LESSON_IDS: readonly string[] = [
-  'introduction',
-  'introduction-wrong',
-  'lost-decision',
-  'hole-and-no-op',
-  'who-may-forget',
-  'life-of-an-append',
-  'multi/stable-leader',
-  'multi/split-leader',
-  'multi/duel-retry',
-  'multi/duel-backoff',
-  'multi/duel-wait',
-  'multi/returning-server',
-  'multi/hole-takeover',
-  'multi/hole-witness',
-  'multi/hole-slides',
-  'multi/late-rejections',
-  'multi/late-rejections-wrong',
-  'pmmc/late-rejections',
-  'multi/clearing-3',
-  'multi/clearing-5',
-  'pmmc/roles',
-  'pmmc/same-slot',
-  'pmmc/decided-twice',
-  'pmmc/takeover',
-  'pmmc/duel',
-  'pmmc/duel-backoff',
-  'pmmc/duel-pings',
-  'pmmc/reconfiguration',
-  'pmmc/reconfiguration-idle',
-  'pmmc/window-1',
-  'pmmc/clearing',
-  'pmmc/lease',
-];
-
 /** Bugs that cost time or messages but do not prevent progress. */
 const HARMLESS_BUG_LESSONS: readonly string[] = [
   'bugs/asks-twice',
@@ -104,7 +66,7 @@ export function buildCatalogue(
   const ids = [...files.keys()].sort((a, b) => rankOf(a) - rankOf(b) || compare(a, b));
   return ids.map((id) => {
     const scenario = scenarioOf(id, files.get(id) ?? '');
-    const course = COURSE_LESSON_IDS.indexOf(id);
+    const terms = listTerms(getSlideText(scenario)).join(', ');
     const breaks = getBugImpact(id);
     return {
       id,
@@ -114,10 +76,18 @@ export function buildCatalogue(
       ...(scenario.playback?.step === 'beats'
         ? { beats: scenario.script.filter(({ verb }) => verb === 'say').length }
         : { events: countEvents(scenario, id) }),
-      ...(course >= 0 && { course }),
+      ...(terms && { terms }),
       ...(breaks && { breaks }),
     };
   });
+}
+
+function getSlideText({ script }: Scenario): string {
+  return script
+    .flatMap((step) =>
+      step.verb === 'say' ? step.arg.text : step.verb === 'ask' ? step.arg.question : [],
+    )
+    .join('\n');
 }
 
 function scenarioOf(id: string, text: string): Scenario {

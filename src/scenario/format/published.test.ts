@@ -71,15 +71,6 @@ test.each(ids.filter((id) => id.startsWith('mit-paxos/')))('%s ends with a safet
 });
 
 describe('the catalogue', () => {
-  test('puts every lesson outside the bug lab in the course, the introduction first', () => {
-    const course = catalogue
-      .filter((entry) => entry.course !== undefined)
-      .sort((a, b) => (a.course ?? 0) - (b.course ?? 0));
-    const lessons = catalogue.filter(({ id, beats: slides }) => slides && !id.startsWith('bugs/'));
-    expect(course[0]?.id).toBe('introduction');
-    expect(course.map(({ id }) => id).sort()).toEqual(lessons.map(({ id }) => id).sort());
-  });
-
   test('gives the impact of every bug lesson', () => {
     const bugs = catalogue.filter(({ id }) => id.startsWith('bugs/'));
     expect(catalogue.filter(({ breaks }) => breaks)).toEqual(bugs);

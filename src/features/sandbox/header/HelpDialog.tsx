@@ -1,7 +1,7 @@
 import { getAllShortcutGroups } from '../../../page/commands/shortcutHelp';
 import { useSession } from '../../../page/hooks/useSession';
 import { Dialog } from '../../../ui/Dialog';
-import { PaxosGlossary } from './PaxosGlossary';
+import { Glossary } from '../../glossary/Glossary';
 import { RunHash } from './RunHash';
 import { ShortcutTable } from './ShortcutTable';
 import './helpDialog.css';
@@ -16,7 +16,7 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
         a server to kill or restart it; hold Shift to select instead. Whatever you do can be undone,
         and time runs both ways.
       </p>
-      <PaxosGlossary />
+      <Glossary />
       <p>Tab leads to servers, messages and panels; Enter and Space do there what a click does.</p>
       <div className="help-tables">
         {getAllShortcutGroups(preferences).map((group) => (

@@ -1,15 +1,6 @@
 import { useStore } from 'zustand';
 import { ScenarioOptions } from '../../../page/components/ScenarioOptions';
 import { useActions, useSession } from '../../../page/hooks/useSession';
-import type { CatalogueEntry } from '../../../page/loadScenario';
-
-function byGroup(
-  entries: readonly CatalogueEntry[],
-): ReadonlyMap<string, readonly CatalogueEntry[]> {
-  const groups = new Map<string, CatalogueEntry[]>();
-  for (const entry of entries) groups.set(entry.group, [...(groups.get(entry.group) ?? []), entry]);
-  return groups;
-}
 
 /** Starts the value of a draft's option. No scenario id has a colon. */
 const DRAFT = 'draft:';
@@ -42,7 +33,7 @@ export function ScenarioPicker() {
           ))}
         </optgroup>
       )}
-      <ScenarioOptions groups={byGroup(catalogue)} />
+      <ScenarioOptions catalogue={catalogue} />
     </select>
   );
 }

@@ -1,0 +1,76 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { RichText } from '../../page/components/RichText';
+import { findTerms, type TermMatch } from '../../scenario/course/findTerms';
+import { isInside, useWindowKeys } from '../../ui/useWindowKeys';
+import { TermDefinition } from './TermDefinition';
+
+interface OpenTerm {
+  readonly match: TermMatch;
+  readonly anchor: DOMRect;
+}
+
+/**
+ * Rich text in which the first mention of each glossary term opens its definition. The focus stays
+ * where it is, so a clicker keeps working. Give it the text as its key.
+ */
+export function TextWithTerms({ text }: { readonly text: string }) {
+  const [open, setOpen] = useState<OpenTerm | null>(null);
+  const matches = useMemo(
+    () =>
+      findTerms(text).filter(
+        (match, i, all) => all.findIndex(({ entry }) => entry === match.entry) === i,
+      ),
+    [text],
+  );
+
+  function linkTerms(span: string, offset: number): ReactNode {
+    const parts: ReactNode[] = [];
+    let done = offset;
+    for (const match of matches) {
+      if (match.start < offset || match.end > offset + span.length) continue;
+      const isOpen = open?.match === match;
+      parts.push(
+        <span key={`before ${match.start}`}>{text.slice(done, match.start)}</span>,
+        <button
+          key={match.start}
+          type="button"
+          className="term"
+          aria-expanded={isOpen}
+          onClick={({ currentTarget }) =>
+            setOpen(isOpen ? null : { match, anchor: currentTarget.getBoundingClientRect() })
+          }
+        >
+          {text.slice(match.start, match.end)}
+        </button>,
+      );
+      done = match.end;
+    }
+    return [...parts, <span key="rest">{span.slice(done - offset)}</span>];
+  }
+
+  return (
+    <>
+      <RichText text={text} renderSpan={linkTerms} />
+      {open && <DefinitionCard {...open} onClose={() => setOpen(null)} />}
+    </>
+  );
+}
+
+function DefinitionCard({ match, anchor, onClose }: OpenTerm & { onClose(): void }) {
+  useWindowKeys(({ key }) => key === 'Escape' && onClose(), { capture: true });
+  useEffect(() => {
+    const closeIfOutside = ({ target }: Event) =>
+      isInside(target, '.term, .term-card') || onClose();
+    window.addEventListener('pointerdown', closeIfOutside);
+    return () => window.removeEventListener('pointerdown', closeIfOutside);
+  }, [onClose]);
+  return (
+    <span
+      className="term-card"
+      role="note"
+      style={{ top: anchor.bottom, left: `min(${anchor.left}px, 100vw - var(--width) - 16px)` }}
+    >
+      <TermDefinition entry={match.entry} />
+    </span>
+  );
+}

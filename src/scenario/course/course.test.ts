@@ -1,0 +1,44 @@
+import { describe, expect, test } from 'vitest';
+import { getBundledScenarios } from '../bundledScenarios.testkit';
+import { COURSE_LESSONS } from './course';
+import { NEAR_DUPLICATES, UNLISTED_IDS } from './unlisted';
+
+const load = (id: string) => getBundledScenarios('.').load(`${id}.json`);
+
+test('every file of the course is in exactly one lesson', () => {
+  const files = getBundledScenarios('course').files.map((name) => `course/${name.slice(0, -5)}`);
+  expect(COURSE_LESSONS.flatMap(({ scenarios }) => scenarios).sort()).toEqual(files.sort());
+});
+
+describe.each(COURSE_LESSONS)('lesson $number', ({ number, scenarios, recap, related }) => {
+  const loaded = scenarios.map(load);
+  const steps = loaded.flatMap(({ script }) => script);
+
+  test('has files that carry its number and are stepped by slides', () => {
+    for (const id of scenarios) expect(Number(/^course\/(\d\d)-/.exec(id)?.[1])).toBe(number);
+    for (const { playback } of loaded) expect(playback?.step).toBe('beats');
+  });
+
+  test('has two starred questions, an exercise and a recap', () => {
+    const starred = steps.filter((step) => step.verb === 'ask' && step.arg.starred);
+    expect(starred.length).toBeGreaterThanOrEqual(2);
+    expect(loaded.some(({ challenge }) => challenge)).toBe(true);
+    expect(recap.length).toBeGreaterThanOrEqual(2);
+  });
+
+  test('has an expectation and speaker notes on every slide', () => {
+    const slides = steps.flatMap((step) => (step.verb === 'say' ? [step.arg] : []));
+    expect(slides.filter((slide) => !slide.expect || !slide.notes)).toEqual([]);
+  });
+
+  test('links only to scenarios that exist and are listed', () => {
+    for (const id of related) load(id);
+    expect(related.filter((id) => UNLISTED_IDS.has(id))).toEqual([]);
+  });
+});
+
+test('unlisted scenarios exist, and each near-duplicate has a listed counterpart', () => {
+  const counterparts = Object.values(NEAR_DUPLICATES);
+  for (const id of [...UNLISTED_IDS, ...counterparts]) load(id);
+  expect(counterparts.filter((id) => UNLISTED_IDS.has(id))).toEqual([]);
+});
