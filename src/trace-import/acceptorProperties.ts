@@ -10,6 +10,8 @@ import {
   type ImportedProperty,
   type LineCheckContext,
   type PropertyFailure,
+  type PropertyNote,
+  type LineCheckResult,
 } from './property';
 import {
   citeLines,
@@ -26,13 +28,15 @@ import { formatImportedBallot, getPeerName, isLoggedBySender, type ReportedVote 
 
 export const keepsPromisesProperty: ImportedProperty = {
   id: promiseMonotoneProperty.id,
-  says: 'An acceptor never goes back on a promise: it promises nothing below what binds it already.',
+  says: 'An acceptor never promises a ballot lower than one it has already promised or accepted.',
   when: 'before',
-  check({ trace, step, ledger }) {
+  check(context) {
+    const { trace, step, ledger } = context;
     const { act, peer, position: slot, ballot } = step;
     if (act !== 'promise' || ballot === null || !isLoggedBySender(step)) return null;
     const bound = ledger.bound(peer, slot);
     if (!bound || compareBallots(ballot, bound.ballot) >= 0) return 'holds';
+    if (hasDecided(context, step.votes?.[0]?.value)) return answersFromDecision(context);
     return definiteFailure(
       `${getPeerName(trace, peer)} promises ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, slot)}, although ${describePromiseBound(bound)} ${citeLines(trace, bound.line)}.`,
       bound.line,
@@ -44,11 +48,14 @@ export const acceptGuardProperty: ImportedProperty = {
   id: acceptGuard.id,
   says: acceptGuard.says,
   when: 'before',
-  check({ trace, step, ledger }) {
+  check(context) {
+    const { trace, step, ledger } = context;
     const { act, peer, position: slot, ballot } = step;
     if (act !== 'accepted' || ballot === null || !isLoggedBySender(step)) return null;
     const bound = ledger.bound(peer, slot);
     if (!bound || compareBallots(ballot, bound.ballot) >= 0) return 'holds';
+    const [proposed] = slot === null ? [] : (ledger.at(slot).ballots.get(formatImportedBallot(ballot))?.values.keys() ?? []);
+    if (hasDecided(context, step.value ?? proposed)) return answersFromDecision(context);
     return definiteFailure(
       `${getPeerName(trace, peer)} accepts ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, slot)}, although ${describePromiseBound(bound)} ${citeLines(trace, bound.line)}.`,
       bound.line,
@@ -56,33 +63,58 @@ export const acceptGuardProperty: ImportedProperty = {
   },
 };
 
+/** Whether the step's peer has decided this value in the step's slot. */
+function hasDecided({ step: { peer, position }, ledger }: LineCheckContext, value: string | null | undefined): boolean {
+  if (position === null) return false;
+  const { learned, deciders } = ledger.at(position);
+  return learned?.value === value && deciders.includes(peer);
+}
+
+function answersFromDecision({ trace, step }: LineCheckContext): PropertyNote {
+  return {
+    note: `${getPeerName(trace, step.peer)} ignores its promise once it knows the decision ${citeLines(trace, step.line)}. This is safe, because it answers only with the decided value.`,
+  };
+}
+
 export const reportsLatestVoteProperty: ImportedProperty = {
   id: 'SD-no-invention',
-  says: 'A promise reports the latest vote of its acceptor, as it was given.',
+  says: 'A promise reports the ballot and value that its acceptor last accepted.',
   when: 'before',
-  check(scene) {
-    const { step, ledger, coverage } = scene;
+  check(context) {
+    const { step, ledger, coverage } = context;
     const { act, peer, votes, cleared } = step;
     if (act !== 'promise' || !isLoggedBySender(step)) return null;
     if (votes === null) return 'untold';
     const own = ledger.ownVotes(peer);
     const gone = Math.max(cleared ?? -1, ledger.clearedBy(peer));
+    let result: LineCheckResult = 'holds';
     for (const vote of votes) {
-      if (vote.position <= gone) continue;
+      if (vote.position <= gone || vote.isDecided) continue;
       const given = own.get(vote.position);
       const isNew = !given || compareBallots(vote.ballot, given.ballot) > 0;
       // A peer that does not log its votes could have cast any.
       const isWrong = isNew ? coverage.logsVotes(peer) : !isSameVote(vote, given);
-      if (isWrong) return misreport(scene, vote, given);
+      if (!isWrong) continue;
+      if (!mayBeDecided(context, vote)) return misreport(context, vote, given);
+      result = {
+        note: `${getPeerName(context.trace, peer)} reports the decided value in place of its own vote ${citeLines(context.trace, step.line)}. This is safe.`,
+      };
     }
     const reportedSlots = new Set(votes.map((vote) => vote.position));
-    for (const slot of slotsToReport(scene)) {
+    for (const slot of slotsToReport(context)) {
       const given = own.get(slot);
-      if (given && !reportedSlots.has(slot)) return missingReport(scene, slot, given);
+      if (given && !reportedSlots.has(slot)) return missingReport(context, slot, given);
     }
-    return 'holds';
+    return result;
   },
 };
+
+/** Many solutions store the decided value over the accepted one, and report it from then on. */
+function mayBeDecided({ trace, ledger, fullLedger }: LineCheckContext, { position, value }: ReportedVote): boolean {
+  const { learned, chosen } = (fullLedger ?? ledger).at(position);
+  if (value === null) return false;
+  return learned?.value === value || (trace.shows !== 'all' && chosen.has(value));
+}
 
 /**
  * In Multi-Paxos a vote may have been garbage-collected, and only the promise can say which ones
@@ -109,10 +141,10 @@ function misreport(
   const prefix = `${getPeerName(trace, step.peer)} reports that it accepted ${formatImportedVote(vote)}${formatSlotSuffix(trace, vote.position)}`;
   return given
     ? (isNewer ? failureIfComplete : definiteFailure)(
-        `${prefix}, but its latest vote there was ${formatImportedVote(given)} ${citeLines(trace, given.line)}.`,
+        `${prefix}, but it last accepted ${formatImportedVote(given)} ${citeLines(trace, given.line)}.`,
         given.line,
       )
-    : failureIfComplete(`${prefix}, but this trace shows no such vote of it.`);
+    : failureIfComplete(`${prefix}, but the trace shows no such vote.`);
 }
 
 function missingReport(

@@ -52,9 +52,9 @@ export const decidedIsChosenProperty: ImportedProperty = {
     if (voters.size + unseen.length >= ledger.majority || !ledger.isMajorityKnown) return 'untold';
     const who = best
       ? `only ${formatPeerNames(trace, best.voters)} accepted it at ${formatImportedBallot(best.ballot)} ${citeLines(trace, ...best.lines)}`
-      : 'nobody accepted it';
+      : 'no acceptor did';
     return failureIfComplete(
-      phrase`${getPeerName(trace, step.peer)} takes ${formatImportedValue(value)} to be decided${formatSlotSuffix(trace, position)}, but no majority has accepted it: ${who}.`,
+      phrase`${getPeerName(trace, step.peer)} decides ${formatImportedValue(value)}${formatSlotSuffix(trace, position)}, but no majority has accepted it: ${who}.`,
       ...(best?.lines ?? []),
     );
   },
@@ -66,14 +66,10 @@ interface Votes {
   readonly lines: readonly number[];
 }
 
-function mostVotes({ ballots }: SlotRecord, value: string): Votes | null {
-  let best: Votes | null = null;
-  for (const { ballot, votes } of ballots.values()) {
-    const given = votes.get(value);
-    if (given && given.size > (best?.voters.length ?? 0))
-      best = { ballot, voters: [...given.keys()], lines: [...given.values()] };
-  }
-  return best;
+function mostVotes({ bestByValue }: SlotRecord, value: string): Votes | null {
+  const record = bestByValue.get(value);
+  const votes = record?.votes.get(value);
+  return record && votes ? { ballot: record.ballot, voters: [...votes.keys()], lines: [...votes.values()] } : null;
 }
 
 export const agreementProperty: ImportedProperty = {
@@ -93,7 +89,7 @@ export const agreementProperty: ImportedProperty = {
       if (other.value === value || hasDirectConflict) continue;
       const now = choice
         ? phrase`is chosen`
-        : phrase`is decided for ${getPeerName(trace, step.peer)}`;
+        : phrase`is decided by ${getPeerName(trace, step.peer)}`;
       return majorityViolation(trace)(
         phrase`${formatImportedValue(value)} ${now}${place}, although ${formatImportedValue(other.value)} was chosen at ${formatImportedBallot(other.ballot)} ${citeLines(trace, other.line)}.`,
         other.line,
@@ -102,20 +98,20 @@ export const agreementProperty: ImportedProperty = {
     if (!learned || learned.value === value) return 'holds';
     const now = choice
       ? phrase`is chosen`
-      : phrase`is decided for ${getPeerName(trace, step.peer)}`;
+      : phrase`is decided by ${getPeerName(trace, step.peer)}`;
     return (choice ? majorityViolation(trace) : definiteFailure)(
-      phrase`${formatImportedValue(value)} ${now}${place}, although ${getPeerName(trace, learned.peer)} took ${formatImportedValue(learned.value)} to be decided ${citeLines(trace, learned.line)}.`,
+      phrase`${formatImportedValue(value)} ${now}${place}, although ${getPeerName(trace, learned.peer)} decided ${formatImportedValue(learned.value)} ${citeLines(trace, learned.line)}.`,
       learned.line,
     );
   },
 };
 
 /**
- * A majority is certain only if the trace declares its acceptors. Otherwise a silent peer might
- * also vote.
+ * A majority counts only if the acceptors are declared, or assumed for a good reason. Otherwise a
+ * silent peer might also vote.
  */
 const majorityViolation = ({ voters }: ImportedTrace) =>
-  voters.isDeclared ? definiteFailure : failureIfComplete;
+  voters.isDeclared || voters.isAssumed ? definiteFailure : failureIfComplete;
 
 /** Checked in both time orders, because the majority for the lower ballot may complete later. */
 export const chosenIsAdoptedProperty: ImportedProperty = {
@@ -152,7 +148,7 @@ function conflictingBallots(
   const elsewhere = [choice.line, other.line].filter((known) => known !== line);
   const seen = (known: number) => (known === line ? '' : ` ${citeLines(trace, known)}`);
   return majorityViolation(trace)(
-    phrase`Ballot ${formatImportedBallot(other.ballot)} carries ${formatImportedValue(other.value)}${formatSlotSuffix(trace, position)}${seen(other.line)}, although ${formatImportedValue(choice.value)} is chosen at ${formatImportedBallot(choice.ballot)}${seen(choice.line)}, which is lower.`,
+    phrase`Ballot ${formatImportedBallot(other.ballot)} carries ${formatImportedValue(other.value)}${formatSlotSuffix(trace, position)}${seen(other.line)}, although ${formatImportedValue(choice.value)} was chosen at the lower ballot ${formatImportedBallot(choice.ballot)}${seen(choice.line)}.`,
     ...elsewhere.sort((a, b) => a - b),
   );
 }

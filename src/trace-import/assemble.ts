@@ -1,4 +1,3 @@
-import { compareBallots } from '../paxos/ballot';
 import { type Address, parseAddress } from '../sim/address';
 import type { Micros } from '../sim/time';
 import { createBallotNormalizer, type RawBallot } from './ballots';
@@ -6,69 +5,81 @@ import { type DeclaredCluster, UNDECLARED_CLUSTER } from './declaredCluster';
 import { inferAcceptors } from './inferAcceptors';
 import { usesOneBallotForAllSlots } from './lineKinds';
 import { hasMissingLines } from './logCoverage';
-import { isChronological, mergeStatements } from './mergeStatements';
 import { assignPeerAddresses, type PeerDirectory, type RawPeer } from './peers';
 import type { RawRun } from './splitRuns';
-import type { LogStatement } from './statement';
+import { getStatementBallots, isRejection, isRequest, type LogStatement, NO_VOTES } from './statement';
+import { isSearchTest } from './testOutput';
+import { toClientHistory } from './clientHistory';
 import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps';
 import type {
-  ImportedAction,
-  ImportedFile,
+  ImportedBallot,
   ImportedStep,
   ImportedTrace,
   TraceCompleteness,
 } from './trace';
 
-/** Builds a trace from the parsed lines of one file, or of several files from the same run. */
+export interface AssemblyOptions extends Pick<ImportedTrace, 'files' | 'isMerged'> {
+  readonly completeness: TraceCompleteness;
+  readonly hasInvalidLines: boolean;
+  readonly lowerServerWins: boolean;
+  readonly lateLines: readonly number[];
+}
+
+/** Builds a trace from the statements of one run, which may have parts in several files. */
 export function assembleTrace(
   parts: readonly RawRun[],
-  shows: TraceCompleteness,
-  files: readonly ImportedFile[],
+  statements: readonly LogStatement[],
+  { completeness, hasInvalidLines, lowerServerWins, files, isMerged, lateLines }: AssemblyOptions,
 ): ImportedTrace {
   const clusters = parts.map(({ cluster }) => cluster ?? UNDECLARED_CLUSTER);
   const declared = <K extends keyof DeclaredCluster>(key: K) =>
     clusters.map((cluster) => cluster[key]).find((value) => value !== null) ?? null;
-  const statements = mergeStatements(parts.map((part) => part.statements));
   const acceptors = declared('acceptors');
-  const peers = assignPeerAddresses(
-    new Set([...statements.flatMap(namedIn), ...(Array.isArray(acceptors) ? acceptors : [])]),
-    { peers: declared('peers'), owner: ownerIn(statements) },
-  );
-  const resolved = shows === 'some' ? inferRejections(statements) : statements;
-  const steps = stepsOf(resolved, peers, declared('unit'), shows);
+  const named = new Set<RawPeer | null>(Array.isArray(acceptors) ? acceptors : []);
+  const ballots = new Map<string, RawBallot>();
+  for (const statement of statements) {
+    named.add(statement.peer).add(statement.from).add(statement.to);
+    for (const ballot of getStatementBallots(statement)) ballots.set(ballot.text, ballot);
+  }
+  // The owner of a ballot is a peer even if it logs nothing.
+  for (const text of ballots.keys()) named.add(/^\d{1,9}\.(S[1-9])$/.exec(text)?.[1] ?? null);
+  named.delete(null);
+  const peers = assignPeerAddresses(named as Set<RawPeer>, { peers: declared('peers'), owner: ownerIn(statements) });
+  const logged = hasInvalidLines ? 'some' : completeness;
+  const resolved = logged === 'some' ? inferRejections(statements) : statements;
+  const ballotOf = createBallotNormalizer([...ballots.values()], lowerServerWins);
+  const steps = stepsOf(resolved, peers, ballotOf, declared('unit'), logged);
   const protocol = statements.find(({ kind }) => kind.protocol)?.kind.protocol ?? 'basic';
-  const isDoubtful =
-    parts.some(({ isGuessed }) => isGuessed) || hasMissingLines({ steps, protocol });
-  const shown = declared('isComplete') ? 'all' : isDoubtful ? 'some' : shows;
+  const late = new Set(lateLines);
+  const isComplete = declared('isComplete') && !hasInvalidLines;
+  const lacksLines = () => hasMissingLines({ steps: steps.filter(({ line }) => !late.has(line)), protocol });
+  const shows = isComplete ? 'all' : logged === 'some' || lacksLines() ? 'some' : logged;
+  const clientEvents = parts.flatMap((part) => part.clientEvents);
   return {
     protocol,
     peers: peers.names.length,
     names: peers.names,
     ...(peers.isFromZero && { isFromZero: true }),
-    voters: inferAcceptors(steps, peers, acceptors, {
-      peers: declared('peers'),
-      isAll: shown !== 'some',
-    }),
-    shows: shown,
-    isMerged: parts.length > 1 || parts.some((part) => !isChronological(part.statements)),
+    voters: inferAcceptors(steps, peers, acceptors, { peers: declared('peers'), isAll: shows !== 'some' }),
+    shows,
+    isMerged,
     unit: 'line',
     files,
     steps,
+    lateLines,
+    subtestLines: parts.flatMap((part) => (part.isDeclared || parts.length > 1 ? [] : part.subtestLines)),
+    isSearch: parts.some(({ title }) => isSearchTest(title)),
+    // The calls are ordered by their lines, which says nothing across files.
+    ...(clientEvents.length > 0 && {
+      clients: parts.length === 1 ? toClientHistory(clientEvents) : { problem: 'they are in several files' },
+    }),
   };
-}
-
-/** Includes ballot owners, even those that log nothing. */
-function namedIn({ peer, from, to, ballot, promised, votes }: LogStatement): RawPeer[] {
-  const ballots = [ballot, promised, ...(votes ?? []).map((vote) => vote.ballot)];
-  const owners = ballots.flatMap((raw) => /^\d{1,9}\.(S[1-9])$/.exec(raw?.text ?? '')?.[1] ?? []);
-  return [peer, from, to, ...owners].filter((raw) => raw !== null);
 }
 
 function ownerIn(statements: readonly LogStatement[]): readonly [number, Address] | null {
   for (const { kind, from, ballot } of statements) {
     const server = parseAddress(ballot?.text.split('.')[1] ?? '');
-    const isRequest = kind.act === 'prepare' || kind.act === 'accept';
-    if (isRequest && typeof from === 'number' && server !== null) return [from, server];
+    if (isRequest({ kind }) && typeof from === 'number' && server !== null) return [from, server];
   }
   return null;
 }
@@ -83,9 +94,8 @@ function inferRejections(statements: readonly LogStatement[]): readonly LogState
   const owners = new Map<string, RawPeer>();
   for (const statement of statements) {
     const { kind, from } = statement;
-    const isRequest = kind.act === 'prepare' || kind.act === 'accept';
     const key = keyOf(statement);
-    if (isRequest && from !== null && !owners.has(key)) owners.set(key, from);
+    if (isRequest({ kind }) && from !== null && !owners.has(key)) owners.set(key, from);
   }
   return statements.map((statement) => {
     const { kind, to, ballot } = statement;
@@ -99,10 +109,10 @@ function inferRejections(statements: readonly LogStatement[]): readonly LogState
 function stepsOf(
   statements: readonly LogStatement[],
   peers: PeerDirectory,
+  ballotOf: (raw: RawBallot) => ImportedBallot,
   declared: TimeUnit | null,
   shows: TraceCompleteness,
 ): ImportedStep[] {
-  const ballotOf = createBallotNormalizer(statements.flatMap(getStatementBallots));
   const first = statements.find(({ time }) => time !== null)?.time ?? 0;
   const unit = declared ?? guessTimeUnit(first);
   // If any promise reports votes, assume that all do. If none does, votes may simply not be logged.
@@ -114,11 +124,12 @@ function stepsOf(
     at = Math.max(at, time === null ? at : Math.round(toMicros(time - first, unit)));
     const ballot = statement.ballot && ballotOf(statement.ballot);
     const promised = statement.promised && ballotOf(statement.promised);
-    const action = getAction(statement, ballot, promised);
+    const action = isRejection(statement) ? 'reject' : kind.act;
     const reported = (votes ?? (reportsVotes ? [] : null))?.map((vote) => ({
       position: vote.position ?? slot ?? 0,
       ballot: ballotOf(vote.ballot),
       value: vote.value,
+      isDecided: vote.isDecided,
     }));
     return {
       line,
@@ -128,32 +139,14 @@ function stepsOf(
       peer: peers.addressOf(statement.peer),
       from: from === null ? null : peers.addressOf(from),
       to: to === null ? null : peers.addressOf(to),
+      isReceipt: statement.isReceipt,
       position: slot,
       ballot,
       value,
       promised,
-      votes: action === 'promise' ? (reported ?? null) : [],
+      votes: action === 'promise' ? (reported ?? null) : NO_VOTES,
       cleared,
     };
   });
 }
 
-export function getStatementBallots({ ballot, promised, votes }: LogStatement): RawBallot[] {
-  return [ballot, promised, ...(votes ?? []).map((vote) => vote.ballot)].filter(
-    (raw) => raw !== null,
-  );
-}
-
-/**
- * A reply is a rejection if it says so, or if its acceptor has promised a higher ballot than the
- * requested one.
- */
-function getAction(
-  { kind: { act: action }, ok }: LogStatement,
-  ballot: ImportedStep['ballot'],
-  promised: ImportedStep['promised'],
-): ImportedAction {
-  if (action !== 'promise' && action !== 'accepted') return action;
-  const yes = ok ?? (promised === null || compareBallots(promised, ballot) <= 0);
-  return yes ? action : 'reject';
-}

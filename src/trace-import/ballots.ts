@@ -59,27 +59,37 @@ export function compareRawBallots(a: RawBallot, b: RawBallot): number {
   return a.parts.length - b.parts.length;
 }
 
-const NAMED = /^\d{1,9}\.S[1-9]\d?$/;
+/** Whether the ballots have a server as their last part, and differ at most in that. */
+export function isInSameRound({ parts: a }: RawBallot, { parts: b }: RawBallot): boolean {
+  return a.length > 1 && a.length === b.length && a.every((part, i) => i === a.length - 1 || part === b[i]);
+}
+
+/** Written like "2.S3". */
+export const isNamedBallot = ({ text }: RawBallot): boolean => /^\d{1,9}\.S[1-9]\d?$/.test(text);
 
 /**
  * Makes the ballots of a run comparable. "2.S3" names its server and a plain 7 names none. Any
  * other format is replaced by its rank among all ballots and keeps its text.
  */
 export function createBallotNormalizer(
-  all: readonly RawBallot[],
+  distinct: readonly RawBallot[],
+  lowerServerWins: boolean,
 ): (raw: RawBallot) => ImportedBallot {
-  if (all.every(({ text }) => NAMED.test(text))) return ({ text }) => namedBallot(text);
+  const areNamed = distinct.every(isNamedBallot);
+  if (areNamed && !lowerServerWins) return ({ text }) => namedBallot(text);
   if (
-    all.every(({ parts, text }) => parts.length === 1 && text === String(parts[0]) && isSafe(parts))
+    distinct.every(({ parts, text }) => parts.length === 1 && text === String(parts[0]) && isSafe(parts))
   )
     return ({ parts }) => createNumericBallot(parts[0] as number);
-  const distinct = new Map(all.map((raw) => [raw.text, raw]));
+  const compare = (a: RawBallot, b: RawBallot) =>
+    lowerServerWins && isInSameRound(a, b) ? compareRawBallots(b, a) : compareRawBallots(a, b);
   const ranks = new Map<string, ImportedBallot>();
   let [rank, before] = [0, null as RawBallot | null];
-  for (const raw of [...distinct.values()].sort(compareRawBallots)) {
+  for (const raw of distinct.toSorted(compare)) {
     if (before === null || compareRawBallots(before, raw) !== 0) rank++;
     before = raw;
-    ranks.set(raw.text, { ...createNumericBallot(rank), text: raw.text });
+    const ballot = areNamed ? namedBallot(raw.text) : createNumericBallot(rank);
+    ranks.set(raw.text, { ...ballot, round: rank, text: raw.text });
   }
   return ({ text }) => ranks.get(text) as ImportedBallot;
 }

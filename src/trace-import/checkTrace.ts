@@ -1,4 +1,6 @@
 import type { PhraseOrString } from '../paxos/phrase';
+import { agreementProperty } from './agreementProperties';
+import { checkClientCalls } from './clientHistory';
 import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledger';
 import { inferLogCoverage } from './logCoverage';
 import { IMPORTED_PROPERTIES } from './properties';
@@ -22,6 +24,18 @@ export interface ImportedViolation {
   readonly because: readonly number[];
 }
 
+/** A violation that something other than a bug could explain. */
+export interface PossibleViolation extends ImportedViolation {
+  readonly unless:
+    | { readonly type: 'missing-lines' }
+    /** This line may belong to the previous run. */
+    | { readonly type: 'late-line'; readonly line: number }
+    /** A subtest may have started another cluster. */
+    | { readonly type: 'new-cluster' }
+    /** It counts a leader's vote for its own proposal, which is not logged. */
+    | { readonly type: 'own-vote' };
+}
+
 export interface ImportedPropertyVerdict {
   readonly property: string;
   readonly says: string;
@@ -33,11 +47,8 @@ export interface ImportedPropertyVerdict {
    */
   readonly untold: number;
   readonly violation: ImportedViolation | null;
-  /**
-   * The first violation that holds only if every message was logged, which the trace does not
-   * declare.
-   */
-  readonly doubt: ImportedViolation | null;
+  /** The first possible violation, if there is no certain one. */
+  readonly doubt: PossibleViolation | null;
 }
 
 export interface TraceCheckResult {
@@ -45,11 +56,12 @@ export interface TraceCheckResult {
   readonly verdicts: readonly ImportedPropertyVerdict[];
   /** The first violation of each property, sorted by line. Start debugging at the first. */
   readonly violations: readonly ImportedViolation[];
-  /**
-   * Violations that hold only if every message was logged. Excludes properties that are definitely
-   * violated.
-   */
-  readonly possibleViolations: readonly ImportedViolation[];
+  /** Excludes properties that are definitely violated. */
+  readonly possibleViolations: readonly PossibleViolation[];
+  /** Safe departures from the textbook, at most one per property. */
+  readonly notes: readonly string[];
+  /** Agreement could be checked only by counting each leader's vote for its own proposals. */
+  readonly assumesOwnVotes: boolean;
   /** The chosen values, with the line on which each became chosen. */
   readonly chosen: readonly (ImportedChoice & { readonly position: number })[];
 }
@@ -59,39 +71,106 @@ interface Tally {
   judged: number;
   untold: number;
   violation: ImportedViolation | null;
-  doubt: ImportedViolation | null;
+  doubt: PossibleViolation | null;
+  note: string | null;
 }
 
 /**
  * Checks each line against the lines before it. Reports only the first violation of each property.
  */
 export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
-  const ledger = createTraceLedger(trace);
-  const coverage = inferLogCoverage(trace);
-  const fullLedger = trace.isMerged ? createFullLedger(trace) : null;
-  const tallies = IMPORTED_PROPERTIES.map((property): Tally => {
-    return { property, judged: 0, untold: 0, violation: null, doubt: null };
-  });
-  const chosen: (ImportedChoice & { position: number })[] = [];
-  for (const [index, step] of trace.steps.entries()) {
-    let choice: ImportedChoice | null = null;
-    for (const when of ['before', 'after'] as const) {
-      if (when === 'after') choice = ledger.note(step);
-      for (const tally of tallies) {
-        if (tally.violation || tally.property.when !== when) continue;
-        const context = { trace, step, ledger, coverage, fullLedger, choice };
-        checkProperty(tally, context, index);
-      }
-    }
-    if (choice && step.position !== null) chosen.push({ ...choice, position: step.position });
-  }
+  const { tallies, chosen } = checkSteps(trace.isSearch ? { ...trace, steps: [] } : trace);
+  const assumesOwnVotes = !trace.isSearch && recheckWithOwnVotes(trace, tallies);
+  recheckWithoutUncertainLines(trace, tallies);
   const verdicts = tallies.map(verdictOf);
+  const calls = !trace.isSearch && trace.clients && 'calls' in trace.clients ? trace.clients.calls : [];
+  if (calls.length > 0) verdicts.push(checkClientCalls(trace, calls));
   return {
     verdicts,
     violations: sortByStep(verdicts.map(({ violation }) => violation)),
     possibleViolations: sortByStep(verdicts.map(({ doubt }) => doubt)),
+    notes: tallies.flatMap(({ note }) => note ?? []),
+    assumesOwnVotes,
     chosen,
   };
+}
+
+interface CheckOptions {
+  readonly properties?: readonly ImportedProperty[];
+  readonly skippedLines?: ReadonlySet<number>;
+  /** Lines after which everything earlier is forgotten, in ascending order. */
+  readonly resetLines?: readonly number[];
+  readonly countsOwnVotes?: boolean;
+}
+
+function checkSteps(
+  trace: ImportedTrace,
+  { properties = IMPORTED_PROPERTIES, skippedLines, resetLines = [], countsOwnVotes }: CheckOptions = {},
+): { tallies: Tally[]; chosen: TraceCheckResult['chosen'] } {
+  const ledgers = new Map<number, TraceLedger>();
+  const coverage = inferLogCoverage(trace);
+  const fullLedger = trace.isMerged && !countsOwnVotes ? createFullLedger(trace) : null;
+  const tallies = properties.map((property): Tally => {
+    return { property, judged: 0, untold: 0, violation: null, doubt: null, note: null };
+  });
+  const chosen: (ImportedChoice & { position: number })[] = [];
+  let segment = 0;
+  for (const [index, step] of trace.steps.entries()) {
+    if (skippedLines?.has(step.line)) continue;
+    while ((resetLines[segment] ?? Infinity) < step.line) segment++;
+    while ((resetLines[segment - 1] ?? 0) > step.line) segment--;
+    const ledger = ledgers.get(segment) ?? createTraceLedger(trace, countsOwnVotes);
+    ledgers.set(segment, ledger);
+    let choice: ImportedChoice | null = null;
+    for (const when of ['before', 'after'] as const) {
+      if (when === 'after') choice = ledger.note(step);
+      const context = { trace, step, ledger, coverage, fullLedger, choice };
+      for (const tally of tallies)
+        if (!tally.violation && tally.property.when === when) checkProperty(tally, context, index);
+    }
+    if (choice && step.position !== null) chosen.push({ ...choice, position: step.position });
+  }
+  return { tallies, chosen };
+}
+
+/**
+ * A leader usually accepts its own proposal without a message, so a majority may never be visible.
+ * Returns whether agreement could be checked only by counting those votes.
+ */
+function recheckWithOwnVotes(trace: ImportedTrace, tallies: readonly Tally[]): boolean {
+  const tally = tallies.find(({ property }) => property === agreementProperty) as Tally;
+  const logsOwnVotes = trace.steps.some(({ act, from, to }) => act === 'accepted' && (to ?? from) === from);
+  if (trace.protocol !== 'multi' || trace.shows === 'all' || logsOwnVotes || tally.violation) return false;
+  const options = { properties: [agreementProperty], countsOwnVotes: true };
+  const [{ judged, violation, doubt }] = checkSteps(trace, options).tallies as [Tally];
+  const found = violation ?? doubt;
+  tally.doubt ??= found && { ...found, unless: { type: 'own-vote' } };
+  if (tally.judged > 0) return false;
+  tally.judged = judged;
+  return judged > 0;
+}
+
+/** A violation is certain only if it remains wherever the run may really begin. */
+function recheckWithoutUncertainLines(trace: ImportedTrace, tallies: readonly Tally[]): void {
+  const { lateLines = [], subtestLines = [] } = trace;
+  const suspects = tallies.filter(({ violation, doubt }) => violation ?? doubt);
+  if (suspects.length === 0 || lateLines.length + subtestLines.length === 0) return;
+  const skippedLines = new Set(lateLines);
+  const properties = suspects.map(({ property }) => property);
+  const rechecked = checkSteps(trace, { properties, skippedLines, resetLines: subtestLines }).tallies;
+  for (const [i, tally] of suspects.entries()) {
+    const { violation, doubt } = rechecked[i] as Tally;
+    const found = (tally.violation ?? tally.doubt) as ImportedViolation;
+    if (tally.violation && violation) tally.violation = violation;
+    else if (tally.violation || !doubt) {
+      const cited = [found.line, ...found.because].find((line) => skippedLines.has(line));
+      const line = cited ?? trace.steps.find((it) => it.position === found.slot && skippedLines.has(it.line))?.line;
+      const late = { type: 'late-line', line: line ?? lateLines[0] ?? 0 } as const;
+      if (tally.doubt?.unless.type === 'own-vote') continue;
+      tally.doubt = { ...found, unless: lateLines.length > 0 ? late : { type: 'new-cluster' } };
+      tally.violation = null;
+    }
+  }
 }
 
 function createFullLedger(trace: ImportedTrace): TraceLedger {
@@ -108,9 +187,14 @@ function checkProperty(tally: Tally, context: LineCheckContext, index: number): 
     return;
   }
   const { trace, step } = context;
-  const found = result === 'holds' ? null : violationOf(tally.property, result, step, index);
-  if (result !== 'holds' && result.assumesCompleteTrace && trace.shows !== 'all')
-    tally.doubt ??= found;
+  if (result === 'holds' || 'note' in result) {
+    tally.judged++;
+    if (result !== 'holds') tally.note ??= result.note;
+    return;
+  }
+  const found = violationOf(tally.property, result, step, index);
+  if (result.assumesCompleteTrace && trace.shows !== 'all')
+    tally.doubt ??= { ...found, unless: { type: 'missing-lines' } };
   else {
     tally.judged++;
     tally.violation = found;
@@ -126,12 +210,12 @@ function violationOf(
   return { property: id, says, line, step, slot, sentence, because };
 }
 
-function verdictOf({ property, violation, doubt, ...counts }: Tally): ImportedPropertyVerdict {
+function verdictOf({ property, violation, doubt, judged, untold }: Tally): ImportedPropertyVerdict {
   const { id, says } = property;
-  return { property: id, says, ...counts, violation, doubt: violation ? null : doubt };
+  return { property: id, says, judged, untold, violation, doubt: violation ? null : doubt };
 }
 
 /** Violations on the same line keep the order of the property list. */
-function sortByStep(found: readonly (ImportedViolation | null)[]): ImportedViolation[] {
-  return found.flatMap((it) => it ?? []).sort((a, b) => a.step - b.step);
+function sortByStep<T extends ImportedViolation>(found: readonly (T | null)[]): T[] {
+  return found.filter((it) => it !== null).sort((a, b) => a.step - b.step);
 }

@@ -20,7 +20,7 @@ export function importAbstractPaxosItf(trace: ItfTrace): ImportResult {
   try {
     const lines = trace.states.length;
     const run = { title: null, trace: stepsOf(trace) };
-    const lineStats = { lines, read: lines, unread: [], unknownMessages: [] };
+    const lineStats = { lines, read: lines, unread: [], unmatched: 0, unknownMessages: [] };
     return { ok: true, runs: [run], lineStats, files: [] };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;

@@ -22,7 +22,7 @@ import type {
 export function importPaxoscopeItf(trace: ItfTrace): ImportResult {
   const lines = trace.states.length;
   const run = { title: null, trace: traceOf(trace) };
-  const lineStats = { lines, read: lines, unread: [], unknownMessages: [] };
+  const lineStats = { lines, read: lines, unread: [], unmatched: 0, unknownMessages: [] };
   return { ok: true, runs: [run], lineStats, files: [] };
 }
 

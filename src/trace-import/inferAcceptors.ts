@@ -29,10 +29,20 @@ export function inferAcceptors(
     if (REPLIES.has(act)) votes.add(from);
     if (REQUESTS.has(act)) votes.add(to);
   }
-  const acceptors = all.filter((address) => votes.has(address) || !writes.has(address));
+  // In a partial log, server1 is an acceptor if server2 is: its calls to itself may not be logged.
+  const roleOf = (address: Address) => names[address - 1]?.replace(/\d+$/, '');
+  const roles = new Set(isAll ? [] : all.filter((address) => votes.has(address)).map(roleOf));
+  const found = all.filter((it) => votes.has(it) || !writes.has(it) || roles.has(roleOf(it)));
+  const acceptors = found.length > 0 ? found : all;
   // If every declared peer appears to vote, the guess is certain.
-  return {
-    acceptors: acceptors.length > 0 ? acceptors : all,
-    isDeclared: acceptors.length === peers,
-  };
+  if (found.length === peers) return { acceptors, isDeclared: true };
+  return { acceptors, isDeclared: false, ...(isEveryoneAsked(steps, acceptors) && { isAssumed: true }) };
+}
+
+/** Whether one proposer sends requests to all the other acceptors, of which there are several. */
+function isEveryoneAsked(steps: readonly ImportedStep[], acceptors: readonly Address[]): boolean {
+  const asked = new Map<Address, Set<Address | null>>();
+  for (const { act, from, to } of steps)
+    if (REQUESTS.has(act) && from !== null) asked.set(from, (asked.get(from) ?? new Set([from])).add(to));
+  return acceptors.length > 2 && [...asked.values()].some((peers) => acceptors.every((it) => peers.has(it)));
 }

@@ -1,58 +1,47 @@
-import { findLineKind } from './lineKinds';
-import type { LogEntry } from './logEntries';
+import { findLineKind, type LineKind } from './lineKinds';
+import { getPhase, type LogStatement } from './statement';
 
 /**
  * Equivalent messages in basic Paxos, which promises per instance, and Multi-Paxos, which promises
  * for all slots.
  */
-const EQUIVALENT_KINDS = [
-  { basic: 'prepare', multi: 'p1a', isPhase1: true },
-  { basic: 'promise', multi: 'p1b', isPhase1: true },
-  { basic: 'accept', multi: 'p2a', isPhase1: false },
-  { basic: 'accepted', multi: 'p2b', isPhase1: false },
-  { basic: 'decided', multi: 'decision', isPhase1: false },
-] as const;
-
-const namesOf = ({ fields }: LogEntry) => {
-  const name = findLineKind(fields.get('kind'))?.name;
-  return EQUIVALENT_KINDS.find(({ basic, multi }) => basic === name || multi === name);
+const EQUIVALENT_KINDS: Readonly<Record<string, { basic: string; multi: string }>> = {
+  prepare: { basic: 'prepare', multi: 'p1a' },
+  promise: { basic: 'promise', multi: 'p1b' },
+  accept: { basic: 'accept', multi: 'p2a' },
+  accepted: { basic: 'accepted', multi: 'p2b' },
+  reject: { basic: 'reject', multi: 'p1b' },
+  decided: { basic: 'decided', multi: 'decision' },
 };
 
 /**
- * Renames all messages to the kinds of one protocol. Students' names are unreliable, so the
- * protocol is inferred from whether phase 1 messages name a slot. Without any, basic Paxos is
- * assumed.
+ * Gives the messages the kinds of the protocol that their fields imply.
+ * @param areNamesGuessed the kinds come from students' message names, which may be of either protocol
  */
-export function normalizeProtocolKinds(entries: readonly LogEntry[]): readonly LogEntry[] {
-  const seen = entries.map((entry) => [namesOf(entry)?.isPhase1, entry.fields.has('seq')] as const);
-  const has = (isPhase1: boolean, hasSlot: boolean) =>
-    seen.some(([phase1, placed]) => phase1 === isPhase1 && placed === hasSlot);
-  return renamed(entries, has(true, false) && !has(true, true) && has(false, true));
-}
-
-/**
- * A promise that names a slot covers only that slot, even if it is called `p1b`. Slot 0 counts as
- * an unset field.
- */
-export function convertPerSlotPromises(entries: readonly LogEntry[]): readonly LogEntry[] {
-  const isForOne = entries.some(
-    (entry) =>
-      findLineKind(entry.fields.get('kind'))?.act === 'promise' &&
-      namesOf(entry)?.multi === entry.fields.get('kind') &&
-      Number(entry.fields.get('slot') ?? entry.fields.get('seq') ?? 0) > 0,
-  );
-  return isForOne ? renamed(entries, false) : entries;
-}
-
-function renamed(entries: readonly LogEntry[], isMulti: boolean): readonly LogEntry[] {
-  return entries.map((entry) => {
-    const names = namesOf(entry);
-    const isRejection = isMulti && findLineKind(entry.fields.get('kind'))?.name === 'reject';
-    if (isRejection) return withFields(entry, { kind: 'p1b', ok: false });
-    return names ? withFields(entry, { kind: isMulti ? names.multi : names.basic }) : entry;
+export function normalizeProtocol(
+  statements: readonly LogStatement[],
+  areNamesGuessed: boolean,
+): readonly LogStatement[] {
+  // A promise that names a slot covers only that slot, even if it is called p1b. Slot 0 counts as an unset field.
+  const isPerSlot = statements.some(({ kind, position }) => kind.name === 'p1b' && position);
+  const guessed = areNamesGuessed ? guessProtocol(statements) : null;
+  const protocol = isPerSlot ? 'basic' : guessed;
+  return statements.map((statement) => {
+    const { act } = statement.kind;
+    const name = protocol && EQUIVALENT_KINDS[act]?.[protocol];
+    const kind = name ? (findLineKind(name) as LineKind) : statement.kind;
+    const position = kind.hasSlot || kind.protocol === null ? statement.position : null;
+    if (kind === statement.kind && position === statement.position) return statement;
+    return { ...statement, kind, position, ok: act === 'reject' ? false : statement.ok };
   });
 }
 
-function withFields(entry: LogEntry, fields: Readonly<Record<string, unknown>>): LogEntry {
-  return { ...entry, fields: new Map([...entry.fields, ...Object.entries(fields)]) };
+/** Multi-Paxos if only phase 2 names slots, or if a promise without a slot reports several. */
+function guessProtocol(statements: readonly LogStatement[]): 'basic' | 'multi' {
+  const has = (phase: 1 | 2, hasSlot: boolean) =>
+    statements.some((it) => getPhase(it) === phase && (it.position !== null) === hasSlot);
+  const reportsSlots = statements.some(
+    ({ position, votes }) => position === null && votes?.some((vote) => vote.position !== null),
+  );
+  return reportsSlots || (has(1, false) && !has(1, true) && has(2, true)) ? 'multi' : 'basic';
 }

@@ -24,6 +24,7 @@ export interface PromiseBound extends SeenBallot {
 /** The value is null if no line has shown it yet. */
 export interface SeenVote extends SeenBallot {
   readonly value: Value | null;
+  readonly isDecided?: boolean;
 }
 
 /** A promise and the votes it reported, by slot. `votes` is null if they were not logged. */
@@ -76,6 +77,10 @@ export interface SlotRecord {
   highest: readonly SeenProposal[];
   /** The first decision that any peer reported. */
   learned: SeenDecision | null;
+  /** The peers that reported that same value. */
+  readonly deciders: Address[];
+  /** For each value, the ballot in which it has the most votes. */
+  readonly bestByValue: Map<Value, BallotRecord>;
 }
 
 /**
@@ -107,10 +112,11 @@ export interface TraceLedger {
   note(step: ImportedStep): ImportedChoice | null;
 }
 
-export function createTraceLedger({ protocol, voters, shows }: ImportedTrace): TraceLedger {
+/** @param countsOwnVotes whether a proposer is taken to accept whatever it proposes */
+export function createTraceLedger({ protocol, voters, shows }: ImportedTrace, countsOwnVotes = false): TraceLedger {
   const majority = majoritySize(voters.acceptors.length);
   const voting = new Set(voters.acceptors);
-  const isMajorityKnown = voters.isDeclared || shows !== 'some';
+  const isMajorityKnown = voters.isDeclared || voters.isAssumed === true || shows !== 'some';
   const bounds = new Map<string, PromiseBound>();
   const ownVotes = new Map<Address, Map<number, SeenVote>>();
   const cleared = new Map<Address, number>();
@@ -132,6 +138,8 @@ export function createTraceLedger({ protocol, voters, shows }: ImportedTrace): T
       lowest: null,
       highest: [],
       learned: null,
+      deciders: [],
+      bestByValue: new Map(),
     };
     slots.set(slot, fresh);
     return fresh;
@@ -217,7 +225,8 @@ export function createTraceLedger({ protocol, voters, shows }: ImportedTrace): T
     }
     if (act === 'accept' && value !== null) record.asked.add(value);
     const named = value ?? firstValue(record);
-    if (act === 'accepted' && from !== null && voting.has(from)) vote(record, named, from, line);
+    const isVote = act === 'accepted' || countsOwnVotes;
+    if (isVote && from !== null && voting.has(from)) vote(record, named, from, line);
     return named === null ? null : noteChoice(here, record, named, line);
   }
 
@@ -229,6 +238,7 @@ export function createTraceLedger({ protocol, voters, shows }: ImportedTrace): T
   ): ImportedChoice | null {
     assignValueToVotes(record);
     const acceptors = [...(record.votes.get(value)?.keys() ?? [])];
+    if (acceptors.length > (here.bestByValue.get(value)?.votes.get(value)?.size ?? 0)) here.bestByValue.set(value, record);
     if (!isMajorityKnown || acceptors.length < majority || record.chosen.has(value)) return null;
     record.chosen.add(value);
     const { ballot } = record;
@@ -240,7 +250,10 @@ export function createTraceLedger({ protocol, voters, shows }: ImportedTrace): T
   }
 
   function noteLearned({ peer, position: slot, value, line }: ImportedStep): void {
-    if (slot !== null && value !== null) at(slot).learned ??= { peer, value, line };
+    if (slot === null || value === null) return;
+    const here = at(slot);
+    here.learned ??= { peer, value, line };
+    if (here.learned.value === value && !here.deciders.includes(peer)) here.deciders.push(peer);
   }
 
   return {

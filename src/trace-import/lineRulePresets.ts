@@ -23,18 +23,18 @@ DecidedArgs {Seq V}
 export const LINE_RULE_PRESETS: readonly LineRulePreset[] = [
   {
     name: 'DSLabs, --log-level FINEST',
-    rules: String.raw`* MessageSend\((?<sender>[^\s,]+) -> (?<to>[^\s,]+), (?<message>.*)\)$
-* MessageReceive\((?<from>[^\s,]+) -> (?<receiver>[^\s,]+), (?<message>.*)\)$`,
+    rules: String.raw`* MessageSend\((?<sender>[^\s,]+) -> (?<to>\[[^\]]*\]|[^\s,]+), (?<message>.*)\)$
+* Message(?:Receive)?\((?<from>[^\s,]+) -> (?<receiver>[^\s,]+), (?<message>.*)\)$`,
   },
   {
     name: 'Go, "%d -> %d %T %+v"',
-    rules: String.raw`* \b(?<sender>\w+) -> (?<to>\w+):? (?<message>[*&\w.]+ ?&?\{\w+:.*\})
-* \b(?<receiver>\w+) <- (?<from>\w+):? (?<message>[*&\w.]+ ?&?\{\w+:.*\})`,
+    rules: String.raw`* \b(?<sender>\w+) -> (?:(?:(?<to>\w+)|\?|-1):? )??(?<message>[*&\w.]+ ?&?\{\w+:.*\})
+* \b(?<receiver>\w+) <- (?:(?:(?<from>\w+)|\?|-1):? )??(?<message>[*&\w.]+ ?&?\{\w+:.*\})`,
   },
   {
     name: 'Go, "%d -> %d %T %v" of {Seq, N, V}',
     assumes:
-      '%v names no fields. This verdict holds only if each struct begins with the instance and the ballot.',
+      'Each struct begins with the instance and the ballot, since %v prints no field names.',
     rules: String.raw`* \b(?<sender>\w+) -> (?<to>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}
 * \b(?<receiver>\w+) <- (?<from>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}`,
   },

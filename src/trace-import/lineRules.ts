@@ -1,10 +1,13 @@
-import { normalizeProtocolKinds } from './inferProtocol';
+import { isClientName, parseClientEvent } from './clientHistory';
+import { parseTestOutput } from './testOutput';
 import { findLineKind } from './lineKinds';
-import { MESSAGE_PATTERNS } from './lineRulePresets';
-import { findTestTitle, type LogEntry, type ParsedLogEntries } from './logEntries';
+import { LINE_RULE_PRESETS, MESSAGE_PATTERNS } from './lineRulePresets';
+import type { LogEntry, LogItem } from './logEntries';
 import {
   extractMessageFields,
+  findChosenEntries,
   guessKindFromName,
+  isIrrelevantMessage,
   isValueField,
   normalizeTypeName,
   parseLoggedValue,
@@ -24,6 +27,8 @@ export interface LineRule {
   /** The kind of line; null if a group supplies it. */
   readonly kind: string | null;
   readonly pattern: RegExp;
+  /** What a built-in pattern assumes about the lines it matches. */
+  readonly assumes?: string | undefined;
 }
 
 /**
@@ -71,7 +76,7 @@ export function setMessageKind(rules: string, name: string, kind: string | null)
   return [...rows, ...(kind === null ? [] : [`${kind} = ${name}`])].join('\n');
 }
 
-const MAX_RULES = 50;
+const MAX_RULES = 200;
 const MAX_RULE_LENGTH = 500;
 
 export function parseLineRules(text: string): LineRules {
@@ -86,26 +91,25 @@ export function parseLineRules(text: string): LineRules {
       structs.set(normalizeTypeName(name), source.toLowerCase().match(/\w+/g) ?? []);
       continue;
     }
-    const kind = name === '*' ? null : guessKindFromName(name);
-    if (name === IGNORED_KIND && source.startsWith('=')) {
-      for (const called of source.slice(1).split(',')) names.set(normalizeTypeName(called), name);
-      continue;
-    }
+    const kind = name === '*' ? null : name === IGNORED_KIND ? name : guessKindFromName(name);
     if (kind && source.startsWith('=')) {
       for (const called of source.slice(1).split(',')) names.set(normalizeTypeName(called), kind);
       continue;
     }
-    const problem = kind === undefined ? `${JSON.stringify(name)} is no kind of line` : null;
+    const problem = kind === undefined ? `${JSON.stringify(name)} is not a kind of event` : null;
     const pattern = problem === null ? compiled(source) : problem;
     if (typeof pattern === 'string') problems.push(`line ${index + 1}: ${pattern}`);
-    else rules.push({ kind: kind ?? null, pattern });
+    else rules.push({ kind: kind ?? null, pattern, assumes: findAssumption(source) });
   }
   if (rules.length === 0 && structs.size === 0 && names.size > 0)
     return { rules: parseLineRules(MESSAGE_PATTERNS).rules, names, structs, problems };
   if (rules.length === 0 && structs.size > 0)
-    problems.push('A pattern must find these structs: keep the lines that begin with *.');
+    problems.push('These structs need a pattern that finds them: keep the lines that begin with *.');
   return { rules, names, structs, problems };
 }
+
+const findAssumption = (source: string) =>
+ LINE_RULE_PRESETS.find(({ rules, assumes }) => assumes && rules.split('\n').includes(`* ${source}`))?.assumes;
 
 function compiled(source: string): RegExp | string {
   if (source === '' || source.length > MAX_RULE_LENGTH)
@@ -118,8 +122,8 @@ function compiled(source: string): RegExp | string {
   }
 }
 
-/** Longer lines are unlikely to be log lines, and could make patterns slow. */
-const MAX_LINE_LENGTH = 4_000;
+/** A promise may carry a whole log, but longer lines could make patterns slow. */
+const MAX_LINE_LENGTH = 100_000;
 
 /** Text copied from a web page may contain non-breaking spaces. */
 const normalizeLine = (line = '') => line.slice(0, MAX_LINE_LENGTH).replaceAll('\u00a0', ' ');
@@ -143,51 +147,85 @@ export function matchLine(
   return null;
 }
 
-/** Skips lines that no rule matches. */
-export function parseEntriesWithRules(text: string, rules: LineRules): ParsedLogEntries {
+export function* parseEntriesWithRules(text: string, rules: LineRules): Generator<LogItem> {
   const lines = text.split('\n');
-  const entries: LogEntry[] = [];
-  const tests: ParsedLogEntries['tests'][number][] = [];
-  const unread: ParsedLogEntries['unread'][number][] = [];
-  const unknownNames: string[] = [];
-  let count = 0;
+  /** Decisions and requests are repeated in many messages, but each is an event only once. */
+  const seen = new Set<string>();
+  const isNew = (key: string) => !seen.has(key) && Boolean(seen.add(key));
+  const lastLine = lines.at(-1) === '' ? null : lines.length;
+  let isContinuation = false;
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue;
-    count++;
     const line = index + 1;
-    const found = matchLine(lines, index, rules);
-    const fields = found && fieldsIn(found, rules);
-    if (typeof fields === 'string') unread.push({ line, reason: fields });
-    else if (fields) entries.push({ line, fields, before: content });
-    else if (found) {
-      const name = nameIn(found.match.groups ?? {});
-      if (name !== '' && !rules.names.has(normalizeTypeName(name))) unknownNames.push(name);
-    } else {
-      const title = findTestTitle(content);
-      if (title !== null) tests.push({ line, title });
-    }
+    const found = content.length > MAX_LINE_LENGTH ? null : matchLine(lines, index, rules);
+    const item: LogItem = found
+      ? readMatch(found, rules, line, content, isNew)
+      : { line, ...(isContinuation ? { type: 'irrelevant' } : readUnmatched(content, line === lastLine)) };
+    isContinuation = found?.match[0].includes('\n') ?? false;
+    if (item.type === 'test') seen.clear();
+    yield item;
   }
-  return { entries: normalizeProtocolKinds(entries), unread, tests, unknownNames, lines: count };
+}
+
+function readUnmatched(content: string, isUnterminated: boolean) {
+  if (content.length > MAX_LINE_LENGTH)
+    return { type: 'invalid', reason: 'expected at most 100,000 characters on a line' } as const;
+  const output = parseTestOutput(content);
+  if (output || !isUnterminated) return output ?? ({ type: 'unknown' } as const);
+  return { type: 'invalid', reason: 'the line is incomplete', isTruncated: true } as const;
 }
 
 type Groups = Readonly<Record<string, string | undefined>>;
 
 type Found = NonNullable<ReturnType<typeof matchLine>>;
 
-/** The message name used on the line. */
-const nameIn = ({ kind, message }: Groups) =>
-  kind ?? (message === undefined ? '' : (parseStruct(message)?.name ?? ''));
+function readMatch(
+  { rule, match }: Found,
+  { names, structs }: LineRules,
+  line: number,
+  before: string,
+  isNew: (key: string) => boolean,
+): LogItem {
+  const groups: Groups = match.groups ?? {};
+  const { message, sender } = groups;
+  const clientItem = readClientMessage(groups, line, before, isNew);
+  if (clientItem) return clientItem;
+  const struct = message === undefined ? null : structIn(message, structs);
+  const name = groups.kind ?? struct?.name ?? '';
+  const kind = rule.kind ?? names.get(normalizeTypeName(name)) ?? guessKindFromName(name);
+  if (kind === IGNORED_KIND) return { line, type: 'irrelevant' };
+  if (kind === undefined) return isIrrelevantMessage(name) ? { line, type: 'irrelevant' } : { line, type: 'unknown', name };
+  const listed = structs.get(normalizeTypeName(name));
+  if (listed && struct?.fields.size === 0)
+    return { line, type: 'invalid', reason: `this ${name} does not have the ${listed.length} fields listed for it` };
+  const fields = fieldsIn(groups, struct, kind, rule.kind === null);
+  // DSLabs logs a broadcast as one line: "server1 -> [server2, server3]".
+  const receivers = /^\[(.*)\]$/.exec(groups.to ?? '')?.[1]?.split(', ');
+  const messages = receivers?.map((to) => new Map(fields).set('to', to)) ?? [fields];
+  const decisions = (struct && sender && message?.includes('CHOSEN') ? findChosenEntries(struct) : [])
+    .filter(({ slot, value }) => isNew(`${sender} ${slot} ${value}`))
+    .map((entry) => new Map(Object.entries({ kind: 'decide', peer: sender, ...entry })));
+  return { line, type: 'events', entries: [...decisions, ...messages], before, assumes: rule.assumes };
+}
 
-/** Distinct message names that map to no known kind, such as client messages. */
-export function findUnknownMessageNames(
-  lines: readonly string[],
-  rules: LineRules,
-): readonly string[] {
-  const names = lines.flatMap((_, at) => {
-    const found = matchLine(lines, at, rules);
-    return found && !fieldsIn(found, rules) ? nameIn(found.match.groups ?? {}) : [];
-  });
-  return [...new Set(names)].filter((name) => name !== '');
+/** Returns null unless the message is a client's request or a reply to it. */
+function readClientMessage(groups: Groups, line: number, before: string, isNew: (key: string) => boolean): LogItem | null {
+  const { message = '', sender, receiver, from = sender, to = receiver } = groups;
+  const name = isClientName(from) ? from : to;
+  const client = isClientName(name) && parseClientEvent(line, name, message, name !== from);
+  if (!client) return null;
+  const item = { line, type: 'events', entries: [], before } as const;
+  // A call returns when the reply arrives, not when it is sent.
+  if (client.isReply) return receiver === undefined ? item : { ...item, client };
+  const isStart = receiver !== undefined && isNew(`${name} ${client.number}`);
+  const start = { kind: 'start', peer: receiver, value: client.text };
+  return { ...item, client, entries: isStart ? [new Map(Object.entries(start))] : [] };
+}
+
+/** Distinct message names that map to no known kind. */
+export function findUnknownMessageNames(lines: readonly string[], rules: LineRules): readonly string[] {
+  const items = [...parseEntriesWithRules(lines.join('\n'), rules)];
+  return [...new Set(items.flatMap((item) => (item.type === 'unknown' && item.name) || []))];
 }
 
 const isReply = (kind: string) => ['promise', 'accepted'].includes(findLineKind(kind)?.act ?? '');
@@ -198,30 +236,19 @@ function structIn(message: string, structs: LineRules['structs']): PrintedStruct
   return fields ? parsePositionalStruct(message, fields, fields.findIndex(isValueField)) : struct;
 }
 
-/** Returns the fields, null for an unrelated message such as a client's, or an error message. */
-function fieldsIn(
-  { rule, match }: Found,
-  { names, structs }: LineRules,
-): LogEntry['fields'] | string | null {
-  const groups: Groups = match.groups ?? {};
-  const { message, sender, receiver } = groups;
-  const struct = message === undefined ? null : structIn(message, structs);
-  const name = groups.kind ?? struct?.name ?? '';
-  const kind = rule.kind ?? names.get(normalizeTypeName(name)) ?? guessKindFromName(name);
-  if (kind === undefined || kind === IGNORED_KIND) return null;
-  const listed = structs.get(normalizeTypeName(name));
-  if (listed && struct?.fields.size === 0)
-    return `this ${name} does not have the ${listed.length} fields that are named for it`;
+function fieldsIn(groups: Groups, struct: PrintedStruct | null, kind: string, isCatchAll: boolean): LogEntry['fields'] {
+  const { sender, receiver } = groups;
   const entryFields = new Map<string, unknown>(struct ? extractMessageFields(struct, kind) : []);
-  for (const part of ['ballot', 'seq', 'value'])
+  for (const part of ['ballot', 'seq', 'value', 'cluster'])
     if (groups[part] !== undefined) entryFields.set(part, groups[part]);
   entryFields.set('kind', kind);
   entryFields.set('from', groups.from ?? sender);
   entryFields.set('to', groups.to ?? receiver);
   entryFields.set('peer', groups.peer ?? sender ?? receiver ?? groups.from);
+  entryFields.set('received', receiver !== undefined);
   if (isReply(kind)) {
     // A catch-all pattern captures a reply's ok flag in the position where a request has its value.
-    const unnamed = rule.kind === null ? findOkInWords(groups.value ?? '') : null;
+    const unnamed = isCatchAll ? findOkInWords(groups.value ?? '') : null;
     if (unnamed !== null) entryFields.delete('value');
     const named = groups.ok
       ? (parseOkWord(groups.ok) ?? groups.ok)
@@ -229,7 +256,9 @@ function fieldsIn(
     entryFields.set('ok', named ?? unnamed);
   }
   const [ballot, value] = [entryFields.get('ballot'), entryFields.get('value')];
-  if (typeof ballot === 'string') entryFields.set('ballot', normalizeBallotText(ballot));
-  if (typeof value === 'string') entryFields.set('value', parseLoggedValue(value));
+  if (typeof ballot === 'string') entryFields.set('ballot', parseLoggedValue(normalizeBallotText(ballot)));
+  // DSLabs solutions propose a null command as a no-op.
+  const isNoOp = value === 'null' && !isReply(kind);
+  if (typeof value === 'string' && !isNoOp) entryFields.set('value', parseLoggedValue(value));
   return entryFields;
 }

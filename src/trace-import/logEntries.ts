@@ -1,6 +1,9 @@
 import { JsonSyntaxError, parseJsonAt } from '../lib/parseJson';
 import { isObject } from '../scenario/format/primitiveSchemas';
 
+import type { ClientEvent } from './clientHistory';
+import { parseTestOutput, type TestOutput } from './testOutput';
+
 /** One JSON object from a file, with lowercase keys. */
 export interface LogEntry {
   /** 1-based line on which the object starts. */
@@ -17,29 +20,61 @@ export interface UnparsedLine {
   readonly isTruncated?: boolean;
 }
 
-export interface ParsedLogEntries {
-  readonly entries: readonly LogEntry[];
-  /** Lines that look like entries but could not be parsed. */
-  readonly unread: readonly UnparsedLine[];
-  /** Lines on which a test runner announces a test. */
-  readonly tests: readonly { readonly line: number; readonly title: string }[];
-  /** The name on each line whose message maps to no kind. */
-  readonly unknownNames?: readonly string[];
-  /** Number of non-empty lines or, for a pure JSON file, of its values. */
-  readonly lines: number;
+/** What one non-empty line means. In JSON, each value counts as a line. */
+export type LogItem = { readonly line: number } & (
+  | TestOutput
+  | {
+      readonly type: 'events';
+      /** A broadcast or a list of decisions gives several. */
+      readonly entries: readonly LogEntry['fields'][];
+      readonly before: string;
+      readonly client?: ClientEvent;
+      /** What the line's pattern assumes about it. */
+      readonly assumes?: string | undefined;
+    }
+  | ({ readonly type: 'invalid' } & UnparsedLine)
+  /** Other text, or a message whose name maps to no kind. */
+  | { readonly type: 'unknown'; readonly name?: string }
+);
+
+/** Collects the objects of {@link readJsonItems}, and the lines on which one is malformed. */
+export function parseLogEntries(text: string): { entries: LogEntry[]; unread: UnparsedLine[] } {
+  const [entries, unread] = [[] as LogEntry[], [] as UnparsedLine[]];
+  for (const item of readJsonItems(text)) {
+    if (item.type === 'invalid') unread.push(item);
+    if (item.type === 'events')
+      for (const fields of item.entries) entries.push({ line: item.line, fields, before: item.before });
+  }
+  return { entries, unread };
 }
 
 /**
  * Extracts JSON objects from text: one per line, surrounded by any logger or test output; an array
  * of objects; or objects that span several lines.
  */
-export function parseLogEntries(text: string): ParsedLogEntries {
-  const whole = parseJsonDocument(text);
-  if (!(whole instanceof JsonSyntaxError)) return { ...whole, tests: [] };
-  const lines = parseLines(text);
-  const isJsonDocument =
-    lines.entries.length + lines.unread.length === 0 && JSON_DOCUMENT_START.test(text);
-  return isJsonDocument ? { ...lines, unread: [toUnparsedLine(whole, text)] } : lines;
+export function* readJsonItems(text: string): Generator<LogItem> {
+  if (!NOT_ONE_PER_LINE.test(text)) return yield* readLines(text);
+  const error = findSyntaxError(text);
+  if (error === null) return yield* readDocument(text);
+  let hasJson = false;
+  for (const item of readLines(text)) {
+    hasJson ||= item.type === 'events' || item.type === 'invalid';
+    yield item;
+  }
+  if (!hasJson && JSON_DOCUMENT_START.test(text)) yield { type: 'invalid', ...toUnparsedLine(error, text) };
+}
+
+/** A line that does not both start and end like an object. */
+const NOT_ONE_PER_LINE = /^[^{\r\n]|[^}\r\n]$/m;
+
+function findSyntaxError(text: string): JsonSyntaxError | null {
+  try {
+    for (const _item of readDocument(text));
+    return null;
+  } catch (error) {
+    if (error instanceof JsonSyntaxError) return error;
+    throw error;
+  }
 }
 
 /** Matches an object or an array of objects, but not a log prefix such as "[INFO]". */
@@ -53,10 +88,11 @@ function toUnparsedLine(error: JsonSyntaxError, text: string): UnparsedLine {
   return { line: 1 + countNewlines(text.slice(0, start)), reason: onLine.formatLine(content) };
 }
 
-/** Parses pure JSON, allowing comments and code fences between values. */
-function parseJsonDocument(text: string): Omit<ParsedLogEntries, 'tests'> | JsonSyntaxError {
-  const entries: LogEntry[] = [];
-  const unread: UnparsedLine[] = [];
+/**
+ * Reads pure JSON, allowing comments and code fences between values.
+ * @throws JsonSyntaxError
+ */
+function* readDocument(text: string): Generator<LogItem> {
   const between = /(?:[\s,\uFEFF]|\/\/[^\n]*|#[^\n]*|```\w*)*/y;
   let [at, line] = [0, 1];
   const skip = () => {
@@ -68,61 +104,37 @@ function parseJsonDocument(text: string): Omit<ParsedLogEntries, 'tests'> | Json
   skip();
   const isList = text[at] === '[';
   if (isList) at++;
-  try {
-    for (skip(); at < text.length && !(isList && text[at] === ']'); skip()) {
-      const { value, end } = parseJsonAt(text, at);
-      if (isObject(value)) entries.push({ line, fields: getLowercaseFields(value), before: '' });
-      else unread.push({ line, reason: 'expected an object' });
-      line += countNewlines(text.slice(at, end));
-      at = end;
-    }
-  } catch (error) {
-    if (error instanceof JsonSyntaxError) return error;
-    throw error;
+  for (skip(); at < text.length && !(isList && text[at] === ']'); skip()) {
+    const { value, end } = parseJsonAt(text, at);
+    yield isObject(value)
+      ? { type: 'events', line, entries: [getLowercaseFields(value)], before: '' }
+      : { type: 'invalid', line, reason: 'expected an object' };
+    line += countNewlines(text.slice(at, end));
+    at = end;
   }
   if (isList) {
     at++;
     skip();
   }
-  if (at < text.length) return new JsonSyntaxError('expected nothing more behind the list', at);
-  return { entries, unread, lines: entries.length + unread.length };
+  if (at < text.length) throw new JsonSyntaxError('expected nothing after the list', at);
 }
 
-function countNewlines(text: string): number {
+export function countNewlines(text: string): number {
   let count = 0;
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
   return count;
 }
 
-/**
- * Test headers printed by the labs' tools: "Test: Single proposer ...", "=== RUN   TestBasic",
- * "TEST 2.1: …".
- */
-const TEST = /^(?:\W*|=== RUN\s+)(Test\b.*|Test\w+|TEST\b.*)$/;
-
-export function findTestTitle(line: string): string | null {
-  return TEST.exec(line.trimEnd())?.[1] ?? null;
-}
-
-function parseLines(text: string): ParsedLogEntries {
-  const [entries, unread, tests] = [
-    [] as LogEntry[],
-    [] as UnparsedLine[],
-    [] as ParsedLogEntries['tests'][number][],
-  ];
-  let lines = 0;
+function* readLines(text: string): Generator<LogItem> {
   for (const [index, content] of text.split('\n').entries()) {
     if (content.trim() === '') continue;
     const line = index + 1;
     const { found, problem } = objectsIn(content);
-    lines += Math.max(1, found.length);
-    entries.push(...found.map((object) => ({ line, ...object })));
+    for (const { fields, before } of found) yield { type: 'events', line, entries: [fields], before };
     if (problem)
-      unread.push({ line, reason: problem.formatLine(content), isTruncated: problem.isTruncated });
-    const title = found.length === 0 && !problem ? findTestTitle(content) : null;
-    if (title !== null) tests.push({ line, title });
+      yield { type: 'invalid', line, reason: problem.formatLine(content), isTruncated: problem.isTruncated };
+    else if (found.length === 0) yield { line, ...(parseTestOutput(content) ?? { type: 'unknown' }) };
   }
-  return { entries, unread, tests, lines };
 }
 
 /** An object starts with a quoted key. Other braces are ordinary log text. */
@@ -156,7 +168,7 @@ export function getLowercaseFields(object: object): ReadonlyMap<string, unknown>
   for (const [key, value] of Object.entries(object)) {
     const name = key.toLowerCase();
     if (fields.has(name))
-      throw new JsonSyntaxError(`the key ${JSON.stringify(key)} stands here twice`, 0);
+      throw new JsonSyntaxError(`the key ${JSON.stringify(key)} appears twice`, 0);
     fields.set(name, value);
   }
   return fields;

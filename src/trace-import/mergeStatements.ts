@@ -6,14 +6,12 @@ import type { LogStatement } from './statement';
  * follow their sends, and timestamps decide the rest.
  */
 export function mergeStatements(
-  parts: readonly (readonly LogStatement[])[],
+  statements: readonly LogStatement[],
 ): readonly LogStatement[] {
-  const [only = []] = parts;
-  if (parts.length === 1 && isChronological(only)) return only;
-  const queues = parts.flatMap(byWriter);
+  const queues = byWriter(statements);
   const heads = queues.map((queue) => ({ queue, next: 0, time: queue[0]?.time ?? 0 }));
   const toSend = new Map<string, number>();
-  for (const statement of queues.flat()) if (isSent(statement)) add(toSend, keyOf(statement), 1);
+  for (const statement of statements) if (isSent(statement)) add(toSend, keyOf(statement), 1);
   const inFlight = new Map<string, number>();
   const out: LogStatement[] = [];
   for (;;) {
@@ -61,7 +59,7 @@ const isReceived = ({ peer, from, to }: LogStatement) =>
   to === peer && from !== null && from !== peer;
 
 function keyOf({ kind, from, to, position, ballot }: LogStatement): string {
-  return JSON.stringify([kind.name, from, to, position, ballot?.text]);
+  return `${kind.name} ${from} ${to} ${position} ${ballot?.text}`;
 }
 
 function add(counts: Map<string, number>, key: string, by: number): void {

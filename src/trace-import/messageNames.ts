@@ -1,20 +1,28 @@
 import { findLineKind } from './lineKinds';
-import { normalizeBallotText, type PrintedStruct, parseStructCollection } from './printedStruct';
+import { normalizeBallotText, type PrintedStruct, parseStruct, parseStructCollection } from './printedStruct';
 
 /** Recognizes the names that students give their messages and fields. */
 
-const REQUEST = '(a|arg|args|req|request|msg|message)?';
-const REPLY = '(b|ok|ack|reply|resp|response|res|result)(msg|message)?';
+const REQUEST = '(a|arg|args|req|request)?';
+const REPLY = '(b|ok|ack|reply|resp|response|res|result)';
 
+/** Matched against names without a suffix such as "Message". */
 const NAMES: readonly (readonly [RegExp, string])[] = [
-  [new RegExp(`^(p|phase)?1${REPLY}$|^prepare(d|${REPLY})$|^promises?(msg|message)?$`), 'promise'],
-  [new RegExp(`^(p|phase)?1a$|^prepares?${REQUEST}$`), 'prepare'],
-  [new RegExp(`^(p|phase)?2${REPLY}$|^accept${REPLY}$|^accept(s|ed)(msg|message)?$`), 'accepted'],
-  [new RegExp(`^(p|phase)?2a$|^accept${REQUEST}$`), 'accept'],
-  [/^(reject|nack|refuse)(s|ed)?(msg|message)?$/, 'reject'],
+  [new RegExp(`^(p|phase)?(1|one)b?${REPLY}$|^prepare(d|${REPLY})$|^promise(s|d|${REPLY})?$`), 'promise'],
+  [new RegExp(`^(p|phase)?(1|one)(a${REQUEST}|req|request)$|^prepares?${REQUEST}$`), 'prepare'],
+  [new RegExp(`^(p|phase)?(2|two)b?${REPLY}$|^accept${REPLY}$|^accept(s|ed${REPLY}?)$`), 'accepted'],
+  [new RegExp(`^(p|phase)?(2|two)(a${REQUEST}|req|request)$|^accept${REQUEST}$`), 'accept'],
+  [/^(reject|nack|refuse)(s|ed)?$/, 'reject'],
   [new RegExp(`^(decided?|decision|chosen|commit|learn)${REQUEST}$`), 'decided'],
   [/^(decides|learns|learned)$/, 'decide'],
+  [new RegExp(`^(heartbeat|ping)${REPLY}$|^pong$`), 'heartbeat-reply'],
+  [/^(leader)?heartbeat(req|request)?$|^ping$/, 'heartbeat'],
 ];
+
+const IRRELEVANT = new RegExp(`^(decided?|decision|commit|learn)${REPLY}$|^paxos(request|reply)$`);
+
+/** Acknowledgements of a decision, and client messages that servers forward to each other. */
+export const isIrrelevantMessage = (name: string): boolean => IRRELEVANT.test(normalizeTypeName(name));
 
 /**
  * Maps "paxos.PrepareArgs" to "prepare". Returns undefined for a message that is not part of Paxos.
@@ -22,7 +30,7 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 export function guessKindFromName(name: string): string | undefined {
   const own = findLineKind(name);
   if (own) return own.name;
-  const bare = normalizeTypeName(name);
+  const bare = normalizeTypeName(name).replace(/(msg|message)$/, '');
   return NAMES.find(([pattern]) => pattern.test(bare))?.[1];
 }
 
@@ -31,16 +39,18 @@ export function normalizeTypeName(name: string): string {
   return (name.split(/[.$/]/).at(-1) ?? '').toLowerCase().replace(/[^a-z0-9]/g, '');
 }
 
-const VALUE = /^(value|val|v|command|cmd|operation|op|amocommand)$/;
+const VALUE = /^(value|val|v|command|cmd|operation|op|amocommand|amocmd)$/;
+
+const SLOT = /^((log)?slot(num(ber)?|in|id|no|index|idx)?|logindex|instance|inst)$/;
 
 /**
  * Matched against names without underscores. If two rows match the same part, the later one wins.
  */
 const FIELDS: readonly (readonly [part: string, names: RegExp])[] = [
-  ['ballot', /^(ballot|ballotnum(ber)?|proposal(num(ber)?|id)?|n|num|number|pnum|round)$/],
+  ['ballot', /^((leader|acceptor|current|curr?|my)?ballot(num(ber)?)?|proposal(num(ber)?|id)?|n|num|number|pnum|round)$/],
   ['seq', /^(seq|seqnum|index|idx)$/],
   // If a message also has a slot, its sequence number is a client's.
-  ['seq', /^(slot|slotnum(ber)?|slotin|instance|inst)$/],
+  ['seq', SLOT],
   ['value', VALUE],
 ];
 
@@ -51,7 +61,7 @@ const VOTED_VALUE =
   /^(va|av|vv|hva|(highest|prev(ious)?|last)?(accept(ed)?|voted)(v|val(ue)?|command|cmd|op(eration)?))$/;
 /** The votes in all slots. */
 const VOTES =
-  /^(accepted|votes?|log|slots|entries|proposals|p(roposal)?values|acceptedlog|acceptedvalues)$/;
+  /^(accepted|votes?|(accepted|paxos|leader)?(logs?|slots|(log)?entries|proposals|p(roposal)?values)|acceptedvalues)$/;
 
 export const isValueField = (field: string): boolean =>
   [VALUE, VOTED_VALUE].some((names) => names.test(normalizeTypeName(field)));
@@ -60,19 +70,43 @@ export type MessageFields = ReadonlyMap<string, unknown>;
 
 /** Maps a struct's fields to the group names that line patterns use. */
 export function extractMessageFields(struct: PrintedStruct, kind: string): MessageFields {
-  const fields = [...struct.fields];
-  const field = (names: RegExp) =>
-    fields.find(([name]) => names.test(name.replaceAll('_', '')))?.[1];
+  const isPromise = kind === 'promise' || kind === 'p1b';
+  // An entry in a promise is an earlier vote, so its ballot is not the promise's.
+  const fields = isPromise ? [...struct.fields] : withEntryFields(struct);
+  const field = (names: RegExp) => findField(fields, names);
   const extracted = new Map<string, unknown>();
   for (const [part, names] of FIELDS) {
     const text = field(names);
     if (text !== undefined) extracted.set(part, text);
   }
-  if (kind !== 'promise' && kind !== 'p1b') return extracted;
+  if (!isPromise) return extracted;
   const [ballot, value, votes] = [field(VOTED_BALLOT), field(VOTED_VALUE), field(VOTES)];
   if (ballot !== undefined) extracted.set('vote', voteOf(ballot, value));
   else if (votes !== undefined && /[[{(]/.test(votes)) extracted.set('votes', votesIn(votes));
   return extracted;
+}
+
+type Field = readonly [name: string, text: string];
+
+const findField = (fields: readonly Field[], names: RegExp) =>
+  fields.find(([name]) => names.test(name.replaceAll('_', '')))?.[1];
+
+/** Replaces a nested log entry with its fields. They come last, so the message's own fields win. */
+function withEntryFields({ fields }: PrintedStruct): Field[] {
+  const [own, nested] = [[] as Field[], [] as Field[]];
+  for (const field of fields) {
+    const inner = /[)}]$/.test(field[1]) && !VOTES.test(field[0]) ? parseStruct(field[1]) : null;
+    if (inner && isLogEntry(inner)) nested.push(...inner.fields);
+    else own.push(field);
+  }
+  return [...own, ...nested];
+}
+
+/** Tells an entry from a ballot or a command, which also have a number or a value. */
+function isLogEntry({ name, fields }: PrintedStruct): boolean {
+  const names = [...fields.keys()].map(normalizeTypeName);
+  const hasContent = names.some((it) => VALUE.test(it) || SLOT.test(it));
+  return hasContent && (/entry|pvalue|proposal/i.test(name) || names.some((it) => it.includes('ballot')));
 }
 
 /** Returns null for no vote, whose ballot is logged as empty, 0 or -1. */
@@ -82,16 +116,38 @@ function voteOf(given: string, value: string | undefined): object | null {
   return isNone ? null : { ballot, value: parseLoggedValue(value) };
 }
 
-/** Parses Java's "{1=Vote(…), 2=…}", and Go's "map[1:{…} 2:{…}]" and "[{…} {…}]". */
-function votesIn(text: string): object[] {
-  return parseStructCollection(text).flatMap(({ key, struct }) => {
-    const extracted = extractMessageFields(struct, '');
-    const slot = extracted.get('seq') ?? key;
-    const vote =
-      typeof extracted.get('ballot') === 'string' &&
-      voteOf(String(extracted.get('ballot')), extracted.get('value') as string | undefined);
-    return vote && slot !== null ? [{ slot, ...vote }] : [];
+interface PrintedEntry {
+  readonly slot: string;
+  readonly ballot: string | undefined;
+  readonly value: string | undefined;
+  /** It has DSLabs' status CHOSEN. */
+  readonly decided: boolean;
+}
+
+/** Parses Java's "{1=Vote(…), 2=…}", Go's "map[1:{…} 2:{…}]" and "[{…} {…}]", or a class that wraps one. */
+function entriesIn(text: string): PrintedEntry[] {
+  const wrapper = /^[\w.$]+\(/.test(text) ? parseStruct(text) : null;
+  const collection = wrapper ? (findField([...wrapper.fields], VOTES) ?? '') : text;
+  return parseStructCollection(collection).flatMap(({ key, struct }) => {
+    const fields = extractMessageFields(struct, '') as ReadonlyMap<string, string>;
+    const slot = findField([...struct.fields], SLOT) ?? key ?? fields.get('seq');
+    const decided = [...struct.fields.values()].includes('CHOSEN');
+    return slot === undefined ? [] : [{ slot, ballot: fields.get('ballot'), value: fields.get('value'), decided }];
   });
+}
+
+function votesIn(text: string): object[] {
+  return entriesIn(text).flatMap(({ slot, ballot, value, decided }) => {
+    const vote = ballot !== undefined && voteOf(ballot, value);
+    return vote ? [{ slot, decided, ...vote }] : [];
+  });
+}
+
+/** Many DSLabs solutions announce decisions only by sending their log, for example in heartbeats. */
+export function findChosenEntries({ fields }: PrintedStruct): { slot: string; value: string }[] {
+  return entriesIn(findField([...fields], VOTES) ?? '').flatMap(({ slot, value, decided }) =>
+    decided && value !== undefined && parseLoggedValue(value) !== null ? [{ slot, value }] : [],
+  );
 }
 
 /** Returns null for an empty value or a memory address. */

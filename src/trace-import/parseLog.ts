@@ -1,26 +1,32 @@
-import type { ProtocolName } from '../cluster/settings';
-import { ParseError } from '../scenario/format/parseError';
-import { assembleTrace, getStatementBallots } from './assemble';
-import { type DeclaredCluster, parseDeclaredCluster } from './declaredCluster';
-import { convertPerSlotPromises } from './inferProtocol';
-import { CLUSTER_LINE_KIND } from './lineKinds';
-import { type ParsedLogEntries, parseLogEntries, type UnparsedLine } from './logEntries';
-import { MAX_IMPORTED_PEERS } from './peers';
-import {
-  getRunWriters,
-  getTestMarkers,
-  type RawRun,
-  type RunMarker,
-  splitIntoRuns,
-} from './splitRuns';
-import { type LogStatement, parseLogStatement } from './statement';
+import { assembleTrace } from './assemble';
+import { completeMessages, markSelfReceipts } from './completeMessages';
+import { groupRuns, type RunGroup } from './groupRuns';
+import { findLateLines } from './lateLines';
+import { countNewlines, type LogItem, readJsonItems, type UnparsedLine } from './logEntries';
+import { isChronological, mergeStatements } from './mergeStatements';
+import { type ParsedFile, parseFile } from './parseFile';
+import { countPeers, MAX_IMPORTED_PEERS } from './peers';
+import { doesLowerServerWin } from './tieBreak';
 import type { ImportedFile, ImportedTrace, TraceCompleteness } from './trace';
 
 /** One run, from a single file or merged from several. */
 export interface ImportedRun {
-  /** The name of its test or file; null if there is only one run. */
+  /** The name of its test, cluster or file, if known. */
   readonly title: string | null;
   readonly trace: ImportedTrace;
+  /** Absent for a model checker's states. */
+  readonly reading?: RunReading;
+}
+
+/** How well a run could be read from its files. */
+export interface RunReading {
+  /** The number of lines within the run that were not understood. */
+  readonly notUnderstood: number;
+  /** The files that end in the middle of this run. */
+  readonly truncatedFiles: readonly string[];
+  /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
+  readonly isUnmatched: boolean;
+  readonly assumptions: readonly string[];
 }
 
 export interface LineStats {
@@ -29,6 +35,8 @@ export interface LineStats {
   readonly read: number;
   /** Lines that look like events but could not be parsed. */
   readonly unread: readonly UnparsedLine[];
+  /** Lines of other text, apart from the output of a test runner. */
+  readonly unmatched: number;
   /** Most frequent first. */
   readonly unknownMessages: readonly UnknownMessage[];
 }
@@ -69,224 +77,99 @@ export interface TextFile {
   readonly hasPendingLine?: boolean;
 }
 
-/**
- * Parses untrusted text. Lenient about everything except the meaning of events. Never throws.
- */
+/** Parses untrusted text. Lenient about everything except the meaning of events. Never throws. */
 export function parseLogText(text: string): ImportResult {
   return parseLogFiles([{ name: '', text }]);
 }
 
-/** Files written by different peers are merged into one run. Other files become separate runs. */
+/**
+ * @param readItems reads the lines of a file, by default as JSON
+ * @param completeness 'some' for lines found by patterns
+ */
 export function parseLogFiles(
-  files: readonly TextFile[],
-  findEntries: (text: string) => ParsedLogEntries = parseLogEntries,
+  texts: readonly TextFile[],
+  readItems: (text: string) => Iterable<LogItem> = readJsonItems,
   completeness: TraceCompleteness = 'what is written',
 ): ImportResult {
+  const files: ImportedFile[] = [];
   let before = 0;
-  const parsedFiles = files.map(({ name, text }) => {
-    const parsedFile = { file: { name, before }, ...parseFile(findEntries(text), before) };
-    before += text.split('\n').length;
-    return parsedFile;
+  const parsed = texts.map((file) => {
+    const offset = before;
+    files.push({ name: file.name, before });
+    before += countNewlines(file.text) + 1;
+    return parseFile(file, readItems(file.text), offset, completeness === 'some');
   });
-  const lines = sum(parsedFiles.map((parsedFile) => parsedFile.lines));
-  const problems = parsedFiles.flatMap(({ unread }) => unread);
-  const read = sum(
-    parsedFiles.flatMap(({ runs }) => runs.map(({ statements }) => statements.length)),
-  );
-  if (read === 0) {
-    if (problems[0]) return toFailure(problems[0]);
-    const other = toFailure(
-      parsedFiles.find((parsedFile) => parsedFile.other)?.other ?? noEventsError(lines),
-    );
-    return lines > 1 ? { ...other, isLog: true } : other;
+  const groups = groupRuns(parsed.map(({ parts }) => parts));
+  for (const { parts } of groups) {
+    const peers = countPeers(parts.flatMap(({ statements }) => statements));
+    if (peers > MAX_IMPORTED_PEERS)
+      return { ok: false, line: 0, reason: `expected at most ${MAX_IMPORTED_PEERS} peers, found ${peers}` };
   }
-  const lineStats = {
-    lines,
-    read: read + sum(parsedFiles.map(({ clusters }) => clusters)),
-    unread: problems,
-    unknownMessages: countNames(parsedFiles.flatMap(({ unknownNames }) => unknownNames)),
-  };
-  const seen = problems.length > 0 ? 'some' : completeness;
-  const runs = groupRuns(parsedFiles).map(({ title, parts, from }): ImportedRun => {
-    return { title, trace: assembleTrace(parts, seen, from) };
-  });
-  const oversized = runs.find(({ trace }) => trace.peers > MAX_IMPORTED_PEERS);
-  if (oversized)
-    return toFailure({
-      line: 0,
-      reason: `expected at most ${MAX_IMPORTED_PEERS} peers, found ${oversized.trace.peers}`,
+  const completed = groups.map(completeRun);
+  const lineStats = getLineStats(parsed, completed.flatMap(({ problems }) => problems));
+  const nonEmpty = completed.filter(({ statements }) => statements.length > 0);
+  if (nonEmpty.length === 0) return describeFailure(parsed, lineStats);
+
+  const lowerServerWins = doesLowerServerWin(nonEmpty.map(({ statements }) => statements));
+  const fileAssumptions = [...new Set(parsed.flatMap(({ assumptions }) => [...assumptions]))];
+  const runs = nonEmpty.map((run, index): ImportedRun => {
+    const { title, parts, statements, problems, isMerged, isUnmatched } = run;
+    const previous = nonEmpty[index - 1];
+    const follows = previous && previous.parts[0]?.fileName === parts[0]?.fileName && parts[0]?.mayHaveLateLines;
+    const trace = assembleTrace(parts, statements, {
+      completeness,
+      hasInvalidLines: lineStats.unread.length > 0,
+      files: files.length > 1 ? files : [],
+      isMerged,
+      lowerServerWins,
+      lateLines: follows ? findLateLines(previous.statements, statements) : [],
     });
-  return { ok: true, runs, lineStats, files: parsedFiles.map(({ file }) => file) };
+    const assumptions = [
+      ...fileAssumptions,
+      parts.every(({ isDeclared }) => !isDeclared) && 'All these lines come from one cluster.',
+      run.hasPairedReplies && 'A reply without a ballot or instance answers the only open request between its two peers.',
+      lowerServerWins && 'Between two ballots of the same round, the lower server wins.',
+    ].filter((it) => it !== false);
+    const notUnderstood = sum(parts.map((part) => part.notUnderstood)) + problems.length;
+    const truncatedFiles = parts.filter((part) => part.isTruncated).map((part) => part.fileName);
+    return { title, trace, reading: { notUnderstood, truncatedFiles, isUnmatched, assumptions } };
+  });
+  return { ok: true, runs, lineStats, files };
 }
 
-function countNames(names: readonly string[]): UnknownMessage[] {
+/** Puts the run's lines in one order and fills in what they leave out. */
+function completeRun(group: RunGroup) {
+  const all = group.parts.flatMap(({ statements }) => statements);
+  const isMerged = group.parts.length > 1 || !isChronological(all);
+  // The lines of one file were written in order, even if their timestamps are not.
+  const isOneFile = group.parts.length === 1;
+  const completed = completeMessages(all, isOneFile);
+  const statements = markSelfReceipts(completed.statements);
+  return { ...group, ...completed, isMerged, statements: isMerged ? mergeStatements(statements) : statements };
+}
+
+function getLineStats(files: readonly ParsedFile[], incomplete: readonly UnparsedLine[]): LineStats {
+  const problems = [...files.flatMap((file) => file.unread), ...incomplete];
+  const unread = problems.sort((a, b) => a.line - b.line).filter((it, i) => it.line !== problems[i - 1]?.line);
   const counts = new Map<string, number>();
-  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
+  for (const { unknownNames } of files)
+    for (const name of unknownNames) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return {
+    lines: sum(files.map(({ lines }) => lines)),
+    read: sum(files.map(({ eventLines }) => eventLines)) - unread.length,
+    unread,
+    unmatched: sum(files.map(({ unmatched }) => unmatched)),
+    unknownMessages: [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count),
+  };
 }
 
-function toFailure({ line, reason }: UnparsedLine): Extract<ImportResult, { ok: false }> {
-  return { ok: false, line, reason };
+function describeFailure(files: readonly ParsedFile[], { lines, unread: [invalid], unknownMessages }: LineStats): ImportResult {
+  if (invalid) return { ok: false, line: invalid.line, reason: invalid.reason };
+  if (lines === 0) return { ok: false, line: 0, reason: 'the file is empty' };
+  const names = unknownMessages.slice(0, 10).map(({ name }) => name).join(', ');
+  const hint = names ? `these message names are unknown: ${names}` : 'expected lines such as {"kind":"promise",…}';
+  const { line, reason } = files.find(({ other }) => other)?.other ?? { line: 0, reason: `no line is a Paxos event: ${hint}` };
+  return { ok: false, line, reason, ...(lines > 1 && { isLog: true }) };
 }
-
-const noEventsError = (lines: number): UnparsedLine => ({
-  line: 0,
-  reason:
-    lines === 0
-      ? 'the file is empty'
-      : 'it is no scenario, no history of calls, and no line tells what a peer did, as {"kind":…} does',
-});
 
 const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
-
-interface ParsedFile {
-  readonly runs: readonly RawRun[];
-  readonly unread: readonly UnparsedLine[];
-  /** The first object that is not an event at all, such as another tool's output. */
-  readonly other: UnparsedLine | null;
-  readonly unknownNames: readonly string[];
-  readonly clusters: number;
-  readonly lines: number;
-}
-
-function parseFile(
-  { entries, unread, tests, lines, unknownNames = [] }: ParsedLogEntries,
-  before: number,
-): ParsedFile {
-  const marks: RunMarker[] = getTestMarkers(tests);
-  const problems: UnparsedLine[] = [...unread];
-  const statements: LogStatement[] = [];
-  const checkConsistency = createConsistencyCheck();
-  let other: UnparsedLine | null = null;
-  for (const entry of convertPerSlotPromises(entries)) {
-    const { line, fields } = entry;
-    const reason = attempt(() => {
-      const kind = fields.get('kind');
-      if (typeof kind === 'string' && kind.toLowerCase() === CLUSTER_LINE_KIND) {
-        const cluster: DeclaredCluster = parseDeclaredCluster(entry);
-        marks.push({ line, title: null, cluster });
-      } else statements.push(checkConsistency(parseLogStatement(entry)));
-    });
-    if (reason === null) continue;
-    if (fields.has('kind') || fields.has('ballot')) problems.push({ line, reason });
-    else other ??= { line, reason };
-  }
-  const last = unread.at(-1);
-  // A killed process leaves a partial last line, which does not mean that events are missing.
-  const isCut =
-    last?.isTruncated === true && last.line > (entries.at(-1)?.line ?? 0) && statements.length > 0;
-  const kept = isCut ? problems.filter((problem) => problem !== last) : problems;
-  return {
-    runs: splitIntoRuns(assignDefaultSlots(statements, kept), marks).map((run) =>
-      offsetLines(run, before),
-    ),
-    unread: kept.sort((a, b) => a.line - b.line).map((it) => ({ ...it, line: it.line + before })),
-    other,
-    unknownNames,
-    clusters: marks.length - tests.length,
-    lines,
-  };
-}
-
-function offsetLines(run: RawRun, by: number): RawRun {
-  if (by === 0) return run;
-  return { ...run, statements: run.statements.map((it) => ({ ...it, line: it.line + by })) };
-}
-
-/** Returns the reason for a parse error, or null on success. */
-function attempt(read: () => void): string | null {
-  try {
-    read();
-    return null;
-  } catch (error) {
-    if (!(error instanceof ParseError)) throw error;
-    const { pointer, reason } = error;
-    return pointer === '' ? reason : `${JSON.stringify(pointer.slice(1))}: ${reason}`;
-  }
-}
-
-/** Requires one protocol and one ballot format throughout a file. */
-function createConsistencyCheck(): (statement: LogStatement) => LogStatement {
-  let protocol: { readonly name: ProtocolName; readonly line: number } | null = null;
-  let ballots: { readonly parts: number; readonly line: number } | null = null;
-  return (statement) => {
-    const { kind, line } = statement;
-    if (kind.protocol !== null) {
-      if (protocol && protocol.name !== kind.protocol)
-        throw new ParseError(
-          '/kind',
-          `"${kind.name}" belongs to another protocol than what line ${protocol.line} tells of`,
-        );
-      protocol ??= { name: kind.protocol, line };
-    }
-    for (const { text, parts } of getStatementBallots(statement)) {
-      // Loggers that fill in every field write 0 for no ballot.
-      if (text === '0') continue;
-      if (ballots && ballots.parts !== parts.length)
-        throw new ParseError(
-          '/ballot',
-          `${text} is written in another way than the ballot of line ${ballots.line}`,
-        );
-      ballots ??= { parts: parts.length, line };
-    }
-    return statement;
-  };
-}
-
-/**
- * If no line names an instance, all are about instance 0. Otherwise a line without one is an error.
- */
-function assignDefaultSlots(
-  statements: readonly LogStatement[],
-  problems: UnparsedLine[],
-): readonly LogStatement[] {
-  const lacksSlot = ({ kind, position }: LogStatement) => kind.hasSlot && position === null;
-  if (!statements.some(lacksSlot)) return statements;
-  const isNamed = statements.some(({ kind, position }) => kind.hasSlot && position !== null);
-  if (!isNamed) return statements.map((it) => (lacksSlot(it) ? { ...it, position: 0 } : it));
-  problems.push(
-    ...statements
-      .filter(lacksSlot)
-      .map(({ line }) => ({ line, reason: 'missing "seq" (or "slot")' })),
-  );
-  return statements.filter((it) => !lacksSlot(it));
-}
-
-interface RunGroup {
-  readonly title: string | null;
-  readonly parts: readonly RawRun[];
-  readonly from: readonly ImportedFile[];
-}
-
-function groupRuns(
-  parsedFiles: readonly (ParsedFile & { readonly file: ImportedFile })[],
-): RunGroup[] {
-  const files = parsedFiles.map(({ file }) => file);
-  const nonEmpty = parsedFiles.filter(({ runs }) => runs.length > 0);
-  const count = nonEmpty[0]?.runs.length ?? 0;
-  const isOne =
-    nonEmpty.length > 1 &&
-    nonEmpty.every(({ runs }) => runs.length === count && haveDisjointWriters(nonEmpty));
-  if (isOne)
-    return Array.from({ length: count }, (_, i) => {
-      const parts = nonEmpty.map(({ runs }) => runs[i] as RawRun);
-      return { title: parts[0]?.title ?? null, parts, from: files };
-    });
-  return nonEmpty.flatMap(({ runs, file }) =>
-    runs.map((run) => ({
-      title: run.title ?? (nonEmpty.length > 1 ? file.name : null),
-      parts: [run],
-      from: nonEmpty.length > 1 ? files : [],
-    })),
-  );
-}
-
-function haveDisjointWriters(parsedFiles: readonly ParsedFile[]): boolean {
-  const seen = new Set<unknown>();
-  return parsedFiles.every(({ runs }) => {
-    const writers = new Set(runs.flatMap((run) => [...getRunWriters(run)]));
-    const isFresh = [...writers].every((writer) => !seen.has(writer));
-    for (const writer of writers) seen.add(writer);
-    return isFresh;
-  });
-}

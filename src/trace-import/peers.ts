@@ -1,6 +1,8 @@
 import { MAX_PEERS } from '../scenario/format/limits';
 import { type Address, formatAddress, parseAddress } from '../sim/address';
 
+import type { LogStatement } from './statement';
+
 /** A peer's number or name as written in a file. */
 export type RawPeer = number | string;
 
@@ -30,11 +32,22 @@ export function assignPeerAddresses(
   hints: PeerNumberingHints,
 ): PeerDirectory {
   const given = [...used];
-  const isNumbered = given.every((raw) => typeof raw === 'number' || isOwnName(raw));
-  return isNumbered ? numbered(given, hints) : named(given, hints);
+  return given.every(isNumbered) ? numbered(given, hints) : named(given, hints);
 }
 
-const isOwnName = (raw: string) => /^S[1-9]\d?$/.test(raw);
+/** A lower bound that is cheap to compute. Numbered peers include those that are never named. */
+export function countPeers(statements: readonly LogStatement[]): number {
+  const used = new Set<RawPeer | null>();
+  for (const { peer, from, to } of statements) used.add(peer).add(from).add(to);
+  used.delete(null);
+  if (used.size > MAX_IMPORTED_PEERS) return used.size;
+  const given = [...used] as RawPeer[];
+  if (!given.every(isNumbered)) return given.length;
+  const first = used.has(0) ? 0 : 1;
+  return Math.max(...given.map((raw) => (typeof raw === 'number' ? raw + 1 - first : Number(raw.slice(1)))));
+}
+
+const isNumbered = (raw: RawPeer) => typeof raw === 'number' || /^S[1-9]\d?$/.test(raw);
 
 function numbered(given: readonly RawPeer[], hints: PeerNumberingHints): PeerDirectory {
   const first = firstNumber(given, hints);

@@ -8,7 +8,7 @@ export interface PrintedStruct {
   readonly fields: ReadonlyMap<string, string>;
 }
 
-const HEAD = /^[*&\s]*([\w.$/]*?)(\w*)\s*&?\s*([({])(.*)[)}]\s*$/s;
+const HEAD = /^[*&\s]*(?:([\w.$/]*)[.$/])?(\w*)\s*&?\s*([({])(.*)[)}]\s*$/s;
 
 /** Returns null if the text is not a struct. */
 export function parseStruct(text: string): PrintedStruct | null {

@@ -14,11 +14,16 @@ export interface PropertyFailure {
   readonly assumesCompleteTrace?: true;
 }
 
+/** The line departs from the textbook in a way that is safe. */
+export interface PropertyNote {
+  readonly note: string;
+}
+
 /**
  * Null if the line is irrelevant to the property; 'untold' if the events it depends on may not have
  * been logged.
  */
-export type LineCheckResult = 'holds' | 'untold' | PropertyFailure | null;
+export type LineCheckResult = 'holds' | 'untold' | PropertyFailure | PropertyNote | null;
 
 export interface LineCheckContext {
   readonly trace: ImportedTrace;

@@ -33,12 +33,12 @@ export const uniqueBallotsProperty: ImportedProperty = {
     const name = getPeerName(trace, from);
     if (!isNumericBallot(ballot) && ballot.server !== from)
       return definiteFailure(
-        `${name} asks under ${formatImportedBallot(ballot)}, a ballot of ${getPeerName(trace, ballot.server)}.`,
+        `${name} uses ballot ${formatImportedBallot(ballot)}, which belongs to ${getPeerName(trace, ballot.server)}.`,
       );
     const owner = ledger.owner(ballot, position);
     if (!owner || owner.peer === from) return 'holds';
     return definiteFailure(
-      `${name} asks under ballot ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, which ${getPeerName(trace, owner.peer)} uses too ${citeLines(trace, owner.line)}.`,
+      `${name} uses ballot ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, which ${getPeerName(trace, owner.peer)} also uses ${citeLines(trace, owner.line)}.`,
       owner.line,
     );
   },
@@ -53,9 +53,9 @@ export const oneValuePerBallotProperty: ImportedProperty = {
     if (!isPhase2Step(step) || position === null || ballot === null || value === null) return null;
     const seen = ledger.at(position).ballots.get(formatImportedBallot(ballot))?.values;
     if (!seen || seen.size === 0 || seen.has(value)) return 'holds';
-    const [other, line] = [...seen][0] as [string, number];
+    const [other, line] = seen.entries().next().value as [string, number];
     return definiteFailure(
-      `Ballot ${formatImportedBallot(ballot)} carries ${formatImportedValue(value)}${formatSlotSuffix(trace, position)}, and ${formatImportedValue(other)} too ${citeLines(trace, line)}.`,
+      `Ballot ${formatImportedBallot(ballot)} carries ${formatImportedValue(value)}${formatSlotSuffix(trace, position)}, but also ${formatImportedValue(other)} ${citeLines(trace, line)}.`,
       line,
     );
   },
@@ -97,24 +97,24 @@ function findProposal({
 
 export const promiseQuorumProperty: ImportedProperty = {
   id: 'SD-quorum-distinct',
-  says: 'A proposer asks for votes only after a majority of acceptors has promised its ballot.',
+  says: 'A proposer sends accept requests only after a majority of acceptors has promised its ballot.',
   when: 'before',
-  check(scene) {
-    const proposal = findProposal(scene);
-    const { trace, step, ledger } = scene;
+  check(context) {
+    const proposal = findProposal(context);
+    const { trace, step, ledger } = context;
     if (!proposal) return null;
     const { ballot, position, value, promises, unseen } = proposal;
     if (promises.length >= ledger.majority) return 'holds';
     if (promises.length + unseen >= ledger.majority || !ledger.isMajorityKnown) return 'untold';
     const who =
       promises.length === 0
-        ? 'nobody'
+        ? 'no acceptor'
         : `only ${formatPeerNames(
             trace,
             promises.map(({ acceptor }) => acceptor),
           )}`;
     return failureIfComplete(
-      `${getPeerName(trace, step.from ?? ANONYMOUS_PROPOSER)} asks for ${formatImportedValue(value)} at ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, but ${who} of the ${ledger.majority} it needs ${promises.length > 1 ? 'have' : 'has'} promised that.`,
+      `${getPeerName(trace, step.from ?? ANONYMOUS_PROPOSER)} proposes ${formatImportedValue(value)} at ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, but ${who} promised that ballot, and a majority is ${ledger.majority}.`,
       ...promises.map(({ line }) => line),
     );
   },
@@ -126,11 +126,11 @@ export const promiseQuorumProperty: ImportedProperty = {
  */
 export const adoptsHighestVoteProperty: ImportedProperty = {
   id: 'SD-P2c',
-  says: 'A proposer asks for the value of the highest vote that its majority reported; only if none was, for its own.',
+  says: 'A proposer proposes the value of the highest vote reported by its majority, and its own value only if there is none.',
   when: 'before',
-  check(scene) {
-    const proposal = findProposal(scene);
-    const { trace, step, ledger } = scene;
+  check(context) {
+    const proposal = findProposal(context);
+    const { trace, step, ledger } = context;
     if (!proposal || proposal.promises.length < ledger.majority) return null;
     const { ballot, position, value, promises, unseen } = proposal;
     if (unseen > 0 || !ledger.isMajorityKnown || promises.some((promise) => promise.votes === null))
@@ -145,14 +145,19 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
     const isFree = below(null) >= ledger.majority;
     const isJustified = votes.some(
       ({ vote }) =>
-        vote && (vote.value ?? value) === value && below(vote.ballot) >= ledger.majority,
+        vote && (vote.value ?? value) === value && (vote.isDecided || below(vote.ballot) >= ledger.majority),
     );
-    if (isFree || isJustified) return 'holds';
+    // A proposer that has learned the decision may propose it, whatever the promises report.
+    const { learned, deciders } = ledger.at(position);
+    const knowsDecision = learned?.value === value && deciders.includes(step.from ?? step.peer);
+    if (isFree || isJustified || knowsDecision) return 'holds';
     const highest = votes.reduce((a, b) => {
       return compareBallots(b.vote?.ballot ?? null, a.vote?.ballot ?? null) > 0 ? b : a;
     });
-    return failureIfComplete(
-      `${getPeerName(trace, step.from ?? ANONYMOUS_PROPOSER)} asks for ${formatImportedValue(value)} at ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, although ${getPeerName(trace, highest.acceptor)} reported that it accepted ${formatImportedVote(highest.vote as SeenVote)} ${citeLines(trace, highest.line)}.`,
+    // If every acceptor's promise is logged, no missing line could justify the value.
+    const hasAllPromises = trace.voters.isDeclared && trace.shows !== 'some' && promises.length === trace.voters.acceptors.length;
+    return (hasAllPromises ? definiteFailure : failureIfComplete)(
+      `${getPeerName(trace, step.from ?? ANONYMOUS_PROPOSER)} proposes ${formatImportedValue(value)} at ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, although ${getPeerName(trace, highest.acceptor)} reported that it accepted ${formatImportedVote(highest.vote as SeenVote)} ${citeLines(trace, highest.line)}.`,
       highest.line,
     );
   },

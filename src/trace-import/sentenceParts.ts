@@ -31,9 +31,9 @@ export function formatImportedValue(value: string): string {
     : value.replace(/\s/g, ' ');
 }
 
-/** "apple at 1.S1", or "at 1.S1" if the value is unknown. */
+/** "apple at 1.S1", or "a value at 1.S1" if the value is unknown. */
 export function formatImportedVote({ ballot, value }: Pick<SeenVote, 'ballot' | 'value'>): string {
-  return `${value === null ? '' : `${formatImportedValue(value)} `}at ${formatImportedBallot(ballot)}`;
+  return `${value === null ? 'a value' : formatImportedValue(value)} at ${formatImportedBallot(ballot)}`;
 }
 
 export function formatPeerNames(trace: ImportedTrace, addresses: readonly Address[]): string {
@@ -47,8 +47,8 @@ export function describePromiseBound({ ballot, by }: PromiseBound): string {
     case 'promise':
       return `it has promised ${formatImportedBallot(ballot)}`;
     case 'accepted':
-      return `it has accepted at ${formatImportedBallot(ballot)}, which is a promise too`;
+      return `it has accepted the higher ballot ${formatImportedBallot(ballot)}`;
     case 'reject':
-      return `it said that it had promised ${formatImportedBallot(ballot)}`;
+      return `it reported having promised ${formatImportedBallot(ballot)}`;
   }
 }

@@ -1,124 +1,184 @@
+import type { ClientEvent } from './clientHistory';
 import type { DeclaredCluster } from './declaredCluster';
-import type { ParsedLogEntries } from './logEntries';
-import { createFirstBallotTracker, createPeerMemory, type PeerMemory } from './peerMemory';
 import type { RawPeer } from './peers';
 import type { LogStatement } from './statement';
+import type { TestOutput } from './testOutput';
 
-/** The lines of one cluster's lifetime. */
+/** The lines of one cluster's lifetime in one file. */
 export interface RawRun {
+  readonly id: string | null;
   /** The name of its test, if known. */
   readonly title: string | null;
+  readonly firstLine: number;
   readonly cluster: DeclaredCluster | null;
   readonly statements: readonly LogStatement[];
-  /** The start was inferred from the lines alone, so some may belong to the previous run. */
-  readonly isGuessed: boolean;
+  readonly clientEvents: readonly ClientEvent[];
+  /** Whether a cluster id, a cluster line or a test header says where the run begins. */
+  readonly isDeclared: boolean;
+  /** Lines of subtest headers, at which an undeclared run may have started another cluster. */
+  readonly subtestLines: readonly number[];
+  /** DSLabs waits for its nodes to stop, while goroutines may outlive their test. */
+  readonly mayHaveLateLines: boolean;
 }
 
-/** A line that may start a new run: a cluster declaration or a test header. */
-export interface RunMarker {
-  readonly line: number;
+/** A line other than a Paxos event that says something about runs. */
+export type RunMarker = { readonly line: number } & (
+  | Exclude<TestOutput, { type: 'irrelevant' }>
+  | { readonly type: 'client'; readonly event: ClientEvent }
+  | ClusterMarker
+);
+
+export interface ClusterMarker {
+  readonly type: 'cluster';
+  readonly id: string | null;
+  readonly peer: RawPeer | null;
   readonly title: string | null;
-  readonly cluster: DeclaredCluster | null;
+  readonly cluster: DeclaredCluster;
 }
 
-export const getTestMarkers = (tests: ParsedLogEntries['tests']): RunMarker[] =>
-  tests.map((test) => ({ ...test, cluster: null }));
-
-type Head = Omit<RawRun, 'statements'>;
+type Draft = { -readonly [K in keyof RawRun]: RawRun[K] } & {
+  readonly statements: LogStatement[];
+  readonly clientEvents: ClientEvent[];
+  readonly subtestLines: number[];
+  /** The peers that have logged a cluster line. */
+  declaredBy: Set<RawPeer>;
+};
 
 /**
- * A test suite often creates a dozen clusters in one file, each numbering its instances from the
- * start.
+ * A test suite creates many clusters in one file. They are told apart only by cluster ids, cluster
+ * lines and test headers, never by what the peers do: a peer that forgets its state is a bug, not
+ * a new run.
+ * @param markers in order of their lines
  */
 export function splitIntoRuns(
   statements: readonly LogStatement[],
-  marks: readonly RunMarker[],
+  markers: readonly RunMarker[],
 ): RawRun[] {
-  const runs: RawRun[] = [];
-  const nameless: Head = { title: null, cluster: null, isGuessed: false };
-  let [run, from, memory] = [nameless, 0, createPeerMemory()];
-  const begins = beginningsOf(statements, marks);
-  for (const [index, { at, mark }] of begins.entries()) {
-    const next = begins[index + 1]?.at;
-    const after = statements.slice(at, next);
-    const goesOn = at > from && !startsNewRun(run, mark, memory, after);
-    if (at > from && !goesOn) {
-      runs.push({ ...run, statements: statements.slice(from, at) });
-      [run, from, memory] = [nameless, at, createPeerMemory()];
+  const drafts: Draft[] = [];
+  const byId = new Map<string, Draft>();
+  const hasTestHeaders = markers.some(({ type }) => type === 'test');
+  const restarts = findRestartDeclarations(statements, markers);
+  let testTitle: string | null = null;
+  /** The subtest header and the declaring peers since the last event. */
+  let subtestTitle: string | null = null;
+  let declarers: RawPeer[] = [];
+  let previous: Draft | undefined;
+  let current = startRun(0, false);
+
+  function startRun(firstLine: number, isDeclared = true): Draft {
+    const last = drafts.at(-1);
+    if (last && last.statements.length > 0) previous = last;
+    const draft: Draft = {
+      id: null,
+      title: testTitle ?? subtestTitle,
+      firstLine,
+      cluster: null,
+      statements: [],
+      clientEvents: [],
+      isDeclared,
+      subtestLines: [],
+      mayHaveLateLines: true,
+      declaredBy: new Set(),
+    };
+    drafts.push(draft);
+    return draft;
+  }
+
+  function runWithId(id: string, line: number): Draft {
+    const known = byId.get(id);
+    if (known) return known;
+    if (current.id !== null || current.statements.length > 0) current = startRun(line);
+    current.id = id;
+    current.isDeclared = true;
+    byId.set(id, current);
+    return current;
+  }
+
+  function declare({ id, peer, title, cluster }: ClusterMarker, line: number): void {
+    if (id === null && !restarts.has(line) && startsNewCluster(current, peer, cluster)) {
+      const isRepeat = peer !== null && declarers.includes(peer);
+      if (current.statements.length > 0) current = startRun(line);
+      if (isRepeat) declarers = [];
+      current.declaredBy = new Set(declarers);
     }
-    if (!goesOn)
-      run = { ...run, title: mark.title ?? run.title, cluster: mark.cluster ?? run.cluster };
-    if (next !== undefined) for (const statement of after) memory.note(statement);
+    const run = id === null ? current : runWithId(id, line);
+    run.cluster = cluster;
+    run.title = title ?? run.title;
+    run.isDeclared = true;
+    if (peer === null || id !== null) return;
+    run.declaredBy.add(peer);
+    declarers.push(peer);
   }
-  runs.push({ ...run, statements: statements.slice(from) });
-  return runs.flatMap(splitUnmarkedRuns).filter(({ statements: those }) => those.length > 0);
-}
 
-/** The first line also starts a run. Markers with no statement between them are merged. */
-function beginningsOf(statements: readonly LogStatement[], marks: readonly RunMarker[]) {
-  const begins = [{ at: 0, mark: { line: 0, title: null, cluster: null } as RunMarker }];
-  let at = 0;
-  for (const mark of [...marks].sort((a, b) => a.line - b.line)) {
-    while ((statements[at]?.line ?? Number.POSITIVE_INFINITY) < mark.line) at++;
-    const last = begins.at(-1);
-    if (last?.at !== at) begins.push({ at, mark });
-    else
-      last.mark = {
-        line: mark.line,
-        title: mark.title ?? last.mark.title,
-        cluster: mark.cluster ?? last.mark.cluster,
-      };
-  }
-  return begins;
-}
-
-/**
- * Whether a marker (a test title or a cluster declaration) starts a new run. It may not: a test can
- * reuse the previous cluster, and servers that share a log file each declare the cluster.
- */
-function startsNewRun(
-  run: Head,
-  { cluster }: RunMarker,
-  memory: PeerMemory,
-  after: readonly LogStatement[],
-): boolean {
-  if (after.length === 0) return false;
-  if (memory.isContradictedBy(after)) return true;
-  if (cluster === null) return false;
-  if (cluster.peers !== run.cluster?.peers) return true;
-  return after.every(({ peer }) => memory.hasWritten(peer));
-}
-
-/**
- * Without a marker, a new run starts when a proposer that has seen a decision uses its first ballot
- * again. Within one run it would remember the decision, or retry with a higher ballot.
- */
-function splitUnmarkedRuns(run: RawRun): RawRun[] {
-  const { statements } = run;
-  const runs: RawRun[] = [];
-  let [from, firstBallots] = [0, createFirstBallotTracker()];
-  const end = (to?: number) => {
-    const head = from === 0 ? run : { ...run, title: null, isGuessed: true };
-    runs.push({ ...head, statements: statements.slice(from, to) });
-  };
-  for (const [index, statement] of statements.entries()) {
-    if (firstBallots.repeatsFirstBallot(statement)) {
-      const at = beforeStarts(statements, index);
-      end(at);
-      [from, firstBallots] = [at, createFirstBallotTracker()];
+  function mark(marker: RunMarker): void {
+    switch (marker.type) {
+      case 'test':
+        testTitle = marker.title;
+        current = startRun(marker.line);
+        current.mayHaveLateLines = marker.runner === 'go';
+        return;
+      case 'test-end':
+        // Before the next header, a line can only come from the test that has just ended.
+        if (!hasTestHeaders) current = startRun(marker.line);
+        return;
+      case 'subtest':
+        subtestTitle = marker.title;
+        if (current.statements.length === 0) current.title ??= marker.title;
+        else current.subtestLines.push(marker.line);
+        return;
+      case 'client':
+        current.clientEvents.push(marker.event);
+        return;
+      case 'cluster':
+        declare(marker, marker.line);
     }
-    firstBallots.note(statement);
   }
-  end();
-  return runs;
+
+  let next = 0;
+  for (const statement of statements) {
+    for (; (markers[next]?.line ?? Infinity) <= statement.line; next++)
+      mark(markers[next] as RunMarker);
+    const { clusterId, line } = statement;
+    if (clusterId !== null) runWithId(clusterId, line).statements.push(statement);
+    else if (previous && isOutside(current, statement) && !isOutside(previous, statement))
+      previous.statements.push(statement);
+    else current.statements.push(statement);
+    subtestTitle = null;
+    if (declarers.length > 0) declarers = [];
+  }
+  for (const marker of markers.slice(next)) mark(marker);
+  return drafts.filter((draft) => draft.statements.length > 0);
 }
 
-/** Includes the Start calls that precede the proposer's first message. */
-function beforeStarts(statements: readonly LogStatement[], index: number): number {
-  let at = index;
-  while (statements[at - 1]?.kind.act === 'start') at--;
-  return at;
+/** A peer that is created late declares the cluster for the first time, so it joins the same run. */
+function startsNewCluster(run: Draft, peer: RawPeer | null, { peers }: DeclaredCluster): boolean {
+  if (run.cluster === null) return !run.isDeclared;
+  return peer === null || run.declaredBy.has(peer) || peers !== run.cluster.peers;
 }
 
-export const getRunWriters = ({ statements }: Pick<RawRun, 'statements'>): ReadonlySet<RawPeer> =>
-  new Set(statements.map(({ peer }) => peer));
+/** Whether the line names a peer whose number is too high for the declared cluster. */
+function isOutside({ cluster, declaredBy }: Draft, { peer, from, to }: LogStatement): boolean {
+  const highest = (cluster?.peers ?? Infinity) - (declaredBy.has(0) ? 1 : 0);
+  return [peer, from, to].some((it) => typeof it === 'number' && it > highest);
+}
+
+/** The cluster lines that a peer logs directly before or after its `restart` line. */
+function findRestartDeclarations(
+  statements: readonly LogStatement[],
+  markers: readonly RunMarker[],
+): ReadonlySet<number> {
+  const found = new Set<number>();
+  if (!statements.some(({ kind }) => kind.act === 'restart')) return found;
+  const lines = [
+    ...statements.map(({ line, peer, kind }) => ({ line, peer, act: kind.act as string })),
+    ...markers.flatMap((it) => (it.type === 'cluster' ? { ...it, act: it.type } : [])),
+  ].sort((a, b) => a.line - b.line);
+  const latest = new Map<RawPeer | null, (typeof lines)[number]>();
+  for (const it of lines) {
+    const before = latest.get(it.peer);
+    if (before?.act === 'restart' && it.act === 'cluster') found.add(it.line);
+    if (before?.act === 'cluster' && it.act === 'restart') found.add(before.line);
+    latest.set(it.peer, it);
+  }
+  return found;
+}

@@ -2,7 +2,7 @@ import { canonicalJson } from '../lib/json';
 import { MAX_SEQ } from '../scenario/format/limits';
 import { appendPointer, describeJsonValue, ParseError } from '../scenario/format/parseError';
 import { isObject } from '../scenario/format/primitiveSchemas';
-import { parseRawBallot, type RawBallot } from './ballots';
+import { compareRawBallots, isInSameRound, parseRawBallot, type RawBallot } from './ballots';
 import { findLineKind, LINE_KINDS, type LineKind, usesOneBallotForAllSlots } from './lineKinds';
 import { getLowercaseFields, type LogEntry } from './logEntries';
 import type { RawPeer } from './peers';
@@ -12,6 +12,7 @@ export interface RawVote {
   readonly position: number | null;
   readonly ballot: RawBallot;
   readonly value: string | null;
+  readonly isDecided: boolean;
 }
 
 /**
@@ -20,10 +21,15 @@ export interface RawVote {
  */
 export interface LogStatement {
   readonly line: number;
+  readonly clusterId: string | null;
   readonly kind: LineKind;
   readonly peer: RawPeer;
   readonly from: RawPeer | null;
   readonly to: RawPeer | null;
+  /** The line has no `from`, so it is taken for a send by its peer. */
+  readonly isSenderGuessed: boolean;
+  /** The line records the arrival of a peer's message to itself. */
+  readonly isReceipt: boolean;
   readonly time: number | null;
   readonly position: number | null;
   readonly ballot: RawBallot | null;
@@ -48,24 +54,70 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
       `expected one of ${known}, found ${describeJsonValue(fields.get('kind'))}`,
     );
   }
-  const ends = parseEndpoints(kind, fields);
-  const needsBallot = ['prepare', 'promise', 'accept', 'accepted'].includes(kind.act);
+  const { peer, from, to, isSenderGuessed } = parseEndpoints(kind, fields);
   const ballot = parseRawBallot(fields.get('ballot'), '/ballot');
-  if (needsBallot && ballot === null) throw new ParseError('', 'missing "ballot"');
+  if (isRequest({ kind }) && ballot === null) throw new ParseError('', 'missing "ballot"');
   const position = parseSlot(fields, kind.protocol);
   return {
     line,
+    clusterId: parseClusterId(fields),
     kind,
-    ...ends,
+    peer,
+    from,
+    to,
+    isSenderGuessed,
+    isReceipt: from === to && from !== null && fields.get('received') === true,
     time: parseTimestamp(fields.get('time')) ?? parseTimestamp(before),
-    position: kind.hasSlot || kind.protocol === null ? position : null,
+    position,
     ballot,
     promised: parseRawBallot(fields.get('promised'), '/promised'),
     value: valueText(fields.get('value')),
     ok: booleanIn(fields, 'ok'),
-    votes: kind.act === 'promise' ? votesIn(fields, position) : [],
+    votes: kind.act === 'promise' ? votesIn(fields, position) : NO_VOTES,
     cleared: parseWholeNumber(fields, 'cleared'),
   };
+}
+
+export const NO_VOTES: readonly never[] = [];
+
+export const isRequest = ({ kind: { act } }: Pick<LogStatement, 'kind'>): boolean =>
+  act === 'prepare' || act === 'accept';
+
+export const isReply = ({ kind: { act } }: Pick<LogStatement, 'kind'>): boolean =>
+  act === 'promise' || act === 'accepted' || act === 'reject';
+
+/**
+ * A reply is a rejection if it says so, or if its acceptor has promised a ballot of a higher round
+ * or a different one of the same round.
+ */
+export function isRejection(statement: LogStatement): boolean {
+  const { kind, ok, ballot, promised } = statement;
+  if (!isReply(statement)) return false;
+  if (kind.act === 'reject' || ok !== null) return kind.act === 'reject' || !ok;
+  if (ballot === null || promised === null) return false;
+  const order = compareRawBallots(promised, ballot);
+  return order > 0 || (order < 0 && isInSameRound(promised, ballot));
+}
+
+/** Null for a rejection, which may answer either phase, and for anything but requests and replies. */
+export function getPhase({ kind: { act } }: LogStatement): 1 | 2 | null {
+  if (act === 'prepare' || act === 'promise') return 1;
+  return act === 'accept' || act === 'accepted' ? 2 : null;
+}
+
+/** Identifies one phase of the statement's ballot in its slot. */
+export function getPhaseKey({ kind, position, ballot }: LogStatement, phase: 1 | 2): string {
+  const slot = phase === 1 && usesOneBallotForAllSlots(kind.protocol) ? null : position;
+  return `${phase} ${slot} ${ballot?.text}`;
+}
+
+export function getStatementBallots({ ballot, promised, votes }: LogStatement): RawBallot[] {
+  return [ballot, promised, ...(votes ?? []).map((vote) => vote.ballot)].filter((raw) => raw !== null);
+}
+
+export function parseClusterId(fields: Fields): string | null {
+  const given = fields.get('cluster');
+  return isAbsent(given) || typeof given === 'object' ? null : String(given);
 }
 
 /** Loggers that write every field leave unused ones empty. */
@@ -76,9 +128,10 @@ function isAbsent(value: unknown): boolean {
 const EXPECTED_PEER = 'expected a peer: "S1", its number, or its name';
 const MAX_NAME = 40;
 
-function peerIn(fields: Fields, key: string): RawPeer | null {
+/** Labs write -1 for an unknown peer. */
+export function parsePeer(fields: Fields, key: string): RawPeer | null {
   const given = fields.get(key);
-  if (isAbsent(given)) return null;
+  if (isAbsent(given) || given === -1 || given === '-1') return null;
   if (Number.isSafeInteger(given) && (given as number) >= 0) return given as number;
   if (typeof given === 'string' && /^\d{1,9}$/.test(given)) return Number(given);
   if (typeof given === 'string' && given.length <= MAX_NAME) return given.trim();
@@ -92,19 +145,20 @@ function peerIn(fields: Fields, key: string): RawPeer | null {
 function parseEndpoints(
   { act }: LineKind,
   fields: Fields,
-): Pick<LogStatement, 'peer' | 'from' | 'to'> {
-  const peer = peerIn(fields, 'peer');
+): Pick<LogStatement, 'peer' | 'from' | 'to' | 'isSenderGuessed'> {
+  const peer = parsePeer(fields, 'peer');
   if (peer === null) throw new ParseError('', 'missing "peer"');
-  if (['decide', 'start', 'crash', 'restart'].includes(act)) return { peer, from: null, to: null };
-  const to = peerIn(fields, 'to');
+  if (['decide', 'start', 'crash', 'restart'].includes(act)) return { peer, from: null, to: null, isSenderGuessed: false };
+  const to = parsePeer(fields, 'to');
   // A line may omit the receiver of a sent message or the sender of a received one.
-  const from = peerIn(fields, 'from') ?? (to === peer ? null : peer);
+  const sender = parsePeer(fields, 'from');
+  const from = sender ?? (to === peer ? null : peer);
   if (from !== null && to !== null && peer !== from && peer !== to)
     throw new ParseError(
       '/peer',
       `${describeJsonValue(peer)} is neither the sender nor the receiver`,
     );
-  return { peer, from, to };
+  return { peer, from, to, isSenderGuessed: sender === null };
 }
 
 function parseWholeNumber(fields: Fields, key: string): number | null {
@@ -162,5 +216,6 @@ function voteOf(given: unknown, position: number | null, pointer: string): reado
   const ballot = parseRawBallot(fields.get('ballot'), pointer);
   const value = valueText(fields.get('value'));
   if (ballot === null || (ballot.text === '0' && (value ?? '') === '')) return [];
-  return [{ position: position ?? parseSlot(fields, 'multi'), ballot, value }];
+  const isDecided = fields.get('decided') === true;
+  return [{ position: position ?? parseSlot(fields, 'multi'), ballot, value, isDecided }];
 }

@@ -3,6 +3,7 @@ import { type Ballot, formatBallot } from '../paxos/ballot';
 import type { Value } from '../paxos/value';
 import type { Address } from '../sim/address';
 import type { Micros } from '../sim/time';
+import type { ClientHistory } from './clientHistory';
 
 /**
  * The log of another Paxos implementation: messages sent or received, and the peers' decisions. It
@@ -29,6 +30,13 @@ export interface ImportedTrace {
   readonly files: readonly ImportedFile[];
   /** In chronological order. */
   readonly steps: readonly ImportedStep[];
+  /** Lines without a cluster id that could also belong to the previous run. */
+  readonly lateLines?: readonly number[];
+  /** Lines of subtest headers at which another cluster may begin, because none is declared. */
+  readonly subtestLines?: readonly number[];
+  /** The lines come from many executions that a model checker explored, so they cannot be checked. */
+  readonly isSearch?: boolean;
+  readonly clients?: ClientHistory;
 }
 
 export interface TraceAcceptors {
@@ -37,6 +45,8 @@ export interface TraceAcceptors {
    * True if the acceptors are known; false if they were guessed from who is asked and who replies.
    */
   readonly isDeclared: boolean;
+  /** They are not declared, but a proposer is seen to ask all of them, so the guess is relied on. */
+  readonly isAssumed?: boolean;
 }
 
 /**
@@ -87,6 +97,8 @@ export interface ImportedStep {
   readonly from: Address | null;
   /** Null for a broadcast. */
   readonly to: Address | null;
+  /** The line records the arrival of a peer's message to itself, not its sending. */
+  readonly isReceipt?: boolean;
   /** The instance or slot; null if the step is about all slots or none. */
   readonly position: number | null;
   /** For a reply, the ballot that it answers. */
@@ -108,6 +120,8 @@ export interface ReportedVote {
   readonly ballot: ImportedBallot;
   /** Null if only the ballot was logged. */
   readonly value: Value | null;
+  /** The entry is marked as chosen, so it need not be the acceptor's own vote. */
+  readonly isDecided?: boolean;
 }
 
 export const ANONYMOUS_PROPOSER: Address = 0;
@@ -169,8 +183,8 @@ const fileOf = (files: readonly ImportedFile[], line: number) =>
   files.findLast(({ before }) => before < line);
 
 /** A sender's own lines reflect the order in which it acted. */
-export function isLoggedBySender({ peer, from }: ImportedStep): boolean {
-  return from !== null && peer === from;
+export function isLoggedBySender({ peer, from, isReceipt }: ImportedStep): boolean {
+  return from !== null && peer === from && !isReceipt;
 }
 
 export function isPhase2Step({ act }: ImportedStep): boolean {

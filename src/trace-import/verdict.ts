@@ -61,7 +61,7 @@ export interface LogVerdict {
   readonly runs: readonly RunVerdict[];
   /** Non-empty lines, those understood, and those that look like events but could not be parsed. */
   readonly read: { readonly lines: number; readonly understood: number; readonly invalid: number };
-  /** "Understood 98 of 120 lines." */
+  /** "Read 120 lines: 98 understood, 22 irrelevant." */
   readonly readSummary: string;
   /** Most frequent first. See `setMessageKind` for mapping them. */
   readonly unknownMessages: readonly UnknownMessage[];
@@ -131,7 +131,7 @@ function getRunVerdict(
     unchecked,
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
     assumptions: listAssumptions(run),
-    notes: listNotes(run, log),
+    notes: listNotes(run),
     reasons,
   };
 }

@@ -1,0 +1,182 @@
+import type { ProtocolName } from '../cluster/settings';
+import { ParseError } from '../scenario/format/parseError';
+import { parseDeclaredCluster } from './declaredCluster';
+import type { RunPart } from './groupRuns';
+import { normalizeProtocol } from './inferProtocol';
+import { CLUSTER_LINE_KIND } from './lineKinds';
+import type { LogEntry, LogItem, UnparsedLine } from './logEntries';
+import type { TextFile } from './parseLog';
+import { type ClusterMarker, type RunMarker, splitIntoRuns } from './splitRuns';
+import {
+  getStatementBallots,
+  type LogStatement,
+  parseClusterId,
+  parseLogStatement,
+  parsePeer,
+} from './statement';
+
+/** Line numbers include the offset of the file. */
+export interface ParsedFile {
+  readonly parts: readonly RunPart[];
+  /** Non-empty lines. */
+  readonly lines: number;
+  /** Lines with an event or a cluster declaration, including those in `unread`. */
+  readonly eventLines: number;
+  readonly unread: readonly UnparsedLine[];
+  /** The name on each line whose message maps to no kind. */
+  readonly unknownNames: readonly string[];
+  /** Lines of other text. */
+  readonly unmatched: number;
+  /** The first object that is not an event at all, such as another tool's output. */
+  readonly other: UnparsedLine | null;
+  readonly assumptions: ReadonlySet<string>;
+}
+
+/** Consumes the items one by one, so that only their statements stay in memory. */
+export function parseFile(
+  file: TextFile,
+  items: Iterable<LogItem>,
+  offset: number,
+  areNamesGuessed: boolean,
+): ParsedFile {
+  const statements: LogStatement[] = [];
+  const markers: RunMarker[] = [];
+  const unread: UnparsedLine[] = (file.undecodableLines ?? []).map((line) => ({
+    line: line + offset,
+    reason: 'it contains bytes that are not valid text',
+  }));
+  const unknownNames: string[] = [];
+  const skippedLines: number[] = [];
+  const assumptions = new Set<string>();
+  let [lines, eventLines] = [unread.length, unread.length];
+  let other = null as UnparsedLine | null;
+
+  function addEntry(entry: LogEntry): void {
+    const { line, fields } = entry;
+    const kind = fields.get('kind');
+    if (typeof kind === 'string' && kind.toLowerCase() === CLUSTER_LINE_KIND)
+      markers.push({ line, ...parseClusterMarker(entry) });
+    else statements.push(parseLogStatement(entry));
+  }
+
+  for (const item of items) {
+    const line = item.line + offset;
+    lines++;
+    switch (item.type) {
+      case 'events': {
+        if (item.client) markers.push({ line, type: 'client', event: { ...item.client, line } });
+        if (item.assumes) assumptions.add(item.assumes);
+        const reason = attempt(() => {
+          for (const fields of item.entries) addEntry({ line, fields, before: item.before });
+        });
+        if (reason !== null && !item.entries.some((it) => it.has('kind') || it.has('ballot'))) {
+          other ??= { line, reason };
+          skippedLines.push(line);
+          break;
+        }
+        eventLines++;
+        if (reason !== null) unread.push({ line, reason });
+        break;
+      }
+      case 'invalid':
+        eventLines++;
+        unread.push({ line, reason: item.reason, ...(item.isTruncated && { isTruncated: true }) });
+        break;
+      case 'unknown':
+        skippedLines.push(line);
+        if (item.name) unknownNames.push(item.name);
+        break;
+      case 'irrelevant':
+        break;
+      default:
+        markers.push({ ...item, line });
+    }
+  }
+
+  const last = unread.at(-1);
+  // A killed process leaves a partial last line.
+  const isCut = last?.isTruncated === true && last.line > (statements.at(-1)?.line ?? Infinity);
+  const isTruncated = isCut || file.isLong === true || file.hasPendingLine === true;
+  if (isCut) {
+    unread.pop();
+    eventLines--;
+  }
+  const checkConsistency = createConsistencyCheck(offset);
+  const consistent = normalizeProtocol(statements, areNamesGuessed).filter((statement) => {
+    const reason = attempt(() => checkConsistency(statement));
+    if (reason !== null) unread.push({ line: statement.line, reason });
+    return reason === null;
+  });
+  const runs = splitIntoRuns(consistent, markers);
+  const notUnderstood = countByRun(runs, [...skippedLines, ...unread.map(({ line }) => line)]);
+  const parts = runs.map((run, i) => ({
+    ...run,
+    fileName: file.name,
+    notUnderstood: notUnderstood[i] ?? 0,
+    isTruncated: isTruncated && i === runs.length - 1,
+  }));
+  const unmatched = skippedLines.length - unknownNames.length;
+  return { parts, lines, eventLines, unread, unknownNames, unmatched, other, assumptions };
+}
+
+function parseClusterMarker(entry: LogEntry): ClusterMarker {
+  const test = entry.fields.get('test');
+  return {
+    type: 'cluster',
+    id: parseClusterId(entry.fields),
+    peer: parsePeer(entry.fields, 'peer'),
+    title: typeof test === 'string' && test !== '' ? test : null,
+    cluster: parseDeclaredCluster(entry),
+  };
+}
+
+/** Counts each line for the run that began last before it. */
+function countByRun(runs: readonly { firstLine: number }[], lines: number[]): number[] {
+  const counts = runs.map(() => 0);
+  let run = 0;
+  for (const line of lines.sort((a, b) => a - b)) {
+    while ((runs[run + 1]?.firstLine ?? Infinity) <= line) run++;
+    counts[run] = (counts[run] ?? 0) + 1;
+  }
+  return counts;
+}
+
+/** Returns the reason for a parse error, or null on success. */
+function attempt(read: () => void): string | null {
+  try {
+    read();
+    return null;
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    const { pointer, reason } = error;
+    return pointer === '' ? reason : `${JSON.stringify(pointer.slice(1))}: ${reason}`;
+  }
+}
+
+/** Requires one protocol and one ballot format throughout a file. */
+function createConsistencyCheck(offset: number): (statement: LogStatement) => void {
+  let protocol: { readonly name: ProtocolName; readonly line: number } | null = null;
+  let ballots: { readonly parts: number; readonly line: number } | null = null;
+  return (statement) => {
+    const { kind } = statement;
+    const line = statement.line - offset;
+    if (kind.protocol !== null) {
+      if (protocol && protocol.name !== kind.protocol)
+        throw new ParseError(
+          '/kind',
+          `"${kind.name}" belongs to a different protocol than line ${protocol.line}`,
+        );
+      protocol ??= { name: kind.protocol, line };
+    }
+    for (const { text, parts } of getStatementBallots(statement)) {
+      // Loggers that fill in every field write 0 for no ballot.
+      if (text === '0') continue;
+      if (ballots && ballots.parts !== parts.length)
+        throw new ParseError(
+          '/ballot',
+          `${text} has a different format than the ballot on line ${ballots.line}`,
+        );
+      ballots ??= { parts: parts.length, line };
+    }
+  };
+}

@@ -1,0 +1,31 @@
+/** What a test runner prints around the log. */
+export type TestOutput =
+  | { readonly type: 'test'; readonly title: string; readonly runner: 'go' | 'dslabs' }
+  /** May or may not reuse the previous cluster. */
+  | { readonly type: 'subtest'; readonly title: string }
+  | { readonly type: 'test-end' }
+  | { readonly type: 'irrelevant' };
+
+const GO_TEST = /^=== RUN\s+(\S+)$/;
+const DSLABS_TEST = /^\W*(TEST \d[\d.]*:.*)$/;
+/** The MIT lab prints "Test: Single proposer ..." before each part of a test. */
+const SUBTEST = /^\W*(Test\b(?!s).*|Test[A-Z_\d]\w*|TEST\b.*)$/;
+const TEST_END = /^--- (PASS|FAIL|SKIP): [^\s/]+(\s|$)/;
+const IRRELEVANT =
+  /^\s*(--- |=== |[-=]{10}|\.\.\. ?(Passed|PASS|FAIL)|(PASS|FAIL|ALL PASS)\b|ok\s|exit status|(START|END) \[|Tests passed|Points:|Total time|```|\/\/|#)|\bTimer(Set|Receive)?\(-> /;
+
+/** Returns null for any other line. */
+export function parseTestOutput(content: string): TestOutput | null {
+  const line = content.trimEnd();
+  const go = GO_TEST.exec(line)?.[1];
+  if (go) return go.includes('/') ? { type: 'subtest', title: go } : { type: 'test', title: go, runner: 'go' };
+  const dslabs = DSLABS_TEST.exec(line)?.[1];
+  if (dslabs) return { type: 'test', title: dslabs, runner: 'dslabs' };
+  if (TEST_END.test(line)) return { type: 'test-end' };
+  const title = SUBTEST.exec(line)?.[1];
+  if (title) return { type: 'subtest', title };
+  return IRRELEVANT.test(line) ? { type: 'irrelevant' } : null;
+}
+
+/** A DSLabs search test explores many executions and logs them all, interleaved. */
+export const isSearchTest = (title: string | null): boolean => title?.includes('[SEARCH]') ?? false;
