@@ -1,28 +1,62 @@
-// Writes down what a Paxos server does, one JSON line each, for Paxoscope to draw and judge.
-// Copy this file beside your own, and put the line of your package here.
+// Logs what a Paxos server does, one JSON object per line, for Paxoscope to check and draw.
+// Copy this file next to your own and add your package declaration. When you create a server, name
+// its cluster with anything that all its servers share:
+//
+//   Trace.Peer peer = Trace.join(Arrays.toString(servers), me, servers.length);
+//
+// Then log each event while you hold the handler's lock, so that a server's lines are in order:
 //
 //   Object vote = accepted == null ? null : Trace.object("ballot", accepted.ballot, "value", accepted.value);
-//   Trace.line(me, "promise", "from", me, "to", sender, "seq", seq, "ballot", ballot, "vote", vote);
+//   Trace.line(peer, "promise", "from", me, "to", sender, "seq", seq, "ballot", ballot, "vote", vote);
 //
-// Call it while you hold the lock of your handler: the lines of a server are then in the order of what it did.
 // Kinds: prepare, promise, accept and accepted (with "value"), reject, and decide (only "seq" and "value").
-// Where a peer is made, call Trace.line(me, "cluster", "peers", servers.length): it keeps your tests apart.
-// Every run writes paxos.jsonl anew. PAXOS_TRACE names another file; several processes need one each.
+// Each run overwrites paxos.jsonl. Set PAXOS_TRACE to use another file; each process needs its own.
 
 import java.io.*;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.security.*;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.*;
 
 public final class Trace {
   private static OutputStream file;
+  /** For each cluster name, the test that last used it and the number of tests that have. */
+  private static final Map<String, String> tests = new HashMap<>();
+  private static final Map<String, Integer> uses = new HashMap<>();
 
-  /** Writes one line, at once and whole. After the kind come a name, its value, a name, its value, and so on. */
+  /** One server of one cluster. */
+  public static final class Peer {
+    private final String cluster;
+    private final Object me;
+
+    private Peer(String cluster, Object me) {
+      this.cluster = cluster;
+      this.me = me;
+    }
+  }
+
+  /** Declares a server. Its cluster id keeps the lines of different tests apart. */
+  public static synchronized Peer join(String cluster, Object me, int peers) {
+    String test = null;
+    for (StackTraceElement frame : new Throwable().getStackTrace())
+      if (frame.getMethodName().startsWith("test")) test = frame.getMethodName();
+    if (test != null && !test.equals(tests.put(cluster, test))) uses.merge(cluster, 1, Integer::sum);
+    int use = uses.getOrDefault(cluster, 1);
+    Peer peer = new Peer(use > 1 ? cluster + "#" + use : cluster, me);
+    line(peer, "cluster", "peers", peers, "test", test);
+    return peer;
+  }
+
+  /**
+   * Writes one line. The peer is the result of join, or just a number or name. The fields are pairs
+   * of a name and a value.
+   */
   public static synchronized void line(Object peer, String kind, Object... fields) {
     long time = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     Map<String, Object> line = object("time", time, "peer", peer, "kind", kind);
+    if (peer instanceof Peer) line.putAll(object("peer", ((Peer) peer).me, "cluster", ((Peer) peer).cluster));
     line.putAll(object(fields));
     try {
       String name = System.getenv("PAXOS_TRACE");
@@ -39,12 +73,27 @@ public final class Trace {
     return object;
   }
 
+  /** Shortens a long value to a prefix and a hash. */
+  private static String shortJson(Object value) {
+    String text = value instanceof String ? (String) value : json(value);
+    if (text.length() <= 200) return json(value);
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      return json(String.format("%.24s...#%016x", text, new BigInteger(1, Arrays.copyOf(hash, 8))));
+    } catch (NoSuchAlgorithmException error) {
+      throw new IllegalStateException(error);
+    }
+  }
+
   private static String json(Object value) {
     if (value == null || value instanceof Boolean) return String.valueOf(value);
     if (value instanceof Integer || value instanceof Long || value instanceof BigInteger) return value.toString();
     StringJoiner parts = new StringJoiner(",");
     if (value instanceof Map) {
-      ((Map<?, ?>) value).forEach((key, part) -> parts.add(json(String.valueOf(key)) + ":" + json(part)));
+      // Sorted, so that equal maps have the same hash.
+      Map<String, Object> sorted = new TreeMap<>();
+      ((Map<?, ?>) value).forEach((key, part) -> sorted.put(String.valueOf(key), part));
+      sorted.forEach((key, part) -> parts.add(json(key) + ":" + (key.equals("value") ? shortJson(part) : json(part))));
       return "{" + parts + "}";
     }
     if (value instanceof Iterable) {

@@ -1,36 +1,95 @@
-// Writes down what a Paxos peer does, one JSON line each, for Paxoscope to draw and judge.
-// Copy this file beside your own, and change the name of the package to yours.
+// Logs what a Paxos peer does, one JSON object per line, for Paxoscope to check and draw.
+// Copy this file next to your own and change the package name to yours. Add a field `trace TracePeer`
+// to your peer, and set it in Make:
 //
-//	Trace(px.me, "promise", Fields{"from": px.me, "to": args.Me, "seq": args.Seq, "ballot": args.N,
+//	px.trace = JoinTrace(peers, me)
+//
+// Then log each event while you hold the handler's lock, so that a peer's lines are in order:
+//
+//	Trace(px.trace, "promise", Fields{"seq": args.Seq, "ballot": args.N,
 //		"vote": Fields{"ballot": acceptedN, "value": acceptedValue}}) // "vote": nil if it has accepted nothing
 //
-// Call it while you hold the lock of your handler: the lines of a peer are then in the order of what it did.
 // Kinds: prepare, promise, accept and accepted (with "value"), reject, and decide (only "seq" and "value").
-// Where a peer is made, call Trace(me, "cluster", Fields{"peers": len(peers)}): it keeps your tests apart.
-// Every run writes paxos.jsonl anew. PAXOS_TRACE names another file; several processes need one each.
+// Add "from" and "to" where you know them.
+// Each run overwrites paxos.jsonl. Set PAXOS_TRACE to use another file; each process needs its own.
 package paxos
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
+	"runtime/debug"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 	"unicode/utf8"
 )
 
-// Fields are what a line says besides its time, its peer and its kind.
+// Fields are the contents of a line besides its time, cluster, peer and kind.
 type Fields map[string]interface{}
+
+// TracePeer identifies one peer of one cluster.
+type TracePeer struct {
+	cluster string
+	me      int
+}
 
 var traced struct {
 	sync.Mutex
 	file *os.File
+	// For each cluster name, the test that last used it and the number of tests that have.
+	tests map[string]string
+	uses  map[string]int
 }
 
-// Trace writes one line, at once and whole.
+var (
+	tracedSocket = regexp.MustCompile(`^.*/([^/]+)-(\d+)$`)
+	tracedTest   = regexp.MustCompile(`(?s)^(goroutine \d+).*\.(Test\w*)\(`)
+)
+
+// JoinTrace declares a peer. Its cluster id keeps the lines of different tests apart.
+func JoinTrace(peers []string, me int) TracePeer {
+	name := strings.Join(peers, ",")
+	// The lab's partition tests give each peer a different list, but its own socket is always NAME-NUMBER.
+	if match := tracedSocket.FindStringSubmatch(peers[me]); match != nil {
+		number, _ := strconv.Atoi(match[2])
+		name = fmt.Sprintf("%s-%d", match[1], number-me)
+	}
+	caller := tracedTest.FindStringSubmatch(string(debug.Stack()))
+	fields := Fields{"peers": len(peers)}
+	traced.Lock()
+	if traced.tests == nil {
+		traced.tests, traced.uses = map[string]string{}, map[string]int{}
+	}
+	if caller != nil {
+		fields["test"] = caller[2]
+		if traced.tests[name] != caller[1] {
+			traced.tests[name] = caller[1]
+			traced.uses[name]++
+		}
+	}
+	if uses := traced.uses[name]; uses > 1 {
+		name = fmt.Sprintf("%s#%d", name, uses)
+	}
+	traced.Unlock()
+	peer := TracePeer{name, me}
+	Trace(peer, "cluster", fields)
+	return peer
+}
+
+// Trace writes one line. The peer is the result of JoinTrace, or just a number or name.
 func Trace(peer interface{}, kind string, fields Fields) {
+	line := Fields{"peer": peer, "kind": kind}
+	if joined, ok := peer.(TracePeer); ok {
+		line["cluster"], line["peer"] = joined.cluster, joined.me
+	}
+	for key, value := range fields {
+		line[key] = tracedField(key, value)
+	}
 	traced.Lock()
 	defer traced.Unlock()
 	if traced.file == nil {
@@ -44,10 +103,7 @@ func Trace(peer interface{}, kind string, fields Fields) {
 		}
 		traced.file = file
 	}
-	line := Fields{"time": time.Now().UnixNano() / 1000, "peer": peer, "kind": kind}
-	for key, value := range fields {
-		line[key] = writable(value)
-	}
+	line["time"] = time.Now().UnixNano() / 1000
 	text, err := json.Marshal(line)
 	if err != nil {
 		panic(err)
@@ -57,22 +113,39 @@ func Trace(peer interface{}, kind string, fields Fields) {
 	}
 }
 
-// writable gives what JSON cannot hold as a text, so that different values stay different.
-func writable(value interface{}) interface{} {
-	if fields, isFields := value.(Fields); isFields && fields != nil {
-		inner := Fields{}
-		for key, field := range fields {
-			inner[key] = writable(field)
+// tracedField shortens a long value to a prefix and a hash, and prints what JSON cannot represent,
+// so that different values stay different.
+func tracedField(key string, value interface{}) interface{} {
+	if list, ok := value.([]Fields); ok && key != "value" {
+		items := []interface{}{}
+		for _, item := range list {
+			items = append(items, tracedField(key, item))
 		}
-		return inner
+		return items
 	}
-	if text, isText := value.(string); isText && !utf8.ValidString(text) {
-		return strconv.Quote(text)
+	if fields, ok := value.(Fields); ok && fields != nil {
+		inner := Fields{}
+		for name, field := range fields {
+			inner[name] = tracedField(name, field)
+		}
+		value = inner
 	}
-	// JSON sees nothing of a struct whose fields begin with small letters.
-	isStruct := reflect.ValueOf(value).Kind() == reflect.Struct
-	if text, err := json.Marshal(value); err != nil || (isStruct && string(text) == "{}") {
-		return fmt.Sprintf("%+v", value)
+	text, isText := value.(string)
+	if !isText {
+		encoded, err := json.Marshal(value)
+		text = string(encoded)
+		// JSON omits struct fields that begin with a lowercase letter.
+		if err != nil || (reflect.ValueOf(value).Kind() == reflect.Struct && text == "{}") {
+			text = fmt.Sprintf("%+v", value)
+			value = text
+		}
+	} else if !utf8.ValidString(text) {
+		text = strconv.Quote(text)
+		value = text
 	}
-	return value
+	if key != "value" || len(text) <= 200 {
+		return value
+	}
+	hash := sha256.Sum256([]byte(text))
+	return fmt.Sprintf("%.24s...#%x", text, hash[:8])
 }

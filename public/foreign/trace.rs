@@ -1,21 +1,41 @@
-//! Writes down what a Paxos peer does, one JSON line each, for Paxoscope to draw and judge.
-//! Copy this file beside your own, and add `mod trace;`.
+//! Logs what a Paxos peer does, one JSON object per line, for Paxoscope to check and draw.
+//! Copy this file next to your own and add `mod trace;`. When you create a peer, name its cluster
+//! with anything that all its peers share. Then log each event while you hold the handler's lock,
+//! so that a peer's lines are in order:
 //!
 //! ```ignore
+//! let peer = trace::join(&addresses.join(","), &me, addresses.len());
 //! let vote = accepted.map(|(ballot, value)| trace::object(&[("ballot", &ballot), ("value", &value)]));
-//! trace::line(&me, "promise", &[("from", &me), ("to", &sender), ("seq", &seq), ("ballot", &ballot), ("vote", &vote)]);
+//! trace::line(&peer, "promise", &[("from", &me), ("to", &sender), ("seq", &seq), ("ballot", &ballot), ("vote", &vote)]);
 //! ```
 //!
-//! Call it while you hold the lock of your handler: the lines of a peer are then in the order of what it did.
 //! Kinds: prepare, promise, accept and accepted (with "value"), reject, and decide (only "seq" and "value").
-//! Where a peer is made, call `trace::line(&me, "cluster", &[("peers", &3)])`: it keeps your tests apart.
-//! Every run writes paxos.jsonl anew. PAXOS_TRACE names another file; several processes need one each.
+//! Each run overwrites paxos.jsonl. Set PAXOS_TRACE to use another file; each process needs its own.
 
-use std::{fs::File, io::Write, sync::Mutex, time::SystemTime};
+use std::collections::hash_map::DefaultHasher;
+use std::{fs::File, hash::Hasher, io::Write, sync::Mutex, time::SystemTime};
 
 static FILE: Mutex<Option<File>> = Mutex::new(None);
 
-/// Writes one line, at once and whole.
+/// One peer of one cluster.
+#[derive(Clone)]
+pub struct Peer {
+    cluster: String,
+    me: String,
+}
+
+/// Declares a peer. Its cluster id keeps the lines of different tests apart. Cargo runs tests in
+/// parallel and names each one's thread, so call this for all peers from the test's own thread.
+pub fn join(cluster: &str, me: &dyn Json, peers: usize) -> Peer {
+    let thread = std::thread::current();
+    let test = thread.name().filter(|name| *name != "main");
+    let cluster = test.map_or(cluster.to_string(), |test| format!("{} in {}", cluster, test));
+    let peer = Peer { cluster, me: me.json() };
+    line(&peer, "cluster", &[("peers", &peers), ("test", &test)]);
+    peer
+}
+
+/// Writes one line. The peer is the result of `join`, or just a number or name.
 pub fn line(peer: &dyn Json, kind: &str, fields: &[(&str, &dyn Json)]) {
     let mut file = FILE.lock().unwrap();
     let file = file.get_or_insert_with(|| {
@@ -23,19 +43,37 @@ pub fn line(peer: &dyn Json, kind: &str, fields: &[(&str, &dyn Json)]) {
         File::create(name).unwrap()
     });
     let time = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_micros();
-    let begin: [(&str, &dyn Json); 3] = [("time", &time), ("peer", &peer), ("kind", &kind)];
+    let cluster = peer.cluster();
+    let begin: [(&str, &dyn Json); 4] = [("time", &time), ("cluster", &cluster), ("peer", &peer), ("kind", &kind)];
     let line = object(&[&begin, fields].concat()).0 + "\n";
     file.write_all(line.as_bytes()).unwrap();
 }
 
 pub fn object(fields: &[(&str, &dyn Json)]) -> Object {
-    let fields: Vec<_> = fields.iter().map(|(name, value)| name.json() + ":" + &value.json()).collect();
+    let fields: Vec<_> = fields.iter().map(|(name, value)| name.json() + ":" + &shorten(name, value.json())).collect();
     Object(format!("{{{}}}", fields.join(",")))
 }
 
-/// What can stand in a line. Of anything else, write `&format!("{other:?}")`.
+/// Shortens a long value to a prefix and a hash.
+fn shorten(name: &str, json: String) -> String {
+    if name != "value" || json.len() <= 200 {
+        return json;
+    }
+    let mut hasher = DefaultHasher::new();
+    hasher.write(json.as_bytes());
+    let prefix: String = json.trim_start_matches('"').chars().take(24).collect();
+    format!("{}...#{:016x}", prefix, hasher.finish()).json()
+}
+
+/// The types that a line can hold. For any other, pass `&format!("{other:?}")`.
 pub trait Json {
     fn json(&self) -> String;
+    fn cluster(&self) -> Option<&str> { None }
+}
+
+impl Json for Peer {
+    fn json(&self) -> String { self.me.clone() }
+    fn cluster(&self) -> Option<&str> { Some(&self.cluster) }
 }
 
 pub struct Object(String);
@@ -55,6 +93,7 @@ json!(str, self => format!("\"{}\"", self.chars().map(|c| match c {
 
 impl<T: Json + ?Sized> Json for &T {
     fn json(&self) -> String { (**self).json() }
+    fn cluster(&self) -> Option<&str> { (**self).cluster() }
 }
 impl<T: Json> Json for Option<T> {
     fn json(&self) -> String { self.as_ref().map_or("null".into(), T::json) }

@@ -9,9 +9,9 @@ import {
   failureIfComplete,
   type ImportedProperty,
   type LineCheckContext,
+  type LineCheckResult,
   type PropertyFailure,
   type PropertyNote,
-  type LineCheckResult,
 } from './property';
 import {
   citeLines,
@@ -54,7 +54,10 @@ export const acceptGuardProperty: ImportedProperty = {
     if (act !== 'accepted' || ballot === null || !isLoggedBySender(step)) return null;
     const bound = ledger.bound(peer, slot);
     if (!bound || compareBallots(ballot, bound.ballot) >= 0) return 'holds';
-    const [proposed] = slot === null ? [] : (ledger.at(slot).ballots.get(formatImportedBallot(ballot))?.values.keys() ?? []);
+    const [proposed] =
+      slot === null
+        ? []
+        : (ledger.at(slot).ballots.get(formatImportedBallot(ballot))?.values.keys() ?? []);
     if (hasDecided(context, step.value ?? proposed)) return answersFromDecision(context);
     return definiteFailure(
       `${getPeerName(trace, peer)} accepts ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, slot)}, although ${describePromiseBound(bound)} ${citeLines(trace, bound.line)}.`,
@@ -64,7 +67,10 @@ export const acceptGuardProperty: ImportedProperty = {
 };
 
 /** Whether the step's peer has decided this value in the step's slot. */
-function hasDecided({ step: { peer, position }, ledger }: LineCheckContext, value: string | null | undefined): boolean {
+function hasDecided(
+  { step: { peer, position }, ledger }: LineCheckContext,
+  value: string | null | undefined,
+): boolean {
   if (position === null) return false;
   const { learned, deciders } = ledger.at(position);
   return learned?.value === value && deciders.includes(peer);
@@ -110,7 +116,10 @@ export const reportsLatestVoteProperty: ImportedProperty = {
 };
 
 /** Many solutions store the decided value over the accepted one, and report it from then on. */
-function mayBeDecided({ trace, ledger, fullLedger }: LineCheckContext, { position, value }: ReportedVote): boolean {
+function mayBeDecided(
+  { trace, ledger, fullLedger }: LineCheckContext,
+  { position, value }: ReportedVote,
+): boolean {
   const { learned, chosen } = (fullLedger ?? ledger).at(position);
   if (value === null) return false;
   return learned?.value === value || (trace.shows !== 'all' && chosen.has(value));

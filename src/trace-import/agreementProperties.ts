@@ -69,7 +69,9 @@ interface Votes {
 function mostVotes({ bestByValue }: SlotRecord, value: string): Votes | null {
   const record = bestByValue.get(value);
   const votes = record?.votes.get(value);
-  return record && votes ? { ballot: record.ballot, voters: [...votes.keys()], lines: [...votes.values()] } : null;
+  return record && votes
+    ? { ballot: record.ballot, voters: [...votes.keys()], lines: [...votes.values()] }
+    : null;
 }
 
 export const agreementProperty: ImportedProperty = {
@@ -96,9 +98,7 @@ export const agreementProperty: ImportedProperty = {
       );
     }
     if (!learned || learned.value === value) return 'holds';
-    const now = choice
-      ? phrase`is chosen`
-      : phrase`is decided by ${getPeerName(trace, step.peer)}`;
+    const now = choice ? phrase`is chosen` : phrase`is decided by ${getPeerName(trace, step.peer)}`;
     return (choice ? majorityViolation(trace) : definiteFailure)(
       phrase`${formatImportedValue(value)} ${now}${place}, although ${getPeerName(trace, learned.peer)} decided ${formatImportedValue(learned.value)} ${citeLines(trace, learned.line)}.`,
       learned.line,

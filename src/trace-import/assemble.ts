@@ -1,22 +1,23 @@
 import { type Address, parseAddress } from '../sim/address';
 import type { Micros } from '../sim/time';
 import { createBallotNormalizer, type RawBallot } from './ballots';
+import { toClientHistory } from './clientHistory';
 import { type DeclaredCluster, UNDECLARED_CLUSTER } from './declaredCluster';
 import { inferAcceptors } from './inferAcceptors';
 import { usesOneBallotForAllSlots } from './lineKinds';
 import { hasMissingLines } from './logCoverage';
 import { assignPeerAddresses, type PeerDirectory, type RawPeer } from './peers';
 import type { RawRun } from './splitRuns';
-import { getStatementBallots, isRejection, isRequest, type LogStatement, NO_VOTES } from './statement';
+import {
+  getStatementBallots,
+  isRejection,
+  isRequest,
+  type LogStatement,
+  NO_VOTES,
+} from './statement';
 import { isSearchTest } from './testOutput';
-import { toClientHistory } from './clientHistory';
 import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps';
-import type {
-  ImportedBallot,
-  ImportedStep,
-  ImportedTrace,
-  TraceCompleteness,
-} from './trace';
+import type { ImportedBallot, ImportedStep, ImportedTrace, TraceCompleteness } from './trace';
 
 export interface AssemblyOptions extends Pick<ImportedTrace, 'files' | 'isMerged'> {
   readonly completeness: TraceCompleteness;
@@ -44,7 +45,10 @@ export function assembleTrace(
   // The owner of a ballot is a peer even if it logs nothing.
   for (const text of ballots.keys()) named.add(/^\d{1,9}\.(S[1-9])$/.exec(text)?.[1] ?? null);
   named.delete(null);
-  const peers = assignPeerAddresses(named as Set<RawPeer>, { peers: declared('peers'), owner: ownerIn(statements) });
+  const peers = assignPeerAddresses(named as Set<RawPeer>, {
+    peers: declared('peers'),
+    owner: ownerIn(statements),
+  });
   const logged = hasInvalidLines ? 'some' : completeness;
   const resolved = logged === 'some' ? inferRejections(statements) : statements;
   const ballotOf = createBallotNormalizer([...ballots.values()], lowerServerWins);
@@ -52,7 +56,8 @@ export function assembleTrace(
   const protocol = statements.find(({ kind }) => kind.protocol)?.kind.protocol ?? 'basic';
   const late = new Set(lateLines);
   const isComplete = declared('isComplete') && !hasInvalidLines;
-  const lacksLines = () => hasMissingLines({ steps: steps.filter(({ line }) => !late.has(line)), protocol });
+  const lacksLines = () =>
+    hasMissingLines({ steps: steps.filter(({ line }) => !late.has(line)), protocol });
   const shows = isComplete ? 'all' : logged === 'some' || lacksLines() ? 'some' : logged;
   const clientEvents = parts.flatMap((part) => part.clientEvents);
   return {
@@ -60,18 +65,26 @@ export function assembleTrace(
     peers: peers.names.length,
     names: peers.names,
     ...(peers.isFromZero && { isFromZero: true }),
-    voters: inferAcceptors(steps, peers, acceptors, { peers: declared('peers'), isAll: shows !== 'some' }),
+    voters: inferAcceptors(steps, peers, acceptors, {
+      peers: declared('peers'),
+      isAll: shows !== 'some',
+    }),
     shows,
     isMerged,
     unit: 'line',
     files,
     steps,
     lateLines,
-    subtestLines: parts.flatMap((part) => (part.isDeclared || parts.length > 1 ? [] : part.subtestLines)),
+    subtestLines: parts.flatMap((part) =>
+      part.isDeclared || parts.length > 1 ? [] : part.subtestLines,
+    ),
     isSearch: parts.some(({ title }) => isSearchTest(title)),
     // The calls are ordered by their lines, which says nothing across files.
     ...(clientEvents.length > 0 && {
-      clients: parts.length === 1 ? toClientHistory(clientEvents) : { problem: 'they are in several files' },
+      clients:
+        parts.length === 1
+          ? toClientHistory(clientEvents)
+          : { problem: 'they are in several files' },
     }),
   };
 }
@@ -149,4 +162,3 @@ function stepsOf(
     };
   });
 }
-

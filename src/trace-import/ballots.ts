@@ -61,7 +61,11 @@ export function compareRawBallots(a: RawBallot, b: RawBallot): number {
 
 /** Whether the ballots have a server as their last part, and differ at most in that. */
 export function isInSameRound({ parts: a }: RawBallot, { parts: b }: RawBallot): boolean {
-  return a.length > 1 && a.length === b.length && a.every((part, i) => i === a.length - 1 || part === b[i]);
+  return (
+    a.length > 1 &&
+    a.length === b.length &&
+    a.every((part, i) => i === a.length - 1 || part === b[i])
+  );
 }
 
 /** Written like "2.S3". */
@@ -78,7 +82,9 @@ export function createBallotNormalizer(
   const areNamed = distinct.every(isNamedBallot);
   if (areNamed && !lowerServerWins) return ({ text }) => namedBallot(text);
   if (
-    distinct.every(({ parts, text }) => parts.length === 1 && text === String(parts[0]) && isSafe(parts))
+    distinct.every(
+      ({ parts, text }) => parts.length === 1 && text === String(parts[0]) && isSafe(parts),
+    )
   )
     return ({ parts }) => createNumericBallot(parts[0] as number);
   const compare = (a: RawBallot, b: RawBallot) =>

@@ -109,98 +109,98 @@ describe('the first violating line is reported, with the lines it cites:', () =>
     [
       'SD-accept-guard',
       [...ASKED, 'reject S2>S1 1.S1 2.S3', 'accepted S2>S1 1.S1'],
-      'S2 accepts 1.S1 in instance 0, although it said that it had promised 2.S3 (line 6).',
+      'S2 accepts 1.S1 in instance 0, although it reported having promised 2.S3 (line 6).',
       [6],
     ],
     [
       'SD-no-invention',
       [...CHOSEN, 'promise S2>S3 2.S3'],
-      'S2 promises 2.S3 in instance 0 and reports no vote, although it accepted at 1.S1 (line 7).',
+      'S2 promises 2.S3 in instance 0 and reports no vote, although it accepted a value at 1.S1 (line 7).',
       [7],
     ],
     [
       'SD-no-invention',
       [...CHOSEN, 'promise S2>S3 2.S3 x@1.S2'],
-      'S2 reports that it accepted x at 1.S2 in instance 0, but its latest vote there was at 1.S1 (line 7).',
+      'S2 reports that it accepted x at 1.S2 in instance 0, but it last accepted a value at 1.S1 (line 7).',
       [7],
     ],
     [
       'SD-no-invention',
       ['promise#1 S2>S1 1.S1', 'accepted#1 S2>S1 1.S1', 'promise S2>S3 2.S3 x@1.S2'],
-      'S2 reports that it accepted x at 1.S2 in instance 0, but this trace shows no such vote of it.',
+      'S2 reports that it accepted x at 1.S2 in instance 0, but the trace shows no such vote.',
       [],
     ],
     [
       'SD-no-invention',
       ['promise S2>S1 1.S1', 'accepted S2>S1 1.S1 x', 'promise S2>S3 2.S3 y@1.S1'],
-      'S2 reports that it accepted y at 1.S1 in instance 0, but its latest vote there was x at 1.S1 (line 3).',
+      'S2 reports that it accepted y at 1.S1 in instance 0, but it last accepted x at 1.S1 (line 3).',
       [3],
     ],
-    ['SD-number-unique', ['prepare S2>S1 1.S1'], 'S2 asks under 1.S1, a ballot of S1.', []],
+    ['SD-number-unique', ['prepare S2>S1 1.S1'], 'S2 uses ballot 1.S1, which belongs to S1.', []],
     [
       'SD-one-value-per-n',
       [...ASKED, 'accept S1>S3 1.S1 y'],
-      'Ballot 1.S1 carries y in instance 0, and x too (line 5).',
+      'Ballot 1.S1 carries y in instance 0, but also x (line 5).',
       [5],
     ],
     [
       'SD-quorum-distinct',
       ['promise S2>S1 1.S1', 'accept S1>S2 1.S1 x'],
-      'S1 asks for x at 1.S1 in instance 0, but only S2 of the 2 it needs has promised that.',
+      'S1 proposes x at 1.S1 in instance 0, but only S2 promised that ballot, and a majority is 2.',
       [2],
     ],
     [
       'SD-quorum-distinct',
       ['accept S1>S2 1.S1 x'],
-      'S1 asks for x at 1.S1 in instance 0, but nobody of the 2 it needs has promised that.',
+      'S1 proposes x at 1.S1 in instance 0, but no acceptor promised that ballot, and a majority is 2.',
       [],
     ],
     [
       'SD-P2c',
       [...CHOSEN, 'promise S2>S3 2.S3 x@1.S1', 'promise S3>S3 2.S3', 'accept S3>S1 2.S3 y'],
-      'S3 asks for y at 2.S3 in instance 0, although S2 reported that it accepted x at 1.S1 (line 8).',
+      'S3 proposes y at 2.S3 in instance 0, although S2 reported that it accepted x at 1.S1 (line 8).',
       [8],
     ],
     [
       'SD-P2c',
       ['promise S1>S3 2.S3 z@1.S2', 'promise S2>S3 2.S3 x@1.S1', 'accept S3>S1 2.S3 x'],
-      'S3 asks for x at 2.S3 in instance 0, although S1 reported that it accepted z at 1.S2 (line 2).',
+      'S3 proposes x at 2.S3 in instance 0, although S1 reported that it accepted z at 1.S2 (line 2).',
       [2],
     ],
     [
       'SD-learned-chosen',
       [...ASKED, 'accepted S2>S1 1.S1', 'decide S1 x'],
-      'S1 takes x to be decided in instance 0, but no majority has accepted it: only S2 accepted it at 1.S1 (line 6).',
+      'S1 decides x in instance 0, but no majority has accepted it: only S2 accepted it at 1.S1 (line 6).',
       [6],
     ],
     [
       'SD-learned-chosen',
       ['decided S1>S2 1.S1 x'],
-      'S1 takes x to be decided in instance 0, but no majority has accepted it: nobody accepted it.',
+      'S1 decides x in instance 0, but no majority has accepted it: no acceptor did.',
       [],
     ],
     [
       'SD-future',
       [...CHOSEN, 'accept S3>S1 2.S3 y'],
-      'Ballot 2.S3 carries y in instance 0, although x is chosen at 1.S1 (line 7), which is lower.',
+      'Ballot 2.S3 carries y in instance 0, although x was chosen at the lower ballot 1.S1 (line 7).',
       [7],
     ],
     [
       'SD-future',
       [...ASKED, 'accept S3>S1 2.S3 y', 'accepted S1>S1 1.S1', 'accepted S2>S1 1.S1'],
-      'Ballot 2.S3 carries y in instance 0 (line 6), although x is chosen at 1.S1, which is lower.',
+      'Ballot 2.S3 carries y in instance 0 (line 6), although x was chosen at the lower ballot 1.S1.',
       [6],
     ],
     [
       'SD-agreement',
       [...CHOSEN, 'decide S1 x', 'decide S2 y'],
-      'y is decided for S2 in instance 0, although x was chosen at 1.S1 (line 7).',
+      'y is decided by S2 in instance 0, although x was chosen at 1.S1 (line 7).',
       [7],
     ],
     [
       'SD-agreement',
       ['decide S1 x', 'decide S2 y'],
-      'y is decided for S2 in instance 0, although S1 took x to be decided (line 2).',
+      'y is decided by S2 in instance 0, although S1 decided x (line 2).',
       [2],
     ],
     [
@@ -263,7 +263,7 @@ describe('numeric ballots', () => {
     );
     expect(violations).toMatchObject([
       {
-        sentence: 'S3 asks under ballot 1 in instance 0, which S1 uses too (line 1).',
+        sentence: 'S3 uses ballot 1 in instance 0, which S1 also uses (line 1).',
         because: [1],
       },
     ]);
@@ -307,7 +307,7 @@ describe('Multi-Paxos', () => {
   test('a reply that rejects, or names a higher ballot, is neither a promise nor a vote', () => {
     const no = [p1b('S2', '1.S1', { promised: '2.S3' }), p1b('S3', '1.S1', { ok: false })];
     expect(checkText(inFile([p1b('S1', '1.S1'), ...no, p2a(1, 'x')])).violations).toMatchObject([
-      { sentence: expect.stringContaining('only S1 of the 2 it needs has promised') },
+      { sentence: expect.stringContaining('only S1 promised') },
     ]);
     const refused = [
       ...elected,
@@ -346,7 +346,7 @@ describe('Multi-Paxos', () => {
     expect(promised({ votes, cleared: 0 })).toMatchObject([
       {
         sentence:
-          'S2 promises 2.S3 in slot 1 and reports no vote, although it accepted at 1.S1 (line 6).',
+          'S2 promises 2.S3 in slot 1 and reports no vote, although it accepted a value at 1.S1 (line 6).',
       },
     ]);
   });
@@ -375,6 +375,6 @@ test('hostile values are truncated in explanations and contain no line breaks', 
   const value = `<b>\n${'x'.repeat(1_000_000)}`;
   const { violations } = checkText(inFile([...ASKED, { ...line('accept S1>S3 1.S1 y'), value }]));
   expect(violations[0]?.sentence).toBe(
-    'Ballot 1.S1 carries <b> xxxxxxxx… (1\u00a0000\u00a0004 characters) in instance 0, and x too (line 5).',
+    'Ballot 1.S1 carries <b> xxxxxxxx… (1\u00a0000\u00a0004 characters) in instance 0, but also x (line 5).',
   );
 });

@@ -83,7 +83,8 @@ export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
   const assumesOwnVotes = !trace.isSearch && recheckWithOwnVotes(trace, tallies);
   recheckWithoutUncertainLines(trace, tallies);
   const verdicts = tallies.map(verdictOf);
-  const calls = !trace.isSearch && trace.clients && 'calls' in trace.clients ? trace.clients.calls : [];
+  const calls =
+    !trace.isSearch && trace.clients && 'calls' in trace.clients ? trace.clients.calls : [];
   if (calls.length > 0) verdicts.push(checkClientCalls(trace, calls));
   return {
     verdicts,
@@ -105,7 +106,12 @@ interface CheckOptions {
 
 function checkSteps(
   trace: ImportedTrace,
-  { properties = IMPORTED_PROPERTIES, skippedLines, resetLines = [], countsOwnVotes }: CheckOptions = {},
+  {
+    properties = IMPORTED_PROPERTIES,
+    skippedLines,
+    resetLines = [],
+    countsOwnVotes,
+  }: CheckOptions = {},
 ): { tallies: Tally[]; chosen: TraceCheckResult['chosen'] } {
   const ledgers = new Map<number, TraceLedger>();
   const coverage = inferLogCoverage(trace);
@@ -139,8 +145,11 @@ function checkSteps(
  */
 function recheckWithOwnVotes(trace: ImportedTrace, tallies: readonly Tally[]): boolean {
   const tally = tallies.find(({ property }) => property === agreementProperty) as Tally;
-  const logsOwnVotes = trace.steps.some(({ act, from, to }) => act === 'accepted' && (to ?? from) === from);
-  if (trace.protocol !== 'multi' || trace.shows === 'all' || logsOwnVotes || tally.violation) return false;
+  const logsOwnVotes = trace.steps.some(
+    ({ act, from, to }) => act === 'accepted' && (to ?? from) === from,
+  );
+  if (trace.protocol !== 'multi' || trace.shows === 'all' || logsOwnVotes || tally.violation)
+    return false;
   const options = { properties: [agreementProperty], countsOwnVotes: true };
   const [{ judged, violation, doubt }] = checkSteps(trace, options).tallies as [Tally];
   const found = violation ?? doubt;
@@ -157,14 +166,20 @@ function recheckWithoutUncertainLines(trace: ImportedTrace, tallies: readonly Ta
   if (suspects.length === 0 || lateLines.length + subtestLines.length === 0) return;
   const skippedLines = new Set(lateLines);
   const properties = suspects.map(({ property }) => property);
-  const rechecked = checkSteps(trace, { properties, skippedLines, resetLines: subtestLines }).tallies;
+  const rechecked = checkSteps(trace, {
+    properties,
+    skippedLines,
+    resetLines: subtestLines,
+  }).tallies;
   for (const [i, tally] of suspects.entries()) {
     const { violation, doubt } = rechecked[i] as Tally;
     const found = (tally.violation ?? tally.doubt) as ImportedViolation;
     if (tally.violation && violation) tally.violation = violation;
     else if (tally.violation || !doubt) {
       const cited = [found.line, ...found.because].find((line) => skippedLines.has(line));
-      const line = cited ?? trace.steps.find((it) => it.position === found.slot && skippedLines.has(it.line))?.line;
+      const line =
+        cited ??
+        trace.steps.find((it) => it.position === found.slot && skippedLines.has(it.line))?.line;
       const late = { type: 'late-line', line: line ?? lateLines[0] ?? 0 } as const;
       if (tally.doubt?.unless.type === 'own-vote') continue;
       tally.doubt = { ...found, unless: lateLines.length > 0 ? late : { type: 'new-cluster' } };

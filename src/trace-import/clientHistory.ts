@@ -23,7 +23,8 @@ export interface ClientEvent {
   readonly text: string;
 }
 
-export const isClientName = (name: string | undefined): name is string => /client/i.test(name ?? '');
+export const isClientName = (name: string | undefined): name is string =>
+  /client/i.test(name ?? '');
 
 const COMMAND = /\b(Put|Get|Append)\(key=(?:([^(),]*)(?:, value=([^()]*))?\))?/;
 const RESULT = /\b(?:(Put)Ok\(\)|(Get|Append)Result\(value=([^()]*)\)|KeyNotFound\(\))/;
@@ -81,7 +82,9 @@ function toOperation(request: ClientEvent, reply: ClientEvent | null): HistoryOp
   const call = { client, key: key ?? '', call: line, return: reply?.line ?? null };
   const result = reply?.value ?? null;
   if (op === 'get') return { ...call, op, result };
-  return op === 'put' ? { ...call, op, value: value ?? '' } : { ...call, op, value: value ?? '', result };
+  return op === 'put'
+    ? { ...call, op, value: value ?? '' }
+    : { ...call, op, value: value ?? '', result };
 }
 
 const SEARCH_LIMITS = { steps: 1_000_000, bytes: 128 * 1024 * 1024 };
@@ -98,11 +101,17 @@ export function checkClientCalls(
   if (result.verdict === 'unknown') return { ...verdict, judged: 0, untold: calls.length };
   const stuck = calls[result.stuck] as HistoryOperation;
   const line = stuck.return ?? stuck.call;
-  const write = result.prefix.map(({ operation }) => calls[operation]).findLast((it) => it?.op !== 'get');
+  const write = result.prefix
+    .map(({ operation }) => calls[operation])
+    .findLast((it) => it?.op !== 'get');
   const because = write ? [write.return ?? write.call] : [];
-  const describe = (value: unknown) => (typeof value === 'string' ? formatImportedValue(value) : 'no value');
+  const describe = (value: unknown) =>
+    typeof value === 'string' ? formatImportedValue(value) : 'no value';
   const returned = describe('result' in stuck ? stuck.result : null);
   const sentence = `${stuck.client}'s ${stuck.op} of ${formatImportedValue(stuck.key)} returns ${returned}, but no order of the calls explains that: the key had ${describe(result.holds)}${write ? ` ${citeLines(trace, ...because)}` : ''}.`;
-  const step = Math.max(0, trace.steps.findLastIndex((it) => it.line <= line));
+  const step = Math.max(
+    0,
+    trace.steps.findLastIndex((it) => it.line <= line),
+  );
   return { ...verdict, violation: { property, says, line, step, slot: null, sentence, because } };
 }

@@ -18,10 +18,14 @@ export function completeMessages(
 ): CompletedMessages {
   // If no line names an instance, all are about instance 0.
   const hasSlots = given.some(({ kind, position }) => kind.hasSlot && position !== null);
-  const placed = hasSlots ? given : given.map((it) => (it.kind.hasSlot ? { ...it, position: 0 } : it));
+  const placed = hasSlots
+    ? given
+    : given.map((it) => (it.kind.hasSlot ? { ...it, position: 0 } : it));
   const directed = resolveRequestDirection(placed);
   const paired = pairReplies(directed, isOrdered);
-  const problems = paired.filter(isIncomplete).map((it) => ({ line: it.line, reason: describeGap(it) }));
+  const problems = paired
+    .filter(isIncomplete)
+    .map((it) => ({ line: it.line, reason: describeGap(it) }));
   return {
     statements: paired.filter((it) => !isIncomplete(it)),
     problems,
@@ -30,11 +34,14 @@ export function completeMessages(
 }
 
 const lacksSlot = ({ kind, position }: LogStatement) => kind.hasSlot && position === null;
-const isIncomplete = (it: LogStatement) => lacksSlot(it) || (it.ballot === null && getPhase(it) !== null);
+const isIncomplete = (it: LogStatement) =>
+  lacksSlot(it) || (it.ballot === null && getPhase(it) !== null);
 
 function describeGap(statement: LogStatement): string {
   const missing = lacksSlot(statement) ? 'missing "seq" (or "slot")' : 'missing "ballot"';
-  return isReply(statement) ? `${missing}, and it is unclear which request this reply answers` : missing;
+  return isReply(statement)
+    ? `${missing}, and it is unclear which request this reply answers`
+    : missing;
 }
 
 /** The share of replies that may lack their request, because lines were lost. */
@@ -74,7 +81,10 @@ interface ReplyShape {
 }
 
 /** Gives a reply the slot and ballot of its request, if only one can be meant. */
-function pairReplies(statements: readonly LogStatement[], isOrdered: boolean): readonly LogStatement[] {
+function pairReplies(
+  statements: readonly LogStatement[],
+  isOrdered: boolean,
+): readonly LogStatement[] {
   const shapes = new Map<string, ReplyShape>();
   for (const it of statements)
     if (isReply(it) && isIncomplete(it)) shapes.set(JSON.stringify(shapeOf(it)), shapeOf(it));
@@ -104,13 +114,17 @@ function pairRepliesOfShape(
   paired: LogStatement[],
 ): void {
   // A peer's own view of its requests is preferred, because the other end's includes lost ones.
-  const isAtAcceptor = (it: LogStatement) => it.peer === it.to && (it.from !== it.to || it.isReceipt);
+  const isAtAcceptor = (it: LogStatement) =>
+    it.peer === it.to && (it.from !== it.to || it.isReceipt);
   const isOwnView = (it: LogStatement) => isRequest(it) && isAtAcceptor(it) === shape.isByAcceptor;
   const hasOwnView = statements.some(isOwnView);
   if (!hasOwnView && !isOrdered) return;
-  const counts = (it: LogStatement) => isRequest(it) && (!hasOwnView || isOwnView(it) || it.from === it.to && !it.isReceipt && !hasSelfReceipts);
+  const counts = (it: LogStatement) =>
+    isRequest(it) &&
+    (!hasOwnView || isOwnView(it) || (it.from === it.to && !it.isReceipt && !hasSelfReceipts));
   const hasSelfReceipts = statements.some((it) => it.isReceipt);
-  const usesProposer = shape.hasProposer && statements.every((it) => !counts(it) || it.from !== null);
+  const usesProposer =
+    shape.hasProposer && statements.every((it) => !counts(it) || it.from !== null);
   const keyOf = (it: LogStatement, phase: number) => {
     const [proposer, acceptor] = isRequest(it) ? [it.from, it.to] : [it.to, it.from];
     return `${phase} ${acceptor} ${usesProposer && proposer} ${shape.hasSlot && it.position} ${shape.hasBallot && it.ballot?.text}`;
@@ -122,11 +136,16 @@ function pairRepliesOfShape(
     if (phase !== null && counts(it)) {
       const known = open.get(keyOf(it, phase));
       const isSame = known?.only && getPhaseKey(known.only, phase) === getPhaseKey(it, phase);
-      open.set(keyOf(it, phase), { count: (known?.count ?? 0) + 1, only: !known || isSame ? it : null });
+      open.set(keyOf(it, phase), {
+        count: (known?.count ?? 0) + 1,
+        only: !known || isSame ? it : null,
+      });
     }
     if (!isReply(it) || shapeOf(it).isByAcceptor !== shape.isByAcceptor) continue;
     // A rejection does not say which phase it answers.
-    const [key, other] = (phase === null ? [1, 2] : [phase]).map((p) => keyOf(it, p)).filter((k) => open.has(k));
+    const [key, other] = (phase === null ? [1, 2] : [phase])
+      .map((p) => keyOf(it, p))
+      .filter((k) => open.has(k));
     if (key === undefined || other !== undefined) continue;
     const requests = open.get(key) as OpenRequests;
     if (--requests.count === 0) open.delete(key);

@@ -31,7 +31,7 @@ export function parseDeclaredCluster({ fields }: LogEntry): DeclaredCluster {
     throw fieldError('peers', `a number of peers, 1 to ${MAX_IMPORTED_PEERS}`, peers);
   const isList = Array.isArray(acceptors) && acceptors.length > 0 && acceptors.every(isName);
   if (acceptors !== undefined && !isCount(acceptors) && !isList)
-    throw fieldError('acceptors', 'those who vote, or how many they are', acceptors);
+    throw fieldError('acceptors', 'a list of acceptors or their number', acceptors);
   if (unit !== undefined && !isTimeUnit(unit))
     throw fieldError('unit', '"s", "ms", "us" or "ns"', unit);
   return {

@@ -36,13 +36,21 @@ export function inferAcceptors(
   const acceptors = found.length > 0 ? found : all;
   // If every declared peer appears to vote, the guess is certain.
   if (found.length === peers) return { acceptors, isDeclared: true };
-  return { acceptors, isDeclared: false, ...(isEveryoneAsked(steps, acceptors) && { isAssumed: true }) };
+  return {
+    acceptors,
+    isDeclared: false,
+    ...(isEveryoneAsked(steps, acceptors) && { isAssumed: true }),
+  };
 }
 
 /** Whether one proposer sends requests to all the other acceptors, of which there are several. */
 function isEveryoneAsked(steps: readonly ImportedStep[], acceptors: readonly Address[]): boolean {
   const asked = new Map<Address, Set<Address | null>>();
   for (const { act, from, to } of steps)
-    if (REQUESTS.has(act) && from !== null) asked.set(from, (asked.get(from) ?? new Set([from])).add(to));
-  return acceptors.length > 2 && [...asked.values()].some((peers) => acceptors.every((it) => peers.has(it)));
+    if (REQUESTS.has(act) && from !== null)
+      asked.set(from, (asked.get(from) ?? new Set([from])).add(to));
+  return (
+    acceptors.length > 2 &&
+    [...asked.values()].some((peers) => acceptors.every((it) => peers.has(it)))
+  );
 }

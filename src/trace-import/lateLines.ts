@@ -85,7 +85,8 @@ function createFacts() {
     /** Whether the ballot is known, and the line contradicts neither its value nor a promise. */
     allows(it: LogStatement): boolean {
       const value = ballots.get(getPhaseKey(it, 2)) ?? it.value;
-      const isOwnVote = it.peer === it.from && it.from !== it.to && !isRequest(it) && getPhase(it) !== null;
+      const isOwnVote =
+        it.peer === it.from && it.from !== it.to && !isRequest(it) && getPhase(it) !== null;
       if (isOwnVote && (compareWith(promised, it) ?? 0) < 0) return false;
       return (hasBallot(it, 1) || hasBallot(it, 2)) && (it.value ?? value) === value;
     },

@@ -113,7 +113,10 @@ export interface TraceLedger {
 }
 
 /** @param countsOwnVotes whether a proposer is taken to accept whatever it proposes */
-export function createTraceLedger({ protocol, voters, shows }: ImportedTrace, countsOwnVotes = false): TraceLedger {
+export function createTraceLedger(
+  { protocol, voters, shows }: ImportedTrace,
+  countsOwnVotes = false,
+): TraceLedger {
   const majority = majoritySize(voters.acceptors.length);
   const voting = new Set(voters.acceptors);
   const isMajorityKnown = voters.isDeclared || voters.isAssumed === true || shows !== 'some';
@@ -238,7 +241,8 @@ export function createTraceLedger({ protocol, voters, shows }: ImportedTrace, co
   ): ImportedChoice | null {
     assignValueToVotes(record);
     const acceptors = [...(record.votes.get(value)?.keys() ?? [])];
-    if (acceptors.length > (here.bestByValue.get(value)?.votes.get(value)?.size ?? 0)) here.bestByValue.set(value, record);
+    if (acceptors.length > (here.bestByValue.get(value)?.votes.get(value)?.size ?? 0))
+      here.bestByValue.set(value, record);
     if (!isMajorityKnown || acceptors.length < majority || record.chosen.has(value)) return null;
     record.chosen.add(value);
     const { ballot } = record;

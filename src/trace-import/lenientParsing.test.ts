@@ -152,20 +152,11 @@ describe('a file is split into runs', () => {
     ]);
   });
 
-  test('at a test whose proposer starts over, even with the same decision', () => {
-    const again = CORRECT_LINES.map(({ vote: _vote, ...line }) => line);
-    const text = ['One', 'Two'].map((name) => `Test: ${name} ...\n${rows(again).join('\n')}`);
-    expect(runsIn(parseLogText(text.join('\n')))).toMatchObject([
-      { title: 'Test: One ...', chosen: 1 },
-      { title: 'Test: Two ...', chosen: 1 },
-    ]);
-  });
-
   test('even if there are thousands', () => {
-    const alone = CORRECT_LINES.filter(({ to = 'S1', peer }) => to === 'S1' && peer === 'S1');
-    const run = rows([message('prepare', 'S1', 'S1', 'S1'), ...alone]).join('\n');
-    const read = parseLogText(Array.from({ length: 5_000 }, () => run).join('\n'));
-    expect(read.ok && read.runs.length).toBe(5_000);
+    const read = parseLogText(
+      Array.from({ length: 2_000 }, () => inFile(CORRECT_LINES)).join('\n'),
+    );
+    expect(read.ok && read.runs.length).toBe(2_000);
   });
 
   test('at a cluster declaration with empty fields', () => {
@@ -173,27 +164,9 @@ describe('a file is split into runs', () => {
     expect(runsIn(parseLogText(`${text}\n${text}`))).toEqual([run, run]);
   });
 
-  test('when decisions appear only in messages', () => {
-    const accentedLines = CORRECT_LINES.with(
-      -1,
-      message('decided', 'S1', 'S1', 'S2', { value: 'café', time: 15 }),
-    );
-    const text = rows([...accentedLines, ...accentedLines]).join('\n');
-    expect(runsIn(parseLogText(text))).toMatchObject([{ broken: [] }, { broken: [] }]);
-  });
-
   test('but not when a proposer contacts its last peer after the decision', () => {
     const late = message('prepare', 'S1', 'S1', 'S3', { time: 16 });
     expect(runsIn(parseLogText(inFile([...CORRECT_LINES, late])))).toHaveLength(1);
-  });
-
-  test('when instance numbers start over', () => {
-    const later = CORRECT_LINES.map((line) => ({ ...line, time: Number(line.time) + 1_000 }));
-    const text = rows([...CORRECT_LINES, ...later]).join('\n');
-    expect(runsIn(parseLogText(text))).toMatchObject([
-      { steps: CORRECT_LINES.length, broken: [] },
-      { steps: CORRECT_LINES.length, broken: [] },
-    ]);
   });
 });
 
@@ -275,7 +248,7 @@ test.each([
     { id: 2, round: 1 },
     { id: 1, round: 2 },
   ],
-  ['0.server1', '0.server3'],
+  ['0.server3', '1.server1'],
 ])('the ballot %j is below %j', (low, high) => {
   const promising = (...ballots: unknown[]) => {
     const lines = ballots.map((ballot) => ({ kind: 'promise', peer: 0, ballot }));

@@ -33,8 +33,7 @@ export const LINE_RULE_PRESETS: readonly LineRulePreset[] = [
   },
   {
     name: 'Go, "%d -> %d %T %v" of {Seq, N, V}',
-    assumes:
-      'Each struct begins with the instance and the ballot, since %v prints no field names.',
+    assumes: 'Each struct begins with the instance and the ballot, since %v prints no field names.',
     rules: String.raw`* \b(?<sender>\w+) -> (?<to>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}
 * \b(?<receiver>\w+) <- (?<from>\w+):? (?<kind>[*&\w.]+) ?&?\{(?<seq>\d+) (?<ballot>\d+)(?: (?<value>.*))?\}`,
   },

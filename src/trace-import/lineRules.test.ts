@@ -21,6 +21,11 @@ import {
   toLogFiles,
 } from './studentLogs.testkit';
 
+const entriesOf = (text, rules) =>
+  [...parseEntriesWithRules(text, rules)].flatMap(({ line, entries = [] }) =>
+    entries.map((fields) => ({ line, fields })),
+  );
+
 function readAs(name: string, text: string): ImportResult {
   const files = toLogFiles(name, text);
   if (name === JSON_LINES_FORMAT || name === FILE_PER_SERVER_FORMAT) return parseLogFiles(files);
@@ -179,17 +184,14 @@ describe('a single reply type accepts or rejects', () => {
 
   test('by a named group, also in Go’s syntax', () => {
     const rules = parseLineRules(String.raw`promise (?P<peer>\d) (?P<ballot>\d) (?P<ok>\w+)`);
-    const { entries } = parseEntriesWithRules('1 5 ok\n1 3 rejected', rules);
+    const entries = entriesOf('1 5 ok\n1 3 rejected', rules);
     expect(entries.map(({ fields }) => fields.get('ok'))).toEqual([true, false]);
   });
 });
 
 test('a client’s sequence number is not taken for the slot', () => {
   const line = 'MessageSend(a -> b, Decision(seqNum=1, slotNum=7, command=x))';
-  const { entries } = parseEntriesWithRules(
-    line,
-    parseLineRules(LINE_RULE_PRESETS[0]?.rules ?? ''),
-  );
+  const entries = entriesOf(line, parseLineRules(LINE_RULE_PRESETS[0]?.rules ?? ''));
   expect(entries[0]?.fields.get('seq')).toBe('7');
 });
 
@@ -199,23 +201,19 @@ test('messages may have custom names', () => {
   expect(findUnknownMessageNames(lines, parseLineRules(pattern))).toEqual(['Yes', 'Hello']);
   const rules = parseLineRules(`promise = lab.Yes, Sure\n${pattern}`);
   expect(findUnknownMessageNames(lines, rules)).toEqual(['Hello']);
-  expect(parseEntriesWithRules(lines.join('\n'), rules).entries).toMatchObject([{ line: 1 }]);
+  expect(entriesOf(lines.join('\n'), rules)).toMatchObject([{ line: 1 }]);
 });
 
 test('non-breaking spaces count as spaces', () => {
   const line = '1 -> 0 PrepareReply {Seq:0 N:3}'.replaceAll(' ', '\u00a0');
-  const { entries } = parseEntriesWithRules(
-    line,
-    parseLineRules(LINE_RULE_PRESETS[1]?.rules ?? ''),
-  );
+  const entries = entriesOf(line, parseLineRules(LINE_RULE_PRESETS[1]?.rules ?? ''));
   expect(entries.map(({ fields }) => fields.get('ballot'))).toEqual(['3']);
 });
 
 test('a custom pattern determines the kind of line', () => {
   const rules = parseLineRules(String.raw`promise ^(?<peer>\w+) says yes to (?<ballot>\d+)
 accepted ^(?<peer>\w+) takes (?<value>\w+) at (?<ballot>\d+)`);
-  const { entries, lines } = parseEntriesWithRules('a says yes to 3\n\nhm\na takes x at 2', rules);
-  expect(lines).toBe(3);
+  const entries = entriesOf('a says yes to 3\n\nhm\na takes x at 2', rules);
   expect(
     entries.map(({ line, fields }) => [line, fields.get('kind'), fields.get('ballot')]),
   ).toEqual([
@@ -226,7 +224,7 @@ accepted ^(?<peer>\w+) takes (?<value>\w+) at (?<ballot>\d+)`);
 
 test('an invalid pattern is reported', () => {
   expect(parseLineRules('shout x\n\npromise (\n* ok').problems).toEqual([
-    'line 1: "shout" is no kind of line',
+    'line 1: "shout" is not a kind of event',
     expect.stringMatching(/^line 3: Invalid regular expression/),
   ]);
 });

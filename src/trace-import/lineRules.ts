@@ -1,5 +1,4 @@
 import { isClientName, parseClientEvent } from './clientHistory';
-import { parseTestOutput } from './testOutput';
 import { findLineKind } from './lineKinds';
 import { LINE_RULE_PRESETS, MESSAGE_PATTERNS } from './lineRulePresets';
 import type { LogEntry, LogItem } from './logEntries';
@@ -19,6 +18,7 @@ import {
   parseStruct,
 } from './printedStruct';
 import { findOkInStruct, findOkInWords, parseOkWord } from './replyStatus';
+import { parseTestOutput } from './testOutput';
 
 /**
  * A user-supplied pattern for custom log lines. Its named groups supply the fields of the entry.
@@ -104,12 +104,16 @@ export function parseLineRules(text: string): LineRules {
   if (rules.length === 0 && structs.size === 0 && names.size > 0)
     return { rules: parseLineRules(MESSAGE_PATTERNS).rules, names, structs, problems };
   if (rules.length === 0 && structs.size > 0)
-    problems.push('These structs need a pattern that finds them: keep the lines that begin with *.');
+    problems.push(
+      'These structs need a pattern that finds them: keep the lines that begin with *.',
+    );
   return { rules, names, structs, problems };
 }
 
 const findAssumption = (source: string) =>
- LINE_RULE_PRESETS.find(({ rules, assumes }) => assumes && rules.split('\n').includes(`* ${source}`))?.assumes;
+  LINE_RULE_PRESETS.find(
+    ({ rules, assumes }) => assumes && rules.split('\n').includes(`* ${source}`),
+  )?.assumes;
 
 function compiled(source: string): RegExp | string {
   if (source === '' || source.length > MAX_RULE_LENGTH)
@@ -160,7 +164,10 @@ export function* parseEntriesWithRules(text: string, rules: LineRules): Generato
     const found = content.length > MAX_LINE_LENGTH ? null : matchLine(lines, index, rules);
     const item: LogItem = found
       ? readMatch(found, rules, line, content, isNew)
-      : { line, ...(isContinuation ? { type: 'irrelevant' } : readUnmatched(content, line === lastLine)) };
+      : {
+          line,
+          ...(isContinuation ? { type: 'irrelevant' } : readUnmatched(content, line === lastLine)),
+        };
     isContinuation = found?.match[0].includes('\n') ?? false;
     if (item.type === 'test') seen.clear();
     yield item;
@@ -194,22 +201,42 @@ function readMatch(
   const name = groups.kind ?? struct?.name ?? '';
   const kind = rule.kind ?? names.get(normalizeTypeName(name)) ?? guessKindFromName(name);
   if (kind === IGNORED_KIND) return { line, type: 'irrelevant' };
-  if (kind === undefined) return isIrrelevantMessage(name) ? { line, type: 'irrelevant' } : { line, type: 'unknown', name };
+  if (kind === undefined)
+    return isIrrelevantMessage(name)
+      ? { line, type: 'irrelevant' }
+      : { line, type: 'unknown', name };
   const listed = structs.get(normalizeTypeName(name));
   if (listed && struct?.fields.size === 0)
-    return { line, type: 'invalid', reason: `this ${name} does not have the ${listed.length} fields listed for it` };
+    return {
+      line,
+      type: 'invalid',
+      reason: `this ${name} does not have the ${listed.length} fields listed for it`,
+    };
   const fields = fieldsIn(groups, struct, kind, rule.kind === null);
   // DSLabs logs a broadcast as one line: "server1 -> [server2, server3]".
   const receivers = /^\[(.*)\]$/.exec(groups.to ?? '')?.[1]?.split(', ');
   const messages = receivers?.map((to) => new Map(fields).set('to', to)) ?? [fields];
-  const decisions = (struct && sender && message?.includes('CHOSEN') ? findChosenEntries(struct) : [])
+  const decisions = (
+    struct && sender && message?.includes('CHOSEN') ? findChosenEntries(struct) : []
+  )
     .filter(({ slot, value }) => isNew(`${sender} ${slot} ${value}`))
     .map((entry) => new Map(Object.entries({ kind: 'decide', peer: sender, ...entry })));
-  return { line, type: 'events', entries: [...decisions, ...messages], before, assumes: rule.assumes };
+  return {
+    line,
+    type: 'events',
+    entries: [...decisions, ...messages],
+    before,
+    assumes: rule.assumes,
+  };
 }
 
 /** Returns null unless the message is a client's request or a reply to it. */
-function readClientMessage(groups: Groups, line: number, before: string, isNew: (key: string) => boolean): LogItem | null {
+function readClientMessage(
+  groups: Groups,
+  line: number,
+  before: string,
+  isNew: (key: string) => boolean,
+): LogItem | null {
   const { message = '', sender, receiver, from = sender, to = receiver } = groups;
   const name = isClientName(from) ? from : to;
   const client = isClientName(name) && parseClientEvent(line, name, message, name !== from);
@@ -223,7 +250,10 @@ function readClientMessage(groups: Groups, line: number, before: string, isNew: 
 }
 
 /** Distinct message names that map to no known kind. */
-export function findUnknownMessageNames(lines: readonly string[], rules: LineRules): readonly string[] {
+export function findUnknownMessageNames(
+  lines: readonly string[],
+  rules: LineRules,
+): readonly string[] {
   const items = [...parseEntriesWithRules(lines.join('\n'), rules)];
   return [...new Set(items.flatMap((item) => (item.type === 'unknown' && item.name) || []))];
 }
@@ -236,7 +266,12 @@ function structIn(message: string, structs: LineRules['structs']): PrintedStruct
   return fields ? parsePositionalStruct(message, fields, fields.findIndex(isValueField)) : struct;
 }
 
-function fieldsIn(groups: Groups, struct: PrintedStruct | null, kind: string, isCatchAll: boolean): LogEntry['fields'] {
+function fieldsIn(
+  groups: Groups,
+  struct: PrintedStruct | null,
+  kind: string,
+  isCatchAll: boolean,
+): LogEntry['fields'] {
   const { sender, receiver } = groups;
   const entryFields = new Map<string, unknown>(struct ? extractMessageFields(struct, kind) : []);
   for (const part of ['ballot', 'seq', 'value', 'cluster'])
@@ -256,7 +291,8 @@ function fieldsIn(groups: Groups, struct: PrintedStruct | null, kind: string, is
     entryFields.set('ok', named ?? unnamed);
   }
   const [ballot, value] = [entryFields.get('ballot'), entryFields.get('value')];
-  if (typeof ballot === 'string') entryFields.set('ballot', parseLoggedValue(normalizeBallotText(ballot)));
+  if (typeof ballot === 'string')
+    entryFields.set('ballot', parseLoggedValue(normalizeBallotText(ballot)));
   // DSLabs solutions propose a null command as a no-op.
   const isNoOp = value === 'null' && !isReply(kind);
   if (typeof value === 'string' && !isNoOp) entryFields.set('value', parseLoggedValue(value));

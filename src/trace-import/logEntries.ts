@@ -43,7 +43,8 @@ export function parseLogEntries(text: string): { entries: LogEntry[]; unread: Un
   for (const item of readJsonItems(text)) {
     if (item.type === 'invalid') unread.push(item);
     if (item.type === 'events')
-      for (const fields of item.entries) entries.push({ line: item.line, fields, before: item.before });
+      for (const fields of item.entries)
+        entries.push({ line: item.line, fields, before: item.before });
   }
   return { entries, unread };
 }
@@ -61,7 +62,8 @@ export function* readJsonItems(text: string): Generator<LogItem> {
     hasJson ||= item.type === 'events' || item.type === 'invalid';
     yield item;
   }
-  if (!hasJson && JSON_DOCUMENT_START.test(text)) yield { type: 'invalid', ...toUnparsedLine(error, text) };
+  if (!hasJson && JSON_DOCUMENT_START.test(text))
+    yield { type: 'invalid', ...toUnparsedLine(error, text) };
 }
 
 /** A line that does not both start and end like an object. */
@@ -130,10 +132,17 @@ function* readLines(text: string): Generator<LogItem> {
     if (content.trim() === '') continue;
     const line = index + 1;
     const { found, problem } = objectsIn(content);
-    for (const { fields, before } of found) yield { type: 'events', line, entries: [fields], before };
+    for (const { fields, before } of found)
+      yield { type: 'events', line, entries: [fields], before };
     if (problem)
-      yield { type: 'invalid', line, reason: problem.formatLine(content), isTruncated: problem.isTruncated };
-    else if (found.length === 0) yield { line, ...(parseTestOutput(content) ?? { type: 'unknown' }) };
+      yield {
+        type: 'invalid',
+        line,
+        reason: problem.formatLine(content),
+        isTruncated: problem.isTruncated,
+      };
+    else if (found.length === 0)
+      yield { line, ...(parseTestOutput(content) ?? { type: 'unknown' }) };
   }
 }
 

@@ -5,9 +5,7 @@ import type { LogStatement } from './statement';
  * Merges lines from several clocks into one order. Each peer's lines keep their order, receives
  * follow their sends, and timestamps decide the rest.
  */
-export function mergeStatements(
-  statements: readonly LogStatement[],
-): readonly LogStatement[] {
+export function mergeStatements(statements: readonly LogStatement[]): readonly LogStatement[] {
   const queues = byWriter(statements);
   const heads = queues.map((queue) => ({ queue, next: 0, time: queue[0]?.time ?? 0 }));
   const toSend = new Map<string, number>();

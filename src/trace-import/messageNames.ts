@@ -1,5 +1,10 @@
 import { findLineKind } from './lineKinds';
-import { normalizeBallotText, type PrintedStruct, parseStruct, parseStructCollection } from './printedStruct';
+import {
+  normalizeBallotText,
+  type PrintedStruct,
+  parseStruct,
+  parseStructCollection,
+} from './printedStruct';
 
 /** Recognizes the names that students give their messages and fields. */
 
@@ -8,9 +13,15 @@ const REPLY = '(b|ok|ack|reply|resp|response|res|result)';
 
 /** Matched against names without a suffix such as "Message". */
 const NAMES: readonly (readonly [RegExp, string])[] = [
-  [new RegExp(`^(p|phase)?(1|one)b?${REPLY}$|^prepare(d|${REPLY})$|^promise(s|d|${REPLY})?$`), 'promise'],
+  [
+    new RegExp(`^(p|phase)?(1|one)b?${REPLY}$|^prepare(d|${REPLY})$|^promise(s|d|${REPLY})?$`),
+    'promise',
+  ],
   [new RegExp(`^(p|phase)?(1|one)(a${REQUEST}|req|request)$|^prepares?${REQUEST}$`), 'prepare'],
-  [new RegExp(`^(p|phase)?(2|two)b?${REPLY}$|^accept${REPLY}$|^accept(s|ed${REPLY}?)$`), 'accepted'],
+  [
+    new RegExp(`^(p|phase)?(2|two)b?${REPLY}$|^accept${REPLY}$|^accept(s|ed${REPLY}?)$`),
+    'accepted',
+  ],
   [new RegExp(`^(p|phase)?(2|two)(a${REQUEST}|req|request)$|^accept${REQUEST}$`), 'accept'],
   [/^(reject|nack|refuse)(s|ed)?$/, 'reject'],
   [new RegExp(`^(decided?|decision|chosen|commit|learn)${REQUEST}$`), 'decided'],
@@ -22,7 +33,8 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 const IRRELEVANT = new RegExp(`^(decided?|decision|commit|learn)${REPLY}$|^paxos(request|reply)$`);
 
 /** Acknowledgements of a decision, and client messages that servers forward to each other. */
-export const isIrrelevantMessage = (name: string): boolean => IRRELEVANT.test(normalizeTypeName(name));
+export const isIrrelevantMessage = (name: string): boolean =>
+  IRRELEVANT.test(normalizeTypeName(name));
 
 /**
  * Maps "paxos.PrepareArgs" to "prepare". Returns undefined for a message that is not part of Paxos.
@@ -47,7 +59,10 @@ const SLOT = /^((log)?slot(num(ber)?|in|id|no|index|idx)?|logindex|instance|inst
  * Matched against names without underscores. If two rows match the same part, the later one wins.
  */
 const FIELDS: readonly (readonly [part: string, names: RegExp])[] = [
-  ['ballot', /^((leader|acceptor|current|curr?|my)?ballot(num(ber)?)?|proposal(num(ber)?|id)?|n|num|number|pnum|round)$/],
+  [
+    'ballot',
+    /^((leader|acceptor|current|curr?|my)?ballot(num(ber)?)?|proposal(num(ber)?|id)?|n|num|number|pnum|round)$/,
+  ],
   ['seq', /^(seq|seqnum|index|idx)$/],
   // If a message also has a slot, its sequence number is a client's.
   ['seq', SLOT],
@@ -106,7 +121,9 @@ function withEntryFields({ fields }: PrintedStruct): Field[] {
 function isLogEntry({ name, fields }: PrintedStruct): boolean {
   const names = [...fields.keys()].map(normalizeTypeName);
   const hasContent = names.some((it) => VALUE.test(it) || SLOT.test(it));
-  return hasContent && (/entry|pvalue|proposal/i.test(name) || names.some((it) => it.includes('ballot')));
+  return (
+    hasContent && (/entry|pvalue|proposal/i.test(name) || names.some((it) => it.includes('ballot')))
+  );
 }
 
 /** Returns null for no vote, whose ballot is logged as empty, 0 or -1. */
@@ -132,7 +149,9 @@ function entriesIn(text: string): PrintedEntry[] {
     const fields = extractMessageFields(struct, '') as ReadonlyMap<string, string>;
     const slot = findField([...struct.fields], SLOT) ?? key ?? fields.get('seq');
     const decided = [...struct.fields.values()].includes('CHOSEN');
-    return slot === undefined ? [] : [{ slot, ballot: fields.get('ballot'), value: fields.get('value'), decided }];
+    return slot === undefined
+      ? []
+      : [{ slot, ballot: fields.get('ballot'), value: fields.get('value'), decided }];
   });
 }
 

@@ -42,7 +42,7 @@ describe('a line becomes a step', () => {
         peer: 'S2',
         from: 'S2',
         to: 'S1',
-        vote: { ballot: '1.S3', value: 7 },
+        vote: { ballot: '0.S3', value: 7 },
       },
     );
     expect(expectSingleTrace(answer)).toMatchObject({
@@ -69,7 +69,7 @@ describe('a line becomes a step', () => {
           at: 1_500,
           act: 'promise',
           peer: 2,
-          votes: [{ position: 0, ballot: { round: 1, server: 3 }, value: '7' }],
+          votes: [{ position: 0, ballot: { round: 0, server: 3 }, value: '7' }],
         },
       ],
     });
@@ -145,16 +145,13 @@ describe('an invalid line is reported with a reason, and the others are parsed:'
       '"ballot": expected a ballot: "2.S3", or a whole number from 0, found 1.5',
     ],
     [{ ...prepare, ballot: undefined }, 'missing "ballot"'],
-    [{ ...prepare, ballot: 1 }, '"ballot": 1 is written in another way than the ballot of line 1'],
+    [{ ...prepare, ballot: 1 }, '"ballot": 1 has a different format than the ballot on line 1'],
     [{ ...prepare, seq: undefined }, 'missing "seq" (or "slot")'],
     [{ ...prepare, seq: -1 }, '"seq": expected a whole number, 0 to'],
     [{ ...base, kind: 'promise', vote: 7 }, '"vote": expected a vote, found 7'],
-    [
-      { ...base, kind: 'p1a' },
-      '"kind": "p1a" belongs to another protocol than what line 1 tells of',
-    ],
+    [{ ...base, kind: 'p1a' }, '"kind": "p1a" belongs to a different protocol than line 1'],
     [{ kind: 'cluster', peers: 41 }, '"peers": expected a number of peers, 1 to 40, found 41'],
-    [{ kind: 'cluster', acceptors: [] }, '"acceptors": expected those who vote'],
+    [{ kind: 'cluster', acceptors: [] }, '"acceptors": expected a list of acceptors'],
   ])('%j', (line, reason) => {
     const answer = read(prepare, line, prepare);
     expectClean(answer);
@@ -172,8 +169,8 @@ describe('an invalid line is reported with a reason, and the others are parsed:'
 
 test.each<[string, string, number, string]>([
   ['nothing', '', 0, 'the file is empty'],
-  ['only the cluster', '{"kind":"cluster","peers":3}', 0, 'no line tells what a peer did'],
-  ['no JSON', 'x', 0, 'no line tells what a peer did'],
+  ['only the cluster', '{"kind":"cluster","peers":3}', 0, 'no line is a Paxos event'],
+  ['no JSON', 'x', 0, 'no line is a Paxos event'],
   ['a list with a mistake', '[\n  {\n    "kind": NaN\n  }\n]', 3, 'write null (column 13)'],
   ['half a line', '{"kind":"prepare",', 1, 'not JSON: it ends too early'],
   ['a Python dictionary', "{'kind': 'prepare'}", 1, 'a single quote: JSON wants "double quotes"'],

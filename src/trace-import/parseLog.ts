@@ -103,10 +103,17 @@ export function parseLogFiles(
   for (const { parts } of groups) {
     const peers = countPeers(parts.flatMap(({ statements }) => statements));
     if (peers > MAX_IMPORTED_PEERS)
-      return { ok: false, line: 0, reason: `expected at most ${MAX_IMPORTED_PEERS} peers, found ${peers}` };
+      return {
+        ok: false,
+        line: 0,
+        reason: `expected at most ${MAX_IMPORTED_PEERS} peers, found ${peers}`,
+      };
   }
   const completed = groups.map(completeRun);
-  const lineStats = getLineStats(parsed, completed.flatMap(({ problems }) => problems));
+  const lineStats = getLineStats(
+    parsed,
+    completed.flatMap(({ problems }) => problems),
+  );
   const nonEmpty = completed.filter(({ statements }) => statements.length > 0);
   if (nonEmpty.length === 0) return describeFailure(parsed, lineStats);
 
@@ -115,7 +122,8 @@ export function parseLogFiles(
   const runs = nonEmpty.map((run, index): ImportedRun => {
     const { title, parts, statements, problems, isMerged, isUnmatched } = run;
     const previous = nonEmpty[index - 1];
-    const follows = previous && previous.parts[0]?.fileName === parts[0]?.fileName && parts[0]?.mayHaveLateLines;
+    const follows =
+      previous && previous.parts[0]?.fileName === parts[0]?.fileName && parts[0]?.mayHaveLateLines;
     const trace = assembleTrace(parts, statements, {
       completeness,
       hasInvalidLines: lineStats.unread.length > 0,
@@ -127,7 +135,8 @@ export function parseLogFiles(
     const assumptions = [
       ...fileAssumptions,
       parts.every(({ isDeclared }) => !isDeclared) && 'All these lines come from one cluster.',
-      run.hasPairedReplies && 'A reply without a ballot or instance answers the only open request between its two peers.',
+      run.hasPairedReplies &&
+        'A reply without a ballot or instance answers the only open request between its two peers.',
       lowerServerWins && 'Between two ballots of the same round, the lower server wins.',
     ].filter((it) => it !== false);
     const notUnderstood = sum(parts.map((part) => part.notUnderstood)) + problems.length;
@@ -145,12 +154,22 @@ function completeRun(group: RunGroup) {
   const isOneFile = group.parts.length === 1;
   const completed = completeMessages(all, isOneFile);
   const statements = markSelfReceipts(completed.statements);
-  return { ...group, ...completed, isMerged, statements: isMerged ? mergeStatements(statements) : statements };
+  return {
+    ...group,
+    ...completed,
+    isMerged,
+    statements: isMerged ? mergeStatements(statements) : statements,
+  };
 }
 
-function getLineStats(files: readonly ParsedFile[], incomplete: readonly UnparsedLine[]): LineStats {
+function getLineStats(
+  files: readonly ParsedFile[],
+  incomplete: readonly UnparsedLine[],
+): LineStats {
   const problems = [...files.flatMap((file) => file.unread), ...incomplete];
-  const unread = problems.sort((a, b) => a.line - b.line).filter((it, i) => it.line !== problems[i - 1]?.line);
+  const unread = problems
+    .sort((a, b) => a.line - b.line)
+    .filter((it, i) => it.line !== problems[i - 1]?.line);
   const counts = new Map<string, number>();
   for (const { unknownNames } of files)
     for (const name of unknownNames) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -159,16 +178,29 @@ function getLineStats(files: readonly ParsedFile[], incomplete: readonly Unparse
     read: sum(files.map(({ eventLines }) => eventLines)) - unread.length,
     unread,
     unmatched: sum(files.map(({ unmatched }) => unmatched)),
-    unknownMessages: [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count),
+    unknownMessages: [...counts]
+      .map(([name, count]) => ({ name, count }))
+      .sort((a, b) => b.count - a.count),
   };
 }
 
-function describeFailure(files: readonly ParsedFile[], { lines, unread: [invalid], unknownMessages }: LineStats): ImportResult {
+function describeFailure(
+  files: readonly ParsedFile[],
+  { lines, unread: [invalid], unknownMessages }: LineStats,
+): ImportResult {
   if (invalid) return { ok: false, line: invalid.line, reason: invalid.reason };
   if (lines === 0) return { ok: false, line: 0, reason: 'the file is empty' };
-  const names = unknownMessages.slice(0, 10).map(({ name }) => name).join(', ');
-  const hint = names ? `these message names are unknown: ${names}` : 'expected lines such as {"kind":"promise",…}';
-  const { line, reason } = files.find(({ other }) => other)?.other ?? { line: 0, reason: `no line is a Paxos event: ${hint}` };
+  const names = unknownMessages
+    .slice(0, 10)
+    .map(({ name }) => name)
+    .join(', ');
+  const hint = names
+    ? `these message names are unknown: ${names}`
+    : 'expected lines such as {"kind":"promise",…}';
+  const { line, reason } = files.find(({ other }) => other)?.other ?? {
+    line: 0,
+    reason: `no line is a Paxos event: ${hint}`,
+  };
   return { ok: false, line, reason, ...(lines > 1 && { isLog: true }) };
 }
 

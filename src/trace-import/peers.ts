@@ -44,7 +44,9 @@ export function countPeers(statements: readonly LogStatement[]): number {
   const given = [...used] as RawPeer[];
   if (!given.every(isNumbered)) return given.length;
   const first = used.has(0) ? 0 : 1;
-  return Math.max(...given.map((raw) => (typeof raw === 'number' ? raw + 1 - first : Number(raw.slice(1)))));
+  return Math.max(
+    ...given.map((raw) => (typeof raw === 'number' ? raw + 1 - first : Number(raw.slice(1)))),
+  );
 }
 
 const isNumbered = (raw: RawPeer) => typeof raw === 'number' || /^S[1-9]\d?$/.test(raw);

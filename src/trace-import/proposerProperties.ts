@@ -145,7 +145,9 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
     const isFree = below(null) >= ledger.majority;
     const isJustified = votes.some(
       ({ vote }) =>
-        vote && (vote.value ?? value) === value && (vote.isDecided || below(vote.ballot) >= ledger.majority),
+        vote &&
+        (vote.value ?? value) === value &&
+        (vote.isDecided || below(vote.ballot) >= ledger.majority),
     );
     // A proposer that has learned the decision may propose it, whatever the promises report.
     const { learned, deciders } = ledger.at(position);
@@ -155,7 +157,10 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
       return compareBallots(b.vote?.ballot ?? null, a.vote?.ballot ?? null) > 0 ? b : a;
     });
     // If every acceptor's promise is logged, no missing line could justify the value.
-    const hasAllPromises = trace.voters.isDeclared && trace.shows !== 'some' && promises.length === trace.voters.acceptors.length;
+    const hasAllPromises =
+      trace.voters.isDeclared &&
+      trace.shows !== 'some' &&
+      promises.length === trace.voters.acceptors.length;
     return (hasAllPromises ? definiteFailure : failureIfComplete)(
       `${getPeerName(trace, step.from ?? ANONYMOUS_PROPOSER)} proposes ${formatImportedValue(value)} at ${formatImportedBallot(ballot)}${formatSlotSuffix(trace, position)}, although ${getPeerName(trace, highest.acceptor)} reported that it accepted ${formatImportedVote(highest.vote as SeenVote)} ${citeLines(trace, highest.line)}.`,
       highest.line,

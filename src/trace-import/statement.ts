@@ -112,7 +112,9 @@ export function getPhaseKey({ kind, position, ballot }: LogStatement, phase: 1 |
 }
 
 export function getStatementBallots({ ballot, promised, votes }: LogStatement): RawBallot[] {
-  return [ballot, promised, ...(votes ?? []).map((vote) => vote.ballot)].filter((raw) => raw !== null);
+  return [ballot, promised, ...(votes ?? []).map((vote) => vote.ballot)].filter(
+    (raw) => raw !== null,
+  );
 }
 
 export function parseClusterId(fields: Fields): string | null {
@@ -148,7 +150,8 @@ function parseEndpoints(
 ): Pick<LogStatement, 'peer' | 'from' | 'to' | 'isSenderGuessed'> {
   const peer = parsePeer(fields, 'peer');
   if (peer === null) throw new ParseError('', 'missing "peer"');
-  if (['decide', 'start', 'crash', 'restart'].includes(act)) return { peer, from: null, to: null, isSenderGuessed: false };
+  if (['decide', 'start', 'crash', 'restart'].includes(act))
+    return { peer, from: null, to: null, isSenderGuessed: false };
   const to = parsePeer(fields, 'to');
   // A line may omit the receiver of a sent message or the sender of a received one.
   const sender = parsePeer(fields, 'from');

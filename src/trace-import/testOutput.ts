@@ -18,7 +18,10 @@ const IRRELEVANT =
 export function parseTestOutput(content: string): TestOutput | null {
   const line = content.trimEnd();
   const go = GO_TEST.exec(line)?.[1];
-  if (go) return go.includes('/') ? { type: 'subtest', title: go } : { type: 'test', title: go, runner: 'go' };
+  if (go)
+    return go.includes('/')
+      ? { type: 'subtest', title: go }
+      : { type: 'test', title: go, runner: 'go' };
   const dslabs = DSLABS_TEST.exec(line)?.[1];
   if (dslabs) return { type: 'test', title: dslabs, runner: 'dslabs' };
   if (TEST_END.test(line)) return { type: 'test-end' };

@@ -25,9 +25,11 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Removes the timestamps, which differ between runs. */
+/** Removes the timestamps, which differ between runs, and Rust's empty cluster id. */
 const parseFields = (text: string) =>
-  parseLogEntries(text).entries.map(({ fields }) => new Map([...fields, ['time', null]]));
+  parseLogEntries(text).entries.map(
+    ({ fields }) => new Map([...fields, ['time', null], ['cluster', null]]),
+  );
 
 type Call = readonly [program: string, ...args: string[]];
 
@@ -50,6 +52,56 @@ test.for<readonly [file: string, version: Call, calls: readonly Call[]]>([
   for (const [command, ...args] of calls) await run(command, args, { cwd: folder, env });
   expect(parseFields(readFileSync(PAXOS_TRACE, 'utf8'))).toEqual(parseFields(recorded));
 });
+
+test.for<readonly [file: string, version: Call, calls: readonly Call[]]>([
+  [
+    'trace.go',
+    ['go', 'version'],
+    [['go', 'test', '-count=1', '-vet=off', 'clusters_test.go', 'trace.go']],
+  ],
+  [
+    'Trace.java',
+    ['javac', '-version'],
+    [
+      ['javac', 'Trace.java', 'Clusters.java'],
+      ['java', 'Clusters'],
+    ],
+  ],
+  ['trace.py', ['python3', '--version'], [['python3', 'clusters.py']]],
+  [
+    'trace.rs',
+    ['rustc', '--version'],
+    [
+      ['rustc', '--test', 'clusters.rs'],
+      ['./clusters', '--test-threads=1'],
+    ],
+  ],
+])(
+  '%s keeps tests apart, even with a late line, and shortens long values',
+  { tags: ['slow'] },
+  async ([file, [program, ...asked], calls], { skip }) => {
+    await run(program, asked).catch(() => skip(`there is no ${program} here`));
+    const PAXOS_TRACE = join(folder, `${file}.clusters.jsonl`);
+    const env = { ...process.env, PAXOS_TRACE };
+    for (const [command, ...args] of calls) await run(command, args, { cwd: folder, env });
+    const text = readFileSync(PAXOS_TRACE, 'utf8');
+    expect(parseLogEntries(text).entries.filter(({ fields }) => !fields.get('cluster'))).toEqual(
+      [],
+    );
+    const { runs } = parseLogText(text);
+    expect(runs).toMatchObject([
+      {
+        title: expect.stringMatching(/^test_?one$/i),
+        trace: { peers: 3, steps: [{}, {}, { act: 'crash' }] },
+      },
+      { title: expect.stringMatching(/^test_?two$/i), trace: { peers: 3, steps: [{}, {}] } },
+    ]);
+    const [[decided, promise], [other]] = runs.map(({ trace }) => trace.steps);
+    expect(decided.value).toMatch(/^x{24}\.\.\.#[\da-f]{16}$/);
+    expect(promise.votes[0].value).toBe(decided.value);
+    expect(other.value).not.toBe(decided.value);
+  },
+);
 
 test('the recording is read completely: quotes, line breaks, any characters and long numbers', () => {
   const { steps, peers } = expectSingleTrace(parseLogText(recorded));

@@ -1,8 +1,8 @@
 import { linearizableProperty } from '../check/properties/linearizable';
-import type { PossibleViolation } from './checkTrace';
-import { guessKindFromName } from './messageNames';
 import { renderPhrase } from '../paxos/phrase';
 import { formatThousands } from '../paxos/ruleText';
+import type { PossibleViolation } from './checkTrace';
+import { guessKindFromName } from './messageNames';
 import type { ImportedLog, LineStats } from './parseLog';
 import { formatPeerNames } from './sentenceParts';
 import { formatLineReference, type ImportedTrace } from './trace';
@@ -11,7 +11,15 @@ import type { CheckedRun, InputGap, RunVerdict } from './verdict';
 // The sentences of a verdict, shared by the page and the command line.
 
 export interface InconclusiveReason {
-  readonly code: 'truncated' | 'stale' | 'not-understood' | 'possible-violation' | 'no-agreement' | 'unmatched-files' | 'search-test' | 'history-too-hard';
+  readonly code:
+    | 'truncated'
+    | 'stale'
+    | 'not-understood'
+    | 'possible-violation'
+    | 'no-agreement'
+    | 'unmatched-files'
+    | 'search-test'
+    | 'history-too-hard';
   readonly problem: string;
   /** What to log or set next. */
   readonly advice: string;
@@ -59,19 +67,29 @@ export function summarizeChecks(
 export function listAssumptions({ trace, reading, checkResult }: CheckedRun): string[] {
   const { acceptors, isDeclared } = trace.voters;
   return [
-    !isDeclared && `The acceptors are ${formatPeerNames(trace, acceptors)}, and there are no others.`,
+    !isDeclared &&
+      `The acceptors are ${formatPeerNames(trace, acceptors)}, and there are no others.`,
     ...(reading?.assumptions ?? []),
     checkResult.assumesOwnVotes && 'A leader accepts its own proposals without logging it.',
-    trace.clients && 'calls' in trace.clients && 'The key/value store is empty when the run begins.',
+    trace.clients &&
+      'calls' in trace.clients &&
+      'The key/value store is empty when the run begins.',
   ].filter((it) => typeof it === 'string');
 }
 
 export function listNotes({ trace: { clients }, reading, checkResult }: CheckedRun): string[] {
   return [
     ...checkResult.notes,
-    reading && reading.notUnderstood > 0 && `The verdict leaves out ${count(reading.notUnderstood, 'line')} that could not be understood.`,
-    clients && 'problem' in clients && `Client requests and replies were not checked, because ${clients.problem}.`,
-    clients && 'skippedKeys' in clients && clients.skippedKeys > 0 && `Linearizability was not checked for ${count(clients.skippedKeys, 'key')} with appends to very long values.`,
+    reading &&
+      reading.notUnderstood > 0 &&
+      `The verdict leaves out ${count(reading.notUnderstood, 'line')} that could not be understood.`,
+    clients &&
+      'problem' in clients &&
+      `Client requests and replies were not checked, because ${clients.problem}.`,
+    clients &&
+      'skippedKeys' in clients &&
+      clients.skippedKeys > 0 &&
+      `Linearizability was not checked for ${count(clients.skippedKeys, 'key')} with appends to very long values.`,
   ].filter((it) => typeof it === 'string');
 }
 
@@ -83,14 +101,21 @@ export function listInconclusiveReasons(
 ): InconclusiveReason[] {
   const { trace, reading, checkResult } = run;
   if (trace.isSearch) return [SEARCH_TEST];
-  const truncations = (reading?.truncatedFiles ?? []).map((file) => ({ type: 'truncated', file }) as const);
+  const truncations = (reading?.truncatedFiles ?? []).map(
+    (file) => ({ type: 'truncated', file }) as const,
+  );
   // Heartbeats can outnumber everything else without telling anything.
   const events = trace.steps.filter(({ act }) => !act.startsWith('heartbeat')).length;
-  const isMostlyUnread = (reading?.notUnderstood ?? 0) > events || countNotUnderstood(log.lineStats) > log.lineStats.read;
+  const isMostlyUnread =
+    (reading?.notUnderstood ?? 0) > events ||
+    countNotUnderstood(log.lineStats) > log.lineStats.read;
   const [possible] = checkResult.possibleViolations;
   const calls = checkResult.verdicts.find(({ property }) => property === linearizableProperty.id);
   return [
-    ...(truncations.length > 0 ? [...truncations, ...gaps.filter(({ type }) => type === 'stale')] : gaps).map(describeGap),
+    ...(truncations.length > 0
+      ? [...truncations, ...gaps.filter(({ type }) => type === 'stale')]
+      : gaps
+    ).map(describeGap),
     isMostlyUnread && describeUnreadLines(log, events === 0),
     reading?.isUnmatched && UNMATCHED_FILES,
     possible && describePossibleViolation(trace, possible),
@@ -99,7 +124,8 @@ export function listInconclusiveReasons(
   ].filter((it) => typeof it === 'object');
 }
 
-const ADD_CLUSTER_IDS = 'Put a "cluster" id on every line, as the current trace writers do, or check one test at a time.';
+const ADD_CLUSTER_IDS =
+  'Put a "cluster" id on every line, as the current trace writers do, or check one test at a time.';
 
 const SEARCH_TEST: InconclusiveReason = {
   code: 'search-test',
@@ -133,20 +159,31 @@ function describeUnknownNames({ unknownMessages }: LineStats): string | null {
   return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}.`;
 }
 
-function describeUnreadLines({ lineStats, files }: ImportedLog, isAllUnread: boolean): InconclusiveReason {
+function describeUnreadLines(
+  { lineStats, files }: ImportedLog,
+  isAllUnread: boolean,
+): InconclusiveReason {
   const [invalid] = lineStats.unread;
-  const place = invalid && formatLineReference({ unit: 'line', files: files.length > 1 ? files : [] }, invalid.line);
+  const place =
+    invalid &&
+    formatLineReference({ unit: 'line', files: files.length > 1 ? files : [] }, invalid.line);
   return {
     code: 'not-understood',
-    problem: isAllUnread ? 'Nothing could be checked, because no Paxos message was understood.' : 'Most lines were not understood.',
+    problem: isAllUnread
+      ? 'Nothing could be checked, because no Paxos message was understood.'
+      : 'Most lines were not understood.',
     advice:
       invalid && lineStats.unread.length * 2 >= countNotUnderstood(lineStats)
         ? `Fix the lines like ${place}: ${invalid.reason}.`
-        : (describeUnknownNames(lineStats) ?? 'Add patterns for the other lines, or remove them if they are not about Paxos.'),
+        : (describeUnknownNames(lineStats) ??
+          'Add patterns for the other lines, or remove them if they are not about Paxos.'),
   };
 }
 
-function describePossibleViolation(trace: ImportedTrace, { property, line, sentence, unless }: PossibleViolation): InconclusiveReason {
+function describePossibleViolation(
+  trace: ImportedTrace,
+  { property, line, sentence, unless }: PossibleViolation,
+): InconclusiveReason {
   const explain = (alternative: string, advice: string): InconclusiveReason => ({
     code: 'possible-violation',
     problem: `${property} may be violated on ${formatLineReference(trace, line)}: ${renderPhrase(sentence)} But ${alternative}.`,
@@ -154,13 +191,25 @@ function describePossibleViolation(trace: ImportedTrace, { property, line, sente
   });
   switch (unless.type) {
     case 'missing-lines':
-      return explain('lines may be missing from the log', 'Log every message, including those that a peer sends to itself, and add "complete": true to the cluster line.');
+      return explain(
+        'lines may be missing from the log',
+        'Log every message, including those that a peer sends to itself, and add "complete": true to the cluster line.',
+      );
     case 'late-line':
-      return explain(`${formatLineReference(trace, unless.line)} may belong to the previous run`, ADD_CLUSTER_IDS);
+      return explain(
+        `${formatLineReference(trace, unless.line)} may belong to the previous run`,
+        ADD_CLUSTER_IDS,
+      );
     case 'new-cluster':
-      return explain('a test in between may have started a new cluster', `Run go test with -v. ${ADD_CLUSTER_IDS}`);
+      return explain(
+        'a test in between may have started a new cluster',
+        `Run go test with -v. ${ADD_CLUSTER_IDS}`,
+      );
     case 'own-vote':
-      return explain('that counts votes of leaders for their own proposals, which are not logged', 'Have the leader send its accept requests to itself too, or log its decisions.');
+      return explain(
+        'that counts votes of leaders for their own proposals, which are not logged',
+        'Have the leader send its accept requests to itself too, or log its decisions.',
+      );
   }
 }
 
@@ -169,8 +218,11 @@ function describeUncheckedAgreement({ trace }: CheckedRun, stats: LineStats): In
   const declare = isDeclared || isAssumed ? '' : ' Say how many acceptors there are.';
   return {
     code: 'no-agreement',
-    problem: 'Agreement could not be checked, because the log shows no value being chosen or decided.',
-    advice: describeUnknownNames(stats) ?? `Log each decision with its value, or every accept request and its reply.${declare}`,
+    problem:
+      'Agreement could not be checked, because the log shows no value being chosen or decided.',
+    advice:
+      describeUnknownNames(stats) ??
+      `Log each decision with its value, or every accept request and its reply.${declare}`,
   };
 }
 

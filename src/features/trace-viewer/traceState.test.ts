@@ -57,7 +57,7 @@ describe('an imported trace', () => {
     expect(opened).toMatchObject({
       lines: {
         rules: expect.stringContaining('MessageSend'),
-        reason: expect.stringContaining('no line tells'),
+        reason: expect.stringContaining('no line is a Paxos event'),
       },
     });
     expect(open('hello')).toMatchObject({ problem: { title: 'This cannot be opened' } });

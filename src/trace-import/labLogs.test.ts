@@ -1,0 +1,410 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { checkFiles } from './checkFiles';
+import { setMessageKind } from './lineRules';
+
+// Logs as students' solutions of the MIT and DSLabs labs write them. Each correct variant is paired
+// with a similar log that has a real bug.
+
+const fixture = (name) => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
+const rowsOf = (name) => fixture(name).trimEnd().split('\n');
+const toText = (lines) =>
+  `${lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line))).join('\n')}\n`;
+
+function checkAll(texts, patterns = null) {
+  const files = texts.map((text, i) => ({
+    name: `${i}.log`,
+    text: Array.isArray(text) ? toText(text) : text,
+  }));
+  const outcome = checkFiles(files, { patterns }, (_, match) => match());
+  if (outcome.type !== 'checked') throw new Error(outcome.reason);
+  return outcome.log.verdict;
+}
+const check = (text, patterns = null) => checkAll([text], patterns);
+
+/** For each run: "ok", its violations, or why it is inconclusive. */
+const outline = ({ runs }) =>
+  runs.map(
+    ({ violations, reasons }) =>
+      [
+        ...violations.map(({ property, line }) => `${property}@${line}`),
+        ...reasons.map(({ code }) => code),
+      ].join(' ') || 'ok',
+  );
+const outcomeOf = (text, patterns = null) => outline(check(text, patterns));
+
+test.each([
+  ['late-line-of-last-test.jsonl', ['ok', 'possible-violation']],
+  [
+    'late-peer-hides-two-values.jsonl',
+    ['SD-promise-monotone@23 SD-no-invention@23 SD-accept-guard@29 SD-future@31 SD-agreement@31'],
+  ],
+  ['split-hides-two-values.jsonl', ['SD-no-invention@19 SD-future@20 SD-agreement@23']],
+  ['two-go-tests-as-one.log', ['no-agreement', 'no-agreement']],
+  ['dslabs-two-values.log', ['SD-future@25 SD-agreement@31']],
+  ['dslabs-only-heartbeats-read.log', ['not-understood no-agreement']],
+  ['dslabs-name-with-suffix.log', ['SD-one-value-per-n@17']],
+  ['dslabs-nested-entry.log', ['SD-one-value-per-n@17']],
+  ['dslabs-lower-name-wins.log', ['ok']],
+  ['dslabs-stale-read.log', ['KV-linearizable@24']],
+  ['self-message-both-ends.jsonl', ['no-agreement']],
+  ['decided-value-as-vote.jsonl', ['ok']],
+  ['many-instances.jsonl', ['SD-accept-guard@125']],
+  [
+    'reply-without-ballot.log',
+    ['SD-promise-monotone@12 SD-no-invention@12 SD-accept-guard@16 SD-future@16 SD-agreement@16'],
+  ],
+])('%s gives %j', (name, expected) => {
+  expect(outcomeOf(fixture(name))).toEqual(expected);
+});
+
+const decide = (peer, value, more = {}) => ({ kind: 'decide', peer, seq: 0, value, ...more });
+const declare = (peers = 3) =>
+  Array.from({ length: peers }, (_, peer) => ({ kind: 'cluster', peer, peers }));
+const message = (kind, from, to, ballot, more = {}) => ({
+  kind,
+  peer: from,
+  from,
+  to,
+  seq: 0,
+  ballot,
+  ...more,
+});
+
+describe('runs', () => {
+  test('a late line is named, and a cluster id resolves it', () => {
+    const rows = rowsOf('late-line-of-last-test.jsonl');
+    expect(check(rows).runs[1].summary).toContain('line 17 may belong to the previous run');
+    const withIds = rows.map((row, i) => ({
+      ...JSON.parse(row),
+      cluster: i < 13 || i === 16 ? 'a' : 'b',
+    }));
+    expect(outcomeOf(withIds)).toEqual(['ok', 'ok']);
+    expect(outcomeOf(withIds.with(16, { ...withIds[16], cluster: 'b' }))[1]).toContain(
+      'SD-agreement',
+    );
+  });
+
+  test('a violation stands if the previous run cannot explain it', () => {
+    const rows = rowsOf('late-line-of-last-test.jsonl');
+    expect(outcomeOf([...rows, decide(2, 'pear')])).toEqual(['ok', 'SD-agreement@33']);
+    expect(outcomeOf(rows.with(16, decide(2, 'pear')))[1]).toContain('SD-agreement');
+  });
+
+  test('a proposer of the previous run may keep retrying', () => {
+    const retry = (ballot) => [message('prepare', 0, 0, ballot), message('promise', 0, 0, ballot)];
+    const next = [message('prepare', 1, 0, 4), message('promise', 0, 1, 4), decide(1, 'x')];
+    expect(check([...declare(), ...retry(30), ...declare(), ...retry(33), ...next]).verdict).toBe(
+      'inconclusive',
+    );
+    expect(check([...declare(), ...retry(90), ...declare(), ...retry(33), ...next]).verdict).toBe(
+      'violation',
+    );
+  });
+
+  test('a line from a peer outside the cluster belongs to the previous, larger one', () => {
+    const lines = [...declare(5), decide(0, 'a'), ...declare(3), decide(4, 'a'), decide(0, 'b')];
+    expect(check(lines).runs).toMatchObject([
+      { verdict: 'ok', events: 2 },
+      { verdict: 'ok', events: 1 },
+    ]);
+  });
+
+  test('a peer that restarts may declare its cluster again', () => {
+    const lines = [
+      ...declare(),
+      decide(0, 'a'),
+      declare()[0],
+      { kind: 'restart', peer: 0 },
+      decide(0, 'b'),
+    ];
+    expect(outcomeOf(lines)).toEqual(['SD-agreement@7']);
+  });
+
+  test('are never inferred from what the peers do', () => {
+    const { runs } = check(rowsOf('split-hides-two-values.jsonl').slice(3));
+    expect(runs).toMatchObject([
+      {
+        verdict: 'violation',
+        assumptions: expect.arrayContaining(['All these lines come from one cluster.']),
+      },
+    ]);
+  });
+
+  test.each([
+    ['=== RUN   TestTwo', ['ok', 'ok']],
+    ['--- FAIL: TestOne (0.01s)', ['ok', 'ok']],
+    ['TEST 2: Single client [RUN] (5pts)', ['ok', 'ok']],
+    ['Test: Many proposers ...', ['possible-violation']],
+    ['=== RUN   TestOne/part', ['possible-violation']],
+    ['PASS', ['SD-agreement@3']],
+  ])('different decisions around "%s" give %j', (header, expected) => {
+    expect(outcomeOf([decide(0, 'a'), header, decide(1, 'b')])).toEqual(expected);
+  });
+
+  test('a subtest does not excuse a violation within it, or within a declared run', () => {
+    expect(outcomeOf([decide(0, 'a'), 'Test: two ...', decide(1, 'b'), decide(2, 'c')])).toEqual([
+      'SD-agreement@4',
+    ]);
+    expect(outcomeOf(['=== RUN TestOne', decide(0, 'a'), 'Test: two ...', decide(1, 'b')])).toEqual(
+      ['SD-agreement@4'],
+    );
+  });
+
+  test('are matched across files by their ids', () => {
+    const files = [
+      [decide(0, 'a', { cluster: 1 }), decide(0, 'b', { cluster: 2 })],
+      [decide(1, 'a', { cluster: 2 })],
+    ];
+    expect(checkAll(files).runs).toMatchObject([
+      { verdict: 'ok' },
+      { violations: [{ file: '1.log', line: 1, conflicts: [{ file: '0.log', line: 2 }] }] },
+    ]);
+  });
+
+  test('that cannot be matched across files are not ok', () => {
+    const files = [[decide(0, 'a'), '=== RUN TestTwo', decide(0, 'b')], [decide(1, 'c')]];
+    expect(new Set(outline(checkAll(files)))).toEqual(new Set(['unmatched-files']));
+  });
+});
+
+describe.each([
+  ['a partial last line', (text) => `${text}{"kind":"dec`, 'truncated'],
+  [
+    'mostly invalid lines',
+    (text) => text + '{"kind":"vote","peer":0}\n'.repeat(30),
+    'not-understood',
+  ],
+  ['mostly other text', (text) => text + 'peer 0 did something\n'.repeat(30), 'not-understood'],
+])('a log with %s', (_, spoil, code) => {
+  test('is not ok', () => {
+    expect(outcomeOf(spoil(fixture('decided-value-as-vote.jsonl')))).toEqual([code]);
+  });
+
+  test('keeps its violations', () => {
+    expect(check(spoil(fixture('split-hides-two-values.jsonl'))).verdict).toBe('violation');
+  });
+});
+
+test('one undecodable line costs only that line', () => {
+  const file = {
+    name: 'x',
+    text: `${fixture('decided-value-as-vote.jsonl')}\n`,
+    undecodableLines: [23],
+  };
+  const { verdict } = checkFiles([file], {}, () => {}).log;
+  expect(verdict).toMatchObject({ verdict: 'ok', read: { lines: 23, understood: 22, invalid: 1 } });
+});
+
+test('an absurd peer number is refused', () => {
+  expect(() => check([decide(999_999_999, 'a')])).toThrow('at most 40 peers');
+});
+
+describe('variants', () => {
+  test('a reply to oneself is a receipt only if it repeats one', () => {
+    const rows = rowsOf('self-message-both-ends.jsonl');
+    expect(outcomeOf(rows.toSpliced(4, 1))).toEqual(['SD-promise-monotone@7']);
+    expect(outcomeOf(rows.toSpliced(7, 0, { kind: 'restart', peer: 0 }))).toEqual([
+      'SD-promise-monotone@9',
+    ]);
+    expect(outcomeOf(rows.with(4, message('promise', 0, undefined, 3)))).toEqual(['no-agreement']);
+  });
+
+  test('only the decided value may replace a vote', () => {
+    const rows = rowsOf('decided-value-as-vote.jsonl');
+    expect(check(rows).runs[0].notes).toEqual([expect.stringContaining('decided value')]);
+    expect(outcomeOf(rows.with(-1, rows.at(-1).replace('plum', 'pear')))).toEqual([
+      'SD-no-invention@22',
+    ]);
+  });
+
+  test('a peer that has decided may accept that value below its promise, but no other', () => {
+    const before = [message('promise', 0, 1, 7), decide(0, 'a')];
+    const accepts = (value) => message('accepted', 0, 2, 5, { value });
+    expect(outcomeOf([...before, accepts('a')])).toEqual(['ok']);
+    expect(outcomeOf([...before, accepts('b')])).toEqual(['SD-accept-guard@3']);
+  });
+
+  test.each(['1.S%', '1-%'])(
+    'either tie-break order is correct for ballots like %s, but not both',
+    (format) => {
+      const promises = (acceptor, ...servers) =>
+        servers.map((server) =>
+          message('promise', acceptor, `S${server}`, format.replace('%', server)),
+        );
+      expect(check([...promises('S2', 1, 3), ...promises('S4', 1, 3)]).runs[0].violations).toEqual(
+        [],
+      );
+      expect(check([...promises('S2', 3, 1), ...promises('S4', 3, 1)]).runs).toMatchObject([
+        {
+          violations: [],
+          assumptions: expect.arrayContaining([expect.stringContaining('lower server wins')]),
+        },
+      ]);
+      expect(outcomeOf([...promises('S2', 1, 3), ...promises('S4', 3, 1)])).toEqual([
+        'SD-promise-monotone@4',
+      ]);
+      expect(
+        outcomeOf([...promises('S2', 3, 1), ...promises('S5', 3, 1), ...promises('S4', 1, 3)]),
+      ).toEqual(['SD-promise-monotone@6']);
+    },
+  );
+
+  test('replies without a ballot are paired with their requests, at either end', () => {
+    const rows = rowsOf('reply-without-ballot.log').slice(0, 8);
+    const atOtherEnd = (row) => row.replace(/^(\d) -> (\d)/, '$2 <- $1');
+    expect(outcomeOf(rows)).toEqual(['ok']);
+    expect(outcomeOf(rows.flatMap((row) => [row, atOtherEnd(row)]))).toEqual(['ok']);
+    expect(outcomeOf(rows.map((row, i) => (i % 2 ? atOtherEnd(row) : row)))).toEqual(['ok']);
+  });
+
+  test('a reply is left out if several requests are open', () => {
+    const verdict = check([
+      '1 -> 0 PrepareArgs {Seq:0 N:7}',
+      '0 -> 1 PrepareReply {OK:true}',
+      '2 -> 0 PrepareArgs {Seq:0 N:5}',
+      '2 -> 0 PrepareArgs {Seq:0 N:8}',
+      '0 -> 2 PrepareReply {OK:true}',
+    ]);
+    expect(verdict).toMatchObject({ verdict: 'inconclusive', read: { invalid: 1 } });
+  });
+
+  test('a request without a sender is a receipt if the acceptors log it', () => {
+    const at = (peer, kind, more = {}) => ({ kind, peer, seq: 0, ballot: 3, ...more });
+    const phase = (request, reply, more) =>
+      [0, 1, 2].flatMap((peer) => [at(peer, request, more), at(peer, reply)]);
+    expect(
+      outcomeOf([
+        ...declare(),
+        ...phase('prepare', 'promise'),
+        ...phase('accept', 'accepted', { value: 'a' }),
+      ]),
+    ).toEqual(['ok']);
+    const broadcasts = [
+      at(0, 'prepare'),
+      at(1, 'prepare'),
+      ...[0, 1, 2].map((peer) => at(peer, 'promise')),
+    ];
+    expect(outcomeOf(broadcasts)).toEqual(['SD-number-unique@2']);
+  });
+
+  test('a Go handler may print its request and reply without the caller', () => {
+    const handle = (n) => [
+      `0 <- *paxos.PrepareArgs &{Seq:0 N:${n}}`,
+      '0 -> *paxos.PrepareReply &{OK:true}',
+    ];
+    expect(outcomeOf([...handle(3), ...handle(7)])).toEqual(['no-agreement']);
+    expect(outcomeOf([...handle(7), ...handle(3)])).toEqual(['SD-promise-monotone@4']);
+  });
+
+  test('a proposer that ignores every promise is found even if nothing is chosen', () => {
+    const promises = [0, 1, 2].map((peer) =>
+      message('promise', peer, 1, 7, { vote: peer ? { ballot: 3, value: 'a' } : null }),
+    );
+    expect(
+      outcomeOf([...declare(), ...promises, message('accept', 1, 0, 7, { value: 'b' })]),
+    ).toEqual(['SD-P2c@7']);
+  });
+});
+
+describe('DSLabs', () => {
+  const PREFIX = '[FINEST ] [2026-03-01 10:00:00] [dslabs.framework.Node]';
+  const send = (from, to, text) => `${PREFIX} MessageSend(${from} -> ${to}, ${text})`;
+  const receive = (from, to, text) => `${PREFIX} MessageReceive(${from} -> ${to}, ${text})`;
+  const ballot = (round, server) => `PaxosServer.Ballot(seqNum=${round}, address=server${server})`;
+  const command = (value) =>
+    `AMOCommand(command=KVStore.Put(key=k, value=${value}), sequenceNum=1)`;
+
+  test('the assumed membership is stated', () => {
+    expect(check(fixture('dslabs-two-values.log')).runs[0].assumptions).toContain(
+      'The acceptors are server1, server2 and server3, and there are no others.',
+    );
+  });
+
+  test('unknown names are listed, and can be mapped without any pattern', () => {
+    const text = fixture('dslabs-only-heartbeats-read.log');
+    const { unknownMessages, runs } = check(text);
+    expect(unknownMessages.map(({ name }) => name)).toEqual([
+      'Paxos1a',
+      'Paxos1b',
+      'Paxos2a',
+      'Paxos2b',
+    ]);
+    expect(runs[0]).toMatchObject({ summary: expect.stringMatching(/^Nothing could be checked/) });
+    expect(runs[0].reasons[0].advice).toContain('"prepare = Paxos1a"');
+    const kinds = ['prepare', 'promise', 'accept', 'accepted'];
+    const patterns = unknownMessages.reduce(
+      (rules, { name }, i) => setMessageKind(rules, name, kinds[i]),
+      'ignore = Paxos1a, Other',
+    );
+    expect(patterns).toMatch(/^ignore = Other\nprepare = Paxos1a\n/);
+    expect(outcomeOf(text, patterns)[0]).toMatch(/^SD-promise-monotone@21/);
+  });
+
+  test('the framework of 2020 logs only receipts', () => {
+    const rows = rowsOf('dslabs-two-values.log').filter((row) => row.includes('MessageReceive'));
+    const old = rows.map((row) => row.replace('MessageReceive', 'Message'));
+    expect(outcomeOf(old)).toEqual(['SD-future@13 SD-agreement@16']);
+    expect(outcomeOf(old.slice(0, 8))).toEqual(['ok']);
+  });
+
+  test('a leader’s unlogged vote completes a majority, but only for a possible violation', () => {
+    const lead = (leader, follower, value) => [
+      send(
+        `server${leader}`,
+        '[server1, server2, server3]',
+        `P1a(ballot=${ballot(leader, leader)})`,
+      ),
+      `${PREFIX} TimerSet(-> server1, HeartbeatTimer())`,
+      send(
+        `server${leader}`,
+        `server${follower}`,
+        `P2a(pvalue=Pvalue(ballot=${ballot(leader, leader)}, slot=1, command=${command(value)}))`,
+      ),
+      send(`server${follower}`, `server${leader}`, `P2b(ballot=${ballot(leader, leader)}, slot=1)`),
+    ];
+    expect(outcomeOf([...lead(1, 2, 'a'), ...lead(3, 2, 'a')])).toEqual(['ok']);
+    expect(outcomeOf([...lead(1, 2, 'a'), ...lead(3, 2, 'b')])).toEqual(['possible-violation']);
+  });
+
+  test('chosen entries in heartbeats are decisions', () => {
+    const heartbeat = (server, value, status) =>
+      send(
+        `server${server}`,
+        'server2',
+        `Heartbeat(log={1=LogEntry(ballot=${ballot(1, server)}, command=${command(value)}, status=${status})})`,
+      );
+    expect(outcomeOf([heartbeat(1, 'a', 'CHOSEN'), heartbeat(3, 'b', 'ACCEPTED')])).toEqual(['ok']);
+    expect(outcomeOf([heartbeat(1, 'a', 'CHOSEN'), heartbeat(3, 'b', 'CHOSEN')])).toEqual([
+      'SD-agreement@2',
+    ]);
+  });
+
+  test('a read is stale only if it begins after the write has returned', () => {
+    const rows = rowsOf('dslabs-stale-read.log');
+    expect(check(rows).runs[0].violations).toMatchObject([{ conflicts: [{ line: 20 }] }]);
+    expect(
+      outcomeOf(rows.map((row) => row.replace('KeyNotFound()', 'GetResult(value=fig)'))),
+    ).toEqual(['ok']);
+    const byAnother = rows.slice(20).map((row) => row.replaceAll('client1', 'client2'));
+    expect(outcomeOf([...rows.slice(0, 19), ...byAnother, rows[19]])).toEqual(['ok']);
+  });
+
+  test('a duplicate of an earlier reply does not answer a later request', () => {
+    const rows = rowsOf('dslabs-stale-read.log').slice(0, 22);
+    expect(outcomeOf([...rows, rows[19]])).toEqual(['ok']);
+    const unmatched = receive(
+      'server1',
+      'client1',
+      'PaxosReply(result=AMOResult(result=KVStore.PutOk(), number=9))',
+    );
+    expect(check([...rows, unmatched]).runs[0].notes).toEqual([
+      expect.stringContaining('were not checked'),
+    ]);
+  });
+
+  test('a search test is never accused', () => {
+    const rows = ['TEST 20: Single client [SEARCH] (20pts)', ...rowsOf('dslabs-two-values.log')];
+    expect(outcomeOf(rows)).toEqual(['search-test']);
+  });
+});
