@@ -2,6 +2,7 @@ import type { PhraseOrString } from '../paxos/phrase';
 import { agreementProperty } from './agreementProperties';
 import { checkClientCalls } from './clientHistory';
 import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledger';
+import { usesOneBallotForAllSlots } from './lineKinds';
 import { inferLogCoverage } from './logCoverage';
 import { IMPORTED_PROPERTIES } from './properties';
 import type { ImportedProperty, LineCheckContext, PropertyFailure } from './property';
@@ -145,11 +146,11 @@ function checkSteps(
  */
 function recheckWithOwnVotes(trace: ImportedTrace, tallies: readonly Tally[]): boolean {
   const tally = tallies.find(({ property }) => property === agreementProperty) as Tally;
+  const hasLeader = usesOneBallotForAllSlots(trace.protocol);
   const logsOwnVotes = trace.steps.some(
     ({ act, from, to }) => act === 'accepted' && (to ?? from) === from,
   );
-  if (trace.protocol !== 'multi' || trace.shows === 'all' || logsOwnVotes || tally.violation)
-    return false;
+  if (!hasLeader || trace.shows === 'all' || logsOwnVotes || tally.violation) return false;
   const options = { properties: [agreementProperty], countsOwnVotes: true };
   const [{ judged, violation, doubt }] = checkSteps(trace, options).tallies as [Tally];
   const found = violation ?? doubt;
