@@ -338,7 +338,7 @@ describe('DSLabs', () => {
       'ignore = Paxos1a, Other',
     );
     expect(patterns).toMatch(/^ignore = Other\nprepare = Paxos1a\n/);
-    expect(outcomeOf(text, patterns)[0]).toMatch(/^SD-promise-monotone@21/);
+    expect(outcomeOf(text, patterns)[0]).toMatch(/^SD-promise-monotone@25/);
   });
 
   test('the framework of 2020 logs only receipts', () => {
