@@ -58,6 +58,12 @@ test('a rejection shows the higher ballot', () => {
   );
 });
 
+test('a heartbeat and its reply show the slots that they report', () => {
+  const lesson = 'course/12-leader-garbage-collection-three';
+  expect(showSlide(lesson, 2).label(3, 1)).toBe('heartbeat reply 1.S1; applied ≤ 3');
+  expect(showSlide(lesson, 5).label(1, 3)).toBe('heartbeat 1.S1; decided ≤ 4; cleared ≤ 3');
+});
+
 test('cards name their instance, so that a decided value never seems to change', () => {
   const [before, after] = [showSlide('lost-decision', 4), showSlide('lost-decision', 5)];
   expect([before.model.slotLabel, after.model.slotLabel]).toEqual(['instance 0', 'instance 1']);
