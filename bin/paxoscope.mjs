@@ -12,12 +12,13 @@ const USAGE = `usage: paxoscope                      serves the page on this mac
        paxoscope scenario FILE…       plays scenarios and checks them
        paxoscope explore FILE…        tries every order of what can happen
        paxoscope linearizable FILE…   checks histories of calls
+       paxoscope grade EXERCISE FILE… grades attempts at an exercise
        paxoscope COMMAND --help       describes a command
        paxoscope --version            prints the version
 
 PORT=8080 asks for that port. BROWSER=none opens no browser.`;
 
-const COMMANDS = ['check', 'scenario', 'explore', 'linearizable'];
+const COMMANDS = ['check', 'scenario', 'explore', 'linearizable', 'grade'];
 
 // Removes the subcommand's name, so that process.argv holds only its arguments.
 const [command] = process.argv.splice(2, 1);

@@ -80,6 +80,15 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         );
       });
 
+      await test.step('an attempt at an exercise', async () => {
+        const exercise = join(
+          CHECKOUT_DIR,
+          'public/scenarios/course/01-why-consensus-exercise.json',
+        );
+        const expected = { status: 1, output: expect.stringMatching(/^not solved /) };
+        expect(await installed.paxoscope(['grade', exercise, exercise])).toMatchObject(expected);
+      });
+
       await test.step('its --help output matches the command reference', async () => {
         const reference = readFileSync(join(CHECKOUT_DIR, 'docs/commands.md'), 'utf8');
         for (const command of [
@@ -89,6 +98,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
           ['scenario'],
           ['explore'],
           ['linearizable'],
+          ['grade'],
         ]) {
           const { status, output } = await installed.paxoscope([...command, '--help']);
           expect(status).toBe(0);

@@ -15,7 +15,7 @@ export async function buildPage() {
 /** Bundles the subcommands into plain JavaScript that needs nothing but Node. */
 export async function buildCommands() {
   const { build } = await vite();
-  const commands = ['check', 'scenario', 'explore', 'linearizable'];
+  const commands = ['check', 'scenario', 'explore', 'linearizable', 'grade'];
   await build({
     root,
     configFile: false,

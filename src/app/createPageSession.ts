@@ -3,6 +3,7 @@ import { compareProtocolVariants } from '../features/compare/runComparison';
 import { trackLessonProgress } from '../features/course/courseProgress';
 import { createLessonDecks } from '../features/course/lessonDecks';
 import { presentDraft } from '../features/editor/draftLesson';
+import { withExerciseNavigation } from '../features/exercise/withExerciseNavigation';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
 import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
@@ -72,7 +73,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const layout = createPageLayout(session, link, view, options.layoutStorage);
   const draft = createStore<LessonDraft | null>(() => null);
   const playlistStore = createStore<ActivePlaylist | null>(() => null);
-  const lessonPlayer = createPlaylistPlayer(session, playlistStore, findDeck);
+  const lessonPlayer = withExerciseNavigation(
+    createPlaylistPlayer(session, playlistStore, findDeck),
+    session,
+    playlistStore,
+  );
   const imported = createStore<ImportedContent | null>(() => null);
   const failures = createFailureReporter(session, options.isUpdated ?? (async () => false));
   const links = createRunLinks({ session, draft, first, loadScenario });
@@ -201,7 +206,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   }
 
   playlistStore.subscribe(savePlaylist);
-  trackLessonProgress(playlistStore);
+  trackLessonProgress(session, playlistStore);
 
   // Render without waiting for a long run to be restored, so that its progress is visible.
   await Promise.race([

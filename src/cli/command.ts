@@ -18,6 +18,8 @@ interface FileFlag {
 interface CommandHelp {
   readonly name: string;
   readonly about: string;
+  /** The arguments in the usage line. Default: "FILE…". */
+  readonly operands?: string;
   readonly flags: Readonly<Record<string, NumberFlag | FileFlag>>;
   /** Exit status for each verdict. */
   readonly statuses: Readonly<Record<string, number>>;
@@ -53,13 +55,14 @@ export function runCommand<Line extends { readonly verdict: string }>(command: C
 export function readCommandLine(command: CommandHelp): Arguments | null {
   const read = readArguments(command.flags, process.argv.slice(2));
   if (typeof read !== 'string') return read;
-  if (read === 'help') {
-    console.log(help(command));
-  } else {
-    console.error(`${usage(command)}\n${escapeControls(read)}; --help says more`);
-    process.exitCode = USAGE_ERROR_STATUS;
-  }
+  if (read === 'help') console.log(help(command));
+  else reportUsageError(command, read);
   return null;
+}
+
+export function reportUsageError(command: CommandHelp, reason: string): void {
+  console.error(`${usage(command)}\n${escapeControls(reason)}; --help says more`);
+  process.exitCode = USAGE_ERROR_STATUS;
 }
 
 function checkFiles<Line extends { readonly verdict: string }>(
@@ -117,10 +120,10 @@ function numberOf(text: string, flag: string, { min = 0, fractions }: NumberFlag
  * In a checkout, commands run through `npm run --silent`, which keeps npm's own output out of the
  * results.
  */
-function usage({ name }: CommandHelp): string {
+function usage({ name, operands = 'FILE…' }: CommandHelp): string {
   const isPackage = basename(process.argv[1] ?? '').startsWith('paxoscope');
   const called = isPackage ? `paxoscope ${name}` : `npm run --silent ${name} --`;
-  return `usage: ${called} FILE… [FLAG…]`;
+  return `usage: ${called} ${operands} [FLAG…]`;
 }
 
 function help(manual: CommandHelp): string {

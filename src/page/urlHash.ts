@@ -1,5 +1,6 @@
 import type { ProtocolName } from '../cluster/settings';
 import type { PreemptionPolicy } from '../paxos/preemption';
+import { repairHash } from '../scenario/sharing/link/repairHash';
 import { PREEMPTION_OPTIONS, PROTOCOL_OPTIONS } from '../session/switchProtocol';
 import {
   PAGE_VIEWS,
@@ -81,24 +82,6 @@ export function parseUrlOptions(hash: string): UrlOptions {
 /** The raw options of a URL hash: `seed=3`, `paused`. */
 export const splitHashOptions = (hash: string): readonly string[] =>
   repairHash(hash).split('&').filter(Boolean);
-
-/**
- * Undoes damage from messaging apps, which percent-encode links once or twice and may append
- * punctuation. Our links never end in such characters.
- */
-function repairHash(hash: string): string {
-  let text = hash.replace(/^#/, '');
-  for (let i = 0; i < 3 && !text.includes('=') && /%(25)*3D/i.test(text); i++) text = decoded(text);
-  return text.replaceAll('&amp;', '&').replace(/(%[\da-f]{2}|[^\w%-])+$/i, '');
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
 
 function findOption<V>(choices: readonly { readonly value: V }[], text: string | null): V | null {
   return choices.find(({ value }) => value === text)?.value ?? null;

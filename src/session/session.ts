@@ -7,6 +7,7 @@ import type { Address } from '../sim/address';
 import type { Branch, BranchReader } from './branch';
 import { runInFrameChunks } from './chunkedWork';
 import type { VirtualClock } from './clock';
+import { createExercisePlayer, type ExercisePlayer } from './exercisePlayer';
 import type { CaptionedBranch } from './lessonDraft';
 import { createLessonNavigation, type LessonNavigation } from './lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lessonPlayer';
@@ -30,6 +31,7 @@ export interface Session {
   readonly playback: PlaybackControls;
   readonly lesson: LessonNavigation;
   readonly lessonPlayer: LessonPlayer;
+  readonly exercise: ExercisePlayer;
   readonly actions: UserActions;
   readonly branches: BranchActions;
   readonly record: CurrentBranchReader;
@@ -112,6 +114,7 @@ export function createSession(
     playback,
     lesson,
     lessonPlayer: createLessonPlayer(core, lesson, options.prefersReducedMotion ?? (() => false)),
+    exercise: createExercisePlayer(core),
     actions: createUserActions(core, playback),
     branches: createBranchActions(core),
     record: {

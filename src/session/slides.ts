@@ -67,7 +67,7 @@ export function lessonShowsLog(
 }
 
 export function getDefaultSteppingMode(scenario: Scenario): SteppingMode {
-  const wanted = scenario.playback?.step === 'beats';
+  const wanted = scenario.playback?.step === 'beats' || scenario.challenge !== undefined;
   return wanted && scenario.script.some(({ verb }) => verb === 'say') ? 'beats' : 'events';
 }
 

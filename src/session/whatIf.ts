@@ -31,6 +31,8 @@ export interface WhatIfController {
   returnToLesson(): void;
   /** The user's actions since leaving the lesson, such as "S1 crashes". */
   describeActions(): readonly string[];
+  /** Whether the event is worth stopping at, unlike a routine heartbeat. */
+  isVisibleAt(eventIndex: number): boolean;
 }
 
 /** Limits how many events such as heartbeats are skipped to reach a visible one. */
@@ -200,7 +202,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     );
   }
 
-  return { perform, stepForward, stepBack, returnToLesson, describeActions };
+  return { perform, stepForward, stepBack, returnToLesson, describeActions, isVisibleAt };
 }
 
 /** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */

@@ -1,5 +1,6 @@
 import { layoutLocalStorage } from '../../page/browser';
 import type { NumberedLesson } from '../../scenario/course/course';
+import type { Session } from '../../session/session';
 import type { PlaylistStore } from '../lecture/playlistPlayer';
 
 /** Lessons are started and finished; the scenario of an exercise is solved. */
@@ -10,7 +11,7 @@ const KEY = 'progress';
 /** Words such as `finished:ID`. They are read afresh each time, because other tabs add to them. */
 const load = (): string[] => (layoutLocalStorage.getItem(KEY) ?? '').split(' ').filter(Boolean);
 
-export function recordProgress(milestone: Milestone, id: string): void {
+function recordProgress(milestone: Milestone, id: string): void {
   const [saved, word] = [load(), `${milestone}:${id}`];
   if (!saved.includes(word)) layoutLocalStorage.setItem(KEY, [...saved, word].join(' '));
 }
@@ -27,7 +28,11 @@ export function getLessonProgress({ id, scenarios }: NumberedLesson): Record<Mil
 }
 
 /** A lesson is started once its title slide is left, and finished on its recap. */
-export function trackLessonProgress(playlist: PlaylistStore): void {
+export function trackLessonProgress({ store, exercise }: Session, playlist: PlaylistStore): void {
+  exercise.onSolved(() => {
+    const { scenarioId } = store.getState();
+    if (scenarioId !== null) recordProgress('solved', scenarioId);
+  });
   playlist.subscribe((deck) => {
     if (!deck?.lesson || deck.at === 0) return;
     recordProgress('started', deck.lesson);

@@ -11,6 +11,8 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { getExpandedServer } from '../../session/expandRoles';
 import { getQuestionsToAsk } from '../../session/questions';
 import { useMediaQuery } from '../../ui/useMediaQuery';
+import { ExerciseSlide } from '../exercise/ExerciseSlide';
+import { useAttempt } from '../exercise/useAttempt';
 import { LectureTools } from '../lecture/LectureTools';
 import { SlideMarks } from '../lecture/SlideMarks';
 import { ServerRolesView } from '../roles/ServerRolesView';
@@ -38,6 +40,7 @@ export function Presentation() {
   const scenario = useSession((state) => state.scenario);
   const display = useSlideDisplay();
   const { textSlide, isNewRun, isPending } = useDeckSlide();
+  const attempt = useAttempt();
   const expandedServer = useSession(getExpandedServer);
   const quizMe = useSession((state) => state.preferences.quizMe);
   const isTall = useMediaQuery('(max-aspect-ratio: 3/4)');
@@ -61,6 +64,9 @@ export function Presentation() {
   // servers do not move. Three servers leave a corner free.
   const placeByCluster = isTall || scenario.cluster.peers > 3 ? 'aside' : 'in-corner';
   const questionPlace = diagrams.join() === 'cluster' ? placeByCluster : 'below';
+  const logReplacement =
+    expandedServer === null ? null : <ServerRolesView server={expandedServer} />;
+  const picture = { ...display, diagrams, isTall, logReplacement };
   return (
     <div
       className="stage"
@@ -128,19 +134,16 @@ export function Presentation() {
             <SlideMarks isNewRun={isNewRun} />
           </div>
           <PresentationCaption />
-          <main className="st-regions">
-            <SlideDiagrams
-              {...display}
-              diagrams={diagrams}
-              isTall={isTall}
-              logReplacement={
-                expandedServer === null ? null : <ServerRolesView server={expandedServer} />
-              }
-            />
-            <div className="st-questions">
-              <PresentationQuestion />
-            </div>
-          </main>
+          {attempt ? (
+            <ExerciseSlide attempt={attempt} {...picture} />
+          ) : (
+            <main className="st-regions">
+              <SlideDiagrams {...picture} />
+              <div className="st-questions">
+                <PresentationQuestion />
+              </div>
+            </main>
+          )}
         </>
       )}
       <PresentationControls presentation={presentation} />

@@ -4,6 +4,7 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { formatList } from '../../paxos/ruleText';
 import { simplifyForPresentation } from '../../session/selectors/presentationViews';
 import { describeProgressObstacle } from '../../session/selectors/progress';
+import { useAttempt } from '../exercise/useAttempt';
 import { TextWithTerms } from '../glossary/TextWithTerms';
 import { findFirstBallotMention } from './firstBallot';
 
@@ -14,7 +15,8 @@ export function PresentationCaption() {
   const scenario = useSession((state) => state.scenario);
   const ballot = useMemo(() => findFirstBallotMention(scenario), [scenario]);
   const { text, question, leftAtSlide } = useSession((state) => state.lesson);
-  if (leftAtSlide !== null) return <WhatIfCaption />;
+  const isExercise = useAttempt() !== null;
+  if (leftAtSlide !== null && !isExercise) return <WhatIfCaption />;
   const caption = question?.question ?? text;
   const shown = caption ?? (scenario.summary || scenario.title);
   const length = getLengthClass(shown);
@@ -33,7 +35,7 @@ export function PresentationCaption() {
       tabIndex={canScroll ? 0 : undefined}
     >
       {caption === null ? shown : <TextWithTerms key={caption} text={caption} />}
-      {ballot && caption === ballot.text && (
+      {ballot && !isExercise && caption === ballot.text && (
         <small>
           {ballot.name} is a ballot: round {ballot.round}, by {ballot.server}. The higher one wins.
         </small>

@@ -111,7 +111,7 @@ function ease(progress: number): number {
 }
 
 function ClickActions({ target }: { readonly target: ClusterTarget }) {
-  const { atServer, atMessage, deliver } = useContext(ClickActionsContext);
+  const { atServer, atMessage, secondAtMessage } = useContext(ClickActionsContext);
   const snapshot = useSession((state) => state.snapshot);
   if (target.kind === 'server') {
     const action = atServer(snapshot, target.server);
@@ -121,7 +121,7 @@ function ClickActions({ target }: { readonly target: ClusterTarget }) {
   const envelope = findEnvelope(snapshot.world, target.id);
   if (!envelope) return null;
   const name = getPresentationMessageName(snapshot, envelope);
-  return [atMessage(snapshot, target.id), deliver?.(snapshot, target.id)].map(
+  return [atMessage(snapshot, target.id), secondAtMessage?.(snapshot, target.id)].map(
     (action) =>
       action && (
         <ClickActionButton key={action.label} target={target} name={name} action={action} />

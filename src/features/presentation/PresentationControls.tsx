@@ -5,6 +5,7 @@ import {
   type PresentationContext,
 } from '../../page/commands/presentationCommands';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { useAttempt } from '../exercise/useAttempt';
 import { GoToSlideForm } from './GoToSlideForm';
 import { PresentationNext } from './PresentationNext';
 import { useDeckSlide } from './useDeckSlide';
@@ -20,6 +21,7 @@ export function PresentationControls({
   const isPlaying = useStore(playing);
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
+  const isExercise = useAttempt() !== null;
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useActions('order')) !== null;
   const { textSlide } = useDeckSlide();
@@ -44,7 +46,7 @@ export function PresentationControls({
       <PresentationNext />
       {typedSlide !== null ? (
         <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
-      ) : leftAtSlide === null ? (
+      ) : leftAtSlide === null || isExercise ? (
         <SlideDots />
       ) : (
         <div className="st-return">
@@ -53,7 +55,7 @@ export function PresentationControls({
           </button>
         </div>
       )}
-      <span className="st-hint" data-off={textSlide !== null}>
+      <span className="st-hint" data-off={textSlide !== null || isExercise}>
         <span className="st-hint-click">Click</span>
         <span className="st-hint-tap">Tap</span> a message to drop it, a server to crash it
       </span>

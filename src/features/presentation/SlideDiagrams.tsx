@@ -5,7 +5,7 @@ import { PresentationTimeline } from './PresentationTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 import './slideLayout.css';
 
-interface SlideDiagramsProps extends SlideDisplay {
+export interface SlideDiagramsProps extends SlideDisplay {
   /** The screen is in portrait, so the diagrams are stacked. */
   readonly isTall?: boolean;
   /** Shown in place of the log. */

@@ -9,11 +9,10 @@ import {
 } from './clickActions';
 
 /** The action that a click on a server, message or cell performs. */
-interface ClickActions {
+export interface ClickActions {
   atServer(snapshot: Snapshot, server: Address): ClickAction | null;
   atMessage(snapshot: Snapshot, id: number): ClickAction | null;
-  /** A second action for a message. */
-  deliver?(snapshot: Snapshot, id: number): ClickAction | null;
+  secondAtMessage?(snapshot: Snapshot, id: number): ClickAction | null;
   /** Omitted if log cells are not clickable. */
   atCell?(server: Address, seq: number): ClickAction | null;
 }
@@ -22,5 +21,5 @@ interface ClickActions {
 export const ClickActionsContext = createContext<ClickActions>({
   atServer: getServerClickAction,
   atMessage: getMessageClickAction,
-  deliver: getDeliverAction,
+  secondAtMessage: getDeliverAction,
 });

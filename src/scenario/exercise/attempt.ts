@@ -121,3 +121,6 @@ export function judgeAttempt(exercise: Exercise, events: Iterable<ClusterEvent>)
   }
   return progress;
 }
+
+export const formatActionCount = (count: number): string =>
+  `${count} ${count === 1 ? 'action' : 'actions'}`;

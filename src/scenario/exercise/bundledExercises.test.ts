@@ -1,14 +1,12 @@
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { getBundledScenarios } from '../bundledScenarios.testkit';
-import { findScenarioError } from '../run';
+import { startExploration } from '../explore/exploration';
+import { createRun, findScenarioError } from '../run';
+import { getBundledExercises } from './bundledExercises.testkit';
+import { createExercise } from './exercise';
+import { createExploreRequest } from './exploreRequest';
 import { findExerciseFlaw } from './findExerciseFlaw';
 
-const { load } = getBundledScenarios('.');
-const exercises = readdirSync('public/scenarios', { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.json') && file !== 'index.json')
-  .map((file) => [file, load(file)] as const)
-  .filter(([file, { challenge }]) => challenge || file.includes('-exercise'));
+const exercises = getBundledExercises();
 
 test.each(exercises)('%s is a sound and complete exercise', (_, scenario) => {
   expect(findScenarioError(scenario)).toBeNull();
@@ -20,3 +18,14 @@ test.each(exercises)('%s is a sound and complete exercise', (_, scenario) => {
   const shown = scenario.script.filter(({ verb }) => verb !== 'note' && verb !== 'expect');
   expect(shown.at(-1).verb, 'the script ends with the task').toBe('say');
 });
+
+test.each(exercises.filter(([, { challenge }]) => challenge?.explore))(
+  'Explore answers %s with a complete search',
+  { tags: ['slow'] },
+  (_, scenario) => {
+    const request = createExploreRequest(createExercise(createRun(scenario)));
+    const search = startExploration(request, () => 0);
+    search.run({ ms: Number.POSITIVE_INFINITY });
+    expect(search.result.verdict).toBe('exhausted');
+  },
+);

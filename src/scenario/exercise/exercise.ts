@@ -1,5 +1,5 @@
 import type { ClusterEvent } from '../../cluster/world';
-import type { Challenge, Scenario, Step } from '../format';
+import type { Challenge, Step } from '../format';
 import { createRun, type Run, type Snapshot } from '../run';
 import type { ScriptFailure } from '../scriptRunner';
 
@@ -16,8 +16,10 @@ export interface Exercise {
 /** Limits the script, and each attempt, so that checking one stays quick. */
 export const MAX_EXERCISE_EVENTS = 50_000;
 
-export function createExercise(scenario: Scenario, challenge: Challenge): Exercise {
-  const run = createRun({ ...scenario, challenge });
+/** Null if the run's scenario has no challenge. */
+export function createExercise(run: Run): Exercise | null {
+  const { challenge } = run.scenario;
+  if (!challenge) return null;
   const { events, end } = playScript(run);
   return { challenge, run, setup: events, start: end };
 }

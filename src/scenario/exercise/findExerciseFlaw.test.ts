@@ -25,6 +25,10 @@ describe('the format', () => {
     [{ hint: [] }, 'did you mean "hints"'],
     [{ solution: [{ kill: 'S7' }] }, '/challenge/solution/0/kill: the cluster has no S7'],
     [{ decoys: [{ kill: 'S1' }] }, '/challenge/decoys/0: expected a list of steps'],
+    [
+      { explore: true, solution: undefined, par: undefined, goal: { not: { safe: true } } },
+      '/challenge/goal: with "explore", expected',
+    ],
     [{ explore: true }, '/challenge/solution: an exercise with "explore" has no solution'],
     [
       { solution: [{ repeat: { times: 1001, as: 'i', script: [{ heal: true }] } }] },

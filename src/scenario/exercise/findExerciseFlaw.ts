@@ -1,14 +1,13 @@
 import type { Scenario, Step } from '../format';
-import type { ScenarioError } from '../run';
+import { createRun, type ScenarioError } from '../run';
 import { type AttemptProgress, judgeAttempt } from './attempt';
 import { createExercise, type Exercise, findScriptFailure, playSteps } from './exercise';
 
 /** Checks an exercise for its author. Returns null if it is sound, or if there is none. */
 export function findExerciseFlaw(scenario: Scenario): ScenarioError | null {
-  const { challenge } = scenario;
-  if (!challenge) return null;
-  const exercise = createExercise(scenario, challenge);
-  const decoyFlaws = (challenge.decoys ?? []).map((decoy, i) =>
+  const exercise = scenario.challenge && createExercise(createRun(scenario));
+  if (!exercise) return null;
+  const decoyFlaws = (exercise.challenge.decoys ?? []).map((decoy, i) =>
     checkSteps(exercise, decoy, `/challenge/decoys/${i}`, ({ hasReachedGoal }) =>
       hasReachedGoal ? 'the decoy reaches the goal' : null,
     ),

@@ -1,15 +1,10 @@
 import { type ClusterSettings, type Condition, decodeScenario } from '../format';
+import { PATH_DEPENDENT_KEYS } from '../format/conditionSchema';
 
 export type ConditionParseResult =
   | { readonly condition: Condition }
   /** An error for the user. `place` points into the condition and is empty for the whole of it. */
   | { readonly place: string; readonly reason: string };
-
-/**
- * Conditions that need a counter, a clock or the earlier steps, and so cannot be evaluated on one
- * state.
- */
-const PATH_DEPENDENT_KEYS = ['sent', 'waited', 'safe', 'violated'] as const;
 
 /**
  * Parses a condition typed by the user, written as after `expect` in a scenario file. Uses the

@@ -169,6 +169,12 @@ const appended = v.pipe(
   ),
 );
 
+/**
+ * Conditions that need a counter, a clock or the earlier steps, and so cannot be evaluated on one
+ * state.
+ */
+export const PATH_DEPENDENT_KEYS = ['sent', 'waited', 'safe', 'violated'] as const;
+
 interface Combinators {
   all?: RawCondition[];
   any?: RawCondition[];

@@ -1,4 +1,5 @@
 import { type RawChallenge, TOO_MANY_STEPS } from './challengeSchema';
+import { PATH_DEPENDENT_KEYS, type RawCondition } from './conditionSchema';
 import { MAX_SOLUTION_STEPS } from './limits';
 import { validateNodeNames } from './nodeNames';
 import { ParseError } from './parseError';
@@ -20,6 +21,11 @@ export function parseChallenge(
       `/challenge/${solution ? 'solution' : 'par'}`,
       'an exercise with "explore" has no solution and no par',
     );
+  if (rest.explore && !isSearchable(goal))
+    throw new ParseError(
+      '/challenge/goal',
+      'with "explore", expected {"violated": …}, {"safe": false}, or a condition without sent, waited, safe and violated',
+    );
   validateNodeNames(goal, 'goal', '/challenge/goal', cluster);
   texts.begin(scriptLength, '/challenge/goal');
 
@@ -35,4 +41,17 @@ export function parseChallenge(
     ...(solution && { solution: parse(solution, '/challenge/solution') }),
     ...(decoys && { decoys: decoys.map((decoy, i) => parse(decoy, `/challenge/decoys/${i}`)) }),
   };
+}
+
+/** A search looks at single states, not at the path to them. It can also check properties. */
+function isSearchable(goal: RawCondition): boolean {
+  const isViolation = goal.violated !== undefined || goal.safe === false;
+  return isViolation ? Object.keys(goal).length === 1 : !dependsOnPath(goal);
+}
+
+function dependsOnPath({ all = [], any = [], not, ...own }: RawCondition): boolean {
+  return (
+    PATH_DEPENDENT_KEYS.some((key) => key in own) ||
+    [...all, ...any, ...(not ? [not] : [])].some(dependsOnPath)
+  );
 }

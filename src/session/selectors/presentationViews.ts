@@ -8,7 +8,7 @@ import type { Envelope } from '../../sim/world';
 import { getMessageTag } from './messageLabels';
 
 /** Without a leader, a single instance is plain single-decree Paxos and needs no label. */
-const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
+export const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
   !getProtocol(protocol).hasLeader && facts.instances.size < 2;
 
 /** The accessible name, matching the visible label: "accept 1.S1, S1 to S3, slot 2". */

@@ -38,20 +38,33 @@ export function* recordAsScenario(
 ): Generator<ReplayedEvent, Recording, void> {
   const writer = createScriptWriter(run, options.narration ?? [], options.replacesNarration);
   const played = replayRunPath(run, path);
+  const { challenge: _challenge, ...withoutChallenge } = run.scenario;
+  let isPastScript = false;
   for (;;) {
     const { done, value } = played.next();
-    if (done) return finished(run.scenario, writer.end(value), value, options);
+    if (done) {
+      // An exercise starts where its script ends, so only a recording of exactly that keeps it.
+      const isScript =
+        !isPastScript && path.deviations.length === 0 && run.isFinished(value.snapshot);
+      return finished(
+        isScript ? run.scenario : withoutChallenge,
+        writer.end(value),
+        value,
+        options,
+      );
+    }
+    isPastScript = run.isFinished(value.before);
     const stopped = writer.note(value);
     if (stopped !== null) {
       const ending = { eventIndex: value.eventIndex, snapshot: value.before, stopped };
-      return finished(run.scenario, writer.end(ending), ending, options);
+      return finished(withoutChallenge, writer.end(ending), ending, options);
     }
     yield value;
   }
 }
 
 function finished(
-  { title, summary, challenge: _challenge, ...rest }: Scenario,
+  { title, summary, ...rest }: Scenario,
   script: readonly Step[],
   ending: ReplayEnd,
   options: RecordingOptions,

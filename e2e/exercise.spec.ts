@@ -1,0 +1,107 @@
+import { execFileSync } from 'node:child_process';
+import AxeBuilder from '@axe-core/playwright';
+import type { Locator, Page } from '@playwright/test';
+import { CHECKOUT_DIR } from './installedPackage';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+const ID = 'course/01-why-consensus-exercise';
+const SOLUTION = ['prepare S1 to S2', 'promise S2 to S1', 'accept S1 to S2', 'accepted S2 to S1'];
+
+const panel = (page: Page) => page.getByRole('region', { name: 'Exercise' });
+const verdict = (page: Page) => page.getByRole('status', { name: 'Verdict' });
+const button = (page: Page, name: string) =>
+  page.getByRole('button', { name: new RegExp(`^${name}`) });
+
+async function open(page: Page, id = ID): Promise<void> {
+  await page.goto(`./#view=stage&scenario=${id}`);
+  await expect(panel(page)).toBeVisible();
+}
+
+async function tabTo(page: Page, target: Locator): Promise<void> {
+  for (let i = 0; i < 80; i++) {
+    if (await target.evaluate((element) => element === document.activeElement)) return;
+    await page.keyboard.press('Tab');
+  }
+  throw new Error('Tab does not reach it');
+}
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await new AxeBuilder({ page }).analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+}
+
+test('an exercise is solved by keyboard, survives a reload, and its link is graded', async ({
+  page,
+}) => {
+  test.slow();
+  await open(page);
+  for (const message of SOLUTION) {
+    await tabTo(page, button(page, `Deliver ${message}`));
+    await page.keyboard.press('Enter');
+  }
+  await expect(verdict(page)).toContainText('Solved4 actions, at par.');
+  await new Paxoscope(page).sessionKept();
+  await page.reload();
+  await expect(verdict(page)).toContainText('Solved');
+
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain(`solved:${ID}`);
+
+  await button(page, 'Homework').click();
+  const attempt = await page.getByLabel('Link to the attempt').inputValue();
+  const homework = await page.getByLabel('Link to the homework').inputValue();
+  const grade = ['--import', 'tsx', 'src/cli/grade.ts', `public/scenarios/${ID}.json`, attempt];
+  const output = execFileSync(process.execPath, grade, { cwd: CHECKOUT_DIR }).toString();
+  expect(output).toMatch(/^solved .* 4 actions, par 4/);
+
+  await page.goto('about:blank');
+  await page.goto(homework);
+  await expect(panel(page)).toContainText('Actions: 0');
+  await page.keyboard.press('PageDown');
+  await expect(button(page, 'Keep trying')).toBeVisible();
+  await expect(button(page, 'Play the solution')).toBeHidden();
+});
+
+test('a clicker plays the solution, or skips it', async ({ page }) => {
+  await open(page);
+  for (const key of ['PageDown', 'PageUp', ...SOLUTION.map(() => 'PageDown')])
+    await page.keyboard.press(key);
+  await expect(verdict(page)).toContainText('Goal reached');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await page.keyboard.press('PageDown');
+  await expect(panel(page)).toContainText('Skip this exercise?');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+});
+
+test('clicks in the diagram act, and a dead end is not solved @slow', async ({ page }) => {
+  await open(page);
+  await button(page, 'prepare 1.S1, S1 to S2: deliver it').click();
+  await expect(page.getByRole('status', { name: 'Last event' })).toContainText('S2 promises');
+  await expect(page.getByRole('button', { name: /crash it|kill it/ })).toHaveCount(0);
+  for (let i = 0; i < 4; i++) await button(page, 'Drop').first().click();
+  await expect(verdict(page)).toContainText('Not solved');
+  await button(page, 'Try again').click();
+  await expect(panel(page)).toContainText('Actions: 0');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('an exercise is solved by touch, and axe finds nothing @slow', async ({ page }) => {
+    test.slow();
+    await open(page);
+    await button(page, 'Hint 1').tap();
+    await expectAccessible(page);
+    const cluster = await page.getByRole('region', { name: 'Cluster' }).boundingBox();
+    expect(cluster?.height).toBeGreaterThan(200);
+    for (const message of SOLUTION) await button(page, `Deliver ${message}`).tap();
+    await expect(verdict(page)).toContainText('Solved');
+    await expectAccessible(page);
+    await button(page, 'Homework').tap();
+    await expect(button(page, 'Copy homework link')).toBeVisible();
+    await expectAccessible(page);
+  });
+});

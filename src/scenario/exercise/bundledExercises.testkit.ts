@@ -1,0 +1,12 @@
+import { readdirSync } from 'node:fs';
+import { getBundledScenarios } from '../bundledScenarios.testkit';
+import type { Scenario } from '../format';
+
+/** The bundled files that have a challenge, or are named as if they had one. */
+export function getBundledExercises(): (readonly [file: string, scenario: Scenario])[] {
+  const { load } = getBundledScenarios('.');
+  return readdirSync('public/scenarios', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.json') && file !== 'index.json')
+    .map((file) => [file, load(file)] as const)
+    .filter(([file, { challenge }]) => challenge || file.includes('-exercise'));
+}

@@ -1,0 +1,21 @@
+import type { ExploreRequest, SearchTarget } from '../explore/types';
+import type { ActionVerb, Condition } from '../format';
+import type { Exercise } from './exercise';
+
+/** Every order of deliveries from the start, with each allowed kind of fault at most once. */
+export function createExploreRequest({ run, start, challenge }: Exercise): ExploreRequest {
+  const once = (verb: ActionVerb) => (challenge.allow.includes(verb) ? 1 : 0);
+  const bounds = {
+    timeouts: start.world.delivery === 'auto' ? 1 : once('fire'),
+    crashes: once('kill'),
+    duplications: once('duplicate'),
+    seconds: 60,
+  };
+  const aim = toSearchTarget(challenge.goal);
+  return { scenario: run.scenario, snapshot: start, bounds, aim, shortest: true };
+}
+
+function toSearchTarget(goal: Condition): SearchTarget {
+  if (goal.violated !== undefined) return { kind: 'violation', property: goal.violated };
+  return goal.safe === false ? { kind: 'violation' } : { kind: 'goal', condition: goal };
+}
