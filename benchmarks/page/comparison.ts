@@ -74,5 +74,9 @@ export async function comparePlayback(
     // The sandbox shortens waits with no message in flight, which would show as a difference here.
     { what: 'events in those frames', values: played },
     { what: 'elements', values: elements },
+    {
+      what: 'heap growth per event, bytes',
+      values: [own.retainedBytes / length, other.retainedBytes / length],
+    },
   ];
 }

@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core';
 import { closeFrameGate, installFrameGate } from './frameGate';
-import type { CpuMs } from './meter';
+import { type CpuMs, createPageMeter } from './meter';
 
 /** Drives the playback bar of any build by its accessible names, one frame at a time. */
 export interface PlaybackDriver {
@@ -15,6 +15,8 @@ export interface PlaybackDriver {
   dragSlider(eventIndex: number): Promise<CpuMs>;
   renderFrame(): Promise<CpuMs>;
   countElements(): Promise<number>;
+  /** How much the JavaScript heap grew while the scenario ran to its end. */
+  readonly retainedBytes: number;
   close(): Promise<void>;
 }
 
@@ -51,12 +53,15 @@ export async function openPlaybackDriver(
   const toolbar = page.getByRole('toolbar', { name: 'Playback' });
   const slider = toolbar.getByRole('slider', { name: 'Position' });
   await toolbar.getByRole('combobox', { name: 'Speed' }).selectOption(DEFAULT_SPEED);
+  const { memory } = await createPageMeter(page);
+  const bytesAtStart = await memory();
   await toolbar.getByRole('button', { name: 'Step', exact: true }).press('End');
   await slider.and(page.locator(`[aria-valuetext^="Event ${length} of "]`)).waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   const gate = await closeFrameGate(page);
   const sliderElement = await slider.elementHandle();
   await gate.renderFrames(IDLE_FRAMES);
+  const retainedBytes = (await memory()) - bytesAtStart;
 
   const settle = async (cost: CpuMs) =>
     (await gate.renderFrames(SETTLE_FRAMES)).reduce((sum, frame) => sum + frame, cost);
@@ -82,6 +87,7 @@ export async function openPlaybackDriver(
     dragSlider: gate.seek,
     renderFrame: async () => (await gate.renderFrames(1))[0] as CpuMs,
     countElements: () => page.evaluate(() => document.body.querySelectorAll('*').length),
+    retainedBytes,
     close: () => page.close(),
   };
 }

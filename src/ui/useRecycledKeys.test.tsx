@@ -34,15 +34,21 @@ function mountList() {
   };
 }
 
-test('items that stay keep their elements, and new items take over the others', () => {
+test('items that stay keep their elements, and new items take over those in their place', () => {
   const render = mountList();
-  const before = render('abc');
-  expect(render('cdef').map((button) => before.indexOf(button))).toEqual([2, 0, 1, -1]);
+  const before = render('abcd');
+  expect(render('xcyz').map((button) => before.indexOf(button))).toEqual([0, 2, 3, -1]);
+});
+
+test('no element is moved past one that stays', () => {
+  const render = mountList();
+  const before = render('bcd');
+  expect(render('abc').map((button) => before.indexOf(button))).toEqual([-1, 0, 1]);
 });
 
 test('a focused element is never given to another item', () => {
   const render = mountList();
   const before = render('ab');
   before[0].focus();
-  expect(render('bc').map((button) => before.indexOf(button))).toEqual([1, -1]);
+  expect(render('cb').map((button) => before.indexOf(button))).toEqual([-1, 1]);
 });

@@ -1,4 +1,4 @@
-import { type ReactElement, useMemo, useState } from 'react';
+import { type ReactNode, type SyntheticEvent, useMemo, useState } from 'react';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
@@ -8,8 +8,10 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getLogCellKey, type Highlight } from '../../session/selectors/highlight';
 import { isSameTarget, type SelectionTarget } from '../../session/selectors/selectionTarget';
-import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
-import type { LogHighlight, LogRow, LogTarget } from '../../ui/diagrams/log/model';
+import { formatAddress } from '../../sim/address';
+import { getTargetAt, LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
+import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
+import { isTouch } from '../../ui/isTouch';
 import { buildLogModel } from './buildLogModel';
 import { getProgressMarker } from './logFields';
 import type { LogFieldId, LogHighlights } from './logSource';
@@ -87,23 +89,29 @@ function SessionLog({ fields }: { readonly fields: readonly LogFieldId[] }) {
     [session],
   );
   return (
-    <div className="log-panel">
-      <LogGrid
-        model={model}
-        density="compact"
-        revealColumn={revealColumn}
-        actions={actions}
-        wrapRow={withContextMenu}
-      />
-    </div>
+    <ServerMenu>
+      <LogGrid model={model} density="compact" revealColumn={revealColumn} actions={actions} />
+    </ServerMenu>
   );
 }
 
-const withContextMenu = ({ id, name }: LogRow, row: ReactElement) => (
-  <CommandContextMenu title={name} actions={SERVER_COMMANDS} target={id}>
-    {row}
-  </CommandContextMenu>
-);
+/** One context menu for all rows, with the commands of the server that it is opened on. */
+function ServerMenu({ children }: { readonly children: ReactNode }) {
+  const [server, setServer] = useState(1);
+  function prepare(event: SyntheticEvent): void {
+    const row = getTargetAt(event.target)?.row ?? null;
+    if (row !== null) setServer(row);
+    // Elsewhere, neither a right click nor a long press opens the menu.
+    else if (event.type === 'contextmenu' || isTouch(event)) event.preventDefault();
+  }
+  return (
+    <CommandContextMenu title={formatAddress(server)} actions={SERVER_COMMANDS} target={server}>
+      <div className="log-panel" onContextMenuCapture={prepare} onPointerDownCapture={prepare}>
+        {children}
+      </div>
+    </CommandContextMenu>
+  );
+}
 
 function useLogHighlights(): LogHighlights {
   const { hover, selection } = useHighlights();

@@ -6,6 +6,7 @@ import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession } from '../../page/hooks/useSession';
 import { findArrowId, findStep, Timeline } from '../../ui/diagrams/timeline/Timeline';
+import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { showViolationProof } from '../safety/safetyPanelStore';
 import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
@@ -138,6 +139,3 @@ function InteractiveTimeline({ source, view }: { source: TimelineSource; view: T
 
 const isEventIndex = (step: number | null): step is number =>
   step !== null && step > 0 && Number.isInteger(step);
-
-const isTouch = ({ nativeEvent }: SyntheticEvent): boolean =>
-  'pointerType' in nativeEvent && nativeEvent.pointerType === 'touch';

@@ -32,11 +32,13 @@ export function LogCellView({ cell, row, slot, isChange, gridProps, children }: 
       data-lit={cell.highlight}
       {...gridProps}
     >
-      {(value || detail) && (
+      {detail ? (
         <span className="log-content">
           {value && <LogValueView value={value} />}
-          {detail && <span>{detail}</span>}
+          <span>{detail}</span>
         </span>
+      ) : (
+        value && <LogValueView value={value} />
       )}
       {status && <span className="log-status">{status}</span>}
       {cell.isInWindow && <i className="log-window" />}

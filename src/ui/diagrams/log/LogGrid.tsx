@@ -1,18 +1,16 @@
 import {
   type CSSProperties,
   type FocusEvent,
-  Fragment,
   type KeyboardEvent,
   type MouseEvent,
   memo,
-  type ReactElement,
   type ReactNode,
 } from 'react';
 import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import { type RowContext, renderHeadRows, renderServerRow } from './LogRows';
 import { type LogLayout, layoutLogGrid } from './layout';
-import type { LogColumn, LogDensity, LogGridModel, LogRow, LogTarget } from './model';
+import type { LogColumn, LogDensity, LogGridModel, LogTarget } from './model';
 import { useColumnWindow } from './useColumnWindow';
 import { getStaticCellProps, useGridFocus } from './useGridFocus';
 import '../../badges.css';
@@ -30,7 +28,6 @@ interface LogGridProps {
   readonly revealColumn?: number | null;
   /** Without these, the grid is a static table. */
   readonly actions?: LogGridActions;
-  wrapRow?(row: LogRow, element: ReactElement): ReactNode;
   renderCellOverlay?(row: number, slot: number): ReactNode;
 }
 
@@ -46,7 +43,7 @@ const PROBE_WIDTH = 10;
 
 /** Each server's state in each slot, with its markers and store. Renders only visible columns. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { model, density, hasAutoHeight, maxColumns, actions, wrapRow, renderCellOverlay } = props;
+  const { model, density, hasAutoHeight, maxColumns, actions, renderCellOverlay } = props;
   const [box, size] = useElementSize<HTMLDivElement>();
   const [probe, { width: probeWidth }] = useElementSize<HTMLElement>();
   const em = probeWidth / PROBE_WIDTH || 1;
@@ -122,10 +119,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             {...(actions && getGridHandlers(actions, focus))}
           >
             {renderHeadRows(context)}
-            {model.rows.map((row, i) => {
-              const element = renderServerRow(context, row, i, renderCellOverlay);
-              return <Fragment key={row.id}>{wrapRow?.(row, element) ?? element}</Fragment>;
-            })}
+            {model.rows.map((row, i) => renderServerRow(context, row, i, renderCellOverlay))}
           </div>
           <Footer model={model} columns={columns} />
         </div>
@@ -160,8 +154,7 @@ function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGr
   return {
     onClick: select,
     onKeyDown(event: KeyboardEvent): void {
-      // Events from a row's context menu bubble through its portal.
-      if (event.altKey || !event.currentTarget.contains(event.target as Node)) return;
+      if (event.altKey) return;
       if (event.key === 'Enter') select(event);
       else if (!focus.move(event) && !actions.onKeyDown(getTargetAt(event.target), event)) return;
       event.preventDefault();
@@ -179,7 +172,8 @@ function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGr
   };
 }
 
-function getTargetAt(target: EventTarget): LogTarget | null {
+/** The server and slot that an event happened on. */
+export function getTargetAt(target: EventTarget): LogTarget | null {
   const element =
     target instanceof Element ? target.closest<HTMLElement>('[data-server],[data-seq]') : null;
   if (!element) return null;

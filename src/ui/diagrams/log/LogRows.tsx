@@ -96,7 +96,6 @@ export function renderHeadRows(context: RowContext): ReactNode {
   );
 }
 
-/** Returns an element rather than being a component, so that a caller can add handlers to it. */
 export function renderServerRow(
   {
     model,
@@ -124,7 +123,12 @@ export function renderServerRow(
     />
   ));
   return (
-    <div className="log-row" data-down={row.isDown || undefined} {...getRowProps(gridRow)}>
+    <div
+      key={row.id}
+      className="log-row"
+      data-down={row.isDown || undefined}
+      {...getRowProps(gridRow)}
+    >
       <div
         className="log-name"
         title={row.accessibleName}

@@ -1,7 +1,7 @@
 import { getTextWidth } from './geometry';
 import { BASELINE, type ToPixels } from './LabelText';
 import type { TimelineLayout } from './layout';
-import { getCrossPath } from './paths';
+import { getCrossPoints } from './paths';
 
 interface LanesProps {
   readonly layout: TimelineLayout;
@@ -60,11 +60,11 @@ export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
         const key = `note ${i}`;
         if (at.step < model.firstStep) return null;
         return isCrash ? (
-          <path
+          <polyline
             key={key}
             className="timeline-cross"
             data-step={at.step}
-            d={getCrossPath(x, y, px(0.42))}
+            points={getCrossPoints(x, y, px(0.42))}
           />
         ) : (
           <circle

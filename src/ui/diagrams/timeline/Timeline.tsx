@@ -6,7 +6,7 @@ import { LabelText } from './LabelText';
 import { Lanes } from './Lanes';
 import { layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, type TimelineArrow, type TimelineModel } from './model';
-import { getArrowPaths } from './paths';
+import { getArrowPoints } from './paths';
 import '../../badges.css';
 import './timeline.css';
 
@@ -150,7 +150,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
           <Lanes layout={layout} width={plotWidth} nameWidth={nameWidth} px={px} />
           {layout.arrows.map((placed, i) => {
             const { arrow } = placed;
-            const { line, tip } = getArrowPaths(placed, layout.lanes, px);
+            const { line, tip } = getArrowPoints(placed, layout.lanes, px);
             return (
               <g
                 key={arrowKeys[i]}
@@ -161,11 +161,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 {...(!labelledIds.has(arrow.id) && getRole(arrow))}
               >
                 {arrow.tooltip && <title>{arrow.tooltip}</title>}
-                {isArrowClickable(arrow) && <path className="timeline-hit" d={line} />}
-                <path className="timeline-line" d={line} />
-                <path
+                {isArrowClickable(arrow) && <polyline className="timeline-hit" points={line} />}
+                <polyline className="timeline-line" points={line} />
+                <polyline
                   className={arrow.status === 'dropped' ? 'timeline-cross' : 'timeline-head'}
-                  d={tip}
+                  points={tip}
                 />
               </g>
             );

@@ -2,30 +2,40 @@ import { getLoopHeight, type LaneLayout } from './geometry';
 import type { ToPixels } from './LabelText';
 import type { PlacedArrow } from './placement';
 
+// Shapes are polylines because changing a path's `d` makes the browser recompute its style.
+
 const HEAD_LENGTH = 0.8;
 const HEAD_HALF_WIDTH = 0.3;
+const LOOP_SEGMENTS = 16;
 
-export const getCrossPath = (x: number, y: number, r: number): string =>
-  `M${x} ${y}m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+export const getCrossPoints = (x: number, y: number, r: number): string =>
+  [x - r, y - r, x + r, y + r, x, y, x + r, y - r, x - r, y + r].join(' ');
 
 /** The line of an arrow and its tip: a head, or a cross if the message was dropped. */
-export function getArrowPaths(placed: PlacedArrow, lanes: LaneLayout, px: ToPixels) {
+export function getArrowPoints(placed: PlacedArrow, lanes: LaneLayout, px: ToPixels) {
   const { x1, y1, x2, y2, arrow } = placed;
   const point = (x: number, y: number) => `${px(x)} ${px(y)}`;
   const isLoop = y1 === y2;
-  const loopY = y1 - (getLoopHeight(lanes) * 4) / 3;
   const angle = isLoop ? Math.PI / 3 : Math.atan2(y2 - y1, x2 - x1);
   const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
   const isDropped = arrow.status === 'dropped';
   // The line stops inside the head, which keeps the tip sharp.
   const inset = isDropped ? 0 : HEAD_LENGTH * 0.8;
-  const end = point(x2 - dx * inset, y2 - dy * inset);
+  const [endX, endY] = [x2 - dx * inset, y2 - dy * inset];
   const bend = Math.min(1, (x2 - x1) / 3);
+  const loopY = y1 - (getLoopHeight(lanes) * 4) / 3;
+  const getLoopPoint = (t: number) =>
+    point(bezier(t, x1, x1 + bend, x2 - bend, endX), bezier(t, y1, loopY, loopY, endY));
   const line = isLoop
-    ? `M${point(x1, y1)}C${point(x1 + bend, loopY)} ${point(x2 - bend, loopY)} ${end}`
-    : `M${point(x1, y1)}L${end}`;
-  if (isDropped) return { line, tip: getCrossPath(px(x2), px(y2), px(0.32)) };
+    ? Array.from({ length: LOOP_SEGMENTS + 1 }, (_, i) => getLoopPoint(i / LOOP_SEGMENTS)).join(' ')
+    : `${point(x1, y1)} ${point(endX, endY)}`;
+  if (isDropped) return { line, tip: getCrossPoints(px(x2), px(y2), px(0.32)) };
   const corner = (side: number) =>
     point(x2 - dx * HEAD_LENGTH - dy * side, y2 - dy * HEAD_LENGTH + dx * side);
-  return { line, tip: `M${point(x2, y2)}L${corner(HEAD_HALF_WIDTH)}L${corner(-HEAD_HALF_WIDTH)}Z` };
+  const apex = point(x2, y2);
+  return { line, tip: `${apex} ${corner(HEAD_HALF_WIDTH)} ${corner(-HEAD_HALF_WIDTH)} ${apex}` };
 }
+
+/** One coordinate of a cubic Bézier curve. */
+const bezier = (t: number, a: number, b: number, c: number, d: number): number =>
+  (1 - t) ** 3 * a + 3 * t * (1 - t) * ((1 - t) * b + t * c) + t ** 3 * d;

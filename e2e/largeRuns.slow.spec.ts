@@ -1,0 +1,77 @@
+import type { Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+/** Far more than any layout needs, and far fewer than one element per slot or event. */
+const MAX_ELEMENTS = 4000;
+
+/** Opens the scenario in the sandbox and returns the number of its events, with the last one shown. */
+async function openAtEnd(scope: Paxoscope, cluster: object, script: object[]): Promise<number> {
+  const json = { format: 'paxoscope/1', title: 'Large run', cluster, script };
+  await scope.page.route('**/scenarios/opening.json*', (route) => route.fulfill({ json }));
+  await scope.page.goto('./#paused&view=sandbox&scenario=opening');
+  await scope.button('Step').press('End');
+  await expect(scope.position).not.toHaveValue('0', { timeout: 0 });
+  await expect(scope.button('Stop')).toHaveCount(0, { timeout: 0 });
+  return Number(await scope.position.inputValue());
+}
+
+async function seekAndStep(scope: Paxoscope, eventIndex: number): Promise<void> {
+  await scope.position.fill(String(eventIndex));
+  await expect(scope.position).toHaveAttribute('aria-valuetext', RegExp(`^Event ${eventIndex} of`));
+  await scope.step();
+  await expect
+    .poll(async () => Number(await scope.position.inputValue()))
+    .toBeGreaterThan(eventIndex);
+  await expect(scope.onTimeline(/ to /).first()).toBeVisible();
+  expect(await countElements(scope.page)).toBeLessThan(MAX_ELEMENTS);
+}
+
+const countElements = (page: Page) => page.locator('body *').count();
+
+test('a log of 10,000 slots can be scrolled, sought and stepped @slow', async ({ page }) => {
+  test.slow();
+  const scope = new Paxoscope(page);
+  const proposals = [{ propose: { peer: 'S1', value: 'v$i' } }, { run: 30 }];
+  const length = await openAtEnd(scope, { protocol: 'multi', peers: 3 }, [
+    { run: 1000 },
+    { repeat: { times: 10_000, as: 'i', script: proposals } },
+    { run: 500 },
+  ]);
+  await expect(scope.cell(/^S3, slot 10000, decided/)).toBeVisible();
+  expect(await countElements(page)).toBeLessThan(MAX_ELEMENTS);
+
+  await scope
+    .panel('Log')
+    .locator('.log-scroller')
+    .evaluate((scroller) => {
+      scroller.scrollLeft = scroller.scrollWidth / 2;
+    });
+  await expect(scope.cell(/^S3, slot 5002,/)).toBeVisible();
+  await scope.firstInstances();
+  await expect(scope.cell(/^S3, slot 1,/)).toBeVisible();
+  await scope.button('Newest').click();
+  await expect(scope.cell(/^S3, slot 10000,/)).toBeVisible();
+
+  await seekAndStep(scope, Math.floor(length / 2));
+  await expect(scope.cell(/^S3, slot 10000,/)).toHaveCount(0);
+});
+
+test('nine servers and 30 clients can be scrolled, sought and stepped @slow', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const clerks = Array.from({ length: 30 }, (_, i) => `C${i + 1}`);
+  const length = await openAtEnd(scope, { protocol: 'multi', peers: 9, clerks: clerks.length }, [
+    ...clerks.map((clerk) => ({ call: { clerk, op: 'put', key: clerk, value: 'x' } })),
+    { run: 3000 },
+  ]);
+  await expect(scope.cell(/^S9, slot 30, decided/)).toBeAttached();
+  await scope.firstInstances();
+  const first = scope.cell(/^S9, slot 1,/);
+  await first.click({ button: 'right' });
+  await expect(first).toBeInViewport();
+  await expect(page.getByRole('menu', { name: 'S9' })).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await seekAndStep(scope, Math.floor(length / 4));
+  await expect(scope.panel('Cluster').getByRole('button', { name: /^S\d, up/ })).toHaveCount(9);
+});
