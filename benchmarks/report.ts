@@ -39,5 +39,5 @@ function inJobs(reached: number, unit: string, job: number): string {
 }
 
 export function show(n: number): string {
-  return n >= 100 ? Math.round(n).toLocaleString('en') : n.toPrecision(n >= 1 && n < 2 ? 3 : 2);
+  return n >= 99.5 ? Math.round(n).toLocaleString('en') : n.toPrecision(n >= 1 && n < 2 ? 3 : 2);
 }

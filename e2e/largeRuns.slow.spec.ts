@@ -5,14 +5,19 @@ import { expect, test } from './test';
 /** Far more than any layout needs, and far fewer than one element per slot or event. */
 const MAX_ELEMENTS = 4000;
 
-/** Opens the scenario in the sandbox and returns the number of its events, with the last one shown. */
-async function openAtEnd(scope: Paxoscope, cluster: object, script: object[]): Promise<number> {
+/** Runs a scenario that fills `slots` slots to its end, and returns the number of its events. */
+async function openAtEnd(
+  scope: Paxoscope,
+  slots: number,
+  cluster: object,
+  script: object[],
+): Promise<number> {
   const json = { format: 'paxoscope/1', title: 'Large run', cluster, script };
   await scope.page.route('**/scenarios/opening.json*', (route) => route.fulfill({ json }));
   await scope.page.goto('./#paused&view=sandbox&scenario=opening');
   await scope.button('Step').press('End');
-  await expect(scope.position).not.toHaveValue('0', { timeout: 0 });
-  await expect(scope.button('Stop')).toHaveCount(0, { timeout: 0 });
+  await expect(scope.cell(RegExp(`^slot ${slots}, chosen`))).toBeAttached({ timeout: 0 });
+  await scope.arrived();
   return Number(await scope.position.inputValue());
 }
 
@@ -32,9 +37,12 @@ const countElements = (page: Page) => page.locator('body *').count();
 test('a log of 10,000 slots can be scrolled, sought and stepped @slow', async ({ page }) => {
   test.slow();
   const scope = new Paxoscope(page);
-  const proposals = [{ propose: { peer: 'S1', value: 'v$i' } }, { run: 30 }];
-  const length = await openAtEnd(scope, { protocol: 'multi', peers: 3 }, [
+  // With the default seed, S2 wins the election.
+  const proposals = [{ propose: { peer: 'S2', value: 'v$i' } }, { run: 10 }];
+  const length = await openAtEnd(scope, 10_000, { protocol: 'multi', peers: 3 }, [
     { run: 1000 },
+    // A crashed server prevents garbage collection.
+    { kill: 'S1' },
     { repeat: { times: 10_000, as: 'i', script: proposals } },
     { run: 500 },
   ]);
@@ -49,7 +57,7 @@ test('a log of 10,000 slots can be scrolled, sought and stepped @slow', async ({
     });
   await expect(scope.cell(/^S3, slot 5002,/)).toBeVisible();
   await scope.firstInstances();
-  await expect(scope.cell(/^S3, slot 1,/)).toBeVisible();
+  await expect(scope.cell(/^S3, slot 1, decided/)).toBeVisible();
   await scope.button('Newest').click();
   await expect(scope.cell(/^S3, slot 10000,/)).toBeVisible();
 
@@ -60,11 +68,10 @@ test('a log of 10,000 slots can be scrolled, sought and stepped @slow', async ({
 test('nine servers and 30 clients can be scrolled, sought and stepped @slow', async ({ page }) => {
   const scope = new Paxoscope(page);
   const clerks = Array.from({ length: 30 }, (_, i) => `C${i + 1}`);
-  const length = await openAtEnd(scope, { protocol: 'multi', peers: 9, clerks: clerks.length }, [
+  const length = await openAtEnd(scope, 30, { protocol: 'multi', peers: 9, clerks: 30 }, [
     ...clerks.map((clerk) => ({ call: { clerk, op: 'put', key: clerk, value: 'x' } })),
     { run: 3000 },
   ]);
-  await expect(scope.cell(/^S9, slot 30, decided/)).toBeAttached();
   await scope.firstInstances();
   const first = scope.cell(/^S9, slot 1,/);
   await first.click({ button: 'right' });

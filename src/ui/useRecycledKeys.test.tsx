@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
-import { useRef } from 'react';
-import { flushSync } from 'react-dom';
+import { act, useRef } from 'react';
 import { createRoot } from 'react-dom/client';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { useRecycledKeys } from './useRecycledKeys';
 
 function List({ ids }) {
@@ -21,14 +20,15 @@ function List({ ids }) {
 
 /** Returns a function that renders one button per letter and returns the buttons. */
 function mountList() {
+  vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
   const host = document.body.appendChild(document.createElement('div'));
   const root = createRoot(host);
   onTestFinished(() => {
-    root.unmount();
+    act(() => root.unmount());
     host.remove();
   });
   return (letters) => {
-    flushSync(() => root.render(<List ids={[...letters]} />));
+    act(() => root.render(<List ids={[...letters]} />));
     expect(host.textContent).toBe(letters);
     return [...host.querySelectorAll('button')];
   };
