@@ -61,8 +61,8 @@ export function Presentation() {
   useClearHoverOnStep();
   const hasQuestions = getQuestionsToAsk(scenario, quizMe).length > 0;
   // Beside a lone cluster, the space for questions is reserved from the first slide, so that the
-  // servers do not move. Three servers leave a corner free.
-  const placeByCluster = isTall || scenario.cluster.peers > 3 ? 'aside' : 'in-corner';
+  // servers do not move. Three servers leave room below.
+  const placeByCluster = isTall || scenario.cluster.peers > 3 ? 'aside' : 'below';
   const questionPlace = diagrams.join() === 'cluster' ? placeByCluster : 'below';
   const logReplacement =
     expandedServer === null ? null : <ServerRolesView server={expandedServer} />;

@@ -6,14 +6,12 @@ import { simplifyForPresentation } from '../../session/selectors/presentationVie
 import { describeProgressObstacle } from '../../session/selectors/progress';
 import { useAttempt } from '../exercise/useAttempt';
 import { TextWithTerms } from '../glossary/TextWithTerms';
-import { findFirstBallotMention } from './firstBallot';
 
 /**
  * The slide's text, the current question or, after the user deviates from the lesson, the what-if.
  */
 export function PresentationCaption() {
   const scenario = useSession((state) => state.scenario);
-  const ballot = useMemo(() => findFirstBallotMention(scenario), [scenario]);
   const { text, question, leftAtSlide } = useSession((state) => state.lesson);
   const isExercise = useAttempt() !== null;
   if (leftAtSlide !== null && !isExercise) return <WhatIfCaption />;
