@@ -19,5 +19,71 @@ export const ONE_VALUE: CoursePart = {
       ],
       related: ['bugs/keep-own-value', 'mit-paxos/t-p01-basic', 'mit-paxos/t-p07-rpc-count'],
     },
+    {
+      title: 'Why two phases and a majority',
+      summary: 'What goes wrong if a proposer skips phase 1, or waits for fewer servers?',
+      scenarios: [
+        'course/02-two-phases',
+        'course/02-two-phases-promise',
+        'course/02-two-phases-quorum',
+        'course/02-two-phases-majority',
+        'course/02-two-phases-exercise',
+      ],
+      recap: [
+        'Votes can split, so an acceptor must be able to vote again in a higher ballot.',
+        'Phase 1 makes that safe: promises report earlier votes and block lower ballots.',
+        'Quorums must overlap. Majorities always do, so the minority side of a partition has to wait.',
+      ],
+      related: [
+        'bugs/accept-keeps-np',
+        'bugs/same-ballots',
+        'bugs/count-replies',
+        'mit-paxos/t-p11-partition',
+      ],
+    },
+    {
+      title: 'The highest ballot; chosen versus decided',
+      summary: 'Which value must a proposer adopt, and when does a server know the outcome?',
+      scenarios: [
+        'course/03-highest-ballot',
+        'course/03-highest-ballot-rule',
+        'course/03-highest-ballot-exercise',
+        'course/03-highest-ballot-exercise-2',
+      ],
+      recap: [
+        'A proposer adopts the reported vote with the highest ballot. If a value is chosen, that vote carries it.',
+        'Accepted is one vote. Chosen is a majority of votes in one ballot. Decided means that a server knows.',
+        'An acceptor writes its promise and its vote to disk before it replies.',
+        'A server that missed the decision can learn it by proposing.',
+      ],
+      related: [
+        'bugs/most-votes-wins',
+        'bugs/same-value-is-chosen',
+        'bugs/amnesia-np',
+        'mit-paxos/t-p02-deaf',
+        'mit-paxos/t-p09-old',
+      ],
+    },
+    {
+      title: 'Dueling proposers and backoff',
+      summary: 'Paxos never chooses two values, but does it always choose one?',
+      scenarios: [
+        'course/04-dueling-proposers',
+        'course/04-dueling-proposers-livelock',
+        'course/04-dueling-proposers-backoff',
+        'course/04-dueling-proposers-exercise',
+      ],
+      recap: [
+        'A proposer cannot tell a crash from a slow network, so it times out and retries with a higher ballot.',
+        'Two proposers can preempt each other forever. Such a livelock breaks liveness, but never safety.',
+        'Random, growing backoff gives one proposer the time to finish both phases.',
+      ],
+      related: [
+        'bugs/no-back-off',
+        'bugs/stale-promise',
+        'bugs/own-counter-only',
+        'mit-paxos/t-p10-many-unreliable',
+      ],
+    },
   ],
 };
