@@ -33,11 +33,6 @@ export function PresentationCaption() {
       tabIndex={canScroll ? 0 : undefined}
     >
       {caption === null ? shown : <TextWithTerms key={caption} text={caption} />}
-      {ballot && !isExercise && caption === ballot.text && (
-        <small>
-          {ballot.name} is a ballot: round {ballot.round}, by {ballot.server}. The higher one wins.
-        </small>
-      )}
     </p>
   );
 }
