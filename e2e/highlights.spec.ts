@@ -184,10 +184,10 @@ for (const [id, cells, text] of [
   [
     'apply-over-holes',
     ['S1, key/value store: k: xy', 'S2, key/value store: k: y'],
-    'C1: get k → y',
+    'C1: get(k) → y',
   ],
   ['answers-kept-for-ever', [/^S1, duplicate table: .*\+3 more$/], 'C1: '],
-  ['holes-never-filled', [], /C2: .*, waiting/],
+  ['holes-never-filled', [], /C2: .* waiting/],
   ['max-from-own-starts', ['S1, Max 3', 'S2, Max none'], 'Max'],
   ['done-not-monotone', ['S1, Done 0', 'S1, Min 1'], 'Min, as each server knows it'],
 ] as const)

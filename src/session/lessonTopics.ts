@@ -61,9 +61,7 @@ function findTopics({ script, cluster }: Scenario): LessonTopics {
         script.some((step) => step.verb === 'drop' && step.arg.kind === 'reply') ||
         hasRepeatedValue(claims)),
     max: claims.some(({ max }) => max),
-    window:
-      script.some(({ verb }) => verb === 'reconfigure') ||
-      slides.some(({ text }) => /\bwindow\b/i.test(text)),
+    window: slides.some(({ text }) => /\bwindow\b/i.test(text)),
     pointsAtLog: parts.size > 0 || targets.some((target) => 'chosen' in target),
   };
 }

@@ -75,10 +75,10 @@ function getRoleTags({ roles }: ServerView): readonly string[] {
   return roles.length === 0 ? ['spare'] : roles.map((r, i) => (i < roles.length - 1 ? `${r},` : r));
 }
 
-/** The servers that acted wrongly or, if agreement is violated, those that have decided. */
+/** The servers that acted wrongly or, if a decision is wrong, those that have decided. */
 function isInvolved({ address, slot, decided }: ServerView, { property, proof }: Violation) {
   if (proof.position !== null && proof.position !== slot) return false;
-  if (property === 'SD-agreement') return decided !== null;
+  if (property === 'SD-agreement' || property === 'SD-learned-chosen') return decided !== null;
   const actors = proof.deeds.map(({ node }) => node);
   return (actors.length > 0 ? actors : proof.nodes).includes(address);
 }

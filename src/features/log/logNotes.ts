@@ -147,9 +147,9 @@ function describeCalls({ snapshot: { world, facts } }: LogSource): readonly LogN
   });
 }
 
-/** "C1: get k → x", "C2: put a 1, waiting". */
+/** "C1: get(k) → x", "C2: put(a, 1) waiting". */
 function describeCall({ clerk, op, key, value, returnedAt, result }: ClerkCall): string {
-  const call = `${formatAddress(clerk)}: ${op} ${shorten(key)}${op === 'get' ? '' : ` ${shorten(value)}`}`;
-  if (returnedAt === null) return `${call}, waiting`;
+  const call = `${formatAddress(clerk)}: ${op}(${shorten(key)}${op === 'get' ? '' : `, ${shorten(value)}`})`;
+  if (returnedAt === null) return `${call} waiting`;
   return `${call} → ${op !== 'get' ? 'ok' : result === null ? 'nothing' : shorten(result)}`;
 }

@@ -9,6 +9,7 @@ import { useAttempt } from '../exercise/useAttempt';
 import { GoToSlideForm } from './GoToSlideForm';
 import { PresentationNext } from './PresentationNext';
 import { useDeckSlide } from './useDeckSlide';
+import { useSlideDisplay } from './useSlideDisplay';
 import { useSlideProgress } from './useSlideProgress';
 
 /** Back, next, slide progress and play. */
@@ -25,6 +26,7 @@ export function PresentationControls({
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useActions('order')) !== null;
   const { textSlide } = useDeckSlide();
+  const hasCluster = useSlideDisplay().diagrams.includes('cluster');
   const isFirst = useSession(({ eventIndex, lesson }) =>
     hasPlaylist ? lesson.isAtSlideStart && lesson.leftAtSlide === null : eventIndex === 0,
   );
@@ -55,7 +57,7 @@ export function PresentationControls({
           </button>
         </div>
       )}
-      <span className="st-hint" data-off={textSlide !== null || isExercise}>
+      <span className="st-hint" data-off={textSlide !== null || isExercise || !hasCluster}>
         <span className="st-hint-click">Click</span>
         <span className="st-hint-tap">Tap</span> a message to drop it, a server to crash it
       </span>

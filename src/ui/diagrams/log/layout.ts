@@ -37,7 +37,7 @@ const ARRANGEMENTS: readonly Arrangement[] = [
   { hasFieldsBelow: true, isSingleLine: true },
 ];
 
-const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.4, compact: 1.15 };
+const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.65, compact: 1.15 };
 const TWO_LINE_HEIGHT: Readonly<Record<LogDensity, number>> = { presentation: 2.6, compact: 2.5 };
 const MIN_USEFUL_COLUMNS = 4;
 const COMPACT_COLUMNS = 7;
