@@ -28,9 +28,9 @@ test('a draft outlasts a reload and another lesson, and is deleted on confirmati
   await browse(page);
   await page
     .getByRole('dialog')
-    .getByRole('option', { name: /^The leader dies/ })
+    .getByRole('option', { name: /^Reads without a slot/ })
     .click();
-  await expect(page).toHaveURL(/scenario=multi\/hole-takeover/);
+  await expect(page).toHaveURL(/scenario=pmmc\/lease/);
 
   const other = await context.newPage();
   await other.goto('./#paused&scenario=opening');

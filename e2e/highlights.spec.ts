@@ -211,7 +211,7 @@ for (const [id, count] of [
   test(`${id}: the help mentions maps only where they are drawn`, async ({ page }) => {
     await page.goto(`./#view=stage&scenario=${id}`);
     await page.getByRole('button', { name: 'Help' }).click();
-    const help = page.getByRole('dialog', { name: 'What you see' });
+    const help = page.getByRole('dialog', { name: 'Help' });
     await expect(help).toBeVisible();
     await expect(help.getByText('Each row of the log')).toHaveCount(count);
   });

@@ -198,5 +198,5 @@ test('a search also finds PMMC bugs @slow', async ({ page }) => {
   await page.goto('./#scenario=pmmc/roles&view=stage');
   await page.getByRole('button', { name: 'Every role a process of its own' }).click();
   await page.getByRole('combobox', { name: 'Search' }).fill('pmmc');
-  await expect(page.getByRole('option', { name: /^A scout returns after one/ })).toBeVisible();
+  await expect(page.getByRole('option', { name: /^A leader sends no scout/ })).toBeVisible();
 });

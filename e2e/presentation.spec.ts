@@ -93,7 +93,7 @@ async function follow(presentation: Presentation, press: () => Promise<void>): P
   await next();
   await expect(presentation.caption).toContainText('S3 has its majority');
   await expect(presentation.server('S3, up')).toContainText('decidedapple');
-  await expect(presentation.button('Lessons')).toBeVisible();
+  await expect(presentation.button('All lessons')).toBeVisible();
 }
 
 test('one key steps through the introduction, and the diagrams match the captions', async ({

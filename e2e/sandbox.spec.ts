@@ -118,6 +118,7 @@ test('Details opens the other panels, and the address and the links follow', asy
   await expect(page).toHaveURL(/#view=bench$/);
 
   await page.getByRole('link', { name: 'Course' }).click();
+  await page.getByRole('option', { name: /^1\. / }).click();
   await expect(scope.button('Next')).toBeVisible();
   await page.goBack();
   await expect(scope.panel('Inspector')).toBeVisible();

@@ -42,7 +42,7 @@ async function openLesson(page: Page, script: readonly object[]): Promise<void> 
     playback: { speed: 1, step: 'beats' },
     script,
   };
-  await page.goto('./#view=stage');
+  await page.goto('./#view=stage&scenario=introduction');
   await page.locator('.st-caption').waitFor();
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();

@@ -137,8 +137,8 @@ test('a trace opened from the presentation has its timeline and follows a clicke
 }) => {
   const scope = new Paxoscope(page);
   await page.goto('/');
-  await page.getByRole('button', { name: 'Start here' }).click();
-  await scope.button('See a trace with a mistake in it').click();
+  await page.getByRole('link', { name: 'Check your lab' }).click();
+  await scope.button('Open a sample with a bug').click();
   await expect(scope.onTimeline(/accepted 1\.S1/).first()).toBeVisible();
   await page.getByRole('checkbox', { name: 'Every message stands' }).check();
   for (const [key, line] of Object.entries({ PageDown: 51, PageUp: 50, Home: 2, End: 103 })) {

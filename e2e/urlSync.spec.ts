@@ -14,21 +14,22 @@ test('the address follows the lesson; Back, Forward and reload keep the slide', 
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(slide(page, 2, 8)).toBeVisible();
   await page.keyboard.press('o');
-  await page.getByRole('option', { name: /^The leader dies/ }).click();
-  await expect(page).toHaveURL(/#view=stage&scenario=multi\/hole-takeover$/);
+  await page.getByRole('combobox', { name: 'Search' }).fill('multi/hole-slides');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#view=stage&scenario=multi\/hole-slides$/);
   await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expect(slide(page, 2, 12)).toBeVisible();
+  await expect(slide(page, 2, 15)).toBeVisible();
 
   await page.goBack();
   await expect(slide(page, 2, 8)).toBeVisible();
   await page.goForward();
-  await expect(slide(page, 2, 12)).toBeVisible();
+  await expect(slide(page, 2, 15)).toBeVisible();
 
   await new Paxoscope(page).sessionKept();
   await page.keyboard.press('v');
-  await expect(page).toHaveURL(/#view=bench&scenario=multi\/hole-takeover$/);
+  await expect(page).toHaveURL(/#view=bench&scenario=multi\/hole-slides$/);
   await page.reload();
-  await expect(page.getByRole('group', { name: 'Slides' })).toHaveText(/^Slide\s+2 of 12/);
+  await expect(page.getByRole('group', { name: 'Slides' })).toHaveText(/^Slide\s+2 of 15/);
   await page.goBack();
   await expect(slide(page, 1, 8)).toBeVisible();
 });

@@ -17,10 +17,10 @@ async function nextUntil(page: Page, outcome: string): Promise<void> {
   }).toPass({ intervals: [0], timeout: 60_000 });
 }
 
-test('on the first screen, a click on S3 followed by Next ends with apple decided', async ({
+test('on the first slide, a click on S3 followed by Next ends with apple decided', async ({
   page,
 }) => {
-  await page.goto('./');
+  await page.goto('./#view=stage&scenario=introduction');
   await crash(page, 'S3');
   await nextUntil(page, '“apple” is decided.');
   await expect(caption(page)).toContainText('What if S3 crashes?');
@@ -36,7 +36,7 @@ test('on the first screen, a click on S3 followed by Next ends with apple decide
 });
 
 test('two crashes leave no majority, until a server comes back', async ({ page }) => {
-  await page.goto('./');
+  await page.goto('./#view=stage&scenario=introduction');
   await crash(page, 'S2');
   await crash(page, 'S3');
   await expect(caption(page)).toContainText('No majority: only 1 of 3 servers is up.');
@@ -49,15 +49,16 @@ test('two crashes leave no majority, until a server comes back', async ({ page }
 test('leaving the presentation after closing the speaker window causes no error', async ({
   page,
 }) => {
-  await page.goto('./');
+  await page.goto('./#view=stage&scenario=introduction');
   await expect(next(page)).toBeVisible();
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
   await expect(speaker.getByRole('region', { name: 'Now' })).toBeVisible();
   await speaker.close();
   await page.getByRole('button', { name: 'Start here: how three servers agree' }).click();
   // The stage loads the scenario a second time for the speaker window, and then sends it.
-  const loadedTwice = nthResponse(page, /opening\.json/, 2);
-  await page.getByText('Two proposers race for one instance').first().click();
+  const loadedTwice = nthResponse(page, /try-it\.json/, 2);
+  await page.getByRole('combobox', { name: 'Search' }).fill('try-it');
+  await page.keyboard.press('Enter');
   await loadedTwice;
   await page.getByRole('button', { name: 'Go to end' }).click();
   await expect(page.getByText('Something in the page failed')).toBeHidden();

@@ -107,9 +107,16 @@ export function Statechart({ chart, state, taken, used }: StatechartProps) {
           .filter((edge) => edge.from === state && edge.from !== edge.to && isUsed(edge))
           .map((edge) => (
             <text key={edge.id} className="chart-label" x={edge.label.x} y={edge.label.y}>
+              {/* One event per line, so that the label fits between two states. */}
               {localize(
                 formatEdgeEvents(edge.transitions.filter((transition) => used.has(transition))),
-              )}
+              )
+                .split(/(?<=, )/)
+                .map((line, i, { length }) => (
+                  <tspan key={line} x={edge.label.x} dy={`${i === 0 ? (1 - length) / 2 : 1}em`}>
+                    {line}
+                  </tspan>
+                ))}
             </text>
           ))}
       </svg>

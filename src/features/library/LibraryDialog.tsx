@@ -7,6 +7,7 @@ import type { LibraryMode } from '../../page/layout';
 import type { CatalogueEntry } from '../../page/loadScenario';
 import { findLesson } from '../../scenario/course/course';
 import { Dialog } from '../../ui/Dialog';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ResetProgressButton } from '../course/ResetProgressButton';
 import { TermDefinition } from '../glossary/TermDefinition';
 import {
@@ -57,6 +58,8 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   const [, showProgress] = useReducer((resets: number) => resets + 1, 0);
   const list = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
+  // On a touch screen, focusing the search field would cover the list with the keyboard.
+  const hasMouse = !useMediaQuery('(hover: none)');
   const name = useId();
   useCloseWhenOpened(onClose);
   useEffect(() => {
@@ -85,8 +88,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
       setActiveIndex(index);
     });
     list.current?.scrollTo({ top: 0 });
-    // On a touch screen, focusing the field would bring up the keyboard.
-    if (matchMedia('(hover: hover)').matches) field.current?.focus({ preventScroll: true });
+    if (hasMouse) field.current?.focus({ preventScroll: true });
   }
 
   function goTo(category: CatalogueCategory): void {
@@ -113,7 +115,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
     >
       <input
         ref={field}
-        data-focus
+        data-focus={hasMouse || undefined}
         className="sheet-search"
         role="combobox"
         aria-label="Search"

@@ -1,4 +1,4 @@
-import { ChartNoAxesGantt, Code, LayoutGrid } from 'lucide-react';
+import { ChartNoAxesGantt, Code, FlaskConical, LayoutGrid } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
@@ -111,20 +111,21 @@ export function Presentation() {
         </button>
         <button
           type="button"
-          className="st-bench"
+          className="st-bench st-overview"
+          aria-label="Open in sandbox"
           title={formatPresentationTooltip('bench')}
           onClick={() => layout.setState({ view: 'bench' })}
         >
-          Open in sandbox
+          <FlaskConical aria-hidden="true" />
+          <span>Open in sandbox</span>
         </button>
         <button
           type="button"
           className="st-bench st-help"
-          aria-label="Help"
           title={formatPresentationTooltip('help')}
           onClick={() => openForm({ kind: 'help' })}
         >
-          ?
+          Help
         </button>
       </header>
       {textSlide && <PresentationTextSlide slide={textSlide} />}

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { RichText } from '../../page/components/RichText';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
@@ -43,6 +43,11 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }) {
   const { server } = position.scope;
   const { roles } = inspectServer(snapshot, { server, seq }, terms);
   const name = formatAddress(server);
+  const code = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever other lines are marked
+  useEffect(() => {
+    code.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+  }, [position.eventIndex]);
   return (
     <Dialog title="Pseudo-code and statechart" className="slide-code" onClose={onClose}>
       {lesson.leftAtSlide === null && (
@@ -64,16 +69,24 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }) {
         ))}
         <p role="status">
           {position.eventIndex > 0
-            ? `Latest step of ${name}: ${record.narrationAt(position.eventIndex)?.headline}`
+            ? `Latest step: ${record.narrationAt(position.eventIndex)?.headline}`
             : `${name} has not run any of this code yet${roleSlot === null ? '' : ` in ${terms.position} ${roleSlot}`}.`}
         </p>
       </div>
-      <RoleTabs
-        scope={position.scope}
-        eventIndex={position.eventIndex}
-        roles={roles.map(({ role }) => ({ role, facts: null }))}
-        tabResetKey={`${server} ${position.eventIndex}`}
-      />
+      {(snapshot.world.broken ?? []).length > 0 && (
+        <p className="slide-code-bug">
+          This run has a bug enabled, but the code shows the correct protocol.
+        </p>
+      )}
+      <div ref={code}>
+        {' '}
+        <RoleTabs
+          scope={position.scope}
+          eventIndex={position.eventIndex}
+          roles={roles.map(({ role }) => ({ role, facts: null }))}
+          tabResetKey={`${server} ${position.eventIndex}`}
+        />
+      </div>
     </Dialog>
   );
 }

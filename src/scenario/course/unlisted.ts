@@ -31,7 +31,6 @@ const UNCLEAR = [
   'pmmc/reconfiguration-idle',
   'pmmc/takeover',
   'pmmc/window-1',
-  'bugs/forget-at-own-Done',
 ];
 
 /** Bug lessons, each with the listed one that shows nearly the same mistake. */

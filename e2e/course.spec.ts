@@ -1,0 +1,136 @@
+import AxeBuilder from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const slide = (page: Page, nth: number) => page.getByRole('list', { name: `Slide ${nth} of` });
+const heading = (page: Page, name: string | RegExp) =>
+  page.getByRole('main').getByRole('heading', { name });
+const course = (page: Page) => page.getByRole('dialog', { name: 'Course' });
+
+async function openSlide(page: Page, scenario: string, options = ''): Promise<void> {
+  await page.goto(`./#view=stage&scenario=${scenario}${options}`);
+  await expect(page.locator('.st-caption')).toBeVisible();
+}
+
+test('a first visit starts lesson 1, whose recap leads to lesson 2 and counts as progress', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./');
+  await expect(page.getByText('interactive course on the Paxos consensus algorithm')).toBeVisible();
+  await scope.button('Next').click();
+  await expect(slide(page, 2)).toBeVisible();
+  await expect(page.getByText(/^Bug enabled: /)).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(heading(page, 'Recap')).toBeVisible();
+  await page.getByRole('button', { name: /^Next lesson/ }).click();
+  await expect(page.getByText(/^Lesson 2 of/)).toBeVisible();
+  await page.goBack();
+  await expect(heading(page, 'Recap')).toBeVisible();
+
+  await page.getByRole('link', { name: 'Course' }).click();
+  const first = course(page).getByRole('option').first();
+  await expect(first).toContainText('Finished');
+  await scope.button('Reset progress').click();
+  await scope.button('Press again to erase your progress').click();
+  await expect(first).not.toContainText('Finished');
+});
+
+test('a scenario opens within its lesson, which a reload and a new tab resume', async ({
+  page,
+  context,
+}) => {
+  await openSlide(page, 'course/01-why-consensus-paxos');
+  await expect(page.getByText(/^New run: /)).toBeVisible();
+  const position = { name: (await page.locator('.st-dots').getAttribute('aria-label')) ?? '' };
+  await page.keyboard.press('PageUp');
+  await expect(page).toHaveURL(/scenario=course\/01-why-consensus$/);
+  await page.keyboard.press('PageDown');
+  await new Paxoscope(page).sessionKept();
+  await page.reload();
+  await expect(page.getByRole('list', position)).toBeVisible();
+  const other = await context.newPage();
+  await other.goto('./');
+  await expect(other.getByRole('list', position)).toBeVisible();
+});
+
+test('a term opens its definition, and the clicker keeps working', async ({ page }) => {
+  await openSlide(page, 'introduction');
+  await page.keyboard.press('PageDown');
+  const term = page.locator('.st-caption').getByRole('button', { name: 'promise', exact: true });
+  const definition = page.getByRole('note');
+  await term.press('Enter');
+  await expect(definition).toContainText('reject all lower ballots');
+  await page.keyboard.press('Escape');
+  await expect(definition).toHaveCount(0);
+  await term.click();
+  await expect(definition).toBeInViewport({ ratio: 1 });
+  await expect(slide(page, 2)).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(slide(page, 1)).toBeVisible();
+  await expect(definition).toHaveCount(0);
+});
+
+test('one key shows the pseudo-code and statechart, which follow the clicker', async ({ page }) => {
+  await openSlide(page, 'introduction');
+  await page.keyboard.press('p');
+  const dialog = page.getByRole('dialog', { name: 'Pseudo-code and statechart' });
+  await expect(dialog).toContainText('has not run any of this code yet');
+  await page.keyboard.press('PageDown');
+  await expect(dialog.locator('[aria-current="step"]', { hasText: 'send prepare' })).toBeVisible();
+  await expect(dialog.getByRole('group', { name: /proposer, now preparing/ })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(slide(page, 2)).toBeVisible();
+});
+
+test('titles, recaps and marks are in the overview, the speaker window and the handout @slow', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await expect(slide(page, 1)).toBeVisible();
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await page.keyboard.press('t');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+  for (const slides of [
+    speaker.getByRole('list', { name: 'Slides' }),
+    page.getByRole('list', { name: 'Slides' }),
+    page.locator('.handout'),
+  ])
+    await expect(slides).toContainText(/Why consensus.*Bug enabled: .*New run: .*Recap/);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('the course works by tapping, with help and a hint @slow', async ({ page }) => {
+    const scope = new Paxoscope(page);
+    await page.goto('./');
+    await scope.button('Next').tap();
+    await expect(page.locator('.st-hint')).toHaveText(/^Tap a message/, { useInnerText: true });
+    await expect(scope.button('Help')).toBeInViewport({ ratio: 1 });
+    await page.locator('.st-caption').getByRole('button').last().tap();
+    await expect(page.getByRole('note')).toBeInViewport({ ratio: 1 });
+    await page.getByRole('link', { name: 'Course' }).tap();
+    await course(page).getByRole('option', { name: 'Holes and no-ops' }).tap();
+    await expect(heading(page, 'Holes and no-ops')).toBeInViewport({ ratio: 1 });
+  });
+});
+
+for (const theme of ['light', 'dark'])
+  test(`axe finds nothing in a lesson, ${theme} @slow`, async ({ page }) => {
+    async function check(): Promise<void> {
+      const { violations } = await new AxeBuilder({ page }).analyze();
+      expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    }
+    await openSlide(page, 'course/09-stable-leader-split-brain', `&theme=${theme}`);
+    await page.locator('.st-caption').getByRole('button').first().click();
+    await check();
+    for (const keys of ['p', 'Escape Home', 'End']) {
+      for (const key of keys.split(' ')) await page.keyboard.press(key);
+      await check();
+    }
+  });
