@@ -55,7 +55,7 @@ test('a log of 10,000 slots can be scrolled, sought and stepped @slow', async ({
     .evaluate((scroller) => {
       scroller.scrollLeft = scroller.scrollWidth / 2;
     });
-  await expect(scope.cell(/^S3, slot (499|500)\d, decided/).first()).toBeVisible();
+  await expect(scope.cell(/^S3, slot 50[01]\d, decided/).first()).toBeVisible();
   await scope.firstInstances();
   await expect(scope.cell(/^S3, slot 1, decided/)).toBeVisible();
   await scope.button('Newest').click();
