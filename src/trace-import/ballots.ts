@@ -12,15 +12,20 @@ export interface RawBallot {
 const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a whole number from 0';
 const MAX_LENGTH = 80;
 
+/** Consecutive lines mostly have the same ballot, and sharing it saves time and memory. */
+let latest: RawBallot | undefined;
+
 /** Returns null for no ballot, which some logs write as -1. */
 export function parseRawBallot(given: unknown, pointer: string): RawBallot | null {
   if (given === undefined || given === null || ['', -1, '-1'].includes(given as string))
     return null;
   const text = textOf(given);
+  if (text === latest?.text) return latest;
   const parts = text === null ? [] : [...text.matchAll(/\d+/g)].map(([digits]) => numberOf(digits));
   if (text === null || parts.length === 0 || parts.length > 3 || text.length > MAX_LENGTH)
     throw new ParseError(pointer, `${EXPECTED_BALLOT}, found ${describeJsonValue(given)}`);
-  return { text, parts };
+  latest = { text, parts };
+  return latest;
 }
 
 function textOf(given: unknown): string | null {

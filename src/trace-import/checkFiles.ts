@@ -4,6 +4,7 @@ import { parseEntriesWithRules, parseLineRules } from './lineRules';
 import { type ImportedRun, type ImportResult, parseLogFiles, type TextFile } from './parseLog';
 import { type PatternGuard, probePatterns } from './patternGuard';
 import { type CheckedLog, checkLog, type InputGap } from './verdict';
+import { countNotUnderstood } from './verdictText';
 
 /** Facts about a run that the user supplies because the log does not show them. */
 export interface RunCorrection {
@@ -84,6 +85,7 @@ function parseFiles(
   for (const patterns of [...candidatePatterns, ...presets.map(({ rules }) => rules)]) {
     const parsed = parseWith(patterns);
     if (countUnderstood(parsed.result) > countUnderstood(best.result)) best = parsed;
+    if (best.result.ok && countNotUnderstood(best.result.lineStats) === 0) break;
   }
   return best;
 }

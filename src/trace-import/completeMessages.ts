@@ -119,10 +119,11 @@ function pairRepliesOfShape(
   const isOwnView = (it: LogStatement) => isRequest(it) && isAtAcceptor(it) === shape.isByAcceptor;
   const hasOwnView = statements.some(isOwnView);
   if (!hasOwnView && !isOrdered) return;
-  const counts = (it: LogStatement) =>
-    isRequest(it) &&
-    (!hasOwnView || isOwnView(it) || (it.from === it.to && !it.isReceipt && !hasSelfReceipts));
+  // A request to oneself that is logged only once stands for both ends.
   const hasSelfReceipts = statements.some((it) => it.isReceipt);
+  const isBothViews = (it: LogStatement) => it.from === it.to && !hasSelfReceipts;
+  const counts = (it: LogStatement) =>
+    isRequest(it) && (!hasOwnView || isOwnView(it) || isBothViews(it));
   const usesProposer =
     shape.hasProposer && statements.every((it) => !counts(it) || it.from !== null);
   const keyOf = (it: LogStatement, phase: number) => {

@@ -29,7 +29,7 @@ export function parseDeclaredCluster({ fields }: LogEntry): DeclaredCluster {
   });
   if (peers !== undefined && !isCount(peers))
     throw fieldError('peers', `a number of peers, 1 to ${MAX_IMPORTED_PEERS}`, peers);
-  const isList = Array.isArray(acceptors) && acceptors.length > 0 && acceptors.every(isName);
+  const isList = Array.isArray(acceptors) && isCount(acceptors.length) && acceptors.every(isName);
   if (acceptors !== undefined && !isCount(acceptors) && !isList)
     throw fieldError('acceptors', 'a list of acceptors or their number', acceptors);
   if (unit !== undefined && !isTimeUnit(unit))
@@ -49,7 +49,7 @@ function isCount(given: unknown): given is number {
 }
 
 function isName(given: unknown): given is RawPeer {
-  return typeof given === 'string' || (Number.isSafeInteger(given) && (given as number) >= 0);
+  return typeof given === 'string' || given === 0 || isCount(given);
 }
 
 function fieldError(key: string, expected: string, found: unknown): ParseError {

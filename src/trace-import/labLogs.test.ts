@@ -42,7 +42,7 @@ test.each([
   ['split-hides-two-values.jsonl', ['SD-no-invention@19 SD-future@20 SD-agreement@23']],
   ['two-go-tests-as-one.log', ['no-agreement', 'no-agreement']],
   ['dslabs-two-values.log', ['SD-future@25 SD-agreement@31']],
-  ['dslabs-only-heartbeats-read.log', ['not-understood no-agreement']],
+  ['dslabs-only-heartbeats-read.log', ['not-understood']],
   ['dslabs-name-with-suffix.log', ['SD-one-value-per-n@17']],
   ['dslabs-nested-entry.log', ['SD-one-value-per-n@17']],
   ['dslabs-lower-name-wins.log', ['ok']],
@@ -185,6 +185,15 @@ describe.each([
     expect(check(spoil(fixture('split-hides-two-values.jsonl'))).verdict).toBe('violation');
   });
 });
+
+test.each(['decided-value-as-vote.jsonl', 'dslabs-lower-name-wins.log'])(
+  '%s is truncated wherever its last line is cut',
+  (name) => {
+    const text = fixture(name).trimEnd();
+    for (let end = text.lastIndexOf('\n') + 2; end < text.length; end++)
+      expect(outcomeOf(text.slice(0, end)), text.slice(end - 20, end)).toEqual(['truncated']);
+  },
+);
 
 test('one undecodable line costs only that line', () => {
   const file = {

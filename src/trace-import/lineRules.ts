@@ -161,7 +161,9 @@ export function* parseEntriesWithRules(text: string, rules: LineRules): Generato
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue;
     const line = index + 1;
-    const found = content.length > MAX_LINE_LENGTH ? null : matchLine(lines, index, rules);
+    // A line that is cut after an inner bracket may still match, with a wrong value.
+    const isCut = line === lastLine && content.split(/[({]/).length > content.split(/[)}]/).length;
+    const found = isCut || content.length > MAX_LINE_LENGTH ? null : matchLine(lines, index, rules);
     const item: LogItem = found
       ? readMatch(found, rules, line, content, isNew)
       : {

@@ -4,7 +4,7 @@ import { parseDeclaredCluster } from './declaredCluster';
 import type { RunPart } from './groupRuns';
 import { normalizeProtocol } from './inferProtocol';
 import { CLUSTER_LINE_KIND } from './lineKinds';
-import type { LogEntry, LogItem, UnparsedLine } from './logEntries';
+import { countNewlines, type LogEntry, type LogItem, type UnparsedLine } from './logEntries';
 import type { TextFile } from './parseLog';
 import { type ClusterMarker, type RunMarker, splitIntoRuns } from './splitRuns';
 import {
@@ -93,14 +93,18 @@ export function parseFile(
     }
   }
 
-  const last = unread.at(-1);
-  // A killed process leaves a partial last line.
-  const isCut = last?.isTruncated === true && last.line > (statements.at(-1)?.line ?? Infinity);
-  const isTruncated = isCut || file.isLong === true || file.hasPendingLine === true;
+  const last = unread.sort((a, b) => a.line - b.line).at(-1);
+  // A killed process leaves a partial last line, which does not mean that earlier events are missing.
+  const isCut =
+    last !== undefined &&
+    last.line > (statements.at(-1)?.line ?? Infinity) &&
+    (last.isTruncated === true || isUnterminatedLine(file.text, last.line - offset));
   if (isCut) {
     unread.pop();
     eventLines--;
   }
+  const isTruncated =
+    isCut || file.text.endsWith('{') || file.isLong === true || file.hasPendingLine === true;
   const checkConsistency = createConsistencyCheck(offset);
   const consistent = normalizeProtocol(statements, areNamesGuessed).filter((statement) => {
     const reason = attempt(() => checkConsistency(statement));
@@ -118,6 +122,9 @@ export function parseFile(
   const unmatched = skippedLines.length - unknownNames.length;
   return { parts, lines, eventLines, unread, unknownNames, unmatched, other, assumptions };
 }
+
+const isUnterminatedLine = (text: string, line: number) =>
+  line === countNewlines(text) + 1 && !text.endsWith('}');
 
 function parseClusterMarker(entry: LogEntry): ClusterMarker {
   const test = entry.fields.get('test');

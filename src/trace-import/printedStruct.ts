@@ -76,8 +76,8 @@ function splitAt(body: string, separator: ',' | ' '): string[] {
   let [depth, from] = [0, 0];
   for (let i = 0; i <= body.length; i++) {
     const character = body[i];
-    if (character !== undefined && '({['.includes(character)) depth++;
-    else if (character !== undefined && ')}]'.includes(character)) depth--;
+    if (character === '(' || character === '{' || character === '[') depth++;
+    else if (character === ')' || character === '}' || character === ']') depth--;
     else if (character === undefined || (depth === 0 && character === separator)) {
       parts.push(body.slice(from, i).trim());
       from = i + 1;

@@ -61,7 +61,7 @@ export function splitIntoRuns(
   let testTitle: string | null = null;
   /** The subtest header and the declaring peers since the last event. */
   let subtestTitle: string | null = null;
-  let declarers: RawPeer[] = [];
+  const declarers = new Set<RawPeer>();
   let previous: Draft | undefined;
   let current = startRun(0, false);
 
@@ -96,9 +96,9 @@ export function splitIntoRuns(
 
   function declare({ id, peer, title, cluster }: ClusterMarker, line: number): void {
     if (id === null && !restarts.has(line) && startsNewCluster(current, peer, cluster)) {
-      const isRepeat = peer !== null && declarers.includes(peer);
+      const isRepeat = peer !== null && declarers.has(peer);
       if (current.statements.length > 0) current = startRun(line);
-      if (isRepeat) declarers = [];
+      if (isRepeat) declarers.clear();
       current.declaredBy = new Set(declarers);
     }
     const run = id === null ? current : runWithId(id, line);
@@ -107,7 +107,7 @@ export function splitIntoRuns(
     run.isDeclared = true;
     if (peer === null || id !== null) return;
     run.declaredBy.add(peer);
-    declarers.push(peer);
+    declarers.add(peer);
   }
 
   function mark(marker: RunMarker): void {
@@ -144,7 +144,7 @@ export function splitIntoRuns(
       previous.statements.push(statement);
     else current.statements.push(statement);
     subtestTitle = null;
-    if (declarers.length > 0) declarers = [];
+    if (declarers.size > 0) declarers.clear();
   }
   for (const marker of markers.slice(next)) mark(marker);
   return drafts.filter((draft) => draft.statements.length > 0);

@@ -53,7 +53,7 @@ export function summarizeReading(stats: LineStats): string {
   return `Read ${count(stats.lines, 'line')}: ${parts.filter(Boolean).join(', ')}.`;
 }
 
-const countNotUnderstood = ({ unread, unmatched, unknownMessages }: LineStats) =>
+export const countNotUnderstood = ({ unread, unmatched, unknownMessages }: LineStats): number =>
   unknownMessages.reduce((sum, message) => sum + message.count, unread.length + unmatched);
 
 export function summarizeChecks(
@@ -120,7 +120,9 @@ export function listInconclusiveReasons(
     reading?.isUnmatched && UNMATCHED_FILES,
     possible && describePossibleViolation(trace, possible),
     calls && calls.untold > 0 && HISTORY_TOO_HARD,
-    !isAgreementChecked && describeUncheckedAgreement(run, log.lineStats),
+    !isAgreementChecked &&
+      !(isMostlyUnread && events === 0) &&
+      describeUncheckedAgreement(run, log.lineStats),
   ].filter((it) => typeof it === 'object');
 }
 
