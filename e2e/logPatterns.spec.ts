@@ -47,7 +47,7 @@ test('naming the fields of %v clears a false violation, and the names stay with 
   const log = logOf('1 -> 0 PrepareReply {1 4 7 true}', '1 -> 2 AcceptReply {1 3 5 true}');
   await page.locator(files).setInputFiles(log);
   await expect(scope.panel('Verdict')).toContainText('although it has promised');
-  await expect(page.getByText('This verdict holds only if')).toBeVisible();
+  await expect(page.getByText('Each struct begins with the instance')).toBeVisible();
   await scope.button('Name my fields…').click();
   const patterns = page.getByRole('textbox', { name: /One pattern a line/ });
   await patterns.fill(

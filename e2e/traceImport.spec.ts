@@ -111,7 +111,7 @@ test('a violation that needs a complete log is only possible until the user mark
   const verdict = scope.panel('Verdict');
   await expect(verdict).toContainText('If every message stands in this file, line 5 breaks');
   await scope.button('Every message does').click();
-  await expect(verdict.getByRole('alert')).toContainText('nobody of the 2 it needs');
+  await expect(verdict.getByRole('alert')).toContainText('no acceptor promised that ballot');
 });
 
 test('the logs of three servers merge into one run, and the user can choose the acceptors @slow', async ({

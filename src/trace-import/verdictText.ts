@@ -6,7 +6,7 @@ import { guessKindFromName } from './messageNames';
 import type { ImportedLog, LineStats } from './parseLog';
 import { formatPeerNames } from './sentenceParts';
 import { formatLineReference, type ImportedTrace } from './trace';
-import type { CheckedRun, InputGap, RunVerdict } from './verdict';
+import type { CheckedRun, InputGap } from './verdict';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -27,11 +27,6 @@ export interface InconclusiveReason {
 
 const count = (number: number, noun: string) =>
   `${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
-
-/** "run 2 (TestDeaf): ok. No safety property is violated." */
-export function formatRunVerdict({ run, title, verdict, summary }: RunVerdict): string {
-  return `run ${run}${title === null ? '' : ` (${title})`}: ${verdict}. ${summary}`;
-}
 
 export function summarizeRun(
   { trace, checkResult }: CheckedRun,
