@@ -20,10 +20,10 @@ const decision = (snapshot, address) => getSlotState(server(snapshot, address), 
 const isChosen = ({ facts }) => getSlotFacts(facts, 0).chosen.length > 0;
 
 function seatHolder(snapshot) {
-  const holders = new Set(
-    SERVERS.map((address) => lookUpKey(getKvState(server(snapshot, address)).database, 'seat')),
+  const seats = SERVERS.map((address) =>
+    lookUpKey(getKvState(server(snapshot, address)).database, 'seat'),
   );
-  return holders.size > 1 ? 'It depends' : [...holders][0];
+  return seats.includes('Ann') && seats.includes('Bob') ? 'Both' : seats.find(Boolean);
 }
 
 /** Continues the lesson's duel, with the same timing, for many more rounds. */
