@@ -44,6 +44,22 @@ describe('search', () => {
     expect(search('dslabs partition').every((id) => id.startsWith('dslabs/'))).toBe(true);
   });
 
+  test.each([
+    ['garbage collection', 8],
+    ['at-most-once', 7],
+    ['at most once', 7],
+    ['noop', 6],
+    ['livelock', 4],
+    ['consensus', 1],
+    ['linearizable', 7],
+    ['stale read', 7],
+    ['multi-paxos', 9],
+    ['learner', 1],
+    ['Done Min', 8],
+  ])('for "%s" leads to lesson %i first', (text, number) => {
+    expect(findLesson(search(text)[0])?.number).toBe(number);
+  });
+
   test('finds a term that only a caption uses, by its synonym', () => {
     const entry = { id: 'a', title: 'A', group: '', says: '', terms: 'ballot, majority' };
     expect(idsOf(searchCatalogue([entry], 'quorum'))).toContain('a');

@@ -16,7 +16,8 @@ export const splitWords = (text: string): string[] =>
   text.toLowerCase().split(/\s+/).filter(Boolean);
 
 export function parseQuery(text: string): SearchQuery {
-  const matches = findTerms(text, true);
+  // An id such as pmmc/duel is meant literally.
+  const matches = text.includes('/') ? [] : findTerms(text, true);
   const rest = matches.reduceRight(
     (left, { start, end }) => `${left.slice(0, start)} ${left.slice(end)}`,
     text,

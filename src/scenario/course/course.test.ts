@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { getBundledScenarios } from '../bundledScenarios.testkit';
 import { COURSE_LESSONS } from './course';
+import { listTerms } from './findTerms';
+import { GLOSSARY } from './glossary';
 import { NEAR_DUPLICATES, UNLISTED_IDS } from './unlisted';
 
 const load = (id: string) => getBundledScenarios('.').load(`${id}.json`);
@@ -29,6 +31,13 @@ describe.each(COURSE_LESSONS)('lesson $number', ({ number, scenarios, recap, rel
   test('has an expectation and speaker notes on every slide', () => {
     const slides = steps.flatMap((step) => (step.verb === 'say' ? [step.arg] : []));
     expect(slides.filter((slide) => !slide.expect || !slide.notes)).toEqual([]);
+  });
+
+  test('uses the terms that the glossary says it teaches', () => {
+    const captions = steps.map((step) => (step.verb === 'say' ? step.arg.text : ''));
+    const used = listTerms([...captions, ...recap].join('\n'));
+    const taught = GLOSSARY.filter(({ lesson }) => lesson === number).map(({ term }) => term);
+    expect(taught.filter((term) => !used.includes(term))).toEqual([]);
   });
 
   test('links only to scenarios that exist and are listed', () => {

@@ -138,7 +138,7 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     term: 'safety',
     definition:
       'Nothing bad ever happens: for example, two values are never both chosen. Paxos is safe whatever the timing.',
-    lesson: 2,
+    lesson: 4,
   },
   {
     term: 'adopt',
@@ -152,6 +152,13 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     forms: ['preempt', 'preemption', 'preempting'],
     definition:
       'A proposer or leader is preempted when a higher ballot makes acceptors reject its own.',
+    lesson: 4,
+  },
+  {
+    term: 'timeout',
+    forms: ['times out', 'timed out'],
+    definition:
+      'Giving up on a reply after a set time. It cannot tell a crashed server from a slow or lost message.',
     lesson: 4,
   },
   {
@@ -223,11 +230,6 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     lesson: 5,
   },
   {
-    term: 'Max',
-    definition: 'Max(), in the MIT lab, is the highest instance that this server has heard of.',
-    lesson: 5,
-  },
-  {
     term: 'hole',
     synonyms: ['gap'],
     definition:
@@ -239,6 +241,13 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     definition:
       'An operation that does nothing. It is proposed through Paxos to fill a hole, so a value that may already be chosen there wins instead.',
     lesson: 6,
+  },
+  {
+    term: 'retry',
+    forms: ['retries', 'retried'],
+    definition:
+      'Trying again after getting no answer. The first attempt may still have taken effect.',
+    lesson: 7,
   },
   {
     term: 'at-most-once',
@@ -347,6 +356,12 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     definition:
       'A new leader merges the logs of a majority, proposes the value with the highest ballot in each slot, and fills holes with no-ops.',
     lesson: 10,
+  },
+  {
+    term: 'cycling leaders',
+    forms: ['cycled'],
+    definition: 'Leadership passes to another server and then returns, under a higher ballot.',
+    lesson: 11,
   },
   {
     term: 'late rejection',
