@@ -8,11 +8,11 @@ const append = (value, id) => `append("k","${value}") ${id}`;
 const accept = (peer, seq, value) => ({ asked: { peer, seq, value } });
 const store = (peer, value) => ({ kv: { peer, key: 'k', value } });
 const sent = (kind, from, seq, atLeast = 1) => ({ sent: { kind, from, seq, atLeast } });
-const min = (peer, is) => ({ min: { peer, is } });
+const min = (peer, option) => ({ min: { peer, is: Number(option.replace('Min = ', '')) } });
 const result = (clerk, value) => ({ result: { clerk, value } });
 const all = (...conditions) => ({ all: conditions });
 const byOption = (options, toCondition) =>
-  Object.fromEntries(options.map((option) => [String(option), toCondition(option)]));
+  Object.fromEntries(options.map((option) => [option, toCondition(option)]));
 
 /** For each question of a scenario, what each option predicts for the following slide. */
 const PREDICTIONS = {
@@ -82,8 +82,8 @@ const PREDICTIONS = {
     },
   ],
   'course/08-garbage-collection-min': [
-    byOption([0, 1, 2, 3], (is) => min('S1', is)),
-    byOption([4, 3, 1], (is) => all(min('S1', is), min('S2', is))),
+    byOption(['Min = 0', 'Min = 1', 'Min = 2', 'Min = 3'], (option) => min('S1', option)),
+    byOption(['Min = 4', 'Min = 3', 'Min = 1'], (option) => all(min('S1', option), min('S2', option))),
   ],
 };
 
