@@ -46,9 +46,9 @@ const PREDICTIONS = {
   ],
   'course/06-holes-recovery': [
     {
-      'k+=a': { slot: { peer: 'S3', slot: 0, is: 'chosen', value: append('a', 'C1.1') } },
-      'The no-op': { slot: { peer: 'S3', slot: 0, is: 'chosen', value: null } },
-      'Nothing while S1 is down': { status: { peer: 'S3', seq: 0, is: 'pending' } },
+      'k+=a': accept('S3', 0, append('a', 'C1.1')),
+      'The no-op': accept('S3', 0, null),
+      'None while S1 is down': { not: sent('accept', 'S3', 0) },
     },
   ],
   'course/07-at-most-once': [
@@ -83,7 +83,9 @@ const PREDICTIONS = {
   ],
   'course/08-garbage-collection-min': [
     byOption(['Min = 0', 'Min = 1', 'Min = 2', 'Min = 3'], (option) => min('S1', option)),
-    byOption(['Min = 4', 'Min = 3', 'Min = 1'], (option) => all(min('S1', option), min('S2', option))),
+    byOption(['Min = 4', 'Min = 3', 'Min = 1'], (option) =>
+      all(min('S1', option), min('S2', option)),
+    ),
   ],
 };
 
