@@ -87,6 +87,17 @@ test('clicks in the diagram act, and a dead end is not solved @slow', async ({ p
   await expect(panel(page)).toContainText('Actions: 0');
 });
 
+test('Explore answers whether Paxos can disagree, after an attempt @slow', async ({ page }) => {
+  test.slow();
+  await open(page, 'course/03-highest-ballot-exercise-2');
+  await expect(button(page, 'Is it possible')).toBeHidden();
+  await button(page, 'Deliver').first().click();
+  await button(page, 'Is it possible').click();
+  await expect(panel(page)).toContainText('No, within these bounds', { timeout: 70_000 });
+  await expect(panel(page)).toContainText('Each run has no timeouts');
+  await expectAccessible(page);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

@@ -42,7 +42,7 @@ export function ExerciseSlide({ attempt, diagrams, ...display }: ExerciseSlidePr
       Show {diagrams[(current + 1) % diagrams.length]}
     </button>
   );
-  const happened = [narration?.headline, narration?.chosen].filter(Boolean).join(' ');
+  const happened = [...new Set([narration?.headline, narration?.chosen])].filter(Boolean).join(' ');
   return (
     <main className="exercise">
       <div className="exercise-diagrams">

@@ -11,6 +11,7 @@ import type { RunPath } from '../../scenario/sharing/replay';
 import type { Attempt } from '../../session/exercisePlayer';
 import { copyText } from '../../ui/copyText';
 import { Dialog } from '../../ui/Dialog';
+import '../share/share.css';
 
 interface HomeworkDialogProps {
   readonly attempt: Attempt;
@@ -71,6 +72,7 @@ function CopyLink({ name, scenario, path }: CopyLinkProps) {
     <div className="homework-row">
       <input
         ref={field}
+        className="share-link mono"
         aria-label={`Link to the ${name}`}
         readOnly
         value={link}

@@ -33,7 +33,7 @@ export async function readSubmission(
   text: string,
   original: Scenario,
 ): Promise<SubmittedRun | RefusedSubmission> {
-  if (text.trimStart().startsWith('{')) return readRecording(text);
+  if (/^\s*\{|"format"\s*:/.test(text)) return readRecording(text);
   const [link, other] = findRunLinks(text);
   if (link === undefined) return invalid('expected a recording, or a link that contains "run="');
   return other === undefined
