@@ -43,7 +43,7 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
           Homework
         </button>
       </header>
-      <div className="exercise-body" ref={body} tabIndex={-1}>
+      <div className="exercise-body" ref={body} tabIndex={isPlaying ? -1 : 0}>
         {mode === 'leaving' && <LeavePrompt attempt={attempt} />}
         {mode === 'solution' && !explore && !hasReachedGoal && (
           <div className="exercise-prompt" role="status">
