@@ -26,7 +26,11 @@ const [command] = process.argv.splice(2, 1);
 const findPage = () => fileURLToPath(built('dist'));
 
 if (command === undefined) await servePage(findPage(), askedPort());
-else if (command === 'watch') await watch('paxoscope watch', findPage);
+else if (command === 'watch')
+  await watch('paxoscope watch', async () => ({
+    page: findPage(),
+    commands: fileURLToPath(built('dist-commands')),
+  }));
 else if (COMMANDS.includes(command)) await import(built(`dist-commands/${command}.js`).href);
 else if (command === '--help' || command === '-h') console.log(USAGE);
 else if (command === '--version') console.log(readVersion());

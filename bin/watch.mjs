@@ -1,31 +1,40 @@
 import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { Worker } from 'node:worker_threads';
 import { escapeControls, giveUp } from './giveUp.mjs';
 import { askedPort, servePage } from './servePage.mjs';
 import { watchedFiles } from './watchedFiles.mjs';
 
-const usage = (/** @type {string} */ called) => `usage: ${called} FILE…`;
+const usage = (/** @type {string} */ called) => `usage: ${called} FILE… [--patterns FILE]`;
 
-const HELP = `Serves the page on this machine, and shows in it what your servers write into the files, as it arrives. Several files are
-one run. The picture stops at the first line that breaks a safety property.
+const HELP = `Checks the files while your servers write them. Prints each run's verdict when it changes, and shows the trace in the page,
+which stops at the first violation. Several files are one trace.
 
-A file need not be there yet. When it is begun anew, so is the picture.
+A file need not exist yet. When it is truncated or replaced, the check starts over.
 
 PORT=8080 asks for that port. BROWSER=none opens no browser.`;
 
 /**
  * Runs the `watch` command with this process's arguments.
  * @param {string} called the command's name in usage messages
- * @param {() => string | Promise<string>} findPage returns the folder of the built page
+ * @param {() => Promise<{ page: string, commands: string }>} findBuild returns the built folders
  */
-export async function watch(called, findPage) {
-  const paths = watchedPaths(called);
+export async function watch(called, findBuild) {
+  const watched = readWatched(called);
   const port = askedPort();
-  await servePage(await findPage(), port, { hash: '#watch', answer: watchedFiles(paths) });
+  const { page, commands } = await findBuild();
+  await servePage(page, port, { hash: '#watch', answer: watchedFiles(watched) });
+  // In its own thread, so that the server keeps answering during a long check.
+  new Worker(join(commands, 'watchVerdicts.js'), { workerData: watched }).on(
+    'error',
+    ({ message }) =>
+      console.error(`Verdicts are no longer printed here: ${escapeControls(message)}`),
+  );
 }
 
 /** @param {string} called */
-function watchedPaths(called) {
+function readWatched(called) {
   const misused = (/** @type {string} */ reason) =>
     giveUp(`${usage(called)}\n${escapeControls(reason)}; --help says more`, 2);
   const { values, positionals } = readArguments(misused);
@@ -35,10 +44,14 @@ function watchedPaths(called) {
   }
   if (positionals.length === 0) misused('no file is named');
   for (const path of positionals) {
-    const found = statOf(path, misused);
-    if (found && !found.isFile()) misused(`${path} is no file`);
+    // Windows rejects wildcards in a path.
+    const found = /[*?]/.test(path) ? null : statOf(path, misused);
+    if (found && !found.isFile()) misused(`${path} is not a file`);
   }
-  return positionals;
+  const patternsFile = values.patterns;
+  if (patternsFile !== undefined && !statOf(patternsFile, misused)?.isFile())
+    misused(`${patternsFile} is not a file`);
+  return { paths: positionals, patternsFile };
 }
 
 /**
@@ -58,7 +71,7 @@ function readArguments(misused) {
   try {
     return parseArgs({
       allowPositionals: true,
-      options: { help: { type: 'boolean', short: 'h' } },
+      options: { patterns: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
     });
   } catch (error) {
     return misused(/** @type {Error} */ (error).message);

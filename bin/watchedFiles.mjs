@@ -1,63 +1,51 @@
-import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { open, stat } from 'node:fs/promises';
+import { pipeline } from 'node:stream/promises';
+import { expandWildcards } from './expandWildcards.mjs';
 import { SECURITY_HEADERS } from './securityHeaders.mjs';
-
-/** The most that the page reads of a trace, across all its files. */
-const MAX_BYTES = 5 * 1024 * 1024;
-const LOOK_EVERY_MS = 200;
 
 /**
  * @typedef {object} WatchedFile
- * @property {string} name as given on the command line
+ * @property {string} name as given on the command line, with wildcards expanded
  * @property {string | null} version changes whenever the file does; null while the file does not exist
- * @property {boolean} isLong whether only its beginning is read
+ * @property {number} size in bytes
  */
 
 /**
- * The current status of each file.
  * @param {readonly string[]} paths
  * @returns {Promise<WatchedFile[]>}
  */
-export function lookAt(paths) {
+export function listWatchedFiles(paths) {
   return Promise.all(
-    paths.map(async (name) => {
+    expandWildcards(paths).map(async (name) => {
       const found = await stat(name).catch(() => null);
-      if (!found?.isFile()) return { name, version: null, isLong: false };
-      const version = [found.ino, found.size, found.mtimeMs].join(' ');
-      return { name, version, isLong: found.size > shareOf(paths) };
+      if (!found?.isFile()) return { name, version: null, size: 0 };
+      return { name, version: [found.ino, found.size, found.mtimeMs].join(' '), size: found.size };
     }),
   );
 }
 
 /**
- * Reads one file, up to the size limit.
- * @param {readonly string[]} paths
- * @param {number} index
- */
-export function beginningOf(paths, index) {
-  return buffer(createReadStream(paths[index] ?? '', { end: shareOf(paths) - 1 }));
-}
-
-const shareOf = (/** @type {readonly string[]} */ { length }) => Math.floor(MAX_BYTES / length);
-
-/**
- * Routes for the watched files: `/watch` streams changes, and `/watch/N` returns file N.
- * @param {readonly string[]} paths
+ * Routes for the watched files: `/watch` lists them, `/watch/N` returns file N, and
+ * `/watch/patterns` the patterns. Pages poll the list, because a browser allows only six open
+ * connections to one server.
+ * @param {{ paths: readonly string[], patternsFile: string | undefined }} watched
  * @returns {import('./fileServer.mjs').Answer}
  */
-export function watchedFiles(paths) {
+export function watchedFiles({ paths, patternsFile }) {
   return (request, response) => {
-    const asked = /^\/watch(?:\/(\d+))?$/.exec(request.url ?? '');
-    if (!asked || !isForThisMachine(request)) return false;
-    const [, index] = asked;
-    if (index === undefined) void tellChanges(paths, response);
-    else
-      beginningOf(paths, Number(index)).then(
-        (content) => response.writeHead(200, headers('application/octet-stream')).end(content),
-        () => response.writeHead(404, headers('text/plain')).end(),
-      );
+    const route = /^\/watch(?:\/(\d+|patterns))?$/.exec(request.url ?? '');
+    if (!route || !isForThisMachine(request)) return false;
+    const [, name] = route;
+    const sent =
+      name === undefined
+        ? sendList(paths, response)
+        : sendFile(
+            name === 'patterns' ? patternsFile : (expandWildcards(paths)[Number(name)] ?? ''),
+            response,
+          );
+    sent.catch(() => {
+      if (!response.headersSent) response.writeHead(404, headers('text/plain')).end();
+    });
     return true;
   };
 }
@@ -75,11 +63,17 @@ const headers = (/** @type {string} */ type) => {
  * @param {readonly string[]} paths
  * @param {import('node:http').ServerResponse} response
  */
-async function tellChanges(paths, response) {
-  response.writeHead(200, headers('text/event-stream'));
-  for (let told = ''; !response.destroyed; await sleep(LOOK_EVERY_MS)) {
-    const files = JSON.stringify(await lookAt(paths));
-    if (files !== told) response.write(`data: ${files}\n\n`);
-    told = files;
-  }
+async function sendList(paths, response) {
+  const files = await listWatchedFiles(paths);
+  response.writeHead(200, headers('application/json')).end(JSON.stringify(files));
+}
+
+/**
+ * @param {string | undefined} path without one, the response is empty
+ * @param {import('node:http').ServerResponse} response
+ */
+async function sendFile(path, response) {
+  const file = path === undefined ? null : await open(path);
+  response.writeHead(200, headers('application/octet-stream'));
+  await pipeline(file?.createReadStream() ?? [], response);
 }

@@ -77,6 +77,8 @@ export class InstalledPackage {
 
 export interface RunningServer {
   readonly address: string;
+  /** What it has printed so far. */
+  output(): string;
   /** Returns the exit status. */
   stop(): Promise<number | null>;
 }
@@ -89,8 +91,8 @@ export async function serve(
 ): Promise<RunningServer> {
   const child = spawn(command, args, options);
   const ended = new Promise<number | null>((resolve) => child.once('exit', resolve));
+  let output = '';
   const address = new Promise<string>((resolve, reject) => {
-    let output = '';
     child.stdout.on('data', (text) => {
       output += text;
       const [found] = /http:\S+(?=\s)/.exec(output) ?? [];
@@ -102,7 +104,7 @@ export async function serve(
     child.kill();
     return ended;
   };
-  return { address: await address, stop };
+  return { address: await address, output: () => output, stop };
 }
 
 /** Creates a one-commit repository from the checkout, including uncommitted changes. */

@@ -1,6 +1,7 @@
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buildCommands } from '../scripts/build/build.mjs';
 import { freePort } from '../scripts/test/freePort.mjs';
 import { CHECKOUT_DIR, type RunningServer, serve } from './installedPackage';
 import { Paxoscope } from './paxoscope';
@@ -24,6 +25,10 @@ class Watching {
     return this.#served.address;
   }
 
+  get output(): string {
+    return this.#served?.output() ?? '';
+  }
+
   async stop(): Promise<void> {
     await this.#served?.stop();
   }
@@ -41,6 +46,10 @@ const test = base.extend<{ watching: Watching }>({
   baseURL: async ({ watching }, use) => use(await watching.start()),
 });
 
+// The tests share one build, so they must not run at the same time.
+test.describe.configure({ mode: 'default' });
+test.beforeAll(() => buildCommands());
+
 const linesOf = (name: string, from: number, to?: number) =>
   readFileSync(join(CHECKOUT_DIR, `public/foreign/${name}.jsonl`), 'utf8')
     .split(/(?<=\n)/)
@@ -57,18 +66,33 @@ test('a trace appears as it is written, and the view stops at the first violatio
   await expect(page.getByText('Waiting for')).toBeVisible();
 
   writeFileSync(watching.file, linesOf('wrong', 0, 30));
-  await expect(page.getByText(/^Following .*: 29 lines$/)).toBeVisible();
+  await expect(page.getByText(' on 29 events')).toBeVisible();
   await expect(current).toContainText(/^30/);
   appendFileSync(watching.file, linesOf('wrong', 30, 60));
-  await expect(page.getByText(/^Following .*: 59 lines$/)).toBeVisible();
-  await expect(current).toContainText(/^50.*breaks/);
+  await expect(page.getByText(' on 59 events')).toBeVisible();
+  await expect(current).toContainText(/^50.*violates/);
   appendFileSync(watching.file, linesOf('wrong', 60));
-  await expect(page.getByText(/^Following .*: 102 lines$/)).toBeVisible();
-  await expect(current).toContainText(/^50.*breaks/);
+  await expect(page.getByText(' on 102 events')).toBeVisible();
+  await expect(current).toContainText(/^50.*violates/);
 
-  await watching.stop();
-  await expect(page.getByText('Start paxoscope watch again')).toBeVisible();
+  await expect.poll(() => watching.output).toMatch(/^violation .*:50: SD-accept-guard/m);
+
   writeFileSync(watching.file, linesOf('right', 0));
+  await expect(page.getByText('No safety property is violated.')).toBeVisible();
+  await expect.poll(() => watching.output).toMatch(/SD-accept-guard.*^ok /ms);
+  await watching.stop();
+  await expect(page.getByText('The log may have changed since it was read.')).toBeVisible();
   await watching.start();
-  await expect(page.getByText('No line breaks a safety property.')).toBeVisible();
+  await expect(page.getByText('No safety property is violated.')).toBeVisible();
+});
+
+test('seven tabs all follow the file @slow', async ({ context, baseURL, watching }) => {
+  writeFileSync(watching.file, linesOf('right', 0));
+  for (let i = 0; i < 7; i++) {
+    const tab = await context.newPage();
+    await tab.goto(baseURL ?? '');
+    await expect(tab.getByText('No safety property is violated.')).toBeVisible();
+  }
+  writeFileSync(watching.file, linesOf('wrong', 0));
+  for (const tab of context.pages()) await expect(tab.getByText('SD-accept-guard:')).toBeVisible();
 });

@@ -1,8 +1,8 @@
-// `npm run watch -- FILE…`: builds the page and shows the trace files as they are written.
+// `npm run watch -- FILE…`: builds Paxoscope and checks the trace files as they are written.
 import { watch } from '../bin/watch.mjs';
-import { buildPage } from './build/build.mjs';
+import { buildCommands, buildPage } from './build/build.mjs';
 
-await watch('npm run --silent watch --', () => {
+await watch('npm run --silent watch --', async () => {
   console.log('Building Paxoscope …');
-  return buildPage();
+  return { page: await buildPage(), commands: await buildCommands() };
 });

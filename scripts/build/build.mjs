@@ -12,10 +12,10 @@ export async function buildPage() {
   return join(root, 'dist');
 }
 
-/** Bundles the subcommands into plain JavaScript that needs nothing but Node. */
+/** Bundles the subcommands into plain JavaScript that needs nothing but Node, and returns their folder. */
 export async function buildCommands() {
   const { build } = await vite();
-  const commands = ['check', 'scenario', 'explore', 'linearizable', 'grade'];
+  const commands = ['check', 'watchVerdicts', 'scenario', 'explore', 'linearizable', 'grade'];
   await build({
     root,
     configFile: false,
@@ -29,6 +29,7 @@ export async function buildCommands() {
       rolldownOptions: { input: commands.map((name) => `src/cli/${name}.ts`) },
     },
   });
+  return join(root, 'dist-commands');
 }
 
 /** Imports Vite lazily, because on an older Node it fails with an unhelpful SyntaxError. */

@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
 import { ScenarioLibrary } from '../features/library/ScenarioLibrary';
+import { CheckProgressToast } from '../features/notices/CheckProgressToast';
 import { FileDropTarget } from '../features/notices/FileDropTarget';
 import { ProblemAlert } from '../features/notices/ProblemAlert';
 import { ProgressToast } from '../features/notices/ProgressToast';
@@ -34,8 +35,7 @@ export function preloadView(view: PageView): void {
  */
 export function App() {
   usePreferredTheme();
-  const imported = useActions('imported');
-  const shown = useStore(imported);
+  const shown = useStore(useActions('imported'));
   const view = useStore(useActions('layout'), (layout) => layout.view);
   const showsQrCode = useSession(({ form }) => form?.kind === 'code');
   return (
@@ -44,7 +44,7 @@ export function App() {
         <Suspense>
           {shown ? (
             <div className="app-page">
-              <ImportedView shown={shown} onChange={(next) => imported.setState(next, true)} />
+              <ImportedView shown={shown} />
             </div>
           ) : view === 'check' ? (
             <div className="app-page">
@@ -68,6 +68,7 @@ export function App() {
       <ErrorBoundary name="A message">
         <Toast />
         <ProgressToast />
+        <CheckProgressToast />
         <ProblemAlert />
         <UnsavedDraft />
         <FileDropTarget />

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
+import { directChecker } from '../features/trace-viewer/directChecker.testkit';
 import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
 import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import type { PageOptions, PageSession } from '../page/pageSession';
@@ -22,6 +23,7 @@ export async function openTestPage(address: string, outside: Partial<PageOptions
     loadCatalogue: () => loadCatalogue(fetchShipped),
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,
+    checker: directChecker,
     drafts: fakeDrafts(),
     history: fakeHistory(`#paused&${address}`),
     ...outside,

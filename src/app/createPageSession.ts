@@ -7,6 +7,7 @@ import { withExerciseNavigation } from '../features/exercise/withExerciseNavigat
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
 import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
+import type { CheckProgress } from '../features/trace-viewer/traceState';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { createDrafts } from '../page/drafts';
 import { createFailureReporter } from '../page/failureReporter';
@@ -124,6 +125,10 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       imported,
       loadScenario,
       openPlaylist: (text) => openPlaylistText(page, text, navigation.visit),
+      async openImported(files, scenarioProblem) {
+        const { openImportedFiles } = await import('../features/trace-viewer');
+        await openImportedFiles(page, files, scenarioProblem);
+      },
     });
   const { openById, applyUrlVariant: _, ...opening } = openingBy(openChosen);
 
@@ -170,6 +175,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       },
     },
     reportError: failures.report,
+    checker: options.checker,
+    checkProgress: createStore<CheckProgress | null>(() => null),
     imported,
     draft,
     drafts: { ...drafts, open: (id) => drafts.open(id, undefined, openForWriting) },

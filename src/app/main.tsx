@@ -4,6 +4,7 @@ import '@fontsource-variable/jetbrains-mono/index.css';
 import '../ui/index.css';
 import { createPairedExplorer } from '../features/explore/pairedExplorer';
 import { createWorkerExplorer, type WorkerLike } from '../features/explore/workerExplorer';
+import { createWorkerChecker } from '../features/trace-viewer/workerChecker';
 import {
   browserFrameScheduler,
   browserLayoutStorage,
@@ -41,6 +42,7 @@ async function main(root: HTMLElement): Promise<void> {
     history: browserHistory,
     frames: browserFrameScheduler,
     explorer: createExplorer(),
+    checker: createWorkerChecker(createCheckerWorker),
     storage: browserPreferenceStorage,
     // A hidden window gets no animation frames.
     prefersReducedMotion: () =>
@@ -67,7 +69,7 @@ async function main(root: HTMLElement): Promise<void> {
   addEventListener('hashchange', () => hasWatchOption(location.hash) && location.reload());
   if (hasWatchOption(location.hash)) {
     const { followFiles } = await import('../features/trace-viewer');
-    followFiles(session, watchServerFileSource);
+    void followFiles(session, watchServerFileSource);
   }
 }
 
@@ -81,6 +83,9 @@ const createExplorerWorker = () =>
   new Worker(new URL('../scenario/explore/worker.ts', import.meta.url), {
     type: 'module',
   }) as WorkerLike;
+
+const createCheckerWorker = () =>
+  new Worker(new URL('../trace-import/worker/worker.ts', import.meta.url), { type: 'module' });
 
 const root = document.getElementById('root');
 if (root)

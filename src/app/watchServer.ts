@@ -1,34 +1,20 @@
 import type { WatchedFileSource } from '../features/trace-viewer/followFiles';
 import { yieldToBrowser } from '../page/browser';
 
-const RECONNECT_MS = 1_000;
-
 /** Reads the files of `paxoscope watch` from the server of this page. */
 export const watchServerFileSource: WatchedFileSource = {
-  follow(onChange) {
-    let source: EventSource;
-    let reconnectTimer = 0;
-    function open() {
-      source = new EventSource('watch');
-      source.onmessage = ({ data }) => onChange(JSON.parse(data));
-      // Reconnect manually, because some browsers give up once the server is gone.
-      source.onerror = () => {
-        source.close();
-        onChange(null);
-        reconnectTimer = window.setTimeout(open, RECONNECT_MS);
-      };
-    }
-    open();
-    return () => {
-      clearTimeout(reconnectTimer);
-      source.close();
-    };
-  },
-  async read(index) {
-    const response = await fetch(`watch/${index}`);
-    if (!response.ok) throw new Error(`the server said ${response.status}`);
-    return new Uint8Array(await response.arrayBuffer());
-  },
+  list: () =>
+    fetch('watch')
+      .then((response) => response.json())
+      .catch(() => null),
+  read: (index) => fetchBlob(`watch/${index}`),
+  readPatterns: () => fetchBlob('watch/patterns'),
   now: () => performance.now(),
   sleep: yieldToBrowser,
 };
+
+async function fetchBlob(path: string): Promise<Blob> {
+  const response = await fetch(path);
+  if (!response.ok) throw new Error(`the server answered ${response.status}`);
+  return response.blob();
+}

@@ -64,6 +64,7 @@ test('several files are one trace, and a violation names its file', async () => 
 test('a line with a bad byte is reported, and the others are checked', async () => {
   const text = Buffer.concat([Buffer.from('debug: caf\xe9\n', 'latin1'), readFileSync(WRONG)]);
   const [line] = await checkTraceFiles([file('latin.log', text)]);
+  expect(line.read.invalid).toBe(1);
   expect(line.violations[0]).toMatchObject({ property: 'SD-accept-guard', line: 51 });
 });
 

@@ -2,7 +2,6 @@ import { createReadStream, statSync } from 'node:fs';
 import { createContext, Script } from 'node:vm';
 import { checkFiles } from '../trace-import/checkFiles';
 import { InvalidInputError, type LogSource, readLogs } from '../trace-import/input/readLog';
-import { LINE_RULE_PRESETS } from '../trace-import/lineRulePresets';
 import { parseLineRules } from '../trace-import/lineRules';
 import type { PatternGuard } from '../trace-import/patternGuard';
 import { PATTERN_TIMEOUT_MS, SlowPatternError } from '../trace-import/slowPattern';
@@ -48,12 +47,7 @@ export async function checkTraceFiles(
       return [invalidLine(allFiles, outcome.reason + advice)];
     }
     const { verdict: _, runs, ...reading } = outcome.log.verdict;
-    const assumed = LINE_RULE_PRESETS.find(({ rules }) => rules === outcome.patterns)?.assumes;
-    return runs.map((run) => ({
-      ...run,
-      ...reading,
-      assumptions: assumed ? [...run.assumptions, assumed] : run.assumptions,
-    }));
+    return runs.map((run) => ({ ...run, ...reading }));
   } catch (error) {
     if (error instanceof SlowPatternError) return [invalidLine(allFiles, error.message)];
     if (!(error instanceof InvalidInputError)) throw error;
@@ -110,7 +104,7 @@ export function formatCheckLine(line: CheckLine): string {
     ? [`${first.file}:${first.line}: ${first.property}: ${first.message}`]
     : reasons.flatMap(({ problem, advice }) => [problem, advice]);
   const sentences = [
-    ...(finding.length > 0 ? finding : [line.summary]),
+    ...(finding.length > 0 ? new Set(finding) : [line.summary]),
     ...(later.length > 0 ? [`Also violated: ${later.map((it) => it.property).join(', ')}.`] : []),
     line.readSummary,
     line.checkSummary,

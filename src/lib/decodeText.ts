@@ -17,13 +17,6 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   }
 }
 
-/** Drops everything after the last line break, which is either truncated or still being written. */
-export function trimPartialLine(bytes: Uint8Array): Uint8Array {
-  const end = bytes.lastIndexOf(0x0a) + 1;
-  // In UTF-16LE the following zero byte is part of the line break.
-  return bytes.subarray(0, end > 0 && bytes[end] === 0 ? end + 1 : end);
-}
-
 /** Strips ANSI colours and converts CR-only line endings, which Mac spreadsheets still write. */
 function normalizeText(text: string): string {
   const uncoloured = stripColours(text);

@@ -1,4 +1,4 @@
-import { saveLineRules } from '../features/trace-viewer/savedLineRules';
+import { setLinkPatterns } from '../features/trace-viewer/savedPatterns';
 import type { Preferences } from '../session/preferences';
 import type { Session } from '../session/session';
 import { lessonColumns, type PageView } from './layout';
@@ -53,8 +53,8 @@ export function applyPreferences({ store, notices }: Session, { theme, lines }: 
   if (isTheme(theme))
     store.setState(({ preferences }) => ({ preferences: { ...preferences, theme } }));
   if (lines === null) return;
-  saveLineRules(lines);
-  notices.showToast('The patterns of this link are kept: open the log whose lines they read.');
+  setLinkPatterns(lines);
+  notices.showToast('This link has log patterns. Open the log that they describe.');
 }
 
 function isTheme(theme: string | null): theme is Preferences['theme'] {

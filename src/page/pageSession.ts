@@ -3,9 +3,8 @@ import type { ProtocolName } from '../cluster/settings';
 import type { ComparisonResult } from '../features/compare/compareProtocols';
 import type { PlaylistStore, SavedPlaylist } from '../features/lecture/playlistPlayer';
 import type { SafetyPanelStore } from '../features/safety/safetyPanelStore';
-import type { OpenedLogLines } from '../features/trace-viewer/logLines';
-import type { OpenedHistory } from '../features/trace-viewer/openHistory';
-import type { AwaitedFiles, OpenedTrace } from '../features/trace-viewer/traceState';
+import type { CheckProgress, ImportedContent } from '../features/trace-viewer/traceState';
+import type { TraceChecker } from '../features/trace-viewer/workerChecker';
 import type { PreemptionPolicy } from '../paxos/preemption';
 import type { Explorer } from '../scenario/explore/types';
 import type { EncodedLink } from '../scenario/sharing/link/codec';
@@ -16,7 +15,6 @@ import type { DraftEnvironment, Drafts } from './drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
 import type { CatalogueEntry, ScenarioLoadResult } from './loadScenario';
 import type { BrowserHistory } from './navigation';
-import type { OpenableFile } from './readFiles';
 import type { UrlOptions } from './urlHash';
 
 export interface PageOptions extends SessionOptions {
@@ -29,6 +27,7 @@ export interface PageOptions extends SessionOptions {
   readonly history: BrowserHistory;
   /** Runs searches without blocking the page. */
   readonly explorer: Explorer;
+  readonly checker: TraceChecker;
   /** Whether a newer version is deployed. */
   isUpdated?(): Promise<boolean>;
   /** Saves which panels the user has hidden. */
@@ -82,6 +81,8 @@ export interface PageSession extends Session {
    * unchanged.
    */
   readonly imported: StoreApi<ImportedContent | null>;
+  readonly checker: TraceChecker;
+  readonly checkProgress: StoreApi<CheckProgress | null>;
   /** Reports an unexpected error and how to continue. */
   reportError(error: Error): Promise<void>;
 }
@@ -103,7 +104,7 @@ export interface ScenarioActions {
    */
   openText(text: string): Promise<void>;
   /** Like `openText`. Several files are treated as the logs of one run. */
-  openFiles(files: readonly OpenableFile[]): Promise<void>;
+  openFiles(files: readonly File[]): Promise<void>;
   follow(link: UrlOptions): Promise<void>;
   /**
    * Reruns the scenario under another protocol. If its script supports only one, opens the other
@@ -130,5 +131,4 @@ export interface SharingActions {
   reset(): Promise<void>;
 }
 
-/** A server trace, a client history, unparsed log lines, or watched files that are still empty. */
-export type ImportedContent = OpenedTrace | OpenedHistory | OpenedLogLines | AwaitedFiles;
+export type { ImportedContent };

@@ -1,12 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { looksLikePlaylist } from '../features/lecture/playlistPlayer';
-import type { OpenedLogLines } from '../features/trace-viewer/logLines';
-import type { OpenedHistory } from '../features/trace-viewer/openHistory';
-import type { OpenedTrace } from '../features/trace-viewer/traceState';
 import type { Scenario } from '../scenario/format';
 import { createSandboxScenario } from '../session/newRun';
 import type { Session } from '../session/session';
-import type { TextFile } from '../trace-import/parseLog';
+import type { Problem } from '../session/state';
 import { type CatalogueEntry, loadScenarioFromText, type ScenarioLoadResult } from './loadScenario';
 import type { ImportedContent, ScenarioActions } from './pageSession';
 import {
@@ -16,7 +13,7 @@ import {
   notifyIfSubstituted,
   type ProtocolVariant,
 } from './protocolVariant';
-import { type OpenableFile, readTextFiles } from './readFiles';
+import { readDocument } from './readDocument';
 import { withScenarioSuggestion } from './suggestScenario';
 import type { UrlOptions } from './urlHash';
 
@@ -26,6 +23,8 @@ interface ScenarioOpenerOptions {
   readonly imported: StoreApi<ImportedContent | null>;
   loadScenario(id: string): Promise<ScenarioLoadResult>;
   openPlaylist(text: string): Promise<void>;
+  /** Opens a trace or a client history, or reports the problem if the file is an invalid scenario. */
+  openImported(files: readonly File[], scenarioProblem: Problem): Promise<void>;
 }
 
 export interface ScenarioOpener
@@ -57,36 +56,23 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
     return { scenario, id: scenarioId };
   }
 
-  async function openTexts(files: readonly TextFile[]): Promise<void> {
-    const [{ text }] = files as [TextFile];
-    const isLong = files.some((file) => file.isLong);
-    const loaded = isLong ? TOO_LONG : loadScenarioFromText(text);
+  async function openFiles(files: readonly File[]): Promise<void> {
+    const [first] = files;
+    if (!first) return;
+    const read = await readDocument(first);
+    const loaded = read.ok
+      ? loadScenarioFromText(read.text)
+      : { problem: { title: `${first.name || 'This'} cannot be opened`, reason: read.reason } };
     if ('scenario' in loaded) {
       imported.setState(null, true);
       session.open(loaded.scenario, null);
-      return;
-    }
-    if (!isLong && looksLikePlaylist(text)) return options.openPlaylist(text);
-    const { openTraceOrHistory } = await import('../features/trace-viewer');
-    const opened = openTraceOrHistory(files);
-    const other = opened && (!isLong || isLog(opened)) ? opened : null;
-    if (!other) session.notices.report(loaded.problem);
-    else if ('problem' in other) session.notices.report(other.problem);
-    else {
-      session.playback.pause();
-      session.notices.report(null);
-      imported.setState(getImportedContent(other), true);
-    }
+    } else if (read.ok && looksLikePlaylist(read.text)) await options.openPlaylist(read.text);
+    else await options.openImported(files, loaded.problem);
   }
 
   return {
-    openText: (text) => openTexts([{ name: '', text }]),
-    async openFiles(files: readonly OpenableFile[]) {
-      const texts = await readTextFiles(files);
-      const bad = texts.find(({ problem }) => problem !== null)?.problem;
-      if (bad) session.notices.report(bad);
-      else if (texts.length > 0) await openTexts(texts);
-    },
+    openText: (text) => openFiles([new File([text], '')]),
+    openFiles,
     async openById(id, seed = null, urlOptions) {
       const loaded = withScenarioSuggestion(await loadScenario(id), id, catalogue);
       if ('problem' in loaded) return session.notices.report(loaded.problem);
@@ -111,18 +97,6 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
         await openWithVariant({ scenario: withSeed(scenario, urlOptions.seed), id }, variant);
     },
   };
-}
-
-const TOO_LONG = { problem: { title: 'This cannot be opened', reason: 'expected at most 5 MiB' } };
-
-/** A truncated log is still useful; other truncated files are not. */
-const isLog = (opened: object) => 'imported' in opened || 'lines' in opened;
-
-type Openable = { imported: OpenedTrace } | { history: OpenedHistory } | { lines: OpenedLogLines };
-
-function getImportedContent(opened: Openable): ImportedContent {
-  if ('imported' in opened) return opened.imported;
-  return 'history' in opened ? opened.history : opened.lines;
 }
 
 export function withSeed(scenario: Scenario, seed: number | null): Scenario {

@@ -46,10 +46,7 @@ export function checkFiles(
     };
   }
   const runs = result.runs.map((run, i) => applyCorrection(run, options.corrections?.[i]));
-  const gaps = files.flatMap(({ name, hasPendingLine }): InputGap[] =>
-    hasPendingLine ? [{ type: 'truncated', file: name }] : [],
-  );
-  if (options.isStale) gaps.push({ type: 'stale' });
+  const gaps: InputGap[] = options.isStale ? [{ type: 'stale' }] : [];
   return { type: 'checked', log: checkLog({ ...result, runs }, gaps), patterns };
 }
 
@@ -85,12 +82,17 @@ function parseFiles(
   for (const patterns of [...candidatePatterns, ...presets.map(({ rules }) => rules)]) {
     const parsed = parseWith(patterns);
     if (countUnderstood(parsed.result) > countUnderstood(best.result)) best = parsed;
+    const isPreset = !candidatePatterns.includes(patterns);
+    if (isPreset && understandsMostLines(parsed.result)) break;
     if (best.result.ok && countNotUnderstood(best.result.lineStats) === 0) break;
   }
   return best;
 }
 
 const countUnderstood = (result: ImportResult): number => (result.ok ? result.lineStats.read : -1);
+
+const understandsMostLines = (result: ImportResult): boolean =>
+  result.ok && result.lineStats.read > result.lineStats.lines / 2;
 
 function applyCorrection(run: ImportedRun, correction: RunCorrection = {}): ImportedRun {
   const { trace } = run;

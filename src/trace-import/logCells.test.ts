@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { getImportedCellKey, getImportedLogCells, getTraceSlots } from './logCells';
+import { getImportedCellKey, getImportedLogCells } from './logCells';
 import { expectSingleTrace } from './logLines.testkit';
 import { parseLogText } from './parseLog';
 import type { ImportedTrace } from './trace';
@@ -46,7 +46,7 @@ describe('the log of an imported trace', () => {
     });
     expect(new Set(decided)).toEqual(new Set(['banana', 'cherry']));
     const right = getImportedLogCells(sample('right'), sample('right').steps.length - 1);
-    for (const position of getTraceSlots(sample('right'))) {
+    for (const position of [0, 1]) {
       const values = [1, 2, 3].flatMap((peer) => {
         const cell = right.get(getImportedCellKey(peer, position));
         return cell?.state === 'decided' ? [cell.value] : [];

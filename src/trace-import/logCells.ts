@@ -3,7 +3,7 @@ import type { ImportedStep, ImportedTrace } from './trace';
 
 /** One peer's logged state for one instance or slot. */
 export interface ImportedLogCell {
-  readonly state: 'promised' | 'accepted' | 'decided';
+  readonly state: 'promised' | 'proposed' | 'accepted' | 'decided';
   /** The latest ballot promised or accepted, and the value accepted or decided. */
   readonly ballot: ImportedStep['ballot'];
   readonly value: string | null;
@@ -33,6 +33,9 @@ export function getImportedLogCells(
         ballot,
         value: value ?? proposed.get(voteKey(step)) ?? null,
       });
+    // A leader often logs no promise or vote of its own.
+    else if (act === 'accept' && (before?.state ?? 'proposed') === 'proposed')
+      cells.set(key, { state: 'proposed', ballot, value });
     else if (act === 'promise' && !before)
       cells.set(key, { state: 'promised', ballot, value: null });
     else if (act === 'promise' && before?.state === 'promised' && above(step, before))
@@ -51,10 +54,4 @@ function above({ ballot }: ImportedStep, before: ImportedLogCell): boolean {
 
 function voteKey({ position: slot, ballot }: ImportedStep): string {
   return JSON.stringify([slot, ballot]);
-}
-
-/** In ascending order. */
-export function getTraceSlots({ steps }: ImportedTrace): number[] {
-  const all = new Set(steps.flatMap(({ position: slot }) => slot ?? []));
-  return [...all].sort((a, b) => a - b);
 }

@@ -103,8 +103,7 @@ export function parseFile(
     unread.pop();
     eventLines--;
   }
-  const isTruncated =
-    isCut || file.text.endsWith('{') || file.isLong === true || file.hasPendingLine === true;
+  const isTruncated = isCut || file.text.endsWith('{') || file.hasPendingLine === true;
   const checkConsistency = createConsistencyCheck(offset);
   const consistent = normalizeProtocol(statements, areNamesGuessed).filter((statement) => {
     const reason = attempt(() => checkConsistency(statement));

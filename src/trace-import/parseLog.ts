@@ -69,8 +69,6 @@ export type ImportResult =
 export interface TextFile {
   readonly name: string;
   readonly text: string;
-  /** The file exceeds the size limit and was truncated. */
-  readonly isLong?: boolean;
   /** Lines that were blanked because they contain invalid bytes. */
   readonly undecodableLines?: readonly number[];
   /** The file is being written, and its incomplete last line was held back. */

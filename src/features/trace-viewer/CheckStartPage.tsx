@@ -59,7 +59,7 @@ export function CheckStartPage() {
             <h4 id="recipe-dslabs">DSLabs</h4>
             <p>No code changes are needed. Save the output of a test:</p>
             <pre>
-              ./run-tests.py --lab 3 --test-num 2 --log-level FINEST &gt; lab.log 2&gt;&amp;1
+              ./run-tests.py --lab 3 --test-num 16 --log-level FINEST &gt; paxos.log 2&gt;&amp;1
             </pre>
           </section>
           <section aria-labelledby="recipe-own">

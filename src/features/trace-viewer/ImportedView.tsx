@@ -1,39 +1,20 @@
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
-import type { ImportedContent } from '../../page/pageSession';
 import { ClientHistoryPage } from './ClientHistoryPage';
+import { PatternEditorPage } from './PatternEditorPage';
 import { TraceViewer } from './TraceViewer';
-import { UnrecognizedLogPage } from './UnrecognizedLogPage';
+import type { ImportedContent } from './traceState';
 import { WaitingForFilesPage } from './WaitingForFilesPage';
 
-interface ImportedViewProps {
-  readonly shown: ImportedContent;
-  onChange(next: ImportedContent | null): void;
-}
-
-/** The screen for the user's own files: a trace, a client history or an unrecognized log. */
-export function ImportedView({ shown, onChange }: ImportedViewProps) {
-  const onClose = () => onChange(null);
-  if ('awaited' in shown)
-    return (
-      <ErrorBoundary key="awaited" name="The files">
-        <WaitingForFilesPage files={shown} onClose={onClose} />
-      </ErrorBoundary>
-    );
-  if ('clients' in shown)
-    return (
-      <ErrorBoundary key={shown.reason} name="The history">
-        <ClientHistoryPage history={shown} onClose={onClose} />
-      </ErrorBoundary>
-    );
-  if (!('runs' in shown))
-    return (
-      <ErrorBoundary key={shown.files[0]?.text} name="The log">
-        <UnrecognizedLogPage open={shown} onChange={onChange} onClose={onClose} />
-      </ErrorBoundary>
-    );
+/** The screen for the user's own files. */
+export function ImportedView({ shown }: { shown: ImportedContent }) {
   return (
-    <ErrorBoundary key={`${shown.opened} ${shown.shown}`} name="The trace">
-      <TraceViewer imported={shown} onChange={onChange} onClose={onClose} />
+    <ErrorBoundary key={`${shown.type} ${'id' in shown ? shown.id : ''}`} name="The log">
+      {shown.type === 'trace' && <TraceViewer imported={shown} />}
+      {shown.type === 'patterns' && <PatternEditorPage log={shown} />}
+      {shown.type === 'history' && <ClientHistoryPage history={shown} />}
+      {shown.type === 'waiting' && (
+        <WaitingForFilesPage files={shown} isDisconnected={shown.watch?.version === null} />
+      )}
     </ErrorBoundary>
   );
 }

@@ -1,43 +1,42 @@
 import { useMemo } from 'react';
 import { Panel } from '../../page/components/Panel';
-import { findDirectCauses } from '../../trace-import/causes';
 import { formatLineReference, type ImportedTrace } from '../../trace-import/trace';
-import { type CheckedRun, getSourceLine, type OpenedTrace } from './traceState';
-import { describeTraceStep, getConflictingSteps } from './traceViewModel';
+import { findCauses, type StepIndex } from './stepFilters';
+import { getSourceLine, type OpenedTrace } from './traceState';
+import { describeTraceStep } from './traceViewModel';
 
 interface Props {
   readonly imported: OpenedTrace;
-  readonly run: CheckedRun;
+  readonly index: StepIndex;
   readonly selectedStep: number;
+  /** The earlier steps that make the selected one a violation. */
+  readonly conflicts: readonly number[];
   onSelect(step: number): void;
 }
 
 /** The selected line: its meaning, its causes and its original text. */
-export function TraceLineInspector({ imported, run, selectedStep, onSelect }: Props) {
-  const { trace } = run;
-  const causes = useMemo(() => findDirectCauses(trace, selectedStep), [trace, selectedStep]);
+export function TraceLineInspector({ imported, index, selectedStep, conflicts, onSelect }: Props) {
+  const { trace } = index;
+  const causes = useMemo(() => findCauses(index, selectedStep).direct, [index, selectedStep]);
   const line = trace.steps[selectedStep]?.line ?? 0;
-  const rawText = useMemo(
+  const source = useMemo(
     () => (trace.unit === 'line' ? getSourceLine(imported, line) : ''),
     [imported, trace, line],
   );
   return (
     <Panel name="Inspector" fixed>
-      <div className="foreign-line">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
+      <div className="trace-inspector" tabIndex={0}>
         <h3>{formatLineReference(trace, line)}</h3>
         <p>{describeTraceStep(trace, selectedStep)}</p>
-        <Steps
-          title="Forbidden by"
-          {...{ trace, onSelect }}
-          steps={getConflictingSteps(run, selectedStep)}
-        />
-        <Steps title="Follows from" {...{ trace, onSelect }} steps={causes} />
-        {rawText && (
+        <Steps title="Conflicts with" {...{ trace, onSelect }} steps={conflicts} />
+        {source && (
           <>
             <h4>In your file</h4>
-            <pre className="mono">{rawText.slice(0, MAX_CHARACTERS)}</pre>
+            <pre className="mono">{source}</pre>
           </>
         )}
+        <Steps title="Follows from" {...{ trace, onSelect }} steps={causes} />
       </div>
     </Panel>
   );
@@ -57,7 +56,7 @@ function Steps({ title, trace, steps, onSelect }: StepsProps) {
       <ul>
         {steps.map((step) => (
           <li key={step}>
-            <button type="button" className="button button-plain" onClick={() => onSelect(step)}>
+            <button type="button" className="trace-link" onClick={() => onSelect(step)}>
               {formatLineReference(trace, trace.steps[step]?.line ?? 0)}
             </button>{' '}
             {describeTraceStep(trace, step)}
@@ -67,5 +66,3 @@ function Steps({ title, trace, steps, onSelect }: StepsProps) {
     </>
   );
 }
-
-const MAX_CHARACTERS = 2_000;

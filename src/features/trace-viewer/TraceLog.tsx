@@ -1,4 +1,3 @@
-import { useMemo } from 'react';
 import { Panel } from '../../page/components/Panel';
 import { useSession } from '../../page/hooks/useSession';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
@@ -6,21 +5,17 @@ import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import {
   getImportedCellKey,
   getImportedLogCells,
-  getTraceSlots,
   type ImportedLogCell,
 } from '../../trace-import/logCells';
-import {
-  formatImportedBallot,
-  formatLineReference,
-  type ImportedTrace,
-} from '../../trace-import/trace';
+import { formatImportedBallot, formatLineReference } from '../../trace-import/trace';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
-import { truncateLongValue } from '../log/truncateLongValue';
+import type { StepIndex } from './stepFilters';
+import { abbreviateValue } from './traceViewModel';
 import '../log/logPanel.css';
 
 interface TraceLogProps {
-  readonly trace: ImportedTrace;
+  readonly index: StepIndex;
   readonly selectedStep: number;
 }
 
@@ -28,12 +23,10 @@ interface TraceLogProps {
  * What each peer had promised, accepted and decided at the selected line. A trace may leave out
  * events, so an empty cell is never called a hole.
  */
-export function TraceLog({ trace, selectedStep }: TraceLogProps) {
+export function TraceLog({ index: { trace, slots, bySlot }, selectedStep }: TraceLogProps) {
   const labels = useSession(({ preferences }) =>
     getProtocolLabels(trace.protocol, preferences.words),
   );
-  const slots = useMemo(() => getTraceSlots(trace), [trace]);
-  const cells = useMemo(() => getImportedLogCells(trace, selectedStep), [trace, selectedStep]);
   const { position: selectedSlot = null, line = 0 } = trace.steps[selectedStep] ?? {};
   const model: LogGridModel = {
     slotTerm: labels.position,
@@ -50,6 +43,10 @@ export function TraceLog({ trace, selectedStep }: TraceLogProps) {
     isOpenEnded: false,
     getColumn(index) {
       const slot = slots[index] as number;
+      const steps = (bySlot.get(slot) ?? []).flatMap((step) =>
+        step <= selectedStep ? (trace.steps[step] ?? []) : [],
+      );
+      const cells = getImportedLogCells({ ...trace, steps }, steps.length - 1);
       return {
         slot,
         accessibleName: `${labels.Position} ${slot}`,
@@ -63,14 +60,15 @@ export function TraceLog({ trace, selectedStep }: TraceLogProps) {
         ),
       };
     },
-    valueLength: 12,
+    // A ballot may contain its peer's name.
+    valueLength: 10 + Math.min(10, Math.max(...trace.names.map(({ length }) => length))),
     boundaryLabel: null,
     notes: [],
     footerLines: 0,
   };
   return (
     <Panel name="Log" fixed tools={<span>{`After ${formatLineReference(trace, line)}`}</span>}>
-      <section className="log-panel" aria-label="Log at the chosen line">
+      <section className="log-panel" aria-label="Log at the selected line">
         <LogGrid
           model={model}
           density="compact"
@@ -95,14 +93,15 @@ function buildCell(
       status: '',
     };
   const { state } = cell;
-  const text = truncateLongValue(cell.value);
+  const stateLabel = state === 'proposed' ? state : labels[state];
+  const text = cell.value === null ? null : abbreviateValue(cell.value);
   const ballot =
     cell.ballot === null || state === 'decided' ? '' : formatImportedBallot(cell.ballot);
   return {
     kind: state,
-    accessibleName: `${name}, ${labels[state]}${ballot && ` ${ballot}`}${text === null ? '' : `: ${text}`}`,
+    accessibleName: `${name}, ${stateLabel}${ballot && ` ${ballot}`}${text === null ? '' : `: ${text}`}`,
     value: text === null ? null : { text, styleIndex: null },
     detail: ballot,
-    status: state === 'decided' ? `✓ ${labels.decided}` : labels[state],
+    status: state === 'decided' ? `✓ ${labels.decided}` : stateLabel,
   };
 }

@@ -1,45 +1,58 @@
 import { Minus, Plus } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { Panel } from '../../page/components/Panel';
-import { getCausalHistory } from '../../trace-import/causes';
-import { formatLineReference } from '../../trace-import/trace';
+import type { CheckedRun } from '../../trace-import/verdict';
 import { Timeline } from '../../ui/diagrams/timeline/Timeline';
-import type { CheckedRun } from './traceState';
-import { buildTraceTimeline, getTraceArrowId, getTraceLanes } from './traceTimelineModel';
-import { getConflictingSteps, getTraceArrows } from './traceViewModel';
+import { useElementSize } from '../../ui/useElementSize';
+import { findCauses, type StepIndex, selectExplainingSteps, sliceAround } from './stepFilters';
+import { buildTraceTimeline, getTraceLanes } from './traceTimelineModel';
 
 const ZOOM_LEVELS = [0.2, 0.5, 1, 1.6];
 const DEFAULT_ZOOM_LEVEL = 2;
-/** More than fit at the default zoom. */
-const LINE_COUNT = 60;
+/** More steps than fit at the default zoom. */
+const STEPS_BEFORE = 60;
+const STEPS_AFTER = 4;
+/** The width that one step of an explanation needs for its label. */
+const STEP_WIDTH = 80;
 const LANE_HEIGHT = 62;
 const VERTICAL_PADDING = 40;
 
-interface TraceTimelineProps {
+interface Props {
   readonly run: CheckedRun;
-  /** Zero-based. */
+  readonly index: StepIndex;
+  readonly visible: readonly number[];
+  /** The steps of the violation being explained; otherwise empty. */
+  readonly cited: readonly number[];
   readonly selectedStep: number;
+  readonly tools: ReactNode;
   onSelect(step: number): void;
 }
 
-/** The lines around the selected one, with the messages that led to it emphasized. */
-export function TraceTimeline({ run, selectedStep, onSelect }: TraceTimelineProps) {
+/** The steps that explain a violation, or else those around the selected one. */
+export function TraceTimeline({
+  run,
+  index,
+  visible,
+  cited,
+  selectedStep,
+  tools,
+  onSelect,
+}: Props) {
   const { trace } = run;
-  const arrows = useMemo(() => getTraceArrows(trace), [trace]);
+  const [ref, { width }] = useElementSize<HTMLDivElement>();
   const lanes = useMemo(() => getTraceLanes(trace), [trace]);
   const [level, setLevel] = useState(DEFAULT_ZOOM_LEVEL);
   const zoom = ZOOM_LEVELS[level] ?? 1;
-  const model = useMemo(
-    () => buildTraceTimeline(run, lanes, arrows, selectedStep, Math.ceil(LINE_COUNT / zoom)),
-    [run, lanes, arrows, selectedStep, zoom],
-  );
-  const emphasized = useMemo(() => {
-    const causes = new Set([
-      ...getCausalHistory(trace, selectedStep),
-      ...getConflictingSteps(run, selectedStep),
-    ]);
-    return new Set(arrows.map(getTraceArrowId).filter((id) => causes.has(id)));
-  }, [trace, run, arrows, selectedStep]);
+  const { model, emphasizedArrows } = useMemo(() => {
+    const count = Math.floor(width / STEP_WIDTH / zoom);
+    const steps =
+      cited.length > 0
+        ? selectExplainingSteps(index, visible, cited, count)
+        : sliceAround(visible, selectedStep, Math.ceil(STEPS_BEFORE / zoom), STEPS_AFTER);
+    const drawn = [...new Set([...steps, selectedStep])].sort((a, b) => a - b);
+    const emphasized = cited.length > 0 ? cited : findCauses(index, selectedStep).all;
+    return buildTraceTimeline(run, lanes, { visible, drawn, selectedStep, cited, emphasized });
+  }, [run, index, lanes, visible, cited, selectedStep, width, zoom]);
   const zoomButtons = [
     ['Zoom out', Minus, level - 1],
     ['Zoom in', Plus, level + 1],
@@ -49,7 +62,8 @@ export function TraceTimeline({ run, selectedStep, onSelect }: TraceTimelineProp
       name="Timeline"
       fixed
       tools={
-        <div className="foreign-zoom">
+        <div className="trace-tools">
+          {tools}
           {zoomButtons.map(([name, Icon, next]) => (
             <button
               key={name}
@@ -66,25 +80,21 @@ export function TraceTimeline({ run, selectedStep, onSelect }: TraceTimelineProp
       }
     >
       <div
-        className="foreign-diagram"
+        ref={ref}
+        className="trace-diagram"
         style={{ height: VERTICAL_PADDING + lanes.length * LANE_HEIGHT }}
       >
         <Timeline
           model={model}
           density="compact"
-          name={describeTrace(run)}
+          name={`Messages between ${trace.names.join(', ')}`}
+          description={model.markers.map(({ label }) => label).join('; ')}
           zoom={zoom}
-          emphasized={emphasized}
+          emphasized={emphasizedArrows}
           onArrowClick={onSelect}
           onStepClick={(step) => step !== null && onSelect(step)}
         />
       </div>
     </Panel>
   );
-}
-
-function describeTrace({ trace, checkResult }: CheckedRun): string {
-  const first = checkResult.violations[0];
-  const of = `${trace.steps.length} ${trace.unit}s of ${trace.names.join(', ')}`;
-  return first ? `${of}; ${formatLineReference(trace, first.line)} breaks ${first.property}` : of;
 }

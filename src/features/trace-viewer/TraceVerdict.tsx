@@ -1,198 +1,146 @@
 import type { ReactNode } from 'react';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
+import { formatLessonTitle } from '../../scenario/course/course';
 import type { ImportedViolation } from '../../trace-import/checkTrace';
 import { findRelatedBugs } from '../../trace-import/relatedBugs';
-import { formatLineReference, type ImportedTrace } from '../../trace-import/trace';
-import type { CheckedRun } from './traceState';
+import { formatLineReference } from '../../trace-import/trace';
+import type { CheckedRun, RunVerdict } from '../../trace-import/verdict';
+import { findRuleLesson } from './ruleLessons';
+import { VerdictBadge } from './VerdictBadge';
 
 interface Props {
   readonly run: CheckedRun;
-  onGoToLine(line: number): void;
-  /**
-   * Called when the user confirms that the trace contains every message. Null if some lines could
-   * not be parsed.
-   */
-  readonly onDeclareComplete: (() => void) | null;
+  readonly verdict: RunVerdict;
+  readonly readSummary: string;
+  /** The certain or possible violation that is being explained. */
+  readonly violation: ImportedViolation | undefined;
+  onExplain(violation: ImportedViolation): void;
+  /** Null if the cited lines are not on the timeline. */
+  readonly onGoToLine: ((line: number) => void) | null;
   readonly children: ReactNode;
 }
 
-/** The first safety violation, the lines it depends on, and lessons about the same mistake. */
-export function TraceVerdict({ run, onGoToLine, onDeclareComplete, children }: Props) {
-  const { trace, checkResult } = run;
-  const [first, ...later] = checkResult.violations;
-  // A possible violation after a certain one may be only its consequence.
-  const possibleViolation = checkResult.possibleViolations.find(
-    ({ step }) => !first || step < first.step,
-  );
+/** A run's verdict, what to do next, and what was read, checked and assumed. */
+export function TraceVerdict(props: Props) {
+  const { run, verdict, readSummary, violation, children } = props;
+  const text = usePhraseFormatter();
+  const { reasons, assumptions, notes, checkSummary } = verdict;
+  const isViolation = verdict.verdict === 'violation';
   return (
-    <section
-      className="foreign-verdict"
-      aria-label="Verdict"
-      data-broken={first !== undefined || undefined}
-      data-doubtful={possibleViolation !== undefined || undefined}
-    >
-      {children}
-      {first ? (
-        <>
-          <Violation violation={first} trace={trace} onGoToLine={onGoToLine} />
-          {later.length > 0 && (
-            <details>
-              <summary>
-                {later.length === 1
-                  ? 'One more property is'
-                  : `${later.length} more properties are`}{' '}
-                broken later
-              </summary>
-              {later.map((violation) => (
-                <Violation
-                  key={violation.property}
-                  violation={violation}
-                  trace={trace}
-                  onGoToLine={onGoToLine}
-                />
-              ))}
-            </details>
-          )}
-        </>
-      ) : (
-        <p role="status">
-          <strong>{`No ${trace.unit} breaks a safety property${possibleViolation ? ' for certain' : ''}.`}</strong>{' '}
-          {describeCheckedProperties(run)}
+    <section className="trace-verdict" aria-label="Verdict" data-verdict={verdict.verdict}>
+      <p className="trace-headline" role={isViolation ? 'alert' : 'status'}>
+        <VerdictBadge verdict={verdict.verdict} />{' '}
+        {isViolation && violation ? text(violation.sentence) : verdict.summary}
+      </p>
+      {reasons
+        .filter(({ advice }, i) => reasons.findIndex((it) => it.advice === advice) === i)
+        .map(({ problem, advice }, i) => (
+          <p key={problem}>
+            {i > 0 && `${problem} `}
+            <strong>Next:</strong> {advice}
+          </p>
+        ))}
+      {violation && <ViolationDetails {...props} violation={violation} />}
+      {verdict.verdict === 'ok' && (
+        <p>
+          <strong>Next:</strong> This covers only what happened in this run. Also check tests with
+          an unreliable network. If a test still fails, look for a bug that stalls progress, or one
+          outside Paxos.
         </p>
       )}
-      {possibleViolation && (
-        <PossibleViolation
-          doubt={possibleViolation}
-          trace={trace}
-          onGoToLine={onGoToLine}
-          onDeclareComplete={onDeclareComplete}
-        />
-      )}
-      <UncheckableProperties run={run} onDeclareComplete={onDeclareComplete} />
+      <p className="trace-coverage">
+        {[readSummary, checkSummary, ...notes].join(' ')}{' '}
+        {assumptions.length > 0 && `Assumed: ${assumptions.join(' ')}`}
+      </p>
+      <div className="trace-options">
+        <UncheckedProperties run={run} ids={verdict.unchecked} />
+        {children}
+      </div>
     </section>
   );
 }
 
-interface ViolationProps {
-  readonly violation: ImportedViolation;
-  readonly trace: ImportedTrace;
-  onGoToLine(line: number): void;
-}
-
-function Violation({ violation, trace, onGoToLine }: ViolationProps) {
+function ViolationDetails({
+  run,
+  violation,
+  onExplain,
+  onGoToLine,
+}: Props & { violation: ImportedViolation }) {
   const text = usePhraseFormatter();
-  const { line, property, says, sentence, because } = violation;
+  const { trace, checkResult } = run;
+  const { property, says, line, because } = violation;
+  const lesson = findRuleLesson(trace.protocol, property);
+  const bugs = findRelatedBugs(trace.protocol, property);
+  const others = checkResult.violations.filter((other) => other.property !== property);
   return (
-    <div role="alert">
+    <>
       <p>
-        <strong>
-          {text(sentence)} <span className="foreign-property">{property}</span>
-        </strong>{' '}
-        {text(toPhrase(says))}{' '}
-        {[line, ...because].map((lineNumber) => (
+        <strong>{property}:</strong> {text(toPhrase(says))}{' '}
+        {onGoToLine &&
+          [...new Set([line, ...because])].map((cited) => (
+            <button
+              key={cited}
+              type="button"
+              className="trace-link"
+              onClick={() => onGoToLine(cited)}
+            >
+              Go to {formatLineReference(trace, cited)}
+            </button>
+          ))}
+        {others.length > 0 && 'Also violated: '}
+        {others.map((other) => (
           <button
-            key={lineNumber}
+            key={other.property}
             type="button"
-            className="button"
-            onClick={() => onGoToLine(lineNumber)}
+            className="trace-link"
+            onClick={() => onExplain(other)}
           >
-            Go to {formatLineReference(trace, lineNumber)}
+            {other.property}
           </button>
         ))}
       </p>
-      <RelatedBugLessons protocol={trace.protocol} property={property} />
-    </div>
+      <p>
+        {lesson && 'Learn the rule: '}
+        {lesson && <LessonLink id={lesson.id}>{`Lesson ${formatLessonTitle(lesson)}`}</LessonLink>}
+        {bugs.length > 0 && 'Bugs that cause this: '}
+        {bugs.map(({ title, lesson: id }) => (
+          <LessonLink key={id} id={id}>
+            {text(toPhrase(title))}
+          </LessonLink>
+        ))}
+      </p>
+    </>
   );
 }
 
-/** Links to bug lessons. They open in new tabs, so that the trace stays open. */
-function RelatedBugLessons({
-  protocol,
-  property,
-}: Pick<ImportedTrace, 'protocol'> & { property: string }) {
-  const text = usePhraseFormatter();
+/** Opens a new tab, so that the trace stays open. */
+function LessonLink({ id, children }: { id: string; children: string }) {
   return (
-    <p className="foreign-same">
-      The rule, and the same mistake as a lesson:{' '}
-      {findRelatedBugs(protocol, property).map(({ title, lesson }) => (
-        <a key={lesson} href={`#scenario=${lesson}&view=stage`} target="_blank" rel="noreferrer">
-          {text(toPhrase(title))}
-        </a>
-      ))}
-    </p>
+    <a className="trace-link" href={`#scenario=${id}&view=stage`} target="_blank" rel="noreferrer">
+      {children}
+    </a>
   );
 }
 
-interface PossibleViolationProps extends Omit<ViolationProps, 'violation'> {
-  readonly doubt: ImportedViolation;
-  readonly onDeclareComplete: Props['onDeclareComplete'];
-}
-
-/** A violation that could also be explained by missing log lines. */
-function PossibleViolation({
-  doubt: possibleViolation,
-  trace,
-  onGoToLine,
-  onDeclareComplete,
-}: PossibleViolationProps) {
-  const files = trace.files.length > 0 ? 'these files' : 'this file';
+function UncheckedProperties({ run, ids }: { run: CheckedRun; ids: readonly string[] }) {
   const text = usePhraseFormatter();
-  return (
-    <p className="foreign-doubt">
-      If every message stands in {onDeclareComplete ? files : 'the lines that were read'},{' '}
-      {formatLineReference(trace, possibleViolation.line)} breaks {possibleViolation.property}:{' '}
-      {text(possibleViolation.sentence)}{' '}
-      <button type="button" className="button" onClick={() => onGoToLine(possibleViolation.line)}>
-        Go to {formatLineReference(trace, possibleViolation.line)}
-      </button>{' '}
-      {onDeclareComplete && (
-        <button type="button" className="button" onClick={onDeclareComplete}>
-          Every message does
-        </button>
-      )}
-    </p>
-  );
-}
-
-/** A property that no line exercises is reported as untested, not as satisfied. */
-function describeCheckedProperties({ checkResult: { verdicts } }: CheckedRun): string {
-  const checkedCount = verdicts.filter((verdict) => verdict.judged > 0).length;
-  const unexercised = verdicts.filter(
-    ({ judged: describeCheckedProperties, untold, doubt: possibleViolation }) =>
-      describeCheckedProperties + untold === 0 && !possibleViolation,
-  ).length;
-  const rest = unexercised === 0 ? '' : `; this trace says nothing about ${unexercised} more`;
-  return `${checkedCount} ${checkedCount === 1 ? 'property was' : 'properties were'} checked${rest}.`;
-}
-
-/** Properties that depend on lines that may be missing. They do not count as violations. */
-function UncheckableProperties({
-  run: { trace, checkResult },
-  onDeclareComplete,
-}: Pick<Props, 'run' | 'onDeclareComplete'>) {
-  const text = usePhraseFormatter();
-  const untold = checkResult.verdicts.filter((it) => it.judged === 0 && it.untold > 0 && !it.doubt);
-  if (untold.length === 0) return null;
+  if (ids.length === 0) return null;
   return (
     <details>
-      <summary>
-        {untold.length === 1
-          ? 'One property cannot be checked from this'
-          : `${untold.length} properties cannot be checked from this`}
-      </summary>
+      <summary>{`${ids.length} ${ids.length === 1 ? 'property' : 'properties'} not checked`}</summary>
       <ul>
-        {untold.map(({ property, says }) => (
-          <li key={property}>
-            {property}: {text(toPhrase(says))}
-          </li>
-        ))}
+        {run.checkResult.verdicts
+          .filter(({ property }) => ids.includes(property))
+          .map(({ property, says, untold, doubt }) => (
+            <li key={property}>
+              <strong>{property}:</strong> {text(toPhrase(says))}{' '}
+              {untold > 0 || doubt
+                ? 'It depends on lines that may be missing.'
+                : 'No line is relevant to it.'}
+            </li>
+          ))}
       </ul>
-      {onDeclareComplete && trace.shows !== 'all' && (
-        <p>
-          Lines may be missing. If none is, not even what a peer tells itself, tick the box above.
-        </p>
-      )}
     </details>
   );
 }

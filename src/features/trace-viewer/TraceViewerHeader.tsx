@@ -1,19 +1,26 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { MainNavigation } from '../../page/components/MainNavigation';
+import { OpenFileButton } from '../../page/components/OpenFileButton';
+import { useActions } from '../../page/hooks/useSession';
 // The sandbox imports this style sheet too, but may not have been loaded.
 import '../sandbox/header/sandboxHeader.css';
 import './traceViewer.css';
 
-/** Names the imported content, with a button back to the simulation. */
-export function TraceViewerHeader({ children, onClose }: { children: ReactNode; onClose(): void }) {
+/** Names the imported content, with buttons to replace or close it. */
+export function TraceViewerHeader({ children }: { children: ReactNode }) {
+  const imported = useActions('imported');
+  const isClusterBehind = useStore(useActions('layout'), ({ view }) => view !== 'check');
   return (
-    <header className="header foreign-header">
+    <header className="header header-bar trace-header">
       <h1 className="header-name">Paxoscope</h1>
       <MainNavigation />
-      <p className="foreign-title">{children}</p>
-      <button type="button" className="button" onClick={onClose}>
-        <X size={16} aria-hidden="true" /> Back to the cluster
+      <p className="trace-title">{children}</p>
+      <OpenFileButton className="button">Open files…</OpenFileButton>
+      <button type="button" className="button" onClick={() => imported.setState(null, true)}>
+        <X size={16} aria-hidden="true" />{' '}
+        {isClusterBehind ? 'Back to the cluster' : 'Close the log'}
       </button>
     </header>
   );

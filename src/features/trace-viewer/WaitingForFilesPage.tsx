@@ -1,32 +1,29 @@
 import { TraceViewerHeader } from './TraceViewerHeader';
 import type { AwaitedFiles } from './traceState';
 
-/** Shown while watched files contain no readable trace yet. */
-export function WaitingForFilesPage({
-  files,
-  onClose,
-}: {
+interface Props {
   readonly files: AwaitedFiles;
-  onClose(): void;
-}) {
-  const { awaited, reason, isDisconnected } = files;
-  const names = awaited.join(', ');
+  readonly isDisconnected: boolean;
+}
+
+/** Shown while watched files contain no readable trace yet. */
+export function WaitingForFilesPage({ files: { names, reason }, isDisconnected }: Props) {
   return (
     <>
-      <TraceViewerHeader onClose={onClose}>Following your files</TraceViewerHeader>
-      <main className="app-main foreign-awaited">
+      <TraceViewerHeader>Watching your files</TraceViewerHeader>
+      <main className="app-main imported-waiting">
         {isDisconnected ? (
           <p role="status">
-            <strong>Nobody tells of your files.</strong> Start{' '}
-            <code className="mono">paxoscope watch</code>, and this page goes on by itself.
+            <strong>Disconnected.</strong> Start <code className="mono">paxoscope watch</code>{' '}
+            again, and this page will reconnect.
           </p>
         ) : (
           <p role="status">
-            <strong>Waiting for {names || 'your files'}.</strong> Run your test: what your servers
-            write appears here.
+            <strong>Waiting for {names.join(', ') || 'your files'}.</strong> Run your test, and its
+            log will appear here.
           </p>
         )}
-        {reason && <p>{`What stands there now is no trace: ${reason}`}</p>}
+        {reason && <p>{`The current contents cannot be checked: ${reason}`}</p>}
       </main>
     </>
   );

@@ -8,20 +8,20 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createStore } from 'zustand/vanilla';
-import { beginningOf, lookAt } from '../../../bin/watchedFiles.mjs';
-import type { ImportedContent } from '../../page/pageSession';
-import { followFiles, type WatchedFileSource } from './followFiles';
-import { applyTraceCorrection, type OpenedTrace } from './traceState';
+import { setImmediate } from 'node:timers/promises';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { listWatchedFiles } from '../../../bin/watchedFiles.mjs';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { followFiles } from './followFiles';
+import { recheckTrace } from './openImportedFiles';
+import { getShownRunIndex } from './traceState';
 
 const sample = (name: string) => readFileSync(`public/foreign/${name}.jsonl`, 'utf8');
 const [right, wrong] = [sample('right'), sample('wrong')];
 const linesOf = (text: string, from: number, to?: number) =>
   text
-    .split('\n')
+    .split(/(?<=\n)/)
     .slice(from, to)
-    .map((line) => `${line}\n`)
     .join('');
 
 let folder = '';
@@ -30,117 +30,101 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A page that watches files in the folder. The server polls them only when the test asks. */
-function following(...names: string[]) {
-  const paths = names.map((name) => join(folder, name));
-  const imported = createStore<ImportedContent | null>(() => null);
-  let notify: Parameters<WatchedFileSource['follow']>[0] | null = null;
-  followFiles(
-    { imported, playback: { pause: () => {} } },
-    {
-      follow(listener) {
-        notify = listener;
-        return () => {
-          notify = null;
-        };
-      },
-      read: (index) => beginningOf(paths, index),
-      now: () => 0,
-      sleep: () => Promise.resolve(),
-    },
-  );
-  return {
-    imported,
-    paths: paths as [string, ...string[]],
-    isFollowing: () => notify !== null,
-    endServer: () => notify?.(null),
-    /** Waits until the displayed trace matches `expected`. */
-    async shows(expected: object): Promise<OpenedTrace> {
-      notify?.(await lookAt(paths));
-      await vi.waitFor(() => expect(imported.getState()).toMatchObject(expected), 100_000);
-      return imported.getState() as OpenedTrace;
-    },
-  };
+async function follow(name: string, patterns = '') {
+  const path = join(folder, name);
+  const { session: page } = await openTestPage('');
+  const server = { isUp: true };
+  const done = followFiles(page, {
+    list: async () => (server.isUp ? listWatchedFiles([path]) : null),
+    read: async (index) => new Blob([readFileSync((await listWatchedFiles([path]))[index].name)]),
+    readPatterns: async () => new Blob([patterns]),
+    now: () => 0,
+    sleep: () => setImmediate(),
+  });
+  onTestFinished(() => page.imported.setState(null, true));
+  async function shows(expected: object) {
+    await vi.waitFor(() => expect(page.imported.getState()).toMatchObject(expected), 60_000);
+    return page.imported.getState();
+  }
+  return { path, page, server, done, shows };
 }
 
-const steps = (length: number) => ({ runs: [{ trace: { steps: { length } } }] });
+const runs = (...verdicts: object[]) => ({ log: { verdict: { runs: verdicts } } });
 
 test('lines appear as they are written, and the first violation is found', async () => {
-  const { paths, shows } = following('paxos.jsonl');
-  const [path] = paths;
-  await shows({ awaited: [path], reason: null });
-  writeFileSync(path, wrong.slice(0, 60));
-  await shows({ awaited: [path], reason: null });
-  appendFileSync(path, linesOf(wrong, 0, 40).slice(60));
-  const begun = await shows({ ...steps(39), growing: { isDisconnected: false } });
-  expect(begun.runs[0]?.checkResult.violations).toEqual([]);
-
-  // The last line is incomplete and could be misread.
-  appendFileSync(path, linesOf(wrong, 40, 60).slice(0, -3));
-  const broken = await shows(steps(58));
-  expect(broken.runs[0]?.checkResult.violations[0]?.line).toBe(50);
-  expect(broken.opened).toBe(begun.opened);
+  const { path, shows } = await follow('paxos.jsonl');
+  await shows({ names: [path], reason: null });
+  writeFileSync(path, linesOf(wrong, 0, 40));
+  const begun = await shows(runs({ events: 39, verdict: 'ok' }));
+  appendFileSync(path, linesOf(wrong, 40, 50).slice(0, -3));
+  await shows(runs({ events: 48, verdict: 'inconclusive', reasons: [{ code: 'truncated' }] }));
+  // The line is complete even without its line break.
+  appendFileSync(path, linesOf(wrong, 49, 50).slice(-3, -1));
+  const violated = await shows(runs({ violations: [{ line: 50 }] }));
+  expect(violated.id).toBe(begun.id);
 });
 
-test('a file that is rewritten or replaced is a new run', async () => {
-  const { paths, shows } = following('paxos.jsonl');
-  const [path] = paths;
+test('a file that is rewritten or replaced is checked anew', async () => {
+  const { path, shows } = await follow('paxos.jsonl');
   writeFileSync(path, wrong);
-  const first = await shows({ runs: [{ checkResult: { violations: [{ line: 50 }, {}, {}] } }] });
+  const first = await shows(runs({ verdict: 'violation' }));
   writeFileSync(path, '');
-  await shows({ awaited: [path] });
+  await shows({ type: 'waiting' });
   writeFileSync(path, right);
-  const second = await shows({ runs: [{ checkResult: { violations: [] } }] });
+  const second = await shows(runs({ verdict: 'ok' }));
   writeFileSync(`${path}.new`, wrong);
   renameSync(`${path}.new`, path);
-  const third = await shows({ runs: [{ checkResult: { violations: [{ line: 50 }, {}, {}] } }] });
-  expect(new Set([first, second, third].map(({ opened }) => opened)).size).toBe(3);
+  const third = await shows(runs({ verdict: 'violation' }));
+  expect(new Set([first.id, second.id, third.id]).size).toBe(3);
 });
 
-test('the logs of several servers are one run', async () => {
-  const { paths, shows } = following('S1.log', 'S2.log', 'S3.log');
-  const written = (peer: number) =>
-    right.split('\n').filter((line) => line.includes(`"peer":"S${peer}"`));
-  for (const [i, path] of paths.entries()) writeFileSync(path, `${written(i + 1).join('\n')}\n`);
-  const { runs } = await shows(steps(98));
-  expect(runs[0]?.trace.isMerged).toBe(true);
+test('the logs that match a wildcard are one run, however uneven their sizes', async () => {
+  const { shows } = await follow('S*.log');
+  for (const peer of ['S1', 'S2', 'S3']) {
+    const lines = wrong.split(/(?<=\n)/).filter((line) => line.includes(`"peer":"${peer}"`));
+    const noise = peer === 'S2' ? `${'x'.repeat(99_999)}\n`.repeat(60) : '';
+    writeFileSync(join(folder, `${peer}.log`), noise + lines.join(''));
+  }
+  await shows(runs({ events: 102, verdict: 'violation' }));
 });
 
-test('a large file is shown truncated', async () => {
-  const { paths, shows } = following('paxos.jsonl');
-  const [path] = paths;
-  writeFileSync(path, right + `${'x'.repeat(99_999)}\n`.repeat(60));
-  await shows({ ...steps(98), files: [{ isLong: true }] });
+test('the patterns of the command are used', async () => {
+  const { path, shows } = await follow(
+    'own.log',
+    String.raw`promise (?<peer>\d) promised (?<ballot>\d)`,
+  );
+  writeFileSync(path, '1 promised 5\n1 promised 3\n');
+  await shows(runs({ verdict: 'violation' }));
 });
 
-test('the user’s corrections persist while the file grows', async () => {
-  const { paths, shows, imported } = following('paxos.jsonl');
-  const [path] = paths;
-  const lines = linesOf(right, 1);
-  writeFileSync(path, lines.slice(0, lines.indexOf('\n', 5_000) + 1));
-  const begun = await shows({ runs: [{ trace: { voters: { isDeclared: false } } }] });
-  const voters = { acceptors: [1, 2, 3], isDeclared: true };
-  imported.setState(applyTraceCorrection(begun, { voters, shows: 'all' }), true);
-  writeFileSync(path, lines);
-  await shows({ runs: [{ trace: { steps: { length: 98 }, voters, shows: 'all' } }] });
+test('the user’s corrections and chosen run persist while the file grows', async () => {
+  const { path, shows, page } = await follow('paxos.jsonl');
+  writeFileSync(path, linesOf(right, 1, 60));
+  const begun = await shows({ log: { runs: [{ trace: { voters: { isDeclared: false } } }] } });
+  await recheckTrace(page, begun, {
+    corrections: { 0: { acceptors: ['S1', 'S2', 'S3'], isComplete: true } },
+  });
+  appendFileSync(path, linesOf(right, 60));
+  const trace = { steps: { length: 98 }, voters: { isDeclared: true }, shows: 'all' };
+  await shows({ log: { runs: [{ trace }] } });
 
   appendFileSync(path, right);
-  const two = await shows({ shown: 1, runs: { length: 2 } });
-  imported.setState({ ...two, shown: 0 }, true);
+  const two = await shows(runs({}, {}));
+  expect(getShownRunIndex(two, true)).toBe(1);
+  page.imported.setState({ ...two, chosenRun: 0 }, true);
   appendFileSync(path, right);
-  await shows({ shown: 0, runs: { length: 3 } });
+  expect(getShownRunIndex(await shows(runs({}, {}, {})), true)).toBe(0);
 });
 
-test('watching resumes when the server is back, and ends when something else is opened', async () => {
-  const { paths, shows, imported, endServer, isFollowing } = following('paxos.jsonl');
-  const [path] = paths;
-  endServer();
-  await shows({ awaited: [path], isDisconnected: false });
+test('the verdict is stale while the server is down, and watching ends when something else opens', async () => {
+  const { path, shows, page, server, done } = await follow('paxos.jsonl');
   writeFileSync(path, right);
-  await shows(steps(98));
-  endServer();
-  expect(imported.getState()).toMatchObject({ ...steps(98), growing: { isDisconnected: true } });
-  await shows({ growing: { isDisconnected: false } });
-  imported.setState(null, true);
-  expect(isFollowing()).toBe(false);
+  await shows(runs({ verdict: 'ok' }));
+  server.isUp = false;
+  await shows(runs({ verdict: 'inconclusive', reasons: [{ code: 'stale' }] }));
+  server.isUp = true;
+  await shows(runs({ verdict: 'ok' }));
+  await page.scenarios.openText(wrong);
+  await done;
+  expect(page.imported.getState()).toMatchObject(runs({ verdict: 'violation' }));
 });

@@ -1,184 +1,116 @@
-import { decodeText, trimPartialLine } from '../../lib/decodeText';
-import type { ImportedContent, PageSession } from '../../page/pageSession';
+import { readDocument } from '../../page/readDocument';
+import { MAX_TRACE_BYTES, TOO_MANY_BYTES } from '../../trace-import/input/limits';
+import { LINE_RULE_PRESETS } from '../../trace-import/lineRulePresets';
 import type { TextFile } from '../../trace-import/parseLog';
-import type { ImportedTrace } from '../../trace-import/trace';
-import { openTraceOrHistory } from './openImportedFiles';
-import {
-  applyTraceCorrection,
-  findFirstViolatingRun,
-  type OpenedTrace,
-  type TraceCorrection,
-  type WatchStatus,
-} from './traceState';
+import { checkInput, checkNewFiles, type LoadContext, readFiles } from './loadTrace';
+import type { ImportPage } from './openImportedFiles';
+import { loadFilePatterns } from './savedPatterns';
+import type { AwaitedFiles, ImportedContent } from './traceState';
 
 export interface WatchedFile {
   readonly name: string;
   /** Changes whenever the file does; null while the file does not exist. */
   readonly version: string | null;
-  /** Only the beginning is read. */
-  readonly isLong: boolean;
+  readonly size: number;
 }
 
 /** Provides files that are being written, and a clock for pacing the reads. */
 export interface WatchedFileSource {
-  /**
-   * Calls back immediately and after every change, and with null when the connection is lost.
-   * @returns a function that unsubscribes
-   */
-  follow(latestFiles: (files: readonly WatchedFile[] | null) => void): () => void;
-  read(index: number): Promise<Uint8Array>;
+  /** Resolves to null if the connection is lost. */
+  list(): Promise<readonly WatchedFile[] | null>;
+  read(index: number): Promise<Blob>;
+  /** The file of `--patterns`; empty if there is none. */
+  readPatterns(): Promise<Blob>;
   now(): number;
   sleep(milliseconds: number): Promise<void>;
 }
 
-/**
- * Files are reread from the start each time. After a read, the page idles for this multiple of the
- * time it took.
- */
-const IDLE_FACTOR = 4;
+const POLL_MS = 300;
+/** Files are reread from the start, so the page then idles for this multiple of the time it took. */
+const IDLE_FACTOR = 2;
 
-interface FollowContext extends Pick<PageSession, 'imported'> {
-  readonly playback: Pick<PageSession['playback'], 'pause'>;
+/** Shows the files live, in place of the cluster. Resolves when something else is opened. */
+export async function followFiles(page: ImportPage, source: WatchedFileSource): Promise<void> {
+  const { imported, checker, notices } = page;
+  const controller = new AbortController();
+  const context = { checker, notices, signal: controller.signal };
+  page.playback.pause();
+  imported.setState({ ...awaitFiles([], null), watch: { version: '' } }, true);
+  const unsubscribe = imported.subscribe((content) => content?.watch || controller.abort());
+
+  async function update(): Promise<void> {
+    const files = await source.list();
+    const version = files && JSON.stringify(files);
+    const shown = imported.getState();
+    const isEditing = shown?.type === 'patterns' && shown.reason === null;
+    if (!shown?.watch || shown.watch.version === version || isEditing) return;
+    const next = await (files
+      ? load(context, source, files, shown)
+      : markStale(context, shown)
+    ).catch((error: Error) => awaitFiles(files ?? [], error.message));
+    // After a change by the user, the next update starts from that instead.
+    if (imported.getState() === shown) imported.setState({ ...next, watch: { version } }, true);
+  }
+
+  while (!controller.signal.aborted) {
+    const start = source.now();
+    await update();
+    await source.sleep(POLL_MS + IDLE_FACTOR * (source.now() - start));
+  }
+  unsubscribe();
 }
 
-/** Shows the files live, in place of the cluster, until something else is opened. */
-export function followFiles({ imported, playback }: FollowContext, files: WatchedFileSource): void {
-  let latestFiles: readonly WatchedFile[] | null = null;
-  let texts: readonly TextFile[] = [];
-  let isReading = false;
-  let userChoices = createUserChoices();
-  let lastShown: ImportedContent | null = null;
+function awaitFiles(files: readonly { name: string }[], reason: string | null): AwaitedFiles {
+  return { type: 'waiting', names: files.map(({ name }) => name), reason };
+}
 
-  function show(next: ImportedContent): void {
-    lastShown = next;
-    imported.setState(next, true);
-  }
+async function load(
+  context: LoadContext,
+  source: WatchedFileSource,
+  files: readonly WatchedFile[],
+  shown: ImportedContent,
+): Promise<ImportedContent> {
+  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_TRACE_BYTES)
+    return awaitFiles(files, TOO_MANY_BYTES);
+  const blobs = await Promise.all(
+    files.map(async ({ name, version }, i) => {
+      return { name, blob: version === null ? new Blob() : await source.read(i), isGrowing: true };
+    }),
+  );
+  const read = await readFiles(context, blobs);
+  if (read.type === 'read' && read.files.every(({ text }) => text.trim() === ''))
+    return awaitFiles(files, null);
+  const result = read.type === 'read' ? await check(context, source, read.files, shown) : read;
+  return result.type === 'failure' ? awaitFiles(files, result.problem.reason) : result;
+}
 
-  playback.pause();
-  show({ awaited: [], reason: null, isDisconnected: false });
-  const stopFollowing = files.follow((next) => {
-    latestFiles = next;
-    if (next) void readChanges();
-    else showDisconnected();
-  });
-  const unsubscribe = imported.subscribe((now, before) => {
-    if (now === lastShown) return;
-    if (now && 'files' in now && isSameFiles(now.files, texts)) userChoices.record(now, before);
-    else {
-      latestFiles = null;
-      stopFollowing();
-      unsubscribe();
-    }
-  });
-
-  async function readChanges(): Promise<void> {
-    if (isReading) return;
-    isReading = true;
-    for (let done: typeof latestFiles = null; latestFiles && latestFiles !== done; ) {
-      done = latestFiles;
-      const began = files.now();
-      const read = await readAll(done).catch(() => null);
-      // A failed read is ignored, because the change that caused it is reported next.
-      if (read && latestFiles) showTexts(read, done);
-      await files.sleep(IDLE_FACTOR * (files.now() - began));
-    }
-    isReading = false;
-  }
-
-  const readAll = (those: readonly WatchedFile[]) =>
-    Promise.all(
-      those.map(async ({ name, version, isLong }, i) => {
-        const bytes = version === null ? new Uint8Array() : await files.read(i);
-        return { name, isLong, decoded: decodeText(trimPartialLine(bytes)) };
-      }),
+/** Keeps the user's choices while the files only grow. */
+async function check(
+  context: LoadContext,
+  source: WatchedFileSource,
+  files: readonly TextFile[],
+  shown: ImportedContent,
+) {
+  const hasGrown =
+    'files' in shown &&
+    shown.files.every(({ name, text }) =>
+      files.find((it) => it.name === name)?.text.startsWith(text),
     );
-
-  function showTexts(read: Awaited<ReturnType<typeof readAll>>, those: readonly WatchedFile[]) {
-    const present = imported.getState();
-    // The user is editing line rules for these files.
-    if (present !== lastShown && present && 'files' in present && !('runs' in present)) return;
-    const watch: WatchStatus = { isDisconnected: false };
-    const next = read.map(({ name, isLong, decoded }): TextFile => {
-      return { name, isLong, text: decoded.ok ? decoded.text : '' };
-    });
-    const isSame = texts.every(({ text }, i) => next[i]?.text.startsWith(text));
-    if (!isSame) userChoices = createUserChoices();
-    texts = next;
-    const bad = read.find(({ decoded }) => !decoded.ok)?.decoded;
-    const awaited = { awaited: those.map(({ name }) => name), reason: null, ...watch };
-    if (bad && !bad.ok) return show({ ...awaited, reason: bad.reason });
-    if (next.every(({ text }) => text.trim() === '')) return show(awaited);
-    const opened = openTraceOrHistory(next);
-    if (!opened) show({ ...awaited, reason: 'this is a scenario, not a trace' });
-    else if ('problem' in opened) show({ ...awaited, reason: opened.problem.reason });
-    else if ('history' in opened) show(opened.history);
-    else if ('imported' in opened) {
-      const number = isSame && present && 'runs' in present ? present.opened : null;
-      show({ ...userChoices.apply(opened.imported, number), growing: watch });
-    } else if (!(present && 'rules' in present && !('runs' in present))) show(opened.lines);
+  if (!hasGrown || shown.type === 'patterns') {
+    const patterns = await readDocument(await source.readPatterns());
+    const opened = await checkNewFiles(context, files, (patterns.ok && patterns.text) || undefined);
+    return hasGrown ? { ...opened, id: shown.id } : opened;
   }
-
-  function showDisconnected(): void {
-    const present = imported.getState();
-    if (present && 'awaited' in present) show({ ...present, isDisconnected: true });
-    else if (present && 'runs' in present && present.growing)
-      show({ ...present, growing: { isDisconnected: true } });
-  }
+  // A format that was detected from the first lines may not be the best for all of them.
+  const isDetected = LINE_RULE_PRESETS.some(({ rules }) => rules === shown.patterns);
+  const patterns = isDetected ? loadFilePatterns(files[0]?.name ?? '') : shown.patterns;
+  const result = await checkInput(context, { ...shown, files, patterns });
+  return result.type === 'trace' ? { ...result, chosenRun: shown.chosenRun } : result;
 }
 
-const isSameFiles = (files: readonly TextFile[], others: readonly TextFile[]) =>
-  files.length === others.length && files.every(({ name }, i) => name === others[i]?.name);
-
-interface UserChoices {
-  /** Records what the user changed in the displayed trace. */
-  record(now: ImportedContent, before: ImportedContent | null): void;
-  /** Reapplies those changes to the reloaded trace, keeping its `opened` id if given. */
-  apply(grown: OpenedTrace, opened: number | null): OpenedTrace;
-}
-
-/** Preserves the selected run and the user's corrections while the files grow. */
-function createUserChoices(): UserChoices {
-  let chosen: number | null = null;
-  const corrections = new Map<number, (trace: ImportedTrace) => TraceCorrection>();
-
-  function record(now: ImportedContent, before: ImportedContent | null): void {
-    if (!('runs' in now) || !before || !('runs' in before)) return;
-    const trace = now.runs[now.shown]?.trace;
-    if (now.shown !== before.shown) chosen = now.shown;
-    else if (trace) corrections.set(now.shown, correctionIn(trace));
-  }
-
-  function apply(grown: OpenedTrace, opened: number | null): OpenedTrace {
-    let imported = grown;
-    for (const [shown, correction] of corrections) {
-      const run = imported.runs[shown];
-      if (run) imported = applyTraceCorrection({ ...imported, shown }, correction(run.trace));
-    }
-    const { runs } = imported;
-    const broken = findFirstViolatingRun(runs);
-    const wanted = chosen ?? (broken < 0 ? runs.length - 1 : broken);
-    return {
-      ...imported,
-      opened: opened ?? grown.opened,
-      shown: Math.min(wanted, runs.length - 1),
-    };
-  }
-
-  return { record, apply };
-}
-
-/** Peers are tracked by name, because a new peer may change the others' addresses. */
-function correctionIn({
-  voters,
-  names,
-  shows,
-}: ImportedTrace): (trace: ImportedTrace) => TraceCorrection {
-  const voting = new Set(voters.acceptors.map((address) => names[address - 1]));
-  return (trace) => {
-    const acceptors = trace.names.flatMap((name, i) => (voting.has(name) ? [i + 1] : []));
-    return {
-      ...(voters.isDeclared && { voters: { acceptors, isDeclared: true } }),
-      ...(shows === 'all' && { shows }),
-    };
-  };
+async function markStale(context: LoadContext, shown: ImportedContent): Promise<ImportedContent> {
+  if (shown.type === 'history') return awaitFiles([], null);
+  if (shown.type !== 'trace') return shown;
+  const result = await checkInput(context, shown, { isStale: true });
+  return result.type === 'trace' ? { ...result, chosenRun: shown.chosenRun } : awaitFiles([], null);
 }

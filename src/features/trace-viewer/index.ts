@@ -2,4 +2,4 @@
 export { CheckStartPage } from './CheckStartPage';
 export { followFiles } from './followFiles';
 export { ImportedView } from './ImportedView';
-export { openTraceOrHistory } from './openImportedFiles';
+export { openImportedFiles } from './openImportedFiles';

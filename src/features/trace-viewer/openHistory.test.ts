@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type OpenedHistory, openHistory } from './openHistory';
-import { openTraceOrHistory } from './openImportedFiles';
 
 const entry = (type: string, f: string, process: number, value: unknown) => {
   return { type, f, process, value };
@@ -39,7 +37,7 @@ describe('a history of client calls', () => {
     );
     expect(verdict).toBe('not linearizable');
     expect(reason).toBe(
-      'get → b by client P1 has no place: before it the key held "a". 2 calls were read.',
+      'get → b by client P1 cannot be linearized: before it, the key held "a". 2 calls were read.',
     );
     expect(calls.map(({ stuck }) => stuck)).toEqual([false, true]);
   });
@@ -71,14 +69,7 @@ describe('a history of client calls', () => {
   });
 });
 
-it('histories, traces and scenarios are distinguished', () => {
-  const kinds = [
-    JSON.stringify(written),
-    '{:type :invoke, :process 0, :f :read, :value nil}\n',
-    '12:00 {"client":"C1","op":"get","key":"x","result":null,"call":0,"return":1}',
-    readFileSync('public/foreign/right.jsonl', 'utf8'),
-    '[FINEST] no more than text',
-    '{"format":"paxoscope/1"}',
-  ].map((text) => Object.keys(openTraceOrHistory([{ name: '', text }]) ?? { scenario: 1 })[0]);
-  expect(kinds).toEqual(['history', 'history', 'history', 'imported', 'problem', 'scenario']);
+it('a history in which no call took effect says so', () => {
+  const { reason } = ofEvents(written[0], entry('fail', 'write', 0, 'a'));
+  expect(reason).toMatch(/^No call took effect/);
 });

@@ -1,123 +1,81 @@
-import type { Problem } from '../../session/state';
-import { checkImportedTrace, type TraceCheckResult } from '../../trace-import/checkTrace';
-import { importTraceFiles } from '../../trace-import/importTrace';
-import type { ImportedRun, ImportResult, LineStats, TextFile } from '../../trace-import/parseLog';
-import type { ImportedTrace } from '../../trace-import/trace';
-import { findClosestPresetRules, type OpenedLogLines, parseWithBestRules } from './logLines';
-import type { SavedLineRules } from './savedLineRules';
+import type { RunCorrection } from '../../trace-import/checkFiles';
+import type { TextFile } from '../../trace-import/parseLog';
+import type { CheckedLog } from '../../trace-import/verdict';
+import type { OpenedHistory } from './openHistory';
 
-export interface CheckedRun extends ImportedRun {
-  readonly checkResult: TraceCheckResult;
-}
-
-/** An imported trace that is open in the viewer. */
-export interface OpenedTrace {
-  /** A unique id for each time a trace is opened. */
-  readonly opened: number;
-  readonly runs: readonly CheckedRun[];
-  /** Index of the displayed run. */
-  readonly shown: number;
-  readonly lineStats: LineStats;
-  /**
-   * The source files and the line rules used to parse them. `rules` is null for Paxoscope's own
-   * format.
-   */
-  readonly files: readonly TextFile[];
-  readonly rules: string | null;
-  /** Set while the files are being watched. */
-  readonly growing?: WatchStatus;
-}
+/** The user's own files, shown in place of the cluster. */
+export type ImportedContent = (OpenedTrace | UnrecognizedLog | OpenedHistory | AwaitedFiles) & {
+  /** Set while `paxoscope watch` keeps the content up to date. */
+  readonly watch?: WatchStatus | undefined;
+};
 
 export interface WatchStatus {
-  /** The connection to the watch server is lost. */
-  readonly isDisconnected: boolean;
+  /** Identifies the state of the files that is shown; null if the connection is lost. */
+  readonly version: string | null;
+}
+
+/** The files, and how the user wants them read. */
+export interface TraceInput {
+  /** A new id for each time that files are opened. */
+  readonly id: number;
+  readonly files: readonly TextFile[];
+  /** Null for JSON, and before the format is known. */
+  readonly patterns: string | null;
+  /** By run index. */
+  readonly corrections: Readonly<Record<number, RunCorrection>>;
+}
+
+export interface OpenedTrace extends TraceInput {
+  readonly type: 'trace';
+  readonly log: CheckedLog;
+  /** The index of the run that the user chose, if any. */
+  readonly chosenRun: number | null;
+}
+
+/** A log in the pattern editor. */
+export interface UnrecognizedLog extends TraceInput {
+  readonly type: 'patterns';
+  /** Why the files could not be parsed; null if the user asked to edit the patterns. */
+  readonly reason: string | null;
 }
 
 /** Watched files that contain nothing to show yet. */
-export interface AwaitedFiles extends WatchStatus {
-  readonly awaited: readonly string[];
+export interface AwaitedFiles {
+  readonly type: 'waiting';
+  readonly names: readonly string[];
   /** Why their contents cannot be shown. */
   readonly reason: string | null;
 }
 
-export type OpenTraceResult =
-  | { readonly imported: OpenedTrace }
-  | { readonly lines: OpenedLogLines }
-  | { readonly problem: Problem };
-
-let opened = 0;
-
-const checkRun = (run: ImportedRun): CheckedRun => ({
-  ...run,
-  checkResult: checkImportedTrace(run.trace),
-});
-
-/**
- * Parses and checks traces, trying Paxoscope's format and then known line rules. If none fits,
- * opens the lines so that the user can write rules. A problem gives the line and the reason.
- */
-export function openTraceFiles(
-  files: readonly TextFile[],
-  savedRules: SavedLineRules = { forFile: null, last: null },
-): OpenTraceResult {
-  const read = importTraceFiles(files);
-  if (read.ok) return { imported: createOpenedTrace(read, files, null) };
-  const byRules = parseWithBestRules(files, savedRules);
-  if (byRules) return { imported: createOpenedTrace(byRules.read, files, byRules.rules) };
-  const reason = `${read.line === 0 ? '' : `line ${read.line}: `}${read.reason}`;
-  if (read.isLog)
-    return {
-      lines: {
-        files,
-        rules: savedRules.forFile ?? savedRules.last ?? findClosestPresetRules(files),
-        reason,
-      },
-    };
-  const title = read.line === 0 ? 'This cannot be opened' : 'This trace cannot be opened';
-  return { problem: { title, reason } };
+/** A check that is running in the worker. */
+export interface CheckProgress {
+  readonly label: string;
+  /** From 0 to 1; null if unknown. */
+  readonly fraction: number | null;
+  cancel(): void;
 }
 
-type Read = Extract<ImportResult, { ok: true }>;
-
-/** Index of the first run with a violation, else the first with a possible one, else -1. */
-export function findFirstViolatingRun(runs: readonly CheckedRun[]): number {
-  const broken = runs.findIndex(({ checkResult }) => checkResult.violations.length > 0);
-  return broken < 0
-    ? runs.findIndex(({ checkResult }) => checkResult.possibleViolations.length > 0)
-    : broken;
+/** The run that the user chose, or else the one that most needs attention. */
+export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boolean): number {
+  const { runs } = log.verdict;
+  const candidates = [
+    chosenRun !== null && chosenRun < runs.length ? chosenRun : -1,
+    runs.findIndex(({ violations }) => violations.length > 0),
+    runs.findIndex(({ possibleViolations }) => possibleViolations.length > 0),
+    isGrowing ? runs.length - 1 : runs.findIndex(({ verdict }) => verdict === 'inconclusive'),
+  ];
+  return candidates.find((index) => index >= 0) ?? 0;
 }
 
-/** Initially shows the first run with a violation. */
-export function createOpenedTrace(
-  { runs: all, lineStats }: Read,
-  files: readonly TextFile[],
-  rules: string | null,
-): OpenedTrace {
-  const runs = all.map(checkRun);
-  const shown = Math.max(0, findFirstViolatingRun(runs));
-  return { opened: ++opened, runs, shown, lineStats, files, rules };
-}
+const MAX_SOURCE_LENGTH = 2_000;
 
-/** Facts about a run that the user supplies because the log does not show them. */
-export type TraceCorrection = Partial<Pick<ImportedTrace, 'voters' | 'shows'>>;
-
-/** Rechecks the displayed run with the correction applied. */
-export function applyTraceCorrection(
-  imported: OpenedTrace,
-  correction: TraceCorrection,
-): OpenedTrace {
-  const { runs, shown } = imported;
-  const run = runs[shown] as CheckedRun;
-  const trace = { ...run.trace, ...correction };
-  return { ...imported, runs: runs.with(shown, checkRun({ ...run, trace })) };
-}
-
-export function getSourceLine({ files }: OpenedTrace, line: number): string {
-  let before = 0;
-  for (const { text } of files) {
-    const rows = text.split('\n');
-    if (line <= before + rows.length) return (rows[line - before - 1] ?? '').trim();
-    before += rows.length;
-  }
-  return '';
+/** The text of a line, counted through all files. */
+export function getSourceLine({ files, log }: OpenedTrace, line: number): string {
+  const index = log.files.findLastIndex(({ before }) => before < line);
+  const text = files[index]?.text ?? '';
+  let start = 0;
+  for (let at = (log.files[index]?.before ?? 0) + 1; at < line; at++)
+    start = text.indexOf('\n', start) + 1;
+  const [content = ''] = text.slice(start, start + MAX_SOURCE_LENGTH).split('\n', 1);
+  return content.trim();
 }

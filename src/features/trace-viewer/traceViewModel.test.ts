@@ -7,12 +7,14 @@ function traceOf(...lines: object[]) {
   return expectSingleTrace(parseLogText(lines.map((line) => JSON.stringify(line)).join('\n')));
 }
 
+const allArrows = (trace) => getTraceArrows(trace, trace.steps.keys());
+
 const message = (peer: string, to: string, ballot = '1.S1') => {
   return { time: 0, peer, kind: 'prepare', from: 'S1', to, seq: 0, ballot };
 };
 
 it('pairs receipts with sends, identical messages in order, and leaves the rest as half arrows', () => {
-  const arrows = getTraceArrows(
+  const arrows = allArrows(
     traceOf(
       message('S1', 'S2'),
       message('S1', 'S2'),
@@ -30,7 +32,7 @@ it('pairs receipts with sends, identical messages in order, and leaves the rest 
 });
 
 it('draws no arrow for a peer’s message to itself', () => {
-  expect(getTraceArrows(traceOf(message('S1', 'S1')))).toEqual([]);
+  expect(allArrows(traceOf(message('S1', 'S1')))).toEqual([]);
 });
 
 it('names no receiver if the line does not give one', () => {

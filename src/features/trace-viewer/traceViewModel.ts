@@ -1,14 +1,12 @@
 import { getProtocolLabels } from '../../session/selectors/protocolLabels';
 import {
   formatImportedBallot,
+  getLineNumberInFile,
   getPeerName,
   type ImportedStep,
   type ImportedTrace,
 } from '../../trace-import/trace';
-import type { CheckedRun } from './traceState';
-
-/** The number of lines drawn on each side of the selected one. A trace may have 100,000. */
-export const VISIBLE_LINE_RADIUS = 200;
+import { truncateLongValue } from '../log/truncateLongValue';
 
 /** A message between two peers. `sent` and `received` are zero-based step indexes. */
 export interface TraceArrow {
@@ -20,12 +18,13 @@ export interface TraceArrow {
 }
 
 /**
- * Pairs sends with receipts, assuming that identical messages arrive in the order they were sent.
+ * Pairs sends with receipts among the given steps, assuming that identical messages arrive in the order they were sent.
  */
-export function getTraceArrows({ steps }: ImportedTrace): TraceArrow[] {
+export function getTraceArrows({ steps }: ImportedTrace, indexes: Iterable<number>): TraceArrow[] {
   const arrows: { sent: number | null; received: number | null; step: ImportedStep }[] = [];
   const inFlight = new Map<string, number[]>();
-  for (const [index, step] of steps.entries()) {
+  for (const index of indexes) {
+    const step = steps[index] as ImportedStep;
     const { peer, from, to } = step;
     if (from === null || to === null || from === to) continue;
     const key = getMessageKey(step);
@@ -50,16 +49,25 @@ function getMessageKey({ kind, from, to, position, ballot, act }: ImportedStep):
   return JSON.stringify([kind, act, from, to, position, ballot]);
 }
 
-/** For example, "accept 2.S3 banana, instance 1". */
-export function formatStepLabel({ protocol }: ImportedTrace, step: ImportedStep): string {
+/** Reduces a DSLabs command to "put foo bar", because all of them begin with the same wrapper. */
+export function abbreviateValue(value: string): string {
+  const [, op, key, argument] =
+    /\b(Put|Get|Append)\(key=([^(),]*)(?:, value=([^()]*))?\)/.exec(value) ?? [];
+  return truncateLongValue(
+    op ? [op.toLowerCase(), key, argument].filter(Boolean).join(' ') : value,
+  );
+}
+
+/** For example, "accept 2.S3, value banana, instance 1". */
+function formatStepLabel({ protocol }: ImportedTrace, step: ImportedStep): string {
   const { kind, ballot, value, position, act } = step;
+  const name = act === 'reject' && kind !== 'reject' ? `${kind} (no)` : kind;
   const parts = [
-    act === 'reject' && kind !== 'reject' ? `${kind} (no)` : kind,
-    ballot && formatImportedBallot(ballot),
-    value,
+    ballot ? `${name} ${formatImportedBallot(ballot)}` : name,
+    value !== null && `value ${abbreviateValue(value)}`,
+    position !== null && `${getProtocolLabels(protocol).position} ${position}`,
   ];
-  const where = position === null ? '' : `, ${getProtocolLabels(protocol).position} ${position}`;
-  return parts.filter((word) => word !== null).join(' ') + where;
+  return parts.filter(Boolean).join(', ');
 }
 
 /** For example, "S2 → S1: promise 1.S1, instance 0". */
@@ -78,19 +86,12 @@ export function describeTraceStep(trace: ImportedTrace, index: number): string {
   return `${who}${from === to ? ' to itself' : other}: ${formatStepLabel(trace, step)}`;
 }
 
-/** The indexes of the earlier steps that make this step a violation. Empty if it is not one. */
-export function getConflictingSteps(
-  { trace, checkResult }: CheckedRun,
-  index: number,
-): readonly number[] {
-  const { violations, possibleViolations } = checkResult;
-  const lines = new Set(
-    [...violations, ...possibleViolations].flatMap(({ step, because }) =>
-      step === index ? because : [],
-    ),
-  );
-  if (lines.size === 0) return [];
-  return [...trace.steps.entries()].flatMap(([i, { line }]) => (lines.has(line) ? [i] : []));
+/** Whether the query is the step's line number, kind or ballot, or part of its value. */
+export function matchesQuery(trace: ImportedTrace, index: number, query: string): boolean {
+  const { line, kind, ballot, value } = trace.steps[index] as ImportedStep;
+  if (/^\d+$/.test(query) && getLineNumberInFile(trace, line) === Number(query)) return true;
+  if (kind === query || value?.includes(query)) return true;
+  return ballot !== null && formatImportedBallot(ballot) === query;
 }
 
 /** One line may violate several properties, as in "SD-P2c, SD-future". */

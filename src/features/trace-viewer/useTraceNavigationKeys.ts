@@ -1,7 +1,8 @@
+import { bisectLeft } from 'd3-array';
 import { useWindowKeys } from '../../ui/useWindowKeys';
 
 const KEY_HANDLING_ELEMENTS =
-  'input:not([type="checkbox"]), select, textarea, [tabindex="0"]:is(.foreign-scroll, .log-scroller), dialog, [role="menu"]';
+  'input:not([type="checkbox"]), select, textarea, [tabindex="0"].log-scroller, dialog, [role="menu"]';
 
 /** In lines. Presentation clickers send PageUp and PageDown. */
 const KEY_OFFSETS: Readonly<Record<string, number>> = {
@@ -13,10 +14,10 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
   Home: Number.NEGATIVE_INFINITY,
 };
 
-/** Steps through a trace's lines with the same keys that step through a run's events. */
+/** Steps through the visible lines with the same keys that step through a run's events. */
 export function useTraceNavigationKeys(
   selectedStep: number,
-  count: number,
+  visible: readonly number[],
   onSelect: (step: number) => void,
 ): void {
   function onKeyDown(event: KeyboardEvent): void {
@@ -24,8 +25,9 @@ export function useTraceNavigationKeys(
     const by = KEY_OFFSETS[key];
     if (by === undefined || ctrlKey || metaKey || altKey) return;
     event.preventDefault();
-    const next = Math.max(0, Math.min(count - 1, selectedStep + by));
-    if (next !== selectedStep) onSelect(next);
+    const at = bisectLeft(visible, selectedStep) + by;
+    const next = visible[Math.max(0, Math.min(visible.length - 1, at))];
+    if (next !== undefined && next !== selectedStep) onSelect(next);
   }
   useWindowKeys(onKeyDown, { ignoreIn: KEY_HANDLING_ELEMENTS });
 }

@@ -37,19 +37,6 @@ export function parseHistory(text: string): HistoryParseResult {
 
 const toFailure = (reason: string): HistoryParseResult => ({ ok: false, reason });
 
-export function looksLikeHistory(text: string): boolean {
-  const beginning = text.slice(0, 20_000);
-  return (
-    looksLikeEdn(text) ||
-    looksLikeJepsenTable(text) ||
-    JEPSEN_EVENT_TYPE.test(beginning) ||
-    (/"op"\s*:/i.test(beginning) && CLIENT_KEY.test(beginning))
-  );
-}
-
-const JEPSEN_EVENT_TYPE = /"type"\s*:\s*"(invoke|ok|fail|info)"/i;
-const CLIENT_KEY = /"client"\s*:/i;
-
 /** An EDN map starts with a keyword. Comments and type tags may precede it. */
 const EDN = /^\s*(?:;[^\n]*\s+)*(?:\[\s*)?(?:#[\w.]+\s*)?\{\s*:[a-z]/i;
 

@@ -6,3 +6,6 @@ export const MAX_TRACE_LINES = 1_000_000;
 /** Characters that remain after long values are shortened. */
 export const MAX_KEPT_LENGTH = 256 * MIB;
 export const MAX_LINE_LENGTH = 32 * MIB;
+
+export const TRY_FEWER_TESTS = 'log fewer tests at a time';
+export const TOO_MANY_BYTES = `expected at most 2 GiB: ${TRY_FEWER_TESTS}`;

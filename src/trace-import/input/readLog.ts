@@ -2,7 +2,14 @@ import { detectEncoding, stripColours } from '../../lib/decodeText';
 import { parseLogEntries } from '../logEntries';
 import type { TextFile } from '../parseLog';
 import { detectFileKind, FILE_HEAD_LENGTH, type FileKind } from './fileKind';
-import { MAX_KEPT_LENGTH, MAX_LINE_LENGTH, MAX_TRACE_BYTES, MAX_TRACE_LINES } from './limits';
+import {
+  MAX_KEPT_LENGTH,
+  MAX_LINE_LENGTH,
+  MAX_TRACE_BYTES,
+  MAX_TRACE_LINES,
+  TOO_MANY_BYTES,
+  TRY_FEWER_TESTS,
+} from './limits';
 import { shortenLongValues } from './shortenValues';
 
 /** A file, pipe or download. */
@@ -28,9 +35,6 @@ export class InvalidInputError extends Error {
     this.fileKind = fileKind;
   }
 }
-
-const TRY_FEWER_TESTS = 'log fewer tests at a time';
-const TOO_MANY_BYTES = `expected at most 2 GiB: ${TRY_FEWER_TESTS}`;
 
 interface Totals {
   bytes: number;

@@ -31,7 +31,8 @@ interface CallHistoryDiagramProps {
   readonly connected: boolean;
 }
 
-const LANE_LABEL_WIDTH = 30;
+const MIN_LABEL_WIDTH = 30;
+const LABEL_CHAR_WIDTH = 7.5;
 const LARGE_MIN_WIDTH = 640;
 const LARGE_SCALE = 1.3;
 
@@ -45,6 +46,9 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   const patterns = useId();
   const scale = (probeWidth / 100 || 1) * (availableWidth >= LARGE_MIN_WIDTH ? LARGE_SCALE : 1);
   const layout = useMemo(() => layoutHistory(calls, lanes, scale), [calls, lanes, scale]);
+  const labelWidth =
+    scale *
+    Math.max(MIN_LABEL_WIDTH, ...lanes.map((clerk) => LABEL_CHAR_WIDTH * clientName(clerk).length));
   const { bars, laneHeight, ticks, now, width } = layout;
   const top = HISTORY_AXIS_HEIGHT * scale;
   const height = top + lanes.length * laneHeight;
@@ -59,10 +63,11 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
     .sort((a, b) => (a.view.number ?? 0) - (b.view.number ?? 0))
     .map(({ point, lane }) => `${point},${pointY(lane)}`);
 
+  const orderHint = stuck ? HINT_STUCK : HINT;
+  const hint = `${linearizationPath.length > 0 ? `${orderHint} ` : ''}Times are not to scale.`;
+
   // Scroll to the call that cannot be linearized, or else to the present.
-  const target = stuck
-    ? (stuck.from + stuck.to) / 2 + availableWidth / 2
-    : width + LANE_LABEL_WIDTH * scale;
+  const target = stuck ? (stuck.from + stuck.to) / 2 + availableWidth / 2 : width + labelWidth;
   useLayoutEffect(() => {
     const { current } = containerRef;
     current?.scrollTo?.({ left: target - current.clientWidth });
@@ -85,12 +90,7 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
     <>
       <span ref={probe} className="hist-probe" aria-hidden="true" />
       <div ref={containerRef} className="hist-picture" style={{ fontSize: `${12 * scale}px` }}>
-        <svg
-          className="hist-names"
-          width={LANE_LABEL_WIDTH * scale}
-          height={height}
-          aria-hidden="true"
-        >
+        <svg className="hist-names" width={labelWidth} height={height} aria-hidden="true">
           <text className="hist-unit" y={11 * scale}>
             {unit}
           </text>
@@ -151,14 +151,13 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
           <line className="hist-now" x1={now} x2={now} y2={height} />
         </svg>
       </div>
-      <p className="hist-told">{shown ? shown.view.description : stuck ? HINT_STUCK : HINT}</p>
+      <p className="hist-told">{shown ? shown.view.description : hint}</p>
     </>
   );
 }
 
-const HINT_STUCK =
-  'The numbers are an order of what was answered before it. Times are not to scale.';
-const HINT = 'The numbers are one order that explains the answers. Times are not to scale.';
+const HINT_STUCK = 'The numbers are an order of what was answered before it.';
+const HINT = 'The numbers are one order that explains the answers.';
 
 const keyOf = ({ call: { clerk, id } }: CallView) => `${clerk}-${id}`;
 

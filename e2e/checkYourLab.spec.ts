@@ -1,0 +1,100 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import AxeBuilder from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
+import { writeTrace } from '../benchmarks/traceWorkload';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+const fixture = (name: string) => `src/trace-import/fixtures/${name}`;
+const choose = (page: Page, path: string) => page.locator('input[type=file]').setInputFiles(path);
+
+async function expectAccessible(page: Page): Promise<void> {
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+}
+
+test.beforeEach(({ page }) => page.goto('/#view=check'));
+
+test('a violation opens on its instance, with both lines marked and a link to the lesson', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await choose(page, fixture('many-instances.jsonl'));
+  await expect(scope.panel('Verdict')).toContainText(
+    /Violation.*SD-accept-guard.*Read \d+ lines.*Checked/,
+  );
+  const timeline = scope.panel('Timeline');
+  await expect(timeline.getByText('line 125 violates SD-accept-guard')).toBeInViewport();
+  await expect(timeline.getByText(/^line \d+ conflicts$/)).toBeInViewport();
+  const lines = await scope.panel('Lines').getByRole('listitem').allTextContents();
+  expect(new Set(lines.map((line) => /instance \d/.exec(line)?.[0])).size).toBe(1);
+  await expect(page.getByRole('link', { name: /^Lesson \d/ })).toHaveAttribute(
+    'href',
+    /course\/02-two-phases/,
+  );
+
+  await page.getByRole('searchbox').fill('60');
+  await page.keyboard.press('Enter');
+  await expect(scope.panel('Inspector').getByRole('heading', { level: 3 })).toHaveText('line 60');
+});
+
+test('unknown message names are mapped in a form, and saved for the command line', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  await choose(page, fixture('dslabs-only-heartbeats-read.log'));
+  await expect(scope.panel('Verdict')).toContainText(
+    /Inconclusive.*Next: Map the unknown messages/,
+  );
+  await page.getByRole('combobox', { name: /1a/ }).first().selectOption('prepare');
+  await page.getByRole('combobox', { name: /^\w+1b/ }).selectOption('promise');
+  const download = page.waitForEvent('download');
+  await scope.button('Save patterns').click();
+  expect(await readFile(await (await download).path(), 'utf8')).toMatch(/^promise = \w+1b\w*$/m);
+  await scope.button('Check again').click();
+  await expect(scope.panel('Verdict')).toContainText(/Violation.*SD-promise-monotone/);
+});
+
+test('each run has its own verdict, and every screen is accessible @slow', async ({
+  page,
+}, info) => {
+  const scope = new Paxoscope(page);
+  await expect(scope.button('Choose files…')).toBeVisible();
+  await expectAccessible(page);
+  const samples = ['right', 'wrong'].map((name) =>
+    readFile(`public/foreign/${name}.jsonl`, 'utf8'),
+  );
+  await writeFile(info.outputPath('two.jsonl'), await Promise.all(samples));
+  await choose(page, info.outputPath('two.jsonl'));
+  const runs = page.getByRole('navigation', { name: 'Runs' }).getByRole('button');
+  await expect(runs).toHaveText([/OK$/, /Violation$/]);
+  await expect(scope.panel('Verdict')).toContainText('SD-accept-guard');
+  await expectAccessible(page);
+  await runs.first().click();
+  await expect(scope.panel('Verdict')).toContainText('No safety property is violated.');
+
+  await choose(page, fixture('dslabs-stale-read.log'));
+  await expect(page.getByRole('button', { name: /it cannot be linearized/ })).toBeVisible();
+  await expectAccessible(page);
+});
+
+test('a check can be cancelled, and the next one works', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  // While the worker's script is held back, the check cannot finish.
+  await page.route(/\/worker-[^/]*\.js$/, () => {});
+  await scope.button('Open a sample with a bug').click();
+  await expect(page.getByRole('progressbar')).toBeVisible();
+  await scope.button('Cancel').click();
+  await expect(page.getByRole('progressbar')).toHaveCount(0);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await scope.button('Open a sample with a bug').click();
+  await expect(scope.panel('Verdict')).toContainText('SD-accept-guard');
+});
+
+test('a trace of 50,000 lines is checked to its end @slow', async ({ page }, info) => {
+  const path = info.outputPath('long.jsonl');
+  const lines = writeTrace(path, { format: 'json', instances: 2_200, valueLength: 12 });
+  await choose(page, path);
+  const timeline = new Paxoscope(page).panel('Timeline');
+  await expect(timeline.getByText(`line ${lines} violates`)).toBeVisible({ timeout: 90_000 });
+  await expect(timeline.getByText(/^line \d\d conflicts$/).first()).toBeInViewport();
+});

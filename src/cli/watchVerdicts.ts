@@ -1,0 +1,42 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { workerData } from 'node:worker_threads';
+import { listWatchedFiles } from '../../bin/watchedFiles.mjs';
+import { type CheckLine, checkTraceFiles, formatCheckLine } from './checkTraceFiles';
+import { escapeControls } from './escapeControls';
+
+// A thread of `paxoscope watch` that prints each run's verdict whenever it changes.
+
+const { paths, patternsFile } = workerData as { paths: string[]; patternsFile: string | undefined };
+
+const POLL_MS = 300;
+/** Files are reread from the start, so the thread then idles for this multiple of the time it took. */
+const IDLE_FACTOR = 2;
+
+/** Leaves out the counts, which change with every line. */
+function getFinding(line: CheckLine): string {
+  if (line.verdict === 'invalid') return line.message;
+  const { verdict, violations, reasons } = line;
+  return JSON.stringify([verdict, violations, reasons[0]?.code]);
+}
+
+let lastFiles: Awaited<ReturnType<typeof listWatchedFiles>> = [];
+let printed: string[] = [];
+
+for (;;) {
+  const start = performance.now();
+  const files = (await listWatchedFiles(paths)).filter(({ size }) => size > 0);
+  if (JSON.stringify(files) !== JSON.stringify(lastFiles)) {
+    const isRestarted = lastFiles.some(
+      ({ name, size }) => (files.find((file) => file.name === name)?.size ?? 0) < size,
+    );
+    if (isRestarted) printed = [];
+    lastFiles = files;
+    const names = files.map(({ name }) => name);
+    const lines =
+      names.length > 0 ? await checkTraceFiles(names, { patternsFile, isGrowing: true }) : [];
+    for (const [i, line] of lines.entries())
+      if (getFinding(line) !== printed[i]) console.log(escapeControls(formatCheckLine(line)));
+    printed = lines.map(getFinding);
+  }
+  await sleep(POLL_MS + IDLE_FACTOR * (performance.now() - start));
+}

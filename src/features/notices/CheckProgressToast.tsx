@@ -1,0 +1,21 @@
+import { useStore } from 'zustand';
+import { useActions } from '../../page/hooks/useSession';
+import './notices.css';
+
+/** Shows the progress of reading and checking a log, with a Cancel button. */
+export function CheckProgressToast() {
+  const progress = useStore(useActions('checkProgress'));
+  if (!progress) return null;
+  const { label, fraction, cancel } = progress;
+  return (
+    <div className="toast-place">
+      <div className="toast toast-late toast-check">
+        <span role="status">{label}…</span>
+        <progress aria-label={label} value={fraction ?? undefined} />
+        <button type="button" className="toast-undo" onClick={cancel}>
+          Cancel
+        </button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,9 @@
+import { expect, test } from 'vitest';
+import { linearizableProperty } from '../../check/properties/linearizable';
+import { IMPORTED_PROPERTIES } from '../../trace-import/properties';
+import { findRuleLesson } from './ruleLessons';
+
+test.each(['basic', 'multi'])('every property of a %s trace has a lesson', (protocol) => {
+  const ids = [...IMPORTED_PROPERTIES, linearizableProperty].map(({ id }) => id);
+  expect(ids.filter((id) => !findRuleLesson(protocol, id))).toEqual([]);
+});

@@ -1,0 +1,90 @@
+import { type CheckOptions, type CheckOutcome, checkFiles } from '../checkFiles';
+import type { FileKind } from '../input/fileKind';
+import { InvalidInputError, type LogSource, readLogs } from '../input/readLog';
+import type { TextFile } from '../parseLog';
+import type { PatternGuard } from '../patternGuard';
+import { type PatternPreview, previewPatterns } from '../previewPatterns';
+
+/** A dropped, pasted or downloaded file. */
+export interface LogBlob {
+  readonly name: string;
+  readonly blob: Blob;
+  readonly isGrowing?: boolean;
+}
+
+export type ReadResult =
+  | { readonly ok: true; readonly files: readonly TextFile[] }
+  | {
+      readonly ok: false;
+      readonly reason: string;
+      readonly file: string | null;
+      readonly fileKind: FileKind | null;
+    };
+
+/** The work that the page hands to its worker. Inputs and outputs are plain data. */
+export interface Jobs {
+  read: { input: readonly LogBlob[]; output: ReadResult };
+  check: { input: CheckOptions & { readonly files: readonly TextFile[] }; output: CheckOutcome };
+  preview: {
+    input: { readonly lines: readonly string[]; readonly patterns: string };
+    output: PatternPreview;
+  };
+}
+
+export type JobName = keyof Jobs;
+
+interface JobHooks {
+  readonly guard: PatternGuard;
+  /** @param fraction from 0 to 1 */
+  onProgress(fraction: number): void;
+}
+
+type Handlers = {
+  readonly [K in JobName]: (
+    input: Jobs[K]['input'],
+    hooks: JobHooks,
+  ) => Promise<Jobs[K]['output']> | Jobs[K]['output'];
+};
+
+const HANDLERS: Handlers = {
+  read: (blobs, { onProgress }) => readBlobs(blobs, onProgress),
+  check: ({ files, ...options }, { guard }) => checkFiles(files, options, guard),
+  preview: ({ lines, patterns }, { guard }) => previewPatterns(lines, patterns, guard),
+};
+
+export async function runJob<K extends JobName>(
+  name: K,
+  input: Jobs[K]['input'],
+  hooks: JobHooks,
+): Promise<Jobs[K]['output']> {
+  return HANDLERS[name](input, hooks);
+}
+
+async function readBlobs(
+  blobs: readonly LogBlob[],
+  onProgress: JobHooks['onProgress'],
+): Promise<ReadResult> {
+  const total = blobs.reduce((sum, { blob }) => sum + blob.size, 0);
+  try {
+    const files = await readLogs(blobs.map(toLogSource), (bytes) =>
+      onProgress(bytes / (total || 1)),
+    );
+    return { ok: true, files };
+  } catch (error) {
+    if (!(error instanceof InvalidInputError)) throw error;
+    return { ok: false, reason: error.message, file: error.file, fileKind: error.fileKind };
+  }
+}
+
+const CHUNK_BYTES = 1024 * 1024;
+
+function toLogSource({ blob, ...source }: LogBlob): LogSource {
+  return {
+    ...source,
+    size: blob.size,
+    async *read() {
+      for (let at = 0; at < blob.size; at += CHUNK_BYTES)
+        yield new Uint8Array(await blob.slice(at, at + CHUNK_BYTES).arrayBuffer());
+    },
+  };
+}
