@@ -1,8 +1,7 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildCommands } from '../scripts/build/build.mjs';
 import { printTable, show } from './report';
 import { type TraceWorkload, writeTrace } from './traceWorkload';
 
@@ -15,7 +14,11 @@ const WORKLOADS: Readonly<Record<string, TraceWorkload>> = {
   DSLabs: { format: 'dslabs', instances: 2_174, valueLength: 12 },
 };
 
-const command = join(await buildCommands(), 'check.js');
+// Builds in another process, because on Linux a child's peak memory starts at its parent's size.
+const build = "import('./scripts/build/build.mjs').then((build) => build.buildCommands())";
+execFileSync(process.execPath, ['--eval', build]);
+
+const command = join('dist-commands', 'check.js');
 const reportUsage = new URL('reportUsage.mjs', import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), 'paxoscope-bench-'));
 

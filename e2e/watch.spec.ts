@@ -88,11 +88,11 @@ test('a trace appears as it is written, and the view stops at the first violatio
 
 test('seven tabs all follow the file @slow', async ({ context, baseURL, watching }) => {
   writeFileSync(watching.file, linesOf('right', 0));
-  for (let i = 0; i < 7; i++) {
-    const tab = await context.newPage();
+  const tabs = await Promise.all(Array.from({ length: 7 }, () => context.newPage()));
+  for (const tab of tabs) {
     await tab.goto(baseURL ?? '');
     await expect(tab.getByText('No safety property is violated.')).toBeVisible();
   }
   writeFileSync(watching.file, linesOf('wrong', 0));
-  for (const tab of context.pages()) await expect(tab.getByText('SD-accept-guard:')).toBeVisible();
+  for (const tab of tabs) await expect(tab.getByText('SD-accept-guard:')).toBeVisible();
 });
