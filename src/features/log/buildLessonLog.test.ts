@@ -16,13 +16,20 @@ function decode(json: object) {
 }
 
 /** @param slide one-based; negative to count from the end */
-function logAt(lesson: string | object, slide: number) {
+function logAt(lesson: string | object, slide: number, isAlone = false) {
   const scenario = decode(typeof lesson === 'string' ? read(lesson) : lesson);
   const index = slide < 0 ? getSlides(scenario).length + slide : slide - 1;
   const { snapshot, lesson: position } = getSlideState(scenario, index);
   const labels = getProtocolLabels(snapshot.protocol);
   const targets = position.point ?? [];
-  const { model } = buildLessonLog({ snapshot, scenario, labels, slot: labels.first, targets });
+  const { model } = buildLessonLog({
+    snapshot,
+    scenario,
+    labels,
+    slot: labels.first,
+    targets,
+    isAlone,
+  });
   const values = (id: string) =>
     model.rows.map((row) => row.values[model.fields.findIndex((field) => field.id === id)]);
   const cells = (slot: number) => model.getColumn(slot - labels.first).cells;
@@ -94,6 +101,13 @@ describe('garbage collection', () => {
     expect(field('heard')).toEqual(['S1: 4 S2: 4 S3: 3', null, null]);
     expect(statuses(3)).toEqual(['cleared', '✓✓ applied', '✓✓ applied']);
   });
+});
+
+test('a log that fills the slide reports a violation itself', () => {
+  const lesson = 'bugs/apply-over-holes';
+  expect(logAt(lesson, -1, true).notes[0]).toBe('⚠ Safety violated');
+  expect(logAt(lesson, 1, true).notes).not.toContain('⚠ Safety violated');
+  expect(logAt(lesson, -1).notes).not.toContain('⚠ Safety violated');
 });
 
 test('only the replica that knows of a later decision waits for the hole', () => {

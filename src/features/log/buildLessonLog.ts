@@ -4,12 +4,13 @@ import type { Snapshot } from '../../scenario/run';
 import { getLessonTopics } from '../../session/lessonTopics';
 import { type Address, formatAddress } from '../../sim/address';
 import { clamp } from '../../ui/diagrams/log/layout';
-import type { LogGridModel, LogHighlight } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
 import type { LogFieldId, LogHighlights } from './logSource';
 
 const MIN_COLUMNS = 3;
 const MAX_COLUMNS = 7;
+const VIOLATION: LogNote = { kind: 'violation', text: '⚠ Safety violated' };
 
 interface Slide {
   readonly snapshot: Snapshot;
@@ -20,6 +21,8 @@ interface Slide {
   readonly targets: readonly ScriptHighlightTarget[];
   /** A phone has room for fewer fields. */
   readonly isPhone?: boolean;
+  /** No other diagram is there to report a safety violation. */
+  readonly isAlone?: boolean;
 }
 
 export interface LessonLog {
@@ -64,6 +67,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
   return {
     model: {
       ...model,
+      notes:
+        slide.isAlone && snapshot.violations.length > 0 ? [VIOLATION, ...model.notes] : model.notes,
       columnCount: Math.max(used, focusColumn + 1),
       footerLines: model.footerLines + (hasClients || window ? 1 : 0),
     },

@@ -15,10 +15,11 @@ import './presentationLog.css';
 interface PresentationLogProps {
   readonly seq: number;
   readonly spotlight: SlideHighlight | null;
+  readonly isAlone?: boolean;
 }
 
 /** The log grid on a slide, with the state that the lesson discusses. */
-export function PresentationLog({ seq, spotlight }: PresentationLogProps) {
+export function PresentationLog({ seq, spotlight, isAlone = false }: PresentationLogProps) {
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
   const labels = useProtocolTerms();
@@ -33,8 +34,9 @@ export function PresentationLog({ seq, spotlight }: PresentationLogProps) {
         slot: seq,
         targets: spotlight?.targets ?? [],
         isPhone,
+        isAlone,
       }),
-    [snapshot, scenario, labels, seq, spotlight, isPhone],
+    [snapshot, scenario, labels, seq, spotlight, isPhone, isAlone],
   );
   function renderAction(server: number, slot: number) {
     const action = atCell?.(server, slot);

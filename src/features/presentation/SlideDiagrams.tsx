@@ -20,7 +20,9 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
       {diagrams.includes('cluster') && <PresentationCluster spotlight={spotlight} seq={seq} />}
       {diagrams.includes('timeline') && <PresentationTimeline spotlight={spotlight} />}
       {diagrams.includes('log') &&
-        (logReplacement ?? <PresentationLog seq={seq} spotlight={spotlight} />)}
+        (logReplacement ?? (
+          <PresentationLog seq={seq} spotlight={spotlight} isAlone={diagrams.length === 1} />
+        ))}
     </div>
   );
 }

@@ -65,7 +65,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       layoutTimeline(model, {
         width: plotWidth,
         height: height / fontSize,
-        maxStretch: density === 'presentation' ? 2.2 : 1.6,
+        maxStretch: density === 'presentation' ? 3.6 : 1.6,
         spacing,
         zoom,
         timeRange,

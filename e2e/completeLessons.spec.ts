@@ -1,0 +1,91 @@
+import { readFileSync } from 'node:fs';
+import { COURSE_LESSONS } from '../src/scenario/course/course';
+import { expect, test } from './test';
+import { Visitor } from './visitor';
+
+/** The buttons that each exercise's last hint describes. */
+const SOLUTIONS = {
+  1: [
+    'Deliver prepare S1 to S2',
+    'Deliver promise S2 to S1',
+    'Deliver accept S1 to S2',
+    'Deliver accepted S2 to S1',
+  ],
+  6: [
+    'Fire S3 poll',
+    'Deliver prepare S3 to S2',
+    'Deliver promise S2 to S3',
+    'Deliver accept S3 to S2',
+  ],
+  8: [
+    'Deliver prepare S1 to S3',
+    'Deliver promise S3 to S1',
+    'Deliver accept S1 to S3',
+    'Deliver accepted S3 to S1',
+    'Deliver decided S1 to S2',
+    'Deliver decided S1 to S3',
+  ],
+};
+
+const readSteps = (id: string) =>
+  JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8')).script;
+
+const withoutMarkup = (text: string) => text.replaceAll('**', '');
+
+for (const [input, viewport] of [
+  ['keyboard', { width: 1280, height: 720 }],
+  ['touch', { width: 390, height: 844 }],
+] as const)
+  test.describe(`by ${input}`, () => {
+    test.use({
+      viewport,
+      hasTouch: input === 'touch',
+      contextOptions: { reducedMotion: 'reduce' },
+    });
+
+    for (const [number, solution] of Object.entries(SOLUTIONS)) {
+      const tag = number === '6' && input === 'keyboard' ? '' : ' @slow';
+      test(`lesson ${number} is completed with its questions and exercise${tag}`, async ({
+        page,
+      }) => {
+        test.slow();
+        const lesson = COURSE_LESSONS[Number(number) - 1];
+        const user = new Visitor(page, input);
+        const isTouch = input === 'touch';
+        const next = () => (isTouch ? user.button('Next').tap() : page.keyboard.press('PageDown'));
+        const caption = page.locator('.st-caption');
+
+        await page.goto('./');
+        await user.activate(page.getByRole('link', { name: 'Course' }));
+        const entry = page.getByRole('option', { name: new RegExp(`^${number}\\. `) });
+        if (isTouch) await entry.tap();
+        else {
+          await expect(entry).toBeVisible();
+          for (let i = 1; i < lesson.number; i++) await page.keyboard.press('ArrowDown');
+          await page.keyboard.press('Enter');
+        }
+        await expect(page.getByRole('dialog')).toHaveCount(0);
+        await expect(page.getByText(`Lesson ${number} of 13`)).toBeVisible();
+
+        for (const { say, ask } of lesson.scenarios.flatMap(readSteps)) {
+          if (!say && !ask) continue;
+          await next();
+          await expect(caption).toHaveText(withoutMarkup(say?.text ?? ask.question));
+          if (!ask) continue;
+          const option = page.getByRole('region', { name: /^Options/ }).getByRole('button');
+          if (isTouch) await option.nth(ask.answer).tap();
+          else await page.keyboard.press('abc'[ask.answer]);
+          await expect(option.nth(ask.answer)).toHaveAttribute('aria-pressed', 'true');
+        }
+
+        const exercise = user.panel('Exercise');
+        for (const action of solution)
+          await user.activate(exercise.getByRole('button', { name: new RegExp(`^${action}`) }));
+        await expect(page.getByRole('status', { name: 'Verdict' })).toContainText('at par');
+        await next();
+        await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+        await user.activate(page.getByRole('link', { name: 'Course' }));
+        await expect(entry).toContainText(/solved/i);
+      });
+    }
+  });
