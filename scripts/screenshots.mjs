@@ -14,9 +14,9 @@ const address = await serve(await buildPage());
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
 
 try {
-  await presentation();
+  await lessonSlide('presentation', '01-why-consensus', 18);
   await sandbox();
-  await takeover();
+  await lessonSlide('hole-takeover', '10-takeover', 7);
   await bugLab();
 } finally {
   await browser.close();
@@ -32,17 +32,17 @@ async function open(hash, viewport = { width: 1280, height: 720 }) {
   return page;
 }
 
-/** A majority has accepted a value, and no server knows that it is chosen. */
-async function presentation() {
+/** @param {string} name @param {string} lesson @param {number} slide */
+async function lessonSlide(name, lesson, slide) {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
     reducedMotion: 'reduce',
   });
-  await page.goto(`${address}#theme=light&view=stage&scenario=introduction`);
-  await page.getByRole('button', { name: 'Slide 4', exact: true }).click();
-  await page.getByText('is chosen').waitFor();
+  await page.goto(`${address}#theme=light&view=stage&scenario=course/${lesson}`);
+  await page.getByRole('button', { name: `Slide ${slide}`, exact: true }).click();
+  await page.getByRole('region', { name: 'Cluster' }).waitFor();
   await page.evaluate(() => document.fonts.ready);
-  await page.screenshot({ path: join(docs, 'presentation.png') });
+  await page.screenshot({ path: join(docs, `${name}.png`) });
   await page.close();
 }
 
@@ -59,16 +59,6 @@ async function sandbox() {
   await page.keyboard.press('End');
   await page.getByText('hole', { exact: true }).first().waitFor();
   await page.screenshot({ path: join(docs, 'sandbox.png') });
-  await page.close();
-}
-
-/** A new leader has decided a later slot before an earlier one, which leaves a hole to fill. */
-async function takeover() {
-  const page = await open('scenario=multi/hole-takeover');
-  for (let slide = 1; slide < 8; slide++)
-    await page.getByRole('button', { name: 'Next slide' }).click();
-  await page.getByText('Slide 8 of').waitFor();
-  await page.screenshot({ path: join(docs, 'hole-takeover.png') });
   await page.close();
 }
 

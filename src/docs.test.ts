@@ -8,6 +8,7 @@ import { BASIC_RULE_DESCRIPTIONS } from './protocols/basic/ruleDescriptions';
 import { MULTI_RULE_DESCRIPTIONS } from './protocols/multi/ruleDescriptions';
 import { PMMC_RULE_DESCRIPTIONS } from './protocols/pmmc/ruleDescriptions';
 import { getAvailableBugs } from './scenario/bugCatalogue';
+import { COURSE_LESSONS, COURSE_PARTS } from './scenario/course/course';
 import { decodeScenario } from './scenario/format';
 import { SCRIPT_VERBS } from './scenario/format/stepSchemas';
 import { runToVerdict } from './scenario/verdict';
@@ -74,6 +75,20 @@ describe('docs/scenarios.md', () => {
       steps.split(/\W+/),
     );
     expect(listed).toEqual(expect.arrayContaining([...SCRIPT_VERBS]));
+  });
+});
+
+describe('docs/course-topics.md', () => {
+  const page = read('docs/course-topics.md');
+
+  test.each(COURSE_PARTS)('names only scenarios that its lessons lead to: $title', ({ title }) => {
+    const rows = tableUnder(page, title);
+    expect(rows).not.toEqual([]);
+    for (const [topic, , numbers = '', ids = ''] of rows) {
+      const lessons = numbers.split(', ').map((number) => COURSE_LESSONS[Number(number) - 1]);
+      const reachable = lessons.flatMap((lesson) => [...lesson.scenarios, ...lesson.related]);
+      expect(reachable, topic).toEqual(expect.arrayContaining(ids.split(', ')));
+    }
   });
 });
 

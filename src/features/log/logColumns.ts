@@ -69,8 +69,7 @@ function buildCell(source: LogSource, row: LogRowView, slot: number): LogCell {
   const highlight = highlights?.cell?.(server, slot);
   const differs = highlight === 'difference';
   const isHole = state.hole && kind !== 'forgotten';
-  // A vote in a hole keeps its label. The cell's border and the note still mark the hole.
-  const label = isHole && kind !== 'accepted' ? 'hole' : status;
+  const label = isHole ? 'hole' : status;
   const window = source.showsWindow ? getProposalWindow(snapshot, server) : null;
   const name = formatLogCellLabel({ ...state, value: truncateLongValue(state.value) }, labels);
   return {
