@@ -1,16 +1,23 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { contentSecurityPolicy } from './scripts/build/contentSecurityPolicy.mjs';
+import { LICENSES } from './scripts/build/pageFiles.mjs';
+import { serviceWorker } from './scripts/build/serviceWorker.mjs';
+import { singleFile, singleFileDownload } from './scripts/build/singleFile.mjs';
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   // Relative URLs let the build work from any folder on any host.
   base: './',
-  plugins: [react({ jsxImportSource: '#jsx' }), contentSecurityPolicy()],
+  plugins: [
+    react({ jsxImportSource: '#jsx' }),
+    mode === 'single' ? singleFile() : [contentSecurityPolicy(), serviceWorker()],
+    // In the mode `start`, the server builds the download when it is first requested.
+    mode === 'production' && singleFileDownload(),
+  ],
   build: {
-    outDir: 'dist',
     // The Content-Security-Policy forbids fonts and workers from data: URLs.
     assetsInlineLimit: 0,
-    license: { fileName: 'third-party-licenses.txt' },
+    license: { fileName: LICENSES },
     modulePreload: { polyfill: false },
     // e2e/bundleSize.spec.ts guards the compressed size of each screen.
     chunkSizeWarningLimit: 1000,
@@ -36,4 +43,4 @@ export default defineConfig({
     testTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
   },
-});
+}));

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { extname, join, sep } from 'node:path';
+import { basename, extname, join, sep } from 'node:path';
+import { OFFLINE_MARKER } from './offlineMarker.mjs';
 import { SECURITY_HEADERS } from './securityHeaders.mjs';
 
 /** Content types of the built page's files. The security headers disable MIME sniffing. */
@@ -25,24 +26,35 @@ const TYPES = new Map([
 export function fileServer(folder, answer) {
   return createServer((request, response) => {
     if (answer?.(request, response)) return;
-    const file = fileAt(folder, request.url ?? '/');
-    readFile(file).then(
-      (content) => {
-        const headers = {
-          'Content-Type': TYPES.get(extname(file)) ?? 'application/octet-stream',
-          'Content-Length': content.length,
-          'Cache-Control': 'no-cache',
-        };
-        response.writeHead(200, { ...SECURITY_HEADERS, ...headers }).end(content);
-      },
-      () => {
-        const headers = { 'Content-Type': 'text/plain; charset=utf-8' };
-        response
-          .writeHead(404, { ...SECURITY_HEADERS, ...headers })
-          .end('There is no such file.\n');
-      },
-    );
+    sendFile(fileAt(folder, request.url ?? '/'), response);
   });
+}
+
+/**
+ * @param {string} file
+ * @param {import('node:http').ServerResponse} response
+ */
+export function sendFile(file, response) {
+  readFile(file).then(
+    (bytes) => {
+      const name = basename(file);
+      // A local server's files change without notice, so it must not have a service worker.
+      const content =
+        name === 'index.html' ? Buffer.from(bytes.toString().replace(OFFLINE_MARKER, '')) : bytes;
+      const headers = {
+        'Content-Type': TYPES.get(extname(file)) ?? 'application/octet-stream',
+        'Content-Length': content.length,
+        'Cache-Control': 'no-cache',
+        // The single file cannot run under this server's Content-Security-Policy.
+        ...(name === 'paxoscope.html' && { 'Content-Disposition': 'attachment' }),
+      };
+      response.writeHead(200, { ...SECURITY_HEADERS, ...headers }).end(content);
+    },
+    () => {
+      const headers = { 'Content-Type': 'text/plain; charset=utf-8' };
+      response.writeHead(404, { ...SECURITY_HEADERS, ...headers }).end('There is no such file.\n');
+    },
+  );
 }
 
 /**

@@ -1,7 +1,25 @@
 // `npm start`: builds the page and serves it on the loopback interface.
+import { join } from 'node:path';
+import { sendFile } from '../bin/fileServer.mjs';
 import { askedPort, servePage } from '../bin/servePage.mjs';
-import { buildPage } from './build/build.mjs';
+import { buildPage, buildSingleFile, SINGLE_FILE } from './build/build.mjs';
 
 const port = askedPort();
 console.log('Building Paxoscope …');
-await servePage(await buildPage(), port);
+const folder = await buildPage('start');
+
+/** @type {Promise<void> | undefined} */
+let singleFileBuild;
+
+await servePage(folder, port, {
+  // Few sessions download the single file, so startup does not wait for it.
+  answer(request, response) {
+    if (request.url !== `/${SINGLE_FILE}`) return false;
+    singleFileBuild ??= buildSingleFile(folder).catch((error) => {
+      console.error(error);
+      singleFileBuild = undefined;
+    });
+    void singleFileBuild.then(() => sendFile(join(folder, SINGLE_FILE), response));
+    return true;
+  },
+});

@@ -5,11 +5,25 @@ import { giveUp } from '../../bin/giveUp.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Builds the page, as `npm run build` does, and returns its folder. */
-export async function buildPage() {
+export const SINGLE_FILE = 'paxoscope.html';
+
+/**
+ * Builds the page, as `npm run build` does, and returns its folder.
+ * @param {'production' | 'start'} mode `start` leaves out the single file
+ */
+export async function buildPage(mode = 'production') {
   const { build } = await vite();
-  await build({ root, logLevel: 'warn' });
+  await build({ root, mode, logLevel: 'warn' });
   return join(root, 'dist');
+}
+
+/**
+ * Adds the single file to a folder.
+ * @param {string} outDir
+ */
+export async function buildSingleFile(outDir) {
+  const { build } = await vite();
+  await build({ root, mode: 'single', logLevel: 'warn', build: { outDir, emptyOutDir: false } });
 }
 
 /** Bundles the subcommands into plain JavaScript that needs nothing but Node, and returns their folder. */

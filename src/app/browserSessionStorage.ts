@@ -2,7 +2,7 @@ import type { SavedPlaylist } from '../features/lecture/playlistPlayer';
 import { randomId } from '../page/browser';
 import type { BrowserHistory, HistoryEntry } from '../page/navigation';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
-import { getPageUrl } from '../page/pageUrl';
+import { getOwnUrl } from '../page/pageUrl';
 
 /**
  * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved
@@ -86,7 +86,7 @@ export const browserHistory: BrowserHistory = {
 
 function setAddress(method: 'pushState' | 'replaceState', hash: string, entry: HistoryEntry): void {
   try {
-    history[method](entry, '', getPageUrl(hash));
+    history[method](entry, '', getOwnUrl(hash));
   } catch {
     // Safari and Firefox throw when the history changes too often. The address then lags behind.
   }

@@ -10,7 +10,7 @@ import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safet
 import type { CheckProgress } from '../features/trace-viewer/traceState';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { createDrafts } from '../page/drafts';
-import { createFailureReporter } from '../page/failureReporter';
+import { reportFailure } from '../page/failureReporter';
 import { applyPreferences, followLink, startPresentation } from '../page/followLink';
 import { FIRST_LESSON_ID, getInitialView, isFirstVisit, type VisitInfo } from '../page/initialView';
 import {
@@ -21,6 +21,7 @@ import {
   showPanel,
   syncLayoutWithLesson,
 } from '../page/layout';
+import { loadCode } from '../page/loadCode';
 import { createNavigation } from '../page/navigation';
 import { showLatestDraft } from '../page/pageLocation';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
@@ -80,7 +81,6 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     playlistStore,
   );
   const imported = createStore<ImportedContent | null>(() => null);
-  const failures = createFailureReporter(session, options.isUpdated ?? (async () => false));
   const links = createRunLinks({ session, draft, first, loadScenario });
   const drafts = createDrafts(session, draft, options.drafts);
   const stores = { session, layout, order: playlistStore, imported, drafts };
@@ -126,7 +126,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       loadScenario,
       openPlaylist: (text) => openPlaylistText(page, text, navigation.visit),
       async openImported(files, scenarioProblem) {
-        const { openImportedFiles } = await import('../features/trace-viewer');
+        const { openImportedFiles } = await loadCode(() => import('../features/trace-viewer'));
         await openImportedFiles(page, files, scenarioProblem);
       },
     });
@@ -174,7 +174,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
         else await openById(DEFAULT_SCENARIO_ID);
       },
     },
-    reportError: failures.report,
+    reportError: (error) => reportFailure(session, error),
+    undoViewChange: navigation.undoViewChange,
     checker: options.checker,
     checkProgress: createStore<CheckProgress | null>(() => null),
     imported,
@@ -182,7 +183,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     drafts: { ...drafts, open: (id) => drafts.open(id, undefined, openForWriting) },
     safety: createPageSafetyStore(layout),
     layout,
-    explorer: failures.wrapExplorer(options.explorer),
+    explorer: options.explorer,
   };
 
   async function restoreSession(): Promise<void> {

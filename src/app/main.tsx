@@ -3,18 +3,18 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../ui/index.css';
 import { createPairedExplorer } from '../features/explore/pairedExplorer';
-import { createWorkerExplorer, type WorkerLike } from '../features/explore/workerExplorer';
+import { createWorkerExplorer } from '../features/explore/workerExplorer';
+import { registerServiceWorker } from '../features/offline/registerServiceWorker';
 import { createWorkerChecker } from '../features/trace-viewer/workerChecker';
 import {
   browserFrameScheduler,
   browserLayoutStorage,
   browserPreferenceStorage,
-  fetchText,
   isBrowserMemoryTight,
-  isNewVersionDeployed,
   startBrowserTimer,
 } from '../page/browser';
 import { browserDrafts } from '../page/browserDrafts';
+import { fetchText, getHostedBuildId } from '../page/bundledFiles';
 import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/urlHash';
 import type { Explorer } from '../scenario/explore/types';
@@ -27,6 +27,7 @@ import {
 import { createPageSession } from './createPageSession';
 import { mountApp, mountStartupError, preloadView } from './mount';
 import { watchServerFileSource } from './watchServer';
+import { createCheckerWorker, createExplorerWorker } from './workers';
 
 /** Entry point: connects the page to the browser's clock, storage, network and URL. */
 async function main(root: HTMLElement): Promise<void> {
@@ -47,7 +48,6 @@ async function main(root: HTMLElement): Promise<void> {
     // A hidden window gets no animation frames.
     prefersReducedMotion: () =>
       document.hidden || matchMedia('(prefers-reduced-motion: reduce)').matches,
-    isUpdated: isNewVersionDeployed,
     isMemoryTight: isBrowserMemoryTight,
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
@@ -58,13 +58,19 @@ async function main(root: HTMLElement): Promise<void> {
   });
   mountApp(root, session);
   // Events without an Error object are only browser warnings.
+  addEventListener('error', ({ error }) => error instanceof Error && session.reportError(error));
+  addEventListener('unhandledrejection', ({ reason }) => {
+    if (reason instanceof Error) session.reportError(reason);
+  });
+  // Vite takes a stylesheet for loaded as long as its element exists, and would never retry it.
   addEventListener(
     'error',
-    ({ error }) => error instanceof Error && void session.reportError(error),
+    ({ target }) => target instanceof HTMLLinkElement && target.remove(),
+    true,
   );
-  addEventListener('unhandledrejection', ({ reason }) => {
-    if (reason instanceof Error) void session.reportError(reason);
-  });
+  const buildId = getHostedBuildId();
+  // Browsers refuse service workers without HTTPS and in some private windows. The page then works online only.
+  if (buildId) registerServiceWorker(buildId).catch(() => {});
   // Following files starts with the page.
   addEventListener('hashchange', () => hasWatchOption(location.hash) && location.reload());
   if (hasWatchOption(location.hash)) {
@@ -77,15 +83,6 @@ function createExplorer(): Explorer {
   const one = () => createWorkerExplorer(createExplorerWorker, startBrowserTimer);
   return navigator.hardwareConcurrency > 1 ? createPairedExplorer(one(), one()) : one();
 }
-
-/** The search runs in a worker so that the page stays responsive. */
-const createExplorerWorker = () =>
-  new Worker(new URL('../scenario/explore/worker.ts', import.meta.url), {
-    type: 'module',
-  }) as WorkerLike;
-
-const createCheckerWorker = () =>
-  new Worker(new URL('../trace-import/worker/worker.ts', import.meta.url), { type: 'module' });
 
 const root = document.getElementById('root');
 if (root)

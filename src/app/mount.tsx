@@ -6,7 +6,7 @@ import type { PageSession } from '../page/pageSession';
 import { App } from './App';
 import { StartupError } from './StartupError';
 
-export { preloadView } from './App';
+export { preloadView } from './Screen';
 
 export function mountApp(element: HTMLElement, session: PageSession): void {
   createRoot(element).render(

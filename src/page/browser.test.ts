@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
-import { browserPreferenceStorage, fetchText, panelSizeStorage } from './browser';
+import { browserPreferenceStorage, panelSizeStorage } from './browser';
+import { fetchText } from './bundledFiles';
 
 function kept(preferences: unknown) {
   localStorage.setItem('paxoscope.preferences', JSON.stringify(preferences));

@@ -63,30 +63,6 @@ function readSavedPreferences(): readonly [string, unknown][] {
   }
 }
 
-/** Fetches a bundled file, relative to the page. Retries after network and server errors. */
-export async function fetchText(path: string, tries = 2): Promise<string> {
-  const answer = await fetch(path).catch((error: Error) => error);
-  if (answer instanceof Response && answer.ok && !isPage(answer)) return answer.text();
-  if (tries > 1 && !(answer instanceof Response && answer.status < 500))
-    return fetchText(path, tries - 1);
-  throw new Error(
-    `${path}: ${answer instanceof Response ? describeStatus(answer) : answer.message}`,
-  );
-}
-
-const describeStatus = ({ status }: Response) =>
-  status < 500 ? 'is not there' : `the server said ${status}`;
-
-/** Some servers answer with the page itself for a missing file. */
-const isPage = ({ headers }: Response) => headers.get('content-type')?.startsWith('text/html');
-
-/** Detects a new deployment by the changed name of the entry script. */
-export async function isNewVersionDeployed(): Promise<boolean> {
-  const own = document.querySelector('script[type="module"]')?.getAttribute('src');
-  const answer = await fetch(location.pathname, { cache: 'no-cache' });
-  return Boolean(own && answer.ok && !(await answer.text()).includes(own));
-}
-
 /** A localStorage wrapper that ignores storage errors. */
 export const layoutLocalStorage = {
   getItem(key: string): string | null {

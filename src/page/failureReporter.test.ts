@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { openTestPage } from '../app/createPageSession.testkit';
-import { getExploreController } from '../features/explore/getExploreController';
+import { DownloadError } from './loadCode';
 
 test('an unexpected error pauses playback and keeps the run', async () => {
   const { session, state } = await openTestPage('scenario=opening');
   session.playback.step();
   session.playback.play();
-  await session.reportError(new Error('a bad day'));
+  session.reportError(new Error('a bad day'));
   expect(state()).toMatchObject({
     playing: false,
     eventIndex: 1,
@@ -30,19 +30,23 @@ test('an exception in a frame does not end playback for good', async () => {
   expect(state().eventIndex).toBeGreaterThan(eventIndex);
 });
 
-test.each([
-  [true, 'The page has to be reloaded first.', 'reloading'],
-  [false, 'The search broke down.', undefined],
-])(
-  'a search that fails while the page was updated (%s) reports the update',
-  async (updated, expected, by) => {
-    const { session, state, explorer } = await openTestPage('scenario=opening', {
-      isUpdated: async () => updated,
-    });
-    const exploring = getExploreController(session);
-    exploring.explore();
-    explorer.latest().listener.failed('The search broke down.');
-    await expect.poll(() => exploring.store.getState().failure).toBe(expected);
-    expect(state().problem?.recovery).toBe(by);
-  },
-);
+test('a failed download offers a reload', async () => {
+  const { session, state } = await openTestPage('scenario=opening');
+  session.reportError(new DownloadError());
+  expect(state().problem?.recovery).toBe('reloading');
+});
+
+test('undoing a change of view returns to the lesson, also if the change replaced the run', async () => {
+  const { session, state } = await openTestPage('view=stage&scenario=introduction');
+  session.lesson.goToSlide(2);
+  const { eventIndex } = state();
+  for (const leave of [
+    () => session.layout.setState({ view: 'bench' }),
+    session.scenarios.openSandbox,
+  ]) {
+    await leave();
+    await session.undoViewChange();
+    expect(session.layout.getState().view).toBe('stage');
+    expect(state()).toMatchObject({ scenarioId: 'introduction', eventIndex, lesson: { slide: 2 } });
+  }
+});

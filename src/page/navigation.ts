@@ -50,6 +50,8 @@ export interface Navigation {
   start(open: () => Promise<void>): Promise<void>;
   /** Runs `open`, which must replace the open run before it returns, and adds a history entry for the new one. */
   visit<T>(open: () => T): T;
+  /** Returns to the previous view, and to the previous run if that changed with it. */
+  undoViewChange(): Promise<void>;
 }
 
 export function createNavigation(options: NavigationOptions): Navigation {
@@ -61,6 +63,8 @@ export function createNavigation(options: NavigationOptions): Navigation {
   /** False while the screen does not yet show the current entry. */
   let isSettled = false;
   let arrivals = Promise.resolve();
+  let lastLeft: PageLocation | undefined;
+  let undoViewChange = async () => {};
 
   /** Empty for content that has no URL: a file, a new run, an edited playlist. */
   function contentOptions(): readonly string[] {
@@ -93,7 +97,10 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   function leave(): void {
-    if (isSettled) places.set(key, captureLocation(page));
+    if (isSettled) {
+      lastLeft = captureLocation(page);
+      places.set(key, lastLeft);
+    }
     isSettled = false;
   }
 
@@ -125,6 +132,12 @@ export function createNavigation(options: NavigationOptions): Navigation {
       session.notices.showToast('The file or run that was open here did not survive the reload.');
   }
 
+  async function returnTo(place: PageLocation): Promise<void> {
+    isSettled = false;
+    await arrive(() => restoreLocation(page, place));
+    replace(address());
+  }
+
   history.onNavigate(() => {
     const known = history.entry();
     if (known?.key === key) return;
@@ -137,8 +150,11 @@ export function createNavigation(options: NavigationOptions): Navigation {
   });
 
   layout.subscribe(({ view }, before) => {
+    if (view === before.view) return;
+    const place = isSettled ? undefined : lastLeft;
+    undoViewChange = async () => (place ? returnTo(place) : layout.setState({ view: before.view }));
     // A URL without a hash is left unchanged, because people bookmark it for the page itself.
-    if (view !== before.view) replace(history.hash() && setHashView(history.hash(), view));
+    replace(history.hash() && setHashView(history.hash(), view));
   });
   order.subscribe((now, before) => now?.file !== before?.file && replace(address()));
   session.store.subscribe(({ scenarioId }, before) => {
@@ -152,6 +168,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
 
   return {
     start: arrive,
+    undoViewChange: () => undoViewChange(),
     visit(open) {
       const wasSettled = isSettled;
       const before = wasSettled ? entry().reopen : null;

@@ -28,8 +28,6 @@ export interface PageOptions extends SessionOptions {
   /** Runs searches without blocking the page. */
   readonly explorer: Explorer;
   readonly checker: TraceChecker;
-  /** Whether a newer version is deployed. */
-  isUpdated?(): Promise<boolean>;
   /** Saves which panels the user has hidden. */
   readonly layoutStorage?: LayoutStorage;
   readonly playlistStorage?: PlaylistStorage;
@@ -84,7 +82,9 @@ export interface PageSession extends Session {
   readonly checker: TraceChecker;
   readonly checkProgress: StoreApi<CheckProgress | null>;
   /** Reports an unexpected error and how to continue. */
-  reportError(error: Error): Promise<void>;
+  reportError(error: Error): void;
+  /** Returns to what was on screen before the view last changed. */
+  undoViewChange(): Promise<void>;
 }
 
 export interface ScenarioActions {

@@ -1,5 +1,5 @@
 import type { PageSession } from '../../page/pageSession';
-import { getPageUrl } from '../../page/pageUrl';
+import { describeCopiedLink, getPageUrl } from '../../page/pageUrl';
 import { downloadScenario } from '../../page/saveRecording';
 import { createRunHash } from '../../page/urlHash';
 import { getDraftSlides } from '../../session/lessonDraft';
@@ -26,6 +26,6 @@ export async function copyLessonLink(
   const isCopied = await copyText(link, null);
   return {
     link,
-    status: isCopied ? 'Copied.' : 'This browser lets no page copy: copy it by hand.',
+    status: isCopied ? describeCopiedLink() : 'This browser lets no page copy: copy it by hand.',
   };
 }

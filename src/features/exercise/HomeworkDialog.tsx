@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { usePageSession } from '../../page/hooks/useSession';
 import { getPageUrl } from '../../page/pageUrl';
 import { downloadScenario } from '../../page/saveRecording';
@@ -48,6 +49,7 @@ export function HomeworkDialog({ attempt, onClose }: HomeworkDialogProps) {
         <code>paxoscope grade</code>.
       </p>
       <CopyLink name="homework" scenario={run.scenario} path={setupPath} />
+      <FileLinkNote />
     </Dialog>
   );
 }

@@ -23,7 +23,6 @@ export async function getEmbeddedFontCss(text: string, families: string): Promis
     const style = rules.join('');
     return style.length <= MAX_EMBEDDED_FONT_BYTES ? style : '';
   } catch {
-    // A page opened from a file may not be allowed to fetch its fonts.
     return '';
   }
 }
@@ -63,13 +62,14 @@ export function parseUnicodeRanges(text: string): (readonly [from: number, to: n
 }
 
 async function ruleOf({ family, weight, url }: FontFaceInfo): Promise<string> {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  const data = await toDataUrl(await response.blob());
+  const data = url.startsWith('data:') ? url : await fetchAsDataUrl(url);
   return `@font-face{font-family:"${family}";font-weight:${weight};src:url(${data}) format("woff2")}`;
 }
 
-function toDataUrl(blob: Blob): Promise<string> {
+async function fetchAsDataUrl(url: string): Promise<string> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  const blob = await response.blob();
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(String(reader.result));

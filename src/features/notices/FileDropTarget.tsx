@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useActions } from '../../page/hooks/useSession';
+import { getLinkHash } from '../../page/pageUrl';
 import './notices.css';
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
@@ -8,9 +9,6 @@ const isField = (target: EventTarget | null) =>
   target instanceof HTMLInputElement ||
   target instanceof HTMLTextAreaElement ||
   target instanceof HTMLSelectElement;
-
-/** Captures the hash of a pasted link. */
-const APP_LINK_PATTERN = /^https?:\/\/\S+?(#\S+)$/;
 
 /** Opens a scenario or trace that is dropped or pasted anywhere on the page. */
 export function FileDropTarget() {
@@ -33,7 +31,7 @@ export function FileDropTarget() {
       // Leave pastes into form fields alone.
       if (isField(event.target) || text === '') return;
       event.preventDefault();
-      const [, link] = APP_LINK_PATTERN.exec(text) ?? [];
+      const link = getLinkHash(text);
       if (link) location.assign(link);
       else void openText(text);
     }

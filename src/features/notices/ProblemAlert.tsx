@@ -1,4 +1,5 @@
 import { X } from 'lucide-react';
+import { isPageReachable } from '../../page/bundledFiles';
 import { SaveRunButton } from '../../page/components/SaveRunButton';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { findViolation } from '../../session/selectors/safety';
@@ -94,15 +95,19 @@ function OpenSuggestedScenario({
 /** Shown after a failure of the app itself. */
 function RecoveryActions({ by }: { by: NonNullable<Trouble['recovery']> }) {
   const { saveNow } = useActions('sharing');
+  const { showToast } = useActions('notices');
+
+  /** Without a connection, reloading would replace the page with the browser's error. */
+  async function reload(): Promise<void> {
+    if (await isPageReachable()) await saveNow().finally(() => location.reload());
+    else showToast('There is still no connection.');
+  }
+
   return (
     <div className="problem-acts">
       {by === 'reloading' && (
-        <button
-          type="button"
-          className="button button-primary"
-          onClick={() => void saveNow().finally(() => location.reload())}
-        >
-          Reload and go on from here
+        <button type="button" className="button button-primary" onClick={() => void reload()}>
+          Reload and continue
         </button>
       )}
       <SaveRunButton />

@@ -2,6 +2,7 @@ import { getPresentationShortcuts } from '../../page/commands/shortcutHelp';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { Dialog } from '../../ui/Dialog';
 import { Glossary } from '../glossary/Glossary';
+import { About } from '../offline/About';
 import { ShortcutTable } from '../sandbox/header/ShortcutTable';
 import '../sandbox/header/helpDialog.css';
 
@@ -24,6 +25,7 @@ export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean })
       )}
       <Glossary />
       <ShortcutTable {...getPresentationShortcuts(preferences)} />
+      <About />
     </Dialog>
   );
 }

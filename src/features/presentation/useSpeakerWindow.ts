@@ -1,6 +1,6 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useActions } from '../../page/hooks/useSession';
-import { getPageUrl } from '../../page/pageUrl';
+import { getOwnUrl } from '../../page/pageUrl';
 import { createSpeakerHash } from '../../page/urlHash';
 import type { SpeakerWindowHandle } from '../lecture/speaker/useSpeakerSync';
 
@@ -55,7 +55,7 @@ export function useSpeakerWindow(): readonly [SpeakerWindowHandle | null, () => 
     const name = loadPairId() ?? pairId ?? createPairId();
     savePairId(name);
     setPairId(name);
-    const url = getPageUrl(createSpeakerHash(name));
+    const url = getOwnUrl(createSpeakerHash(name));
     opened.current = window.open(url, `speaker-${name}`, 'popup,width=1180,height=780');
     opened.current?.focus();
     if (!opened.current)

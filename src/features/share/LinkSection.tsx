@@ -1,5 +1,6 @@
 import { Check, Copy, QrCode as QrSign } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
+import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { useCommand } from '../../page/hooks/useCommand';
 import { formatThousands } from '../../paxos/ruleText';
 import { copyText } from '../../ui/copyText';
@@ -25,6 +26,7 @@ export function LinkSection({ link }: { link: string }) {
         Opens this run on exactly this moment, in any browser: the scenario, what was done by hand,
         the cursor and what is selected.
       </p>
+      <FileLinkNote />
       <div className="share-row">
         <input
           ref={field}

@@ -2,11 +2,11 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { normalizeKeyPress, withoutShift } from '../../page/commands/command';
 import { useActions, useSession } from '../../page/hooks/useSession';
-import { getPageUrl } from '../../page/pageUrl';
+import { FILE_LINK_NOTE, getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/pageUrl';
 import { createRunHash } from '../../page/urlHash';
 import { Dialog } from '../../ui/Dialog';
 import { useWindowKeys } from '../../ui/useWindowKeys';
-import { encodeQrCode, isLocalUrl } from './encodeQrCode';
+import { encodeQrCode } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
 import { useShareLink } from './useShareLink';
@@ -52,6 +52,7 @@ export function QrCodeDialog() {
 }
 
 function getScanHint(isCoarse: boolean): string {
+  if (isOpenedFromFile()) return FILE_LINK_NOTE;
   if (isLocalUrl(getPageUrl()))
     return 'This page is served on this machine alone: phones cannot open its address.';
   return isCoarse ? '' : 'From the back rows: zoom in with your camera.';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeQrCode, isLocalUrl, MAX_QR_CHARACTERS } from './encodeQrCode';
+import { encodeQrCode, MAX_QR_CHARACTERS } from './encodeQrCode';
 
 const linkOf = (characters: number) =>
   'https://example.org/#run='.padEnd(characters, 'aZ09-_').slice(0, characters);
@@ -30,15 +30,4 @@ describe('a QR code', () => {
     expect(encodeQrCode(linkOf(322))?.isCoarse).toBe(false);
     expect(encodeQrCode(linkOf(MAX_QR_CHARACTERS + 1))).toBeNull();
   });
-});
-
-test.each([
-  ['http://127.0.0.1:4173/#run=1', true],
-  ['http://localhost/', true],
-  ['http://[::1]:80/', true],
-  ['file:///home/a/index.html', true],
-  ['https://example.org/localhost', false],
-  ['http://192.168.1.7:4173/', false],
-])('%s is a local URL: %s', (address, isOwn) => {
-  expect(isLocalUrl(address)).toBe(isOwn);
 });

@@ -36,9 +36,3 @@ export function encodeQrCode(text: string): QrCodeShape | null {
   );
   return { size, path: squares.join(''), isCoarse: modules <= MAX_COARSE_MODULES };
 }
-
-/** Whether a URL is a file or localhost, which other devices cannot open. */
-export function isLocalUrl(address: string): boolean {
-  const { protocol, hostname } = new URL(address);
-  return protocol === 'file:' || /^(localhost|127\..*|\[::1\]|.*\.localhost)$/.test(hostname);
-}

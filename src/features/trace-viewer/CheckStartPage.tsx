@@ -1,4 +1,5 @@
 import { FileUp } from 'lucide-react';
+import { BundledFileLink } from '../../page/components/BundledFileLink';
 import { MainNavigation } from '../../page/components/MainNavigation';
 import { OpenFileButton } from '../../page/components/OpenFileButton';
 import { usePageSession } from '../../page/hooks/useSession';
@@ -45,9 +46,9 @@ export function CheckStartPage() {
             <p>
               Copy one file into your project:{' '}
               {TRACE_WRITERS.map((name) => (
-                <a key={name} href={`foreign/${name}`} download>
+                <BundledFileLink key={name} path={`foreign/${name}`}>
                   {name}
-                </a>
+                </BundledFileLink>
               ))}
             </p>
             <p>

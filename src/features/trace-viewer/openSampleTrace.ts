@@ -1,4 +1,4 @@
-import { fetchText } from '../../page/browser';
+import { fetchText } from '../../page/bundledFiles';
 import type { PageSession } from '../../page/pageSession';
 
 /** Opens a sample trace in which an acceptor breaks a promise. */

@@ -2,6 +2,7 @@ import { getAllShortcutGroups } from '../../../page/commands/shortcutHelp';
 import { useSession } from '../../../page/hooks/useSession';
 import { Dialog } from '../../../ui/Dialog';
 import { Glossary } from '../../glossary/Glossary';
+import { About } from '../../offline/About';
 import { RunHash } from './RunHash';
 import { ShortcutTable } from './ShortcutTable';
 import './helpDialog.css';
@@ -24,6 +25,7 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
         ))}
       </div>
       <RunHash />
+      <About />
     </Dialog>
   );
 }

@@ -1,0 +1,71 @@
+import { type ComponentType, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { ErrorBoundary } from '../page/components/ErrorBoundary';
+import { useActions, usePageSession } from '../page/hooks/useSession';
+import type { PageView } from '../page/layout';
+import { DownloadError, loadCode } from '../page/loadCode';
+
+// Each screen is a separate download. Everything that a screen can open is bundled with it.
+const LOADERS = {
+  presentation: async () => (await import('../features/presentation/Presentation')).Presentation,
+  sandbox: async () => (await import('../features/sandbox/Sandbox')).Sandbox,
+  check: async () => (await import('../features/trace-viewer')).CheckScreen,
+};
+
+type ScreenName = keyof typeof LOADERS;
+
+const getScreenName = (view: PageView): ScreenName =>
+  view === 'stage' ? 'presentation' : view === 'check' ? 'check' : 'sandbox';
+
+/** The first screen's download, which starts before the page is rendered. */
+const preloads: Partial<Record<ScreenName, Promise<ComponentType>>> = {};
+
+export function preloadView(view: PageView): void {
+  const name = getScreenName(view);
+  const preload = LOADERS[name]();
+  preloads[name] = preload;
+  preload.catch(() => delete preloads[name]);
+}
+
+/** The current screen. If its code cannot be downloaded, the page returns to the previous one. */
+export function Screen() {
+  const { undoViewChange, reportError } = usePageSession();
+  const hasImported = useStore(useActions('imported')) !== null;
+  const view = useStore(useActions('layout'), (layout) => layout.view);
+  const name = hasImported ? 'check' : getScreenName(view);
+  const [screens, setScreens] = useState<Partial<Record<ScreenName, ComponentType>>>({});
+  const Current = screens[name];
+  const canGoBack = Object.keys(screens).length > 0;
+
+  useEffect(() => {
+    if (Current) return;
+    let isWanted = true;
+    (preloads[name] ?? loadCode<ComponentType>(LOADERS[name])).then(
+      (screen) => setScreens((loaded) => ({ ...loaded, [name]: screen })),
+      async (cause) => {
+        if (!isWanted) return;
+        if (canGoBack) await undoViewChange();
+        reportError(new DownloadError({ cause }));
+      },
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [name, Current, canGoBack, undoViewChange, reportError]);
+
+  if (Current)
+    return (
+      <ErrorBoundary key={`${name} ${hasImported}`} name="The page">
+        <Current />
+      </ErrorBoundary>
+    );
+  if (!canGoBack) return null;
+  return (
+    <div className="toast toast-late screen-loading">
+      <span>Downloading…</span>
+      <button type="button" className="toast-undo" onClick={() => void undoViewChange()}>
+        Go back
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+// The single-file build inlines these imports.
+import type { WorkerLike } from '../features/explore/workerExplorer';
+import { DownloadError } from '../page/loadCode';
+import ExplorerWorker from '../scenario/explore/worker?worker';
+import CheckerWorker from '../trace-import/worker/worker?worker';
+
+export const createExplorerWorker = () => reportFailedDownload(new ExplorerWorker()) as WorkerLike;
+
+export const createCheckerWorker = () => reportFailedDownload(new CheckerWorker());
+
+/** A script that cannot be fetched causes a plain event, and one that throws an ErrorEvent. */
+function reportFailedDownload(worker: Worker): Worker {
+  worker.addEventListener('error', (event: Event) => {
+    if (!(event instanceof ErrorEvent)) reportError(new DownloadError());
+  });
+  return worker;
+}

@@ -1,0 +1,47 @@
+// The files in `public`. The single file contains them, and every other build fetches them.
+
+const getInlineElement = () => globalThis.document?.getElementById('bundled-files');
+
+export const isSingleFile = (): boolean => Boolean(getInlineElement());
+
+/** Identifies the build on a static host; null on other servers and in the single file. */
+export const getHostedBuildId = (): string | null =>
+  globalThis.document?.querySelector<HTMLMetaElement>('meta[name="paxoscope-build"]')?.content ??
+  null;
+
+let inlineFiles: ReadonlyMap<string, string> | undefined;
+
+function readInlineFile(path: string): string {
+  inlineFiles ??= new Map(Object.entries(JSON.parse(getInlineElement()?.textContent ?? '{}')));
+  const text = inlineFiles.get(path);
+  if (text === undefined) throw new Error(`${path}: is not there`);
+  return text;
+}
+
+/** Reads a bundled file. Retries after network and server errors. */
+export async function fetchText(path: string, tries = 2): Promise<string> {
+  if (isSingleFile()) return readInlineFile(path);
+  const buildId = getHostedBuildId();
+  // The service worker answers with the file of this build, even after an update.
+  const url = buildId ? `${path}?build=${buildId}` : path;
+  const answer = await fetch(url).catch((error: Error) => error);
+  if (answer instanceof Response && answer.ok && !isPage(answer)) return answer.text();
+  if (tries > 1 && !(answer instanceof Response && answer.status < 500))
+    return fetchText(path, tries - 1);
+  throw new Error(
+    `${path}: ${answer instanceof Response ? describeStatus(answer) : answer.message}`,
+  );
+}
+
+const describeStatus = ({ status }: Response) =>
+  status < 500 ? 'is not there' : `the server said ${status}`;
+
+/** Some servers answer with the page itself for a missing file. */
+const isPage = ({ headers }: Response) => headers.get('content-type')?.startsWith('text/html');
+
+/** Whether the page could be loaded now, from its server or its service worker. */
+export async function isPageReachable(): Promise<boolean> {
+  if (isSingleFile()) return true;
+  const response = await fetch(location.pathname, { cache: 'no-store' }).catch(() => null);
+  return response?.ok ?? false;
+}

@@ -1,0 +1,19 @@
+import { isPageReachable } from './bundledFiles';
+
+/** Some of the page's own code could not be fetched. */
+export class DownloadError extends Error {
+  constructor(options?: ErrorOptions) {
+    super('Part of Paxoscope could not be downloaded', options);
+  }
+}
+
+/**
+ * Runs a dynamic import, and rejects with a DownloadError if it fails. Browsers may remember a
+ * failed import until the page is reloaded, so it is not attempted without a connection.
+ */
+export async function loadCode<Module>(load: () => Promise<Module>): Promise<Module> {
+  if (import.meta.env?.PROD && !(await isPageReachable())) throw new DownloadError();
+  return load().catch((cause) => {
+    throw new DownloadError({ cause });
+  });
+}
