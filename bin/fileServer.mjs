@@ -5,7 +5,7 @@ import { OFFLINE_MARKER } from './offlineMarker.mjs';
 import { SECURITY_HEADERS } from './securityHeaders.mjs';
 
 /** Content types of the built page's files. The security headers disable MIME sniffing. */
-const TYPES = new Map([
+export const CONTENT_TYPES = new Map([
   ['.css', 'text/css; charset=utf-8'],
   ['.html', 'text/html; charset=utf-8'],
   ['.js', 'text/javascript; charset=utf-8'],
@@ -42,7 +42,7 @@ export function sendFile(file, response) {
       const content =
         name === 'index.html' ? Buffer.from(bytes.toString().replace(OFFLINE_MARKER, '')) : bytes;
       const headers = {
-        'Content-Type': TYPES.get(extname(file)) ?? 'application/octet-stream',
+        'Content-Type': CONTENT_TYPES.get(extname(file)) ?? 'application/octet-stream',
         'Content-Length': content.length,
         'Cache-Control': 'no-cache',
         // The single file cannot run under this server's Content-Security-Policy.

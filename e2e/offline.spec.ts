@@ -51,13 +51,55 @@ test('a draft is stored and downloaded without loading more code', async ({ page
   await expect(title).toHaveValue('My lesson');
 });
 
-test('the run can be saved when the next screen fails to load', async ({ page, misdeeds }) => {
-  const scope = new Paxoscope(page);
+const downloadAlert = (page: Page) =>
+  page.getByRole('alert').filter({ hasText: 'Part of Paxoscope could not be downloaded' });
+
+async function openSecondSlide(page: Page): Promise<Locator> {
   await page.goto('./#view=stage&scenario=introduction');
-  await expect(scope.panel('Cluster')).toBeVisible();
-  await blockCode(page);
-  await page.goto('./#view=bench');
+  await expect(page.getByRole('list', { name: 'Slide 1 of' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  const slide = page.getByRole('list', { name: 'Slide 2 of' });
+  await expect(slide).toBeVisible();
+  return slide;
+}
+
+test('without a connection the lesson stays on screen, and retrying works', async ({
+  page,
+  context,
+}) => {
+  const scope = new Paxoscope(page);
+  const slide = await openSecondSlide(page);
+  const sandbox = page.getByRole('link', { name: 'Sandbox', exact: true });
+  await context.setOffline(true);
+  await sandbox.click();
+  await expect(downloadAlert(page)).toBeVisible();
+  await expect(slide).toBeVisible();
   expect(await download(scope.button('Save the run as a file'))).toMatch(/\.json$/);
-  // The failed requests are logged as errors.
-  misdeeds.errors.length = 0;
+  await scope.button('Reload and continue').click();
+  await expect(page.getByText('There is still no connection.')).toBeVisible();
+  await page.evaluate(() => location.assign('#view=stage&scenario=two-proposals'));
+  await expect(page.getByText('This scenario could not be loaded')).toBeVisible();
+  await expect(slide).toBeVisible();
+
+  await context.setOffline(false);
+  await sandbox.click();
+  await expect(scope.button('Put')).toBeVisible();
+  // `npm start` serves this page.
+  expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+});
+
+test('when code is missing on the server, the lesson stays and a reload resumes it @slow', async ({
+  page,
+}) => {
+  const scope = new Paxoscope(page);
+  const slide = await openSecondSlide(page);
+  await blockCode(page);
+  await page.keyboard.press('v');
+  await expect(downloadAlert(page)).toBeVisible();
+  await expect(slide).toBeVisible();
+  await page.unrouteAll();
+  await Promise.all([page.waitForEvent('load'), scope.button('Reload and continue').click()]);
+  await expect(slide).toBeVisible();
+  await page.keyboard.press('v');
+  await expect(scope.position).toBeVisible();
 });

@@ -117,6 +117,12 @@ for (const origin of ['a packed file', 'a git address'] as const) {
         expect(notices).toContain('SIL OPEN FONT LICENSE');
       });
 
+      await test.step('the single file, and no service worker', async () => {
+        const file = await page.request.get('paxoscope.html');
+        expect(await file.text()).toContain('id="bundled-files"');
+        expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+      });
+
       await test.step('an error is reported in one plain line', () => plainLines(installed));
     });
   });

@@ -48,12 +48,12 @@ test('a failed load is retried, and reported if it fails again', async ({ page }
   await expect(scope.panel('Cluster')).toBeVisible();
 });
 
-test('opened directly from disk, the page explains how to serve it', async ({ browser }) => {
+test('opened directly from disk, index.html points to the single file', async ({ browser }) => {
   const context = await browser.newContext();
   const page = await context.newPage();
   await page.goto(new URL('../dist/index.html', import.meta.url).href);
   await expect(page.getByRole('heading', { name: 'Paxoscope has not started' })).toBeVisible();
-  await expect(page.getByText('browsers need a web server for that')).toBeVisible();
+  await expect(page.getByText('open the single file paxoscope.html')).toBeVisible();
   await context.close();
 });
 
@@ -81,23 +81,18 @@ test('a reload resumes each tab’s own run', async ({ page, context }) => {
   await expect(lesson.place).toContainText('Slide  4 of 12');
 });
 
-test('an update while the page is open is announced, and a reload resumes the run', async ({
+test('a worker that is missing on the server is reported, and a reload resumes the run', async ({
   page,
 }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
   await scope.step(7);
   await page.route('**/assets/worker-*.js', (route) => route.fulfill({ status: 404 }));
-  await page.route(new URL(page.url()).origin, async (route) => {
-    const response = await route.fetch();
-    const body = (await response.text()).replace(/index-[^".]+\.js/, 'index-later.js');
-    await route.fulfill({ response, body });
-  });
   await scope.panel('Safety').getByRole('tab', { name: 'Explore' }).click();
   await scope.panel('Safety').getByRole('button', { name: 'Explore', exact: true }).click();
-  await expect(page.getByText('Paxoscope has been updated')).toBeVisible();
+  await expect(page.getByText('Part of Paxoscope could not be downloaded')).toBeVisible();
   await page.unrouteAll();
-  await page.getByRole('button', { name: 'Reload and go on from here' }).click();
+  await page.getByRole('button', { name: 'Reload and continue' }).click();
   await expect(page.getByText('Your last session is back.')).toBeVisible();
   await expect(scope.position).toHaveValue('7');
 });

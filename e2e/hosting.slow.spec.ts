@@ -1,0 +1,104 @@
+import AxeBuilder from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
+import { checkSampleLog, findCounterexample, sendRequest } from './mainFlows';
+import { Paxoscope } from './paxoscope';
+import { StaticHost } from './staticHost';
+import { test as base, expect } from './test';
+
+const test = base.extend<{ path: string; host: StaticHost }>({
+  path: ['/courses/paxos/', { option: true }],
+  host: ({ path }, use) => use(new StaticHost(path)),
+  baseURL: async ({ host }, use) => {
+    await use(await host.start());
+    await host.stop();
+  },
+});
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const LESSON = './#view=stage&scenario=introduction';
+
+async function visit(page: Page, address: string): Promise<void> {
+  await page.goto(address);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+}
+
+test('after one visit, every part works offline, including a reload', async ({
+  page,
+  context,
+  host,
+}) => {
+  await visit(page, LESSON);
+  host.isOnline = false;
+  await context.setOffline(true);
+  await page.keyboard.press('PageDown');
+  await new Paxoscope(page).sessionKept();
+  await page.reload();
+  await expect(page.getByRole('list', { name: 'Slide 2 of' })).toBeVisible();
+
+  const missing = await page.evaluate(async () => {
+    const { scenarios } = await (await fetch('scenarios/index.json')).json();
+    const paths = ['released/05ca0d2c.json', ...scenarios.map(({ id }) => `scenarios/${id}.json`)];
+    const results = await Promise.allSettled(paths.map(async (path) => (await fetch(path)).json()));
+    return paths.filter((_, index) => results[index].status === 'rejected');
+  });
+  expect(missing).toEqual([]);
+  await sendRequest(page);
+  await findCounterexample(page);
+  await checkSampleLog(page);
+});
+
+test('an update is offered, and a tab keeps its code and scenarios until it accepts', async ({
+  page,
+  context,
+  host,
+}) => {
+  const offer = (tab: Page) => tab.getByText('A new version of Paxoscope is ready.');
+  const script = (tab: Page) => tab.locator('script[src]').getAttribute('src');
+  const update = (tab: Page) =>
+    Promise.all([tab.waitForEvent('load'), new Paxoscope(tab).button('Update').click()]);
+  await visit(page, LESSON);
+  await page.keyboard.press('PageDown');
+  host.redeploy('S4 leads again', 'S4 leads anew');
+
+  const other = new Paxoscope(await context.newPage());
+  await other.openPaused();
+  await other.step(7);
+  await expect(offer(other.page)).toBeVisible({ timeout: 60_000 });
+  expect(await script(other.page)).not.toContain('new-');
+  const { violations } = await new AxeBuilder({ page: other.page }).analyze();
+  expect(violations).toEqual([]);
+  await update(other.page);
+  await expect(other.position).toHaveValue('7');
+  expect(await script(other.page)).toContain('new-');
+  await expect(offer(other.page)).toHaveCount(0);
+
+  // The first tab has yet to load the sandbox, the worker and this scenario, which are now gone.
+  await expect(offer(page)).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Slide 2 of' })).toBeVisible();
+  await page.evaluate(() => location.assign('#paused&scenario=multi/late-rejections'));
+  for (let slide = 0; slide < 4; slide++) await new Paxoscope(page).button('Next slide').click();
+  await expect(page.locator('.caption')).toContainText('S4 leads again');
+  await update(page);
+  expect(await script(page)).toContain('new-');
+});
+
+test.describe('at the root of a local port', () => {
+  test.use({ path: '/' });
+
+  test('the local server takes over from a static host, and has no service worker', async ({
+    page,
+    host,
+  }) => {
+    const scope = new Paxoscope(page);
+    await visit(page, LESSON);
+    await host.replaceWithLocalServer();
+    await page.reload();
+    await expect(scope.panel('Cluster')).toBeVisible();
+    await expect(page.locator('meta[name="paxoscope-build"]')).toHaveCount(0);
+    await page.reload();
+    await expect(scope.panel('Cluster')).toBeVisible();
+    expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+    expect(await page.evaluate(() => caches.keys())).toEqual([]);
+  });
+});

@@ -1,0 +1,40 @@
+import { expect, type Page } from '@playwright/test';
+import { BugLab, LATE_REJECTIONS_TITLE } from './bugLab';
+import { Paxoscope } from './paxoscope';
+
+// One task in each part of the product, for testing the ways in which it is delivered.
+
+export async function sendRequest(page: Page): Promise<void> {
+  const scope = new Paxoscope(page);
+  await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
+  await scope.button('Put').click();
+  const answer = scope.panel('Key/value').getByRole('button', { name: 'put(a, x) ok' });
+  await expect(answer).toBeVisible({ timeout: 90_000 });
+}
+
+export async function findCounterexample(page: Page): Promise<void> {
+  const lab = new BugLab(page);
+  await page.evaluate(() => location.assign('#paused&scenario=multi/late-rejections'));
+  await expect(page.locator('.caption')).toBeVisible();
+  for (let slide = 0; slide < 4; slide++) await lab.scope.button('Next slide').click();
+  await lab.open('Bugs');
+  await lab.rule(LATE_REJECTIONS_TITLE).click();
+  await lab.open('Explore');
+  await lab.scope.button('Explore').click();
+  await expect(lab.verdict(/in 2 steps/)).toBeVisible();
+}
+
+export async function checkSampleLog(page: Page): Promise<void> {
+  const scope = new Paxoscope(page);
+  await page.getByRole('link', { name: 'Check your lab' }).click();
+  expect(await downloadText(page, 'trace.go')).toContain('package ');
+  await scope.button('Open a sample with a bug').click();
+  await expect(scope.panel('Verdict')).toContainText('SD-accept-guard');
+}
+
+/** Clicks a link or button, and returns the file that it downloads. */
+export async function downloadText(page: Page, name: string): Promise<string> {
+  const control = page.getByRole('link', { name }).or(page.getByRole('button', { name }));
+  const [file] = await Promise.all([page.waitForEvent('download'), control.click()]);
+  return Buffer.concat(await (await file.createReadStream()).toArray()).toString();
+}
