@@ -15,6 +15,8 @@ const test = base.extend<{ path: string; host: StaticHost }>({
 });
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
+// Each test first stores the whole site.
+test.slow();
 
 const LESSON = './#view=stage&scenario=introduction';
 

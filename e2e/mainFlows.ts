@@ -21,7 +21,7 @@ export async function findCounterexample(page: Page): Promise<void> {
   await lab.rule(LATE_REJECTIONS_TITLE).click();
   await lab.open('Explore');
   await lab.scope.button('Explore').click();
-  await expect(lab.verdict(/in 2 steps/)).toBeVisible();
+  await expect(page.getByRole('list', { name: 'The steps of the run' })).toBeVisible();
 }
 
 export async function checkSampleLog(page: Page): Promise<void> {

@@ -1,3 +1,4 @@
+import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { ArrowDown, ArrowUp, Check, Link, Plus, Save, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
@@ -215,6 +216,7 @@ function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist 
         readOnly
         value={link}
       />
+      {entry && <FileLinkNote />}
     </>
   );
 }

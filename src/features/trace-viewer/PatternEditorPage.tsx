@@ -1,3 +1,4 @@
+import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { useMemo, useState } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
 import { getPageUrl } from '../../page/pageUrl';
@@ -104,6 +105,7 @@ export function PatternEditorPage({ log }: { log: UnrecognizedLog }) {
               {copiedPatterns === patterns ? 'Copied' : 'Copy a link to the patterns'}
             </button>
           </div>
+          {copiedPatterns === patterns && <FileLinkNote />}
         </section>
         <PatternMatches lines={lines} preview={preview} />
       </main>
