@@ -1,6 +1,6 @@
-import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { ArrowDown, ArrowUp, Check, Link, Plus, Save, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { usePageSession } from '../../page/hooks/useSession';
 import { getPageUrl } from '../../page/pageUrl';
 import { createExportFileName } from '../../page/sessionExport';

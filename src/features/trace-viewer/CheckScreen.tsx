@@ -7,12 +7,6 @@ import { ImportedView } from './ImportedView';
 export function CheckScreen() {
   const shown = useStore(useActions('imported'));
   return (
-    <div className="app-page">
-      {shown ? (
-        <ImportedView shown={shown} />
-      ) : (
-        <CheckStartPage />
-      )}
-    </div>
+    <div className="app-page">{shown ? <ImportedView shown={shown} /> : <CheckStartPage />}</div>
   );
 }

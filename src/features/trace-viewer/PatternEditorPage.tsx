@@ -1,5 +1,5 @@
-import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { useMemo, useState } from 'react';
+import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { usePageSession } from '../../page/hooks/useSession';
 import { getPageUrl } from '../../page/pageUrl';
 import { LINE_RULE_PRESETS } from '../../trace-import/lineRulePresets';
