@@ -110,7 +110,7 @@ describe('Back and Forward', () => {
     await session.scenarios.openById('lost-decision');
     const { shows, layout } = await tabAt('', history);
     history.go(-1);
-    await shows('introduction');
+    await shows('course/01-why-consensus');
     expect([history.hash(), layout().view]).toEqual(['', 'stage']);
   });
 });
