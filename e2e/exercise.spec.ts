@@ -81,8 +81,10 @@ test('clicks in the diagram act, and a dead end is not solved @slow', async ({ p
   await button(page, 'prepare 1.S1, S1 to S2: deliver it').click();
   await expect(page.getByRole('status', { name: 'Last event' })).toContainText('S2 promises');
   await expect(page.getByRole('button', { name: /crash it|kill it/ })).toHaveCount(0);
-  for (let i = 0; i < 4; i++) await button(page, 'Drop').first().click();
-  await expect(verdict(page)).toContainText('Not solved');
+  for (let i = 0; i < 3; i++) await button(page, 'Drop').first().click();
+  await expect(verdict(page)).toContainText('Not solved yet');
+  await button(page, 'Drop').first().click();
+  await expect(verdict(page)).toContainText('The run has come to a stop');
   await button(page, 'Try again').click();
   await expect(panel(page)).toContainText('Actions: 0');
 });

@@ -34,7 +34,7 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
   return (
     <section className="exercise-panel" aria-label="Exercise">
       <header>
-        <h2>
+        <h2 title="Par is the number of actions in the shortest known solution.">
           Actions: {actions}
           {par !== undefined && ` (par ${par})`}
         </h2>

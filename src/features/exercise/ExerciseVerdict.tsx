@@ -11,7 +11,7 @@ interface ExerciseVerdictProps {
   readonly isSolution: boolean;
 }
 
-/** Renders nothing while the attempt is open. */
+/** Renders nothing while the attempt is open and below par. */
 export function ExerciseVerdict({ attempt, isIdle, isSolution }: ExerciseVerdictProps) {
   const { startOver } = useActions('exercise');
   const { actions, hasReachedGoal, forbidden, exercise } = attempt;
@@ -31,7 +31,15 @@ export function ExerciseVerdict({ attempt, isIdle, isSolution }: ExerciseVerdict
         )}
       </div>
     );
-  if (forbidden === null && (!isIdle || isSolution)) return null;
+  if (forbidden === null && (!isIdle || isSolution)) {
+    if (isSolution || par === undefined || actions < par) return null;
+    return (
+      <p className="exercise-prompt">
+        Not solved yet. Par, the shortest known solution, is {formatActionCount(par)}. You can go on
+        or start over.
+      </p>
+    );
+  }
   return (
     <div className="exercise-verdict" data-solved="false">
       <h3>{explore ? 'Goal not reached' : 'Not solved'}</h3>

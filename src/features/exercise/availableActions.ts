@@ -100,9 +100,10 @@ function getTimerRows(snapshot: Snapshot): ActionRow[] {
     .filter(({ node }) => getNode(world, node).status === 'up')
     .map(({ node, name }): ActionRow => {
       const [kind = '', instance] = name.split(' ');
+      const words = kind.replace(/[A-Z]/g, (char) => ` ${char.toLowerCase()}`);
       return {
         key: `timer ${node} ${name}`,
-        name: `${formatAddress(node)} ${kind.replace(/[A-Z]/g, (char) => ` ${char.toLowerCase()}`)}`,
+        name: `${formatAddress(node)} ${words.replace('clerk ', '')}`,
         detail: instance === undefined || hasSingleInstance(snapshot) ? '' : `instance ${instance}`,
         actions: [{ verb: 'fire', label: 'Fire', event: { type: 'fire', node, timer: name } }],
       };
