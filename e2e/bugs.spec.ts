@@ -16,7 +16,7 @@ test('toggling a bug appears on screen, in the events and on the timeline, and c
   await lab.rule(TITLE).click();
   await expect(lab.rule(TITLE)).toBeChecked();
   await expect(lab.badge).toContainText(TITLE);
-  const sentence = `Wrong on purpose from here on: “${TITLE}”.`;
+  const sentence = `Bug enabled: “${TITLE}”.`;
   await expect(scope.narration).toHaveText(sentence);
   await expect(scope.panel('Events')).toContainText(sentence);
   const marked = scope.panel('Timeline').locator('title', { hasText: sentence });

@@ -37,7 +37,7 @@ test('a prepare dropped with one click leaves a stub, and the proposer tries aga
   await expect(scope.onTimeline('prepare 1.S1, S1 to S2, instance 0, dropped')).toBeVisible();
   await scope.onTimeline('prepare 1.S1, S1 to S3, instance 0').click();
   await expect(scope.onTimeline('prepare 1.S1, S1 to S3, instance 0, dropped')).toBeVisible();
-  await scope.stepUntil(/S1 tries again with 2\.S1/);
+  await scope.stepUntil(/S1 retries with 2\.S1/);
   await scope.stepUntil(/S3 .*(learns|decided)/);
   await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
 });

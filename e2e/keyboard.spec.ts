@@ -60,7 +60,7 @@ test('the keyboard alone: drop prepares, see the stub, the retry and the decisio
       scope.onTimeline(`prepare 1.S1, S1 to ${receiver}, instance 0, dropped`),
     ).toBeVisible();
   }
-  await arrowUntil(scope, /S1 tries again with 2\.S1/);
+  await arrowUntil(scope, /S1 retries with 2\.S1/);
   await arrowUntil(scope, /S3 .*(learns|decided)/);
   await expect(scope.cell('S1, instance 0, decided')).toBeVisible();
 });

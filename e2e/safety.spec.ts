@@ -55,7 +55,7 @@ test('properties show their status and link to the event that last exercised the
   await expect(scope.safety.getByRole('status')).toHaveText(/^\d+ properties are watched$/);
   await scope.toEnd();
   await expect(scope.safety.getByRole('status')).toHaveText(/^All \d+ properties hold$/);
-  const rows = scope.safety.getByRole('region', { name: 'Each decision by itself' });
+  const rows = scope.safety.getByRole('region', { name: 'Single-decree Paxos' });
   const agreement = rows.getByRole('listitem').filter({ hasText: 'SD-agreement' });
   await expect(agreement).toContainText('holds');
   const link = agreement.getByRole('button', { name: /^last at event \d+/ });

@@ -5,7 +5,7 @@ import { describeRule } from './describeRule';
 
 test('a rule is described by its own protocol', () => {
   expect(renderPhrase(describeRule('log.clear', { first: 1, last: 2 }, 'S3'))).toBe(
-    'S3 clears slots 1 to 2: every server has applied them.',
+    'S3 garbage-collects slots 1 to 2: every server has applied them.',
   );
 });
 

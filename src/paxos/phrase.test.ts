@@ -19,7 +19,10 @@ test.each([
   ],
   ['Decided, so it must be mine', 'Chosen, so it must be mine'],
   ['A replica applies what was chosen', 'A replica executes what was majority-accepted'],
-  ['it decides so and tells everyone', 'it takes it for chosen and tells everyone'],
+  [
+    'the value is decided, and it tells the other servers',
+    'the value is chosen, and it tells the other servers',
+  ],
   ['Choose who can still talk to whom.', 'Choose who can still talk to whom.'],
   ['S1 accepts; it has promised nothing higher.', 'S1 accepts; it has promised nothing higher.'],
 ])('“%s” is “%s” in DSLabs', (ours, theirs) => {

@@ -32,7 +32,6 @@ const DSLABS_TERMS: Readonly<Record<string, string>> = {
   'decide something': 'have something chosen',
   'decide different values': 'take different values for chosen',
   decides: 'chooses',
-  'decides so': 'takes it for chosen',
   decision: 'choice',
   decisions: 'choices',
 

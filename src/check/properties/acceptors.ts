@@ -18,7 +18,7 @@ const promiseMonotonePerSlot = slotProperty(
   {
     id: 'SD-promise-monotone',
     alsoKnownAs: ['A3'],
-    says: 'An acceptor never goes back on a promise: n_p and n_a only grow, over restarts too, and n_a is never above n_p.',
+    says: 'An acceptor never breaks a promise: n_p and n_a never decrease, even across restarts, and n_a is never above n_p.',
   },
   {
     concerns: (view) =>
@@ -144,7 +144,7 @@ const EMPTY_SLOT: SlotState = { promised: null, vote: null, decided: null };
 export const acceptGuardProperty = slotProperty(
   {
     id: 'SD-accept-guard',
-    says: 'A vote is only given at or above what was promised just before.',
+    says: 'An acceptor accepts only ballots at or above its current promise.',
   },
   {
     concerns: ({ voted }) => voted,

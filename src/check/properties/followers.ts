@@ -37,7 +37,7 @@ const ballotMonotoneProperty = acceptorProperty(
   {
     id: 'MP-ballots-rise',
     alsoKnownAs: ['A1', 'SD-promise-monotone'],
-    says: 'The ballot that an acceptor follows never goes down, over restarts too.',
+    says: 'An acceptor’s promised ballot never decreases, even across restarts.',
   },
   {
     concerns: ({ kept, is }) => is.ballot !== (kept?.ballot ?? null),
@@ -79,7 +79,7 @@ const strictAcceptGuardProperty = acceptorProperty(
   {
     id: 'MP-accept-guard',
     alsoKnownAs: ['A2'],
-    says: 'An acceptor votes only in the very ballot that it follows already.',
+    says: 'An acceptor accepts only in the ballot that it has already promised.',
   },
   {
     concerns: votes,
@@ -113,7 +113,7 @@ const voteRequestedProperty = acceptorProperty(
   {
     id: 'MP-no-invention',
     alsoKnownAs: ['SD-no-invention'],
-    says: 'A server votes only for what the owner of the ballot asked for.',
+    says: 'A server accepts only what the owner of the ballot proposed.',
   },
   {
     concerns: votes,

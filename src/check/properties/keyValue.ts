@@ -35,7 +35,7 @@ function replayLog({ previous, peer, facts }: ReplicaStep, values: readonly Valu
 export const kvPrefixProperty = replicaProperty(
   {
     id: 'KV-prefix',
-    says: 'A replica applies what was chosen, instance after instance, and leaves none out.',
+    says: 'A replica applies the chosen values in log order and skips none.',
   },
   {
     concerns: changesAppliedSlot,
@@ -56,7 +56,7 @@ export const kvFoldProperty = replicaProperty(
   {
     id: 'KV-fold',
     alsoKnownAs: ['R3'],
-    says: 'A replica’s map is what the log says, each operation counted once.',
+    says: 'A replica’s map equals the result of applying the log, each operation once.',
   },
   {
     concerns: (view) => changesAppliedSlot(view) || changesStore(view),
@@ -91,7 +91,7 @@ function repeats(view: ReplicaStep) {
 export const kvAtMostOnceProperty = replicaProperty(
   {
     id: 'KV-at-most-once',
-    says: 'An operation that stands in the log twice changes the map once.',
+    says: 'An operation that appears in the log twice changes the map only once.',
   },
   {
     concerns: (view) => repeats(view).length > 0,
@@ -178,7 +178,7 @@ export const kvMajorityProperty = replicaProperty(
 export const kvMemoryProperty = replicaProperty(
   {
     id: 'KV-memory',
-    says: 'A replica remembers one answer a clerk, the latest, and no more.',
+    says: 'A replica caches only the latest reply for each clerk.',
   },
   {
     concerns: ({ is, previous }) => is.sessions !== previous?.sessions,

@@ -25,7 +25,7 @@ const readHistoryTail = createHistoryTailReader();
  */
 export const linearizableProperty: SafetyProperty = {
   id: 'KV-linearizable',
-  says: 'There is one order of all calls that explains every answer and keeps to real time.',
+  says: 'Some order of all calls explains every result and respects real-time order.',
   needsClerks: true,
   scope: 'server',
   of: 'clerk',

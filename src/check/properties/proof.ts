@@ -120,17 +120,19 @@ export function describeEvidence({ node, did, ballot, value }: ServerEvidence): 
   const [who, number] = [formatAddress(node), formatBallot(ballot)];
   switch (did) {
     case 'voted':
-      return ballot ? `${who} accepted ${number}: ${formatValue(value)}` : `${who} has no vote`;
+      return ballot
+        ? `${who} accepted ${number}: ${formatValue(value)}`
+        : `${who} has accepted nothing`;
     case 'promised':
       return ballot ? `${who} promised ${number}` : `${who} has promised nothing`;
     case 'asked':
-      return `${who} asked for ${formatValue(value)} in ${number}`;
+      return `${who} proposed ${formatValue(value)} in ${number}`;
     case 'learned':
       return value === null
         ? phrase`${who} knows no decision`
-        : phrase`${who} took ${formatValue(value)} for decided`;
+        : phrase`${who} considered ${formatValue(value)} decided`;
     case 'began':
-      return `${who} began ${number}`;
+      return `${who} started ballot ${number}`;
   }
 }
 

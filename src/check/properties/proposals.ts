@@ -37,7 +37,7 @@ const oneCommandPerBallotProperty = proposalProperty(
   {
     id: 'MP-one-command',
     alsoKnownAs: ['C1', 'L1'],
-    says: 'A leader asks for one command a slot in one ballot.',
+    says: 'A leader proposes at most one command per slot in each ballot.',
   },
   {
     concerns: ({ proposalSlots }) => proposalSlots.length > 0,
@@ -69,7 +69,7 @@ const safeCommandProperty = proposalProperty(
   {
     id: 'MP-safe-command',
     alsoKnownAs: ['C2', 'L2', 'SD-P2c'],
-    says: 'Where a value is chosen, a leader of a higher ballot asks for that value.',
+    says: 'Once a value is chosen in a slot, a leader with a higher ballot proposes only that value there.',
   },
   {
     concerns: anySlot,

@@ -35,7 +35,7 @@ export const agreementProperty = slotProperty(
   {
     id: 'SD-agreement',
     alsoKnownAs: ['R1'],
-    says: 'At most one value is ever chosen in an instance, and all who learn learn the same.',
+    says: 'At most one value is ever chosen in an instance, and all servers learn the same value.',
   },
   {
     concerns: ({ chose, learned }) => chose || learned,
@@ -52,7 +52,7 @@ export const agreementProperty = slotProperty(
 export const validityProperty = slotProperty(
   {
     id: 'SD-validity',
-    says: 'Only a value that somebody proposed is chosen or learned.',
+    says: 'Only a proposed value can be chosen or learned.',
   },
   {
     concerns: ({ chose, learned }) => chose || learned,
@@ -67,7 +67,7 @@ export const validityProperty = slotProperty(
 export const learnedIsChosenProperty = slotProperty(
   {
     id: 'SD-learned-chosen',
-    says: 'What a server believes decided has been chosen by a majority.',
+    says: 'A value that a server considers decided has been chosen by a majority.',
   },
   {
     concerns: ({ learned }) => learned,
@@ -103,7 +103,7 @@ export const oneValuePerBallotProperty = slotProperty(
   {
     id: 'SD-one-value-per-n',
     alsoKnownAs: ['A4'],
-    says: 'One ballot carries one value, whoever asks for it and whoever accepts it.',
+    says: 'Only one value is ever proposed or accepted in a ballot.',
   },
   {
     concerns: ({ voted, proposed }) => voted || proposed,
@@ -134,7 +134,7 @@ export const chosenIsAdoptedProperty = slotProperty(
   {
     id: 'SD-future',
     alsoKnownAs: ['A5'],
-    says: 'Once a value is chosen, all that is asked for or accepted at a higher ballot is that value.',
+    says: 'Once a value is chosen, no other value is proposed or accepted at a higher ballot.',
   },
   {
     concerns: ({ voted, proposed, known }) => (voted || proposed) && known.chosen.length > 0,

@@ -71,7 +71,7 @@ function haveTwoBallots(all: readonly { readonly ballot: Ballot }[]): boolean {
 
 const preempted: SometimesProperty = {
   id: 'preempted',
-  says: 'A server refused a ballot, because it had promised a higher one.',
+  says: 'A server rejected a ballot because it had promised a higher one.',
   protocols: PROTOCOL_NAMES,
   holds: ({ outcome: { posted } }) =>
     posted.some(({ wire: envelope }) => isRejection(envelope.message)),
@@ -90,7 +90,7 @@ function isRejection(message: ClusterMessage): boolean {
 
 const adopted = inSomeSlot(
   'adopted',
-  'A later ballot took over what an earlier one had a vote for.',
+  'A later ballot adopted a value that was accepted in an earlier one.',
   ({ known }) =>
     known.asked.some(({ ballot, value }) =>
       known.ballots.some(
@@ -101,7 +101,7 @@ const adopted = inSomeSlot(
 
 const overwritten = inSomeSlot(
   'overwritten',
-  'An acceptor overwrote its vote with one of a higher ballot.',
+  'An acceptor replaced its accepted value with one from a higher ballot.',
   ({ voted, previous, is }) =>
     voted &&
     compareBallots(is?.vote?.ballot ?? null, previous?.vote?.ballot ?? null) > 0 &&
@@ -119,13 +119,13 @@ const overruled = inSomeSlot(
 
 const chosenUnknown = inSomeSlot(
   'unknown',
-  'A value was chosen before anybody knew.',
+  'A value was chosen before any server knew.',
   ({ chose, known }) => chose && known.learned.length === 0,
 );
 
 const chosenAgain = inSomeSlot(
   'chosen again',
-  'What was chosen was chosen once more, at a higher ballot.',
+  'A chosen value was chosen again at a higher ballot.',
   ({ known }) => known.chosen.length > 1 && haveOneValue(known),
 );
 
@@ -139,7 +139,7 @@ const holeFilled = inSomeSlot('hole filled', 'A hole was filled by a no-op.', ({
 
 const forgot: SometimesProperty = {
   id: 'forgotten',
-  says: 'A server forgot what nobody needs any more.',
+  says: 'A server garbage-collected part of its log.',
   protocols: PROTOCOL_NAMES,
   holds({ outcome: { node }, after }) {
     const state = node === null ? null : getServerState(after, node);
@@ -149,7 +149,7 @@ const forgot: SometimesProperty = {
 
 const restarted: SometimesProperty = {
   id: 'came back',
-  says: 'A server crashed and came back.',
+  says: 'A server crashed and restarted.',
   protocols: PROTOCOL_NAMES,
   holds: ({ event }) => event.type === 'restart',
 };
@@ -166,7 +166,7 @@ const isLost = ({ fate }: Posted[number]) => fate !== 'underWay';
 
 const duplicated: SometimesProperty = {
   id: 'came twice',
-  says: 'A message came twice.',
+  says: 'A message was delivered twice.',
   protocols: PROTOCOL_NAMES,
   holds: ({ event, outcome: { posted } }) =>
     event.type === 'duplicate' || (posted.length > 1 && posted.some(isCopy)),
@@ -182,7 +182,7 @@ function isCopy({ wire: { message, to } }: Posted[number], i: number, posted: Po
 
 const twoLeaders: SometimesProperty = {
   id: 'two leaders',
-  says: 'Two servers believed at once that they lead.',
+  says: 'Two servers considered themselves leader at the same time.',
   protocols: PROTOCOL_NAMES.filter((name) => getProtocol(name).hasLeader),
   holds({ outcome: { node }, after }) {
     const acting = node === null ? undefined : findServer(after, node);
@@ -194,7 +194,7 @@ const leads = ({ state }: SimNode<ServerState>) => state !== null && isLeading(s
 
 const countedOnce: SometimesProperty = {
   id: 'counted once',
-  says: 'An operation stood in the log twice and counted once.',
+  says: 'An operation appeared in the log twice and was applied once.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
   holds(step, facts) {
@@ -213,7 +213,7 @@ const countedOnce: SometimesProperty = {
 
 const clerkRetried: SometimesProperty = {
   id: 'asked again',
-  says: 'A clerk got no answer in time and asked again.',
+  says: 'A clerk timed out and retransmitted its request.',
   protocols: PROTOCOL_NAMES,
   needsClerks: true,
   holds: ({ event, outcome: { node } }, { calls }) =>

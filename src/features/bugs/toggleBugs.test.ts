@@ -63,7 +63,7 @@ describe('toggling a bug', () => {
     expect(state().snapshot.world.broken).toEqual(['no-promise-check']);
     expect(state().branches).toHaveLength(2);
     expect(state().toast).toMatchObject({
-      text: `Wrong on purpose from here on: “${getBugTitles('basic', ['no-promise-check'])[0]}”.`,
+      text: `Bug enabled: “${getBugTitles('basic', ['no-promise-check'])[0]}”.`,
       undo: true,
     });
     expect(state().narration?.headline).toBe(state().toast?.text);
@@ -90,11 +90,11 @@ test('is described with the bugs’ titles', () => {
   const [title] = getBugTitles('multi', ['late-rejections']);
   expect(title).not.toBe('late-rejections');
   expect(renderPhrase(describeBugChange('multi', [], ['late-rejections']))).toBe(
-    `Wrong on purpose from here on: “${title}”.`,
+    `Bug enabled: “${title}”.`,
   );
   expect(
     renderPhrase(describeBugChange('multi', ['small-quorum', 'late-rejections'], ['small-quorum'])),
-  ).toBe(`Right again from here on: “${title}”.`);
+  ).toBe(`Bug disabled: “${title}”.`);
   expect(renderPhrase(describeBugChange('multi', ['late-rejections'], []))).toMatch(
     /^Every rule is right again/,
   );

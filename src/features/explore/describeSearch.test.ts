@@ -153,7 +153,7 @@ describe('summarizing a search result', () => {
       tone: 'bad',
       headline: 'Broken in 2 steps.',
       detail:
-        'No longer true: “At most one value is ever chosen in an instance, and all who learn learn the same.” (SD-agreement) No run within these bounds is shorter.',
+        'No longer true: “At most one value is ever chosen in an instance, and all servers learn the same value.” (SD-agreement) No run within these bounds is shorter.',
     });
     expect(summarizeSearchResult({ ...found, phase: 'walks' }, ASKED).detail).toContain(
       'may be a shorter',

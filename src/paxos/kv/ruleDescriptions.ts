@@ -14,47 +14,47 @@ export type KvRuleId = keyof KvRuleFacts;
 
 export const KV_RULE_DESCRIPTIONS: { readonly [Rule in KvRuleId]: Sentence<KvRuleFacts[Rule]> } = {
   'clerk.call': ({ operation, to, among, servers }, me) =>
-    phrase`${me} calls ${formatCall(operation)} and asks ${describeTargets(to, among, servers)}.`,
+    phrase`${me} calls ${formatCall(operation)} and sends it to ${describeTargets(to, among, servers)}.`,
   'clerk.queue': ({ waiting, isCalling }, me) =>
-    phrase`${me} ${isCalling ? 'has a call outstanding' : 'pauses before its next call'}: this one waits its turn, number ${waiting} in line.`,
+    phrase`${me} ${isCalling ? 'has a call outstanding' : 'pauses before its next call'}: this one is queued at position ${waiting}.`,
   'clerk.retry': ({ operation, silent, to, servers }, me) =>
-    phrase`${me} has no answer from ${formatTargets(silent, servers)} to ${formatCall(operation)}: it asks ${isJsonEqual(silent, to) ? 'again' : formatTargets(to, servers)}, not knowing whether it was done.`,
+    phrase`${me} has no reply from ${formatTargets(silent, servers)} to ${formatCall(operation)}: it ${isJsonEqual(silent, to) ? 'retransmits' : `tries ${formatTargets(to, servers)}`}, without knowing whether the call took effect.`,
   'clerk.return': ({ operation, from, result }, me) =>
-    phrase`${me} gets its answer from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
+    phrase`${me} gets a reply from ${formatAddress(from)}: ${formatAnswer(operation, result)}.`,
   'clerk.ignoreReply': ({ from }, me) =>
-    phrase`${me} ignores ${formatAddress(from)}’s reply: that call has been answered already.`,
+    phrase`${me} ignores ${formatAddress(from)}’s reply: that call has already returned.`,
   'replica.propose': ({ operation, seq }, me) =>
-    phrase`${me} takes instance ${seq} for the next free one and proposes ${formatCall(operation)} there.`,
+    phrase`${me} proposes ${formatCall(operation)} in instance ${seq}, the next one it believes to be free.`,
   'replica.proposeAgain': ({ operation, lost, seq }, me) =>
-    phrase`${me} did not get instance ${lost}, where something else is decided: it proposes ${formatCall(operation)} for ${seq} instead.`,
+    phrase`${me} lost instance ${lost} to another value: it proposes ${formatCall(operation)} in instance ${seq} instead.`,
   'replica.pending': ({ operation }, me) =>
-    phrase`${me} is asked for ${formatCall(operation)} again and is already working on it: it starts nothing new.`,
+    phrase`${me} receives the request for ${formatCall(operation)} again while it is still pending: it starts no new instance.`,
   'replica.duplicate': ({ operation, isLatest }, me) =>
     !isLatest
       ? describeOldRequest(operation, me)
-      : phrase`${me} has applied ${formatCall(operation)} before: it repeats the answer and changes nothing.`,
+      : phrase`${me} has applied ${formatCall(operation)} before: it resends the cached reply and changes nothing.`,
   'replica.heard': ({ max, applied }, me) =>
-    phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it begins to look at Status.`,
+    phrase`${me} has heard of instance ${max} and has applied ${upTo(applied)}: it starts polling Status.`,
   'replica.poll': ({ waitsFor, pollMs }, me) =>
-    phrase`${me} looks at Status: it does not know yet what is decided in instance ${waitsFor}; it looks again in ${pollMs} ms.`,
+    phrase`${me} polls Status: it does not yet know what is decided in instance ${waitsFor}; it polls again in ${pollMs} ms.`,
   'replica.apply': ({ operation, seq }, me) =>
     phrase`${me} applies instance ${seq}: ${formatEntry(operation)}.`,
   'replica.skipRepeated': ({ operation, seq }, me) =>
-    phrase`${me} skips instance ${seq}: ${formatCall(operation)} stood earlier in the log and counts once.`,
+    phrase`${me} skips instance ${seq}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
   'replica.fillHole': ({ seq, waitedMs }, me) =>
     phrase`${me} has applied nothing for ${waitedMs} ms: it calls Start(${seq}, no-op), to learn what is decided there or to fill the hole.`,
   'service.take': ({ operation }, me) =>
-    phrase`${me} leads, so it takes ${formatCall(operation)} in hand and will answer once it is applied.`,
+    phrase`${me} is the leader, so it handles ${formatCall(operation)} and will reply once it is applied.`,
   'service.duplicate': ({ operation, isLatest }, me) =>
     !isLatest
       ? describeOldRequest(operation, me)
-      : phrase`${me} has applied ${formatCall(operation)} before: it repeats the answer and proposes nothing.`,
+      : phrase`${me} has applied ${formatCall(operation)} before: it resends the cached reply and proposes nothing.`,
   'service.apply': ({ operation, slot }, me) =>
     phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`,
   'service.skipRepeated': ({ operation, slot, appliedAgain }, me) =>
     appliedAgain
       ? phrase`${me} applies slot ${slot}: ${formatEntry(operation)}.`
-      : phrase`${me} passes over slot ${slot}: ${formatCall(operation)} stood earlier in the log and counts once.`,
+      : phrase`${me} skips slot ${slot}: ${formatCall(operation)} appears earlier in the log and is applied only once.`,
 };
 
 /** Null if the rule is not a clerk or replica rule. */
@@ -90,7 +90,7 @@ function formatAnswer(encoded: Value | null, result: string | null): string {
 function describeOldRequest(encoded: Value, me: string): string {
   const operation = decodeOperation(encoded);
   const clerk = operation ? formatAddress(operation.clerk) : 'its clerk';
-  return `${me} ignores an old request for ${formatCall(encoded)}: ${clerk} was answered long ago.`;
+  return `${me} ignores an old request for ${formatCall(encoded)}: ${clerk} has already received the reply.`;
 }
 
 /** Describes which servers a clerk contacts, now and on retries. */
@@ -102,7 +102,7 @@ function describeTargets(
   const first = formatTargets(to, clusterSize);
   if (to.length > 1) return `${first} at once`;
   return among.length > 1
-    ? `${formatTargets(among, clusterSize)} in turn until one answers, ${first} first`
+    ? `${formatTargets(among, clusterSize)} in turn until one replies, ${first} first`
     : first;
 }
 

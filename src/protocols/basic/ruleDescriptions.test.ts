@@ -47,12 +47,12 @@ describe('acceptor descriptions', () => {
     [
       'acceptor.promise',
       { ...asked, promised: ballot('1.S5'), vote: null },
-      'S3 promises 2.S1: it is above 1.S5, its promise until now.',
+      'S3 promises 2.S1: it is higher than its previous promise, 1.S5.',
     ],
     [
       'acceptor.promise',
       { ...asked, promised: ballot('1.S5'), vote: vote('pear@1.S5') },
-      'S3 promises 2.S1: it is above 1.S5, its promise until now, and reports its vote: it accepted pear at 1.S5.',
+      'S3 promises 2.S1: it is higher than its previous promise, 1.S5, and reports that it accepted pear at 1.S5.',
     ],
     [
       'acceptor.rejectPrepare',
@@ -62,7 +62,7 @@ describe('acceptor descriptions', () => {
     [
       'acceptor.rejectPrepare',
       { ...asked, promised: ballot('2.S1') },
-      'S3 rejects prepare 2.S1: it has promised that very ballot already.',
+      'S3 rejects prepare 2.S1: it has already promised that ballot.',
     ],
     [
       'acceptor.rejectAccept',
@@ -72,7 +72,7 @@ describe('acceptor descriptions', () => {
     [
       'acceptor.rejectAccept',
       { ...asked, promised: ballot('2.S2'), vote: vote('pear@2.S2') },
-      'S3 rejects accept 2.S1: it voted at 2.S2, and a vote is also a promise.',
+      'S3 rejects accept 2.S1: it accepted a value at 2.S2, which also counts as a promise.',
     ],
     [
       'acceptor.rejectAccept',
@@ -82,7 +82,7 @@ describe('acceptor descriptions', () => {
     [
       'acceptor.rejectPrepare',
       { ...asked, promised: ballot('2.S1'), vote: vote('pear@2.S1') },
-      'S3 rejects prepare 2.S1: it voted at 2.S1, and a vote is also a promise.',
+      'S3 rejects prepare 2.S1: it accepted a value at 2.S1, which also counts as a promise.',
     ],
     [
       'acceptor.accept',
@@ -92,7 +92,7 @@ describe('acceptor descriptions', () => {
     [
       'acceptor.accept',
       { ...asked, value: 'apple', promised: ballot('2.S1'), vote: vote('pear@1.S5') },
-      'S3 accepts apple at 2.S1, in place of pear at 1.S5: it has promised nothing higher.',
+      'S3 accepts apple at 2.S1, replacing pear at 1.S5: it has promised nothing higher.',
     ],
     [
       'acceptor.accept',
@@ -107,12 +107,12 @@ describe('acceptor descriptions', () => {
     [
       'acceptor.accept',
       { ...asked, value: 'apple', promised: null, vote: null },
-      'S3 accepts apple at 2.S1 without having promised it: it has promised nothing at all.',
+      'S3 accepts apple at 2.S1 without having promised it: it has made no promise.',
     ],
     [
       'acceptor.accept',
       { ...asked, value: 'apple', promised: ballot('2.S1'), vote: vote('apple@2.S1') },
-      'S3 accepts apple at 2.S1 once more: nothing changes.',
+      'S3 accepts apple at 2.S1 again, which changes nothing.',
     ],
   ])('%s %j', (rule, because, sentence) => {
     expect(sentenceFor(rule, because)).toBe(sentence);
@@ -126,22 +126,22 @@ describe('proposer descriptions', () => {
     [
       'proposer.start',
       { ...mine, seen: null, previous: null },
-      'S1 wants apple in instance 0: it asks everyone to promise 2.S1.',
+      'S1 starts a round for apple in instance 0: it sends prepare with ballot 2.S1.',
     ],
     [
       'proposer.start',
       { ...mine, seen: ballot('1.S5'), previous: null },
-      'S1 wants apple in instance 0: it asks everyone to promise 2.S1, above 1.S5, the highest ballot it remembers.',
+      'S1 starts a round for apple in instance 0: it sends prepare with ballot 2.S1, above 1.S5, the highest ballot it has seen.',
     ],
     [
       'proposer.retry',
       { ...mine, seen: ballot('1.S5'), previous: ballot('1.S1') },
-      'S1 tries again with 2.S1, above 1.S5, the highest ballot it remembers.',
+      'S1 retries with 2.S1, above 1.S5, the highest ballot it has seen.',
     ],
     [
       'proposer.retry',
       { ...mine, seen: ballot('1.S1'), previous: ballot('1.S1') },
-      'S1 tries again with 2.S1: too few answers to 1.S1 came in time.',
+      'S1 retries with 2.S1: too few replies to 1.S1 arrived in time.',
     ],
     [
       'proposer.countPromise',
@@ -156,22 +156,22 @@ describe('proposer descriptions', () => {
     [
       'proposer.proposeOwn',
       { ...mine, value: 'apple', highest: null, servers: 5 },
-      'S1 has promises from 3 of 5, a majority; none reports a vote, so it may ask for its own value, apple.',
+      'S1 has promises from 3 of 5, a majority; none reports an accepted value, so it may propose its own value, apple.',
     ],
     [
       'proposer.proposeOwn',
       { ...mine, value: 'apple', highest: null },
-      'S1 has promises from 3 servers, a majority; none reports a vote, so it may ask for its own value, apple.',
+      'S1 has promises from 3 servers, a majority; none reports an accepted value, so it may propose its own value, apple.',
     ],
     [
       'proposer.adoptHighest',
       { ...mine, value: 'pear', highest: vote('pear@1.S5'), servers: 5 },
-      'S1 has promises from 3 of 5, a majority; their highest vote is pear at 1.S5, so it must ask for pear, not its own apple.',
+      'S1 has promises from 3 of 5, a majority; the highest-ballot value they accepted is pear at 1.S5, so it must propose pear instead of its own value, apple.',
     ],
     [
       'proposer.adoptHighest',
       { ...mine, value: 'apple', highest: vote('apple@1.S1'), servers: 5 },
-      'S1 has promises from 3 of 5, a majority; their highest vote is apple at 1.S1, so it must ask for apple, as it wants anyway.',
+      'S1 has promises from 3 of 5, a majority; the highest-ballot value they accepted is apple at 1.S1, so it must propose apple, which is also its own value.',
     ],
     [
       'proposer.countVote',
@@ -186,39 +186,39 @@ describe('proposer descriptions', () => {
     [
       'proposer.decide',
       { ...mine, value: 'pear', servers: 5 },
-      'S1 now knows that 3 of 5, a majority, accepted pear at 2.S1: it decides so and tells everyone.',
+      'S1 now knows that 3 of 5, a majority, accepted pear at 2.S1: the value is decided, and it tells the other servers.',
     ],
     [
       'proposer.noteRejection',
       { ...mine, from: 4, promised: ballot('2.S2') },
-      'S1 counts S4’s rejection of 2.S1 (S4 promised 2.S2): the others can still be a majority.',
+      'S1 counts S4’s rejection of 2.S1 (S4 promised 2.S2): the others can still form a majority.',
     ],
     [
       'proposer.loseRound',
       { ...mine, from: 4, promised: ballot('2.S2'), servers: 5 },
-      'S1 gives up 2.S1: 3 of 5 rejected it, too many for a majority. It will try again later.',
+      'S1 abandons 2.S1: 3 of 5 rejected it, too many for a majority. It will retry after a backoff.',
     ],
     [
       'proposer.keepDriving',
       { ...mine, value: 'pear' },
-      'S1 is already at work for apple with 2.S1: a second Start, with pear, changes nothing.',
+      'S1 is already proposing apple with 2.S1: a second Start, with pear, changes nothing.',
     ],
     [
       'proposer.tellAgain',
       { ...mine, value: 'pear', silent: [3, 4, 5] },
-      'S1 has no answer from S3, S4 and S5: it tells again that pear is decided.',
+      'S1 has no ack from S3, S4 and S5: it retransmits the decision, pear.',
     ],
     [
       'proposer.noteAnswer',
       { from: 4, silent: [3] },
-      'S1 hears that S4 knows the decision: S3 has yet to answer.',
+      'S1 learns that S4 knows the decision: S3 has yet to acknowledge it.',
     ],
     [
       'proposer.noteAnswer',
       { from: 4, silent: [] },
-      'S1 hears that S4 knows the decision: everyone does, and it need not tell again.',
+      'S1 learns that S4 knows the decision: every server does, so it stops retransmitting.',
     ],
-    ['proposer.stop', mine, 'S1 stops asking for apple with 2.S1: it knows the decision now.'],
+    ['proposer.stop', mine, 'S1 stops proposing apple with 2.S1: it knows the decision now.'],
   ])('%s %j', (rule, because, sentence) => {
     expect(sentenceFor(rule, because, 'S1')).toBe(sentence);
   });
@@ -226,18 +226,18 @@ describe('proposer descriptions', () => {
   const late = { from: 4, ballot: ballot('2.S1'), reply: 'promise', present: ballot('2.S1') };
 
   test.each<[RuleFacts, string]>([
-    [{ present: ballot('3.S1') }, 'it comes late, the ballot is 3.S1 now'],
+    [{ present: ballot('3.S1') }, 'it is stale, because the current ballot is 3.S1'],
     [{ present: null, phase: 'idle' }, 'it is not proposing'],
     [{ phase: 'accepting' }, 'it already has its majority'],
-    [{ phase: 'outvoted' }, 'it has given that ballot up'],
-    [{ phase: 'decided' }, 'it knows the decision already'],
-    [{ phase: 'preparing' }, 'S4 has answered that ballot already'],
-    [{ phase: 'accepting', reply: 'accepted' }, 'S4 has answered that ballot already'],
+    [{ phase: 'outvoted' }, 'it has abandoned that ballot'],
+    [{ phase: 'decided' }, 'it already knows the decision'],
+    [{ phase: 'preparing' }, 'S4 has already replied to that ballot'],
+    [{ phase: 'accepting', reply: 'accepted' }, 'S4 has already replied to that ballot'],
     [
       { phase: 'accepting', reply: 'reject', behind: ballot('2.S1') },
       'it is not for a higher ballot',
     ],
-    [{}, 'it needs no more answers of this kind'],
+    [{}, 'it needs no more replies of this kind'],
   ])('why it ignores an answer: %j', (facts, why) => {
     const sentence = sentenceFor('proposer.ignoreReply', { ...late, ...facts }, 'S1');
     expect(sentence).toMatch(/^S1 ignores S4’s (promise of|acceptance at|rejection of) 2.S1: /);
@@ -247,10 +247,10 @@ describe('proposer descriptions', () => {
   test('which answer it ignores', () => {
     const facts = { ...late, phase: 'decided' };
     expect(sentenceFor('proposer.ignoreReply', { ...facts, reply: 'accepted' }, 'S1')).toBe(
-      'S1 ignores S4’s acceptance at 2.S1: it knows the decision already.',
+      'S1 ignores S4’s acceptance at 2.S1: it already knows the decision.',
     );
     expect(sentenceFor('proposer.ignoreReply', { ...facts, reply: 'reject' }, 'S1')).toBe(
-      'S1 ignores S4’s rejection of 2.S1: it knows the decision already.',
+      'S1 ignores S4’s rejection of 2.S1: it already knows the decision.',
     );
   });
 });
@@ -264,37 +264,41 @@ describe('learner and peer descriptions', () => {
       decided,
       'S3 learns from S1 that a majority accepted apple at 1.S1: now S3 has decided too.',
     ],
-    ['learner.learn', { ...decided, from: 3 }, 'S3 writes down the decision: apple, at 1.S1.'],
-    ['learner.hearAgain', decided, 'S3 hears the decision again, from S1: it knows apple already.'],
+    ['learner.learn', { ...decided, from: 3 }, 'S3 records the decision: apple, at 1.S1.'],
+    [
+      'learner.hearAgain',
+      decided,
+      'S3 receives the decision again, from S1: it knows apple already.',
+    ],
     [
       'library.startForgotten',
       { seq: 0, value: 'apple', min: 3 },
-      'S3 ignores Start(0, apple): it has forgotten everything below instance 3.',
+      'S3 ignores Start(0, apple): it has garbage-collected everything below instance 3.',
     ],
     [
       'library.ignoreForgotten',
       { from: 1, seq: 0, min: 3, kind: 'prepare' },
-      'S3 turns down prepare from S1 for instance 0: it has forgotten everything below 3.',
+      'S3 rejects prepare from S1 for instance 0: it has garbage-collected everything below 3.',
     ],
     [
       'library.ignoreForgotten',
       { from: 1, seq: 0, min: 3, kind: 'accepted' },
-      'S3 ignores accepted from S1 for instance 0: it has forgotten everything below 3.',
+      'S3 ignores accepted from S1 for instance 0: it has garbage-collected everything below 3.',
     ],
     [
       'library.ignoreForgotten',
       { from: 1, seq: 0, min: 3, kind: 'decided', answer: 'ack' },
-      'S3 only acknowledges decided from S1 for instance 0: it has forgotten everything below 3.',
+      'S3 only acknowledges decided from S1 for instance 0: it has garbage-collected everything below 3.',
     ],
     [
       'library.startDecided',
       { seq: 0, value: 'pear', known: 'apple' },
-      'S3 sends nothing for Start(0, pear): it knows the decision there, apple.',
+      'S3 sends nothing for Start(0, pear): it already knows the decision, apple.',
     ],
     [
       'library.hearAllDone',
       { from: 1, seq: 4, min: 5 },
-      'S3 hears from S1 that everyone is done with every instance up to 4; Min at S3 is 5.',
+      'S3 learns from S1 that all servers are done with every instance up to 4; Min at S3 is 5.',
     ],
     ['library.done', { seq: 4, before: -1 }, 'S3 is done with every instance up to 4.'],
     [
@@ -305,17 +309,17 @@ describe('learner and peer descriptions', () => {
     [
       'library.hearDone',
       { from: 1, seq: 4, min: 0 },
-      'S3 hears that S1 is done with every instance up to 4; Min at S3 is 0.',
+      'S3 learns that S1 is done with every instance up to 4; Min at S3 is 0.',
     ],
     [
       'library.forget',
       { before: 0, min: 3 },
-      'S3 forgets instances 0 to 2: every server is done with them.',
+      'S3 garbage-collects instances 0 to 2: every server is done with them.',
     ],
     [
       'library.forget',
       { before: 0, min: 1 },
-      'S3 forgets instance 0: every server is done with it.',
+      'S3 garbage-collects instance 0: every server is done with it.',
     ],
   ])('%s %j', (rule, because, sentence) => {
     expect(sentenceFor(rule, because)).toBe(sentence);

@@ -34,23 +34,23 @@ const describePromise: SentenceFor<'acceptor.promise'> = (
   me,
 ) => {
   const why = promised
-    ? phrase`: it is above ${formatBallot(promised)}, its promise until now`
+    ? phrase`: it is higher than its previous promise, ${formatBallot(promised)}`
     : forgot
-      ? ': it has forgotten what it promised before'
+      ? ': it has lost its earlier promise'
       : ': it had promised nothing before';
   if (!vote) return phrase`${me} promises ${formatBallot(ballot)}${why}.`;
   const last = phrase`${formatShortValue(vote.value)} at ${formatBallot(vote.ballot)}`;
-  return phrase`${me} promises ${formatBallot(ballot)}${why}, and reports its vote: it accepted ${last}.`;
+  return phrase`${me} promises ${formatBallot(ballot)}${why}, and reports that it accepted ${last}.`;
 };
 
 const describeAccept: SentenceFor<'acceptor.accept'> = (because, me) => {
   const { ballot, value, promised, vote: earlier, forgot } = because;
   const what = phrase`${me} accepts ${formatValue(value)} at ${formatBallot(ballot)}`;
   if (earlier && isSameBallot(earlier.ballot, ballot))
-    return phrase`${what} once more: nothing changes.`;
+    return phrase`${what} again, which changes nothing.`;
   const instead = earlier ? insteadOf(earlier, value) : '';
   if (!promised) {
-    const why = forgot ? 'has forgotten what it promised' : 'has promised nothing at all';
+    const why = forgot ? 'has lost its earlier promise' : 'has made no promise';
     return phrase`${what}${instead} without having promised it: it ${why}.`;
   }
   if (isSameBallot(promised, ballot))
@@ -64,9 +64,9 @@ const describeAdoption: SentenceFor<'proposer.adoptHighest'> = (because, me) => 
   const found = highest ? phrase`${value} at ${formatBallot(highest.ballot)}` : value;
   const must =
     value === own
-      ? phrase`so it must ask for ${value}, as it wants anyway`
-      : phrase`so it must ask for ${value}, not its own ${own}`;
-  return phrase`${me} has promises from ${formatMajority(because)}; their highest vote is ${found}, ${must}.`;
+      ? phrase`so it must propose ${value}, which is also its own value`
+      : phrase`so it must propose ${value} instead of its own value, ${own}`;
+  return phrase`${me} has promises from ${formatMajority(because)}; the highest-ballot value they accepted is ${found}, ${must}.`;
 };
 
 // ---- all rules ----
@@ -79,7 +79,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     sentence: (because, me) => {
       const [refused, held] = [formatBallot(because.ballot), formatBallot(because.promised)];
       if (refused === held && !hasVotedAt(because))
-        return phrase`${me} rejects prepare ${refused}: it has promised that very ballot already.`;
+        return phrase`${me} rejects prepare ${refused}: it has already promised that ballot.`;
       return phrase`${me} rejects prepare ${refused}: ${describeRejectionReason(because)}.`;
     },
   },
@@ -93,18 +93,18 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     title: 'Start a round',
     sentence: ({ ballot, own, seen, seq = 0 }, me) => {
       const above = seen
-        ? phrase`, above ${formatBallot(seen)}, the highest ballot it remembers`
+        ? phrase`, above ${formatBallot(seen)}, the highest ballot it has seen`
         : '';
-      return phrase`${me} wants ${formatValue(own)} in instance ${seq}: it asks everyone to promise ${formatBallot(ballot)}${above}.`;
+      return phrase`${me} starts a round for ${formatValue(own)} in instance ${seq}: it sends prepare with ballot ${formatBallot(ballot)}${above}.`;
     },
   },
   'proposer.retry': {
-    title: 'Try again',
+    title: 'Retry',
     sentence: ({ ballot, previous, seen }, me) => {
       if (formatBallot(seen) !== formatBallot(previous)) {
-        return phrase`${me} tries again with ${formatBallot(ballot)}, above ${formatBallot(seen)}, the highest ballot it remembers.`;
+        return phrase`${me} retries with ${formatBallot(ballot)}, above ${formatBallot(seen)}, the highest ballot it has seen.`;
       }
-      return phrase`${me} tries again with ${formatBallot(ballot)}: too few answers to ${formatBallot(previous)} came in time.`;
+      return phrase`${me} retries with ${formatBallot(ballot)}: too few replies to ${formatBallot(previous)} arrived in time.`;
     },
   },
   'proposer.countPromise': {
@@ -113,11 +113,11 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
       phrase`${me} counts ${formatPossessive(because.from, me)} promise of ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'proposer.proposeOwn': {
-    title: 'Ask for its own value',
+    title: 'Propose its own value',
     sentence: (because, me) =>
-      phrase`${me} has promises from ${formatMajority(because)}; none reports a vote, so it may ask for its own value, ${formatValue(because.value)}.`,
+      phrase`${me} has promises from ${formatMajority(because)}; none reports an accepted value, so it may propose its own value, ${formatValue(because.value)}.`,
   },
-  'proposer.adoptHighest': { title: 'Adopt the highest vote', sentence: describeAdoption },
+  'proposer.adoptHighest': { title: 'Adopt the highest-ballot value', sentence: describeAdoption },
   'proposer.countVote': {
     title: 'Count an acceptance',
     sentence: (because, me) => {
@@ -131,47 +131,47 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
   'proposer.decide': {
     title: 'Decide',
     sentence: (because, me) =>
-      phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}: it decides so and tells everyone.`,
+      phrase`${me} now knows that ${formatMajority(because)}, accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}: the value is decided, and it tells the other servers.`,
   },
   'proposer.noteRejection': {
     title: 'Note a rejection',
     sentence: ({ from, ballot, promised }, me) => {
       const why = phrase`${formatServer(from) === me ? 'it' : formatServer(from)} promised ${formatBallot(promised)}`;
-      return phrase`${me} counts ${formatPossessive(from, me)} rejection of ${formatBallot(ballot)} (${why}): the others can still be a majority.`;
+      return phrase`${me} counts ${formatPossessive(from, me)} rejection of ${formatBallot(ballot)} (${why}): the others can still form a majority.`;
     },
   },
   'proposer.loseRound': {
-    title: 'Lose the round',
+    title: 'Abandon the round',
     sentence: (because, me) =>
-      phrase`${me} gives up ${formatBallot(because.ballot)}: ${formatCountOfServers(because)} rejected it, too many for a majority. It will try again later.`,
+      phrase`${me} abandons ${formatBallot(because.ballot)}: ${formatCountOfServers(because)} rejected it, too many for a majority. It will retry after a backoff.`,
   },
   'proposer.ignoreReply': {
-    title: 'Ignore a late answer',
+    title: 'Ignore a late reply',
     sentence: (because, me) =>
       phrase`${me} ignores ${formatPossessive(because.from, me)} ${describeReply(because)}: ${whyIgnored(because)}.`,
   },
   'proposer.keepDriving': {
     title: 'Already proposing',
     sentence: ({ ballot, own, value }, me) =>
-      phrase`${me} is already at work for ${formatValue(own)} with ${formatBallot(ballot)}: a second Start, with ${formatValue(value)}, changes nothing.`,
+      phrase`${me} is already proposing ${formatValue(own)} with ${formatBallot(ballot)}: a second Start, with ${formatValue(value)}, changes nothing.`,
   },
   'proposer.stop': {
     title: 'Stop proposing',
     sentence: ({ ballot, own }, me) =>
-      phrase`${me} stops asking for ${formatValue(own)} with ${formatBallot(ballot)}: it knows the decision now.`,
+      phrase`${me} stops proposing ${formatValue(own)} with ${formatBallot(ballot)}: it knows the decision now.`,
   },
   'proposer.tellAgain': {
-    title: 'Tell the decision again',
+    title: 'Retransmit the decision',
     sentence: ({ value, silent }, me) =>
-      phrase`${me} has no answer from ${formatServers(silent)}: it tells again that ${formatValue(value)} is decided.`,
+      phrase`${me} has no ack from ${formatServers(silent)}: it retransmits the decision, ${formatValue(value)}.`,
   },
   'proposer.noteAnswer': {
-    title: 'Note who knows',
+    title: 'Count an ack',
     sentence: ({ from, silent }, me) => {
       const rest = silent.length
-        ? phrase`${formatServers(silent)} ${silent.length > 1 ? 'have' : 'has'} yet to answer`
-        : 'everyone does, and it need not tell again';
-      return phrase`${me} hears that ${formatServer(from)} knows the decision: ${rest}.`;
+        ? phrase`${formatServers(silent)} ${silent.length > 1 ? 'have' : 'has'} yet to acknowledge it`
+        : 'every server does, so it stops retransmitting';
+      return phrase`${me} learns that ${formatServer(from)} knows the decision: ${rest}.`;
     },
   },
 
@@ -179,35 +179,35 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     title: 'Learn the decision',
     sentence: ({ from, ballot: chosenAt, value }, me) => {
       if (formatServer(from) === me)
-        return phrase`${me} writes down the decision: ${formatValue(value)}, at ${formatBallot(chosenAt)}.`;
+        return phrase`${me} records the decision: ${formatValue(value)}, at ${formatBallot(chosenAt)}.`;
       return phrase`${me} learns from ${formatServer(from)} that a majority accepted ${formatValue(value)} at ${formatBallot(chosenAt)}: now ${me} has decided too.`;
     },
   },
   'learner.hearAgain': {
-    title: 'Hear the decision again',
+    title: 'Repeated decision',
     sentence: ({ from, value }, me) => {
       const who = formatServer(from) === me ? 'itself' : formatServer(from);
-      return phrase`${me} hears the decision again, from ${who}: it knows ${formatValue(value)} already.`;
+      return phrase`${me} receives the decision again, from ${who}: it knows ${formatValue(value)} already.`;
     },
   },
 
   'library.startForgotten': {
-    title: 'Start of a forgotten instance',
+    title: 'Start of a garbage-collected instance',
     sentence: ({ seq, value, min }, me) =>
-      phrase`${me} ignores Start(${seq}, ${formatValue(value)}): it has forgotten everything below instance ${min}.`,
+      phrase`${me} ignores Start(${seq}, ${formatValue(value)}): it has garbage-collected everything below instance ${min}.`,
   },
   'library.startDecided': {
     title: 'Start of a decided instance',
     sentence: ({ seq, value, known }, me) =>
-      phrase`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it knows the decision there, ${formatValue(known)}.`,
+      phrase`${me} sends nothing for Start(${seq}, ${formatValue(value)}): it already knows the decision, ${formatValue(known)}.`,
   },
   'library.ignoreForgotten': {
-    title: 'Message about a forgotten instance',
+    title: 'Message about a garbage-collected instance',
     // Requests are rejected; a decision is at most acknowledged.
     sentence: ({ kind, answer, from, seq, min }, me) => {
       const ignored = answer === 'ack' ? 'only acknowledges' : 'ignores';
-      const does = kind === 'prepare' || kind === 'accept' ? 'turns down' : ignored;
-      return phrase`${me} ${does} ${toPhrase(kind)} from ${formatServer(from)} for instance ${seq}: it has forgotten everything below ${min}.`;
+      const does = kind === 'prepare' || kind === 'accept' ? 'rejects' : ignored;
+      return phrase`${me} ${does} ${toPhrase(kind)} from ${formatServer(from)} for instance ${seq}: it has garbage-collected everything below ${min}.`;
     },
   },
   'library.done': {
@@ -218,22 +218,22 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleFacts> = {
     },
   },
   'library.hearDone': {
-    title: 'Hear another’s Done',
+    title: 'Receive a peer’s Done',
     sentence: ({ from, seq, min }, me) =>
-      phrase`${me} hears that ${formatServer(from)} is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
+      phrase`${me} learns that ${formatServer(from)} is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
   },
   'library.hearAllDone': {
-    title: 'Hear what everybody is done with',
+    title: 'Receive the Done of all peers',
     sentence: ({ from, seq, min }, me) =>
-      phrase`${me} hears from ${formatServer(from)} that everyone is done with every instance up to ${seq}; Min at ${me} is ${min}.`,
+      phrase`${me} learns from ${formatServer(from)} that all servers are done with every instance up to ${seq}; Min at ${me} is ${min}.`,
   },
   'library.forget': {
-    title: 'Forget',
+    title: 'Garbage-collect',
     sentence: ({ before, min }, me) => {
       const [first, last] = [before, min - 1];
       const which =
         first === last ? phrase`instance ${last}` : phrase`instances ${first} to ${last}`;
-      return phrase`${me} forgets ${which}: every server is done with ${first === last ? 'it' : 'them'}.`;
+      return phrase`${me} garbage-collects ${which}: every server is done with ${first === last ? 'it' : 'them'}.`;
     },
   },
 };
@@ -250,14 +250,14 @@ function describeRejectionReason(
 ): string {
   const held = formatBallot(because.promised);
   return hasVotedAt(because)
-    ? `it voted at ${held}, and a vote is also a promise`
+    ? `it accepted a value at ${held}, which also counts as a promise`
     : `it already promised ${held}, which is higher`;
 }
 
 function insteadOf(earlier: Vote, value: Value): string {
   const before = formatBallot(earlier.ballot);
   if (earlier.value === value) return `, as it did at ${before}`;
-  return `, in place of ${formatShortValue(earlier.value)} at ${before}`;
+  return `, replacing ${formatShortValue(earlier.value)} at ${before}`;
 }
 
 function describeReply({ reply, ballot: answered }: Facts<'proposer.ignoreReply'>): string {
@@ -266,7 +266,7 @@ function describeReply({ reply, ballot: answered }: Facts<'proposer.ignoreReply'
     accepted: `acceptance at ${formatBallot(answered)}`,
     reject: `rejection of ${formatBallot(answered)}`,
   };
-  return labels[reply] ?? `answer to ${formatBallot(answered)}`;
+  return labels[reply] ?? `reply to ${formatBallot(answered)}`;
 }
 
 function whyIgnored({
@@ -279,12 +279,12 @@ function whyIgnored({
 }: Facts<'proposer.ignoreReply'>): PhraseOrString {
   if (!present) return 'it is not proposing';
   if (!isSameBallot(answered, present))
-    return phrase`it comes late, the ballot is ${formatBallot(present)} now`;
-  if (phase === 'decided') return phrase`it knows the decision already`;
-  if (phase === 'outvoted') return 'it has given that ballot up';
+    return phrase`it is stale, because the current ballot is ${formatBallot(present)}`;
+  if (phase === 'decided') return phrase`it already knows the decision`;
+  if (phase === 'outvoted') return 'it has abandoned that ballot';
   if (phase === 'accepting' && reply === 'promise') return 'it already has its majority';
   if (behind && isSameBallot(behind, present)) return 'it is not for a higher ballot';
   if (phase === 'preparing' || phase === 'accepting')
-    return phrase`${formatServer(from)} has answered that ballot already`;
-  return 'it needs no more answers of this kind';
+    return phrase`${formatServer(from)} has already replied to that ballot`;
+  return 'it needs no more replies of this kind';
 }

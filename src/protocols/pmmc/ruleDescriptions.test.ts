@@ -36,13 +36,13 @@ describe('the descriptions of PMMC', () => {
     [
       'replica.ignoreRequest',
       { value: 'x', slot: -1 },
-      'S3’s replica ignores the request for x: it has it in hand already.',
+      'S3’s replica ignores the request for x: it is already pending.',
     ],
-    ['lease.prolong', { from: 1, upTo: -1 }, 'S3’s replica holds the lease longer.'],
+    ['lease.prolong', { from: 1, upTo: -1 }, 'S3’s replica has renewed the lease.'],
     [
       'replica.windowFull',
       { slotOut: 1, window: 3, waiting: 2 },
-      'S3’s replica keeps 2 requests waiting: it may propose up to slot 3, the window, until slot 1 is applied.',
+      'S3’s replica keeps 2 requests waiting: its window ends at slot 3 until slot 1 is applied.',
     ],
     [
       'replica.reconfigure',
@@ -52,12 +52,12 @@ describe('the descriptions of PMMC', () => {
     [
       'leader.note',
       { from: 2, slot: 2, value: 'x', kept: 'y' },
-      'S3’s leader hears that S2’s replica wants x in slot 2, and stays with y, which it has there already.',
+      'S3’s leader learns that S2’s replica proposes x in slot 2, but keeps y, which it already has for that slot.',
     ],
     [
       'scout.adopted',
       { from: 1, ballot: ballot('0.S3'), count: 2, majority: 2, pvalues: 1 },
-      'S3’s scout returns: 0.S3 is adopted, 2 acceptors, a majority, promised. It brings what is accepted in 1 slot.',
+      'S3’s scout returns: 0.S3 is adopted, because 2 acceptors, a majority, promised. It reports accepted values for 1 slot.',
     ],
     [
       'leader.preempted',

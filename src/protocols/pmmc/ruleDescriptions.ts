@@ -24,21 +24,21 @@ type SentenceFor<Rule extends PmmcRuleId> = Sentence<PmmcRuleFacts[Rule]>;
 
 const sendScouts: SentenceFor<'leader.sendScouts'> = ({ ballot, preemptedBy }, me) => {
   const why = preemptedBy ? phrase`, above ${formatBallot(preemptedBy)}, which preempted it` : '';
-  return phrase`${me}’s leader sends out a scout for ${formatBallot(ballot)}${why}.`;
+  return phrase`${me}’s leader spawns a scout for ${formatBallot(ballot)}${why}.`;
 };
 
 const noteProposal: SentenceFor<'leader.note'> = ({ from, slot, value, kept }, me) => {
-  const what = phrase`${me}’s leader hears that ${formatPossessive(from, me)} replica wants ${formatValue(value)} in slot ${slot}`;
+  const what = phrase`${me}’s leader learns that ${formatPossessive(from, me)} replica proposes ${formatValue(value)} in slot ${slot}`;
   return kept === value
-    ? phrase`${what}, and notes it.`
-    : phrase`${what}, and stays with ${formatValue(kept)}, which it has there already.`;
+    ? phrase`${what}, and records the proposal.`
+    : phrase`${what}, but keeps ${formatValue(kept)}, which it already has for that slot.`;
 };
 
 const preempted: SentenceFor<'leader.preempted'> = ({ ballot, higher, next, policy }, me) => {
   const what = phrase`${me}’s leader is preempted: ${formatBallot(higher)} is above its ${formatBallot(ballot)}`;
   const plans: Record<typeof policy, PhraseOrString> = {
-    retry: phrase`It tries ${formatBallot(next)} at once.`,
-    backoff: phrase`It pauses, and then tries ${formatBallot(next)}.`,
+    retry: phrase`It retries with ${formatBallot(next)} immediately.`,
+    backoff: phrase`It backs off, and then retries with ${formatBallot(next)}.`,
     wait: phrase`It stays passive as long as ${formatServer(higher.server)} answers its pings.`,
   };
   return phrase`${what}. ${plans[policy]}`;
@@ -46,9 +46,9 @@ const preempted: SentenceFor<'leader.preempted'> = ({ ballot, higher, next, poli
 
 const followBallot: SentenceFor<'acceptor.followBallot'> = ({ ballot, before, pvalues }, me) => {
   const why = before
-    ? phrase`above ${formatBallot(before)}, which it followed`
+    ? phrase`it is higher than its previous promise, ${formatBallot(before)}`
     : 'it knows of no earlier ballot';
-  return phrase`${me}’s acceptor follows ${formatBallot(ballot)} from now on, in every slot: ${why}. It reports ${reports(pvalues)}.`;
+  return phrase`${me}’s acceptor promises ${formatBallot(ballot)} for every slot: ${why}. It reports ${reports(pvalues)}.`;
 };
 
 const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (
@@ -56,39 +56,39 @@ const acceptPvalue: SentenceFor<'acceptor.acceptPvalue'> = (
   me,
 ) => {
   const what = phrase`${me}’s acceptor accepts ${formatValue(value)} in slot ${slot} at ${formatBallot(ballot)}`;
-  if (!earlier) return phrase`${what}: that is the ballot it follows.`;
-  if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} once more: nothing changes.`;
+  if (!earlier) return phrase`${what}: that is the ballot it promised.`;
+  if (isSameBallot(earlier.ballot, ballot)) return phrase`${what} again, which changes nothing.`;
   const instead =
-    earlier.value === value ? 'as it did at' : phrase`after ${formatValue(earlier.value)} at`;
+    earlier.value === value ? 'as it did at' : phrase`replacing ${formatValue(earlier.value)} at`;
   return phrase`${what}, ${instead} ${formatBallot(earlier.ballot)}.`;
 };
 
 const refusePvalue: SentenceFor<'acceptor.refusePvalue'> = ({ ballot, slot, promised }, me) => {
   const what = phrase`${me}’s acceptor does not accept slot ${slot} at ${formatBallot(ballot)}`;
   if (compareBallots(promised, ballot) > 0)
-    return phrase`${what}: it follows ${formatBallot(promised)}, which is higher.`;
-  return phrase`${what}: it has not adopted that ballot, and follows ${promised ? formatBallot(promised) : 'none'}.`;
+    return phrase`${what}: it has promised ${formatBallot(promised)}, which is higher.`;
+  return phrase`${what}: it has not promised that ballot, and its current promise is ${promised ? formatBallot(promised) : 'none'}.`;
 };
 
 // ---- all rules ----
 
 export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.request': {
-    title: 'Take a request',
+    title: 'Queue a request',
     sentence: ({ value }, me) =>
-      phrase`${me}’s replica takes the request for ${formatValue(value)}.`,
+      phrase`${me}’s replica queues the request for ${formatValue(value)}.`,
   },
   'replica.ignoreRequest': {
-    title: 'Known request',
+    title: 'Duplicate request',
     sentence: ({ value, slot }, me) =>
       slot > 0
         ? phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is decided in slot ${slot}.`
-        : phrase`${me}’s replica ignores the request for ${formatValue(value)}: it has it in hand already.`,
+        : phrase`${me}’s replica ignores the request for ${formatValue(value)}: it is already pending.`,
   },
   'replica.leaveRequest': {
-    title: 'Leave a request to others',
+    title: 'Ignore a request without the lease',
     sentence: (_, me) =>
-      phrase`${me} leaves a request to others: only a replica that holds the lease deals with clients.`,
+      phrase`${me} ignores a request: only a replica that holds the lease serves clients.`,
   },
   'replica.proposeSlot': {
     title: 'Propose for a slot',
@@ -98,17 +98,17 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.windowFull': {
     title: 'Window full',
     sentence: ({ slotOut, window, waiting }, me) =>
-      phrase`${me}’s replica keeps ${requests(waiting)} waiting: it may propose up to slot ${slotOut + window - 1}, the window, until slot ${slotOut} is applied.`,
+      phrase`${me}’s replica keeps ${requests(waiting)} waiting: its window ends at slot ${slotOut + window - 1} until slot ${slotOut} is applied.`,
   },
   'replica.learn': {
     title: 'Learn a decision',
     sentence: ({ from, slot, value }, me) =>
-      phrase`${me}’s replica knows that ${formatValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} tells it so`}.`,
+      phrase`${me}’s replica knows that ${formatValue(value)} is decided in slot ${slot}${formatServer(from) === me ? '' : phrase`: ${formatServer(from)} sent the decision`}.`,
   },
   'replica.ignoreDecision': {
-    title: 'Known decision',
+    title: 'Repeated decision',
     sentence: ({ slot }, me) =>
-      phrase`${me}’s replica hears again what is decided in slot ${slot}.`,
+      phrase`${me}’s replica receives a repeated decision for slot ${slot}.`,
   },
   'replica.hole': {
     title: 'Wait for an earlier slot',
@@ -128,34 +128,34 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'replica.putBack': {
     title: 'Lose a slot',
     sentence: ({ slot, value, decided }, me) =>
-      phrase`${me}’s replica wanted ${formatValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${formatValue(decided)} is decided: ${formatValue(value)} needs another slot.`,
+      phrase`${me}’s replica proposed ${formatValue(value)} in slot ${slot}, where ${decided === value ? 'another replica’s ' : ''}${formatValue(decided)} is decided: ${formatValue(value)} needs another slot.`,
   },
   'replica.askAgain': {
     title: 'Propose again',
     sentence: ({ slot, value }, me) =>
-      phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${formatValue(value)} there: whoever knows the decision will tell.`,
+      phrase`${me}’s replica has waited too long for slot ${slot} and proposes ${formatValue(value)} there: a leader that knows the decision will reply with it.`,
   },
   'replica.readLocally': {
     title: 'Answer a read',
     sentence: (_, me) =>
-      phrase`${me}’s replica answers a read by itself: it holds the lease, and has applied all that was accepted when it asked.`,
+      phrase`${me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.`,
   },
   'replica.report': {
-    title: 'Tell how far it is',
+    title: 'Report progress',
     sentence: ({ slotOut }, me) =>
-      phrase`${me}’s replica tells everyone that slot ${slotOut} is the next one it will apply.`,
+      phrase`${me}’s replica reports to all servers that slot ${slotOut} is the next one it will apply.`,
   },
   'replica.teach': {
-    title: 'Teach another replica',
+    title: 'Help a replica catch up',
     sentence: ({ to, first, last, highest }, me) =>
-      phrase`${me}’s replica tells ${formatServer(to)}, which ${highest ? 'reports less than it once did' : 'has reported no progress'}, what is decided in ${formatSlotRange(first, last)}.`,
+      phrase`${me}’s replica tells ${formatServer(to)}, which ${highest ? 'reports less progress than before' : 'has reported no progress'}, what is decided in ${formatSlotRange(first, last)}.`,
   },
 
-  'leader.sendScouts': { title: 'Send out a scout', sentence: sendScouts },
+  'leader.sendScouts': { title: 'Spawn a scout', sentence: sendScouts },
   'leader.active': {
     title: 'Become active',
     sentence: ({ ballot }, me) =>
-      phrase`${me}’s leader is active: its scout came back, a majority of the acceptors has promised ${formatBallot(ballot)}.`,
+      phrase`${me}’s leader is active: its scout reports that a majority of the acceptors has promised ${formatBallot(ballot)}.`,
   },
   'leader.ignoreAdopted': {
     title: 'Adopted already',
@@ -163,58 +163,57 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
       phrase`${me}’s leader ignores a second report that ${formatBallot(ballot)} is adopted: within one ballot it must not change what it proposes.`,
   },
   'leader.respect': {
-    title: 'Respect what was accepted',
+    title: 'Adopt an accepted value',
     sentence: ({ slot, value, reported, own }, me) => {
-      const instead =
-        own !== null && own !== value ? phrase`, not ${formatValue(own)} as it wished` : '';
-      return phrase`${me}’s leader must ask for ${formatValue(value)} in slot ${slot}${instead}: somebody accepted it at ${formatBallot(reported)}, and it may be chosen.`;
+      const instead = own !== null && own !== value ? phrase` instead of ${formatValue(own)}` : '';
+      return phrase`${me}’s leader must propose ${formatValue(value)} in slot ${slot}${instead}: an acceptor accepted it at ${formatBallot(reported)}, and it may be chosen.`;
     },
   },
-  'leader.note': { title: 'Note a proposal', sentence: noteProposal },
+  'leader.note': { title: 'Record a proposal', sentence: noteProposal },
   'leader.answerDecided': {
     title: 'Answer with the decision',
     sentence: ({ from, slot, value }, me) =>
       phrase`${me}’s leader tells ${formatPossessive(from, me)} replica that slot ${slot} is decided: ${formatValue(value)}.`,
   },
   'leader.passOverCleared': {
-    title: 'Proposal for a cleared slot',
+    title: 'Proposal for a garbage-collected slot',
     sentence: ({ from, slot, cleared }, me) =>
-      phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is cleared, and other replicas know it.`,
+      phrase`${me}’s leader ignores ${formatPossessive(from, me)} proposal for slot ${slot}: everything up to slot ${cleared} is garbage-collected, and other replicas know it.`,
   },
   'leader.preempted': { title: 'Preempted', sentence: preempted },
   'leader.noteHigher': {
     title: 'Note a higher ballot',
     sentence: ({ higher, next }, me) =>
-      phrase`${me}’s leader hears of ${formatBallot(higher)}, higher still: its next ballot will be ${formatBallot(next)}.`,
+      phrase`${me}’s leader learns of an even higher ballot, ${formatBallot(higher)}: its next ballot will be ${formatBallot(next)}.`,
   },
   'leader.ping': {
     title: 'Ping the other leader',
     sentence: ({ to, misses }, me) =>
       misses > 0
-        ? phrase`${me}’s leader has no answer from ${formatServer(to)} and pings it once more.`
-        : phrase`${me}’s leader pings ${formatServer(to)}, which preempted it: as long as that one lives, it stays passive.`,
+        ? phrase`${me}’s leader has no reply from ${formatServer(to)} and pings it again.`
+        : phrase`${me}’s leader pings ${formatServer(to)}, which preempted it: it stays passive while that leader responds.`,
   },
   'leader.pong': {
     title: 'Answer a ping',
     sentence: ({ from }, me) => phrase`${me}’s leader answers ${formatServer(from)}: it is alive.`,
   },
   'leader.hearPong': {
-    title: 'Hear an answer',
+    title: 'Receive a pong',
     sentence: ({ from, ballot: reportedBallot, preemptedBy }, me) =>
       compareBallots(reportedBallot, preemptedBy) < 0
-        ? phrase`${me}’s leader hears from ${formatServer(from)}, but only of ${formatBallot(reportedBallot)}, which is lower than what it waits for.`
-        : phrase`${me}’s leader hears from ${formatServer(from)} that ${formatBallot(reportedBallot)} is in use: it stays passive.`,
+        ? phrase`${me}’s leader gets a pong from ${formatServer(from)}, but for ${formatBallot(reportedBallot)}, which is lower than the ballot that preempted it.`
+        : phrase`${me}’s leader learns from ${formatServer(from)} that ${formatBallot(reportedBallot)} is in use: it stays passive.`,
   },
 
   'scout.begin': {
     title: 'Scout',
     sentence: ({ ballot, to }, me) =>
-      phrase`${me}’s scout for ${formatBallot(ballot)} asks ${formatServers(to)} to follow that ballot.`,
+      phrase`${me}’s scout for ${formatBallot(ballot)} asks ${formatServers(to)} to promise that ballot.`,
   },
   'scout.askAgain': {
-    title: 'Scout asks again',
+    title: 'Scout retransmits',
     sentence: ({ ballot, to }, me) =>
-      phrase`${me}’s scout for ${formatBallot(ballot)} has no answer from ${formatServers(to)} and asks again.`,
+      phrase`${me}’s scout for ${formatBallot(ballot)} has no reply from ${formatServers(to)} and retransmits.`,
   },
   'scout.count': {
     title: 'Count a promise',
@@ -224,7 +223,7 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'scout.adopted': {
     title: 'Adopted',
     sentence: (because, me) =>
-      phrase`${me}’s scout returns: ${formatBallot(because.ballot)} is adopted, ${describeQuorum(because)} promised. It brings ${reports(because.pvalues)}.`,
+      phrase`${me}’s scout returns: ${formatBallot(because.ballot)} is adopted, because ${describeQuorum(because)} promised. It reports ${reports(because.pvalues)}.`,
   },
   'scout.preempted': {
     title: 'Scout preempted',
@@ -239,38 +238,38 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
   'scout.late': {
     title: 'Late promise',
     sentence: ({ from, ballot }, me) =>
-      phrase`${me} has no use for ${formatPossessive(from, me)} P1B for ${formatBallot(ballot)}: no scout waits for it any more.`,
+      phrase`${me} ignores ${formatPossessive(from, me)} P1B for ${formatBallot(ballot)}: no scout is waiting for it.`,
   },
 
   'commander.begin': {
-    title: 'Command a slot',
+    title: 'Spawn a commander',
     sentence: ({ slot, value, ballot, to }, me) =>
       phrase`${me}’s commander of slot ${slot} asks ${formatServers(to)} to accept ${formatValue(value)} at ${formatBallot(ballot)}.`,
   },
   'commander.askAgain': {
-    title: 'Commander asks again',
+    title: 'Commander retransmits',
     sentence: ({ slot, to }, me) =>
-      phrase`${me}’s commander of slot ${slot} has no vote from ${formatServers(to)} and asks again.`,
+      phrase`${me}’s commander of slot ${slot} has no acceptance from ${formatServers(to)} and retransmits.`,
   },
   'commander.count': {
-    title: 'Count a vote',
+    title: 'Count an acceptance',
     sentence: (because, me) =>
       phrase`${me}’s commander of slot ${because.slot} counts that ${who(because.from, me)} accepted at ${formatBallot(because.ballot)}: ${formatTally(because)}.`,
   },
   'commander.decide': {
     title: 'Decide',
     sentence: (because, me) =>
-      phrase`${me}’s commander of slot ${because.slot} is done: ${describeQuorum(because)} accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}. It is decided, and every replica is told.`,
+      phrase`${me}’s commander of slot ${because.slot} is done: ${describeQuorum(because)} accepted ${formatValue(because.value)} at ${formatBallot(because.ballot)}. It is decided, and the decision goes to every replica.`,
   },
   'commander.preempted': {
     title: 'Commander preempted',
     sentence: ({ from, slot, ballot, higher }, me) =>
-      phrase`${me}’s commander of slot ${slot} gives up ${formatBallot(ballot)}: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
+      phrase`${me}’s commander of slot ${slot} abandons ${formatBallot(ballot)}: ${formatServer(from)} has promised ${formatBallot(higher)}, which is higher.`,
   },
   'commander.sendP1A': {
     title: 'Send the P1A again',
     sentence: ({ to, ballot, promised }, me) =>
-      phrase`${me}’s commander sends ${formatServer(to)} the P1A of ${formatBallot(ballot)}: ${formatServer(to)} could not accept, for it followed ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}.`,
+      phrase`${me}’s commander sends ${formatServer(to)} the P1A of ${formatBallot(ballot)}: ${formatServer(to)} could not accept, because it had promised ${promised ? phrase`only ${formatBallot(promised)}` : 'no ballot'}.`,
   },
   'commander.stop': {
     title: 'Commander stops',
@@ -278,65 +277,66 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
       phrase`${me}’s commander of slot ${slot} stops: that slot is already decided.`,
   },
   'commander.late': {
-    title: 'Late vote',
+    title: 'Late acceptance',
     sentence: ({ from, ballot, slot }, me) =>
-      phrase`${me} has no use for ${formatPossessive(from, me)} P2B for slot ${slot} at ${formatBallot(ballot)}: no commander waits for it any more.`,
+      phrase`${me} ignores ${formatPossessive(from, me)} P2B for slot ${slot} at ${formatBallot(ballot)}: no commander is waiting for it.`,
   },
 
-  'acceptor.followBallot': { title: 'Adopt a ballot', sentence: followBallot },
+  'acceptor.followBallot': { title: 'Promise a ballot', sentence: followBallot },
   'acceptor.followStill': {
     title: 'Promise again',
     sentence: ({ from, ballot }, me) =>
-      phrase`${me}’s acceptor tells ${formatServer(from)} once more that it follows ${formatBallot(ballot)}.`,
+      phrase`${me}’s acceptor tells ${formatServer(from)} again that it has promised ${formatBallot(ballot)}.`,
   },
   'acceptor.refuseBallot': {
-    title: 'Refuse a ballot',
+    title: 'Reject a ballot',
     sentence: ({ ballot, promised }, me) =>
-      phrase`${me}’s acceptor refuses ${formatBallot(ballot)}: it already follows ${formatBallot(promised)}, which is higher.`,
+      phrase`${me}’s acceptor rejects ${formatBallot(ballot)}: it has already promised ${formatBallot(promised)}, which is higher.`,
   },
   'acceptor.acceptPvalue': { title: 'Accept', sentence: acceptPvalue },
-  'acceptor.refusePvalue': { title: 'Refuse to accept', sentence: refusePvalue },
+  'acceptor.refusePvalue': { title: 'Reject the P2A', sentence: refusePvalue },
   'acceptor.passOverCleared': {
-    title: 'P2A for a cleared slot',
+    title: 'P2A for a garbage-collected slot',
     sentence: ({ slot, cleared }, me) =>
-      phrase`${me}’s acceptor ignores a P2A for slot ${slot}: everything up to slot ${cleared} is cleared.`,
+      phrase`${me}’s acceptor ignores a P2A for slot ${slot}: everything up to slot ${cleared} is garbage-collected.`,
   },
   'acceptor.refuseCleared': {
-    title: 'Refuse a garbage-collected slot',
+    title: 'Reject a garbage-collected slot',
     sentence: ({ slot, cleared }, me) =>
-      phrase`${me}’s acceptor refuses a P2A for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
+      phrase`${me}’s acceptor rejects a P2A for slot ${slot}: everything up to slot ${cleared} is decided and garbage-collected.`,
   },
   'acceptor.clearLog': {
-    title: 'Clear',
+    title: 'Garbage-collect',
     sentence: ({ first, last }, me) =>
-      phrase`${me} clears what was proposed and accepted in ${formatSlotRange(first, last)}: enough replicas have applied that much to teach the others.`,
+      phrase`${me} garbage-collects the proposals and accepted values of ${formatSlotRange(first, last)}: enough replicas have applied that much to help the others catch up.`,
   },
 
   'lease.ask': {
-    title: 'Ask for the lease',
+    title: 'Request the lease',
     sentence: ({ to, isHeld }, me) =>
-      phrase`${me}’s replica asks ${formatServers(to)} ${isHeld ? 'to prolong its lease' : 'for the lease'}.`,
+      phrase`${me}’s replica asks ${formatServers(to)} ${isHeld ? 'to renew its lease' : 'for the lease'}.`,
   },
   'lease.count': {
-    title: 'Hear about the lease',
+    title: 'Count a lease reply',
     sentence: ({ from, granted }, me) =>
-      phrase`${me}’s replica hears that ${who(from, me)} ${granted ? 'grants it the lease' : 'has granted the lease to another'}.`,
+      phrase`${me}’s replica learns that ${who(from, me)} ${granted ? 'grants it the lease' : 'has granted the lease to another replica'}.`,
   },
   'lease.hold': {
     title: 'Hold the lease',
     sentence: (_, me) =>
-      phrase`${me}’s replica holds the lease: a majority granted it. It deals with clients now.`,
+      phrase`${me}’s replica holds the lease: a majority granted it. It now serves clients.`,
   },
   'lease.prolong': {
-    title: 'Prolong the lease',
+    title: 'Renew the lease',
     sentence: ({ upTo }, me) =>
       upTo !== null && upTo > 0
-        ? phrase`${me}’s replica holds the lease longer, and answers no read by itself before it has applied slot ${upTo}.`
-        : phrase`${me}’s replica holds the lease longer.`,
+        ? phrase`${me}’s replica has renewed the lease, and answers no read locally until it has applied slot ${upTo}.`
+        : phrase`${me}’s replica has renewed the lease.`,
   },
   'lease.lapse': {
     title: 'Lose the lease',
-    sentence: (_, me) => phrase`${me}’s replica gives up its lease: by its own clock it is over.`,
+    sentence: (_, me) =>
+      phrase`${me}’s replica gives up its lease: it has expired by its own clock.`,
   },
   'lease.move': {
     title: 'Move the lease',
@@ -354,14 +354,14 @@ export const PMMC_RULE_DESCRIPTIONS: RuleDescriptions<PmmcRuleFacts> = {
       phrase`${me} grants the lease to ${formatPossessive(from, me)} replica.`,
   },
   'lease.refuse': {
-    title: 'Refuse the lease',
+    title: 'Deny the lease',
     sentence: ({ from, holder }, me) =>
-      phrase`${me} refuses ${formatPossessive(from, me)} replica the lease: it has granted it to ${formatServer(holder) === me ? 'its own' : formatServer(holder)}.`,
+      phrase`${me} denies ${formatPossessive(from, me)} replica the lease: it has granted it to ${formatServer(holder) === me ? 'its own' : formatServer(holder)}.`,
   },
   'lease.expire': {
-    title: 'Lease over',
+    title: 'Lease expired',
     sentence: ({ holder }, me) =>
-      phrase`${me} may grant the lease anew: ${formatPossessive(holder, me)} is over by ${me}’s clock.`,
+      phrase`${me} may grant the lease again: ${formatPossessive(holder, me)} has expired by ${me}’s clock.`,
   },
 };
 
@@ -372,7 +372,7 @@ function describeQuorum({ count, majority }: Tally): string {
   const acceptors = `${count} acceptor${count > 1 ? 's' : ''}`;
   return count >= majority
     ? `${acceptors}, a majority,`
-    : `${acceptors}, which it takes for enough,`;
+    : `${acceptors}, which it wrongly treats as enough,`;
 }
 
 const who = (from: Address, me: string) =>
@@ -383,8 +383,8 @@ function requests(waiting: number): string {
 }
 
 function reports(pvalues: number): string {
-  if (pvalues === 0) return 'nothing accepted';
-  return `what is accepted in ${pvalues} slot${pvalues > 1 ? 's' : ''}`;
+  if (pvalues === 0) return 'no accepted values';
+  return `accepted values for ${pvalues} slot${pvalues > 1 ? 's' : ''}`;
 }
 
 const leaders = (list: readonly Address[]) =>

@@ -21,12 +21,12 @@ export function describeBugChange(
   before: readonly string[],
   now: readonly string[],
 ): PhraseOrString {
-  if (now.length === 0) return 'Every rule is right again: from here on this is Paxos.';
+  if (now.length === 0)
+    return 'All bugs are disabled: the servers now follow the correct protocol.';
   const enabled = now.filter((id) => !before.includes(id));
   const disabled = before.filter((id) => !now.includes(id));
-  if (enabled.length > 0)
-    return phrase`Wrong on purpose from here on: ${formatQuotedBugTitles(protocol, enabled)}.`;
+  if (enabled.length > 0) return phrase`Bug enabled: ${formatQuotedBugTitles(protocol, enabled)}.`;
   if (disabled.length > 0)
-    return phrase`Right again from here on: ${formatQuotedBugTitles(protocol, disabled)}.`;
-  return phrase`Still wrong on purpose: ${formatQuotedBugTitles(protocol, now)}.`;
+    return phrase`Bug disabled: ${formatQuotedBugTitles(protocol, disabled)}.`;
+  return phrase`Bug still enabled: ${formatQuotedBugTitles(protocol, now)}.`;
 }

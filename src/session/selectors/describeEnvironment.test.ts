@@ -34,7 +34,7 @@ test('a heartbeat check reports that the leader is alive, also on the leader its
 
 test('a leader’s headline describes its request, not its own vote', () => {
   expect(describeScript(TAKEOVER_SCRIPT)[4]?.headline).toBe(
-    'S1 leads, so it asks for A in slot 1 under 1.S1 without another phase 1.',
+    'S1 is the leader, so it proposes A in slot 1 with 1.S1 without another phase 1.',
   );
 });
 

@@ -56,15 +56,15 @@ export function describeEnvironmentEvent(
     case 'pause':
       return `${formatAddress(event.node)} is paused: messages to it wait, and its timers do not fire.`;
     case 'resume':
-      return `${formatAddress(event.node)} goes on: whatever waited for it is due now.`;
+      return `${formatAddress(event.node)} resumes: its waiting messages and timers are now due.`;
     case 'partition':
       return describePartition(event, context);
     case 'heal':
-      return 'The network is whole again: every server can reach every other.';
+      return 'The network is healed: every server can reach every other.';
     case 'deaf':
-      return `${formatServerList(event.nodes)} ${is(event.nodes)} deaf: requests no longer get in, but answers do.`;
+      return `${formatServerList(event.nodes)} ${is(event.nodes)} deaf: incoming requests are dropped, but replies still arrive.`;
     case 'hear':
-      return `${formatServerList(event.nodes)} hear${event.nodes.length === 1 ? 's' : ''} again.`;
+      return `${formatServerList(event.nodes)} ${is(event.nodes)} no longer deaf.`;
     case 'cut':
     case 'mend':
       return describeLinkChange(event, context);
@@ -73,7 +73,7 @@ export function describeEnvironmentEvent(
     case 'rules':
       return describeBugChange(context.protocol, context.before.broken ?? [], event.broken);
     case 'wait':
-      return `Time passes: it is ${milliseconds(event.at)} now.`;
+      return `Time advances to ${milliseconds(event.at)}.`;
     case 'fire':
       return describeTimer(event, context.before);
     case 'call':
@@ -97,7 +97,7 @@ export function describeMessageLoss({ wire: envelope, fate }: Posted): PhraseOrS
   const message = phrase`${getMessageTitle(envelope.message)}${slots ? phrase` of ${slots}` : ''} to ${formatAddress(envelope.to)}`;
   switch (fate) {
     case 'lost':
-      return phrase`${message} is lost on the way.`;
+      return phrase`${message} is lost in transit.`;
     case 'cut':
       return phrase`${message} is lost: the link from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)} is cut.`;
     case 'deaf':
@@ -114,7 +114,7 @@ export function describeStillInFlight(
 ): string | null {
   if (event.type !== 'partition' && event.type !== 'cut') return null;
   if (!envelopes.some(({ from, to }) => isLinkCut(cuts, from, to))) return null;
-  return 'Messages that are in flight already will still arrive.';
+  return 'Messages that are already in flight will still arrive.';
 }
 
 /** "S1, S2 and S5". */
@@ -138,13 +138,13 @@ function describeMessageEvent(
     case 'drop':
       return hasCopy(context.after, envelope)
         ? phrase`${message} is dropped, but a copy of it is still in flight.`
-        : phrase`${message} is dropped: ${to} will never see it.${describeLostDecision(envelope, context.after)}`;
+        : phrase`${message} is dropped: ${to} will never receive it.${describeLostDecision(envelope, context.after)}`;
     case 'hold':
-      return phrase`${message} is held back, for as long as anybody likes: to ${to} it is merely slow.`;
+      return phrase`${message} is held until it is released: to ${to} it only looks slow.`;
     case 'release':
-      return phrase`${message} is released and on its way again.`;
+      return phrase`${message} is released and in flight again.`;
     case 'duplicate':
-      return phrase`${message} is duplicated: ${to} will see it once more.`;
+      return phrase`${message} is duplicated: ${to} will receive an extra copy.`;
   }
 }
 
@@ -169,9 +169,9 @@ function describeCrash({ node }: EventOf<'crash'>, { before, after }: EventConte
   }
   const state = getServerState(before, node);
   if (state && !isAcceptorStateDurable(state, findServer(after, node)))
-    return `${name} crashes; not all that it promised and accepted is on its disk.`;
+    return `${name} crashes; not everything that it promised and accepted is on its disk.`;
   const working = state ? isProposing(state) : false;
-  const lost = working ? ', its own proposing does not' : '';
+  const lost = working ? ', but its proposal in progress is lost' : '';
   return `${name} crashes; what it promised and accepted stays on its disk${lost}.`;
 }
 
@@ -193,8 +193,8 @@ function acceptorsOf(serverData: ServerData): unknown {
 function describeRestart({ node, storage }: EventOf<'restart'>, { before }: EventContext): string {
   const name = formatAddress(node);
   const kept = storage !== 'lost' && findServer(before, node)?.disk != null;
-  if (kept) return `${name} is up again: its promises and votes were on its disk.`;
-  return `${name} is up again with an empty disk: it remembers no promise and nothing it accepted.`;
+  if (kept) return `${name} is up again: it recovers its promises and accepted values from disk.`;
+  return `${name} is up again with an empty disk: it has lost its promises and accepted values.`;
 }
 
 function describePartition({ groups }: EventOf<'partition'>, { after }: EventContext): string {
@@ -202,10 +202,11 @@ function describePartition({ groups }: EventOf<'partition'>, { after }: EventCon
   const alone = servers.filter((server) => !groups.some((group) => group.includes(server)));
   const named = [...groups.map((group) => group.filter((member) => servers.includes(member)))];
   const parts = [...named.filter((group) => group.length > 0), ...alone.map((server) => [server])];
-  if (parts.length === 1) return 'The network is whole: no link between servers is cut.';
+  if (parts.length === 1) return 'There is no partition: no link between servers is cut.';
   const [one, other, ...more] = parts.map(formatServerList);
-  if (more.length === 0) return `The network is split: ${one} on one side, ${other} on the other.`;
-  return `The network is split into ${parts.length} parts: ${[one, other, ...more].join(' | ')}.`;
+  if (more.length === 0)
+    return `The network is partitioned: ${one} on one side, ${other} on the other.`;
+  return `The network is partitioned into ${parts.length} groups: ${[one, other, ...more].join(' | ')}.`;
 }
 
 function describeLinkChange({ type, link }: EventOf<'cut'>, { after }: EventContext): string {
@@ -224,11 +225,12 @@ function describeNetworkConditions(now: NetworkConditions, before: NetworkCondit
     changes.push(`messages take ${min === max ? min : `${min} to ${max}`} ms`);
   }
   if (now.loss !== before.loss) changes.push(formatRate(now.loss, 'request', 'lost'));
-  if (now.replyLoss !== before.replyLoss) changes.push(formatRate(now.replyLoss, 'answer', 'lost'));
+  if (now.replyLoss !== before.replyLoss)
+    changes.push(formatRate(now.replyLoss, 'response', 'lost'));
   if (now.duplicate !== before.duplicate)
-    changes.push(formatRate(now.duplicate, 'message', 'doubled'));
+    changes.push(formatRate(now.duplicate, 'message', 'duplicated'));
   return changes.length === 0
-    ? 'The network stays as it was.'
+    ? 'The network conditions are unchanged.'
     : `From now on ${formatList(changes)}.`;
 }
 

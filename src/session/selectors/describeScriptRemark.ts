@@ -3,10 +3,10 @@ import type { ScriptFailure } from '../../scenario/scriptRunner';
 
 /** Replaces the raw failure messages of checking steps, which are meant for script authors. */
 const REASONS: Partial<Record<ScriptVerb, string>> = {
-  say: 'what it says here is not so',
-  expect: 'what it expects here is not so',
-  until: 'what it waits for did not come',
-  never: 'something happened that it rules out',
+  say: 'this caption no longer matches the run',
+  expect: 'an expectation does not hold',
+  until: 'the condition it waits for never became true',
+  never: 'a condition that it forbids became true',
 };
 
 /** One sentence on why the run deviates from its script. */
@@ -15,5 +15,5 @@ export function describeScriptRemark(
   { step, message }: ScriptFailure,
 ): string {
   const verb = script[step]?.verb;
-  return `The scenario did not go as written: ${(verb && REASONS[verb]) ?? message}.`;
+  return `The run differs from the script: ${(verb && REASONS[verb]) ?? message}.`;
 }

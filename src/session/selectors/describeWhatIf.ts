@@ -14,37 +14,37 @@ export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): s
     case 'drop':
       return `${messageIn(world, event.wire)} is lost`;
     case 'hold':
-      return `${messageIn(world, event.wire)} is held up`;
+      return `${messageIn(world, event.wire)} is delayed`;
     case 'release':
-      return `${messageIn(world, event.wire)} goes on`;
+      return `${messageIn(world, event.wire)} is released`;
     case 'duplicate':
       return `${messageIn(world, event.wire)} arrives twice`;
     case 'crash':
       return `${formatAddress(event.node)} crashes`;
     case 'restart':
-      return `${formatAddress(event.node)} comes back${event.storage === 'lost' ? ' with an empty disk' : ''}`;
+      return `${formatAddress(event.node)} restarts${event.storage === 'lost' ? ' with an empty disk' : ''}`;
     case 'pause':
-      return `${formatAddress(event.node)} stands still`;
+      return `${formatAddress(event.node)} is paused`;
     case 'resume':
-      return `${formatAddress(event.node)} goes on`;
+      return `${formatAddress(event.node)} resumes`;
     case 'partition':
-      return 'the network splits';
+      return 'the network is partitioned';
     case 'heal':
-      return 'the network is whole again';
+      return 'the network is healed';
     case 'cut':
     case 'mend': {
       const { from, to } = event.link;
-      return `the link from ${formatAddress(from)} to ${formatAddress(to)} is ${event.type === 'cut' ? 'cut' : 'mended'}`;
+      return `the link from ${formatAddress(from)} to ${formatAddress(to)} is ${event.type === 'cut' ? 'cut' : 'healed'}`;
     }
     case 'deaf':
     case 'hear':
-      return `${formatServerList(event.nodes)} ${event.type === 'deaf' ? 'cannot be called' : 'can be called again'}`;
+      return `${formatServerList(event.nodes)} ${event.type === 'deaf' ? 'cannot receive requests' : 'can receive requests again'}`;
     case 'call':
-      return `somebody calls ${formatAddress(event.node)}`;
+      return `the application calls ${formatAddress(event.node)}`;
     case 'weather':
-      return 'the network behaves otherwise';
+      return 'the network conditions change';
     case 'rules':
-      return 'other rules hold';
+      return 'the enabled bugs change';
     case 'deliver':
     case 'fire':
     case 'wait':

@@ -155,7 +155,7 @@ function lossesOf({ event, outcome, after }: Step): EventSummaryItem[] {
 function newViolations({ before, after }: Step): EventSummaryItem[] {
   return after.violations.slice(before.violations.length).map(({ property }) => ({
     rule: property,
-    said: phrase`Safety is broken. This is no longer true: ${getPropertyStatement(property)}`,
+    said: phrase`Safety violation. This property no longer holds: ${getPropertyStatement(property)}`,
   }));
 }
 

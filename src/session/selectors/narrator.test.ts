@@ -54,31 +54,31 @@ describe('two proposers race', () => {
   test('and every event has a headline', () => {
     expect(lesson.map(({ headline }, i) => `${i + 1}. ${headline}`)).toMatchInlineSnapshot(`
       [
-        "1. S1 wants apple in instance 0: it asks everyone to promise 1.S1.",
-        "2. S3 wants pear in instance 0: it asks everyone to promise 1.S3.",
+        "1. S1 starts a round for apple in instance 0: it sends prepare with ballot 1.S1.",
+        "2. S3 starts a round for pear in instance 0: it sends prepare with ballot 1.S3.",
         "3. S2 promises 1.S3: it had promised nothing before.",
         "4. S2 rejects prepare 1.S1: it already promised 1.S3, which is higher.",
-        "5. S1 promises 1.S3: it is above 1.S1, its promise until now.",
+        "5. S1 promises 1.S3: it is higher than its previous promise, 1.S1.",
         "6. S3 rejects prepare 1.S1: it already promised 1.S3, which is higher.",
-        "7. S3 has promises from 2 of 3, a majority; none reports a vote, so it may ask for its own value, pear.",
-        "8. S1 counts S2’s rejection of 1.S1 (S2 promised 1.S3): the others can still be a majority.",
-        "9. S1 gives up 1.S1: 2 of 3 rejected it, too many for a majority. It will try again later.",
+        "7. S3 has promises from 2 of 3, a majority; none reports an accepted value, so it may propose its own value, pear.",
+        "8. S1 counts S2’s rejection of 1.S1 (S2 promised 1.S3): the others can still form a majority.",
+        "9. S1 abandons 1.S1: 2 of 3 rejected it, too many for a majority. It will retry after a backoff.",
         "10. S3 ignores S2’s promise of 1.S3: it already has its majority.",
         "11. pear is now chosen in instance 0: S2 and S3 accepted it at 1.S3 — and no server knows it yet.",
         "12. S1 accepts pear at 1.S3: it has promised nothing higher.",
-        "13. S1 tries again with 2.S1, above 1.S3, the highest ballot it remembers.",
-        "14. S3 now knows that 2 of 3, a majority, accepted pear at 1.S3: it decides so and tells everyone.",
-        "15. S3 ignores S1’s acceptance at 1.S3: it knows the decision already.",
-        "16. S3 promises 2.S1: it is above 1.S3, its promise until now, and reports its vote: it accepted pear at 1.S3.",
-        "17. S2 promises 2.S1: it is above 1.S3, its promise until now, and reports its vote: it accepted pear at 1.S3.",
-        "18. S1 has promises from 2 of 3, a majority; their highest vote is pear at 1.S3, so it must ask for pear, not its own apple.",
+        "13. S1 retries with 2.S1, above 1.S3, the highest ballot it has seen.",
+        "14. S3 now knows that 2 of 3, a majority, accepted pear at 1.S3: the value is decided, and it tells the other servers.",
+        "15. S3 ignores S1’s acceptance at 1.S3: it already knows the decision.",
+        "16. S3 promises 2.S1: it is higher than its previous promise, 1.S3, and reports that it accepted pear at 1.S3.",
+        "17. S2 promises 2.S1: it is higher than its previous promise, 1.S3, and reports that it accepted pear at 1.S3.",
+        "18. S1 has promises from 2 of 3, a majority; the highest-ballot value they accepted is pear at 1.S3, so it must propose pear instead of its own value, apple.",
         "19. S1 learns from S3 that a majority accepted pear at 1.S3: now S1 has decided too.",
-        "20. S1 ignores S2’s promise of 2.S1: it knows the decision already.",
+        "20. S1 ignores S2’s promise of 2.S1: it already knows the decision.",
         "21. S2 learns from S3 that a majority accepted pear at 1.S3: now S2 has decided too.",
         "22. S3 accepts pear at 2.S1, as it did at 1.S3: it has promised nothing higher.",
         "23. S2 accepts pear at 2.S1, as it did at 1.S3: it has promised nothing higher.",
-        "24. S1 ignores S2’s acceptance at 2.S1: it knows the decision already.",
-        "25. S1 ignores S3’s acceptance at 2.S1: it knows the decision already.",
+        "24. S1 ignores S2’s acceptance at 2.S1: it already knows the decision.",
+        "25. S1 ignores S3’s acceptance at 2.S1: it already knows the decision.",
       ]
     `);
   });
@@ -112,8 +112,8 @@ describe('a headline', () => {
     expect(
       headlines(start('S1', 'a'), start('S2', 'b', 4), deliver('S1', 'S3', 'prepare')),
     ).toEqual([
-      'S1 wants a in instance 0: it asks everyone to promise 1.S1.',
-      'S2 wants b in instance 4: it asks everyone to promise 1.S2.',
+      'S1 starts a round for a in instance 0: it sends prepare with ballot 1.S1.',
+      'S2 starts a round for b in instance 4: it sends prepare with ballot 1.S2.',
       'Instance 0: S3 promises 1.S1: it had promised nothing before.',
     ]);
   });
@@ -121,7 +121,7 @@ describe('a headline', () => {
   test('in a single-server cluster is the decision', () => {
     const { lesson } = lessonOf(scenario({ peers: 1 }, [start('S1', 'a')]));
     expect(lesson[0]?.headline).toBe(
-      'S1 now knows that 1 of 1, a majority, accepted a at 1.S1: it decides so and tells everyone.',
+      'S1 now knows that 1 of 1, a majority, accepted a at 1.S1: the value is decided, and it tells the other servers.',
     );
     expect(lesson[0]?.chosen).toBe('a is now chosen in instance 0: S1 accepted it at 1.S1.');
   });
@@ -143,7 +143,7 @@ describe('a headline', () => {
     );
     const last = lesson.at(-1);
     expect(last?.headline).toBe(
-      'Safety is broken. This is no longer true: At most one value is ever chosen in an instance, and all who learn learn the same.',
+      'Safety violation. This property no longer holds: At most one value is ever chosen in an instance, and all servers learn the same value.',
     );
     expect(last?.chosen).toBe(
       'b is now chosen in instance 0: S2 and S3 accepted it at 1.S3, although a already was.',
@@ -163,10 +163,10 @@ describe('user actions on messages', () => {
       { drop: to('S3') },
     );
     expect(lines.slice(1)).toEqual([
-      'The prepare 1.S1 from S1 to S2 is dropped: S2 will never see it.',
-      'The prepare 1.S1 from S1 to S3 is held back, for as long as anybody likes: to S3 it is merely slow.',
-      'The prepare 1.S1 from S1 to S3 is released and on its way again.',
-      'The prepare 1.S1 from S1 to S3 is duplicated: S3 will see it once more.',
+      'The prepare 1.S1 from S1 to S2 is dropped: S2 will never receive it.',
+      'The prepare 1.S1 from S1 to S3 is held until it is released: to S3 it only looks slow.',
+      'The prepare 1.S1 from S1 to S3 is released and in flight again.',
+      'The prepare 1.S1 from S1 to S3 is duplicated: S3 will receive an extra copy.',
       'The prepare 1.S1 from S1 to S3 is dropped, but a copy of it is still in flight.',
     ]);
   });
@@ -192,7 +192,7 @@ describe('a lost decision', () => {
   test('is not resent by the lecture’s pseudocode, however it is lost', () => {
     const never = 'The lecture’s pseudo-code does not send a lost decision again.';
     expect(source({}, { drop: toS3 }).at(-1)?.headline).toBe(
-      `The decided 1.S1 from S1 to S3 is dropped: S3 will never see it. ${never}`,
+      `The decided 1.S1 from S1 to S3 is dropped: S3 will never receive it. ${never}`,
     );
     expect(source({}, { kill: 'S3' }, { deliver: toS3 }).at(-1)?.headline).toBe(
       `The decided 1.S1 from S1 reaches S3, which is down: it is lost. ${never}`,
@@ -212,16 +212,16 @@ describe('a lost decision', () => {
   test('is resent if acknowledgements are required and the sender is up', () => {
     const asking = { announce: 'until-answered' };
     expect(source(asking, { drop: toS3 }).at(-1)?.headline).toMatch(
-      / never see it\. S1 will send it again, until S3 answers\.$/,
+      / never receive it\. S1 will send it again, until S3 answers\.$/,
     );
     expect(source(asking, { kill: 'S1' }, { drop: toS3 }).at(-1)?.headline).toMatch(
-      / never see it\.$/,
+      / never receive it\.$/,
     );
   });
 
   test('does not matter to a server that already knows it', () => {
     const again = [{ duplicate: toS3 }, { deliver: toS3 }, { drop: toS3 }];
-    expect(source({}, ...again).at(-1)?.headline).toMatch(/ never see it\.$/);
+    expect(source({}, ...again).at(-1)?.headline).toMatch(/ never receive it\.$/);
   });
 });
 
@@ -231,8 +231,8 @@ describe('server faults', () => {
       headlines(start('S1', 'a'), { kill: 'S2' }, { kill: 'S1' }, { restart: 'S2' }).slice(1),
     ).toEqual([
       'S2 crashes; what it promised and accepted stays on its disk.',
-      'S1 crashes; what it promised and accepted stays on its disk, its own proposing does not.',
-      'S2 is up again: its promises and votes were on its disk.',
+      'S1 crashes; what it promised and accepted stays on its disk, but its proposal in progress is lost.',
+      'S2 is up again: it recovers its promises and accepted values from disk.',
     ]);
   });
 
@@ -240,17 +240,17 @@ describe('server faults', () => {
     const lost = { peer: 'S2', storage: 'lost' };
     expect(headlines({ kill: lost }, { restart: 'S2' })).toEqual([
       'S2 crashes and its disk is lost: what it promised and accepted is gone.',
-      'S2 is up again with an empty disk: it remembers no promise and nothing it accepted.',
+      'S2 is up again with an empty disk: it has lost its promises and accepted values.',
     ]);
     expect(headlines({ kill: 'S2' }, { restart: lost }).at(-1)).toBe(
-      'S2 is up again with an empty disk: it remembers no promise and nothing it accepted.',
+      'S2 is up again with an empty disk: it has lost its promises and accepted values.',
     );
   });
 
   test('pause and resume', () => {
     expect(headlines({ pause: 'S2' }, { resume: 'S2' })).toEqual([
       'S2 is paused: messages to it wait, and its timers do not fire.',
-      'S2 goes on: whatever waited for it is due now.',
+      'S2 resumes: its waiting messages and timers are now due.',
     ]);
   });
 });
@@ -264,9 +264,9 @@ describe('network faults', () => {
         { heal: true },
       ),
     ).toEqual([
-      'The network is split: S1 and S2 on one side, S3 on the other.',
-      'The network is split into 3 parts: S1 | S2 | S3.',
-      'The network is whole again: every server can reach every other.',
+      'The network is partitioned: S1 and S2 on one side, S3 on the other.',
+      'The network is partitioned into 3 groups: S1 | S2 | S3.',
+      'The network is healed: every server can reach every other.',
     ]);
   });
 
@@ -282,9 +282,9 @@ describe('network faults', () => {
 
   test('servers becoming deaf and hearing again', () => {
     expect(headlines({ deaf: ['S3'] }, { hear: ['S3'] }, { deaf: ['S2', 'S3'] })).toEqual([
-      'S3 is deaf: requests no longer get in, but answers do.',
-      'S3 hears again.',
-      'S2 and S3 are deaf: requests no longer get in, but answers do.',
+      'S3 is deaf: incoming requests are dropped, but replies still arrive.',
+      'S3 is no longer deaf.',
+      'S2 and S3 are deaf: incoming requests are dropped, but replies still arrive.',
     ]);
   });
 
@@ -297,14 +297,14 @@ describe('network faults', () => {
         { network: { loss: 0 } },
       ),
     ).toEqual([
-      'From now on messages take 1 to 9 ms, 10\u00a0% of the requests are lost, 2.5\u00a0% of the answers are lost and 50\u00a0% of the messages are doubled.',
+      'From now on messages take 1 to 9 ms, 10\u00a0% of the requests are lost, 2.5\u00a0% of the responses are lost and 50\u00a0% of the messages are duplicated.',
       'From now on messages take 5 ms and no request is lost.',
-      'The network stays as it was.',
+      'The network conditions are unchanged.',
     ]);
   });
 
   test('time passing', () => {
-    expect(headlines({ run: 1000 })).toEqual(['Time passes: it is 1\u00a0000\u00a0ms now.']);
+    expect(headlines({ run: 1000 })).toEqual(['Time advances to 1\u00a0000\u00a0ms.']);
   });
 
   test('details say which messages were lost when sent, and why', () => {
@@ -317,14 +317,14 @@ describe('network faults', () => {
     const unlucky = lessonOf(scenario({ network: { loss: 1 } }, [start('S1', 'a')]));
     expect(unlucky.lesson[0]?.details.at(-1)).toEqual({
       rule: 'network.lost',
-      text: 'prepare 1.S1 to S3 is lost on the way.',
+      text: 'prepare 1.S1 to S3 is lost in transit.',
     });
   });
 
   test('details say that a partition does not affect messages in flight', () => {
     const { lesson } = lessonOf(scenario({}, [start('S1', 'a'), { partition: [['S1']] }]));
     expect(lesson.at(-1)?.details).toEqual([
-      { rule: 'network.underWay', text: 'Messages that are in flight already will still arrive.' },
+      { rule: 'network.underWay', text: 'Messages that are already in flight will still arrive.' },
     ]);
   });
 });

@@ -149,7 +149,7 @@ function notProposed({ world }: Snapshot, pending: readonly Step[]): string | nu
       return `${arg.peer} is down, so it cannot propose ${quoted(arg.value)}.`;
   }
   const waiting = world.clerks.find(({ state }) => state?.context.operation);
-  return waiting ? `${formatAddress(waiting.address)} is still waiting for an answer.` : null;
+  return waiting ? `${formatAddress(waiting.address)} is still waiting for a reply.` : null;
 }
 
 const quoted = (value: string): string => `“${formatShortEntry(value)}”`;

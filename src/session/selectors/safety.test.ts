@@ -92,8 +92,8 @@ describe('a violated property', () => {
     const view = getProofView(violation, trace, 2);
     expect(view.slot).toBe(0);
     expect(view.deeds.map(({ said }) => renderPhrase(said))).toEqual([
-      'S1 took A for decided',
-      'S2 took B for decided',
+      'S1 considered A decided',
+      'S2 considered B decided',
     ]);
   });
 

@@ -46,7 +46,7 @@ export interface SafetyView {
 
 /** Groups properties by id prefix. */
 const GROUPS: readonly (readonly [name: string, prefixes: readonly string[]])[] = [
-  ['Each decision by itself', ['SD']],
+  ['Single-decree Paxos', ['SD']],
   ['Leaders and logs', ['MP', 'LOGS_CONSISTENT']],
   ['The library', ['LIB']],
   ['Forgetting', ['GC']],

@@ -9,7 +9,7 @@ const getMarkers = ({ position: slot }: ProtocolLabels): readonly LogMarker[] =>
     of: 'firstKept',
     name: 'Min',
     label: 'Min',
-    title: `Min: every ${slot} below it is forgotten here`,
+    title: `Min: every ${slot} below it is garbage-collected here`,
   },
   {
     of: 'lastHeard',

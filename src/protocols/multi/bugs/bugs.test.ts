@@ -390,7 +390,7 @@ test('a description never calls a minority a majority', () => {
         .slice(0, 2),
     ),
   ).toEqual([
-    ['S1 leads with 1.S1: 1 server', ' which it takes for enough'],
+    ['S1 leads with 1.S1: 1 server', ' which it wrongly treats as enough'],
     ['S1 leads with 1.S1: 2 servers', ' a majority'],
   ]);
 });

@@ -73,7 +73,7 @@ export function getMessageFields(
               decided,
               formatCourseSlotMap(getSlotEntries(message.decided), focus, formatShortEntry),
             ],
-            ['cleared up to', upTo(message.cleared)],
+            ['garbage-collected up to', upTo(message.cleared)],
           ];
     case 'p2a':
       return [
@@ -89,7 +89,7 @@ export function getMessageFields(
     case 'heartbeat':
       return [
         [`${decided} up to`, upTo(message.decidedUpTo)],
-        ['cleared up to', upTo(message.cleared)],
+        ['garbage-collected up to', upTo(message.cleared)],
       ];
     case 'heartbeat-reply':
       return [

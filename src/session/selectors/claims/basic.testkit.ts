@@ -25,9 +25,9 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
     [
       [': it had promised nothing before', isFree],
-      [': it has forgotten what it promised before', hasForgotten],
+      [': it has lost its earlier promise', hasForgotten],
       [
-        ': it is above {held}, its promise until now',
+        ': it is higher than its previous promise, {held}',
         (seen, { held }) =>
           isBallotNamed(seen.was.acceptor.context.promised, held) &&
           compareBallots(seen.is.acceptor.context.promised, ballotOf(held)) > 0,
@@ -36,7 +36,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     [
       ['.', ({ was }) => was.acceptor.context.vote === null],
       [
-        ', and reports its vote: it accepted {value} at {earlier}.',
+        ', and reports that it accepted {value} at {earlier}.',
         (seen, { value, earlier }) => isLastVote(seen, value, earlier),
       ],
     ],
@@ -56,7 +56,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
           isLastVote(seen, seen.is.acceptor.context.vote?.value ?? '', earlier),
       ],
       [
-        ', in place of {other} at {earlier}',
+        ', replacing {other} at {earlier}',
         (seen, { other, earlier }) => isLastVote(seen, other, earlier),
       ],
     ],
@@ -67,26 +67,26 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
           compareBallots(acceptor.context.promised, acceptor.context.vote?.ballot ?? null) === 0,
       ],
       [
-        ' without having promised it: it has promised nothing at all.',
+        ' without having promised it: it has made no promise.',
         (seen) => isFree(seen) && seen.received?.kind === 'accept',
       ],
-      [' without having promised it: it has forgotten what it promised.', hasForgotten],
+      [' without having promised it: it has lost its earlier promise.', hasForgotten],
       [
         ' without having promised it: its promise, {held}, is lower.',
         (seen, { held }) =>
           isBallotNamed(seen.was.acceptor.context.promised, held) &&
           compareBallots(seen.is.acceptor.context.vote?.ballot ?? null, ballotOf(held)) > 0,
       ],
-      [' once more: nothing changes.', (seen) => hasVotedSo(seen)],
+      [' again, which changes nothing.', (seen) => hasVotedSo(seen)],
     ],
   ],
   'acceptor.rejectPrepare': [
     [['{me} rejects prepare {ballot}', (seen, { ballot }) => rejects(seen, ballot)]],
     [
       [': it already promised {held}, which is higher.', isHeldBack],
-      [': it voted at {held}, and a vote is also a promise.', isHeldByVote],
+      [': it accepted a value at {held}, which also counts as a promise.', isHeldByVote],
       [
-        ': it has promised that very ballot already.',
+        ': it has already promised that ballot.',
         ({ was, received }) =>
           received?.kind === 'prepare' &&
           compareBallots(was.acceptor.context.promised, received.ballot) === 0,
@@ -97,14 +97,14 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     [['{me} rejects accept {ballot}', (seen, { ballot }) => rejects(seen, ballot)]],
     [
       [': it already promised {held}, which is higher.', isHeldBack],
-      [': it voted at {held}, and a vote is also a promise.', isHeldByVote],
+      [': it accepted a value at {held}, which also counts as a promise.', isHeldByVote],
     ],
   ],
 
   'proposer.start': [
     [
       [
-        '{me} wants {value} in instance {n}: it asks everyone to promise {ballot}',
+        '{me} starts a round for {value} in instance {n}: it sends prepare with ballot {ballot}',
         (seen, { value, n, ballot }) =>
           n === seen.seq &&
           isValueShownAs(seen.is.proposer.context.own, value) &&
@@ -117,15 +117,15 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
         ({ was }) =>
           was.acceptor.context.promised === null && was.proposer.context.highestSeen === null,
       ],
-      [', above {seen}, the highest ballot it remembers.', isHighestSeen],
+      [', above {seen}, the highest ballot it has seen.', isHighestSeen],
     ],
   ],
   'proposer.retry': [
-    [['{me} tries again with {ballot}', (seen, { ballot }) => asksAll(seen, 'prepare', ballot)]],
+    [['{me} retries with {ballot}', (seen, { ballot }) => asksAll(seen, 'prepare', ballot)]],
     [
-      [', above {seen}, the highest ballot it remembers.', isHighestSeen],
+      [', above {seen}, the highest ballot it has seen.', isHighestSeen],
       [
-        ': too few answers to {earlier} came in time.',
+        ': too few replies to {earlier} arrived in time.',
         ({ was: { proposer }, majority }, { earlier }) => {
           const { ballot, promises, acceptances } = proposer.context;
           const answers = proposer.value === 'preparing' ? promises : acceptances;
@@ -143,7 +143,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     [['{me} has promises from {n} of {all}, a majority', isMajorityOfPromises]],
     [
       [
-        '; none reports a vote, so it may ask for its own value, {own}.',
+        '; none reports an accepted value, so it may propose its own value, {own}.',
         (seen, { own }) =>
           votesReported(seen).length === 0 &&
           isValueShownAs(seen.is.proposer.context.own, own) &&
@@ -155,7 +155,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     [['{me} has promises from {n} of {all}, a majority', isMajorityOfPromises]],
     [
       [
-        '; their highest vote is {value} at {earlier}, so it must ask for {other}',
+        '; the highest-ballot value they accepted is {value} at {earlier}, so it must propose {other}',
         (seen, { value, earlier, other }) =>
           other === value &&
           votesReported(seen).every((vote) => !isBallotNameHigher(vote.at, earlier)) &&
@@ -170,13 +170,13 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ', not its own {own}.',
+        ' instead of its own value, {own}.',
         ({ is: { proposer } }, { own }) =>
           isValueShownAs(proposer.context.own, own) &&
           proposer.context.value !== proposer.context.own,
       ],
       [
-        ', as it wants anyway.',
+        ', which is also its own value.',
         ({ is: { proposer } }) => proposer.context.value === proposer.context.own,
       ],
     ],
@@ -206,7 +206,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ': it decides so and tells everyone.',
+        ': the value is decided, and it tells the other servers.',
         (seen) =>
           seen.is.learner.context.value !== null &&
           seen.toAll('decided', ({ value }) => value === seen.is.learner.context.value),
@@ -227,7 +227,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ': the others can still be a majority.',
+        ': the others can still form a majority.',
         (seen) => seen.size - seen.is.proposer.context.rejections.length >= seen.majority,
       ],
     ],
@@ -235,7 +235,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'proposer.loseRound': [
     [
       [
-        '{me} gives up {ballot}: {n} of {all} rejected it, too many for a majority.',
+        '{me} abandons {ballot}: {n} of {all} rejected it, too many for a majority.',
         ({ is: { proposer }, size, majority }, { ballot, n, all }) =>
           isBallotNamed(proposer.context.ballot, ballot) &&
           proposer.context.rejections.length === n &&
@@ -243,7 +243,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
           all - n < majority,
       ],
     ],
-    [[' It will try again later.', (seen) => seen.hasTimer(`retry ${seen.seq}`)]],
+    [[' It will retry after a backoff.', (seen) => seen.hasTimer(`retry ${seen.seq}`)]],
   ],
   'proposer.ignoreReply': [
     [
@@ -260,7 +260,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ': it comes late, the ballot is {seen} now.',
+        ': it is stale, because the current ballot is {seen}.',
         ({ was, received }, { seen }) =>
           isBallotNamed(was.proposer.context.ballot, seen) &&
           received !== null &&
@@ -268,8 +268,8 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
           !isBallotNamed(received.ballot, seen),
       ],
       [': it is not proposing.', ({ was }) => was.proposer.context.ballot === null],
-      [': it knows the decision already.', ({ was }) => was.learner.context.value !== null],
-      [': it has given that ballot up.', ({ was }) => was.proposer.value === 'outvoted'],
+      [': it already knows the decision.', ({ was }) => was.learner.context.value !== null],
+      [': it has abandoned that ballot.', ({ was }) => was.proposer.value === 'outvoted'],
       [
         ': it already has its majority.',
         ({ was, majority }) => was.proposer.context.promises.length >= majority,
@@ -280,7 +280,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
           received?.kind === 'reject' && compareBallots(received.promised, received.ballot) <= 0,
       ],
       [
-        ': {from} has answered that ballot already.',
+        ': {from} has already replied to that ballot.',
         ({ was: { proposer } }, { from }) =>
           proposer.context.acceptances.includes(from) ||
           [...proposer.context.promises, ...proposer.context.rejections].some(
@@ -292,7 +292,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'proposer.keepDriving': [
     [
       [
-        '{me} is already at work for {own} with {ballot}: a second Start, with {value}, changes nothing.',
+        '{me} is already proposing {own} with {ballot}: a second Start, with {value}, changes nothing.',
         (seen, { own, ballot }) =>
           isValueShownAs(seen.is.proposer.context.own, own) &&
           isBallotNamed(seen.is.proposer.context.ballot, ballot) &&
@@ -304,7 +304,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'proposer.stop': [
     [
       [
-        '{me} stops asking for {own} with {ballot}: it knows the decision now.',
+        '{me} stops proposing {own} with {ballot}: it knows the decision now.',
         (seen, { own, ballot }) =>
           isValueShownAs(seen.was.proposer.context.own, own) &&
           isBallotNamed(seen.was.proposer.context.ballot, ballot) &&
@@ -316,7 +316,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'proposer.tellAgain': [
     [
       [
-        '{me} has no answer from {servers}: it tells again that {value} is decided.',
+        '{me} has no ack from {servers}: it retransmits the decision, {value}.',
         (seen, { servers, value }) =>
           hasDecided(seen, value) &&
           seen.toAll(
@@ -331,27 +331,30 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'proposer.noteAnswer': [
     [
       [
-        '{me} hears that {from} knows the decision: ',
+        '{me} learns that {from} knows the decision: ',
         (seen, { from }) => seen.factsAt().learned.some(({ server }) => server === from),
       ],
     ],
     [
       [
-        '{servers} has yet to answer.',
+        '{servers} has yet to acknowledge it.',
         (seen, stated) => stated.servers.length === 1 && awaits(seen),
       ],
       [
-        '{servers} have yet to answer.',
+        '{servers} have yet to acknowledge it.',
         (seen, stated) => stated.servers.length > 1 && awaits(seen),
       ],
-      ['everyone does, and it need not tell again.', (seen) => !awaits(seen) && isKnownToAll(seen)],
+      [
+        'every server does, so it stops retransmitting.',
+        (seen) => !awaits(seen) && isKnownToAll(seen),
+      ],
     ],
   ],
 
   'learner.learn': [
     [
       [
-        '{me} writes down the decision: {value}, at {ballot}.',
+        '{me} records the decision: {value}, at {ballot}.',
         (seen, { value, ballot }) =>
           seen.votersOf(seen.seq, ballot, value).length >= seen.majority && hasDecided(seen, value),
       ],
@@ -366,9 +369,12 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   ],
   'learner.hearAgain': [
     [
-      ['{me} hears the decision again, from itself', (seen) => seen.received?.kind !== 'decided'],
       [
-        '{me} hears the decision again, from {from}',
+        '{me} receives the decision again, from itself',
+        (seen) => seen.received?.kind !== 'decided',
+      ],
+      [
+        '{me} receives the decision again, from {from}',
         ({ outcome }, { from }) => outcome.ended?.wire.from === from,
       ],
     ],
@@ -383,7 +389,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'library.startForgotten': [
     [
       [
-        '{me} ignores Start({n}, {value}): it has forgotten everything below instance {first}.',
+        '{me} ignores Start({n}, {value}): it has garbage-collected everything below instance {first}.',
         (seen, { n, first }) => n < first && keepsFrom(seen, first) && seen.isSilent,
       ],
     ],
@@ -391,20 +397,20 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'library.startDecided': [
     [
       [
-        '{me} sends nothing for Start({n}, {value}): it knows the decision there, {other}.',
+        '{me} sends nothing for Start({n}, {value}): it already knows the decision, {other}.',
         (seen, { n, other }) => n === seen.seq && seen.isSilent && hasDecided(seen, other),
       ],
     ],
   ],
   'library.ignoreForgotten': [
     [
-      ['{me} turns down ', (seen) => seen.sent('reject').length > 0],
+      ['{me} rejects ', (seen) => seen.sent('reject').length > 0],
       ['{me} ignores ', (seen) => seen.isSilent],
       ['{me} only acknowledges ', (seen) => seen.sent('ack').length === 1],
     ],
     [
       [
-        '{kind} from {from} for instance {n}: it has forgotten everything below {first}.',
+        '{kind} from {from} for instance {n}: it has garbage-collected everything below {first}.',
         (seen, { kind, n, first }) =>
           seen.received?.kind === kind && n < first && keepsFrom(seen, first),
       ],
@@ -428,7 +434,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'library.hearDone': [
     [
       [
-        '{me} hears that {from} is done with every instance up to {n}; Min at {me} is {first}.',
+        '{me} learns that {from} is done with every instance up to {n}; Min at {me} is {first}.',
         (seen, { from, n, first }) =>
           (seen.after.facts.done[from - 1] ?? -1) >= n && seen.peer.min === first,
       ],
@@ -437,7 +443,7 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'library.hearAllDone': [
     [
       [
-        '{me} hears from {from} that everyone is done with every instance up to {n}; Min at {me} is {first}.',
+        '{me} learns from {from} that all servers are done with every instance up to {n}; Min at {me} is {first}.',
         (seen, { n, first }) =>
           seen.after.facts.done.every((done) => done >= n) && seen.peer.min === first,
       ],
@@ -446,11 +452,11 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
   'library.forget': [
     [
       [
-        '{me} forgets instance {n}: every server is done with it.',
+        '{me} garbage-collects instance {n}: every server is done with it.',
         (seen, { n }) => isDone(seen, n, n),
       ],
       [
-        '{me} forgets instances {first} to {last}: every server is done with them.',
+        '{me} garbage-collects instances {first} to {last}: every server is done with them.',
         (seen, { first, last }) => first < last && isDone(seen, first, last),
       ],
     ],

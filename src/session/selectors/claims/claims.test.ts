@@ -183,22 +183,22 @@ describe('a sentence that claims too much is caught:', () => {
       'a slot is open that another server has decided',
       MISSED_SLOT_SCENARIO,
       'learner.hole',
-      'S3 must not apply slot 2 yet: it does not know yet what is decided in slot 1.',
+      'S3 must not apply slot 2 yet: it does not yet know what is decided in slot 1.',
       'S3 must not apply slot 2 yet: slot 1 is still open.',
     ],
     [
       'it names a slot that is decided there',
       MISSED_SLOT_SCENARIO,
       'learner.hole',
-      'S3 must not apply slot 2 yet: it does not know yet what is decided in slot 1.',
-      'S3 must not apply slot 2 yet: it does not know yet what is decided in slot 2.',
+      'S3 must not apply slot 2 yet: it does not yet know what is decided in slot 1.',
+      'S3 must not apply slot 2 yet: it does not yet know what is decided in slot 2.',
     ],
     [
       'an answer that nobody sends',
       LATE_DUPLICATE_SCENARIO,
       'replica.duplicate',
-      'S1 ignores an old request for append(k, x): C1 was answered long ago.',
-      'S1 has applied append(k, x) before: it repeats the answer and changes nothing.',
+      'S1 ignores an old request for append(k, x): C1 has already received the reply.',
+      'S1 has applied append(k, x) before: it resends the cached reply and changes nothing.',
     ],
   ])('%s', (_what, scenario, rule, expectedSentence, tooMuch) => {
     const ruleSentence = collectRuleSentences(scenario)

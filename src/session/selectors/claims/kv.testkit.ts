@@ -33,17 +33,22 @@ function isFree({ peerBefore }: ObservedEvent, n: number): boolean {
 /** The claims made by each description of a clerk or replica rule. */
 export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'clerk.call': [
-    [['{me} calls {value} and asks ', ({ clerk }, { value }) => isCall(clerk.operation, value)]],
+    [
+      [
+        '{me} calls {value} and sends it to ',
+        ({ clerk }, { value }) => isCall(clerk.operation, value),
+      ],
+    ],
     [
       ['{to}.', (seen, { to }) => seen.clerk.servers.length === 1 && asksOnly(seen, [to])],
       ['all servers at once.', (seen) => asksOnly(seen, seen.servers)],
       ['{servers} at once.', (seen, { servers }) => servers.length > 1 && asksOnly(seen, servers)],
       [
-        'all servers in turn until one answers, {to} first.',
+        'all servers in turn until one replies, {to} first.',
         (seen, { to }) => seen.clerk.servers.length === seen.size && asksOnly(seen, [to]),
       ],
       [
-        '{servers} in turn until one answers, {to} first.',
+        '{servers} in turn until one replies, {to} first.',
         (seen, { servers, to }) =>
           servers.length > 1 &&
           servers.join() === seen.clerk.servers.join() &&
@@ -56,31 +61,21 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
       ['{me} has a call outstanding', ({ clerk }) => clerk.operation !== null],
       ['{me} pauses before its next call', ({ clerk }) => clerk.operation === null],
     ],
-    [
-      [
-        ': this one waits its turn, number {n} in line.',
-        ({ clerk }, { n }) => clerk.queue.size >= n,
-      ],
-    ],
+    [[': this one is queued at position {n}.', ({ clerk }, { n }) => clerk.queue.size >= n]],
   ],
   'clerk.retry': [
     [
-      ['{me} has no answer from all servers to {value}: ', isOutstanding],
-      ['{me} has no answer from {servers} to {value}: ', isOutstanding],
+      ['{me} has no reply from all servers to {value}: ', isOutstanding],
+      ['{me} has no reply from {servers} to {value}: ', isOutstanding],
     ],
     [
-      ['it asks again', (seen) => seen.sent('request').length > 0],
-      ['it asks {to}', (seen, { to }) => asksOnly(seen, [to])],
+      ['it retransmits', (seen) => seen.sent('request').length > 0],
+      ['it tries {to}', (seen, { to }) => asksOnly(seen, [to])],
     ],
-    [[', not knowing whether it was done.', () => true]],
+    [[', without knowing whether the call took effect.', () => true]],
   ],
   'clerk.return': [
-    [
-      [
-        '{me} gets its answer from {from}: ',
-        (seen, { from }) => returned(seen)?.answeredBy === from,
-      ],
-    ],
+    [['{me} gets a reply from {from}: ', (seen, { from }) => returned(seen)?.answeredBy === from]],
     [
       [
         '{value} is done.',
@@ -107,7 +102,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'clerk.ignoreReply': [
     [
       [
-        '{me} ignores {from}’s reply: that call has been answered already.',
+        '{me} ignores {from}’s reply: that call has already returned.',
         ({ received, outcome, after, node }, { from }) =>
           received?.kind === 'reply' &&
           outcome.ended?.wire.from === from &&
@@ -122,7 +117,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.propose': [
     [
       [
-        '{me} takes instance {n} for the next free one and proposes {value} there.',
+        '{me} proposes {value} in instance {n}, the next one it believes to be free.',
         (seen, { n, value }) => isFree(seen, n) && proposes(seen, n, value),
       ],
     ],
@@ -130,7 +125,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.proposeAgain': [
     [
       [
-        '{me} did not get instance {first}, where something else is decided: it proposes {value} for {n} instead.',
+        '{me} lost instance {first} to another value: it proposes {value} in instance {n} instead.',
         (seen, { first, value, n }) =>
           seen.factsAt(first).chosen.length > 0 &&
           !seen.hasChosen(first, ownAt(seen, n) ?? '') &&
@@ -141,7 +136,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.pending': [
     [
       [
-        '{me} is asked for {value} again and is already working on it: it starts nothing new.',
+        '{me} receives the request for {value} again while it is still pending: it starts no new instance.',
         (seen, { value }) =>
           seen.isSilent &&
           seen.peer.replica?.context.pending.some(({ operation }) => isCall(operation, value)) ===
@@ -152,10 +147,13 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.duplicate': [
     [
       [
-        '{me} has applied {value} before: it repeats the answer and changes nothing.',
+        '{me} has applied {value} before: it resends the cached reply and changes nothing.',
         (seen, stated) => hasDone(seen, stated) && repeatsTheAnswer(seen),
       ],
-      ['{me} ignores an old request for {value}: {from} was answered long ago.', ignoresOld],
+      [
+        '{me} ignores an old request for {value}: {from} has already received the reply.',
+        ignoresOld,
+      ],
     ],
   ],
   'replica.heard': [
@@ -164,12 +162,12 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
       ['nothing yet', ({ applied }) => applied === -1],
       ['everything up to {last}', ({ applied }, { last }) => applied === last],
     ],
-    [[': it begins to look at Status.', (seen) => seen.hasTimer('poll')]],
+    [[': it starts polling Status.', (seen) => seen.hasTimer('poll')]],
   ],
   'replica.poll': [
     [
       [
-        '{me} looks at Status: it does not know yet what is decided in instance {n}; it looks again in {ms} ms.',
+        '{me} polls Status: it does not yet know what is decided in instance {n}; it polls again in {ms} ms.',
         (seen, { n, ms }) =>
           getOrCreateInstance(seen.peerBefore, n).learner.context.value === null &&
           seen.after.world.timers.some(
@@ -183,7 +181,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'replica.skipRepeated': [
     [
       [
-        '{me} skips instance {n}: {value} stood earlier in the log and counts once.',
+        '{me} skips instance {n}: {value} appears earlier in the log and is applied only once.',
         (seen, stated) =>
           wasApplied(seen, stated.n) &&
           seen.isChosen(stated.n, stated.value) &&
@@ -206,7 +204,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'service.take': [
     [
       [
-        '{me} leads, so it takes {value} in hand and will answer once it is applied.',
+        '{me} is the leader, so it handles {value} and will reply once it is applied.',
         (seen, { value }) =>
           seen.server.leader.value === 'leading' &&
           (seen.sent('reply').length > 0 ||
@@ -218,17 +216,20 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
   'service.duplicate': [
     [
       [
-        '{me} has applied {value} before: it repeats the answer and proposes nothing.',
+        '{me} has applied {value} before: it resends the cached reply and proposes nothing.',
         (seen, stated) => hasDone(seen, stated) && repeatsTheAnswer(seen),
       ],
-      ['{me} ignores an old request for {value}: {from} was answered long ago.', ignoresOld],
+      [
+        '{me} ignores an old request for {value}: {from} has already received the reply.',
+        ignoresOld,
+      ],
     ],
   ],
   'service.apply': [[['{me} applies slot {n}: ', (seen, { n }) => wasApplied(seen, n)]], ENTRY],
   'service.skipRepeated': [
     [
       [
-        '{me} passes over slot {n}: {value} stood earlier in the log and counts once.',
+        '{me} skips slot {n}: {value} appears earlier in the log and is applied only once.',
         (seen, stated) =>
           wasApplied(seen, stated.n) &&
           seen.isChosen(stated.n, stated.value) &&

@@ -23,33 +23,31 @@ import {
 /** The claims made by each description of a Multi-Paxos rule. */
 export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.adopt': [
+    [['{me} promises {ballot} for every slot: ', (seen, { ballot }) => follows(seen, ballot)]],
     [
       [
-        '{me} follows {ballot} from now on, in every slot: ',
-        (seen, { ballot }) => follows(seen, ballot),
-      ],
-    ],
-    [
-      [
-        'above {held}, which it followed until now. ',
+        'it is higher than its previous promise, {held}. ',
         (seen, { held }) => isBallotNamed(seen.serverBefore.acceptor.context.ballot, held),
       ],
-      ['its first ballot. ', (seen) => seen.before.facts.followed[seen.node - 1] === null],
       [
-        'it has forgotten which one it followed before. ',
+        'it had promised nothing before. ',
+        (seen) => seen.before.facts.followed[seen.node - 1] === null,
+      ],
+      [
+        'it has lost its earlier promise. ',
         (seen) => seen.before.facts.followed[seen.node - 1] !== null,
       ],
     ],
     [
-      ['It reports no vote.', (seen) => votesOf(seen) === 0],
-      ['It reports its {n} vote.', (seen, { n }) => n === 1 && votesOf(seen) === 1],
-      ['It reports its {n} votes.', (seen, { n }) => n > 1 && votesOf(seen) === n],
+      ['It reports no accepted values.', (seen) => votesOf(seen) === 0],
+      ['It reports {n} accepted value.', (seen, { n }) => n === 1 && votesOf(seen) === 1],
+      ['It reports {n} accepted values.', (seen, { n }) => n > 1 && votesOf(seen) === n],
     ],
   ],
   'acceptor.promiseAgain': [
     [
       [
-        '{me} tells {from} once more that it follows {ballot}.',
+        '{me} tells {from} again that it has promised {ballot}.',
         (seen, { from, ballot }) =>
           isBallotNamed(seen.serverBefore.acceptor.context.ballot, ballot) &&
           (from === seen.node ||
@@ -60,7 +58,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.refuseP1A': [
     [
       [
-        '{me} refuses {ballot}: it already follows {held}, which is higher.',
+        '{me} rejects {ballot}: it has already promised {held}, which is higher.',
         (seen, { ballot, held }) => follows(seen, held) && isHigher(held, ballot),
       ],
     ],
@@ -73,14 +71,17 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ],
     ],
     [
-      [': that is the ballot it follows.', ({ server }) => server.acceptor.context.ballot !== null],
       [
-        ' once more: nothing changes.',
+        ': that is the ballot it promised.',
+        ({ server }) => server.acceptor.context.ballot !== null,
+      ],
+      [
+        ' again, which changes nothing.',
         ({ server, serverBefore }) => isUnchanged(serverBefore.acceptor, server.acceptor),
       ],
       [', as it did at {earlier}.', (seen, { earlier }) => hasVotedAt(seen, earlier)],
       [
-        ', in place of {other} at {earlier}.',
+        ', replacing {other} at {earlier}.',
         (seen, { earlier, other }) => hasVotedAt(seen, earlier, other),
       ],
     ],
@@ -96,18 +97,18 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ': it follows {held}, which is higher.',
+        ': it has promised {held}, which is higher.',
         (seen, { held }) =>
           follows(seen, held) &&
           seen.received?.kind === 'p2a' &&
           compareBallots(ballotOf(held), seen.received.ballot) > 0,
       ],
       [
-        ': it has not adopted that ballot, and follows {held}.',
+        ': it has not promised that ballot, and its current promise is {held}.',
         (seen, { held }) => follows(seen, held),
       ],
       [
-        ': it has not adopted that ballot, and follows none.',
+        ': it has not promised that ballot, and its current promise is none.',
         ({ server }) => server.acceptor.context.ballot === null,
       ],
     ],
@@ -115,7 +116,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'acceptor.ignoreCleared': [
     [
       [
-        '{me} ignores a P2A for slot {slot}: everything up to slot {last} is cleared.',
+        '{me} ignores a P2A for slot {slot}: everything up to slot {last} is garbage-collected.',
         (seen, { slot, last }) =>
           slot <= last &&
           seen.server.learner.context.cleared === last &&
@@ -134,7 +135,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ' since its last check: once more, and it runs for leader.',
+        ' since its last check: after one more miss it starts an election.',
         ({ server, serverBefore, isSilent }) =>
           !serverBefore.leader.context.heard && server.leader.value === 'following' && isSilent,
       ],
@@ -142,22 +143,25 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   ],
   'leader.elect': [
     [
-      ['{me} is alone, and runs for leader at once with {ballot}.', ({ size }) => size === 1],
       [
-        '{me} has twice heard nothing from a leader',
+        '{me} is the only server, so it starts an election immediately with {ballot}.',
+        ({ size }) => size === 1,
+      ],
+      [
+        '{me} has heard from no leader in two checks and starts an election',
         ({ serverBefore }) => !serverBefore.leader.context.heard,
       ],
       [
-        '{me} knows a majority that hears no leader',
+        '{me} has pre-votes from a majority and starts an election',
         ({ serverBefore, received }) =>
           received?.kind === 'pre-vote-reply' && !serverBefore.leader.context.heard,
       ],
       [
-        '{me} has paused long enough',
+        '{me} ends its backoff and starts an election',
         ({ serverBefore }) => serverBefore.leader.value === 'backing off',
       ],
       [
-        '{me} is preempted by {held} and tries again at once',
+        '{me} is preempted by {held} and retries immediately',
         ({ serverBefore, server }, { held }) =>
           ['electing', 'leading'].includes(serverBefore.leader.value) &&
           compareBallots(server.leader.context.ballot, ballotOf(held)) > 0,
@@ -166,7 +170,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       ['', ({ size }) => size === 1],
       [
-        ': it asks everyone to follow {ballot}',
+        ': it sends P1A with ballot {ballot}',
         (seen, stated) => seen.toAll('p1a', ({ ballot }) => isBallotNamed(ballot, stated.ballot)),
       ],
     ],
@@ -174,7 +178,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ['', ({ size }) => size === 1],
       ['.', () => true],
       [
-        ', above {seen}, the highest it has seen.',
+        ', above {seen}, the highest ballot it has seen.',
         ({ serverBefore }, { seen }) => isBallotNamed(serverBefore.leader.context.seen, seen),
       ],
     ],
@@ -182,7 +186,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.askAgain': [
     [
       [
-        '{me} asks again for {ballot}: it has no answer from {servers}.',
+        '{me} retransmits the P1A for {ballot}: it has no reply from {servers}.',
         (seen, { ballot, servers }) =>
           seen.toAll(
             'p1a',
@@ -196,7 +200,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.follow': [
     [
       [
-        '{me} takes {to} for the leader: {ballot} is the highest ballot it has seen',
+        '{me} now treats {to} as the leader: {ballot} is the highest ballot it has seen',
         ({ server }, { to, ballot }) =>
           server.leader.context.seen?.server === to &&
           isBallotNamed(server.leader.context.seen, ballot),
@@ -204,13 +208,13 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       ['.', (seen) => sender(seen) === seen.server.leader.context.seen?.server],
-      [', as {from} tells.', (seen, { from }) => sender(seen) === from],
+      [', reported by {from}.', (seen, { from }) => sender(seen) === from],
     ],
   ],
   'leader.stepDown': [
     [
       [
-        '{me} gives up {ballot}: {from} tells of {held}, which is higher.',
+        '{me} abandons {ballot}: it is preempted, because {from} reports the higher ballot {held}.',
         (seen, { ballot, from, held }) =>
           isBallotNamed(seen.serverBefore.leader.context.ballot, ballot) &&
           !['leading', 'electing'].includes(seen.server.leader.value) &&
@@ -222,7 +226,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.leaveLead': [
     [
       [
-        '{me} gives up {ballot}: it lacks ',
+        '{me} abandons {ballot}: it lacks ',
         ({ server, serverBefore }, { ballot }) =>
           isBallotNamed(serverBefore.leader.context.ballot, ballot) &&
           !['leading', 'electing'].includes(server.leader.value),
@@ -234,7 +238,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ', which {from} has applied and cleared. Whoever has applied that much can lead.',
+        ', which {from} has applied and garbage-collected. Only a server that has applied that much can lead.',
         (seen, { from }) => sender(seen) === from,
       ],
     ],
@@ -242,7 +246,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.noQuorum': [
     [
       [
-        '{me} gives up {ballot}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.',
+        '{me} abandons {ballot}: it has not heard from a majority in time. Servers that still hear it would otherwise refuse to elect another leader.',
         ({ server, serverBefore, servers }, { ballot }) => {
           const { value, context } = serverBefore.leader;
           const heard =
@@ -256,15 +260,18 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.askFirst': [
     [
       [
-        '{me} keeps missing {from}',
+        '{me} still has not heard from {from}',
         ({ serverBefore }, { from }) =>
           !serverBefore.leader.context.heard && serverBefore.leader.context.seen?.server === from,
       ],
-      ['{me} keeps missing any leader', ({ serverBefore }) => !serverBefore.leader.context.heard],
+      [
+        '{me} still has not heard from any leader',
+        ({ serverBefore }) => !serverBefore.leader.context.heard,
+      ],
     ],
     [
       [
-        ': before it runs for leader it asks whether the others hear one.',
+        ': before starting an election, it asks the others for a pre-vote.',
         (seen) => seen.toAll('pre-vote', () => true) && seen.sent('p1a').length === 0,
       ],
     ],
@@ -277,10 +284,10 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ],
     ],
     [
-      ['hears no leader either.', (seen) => !answersLed(seen)],
+      ['has not heard from a leader either.', (seen) => !answersLed(seen)],
       ['leads.', (seen) => answersLed(seen) && seen.server.leader.value === 'leading'],
       [
-        'has not missed {to}.',
+        'has not timed out on {to}.',
         (seen, { to }) =>
           answersLed(seen) &&
           seen.server.leader.context.seen?.server === to &&
@@ -291,15 +298,15 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.countUnled': [
     [
       [
-        '{me} hears that {from} has a leader, and does not count it.',
+        '{me} learns that {from} still has a leader, so its pre-vote is denied.',
         ({ received }) => received?.kind === 'pre-vote-reply' && received.isLed,
       ],
       [
-        '{me} does not count that {from} hears no leader: the answer comes late.',
+        '{me} ignores the pre-vote from {from}: it arrives too late.',
         (seen) => hearsUnled(seen) && unledCounted(seen.server) <= unledCounted(seen.serverBefore),
       ],
       [
-        '{me} counts that {from} hears no leader either',
+        '{me} counts that {from} has not heard from a leader either',
         (seen, { from }) => hearsUnled(seen) && isCountedUnled(seen, from),
       ],
     ],
@@ -328,15 +335,15 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ),
     [
       [
-        ': it is a refusal, {from} followed {held}.',
+        ': it is a rejection, because {from} had promised {held}.',
         ({ received }, { held }) =>
           received?.kind === 'p1b' &&
           isBallotNamed(received.promised, held) &&
           !isBallotNamed(received.ballot, held),
       ],
-      [': it comes late, {me} has given that ballot up.', (seen) => !runsWith(seen)],
+      [': it is stale, because {me} has abandoned that ballot.', (seen) => !runsWith(seen)],
       [
-        ': {from} is counted already.',
+        ': {from} has already been counted.',
         (seen, { from }) =>
           runsWith(seen) &&
           seen.server.leader.context.reports.some((report) => report.from === from),
@@ -353,13 +360,13 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        '{n} of {all}, a majority, promised to follow it. ',
+        '{n} of {all}, a majority, promised that ballot. ',
         (seen, stated) => isMajority(seen, stated) && promisers(seen).length >= stated.n,
       ],
     ],
     [
       [
-        'It has nothing to finish; the next command goes to slot {slot}.',
+        'It has no open slots; the next command goes to slot {slot}.',
         ({ server }, { slot }) =>
           server.leader.context.nextSlot === slot && server.leader.context.proposals.size === 0,
       ],
@@ -376,7 +383,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.adopt': [
     [
       [
-        '{me} must ask for {value} in slot {slot}, now under {ballot}: it is the highest vote reported, at {earlier}, and may be chosen.',
+        '{me} must propose {value} in slot {slot}, now with {ballot}: it was accepted at {earlier}, the highest ballot reported, and may be chosen.',
         (seen, { value, slot, ballot, earlier }) =>
           asks(seen, slot, value, ballot) &&
           highestVote(seen, slot) !== null &&
@@ -388,7 +395,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.fillGap': [
     [
       [
-        '{me} asks for a no-op in slot {slot}: its majority reports no vote there, and nothing after a gap can be applied.',
+        '{me} proposes a no-op in slot {slot}: its majority reports no accepted value there, and nothing after a hole can be applied.',
         (seen, { slot }) => asks(seen, slot, NO_OP) && highestVote(seen, slot) === null,
       ],
     ],
@@ -396,7 +403,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.propose': [
     [
       [
-        '{me} leads, so it asks for {value} in slot {slot} under {ballot} without another phase 1.',
+        '{me} is the leader, so it proposes {value} in slot {slot} with {ballot} without another phase 1.',
         (seen, { value, slot, ballot }) =>
           asks(seen, slot, value, ballot) && seen.sent('p1a').length === 0,
       ],
@@ -405,7 +412,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.proposeNothing': [
     [
       [
-        '{me} is asked for {value} again: ',
+        '{me} receives the request for {value} again: ',
         ({ server, serverBefore }) =>
           isUnchanged(serverBefore.leader.context.proposals, server.leader.context.proposals),
       ],
@@ -436,7 +443,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ['.', ({ server, node }) => server.leader.context.seen?.server === node],
       [' and knows of no leader.', ({ server }) => server.leader.context.seen === null],
       [
-        ', it takes {to} for the leader.',
+        ' and believes that {to} does.',
         ({ server, node }, { to }) => to !== node && server.leader.context.seen?.server === to,
       ],
     ],
@@ -479,9 +486,9 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ({ received }, _, { slot }) => received?.kind === 'p2b' && received.slot === slot,
     ),
     [
-      [': it answers {ballot}, which {me} has given up.', (seen) => !runsWith(seen)],
+      [': it answers {ballot}, which {me} has abandoned.', (seen) => !runsWith(seen)],
       [
-        ': it answers the P2A of {ballot}, and the ballot is {seen} now.',
+        ': it answers the P2A of {ballot}, but the current ballot is {seen}.',
         ({ server, received }, { ballot, seen }) =>
           isBallotNamed(server.leader.context.ballot, seen) &&
           received?.kind === 'p2b' &&
@@ -489,12 +496,12 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
           isHigher(seen, ballot),
       ],
       [
-        ': that slot is cleared.',
+        ': that slot is garbage-collected.',
         ({ server, received }) =>
           received?.kind === 'p2b' && received.slot <= server.learner.context.cleared,
       ],
       [
-        ': {from} is counted already.',
+        ': {from} has already been counted.',
         (seen, { from }) =>
           seen.received?.kind === 'p2b' &&
           proposalAt(seen, seen.received.slot)?.votes.includes(from) === true,
@@ -511,11 +518,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     ],
     [
       [
-        '{from} answered that it follows only {held}, and cannot vote.',
+        '{from} replied that it has promised only {held}, so it cannot accept.',
         (seen, { held }) => answered(seen, held),
       ],
       [
-        '{from} answered that it follows no ballot, and cannot vote.',
+        '{from} replied that it has promised no ballot, so it cannot accept.',
         (seen) => answered(seen, '–'),
       ],
     ],
@@ -523,20 +530,20 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.beat': [
     [
       [
-        '{me} tells the others that it is alive',
+        '{me} sends a heartbeat: it is alive',
         (seen) => seen.toAll('heartbeat', () => true) && seen.server.leader.value === 'leading',
       ],
     ],
     [
       ['.', ({ server }) => server.learner.context.executed === 0],
       [
-        ', that everything up to slot {last} is decided.',
+        ', and everything up to slot {last} is decided.',
         (seen, { last }) =>
           isAllDecided(seen, last) &&
           seen.toAll('heartbeat', ({ decidedUpTo }) => decidedUpTo === last),
       ],
       [
-        ', that everything up to slot {last} is decided, and that everybody has applied everything up to slot {n}.',
+        ', and everything up to slot {last} is decided, and every server has applied everything up to slot {n}.',
         (seen, { last, n }) =>
           isAllDecided(seen, last) &&
           hasEverybodyExecuted(seen, n) &&
@@ -550,11 +557,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.resend': [
     [
       [
-        '{me} asks once more for votes in slot {slot}: it has no majority there yet.',
+        '{me} retransmits the P2A for slot {slot}: it has no majority there yet.',
         (seen, { slot }) => asksAgain(seen, [slot]),
       ],
       [
-        '{me} asks once more for votes in slots {slots}: it has no majority there yet.',
+        '{me} retransmits the P2A for slots {slots}: it has no majority there yet.',
         (seen, { slots }) => slots.length > 1 && asksAgain(seen, slots),
       ],
     ],
@@ -562,14 +569,14 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'leader.noteExecuted': [
     [
       [
-        '{me} hears that {from} has applied nothing yet',
+        '{me} learns that {from} has applied nothing yet',
         (seen, { from }) =>
           seen.received?.kind === 'heartbeat-reply' &&
           seen.received.executed === 0 &&
           sender(seen) === from,
       ],
       [
-        '{me} hears that {from} has applied everything up to slot {last}',
+        '{me} learns that {from} has applied everything up to slot {last}',
         (seen, { from, last }) =>
           (seen.after.facts.executed[from - 1] ?? 0) >= last && sender(seen) === from,
       ],
@@ -577,7 +584,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       ['.', () => true],
       [
-        ': now everybody has applied everything up to slot {n}.',
+        ': now every server has applied everything up to slot {n}.',
         (seen, { n }) => hasEverybodyExecuted(seen, n),
       ],
     ],
@@ -597,8 +604,8 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
       ],
     ],
     [
-      ['{from} answered that it had not applied it.', lacks],
-      ['{from} answered that it had not applied them.', lacks],
+      ['{from} reported that it had not applied it.', lacks],
+      ['{from} reported that it had not applied them.', lacks],
     ],
   ],
 
@@ -612,11 +619,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
     [
       ['.', () => true],
       [
-        ': {from} says it is, and {me} voted in that ballot.',
+        ': {from} says so, and {me} accepted it in that ballot.',
         (seen, { from }) => sender(seen) === from && seen.received?.kind !== 'decision',
       ],
       [
-        ': {from} tells it so.',
+        ': {from} sent the decision.',
         (seen, { from }) => sender(seen) === from && seen.received?.kind === 'decision',
       ],
     ],
@@ -639,7 +646,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'learner.hole': [
     [
       [
-        '{me} must not apply slot {last} yet: it does not know yet what is decided in slot {slot}.',
+        '{me} must not apply slot {last} yet: it does not yet know what is decided in slot {slot}.',
         ({ server: { learner } }, { last, slot }) =>
           getAt(learner.context.decided, last) !== undefined &&
           getAt(learner.context.decided, slot) === undefined &&
@@ -666,7 +673,7 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'learner.lost': [
     [
       [
-        '{me} lacks slot {slot}, which {from} has cleared: unless somebody still has it, {me} can never catch up without a snapshot.',
+        '{me} lacks slot {slot}, which {from} has garbage-collected: unless another server still has it, {me} can never catch up without a snapshot.',
         (seen, { slot, from }) =>
           sender(seen) === from && lacksCleared(seen, slot, slot) && !isHeldHere(seen, slot),
       ],
@@ -676,11 +683,11 @@ export const MULTI_CLAIMS: Readonly<Record<MultiRuleId, SentenceClaim>> = {
   'log.clear': [
     [
       [
-        '{me} clears slot {slot}: every server has applied it.',
+        '{me} garbage-collects slot {slot}: every server has applied it.',
         (seen, { slot }) => clears(seen, slot, slot),
       ],
       [
-        '{me} clears slots {first} to {last}: every server has applied them.',
+        '{me} garbage-collects slots {first} to {last}: every server has applied them.',
         (seen, { first, last }) => first < last && clears(seen, first, last),
       ],
     ],

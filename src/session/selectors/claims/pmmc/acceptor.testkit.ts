@@ -35,31 +35,31 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'acceptor.followBallot': [
     [
       [
-        '{me}’s acceptor follows {ballot} from now on, in every slot: ',
+        '{me}’s acceptor promises {ballot} for every slot: ',
         (seen, { ballot }) => follows(seen, ballot),
       ],
     ],
     [
       [
-        'above {held}, which it followed. ',
+        'it is higher than its previous promise, {held}. ',
         (seen, { ballot, held }) =>
           isBallotNamed(followed(seen), held) && isBallotNameHigher(ballot, held),
       ],
       ['it knows of no earlier ballot. ', (seen) => !followed(seen)],
     ],
     [
-      ['It reports nothing accepted.', (seen) => !reported(seen)],
-      ['It reports what is accepted in 1 slot.', (seen) => reported(seen) === 1],
-      ['It reports what is accepted in {n} slots.', (seen, { n }) => reported(seen) === n],
+      ['It reports no accepted values.', (seen) => !reported(seen)],
+      ['It reports accepted values for 1 slot.', (seen) => reported(seen) === 1],
+      ['It reports accepted values for {n} slots.', (seen, { n }) => reported(seen) === n],
     ],
   ],
   'acceptor.followStill': singlePhraseClaim(
-    '{me}’s acceptor tells {to} once more that it follows {ballot}.',
+    '{me}’s acceptor tells {to} again that it has promised {ballot}.',
     (seen, { ballot, to }) =>
       follows(seen, ballot) && sendsMessage(seen, [to], 'p1b', { promised: ballot }),
   ),
   'acceptor.refuseBallot': singlePhraseClaim(
-    '{me}’s acceptor refuses {ballot}: it already follows {held}, which is higher.',
+    '{me}’s acceptor rejects {ballot}: it has already promised {held}, which is higher.',
     (seen, { ballot, held }) =>
       (isBallotNamed(followed(seen), held) || follows(seen, held)) &&
       isBallotNameHigher(held, ballot),
@@ -72,9 +72,9 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
       ],
     ],
     [
-      [': that is the ballot it follows.', (seen, { ballot }) => follows(seen, ballot)],
+      [': that is the ballot it promised.', (seen, { ballot }) => follows(seen, ballot)],
       [
-        ' once more: nothing changes.',
+        ' again, which changes nothing.',
         (seen, { ballot, value, slot }) => votedLast(seen, slot, ballot, value),
       ],
       [
@@ -82,7 +82,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
         (seen, { earlier, value, slot }) => votedLast(seen, slot, earlier, value),
       ],
       [
-        ', after {other} at {earlier}.',
+        ', replacing {other} at {earlier}.',
         (seen, { earlier, other, slot }) => votedLast(seen, slot, earlier, other),
       ],
     ],
@@ -96,26 +96,29 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ],
     [
       [
-        'it follows {held}, which is higher.',
+        'it has promised {held}, which is higher.',
         (seen, { ballot, held }) =>
           (isBallotNamed(followed(seen), held) || follows(seen, held)) &&
           isBallotNameHigher(held, ballot),
       ],
       [
-        'it has not adopted that ballot, and follows {held}.',
+        'it has not promised that ballot, and its current promise is {held}.',
         (seen, { ballot, held }) =>
           isBallotNamed(followed(seen), held) && isBallotNameHigher(ballot, held),
       ],
-      ['it has not adopted that ballot, and follows none.', (seen) => !followed(seen)],
+      [
+        'it has not promised that ballot, and its current promise is none.',
+        (seen) => !followed(seen),
+      ],
     ],
   ],
   'acceptor.passOverCleared': singlePhraseClaim(
-    '{me}’s acceptor ignores a P2A for slot {slot}: everything up to slot {last} is cleared.',
+    '{me}’s acceptor ignores a P2A for slot {slot}: everything up to slot {last} is garbage-collected.',
     (seen, { slot, last }) =>
       slot <= last && getServerAfter(seen).acceptor?.context.cleared === last,
   ),
   'acceptor.refuseCleared': singlePhraseClaim(
-    '{me}’s acceptor refuses a P2A for slot {slot}: everything up to slot {last} is decided and garbage-collected.',
+    '{me}’s acceptor rejects a P2A for slot {slot}: everything up to slot {last} is decided and garbage-collected.',
     (seen, { slot, last }) =>
       slot <= last &&
       getServerAfter(seen).acceptor?.context.cleared === last &&
@@ -124,7 +127,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'acceptor.clearLog': [
     [
       [
-        '{me} clears what was proposed and accepted in ',
+        '{me} garbage-collects the proposals and accepted values of ',
         (seen) => !!(getServerAfter(seen).acceptor ?? getServerAfter(seen).leader),
       ],
     ],
@@ -134,7 +137,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ),
     [
       [
-        ': enough replicas have applied that much to teach the others.',
+        ': enough replicas have applied that much to help the others catch up.',
         (seen, { slot, last }) =>
           seen.servers.some((one) => getSlotOut(seen, one) > (last ?? slot)),
       ],
@@ -148,7 +151,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
       ],
     ],
     [
-      ['to prolong its lease.', (seen) => hasLease(seen)],
+      ['to renew its lease.', (seen) => hasLease(seen)],
       [
         'for the lease.',
         (seen) =>
@@ -160,38 +163,38 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
   'lease.count': [
     [
       [
-        '{me}’s replica hears that its own acceptor grants it the lease.',
+        '{me}’s replica learns that its own acceptor grants it the lease.',
         (seen) => holder(seen) === seen.node,
       ],
       [
-        '{me}’s replica hears that its own acceptor has granted the lease to another.',
+        '{me}’s replica learns that its own acceptor has granted the lease to another replica.',
         (seen) => holder(seen) !== seen.node,
       ],
       [
-        '{me}’s replica hears that {from} grants it the lease.',
+        '{me}’s replica learns that {from} grants it the lease.',
         (seen, { from }) => receivesMessage(seen, from, 'grant', { granted: true }),
       ],
       [
-        '{me}’s replica hears that {from} has granted the lease to another.',
+        '{me}’s replica learns that {from} has granted the lease to another replica.',
         (seen, { from }) => receivesMessage(seen, from, 'grant', { granted: false }),
       ],
     ],
   ],
   'lease.hold': singlePhraseClaim(
-    '{me}’s replica holds the lease: a majority granted it. It deals with clients now.',
+    '{me}’s replica holds the lease: a majority granted it. It now serves clients.',
     (seen) => hasLease(seen),
   ),
   'lease.prolong': [
     [
       [
-        '{me}’s replica holds the lease longer, and answers no read by itself before it has applied slot {slot}.',
+        '{me}’s replica has renewed the lease, and answers no read locally until it has applied slot {slot}.',
         (seen, { slot }) => hasLease(seen) && getServerAfter(seen).tenant?.context.upTo === slot,
       ],
-      ['{me}’s replica holds the lease longer.', (seen) => hasLease(seen)],
+      ['{me}’s replica has renewed the lease.', (seen) => hasLease(seen)],
     ],
   ],
   'lease.lapse': singlePhraseClaim(
-    '{me}’s replica gives up its lease: by its own clock it is over.',
+    '{me}’s replica gives up its lease: it has expired by its own clock.',
     (seen) => !hasLease(seen),
   ),
   'lease.move': singlePhraseClaim(
@@ -229,7 +232,7 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     senderPhrases('replica.', (seen, who) => holder(seen) === who),
   ],
   'lease.refuse': [
-    [['{me} refuses ', (seen) => seen.sent('grant').every(({ granted }) => !granted)]],
+    [['{me} denies ', (seen) => seen.sent('grant').every(({ granted }) => !granted)]],
     senderPhrases('replica the lease: ', (seen, who) => holder(seen) !== who),
     [
       ['it has granted it to its own.', (seen) => holder(seen) === seen.node],
@@ -237,9 +240,9 @@ export const ACCEPTOR_CLAIMS: RoleClaims<'acceptor' | 'lease'> = {
     ],
   ],
   'lease.expire': [
-    [['{me} may grant the lease anew: ', (seen) => holder(seen) === null]],
+    [['{me} may grant the lease again: ', (seen) => holder(seen) === null]],
     senderPhrases(
-      'is over by {me}’s clock.',
+      'has expired by {me}’s clock.',
       (seen, who) => getServerBefore(seen).landlord?.context.holder === who,
     ),
   ],

@@ -33,15 +33,15 @@ const isPassive = (seen: ObservedEvent) => leaderOf(seen)?.adoptedIn.length === 
 export const LEADER_CLAIMS: RoleClaims<'leader'> = {
   'leader.sendScouts': [
     [
-      ['{me}’s leader sends out a scout for {ballot}.', (seen, { ballot }) => isOwn(seen, ballot)],
+      ['{me}’s leader spawns a scout for {ballot}.', (seen, { ballot }) => isOwn(seen, ballot)],
       [
-        '{me}’s leader sends out a scout for {ballot}, above {held}, which preempted it.',
+        '{me}’s leader spawns a scout for {ballot}, above {held}, which preempted it.',
         (seen, { ballot, held }) => isOwn(seen, ballot) && isBallotNameHigher(ballot, held),
       ],
     ],
   ],
   'leader.active': singlePhraseClaim(
-    '{me}’s leader is active: its scout came back, a majority of the acceptors has promised {ballot}.',
+    '{me}’s leader is active: its scout reports that a majority of the acceptors has promised {ballot}.',
     (seen, { ballot }) =>
       leaderOf(seen)?.configurations.some(
         ({ acceptors }) =>
@@ -59,35 +59,35 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
   'leader.respect': [
     [
       [
-        '{me}’s leader must ask for {value} in slot {slot}',
+        '{me}’s leader must propose {value} in slot {slot}',
         (seen, { value, slot }) => wants(seen, slot, value),
       ],
       [
-        '{me}’s leader must ask for {value} in slot {slot}, not {own} as it wished',
+        '{me}’s leader must propose {value} in slot {slot} instead of {own}',
         (seen, { value, slot }) => wants(seen, slot, value),
       ],
     ],
     [
       [
-        ': somebody accepted it at {ballot}, and it may be chosen.',
+        ': an acceptor accepted it at {ballot}, and it may be chosen.',
         (seen, { ballot, value, slot }) => seen.votersOf(slot, ballot, value).length > 0,
       ],
     ],
   ],
   'leader.note': [
-    [['{me}’s leader hears that ', (seen) => leaderOf(seen) !== undefined]],
-    senderPhrases('replica wants {value} in slot {slot}', (seen, who, { slot, value }) =>
+    [['{me}’s leader learns that ', (seen) => leaderOf(seen) !== undefined]],
+    senderPhrases('replica proposes {value} in slot {slot}', (seen, who, { slot, value }) =>
       receivesMessage(seen, who, 'propose', { slot, value }),
     ),
     [
       [
-        ', and notes it.',
+        ', and records the proposal.',
         (seen, { value, slot }) =>
           wants(seen, slot, value) ||
           seen.outcome.explanations.some(({ rule }) => rule === 'leader.respect'),
       ],
       [
-        ', and stays with {other}, which it has there already.',
+        ', but keeps {other}, which it already has for that slot.',
         (seen, { other, slot }) => wants(seen, slot, other),
       ],
     ],
@@ -104,7 +104,7 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     ),
     [
       [
-        ': everything up to slot {last} is cleared, and other replicas know it.',
+        ': everything up to slot {last} is garbage-collected, and other replicas know it.',
         (seen, { last }) =>
           leaderOf(seen)?.cleared === last &&
           seen.servers.some((one) => getSlotOut(seen, one) > last),
@@ -123,12 +123,12 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     ],
     [
       [
-        'It tries {ballot} at once.',
+        'It retries with {ballot} immediately.',
         (seen, { ballot, held }) =>
           leaderOf(seen)?.preemption === 'retry' && isBallotNameHigher(ballot, held),
       ],
       [
-        'It pauses, and then tries {ballot}.',
+        'It backs off, and then retries with {ballot}.',
         (seen, { ballot, held }) => seen.hasTimer('backoff') && isBallotNameHigher(ballot, held),
       ],
       [
@@ -138,19 +138,19 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
     ],
   ],
   'leader.noteHigher': singlePhraseClaim(
-    '{me}’s leader hears of {held}, higher still: its next ballot will be {ballot}.',
+    '{me}’s leader learns of an even higher ballot, {held}: its next ballot will be {ballot}.',
     (seen, { ballot, held }) =>
       isBallotNamed(leaderOf(seen)?.ballot, ballot) && isBallotNameHigher(ballot, held),
   ),
   'leader.ping': [
     [
       [
-        '{me}’s leader has no answer from {to} and pings it once more.',
+        '{me}’s leader has no reply from {to} and pings it again.',
         (seen, { to }) =>
           getServerBefore(seen).leader?.context.heard === false && sendsMessage(seen, [to], 'ping'),
       ],
       [
-        '{me}’s leader pings {to}, which preempted it: as long as that one lives, it stays passive.',
+        '{me}’s leader pings {to}, which preempted it: it stays passive while that leader responds.',
         (seen, { to }) => isPassive(seen) && sendsMessage(seen, [to], 'ping'),
       ],
     ],
@@ -161,13 +161,13 @@ export const LEADER_CLAIMS: RoleClaims<'leader'> = {
   'leader.hearPong': [
     [
       [
-        '{me}’s leader hears from {from}, but only of {ballot}, which is lower than what it waits for.',
+        '{me}’s leader gets a pong from {from}, but for {ballot}, which is lower than the ballot that preempted it.',
         (seen, { ballot, from }) =>
           receivesMessage(seen, from, 'pong', { ballot }) &&
           !isBallotNamed(leaderOf(seen)?.preemptedBy, ballot),
       ],
       [
-        '{me}’s leader hears from {from} that {ballot} is in use: it stays passive.',
+        '{me}’s leader learns from {from} that {ballot} is in use: it stays passive.',
         (seen, { ballot, from }) =>
           receivesMessage(seen, from, 'pong', { ballot }) && isPassive(seen),
       ],

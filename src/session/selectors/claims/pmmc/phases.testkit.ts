@@ -42,11 +42,11 @@ const slotsVotedIn = (seen: ObservedEvent) =>
 /** The claims made by each description of a scout or commander rule. */
 export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'scout.begin': singlePhraseClaim(
-    '{me}’s scout for {ballot} asks {servers} to follow that ballot.',
+    '{me}’s scout for {ballot} asks {servers} to promise that ballot.',
     (seen, { ballot, servers }) => sendsMessage(seen, servers, 'p1a', { ballot }),
   ),
   'scout.askAgain': singlePhraseClaim(
-    '{me}’s scout for {ballot} has no answer from {servers} and asks again.',
+    '{me}’s scout for {ballot} has no reply from {servers} and retransmits.',
     (seen, { ballot, servers }) =>
       sendsMessage(seen, servers, 'p1a', { ballot }) &&
       getServerBefore(seen).scouts?.some(({ context }) => isUnchanged(context.waitfor, servers)) ===
@@ -65,7 +65,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'scout.adopted': [
     [
       [
-        '{me}’s scout returns: {ballot} is adopted, {needed} ',
+        '{me}’s scout returns: {ballot} is adopted, because {needed} ',
         (seen, { ballot, needed }) =>
           needed <= countPromises(seen, ballot) && isMajorityOfSome(seen, needed),
       ],
@@ -76,11 +76,11 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
     ],
     [
       [
-        'It brings nothing accepted.',
+        'It reports no accepted values.',
         (seen) => seen.outcome.explanations.some(({ because }) => because.pvalues === 0),
       ],
-      ['It brings what is accepted in 1 slot.', (seen) => slotsVotedIn(seen) > 0],
-      ['It brings what is accepted in {n} slots.', (seen, { n }) => slotsVotedIn(seen) >= n],
+      ['It reports accepted values for 1 slot.', (seen) => slotsVotedIn(seen) > 0],
+      ['It reports accepted values for {n} slots.', (seen, { n }) => slotsVotedIn(seen) >= n],
     ],
   ],
   'scout.preempted': singlePhraseClaim(
@@ -104,11 +104,11 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'scout.late': [
     [
       [
-        '{me} has no use for ',
+        '{me} ignores ',
         (seen) => isUnchanged(getServerBefore(seen).scouts, getServerAfter(seen).scouts),
       ],
     ],
-    senderPhrases('P1B for {ballot}: no scout waits for it any more.', (seen, who, { ballot }) =>
+    senderPhrases('P1B for {ballot}: no scout is waiting for it.', (seen, who, { ballot }) =>
       receivesMessage(seen, who, 'p1b', { ballot }),
     ),
   ],
@@ -119,7 +119,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
       sendsMessage(seen, servers, 'p2a', { slot, value, ballot }),
   ),
   'commander.askAgain': singlePhraseClaim(
-    '{me}’s commander of slot {slot} has no vote from {servers} and asks again.',
+    '{me}’s commander of slot {slot} has no acceptance from {servers} and retransmits.',
     (seen, { servers, slot }) =>
       sendsMessage(seen, servers, 'p2a', { slot }) &&
       getServerBefore(seen).commanders?.some(({ context }) =>
@@ -162,7 +162,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
     ],
     [
       [
-        'It is decided, and every replica is told.',
+        'It is decided, and the decision goes to every replica.',
         (seen, { value, slot }) =>
           seen.isChosen(slot, value) &&
           sendsMessage(seen, getServerAfter(seen).replicas ?? seen.servers, 'decision', {
@@ -172,7 +172,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
     ],
   ],
   'commander.preempted': singlePhraseClaim(
-    '{me}’s commander of slot {slot} gives up {ballot}: {from} has promised {held}, which is higher.',
+    '{me}’s commander of slot {slot} abandons {ballot}: {from} has promised {held}, which is higher.',
     (seen, { ballot, held, from, slot }) =>
       isBallotNameHigher(held, ballot) &&
       hasPromised(seen, from, held) &&
@@ -181,7 +181,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
   'commander.sendP1A': [
     [
       [
-        '{me}’s commander sends {to} the P1A of {ballot}: {from} could not accept, for it followed ',
+        '{me}’s commander sends {to} the P1A of {ballot}: {from} could not accept, because it had promised ',
         (seen, { ballot, from, to }) =>
           sendsMessage(seen, [to], 'p1a', { ballot }) &&
           receivesMessage(seen, from, 'p2b', { accepted: false }),
@@ -202,7 +202,7 @@ export const PHASE_CLAIMS: RoleClaims<'scout' | 'commander'> = {
     (seen, { slot }) => getSlotFacts(seen.after.facts, slot).chosen.length > 0,
   ),
   'commander.late': singlePhraseClaim(
-    '{me} has no use for {from}’s P2B for slot {slot} at {ballot}: no commander waits for it any more.',
+    '{me} ignores {from}’s P2B for slot {slot} at {ballot}: no commander is waiting for it.',
     (seen, { ballot, from, slot }) =>
       receivesMessage(seen, from, 'p2b', { slot, ballot }) &&
       !commanderWaits(seen, slot, ballot, from),

@@ -39,7 +39,7 @@ const hasWaiting = (seen: ObservedEvent, n: number) =>
 /** The claims made by each description of a replica rule. */
 export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
   'replica.request': singlePhraseClaim(
-    '{me}’s replica takes the request for {value}.',
+    '{me}’s replica queues the request for {value}.',
     (seen, { value }) => holds(seen, value),
   ),
   'replica.ignoreRequest': [
@@ -49,13 +49,13 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
         (seen, { value, slot }) => knows(seen, slot, value),
       ],
       [
-        '{me}’s replica ignores the request for {value}: it has it in hand already.',
+        '{me}’s replica ignores the request for {value}: it is already pending.',
         (seen, { value }) => holds(seen, value) && seen.isSilent,
       ],
     ],
   ],
   'replica.leaveRequest': singlePhraseClaim(
-    '{me} leaves a request to others: only a replica that holds the lease deals with clients.',
+    '{me} ignores a request: only a replica that holds the lease serves clients.',
     (seen) => seen.isSilent && !getServerAfter(seen).tenant?.context.granted,
   ),
   'replica.proposeSlot': [
@@ -79,7 +79,7 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
     ],
     [
       [
-        ': it may propose up to slot {last}, the window, until slot {first} is applied.',
+        ': its window ends at slot {last} until slot {first} is applied.',
         (seen, { first, last }) =>
           last - first + 1 === getServerAfter(seen).replica?.context.window &&
           first <= getSlotOut(seen),
@@ -93,14 +93,14 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
         (seen, { value, slot }) => knows(seen, slot, value),
       ],
       [
-        '{me}’s replica knows that {value} is decided in slot {slot}: {from} tells it so.',
+        '{me}’s replica knows that {value} is decided in slot {slot}: {from} sent the decision.',
         (seen, { value, from, slot }) =>
           knows(seen, slot, value) && receivesMessage(seen, from, 'decision'),
       ],
     ],
   ],
   'replica.ignoreDecision': singlePhraseClaim(
-    '{me}’s replica hears again what is decided in slot {slot}.',
+    '{me}’s replica receives a repeated decision for slot {slot}.',
     (seen, { slot }) => typeof decisionAt(seen, slot) === 'string',
   ),
   'replica.hole': singlePhraseClaim(
@@ -129,7 +129,7 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
     ],
   ],
   'replica.putBack': [
-    [['{me}’s replica wanted {own} in slot {slot}, where ', (seen, { own }) => holds(seen, own)]],
+    [['{me}’s replica proposed {own} in slot {slot}, where ', (seen, { own }) => holds(seen, own)]],
     [
       [
         'another replica’s {value} is decided: ',
@@ -148,19 +148,19 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
     ],
   ],
   'replica.askAgain': singlePhraseClaim(
-    '{me}’s replica has waited too long for slot {slot} and proposes {value} there: whoever knows the decision will tell.',
+    '{me}’s replica has waited too long for slot {slot} and proposes {value} there: a leader that knows the decision will reply with it.',
     (seen, { value, slot }) =>
       slot >= (getServerBefore(seen).replica?.context.slotOut ?? 1) &&
       seen.sent('propose').every((one) => one.slot !== slot || isValueShownAs(one.value, value)),
   ),
   'replica.readLocally': singlePhraseClaim(
-    '{me}’s replica answers a read by itself: it holds the lease, and has applied all that was accepted when it asked.',
+    '{me}’s replica answers a read locally: it holds the lease, and has applied everything that was accepted when it requested the lease.',
     (seen) =>
       seen.sent('reply').length > 0 &&
       getSlotOut(seen) > (getServerAfter(seen).tenant?.context.upTo ?? Infinity),
   ),
   'replica.report': singlePhraseClaim(
-    '{me}’s replica tells everyone that slot {slot} is the next one it will apply.',
+    '{me}’s replica reports to all servers that slot {slot} is the next one it will apply.',
     (seen, { slot }) =>
       getSlotOut(seen) === slot && sendsMessage(seen, seen.others, 'progress', { slotOut: slot }),
   ),
@@ -171,7 +171,7 @@ export const REPLICA_CLAIMS: RoleClaims<'replica'> = {
         (seen, { to }) => receivesMessage(seen, to, 'progress'),
       ],
       [
-        '{me}’s replica tells {to}, which reports less than it once did, what is decided in ',
+        '{me}’s replica tells {to}, which reports less progress than before, what is decided in ',
         ({ received, after }, { to }) =>
           received?.kind === 'progress' && received.slotOut <= (after.facts.executed[to - 1] ?? 0),
       ],
