@@ -3,7 +3,7 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const TITLE = 'Accept without looking at the promise';
+const TITLE = 'The acceptor ignores its promise';
 
 test('toggling a bug appears on screen, in the events and on the timeline, and can be undone @slow', async ({
   page,

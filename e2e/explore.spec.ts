@@ -182,7 +182,7 @@ test('an exhaustive check covers a small cluster, and finds a violation with a b
   expect(await lab.violations()).toEqual([]);
 
   await lab.open('Bugs');
-  await lab.rule('Accept without looking at the promise').click();
+  await lab.rule('The acceptor ignores its promise').click();
   await lab.open('Explore');
   await page.getByLabel('Proposers').selectOption('2');
   await scope.button('Prove it').click();
@@ -190,7 +190,7 @@ test('an exhaustive check covers a small cluster, and finds a violation with a b
   await page.getByRole('button', { name: /^Show the \d+ steps/ }).click();
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toContainText('A proof');
   await expect(lab.branches).toHaveAccessibleName(/shown: Counterexample: /);
-  await expect(lab.badge).toContainText('Accept without looking at the promise');
+  await expect(lab.badge).toContainText('The acceptor ignores its promise');
 });
 
 test('a violation in a lesson offers a search for the shortest counterexample @slow', async ({

@@ -31,7 +31,7 @@ test('a faulty trace opens at the line that violates a promise', async ({ page }
     scope.onTimeline(/S2 → S3|S3 ← S2/).filter({ hasText: 'promise 1.S3' }),
   ).toBeInViewport();
   const lesson = page.waitForEvent('popup');
-  await page.getByRole('link', { name: 'Accept without looking at the promise' }).click();
+  await page.getByRole('link', { name: 'The acceptor ignores its promise' }).click();
   const title = (await lesson).getByRole('heading', { name: 'no comparison with the promise' });
   await expect(title).toBeVisible();
 

@@ -17,7 +17,7 @@ test.each([
     'What a server tells others to be decided has been chosen.',
     'What a server tells others to be chosen has been majority-accepted.',
   ],
-  ['Decided, so it must be mine', 'Chosen, so it must be mine'],
+  ['The server assumes that its operation won', 'Chosen, so it must be mine'],
   ['A replica applies what was chosen', 'A replica executes what was majority-accepted'],
   [
     'the value is decided, and it tells the other servers',

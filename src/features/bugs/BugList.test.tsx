@@ -16,7 +16,7 @@ const Lab = () => (
   </>
 );
 
-const TITLE = 'Accept without looking at the promise';
+const TITLE = 'The acceptor ignores its promise';
 
 function switchOf(page: HTMLElement, title: string): HTMLElement {
   const label = [...page.querySelectorAll('label')].find(

@@ -76,7 +76,7 @@ describe('summarizing a search result', () => {
       broken,
     });
     expect(verdict.detail).toContain(
-      'This although this rule is wrong on purpose: “Accept without looking at the promise”.',
+      'This although this rule is wrong on purpose: “The acceptor ignores its promise”.',
     );
   });
 
@@ -105,7 +105,7 @@ describe('summarizing a search result', () => {
     const verdict = summarizeSearchResult(createSearchResult({ asIfRight: true }), question);
     expect(verdict.tone).toBe('open');
     expect(verdict.headline).toBe(
-      '“Accept without looking at the promise” made no difference from event 12 on.',
+      '“The acceptor ignores its promise” made no difference from event 12 on.',
     );
     const stopped = createSearchResult({
       asIfRight: true,

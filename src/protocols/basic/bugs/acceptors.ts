@@ -4,7 +4,7 @@ import { type BasicBug, overrideAcceptor, overridePeer } from './overrides';
 const noPromiseCheck: BasicBug = {
   id: 'no-promise-check',
   alsoKnownAs: ['BL-01'],
-  title: 'Accept without looking at the promise',
+  title: 'The acceptor ignores its promise',
   breaks: 'SD-accept-guard',
   applyTo: overrideAcceptor(() => ({
     mayAccept: () => true,
@@ -28,7 +28,7 @@ const acceptKeepsNp: BasicBug = {
 const oneRegister: BasicBug = {
   id: 'one-register',
   alsoKnownAs: ['BL-15'],
-  title: 'One number for promise and vote',
+  title: 'One variable for n_p and n_a',
   breaks: 'SD-no-invention',
   applyTo: overrideAcceptor((correct) => ({
     voteReported(registers) {
@@ -41,7 +41,7 @@ const oneRegister: BasicBug = {
 const promiseNeededToAccept: BasicBug = {
   id: 'promise-needed-to-accept',
   alsoKnownAs: ['BL-17'],
-  title: 'No vote without a promise first',
+  title: 'Accept requires a matching promise',
   breaks: null,
   applyTo: overrideAcceptor(() => ({
     mayAccept: ({ promised }, { ballot }) => isSameBallot(ballot, promised),
@@ -51,7 +51,7 @@ const promiseNeededToAccept: BasicBug = {
 const amnesiaNp: BasicBug = {
   id: 'amnesia-np',
   alsoKnownAs: ['BL-13'],
-  title: 'The promise is not on the disk',
+  title: 'The promise is not saved to disk',
   breaks: 'SD-promise-monotone',
   applyTo: overridePeer((correct) => ({
     durableRegisters: (registers) => ({ ...correct.durableRegisters(registers), promised: null }),
@@ -61,7 +61,7 @@ const amnesiaNp: BasicBug = {
 const amnesiaVote: BasicBug = {
   id: 'amnesia-vote',
   alsoKnownAs: ['BL-14'],
-  title: 'The vote is not on the disk',
+  title: 'The accepted value is not saved to disk',
   breaks: 'SD-promise-monotone',
   applyTo: overridePeer((correct) => ({
     durableRegisters: (registers) => ({ ...correct.durableRegisters(registers), vote: null }),

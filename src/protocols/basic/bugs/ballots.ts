@@ -4,7 +4,7 @@ import { type BasicBug, overrideProposer } from './overrides';
 const stalePromise: BasicBug = {
   id: 'stale-promise',
   alsoKnownAs: ['BL-09'],
-  title: 'An old promise counts for the new ballot',
+  title: 'A stale promise counts for the new ballot',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer((correct) => ({
     answersCurrentBallot: (campaign, reply) =>
@@ -15,7 +15,7 @@ const stalePromise: BasicBug = {
 const staleVote: BasicBug = {
   id: 'stale-vote',
   alsoKnownAs: ['BL-10'],
-  title: 'An old vote counts for the new ballot',
+  title: 'A stale acceptance counts for the new ballot',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer((correct) => ({
     answersCurrentBallot: (campaign, reply) =>
@@ -26,7 +26,7 @@ const staleVote: BasicBug = {
 const sameBallots: BasicBug = {
   id: 'same-ballots',
   alsoKnownAs: ['BL-11'],
-  title: 'Everybody uses the same ballots',
+  title: 'All servers use the same ballots',
   breaks: 'SD-number-unique',
   applyTo: (rules) => ({
     ...rules,
@@ -44,7 +44,7 @@ const sameBallots: BasicBug = {
 const ballotReused: BasicBug = {
   id: 'ballot-reused',
   alsoKnownAs: ['BL-12'],
-  title: 'A restarted proposer begins at 1 again',
+  title: 'A restarted proposer reuses its ballots',
   breaks: 'SD-number-unique',
   applyTo: overrideProposer(() => ({
     highestBallotSeen: ({ ballot, highestSeen }) => maxBallot(ballot, highestSeen),
@@ -54,7 +54,7 @@ const ballotReused: BasicBug = {
 const ownCounterOnly: BasicBug = {
   id: 'own-counter-only',
   alsoKnownAs: ['BL-22'],
-  title: 'Refusals teach nothing',
+  title: 'The proposer ignores the ballot in rejections',
   breaks: null,
   applyTo: overrideProposer(() => ({
     highestBallotSeen: ({ ballot }, promisedHere) => ballot ?? promisedHere,

@@ -3,207 +3,207 @@ import type { BugDescriptions } from '../../../paxos/bug';
 export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
   'no-promise-check': {
     summary:
-      'An acceptor accepts whatever it is asked to; the right one refuses an accept(n) below the n_p it has promised.',
-    hint: 'Let a second proposer pass its phase 1 while the first one’s accept is still in flight.',
+      'An acceptor accepts every proposal. A correct acceptor rejects accept(n) if n is below its promise n_p.',
+    hint: 'Let a second proposer finish phase 1 while the first one’s accept is still in flight.',
   },
   'accept-keeps-np': {
     summary:
-      'An acceptor stores the vote and leaves n_p as it was; the right one raises n_p to n, for a vote at n is a promise too.',
-    hint: 'Let an acceptor vote without having seen the prepare, then bring it an older accept.',
+      'An acceptor stores the value but leaves n_p unchanged. A correct acceptor raises n_p to n, because accepting at n is also a promise.',
+    hint: 'Let an acceptor accept without having seen the prepare, then deliver an older accept to it.',
   },
   'one-register': {
     summary:
-      'An acceptor has a single number and reports its vote under n_p; the right one reports it under n_a, the ballot it voted in.',
-    hint: 'Let an acceptor with an old vote promise once more before it is asked for its vote.',
+      'An acceptor keeps a single ballot and reports its accepted value with n_p. A correct acceptor reports it with n_a, the ballot in which it accepted.',
+    hint: 'Let an acceptor with an old accepted value make another promise before a proposer asks for that value.',
   },
   'promise-needed-to-accept': {
     summary:
-      'An acceptor accepts only the very ballot it promised; the right one accepts any n ≥ n_p, also when it missed the prepare. Safe, but slower.',
-    hint: 'Lose one prepare, and then the vote of the server that got it.',
+      'An acceptor accepts only the exact ballot it promised. A correct acceptor accepts any n ≥ n_p, even if it missed the prepare. Safe, but slower.',
+    hint: 'Drop one prepare, then drop the acceptance from the server that received the other.',
   },
   'amnesia-np': {
     summary:
-      'A restarted acceptor has forgotten n_p; the right one wrote it to its disk before it answered.',
-    hint: 'Restart the acceptor that two proposers share, between its promise and the older accept.',
+      'An acceptor loses n_p when it restarts. A correct acceptor writes it to disk before it replies.',
+    hint: 'Restart the acceptor that two proposers share, after its promise and before the older accept arrives.',
   },
   'amnesia-vote': {
     summary:
-      'A restarted acceptor has forgotten n_a and v_a; the right one wrote them to its disk before it answered.',
-    hint: 'Have a value chosen by two, restart the one of them that the next proposer asks.',
+      'An acceptor loses n_a and v_a when it restarts. A correct acceptor writes them to disk before it replies.',
+    hint: 'Get a value chosen by two servers, then restart the one that the next proposer contacts.',
   },
   'keep-own-value': {
     summary:
-      'A proposer asks for its own value whatever the promises report; the right one takes over the reported vote with the highest ballot.',
-    hint: 'Have a value chosen, then let another server start with a value of its own.',
+      'A proposer proposes its own value regardless of what the promises report. A correct proposer adopts the reported value with the highest ballot.',
+    hint: 'Get a value chosen, then let another server propose a different one.',
   },
   'lowest-ballot-wins': {
     summary:
-      'A proposer takes over the reported vote with the lowest ballot; the right one takes the highest.',
-    hint: 'Leave one old vote behind, have another value chosen above it, and ask both kinds of acceptors.',
+      'A proposer adopts the reported value with the lowest ballot. A correct proposer adopts the one with the highest.',
+    hint: 'Leave an old accepted value on one server, get another value chosen at a higher ballot, and let a proposer hear both.',
   },
   'first-reply-wins': {
     summary:
-      'A proposer takes over the first vote that a promise reports; the right one waits for a majority of promises and takes the highest ballot.',
-    hint: 'As with the lowest ballot: the old vote must be the first one reported.',
+      'A proposer adopts the first value that a promise reports. A correct proposer waits for a majority of promises and adopts the value with the highest ballot.',
+    hint: 'Leave an old accepted value on one server, get another value chosen, and let the old one be reported first.',
   },
   'most-votes-wins': {
     summary:
-      'A proposer takes over the value that most promises report; the right one takes the one with the highest ballot, however few report it.',
-    hint: 'Five servers: two with an old vote, and one of the majority that chose another value.',
+      'A proposer adopts the value that most promises report. A correct proposer adopts the one with the highest ballot, however few report it.',
+    hint: 'With five servers, collect promises from two that accepted an old value and one from the majority that chose another.',
   },
   'invented-value': {
     summary:
-      'A proposer that is free to choose asks for “nil”, a value that nobody gave to Start; the right one asks for the value it was started with.',
-    hint: 'Start an instance in which nobody has voted.',
+      'A proposer that is free to pick a value proposes “nil”, which was never passed to Start. A correct proposer proposes the value it was started with.',
+    hint: 'Start an instance in which nothing has been accepted.',
   },
   'small-quorum': {
     summary:
-      'A proposer is content with one server less than a majority, in both phases: two of five, one of three; the right one needs more than half.',
-    hint: 'Let two proposers work with servers that have nothing in common.',
+      'A proposer needs one server less than a majority in both phases: two of five, or one of three. A correct proposer needs more than half.',
+    hint: 'Let two proposers work with disjoint sets of servers.',
   },
   'small-vote-quorum': {
     summary:
-      'A proposer decides with one vote less than a majority; the right one needs votes of more than half in phase 2 as well.',
-    hint: 'Hold the accepts: the proposer’s own vote is enough for it.',
+      'A proposer decides with one acceptance less than a majority. A correct proposer needs more than half in phase 2 as well.',
+    hint: 'Hold the accepts: the proposer decides with only its own acceptance.',
   },
   'skip-phase-1': {
     summary:
-      'A proposer sends accept without asking other servers for promises; the right one first learns from a majority what may be chosen.',
+      'A proposer sends accept without collecting promises from other servers. A correct proposer first learns from a majority what may be chosen.',
     hint: 'Get a value chosen, then propose another from the server that missed it.',
   },
   'decides-alone': {
     summary:
-      'A server decides its own value at once and tells the others; the right one first needs promises and votes from a majority.',
+      'A server decides its own value at once and tells the others. A correct server first needs promises and acceptances from a majority.',
     hint: 'Propose different values at two servers before either hears from the other.',
   },
   'majority-of-replies': {
     summary:
-      'A proposer takes silent servers for dead and counts a majority of the answers; the right one needs a majority of all servers.',
-    hint: 'Part five servers into two and three, and start on both sides.',
+      'A proposer assumes that silent servers are dead and needs only a majority of the replies. A correct proposer needs a majority of all servers.',
+    hint: 'Partition five servers into two and three, and propose on both sides.',
   },
   'count-rejections': {
     summary:
-      'A proposer counts every reply it gets, refusals too; the right one counts only promises in phase 1 and only votes in phase 2.',
+      'A proposer counts every reply, including rejections. A correct proposer counts only promises in phase 1 and only acceptances in phase 2.',
     hint: 'Let a second proposer’s prepare reach an acceptor before the first one’s accept does.',
   },
   'count-replies': {
     summary:
-      'A proposer counts messages, so that one server counts twice when the network repeats its reply; the right one counts different servers.',
-    hint: 'Duplicate a reply. With three servers the own one counts as well, so use five.',
+      'A proposer counts messages, so a server counts twice if the network duplicates its reply. A correct proposer counts distinct servers.',
+    hint: 'Duplicate a reply. Use five servers, because with three, one reply already completes a majority.',
   },
   'same-value-is-chosen': {
     summary:
-      'A proposer also counts votes for its value from earlier ballots; the right one counts only votes for its present ballot: chosen means one ballot and one value.',
-    hint: 'Leave an old vote for A behind, a newer one for B, and let A be proposed once more.',
+      'A proposer also counts acceptances of its value from earlier ballots. A correct proposer counts only its current ballot, because a value is chosen within one ballot.',
+    hint: 'Leave A accepted at an old ballot and B at a newer one, then get A proposed again.',
   },
   'stale-promise': {
     summary:
-      'A proposer counts a promise for its earlier ballot; the right one counts only answers to its present ballot.',
-    hint: 'Hold a promise, let somebody else have a value chosen, retry, and release the promise.',
+      'A proposer counts a promise for its earlier ballot. A correct proposer counts only replies to its current ballot.',
+    hint: 'Hold a promise, let another server get a value chosen, retry, and release the promise.',
   },
   'stale-vote': {
     summary:
-      'A proposer counts a vote for its earlier ballot; the right one counts only answers to its present ballot.',
+      'A proposer counts an acceptance of its earlier ballot. A correct proposer counts only replies to its current ballot.',
     hint: 'Hold an acceptance, retry, and release it once the next phase 2 has begun.',
   },
   'same-ballots': {
     summary:
-      'Ballots are bare round numbers (written 1.S1, 2.S1, … for everybody) and an equal one is promised again; right ballots belong to one server, and only a higher one is promised.',
-    hint: 'Start two proposers before either hears of the other.',
+      'Ballots are plain round numbers (shown as 1.S1, 2.S1, … for all servers), and an equal ballot is promised again. In Paxos each ballot belongs to one server, and only a higher one is promised.',
+    hint: 'Start two proposers before either hears from the other.',
   },
   'ballot-reused': {
     summary:
-      'A proposer does not look at n_p on its own disk, so that after a restart it uses its old ballots again; the right one goes above n_p.',
-    hint: 'Duplicate promises, restart the proposer with another value, and deliver the duplicates.',
+      'A proposer ignores n_p on its own disk, so after a restart it reuses its old ballots. A correct proposer picks a ballot above n_p.',
+    hint: 'Duplicate the promises, restart the proposer with another value, and deliver the duplicates.',
   },
   'own-counter-only': {
     summary:
-      'A proposer adds one to its own last ballot whatever its refusals say; the right one jumps above the highest n_p it was told. Safe, but it wastes rounds.',
-    hint: 'Let one server run through many rounds first, then start another.',
+      'A proposer increments its own last ballot regardless of what the rejections report. A correct proposer jumps above the highest n_p it has seen. Safe, but it wastes rounds.',
+    hint: 'Let one server go through many rounds first, then start another.',
   },
   'asks-twice': {
     summary:
-      'A proposer asks each server twice for its vote, to be on the safe side; the right one asks once to promise and once to accept, and begins a new round when answers are missing.',
+      'A proposer sends every accept twice, in case one is lost. A correct proposer sends one prepare and one accept to each server, and starts a new round if replies are missing.',
     hint: 'Start one instance and count the accepts.',
   },
   'no-back-off': {
     summary:
-      'A proposer tries again after the same short time, for ever; the right one waits longer after each round, by chance, so that duels end. Safe, but it may never decide.',
-    hint: 'Make messages slower than the retry time-out, and let two servers propose.',
+      'A proposer always retries after the same short timeout. A correct proposer uses a random backoff that grows with each round, so that duels end. Safe, but it may never decide.',
+    hint: 'Make messages slower than the retry timeout, and let two servers propose.',
   },
   'retry-only-when-refused': {
     summary:
-      'A proposer begins a new round only once so many refused that no majority is left; the right one also times out, for silent servers may be dead.',
-    hint: 'Five servers, two of them dead: one refusal and two promises are neither.',
+      'A proposer starts a new round only when rejections rule out a majority. A correct proposer also retries after a timeout, because silent servers may be dead.',
+    hint: 'Kill two of five servers, and let one of the others reject: the round neither succeeds nor fails.',
   },
   'gives-up': {
     summary:
-      'A proposer gives up when its round fails; the right one goes on, round after round, until the instance is decided.',
-    hint: 'Start in a minority, then heal the partition.',
+      'A proposer gives up when its round fails. A correct proposer keeps retrying until the instance is decided.',
+    hint: 'Propose in a minority, then heal the partition.',
   },
   'self-by-network': {
     summary:
-      'A server answers itself, and asks itself for a vote, over the network, from which a deaf server gets nothing; the right one calls its own acceptor and learner as functions.',
-    hint: 'Three servers: one dead, and the proposer deaf.',
+      'A server sends its replies and accepts to itself over the network, so a deaf server never receives them. A correct server calls its own acceptor and learner directly.',
+    hint: 'With three servers, kill one and make the proposer deaf.',
   },
   'one-promise-for-all': {
     summary:
-      'What an acceptor promises in one instance it promises in every other one that it has a record of; the right one has an n_p for each instance, and a message about one changes nothing in another.',
-    hint: 'Have two instances in flight, and let somebody prepare a high ballot in one of them.',
+      'An acceptor applies a promise in one instance to every other instance that it has a record of. A correct acceptor keeps a separate n_p for each instance.',
+    hint: 'Have two instances in progress, and let another server prepare a high ballot in one of them.',
   },
   'new-ballot-reopens': {
     summary:
-      'A server that is asked to promise in an instance forgets what was decided there, as if all began anew; the right one still knows it, for a decision is final.',
-    hint: 'Have a value decided, then let somebody propose there who has not heard of it.',
+      'A server that receives a prepare forgets the decision for that instance. A correct server keeps it, because a decision is final.',
+    hint: 'Get a value decided, then propose in that instance from a server that missed it.',
   },
   'max-from-own-starts': {
     summary:
-      'Max is the highest instance that this server itself has started; the right one also counts those that it heard of from others.',
-    hint: 'Start instance 3 at one server, and look at Max at another one.',
+      'Max is the highest instance that this server has started. A correct server also counts instances that it has heard of from others.',
+    hint: 'Start instance 3 at one server, and look at Max at another.',
   },
   'forget-at-own-Done': {
     summary:
-      'A server drops its records as soon as its own application is done; the right one waits until every server is, dead and silent ones too.',
-    hint: 'Decide something while one server is away, call Done at the others, and let it propose there.',
+      'A server discards its records as soon as its own application calls Done. A correct server waits for the Done of every server, including dead and silent ones.',
+    hint: 'Decide a value while one server is cut off, call Done at the others, and let that server propose in the same instance.',
   },
   'min-over-heard': {
     summary:
-      'Min follows the least Done among the servers that were heard of; the right one counts a silent server as not done with anything.',
-    hint: 'Keep one server away while the others say Done.',
+      'Min follows the lowest Done among the servers that have reported one. A correct server treats a silent server as done with nothing.',
+    hint: 'Cut one server off while the others call Done.',
   },
   'done-starts-at-0': {
     summary:
-      'The table of Dones begins with 0, so that instance 0 is forgotten before it exists; the right one begins with -1.',
-    hint: 'Start instance 0, then call Done(1) somewhere.',
+      'The table of Done values starts at 0, so instance 0 is garbage-collected before it exists. A correct server starts it at -1.',
+    hint: 'Start instance 0, then call Done(1) at any server.',
   },
   'min-without-plus-one': {
     summary:
-      'Min is the least Done, so that one instance too many is kept for ever; the right Min is one more than the least Done.',
-    hint: 'Call Done(0) everywhere and look at Min.',
+      'Min is the lowest Done, so one extra instance always stays in memory. The correct Min is the lowest Done plus one.',
+    hint: 'Call Done(0) on all servers and look at Min.',
   },
   'done-not-monotone': {
     summary:
-      'The last Done that is called or heard counts, so that Min can go back; the right one keeps the highest.',
+      'The most recent Done value wins, so Min can decrease. A correct server keeps the highest.',
     hint: 'Call Done(1) and then Done(0).',
   },
   'old-messages-resurrect': {
     summary:
-      'A message about a forgotten instance makes a fresh record of it; the right handler first compares the instance with Min.',
-    hint: 'Hold an accept, let everybody be done with its instance, and release it.',
+      'A message about a garbage-collected instance creates a new record for it. A correct handler first compares the instance with Min.',
+    hint: 'Hold an accept, call Done for its instance on all servers, and release it.',
   },
   'max-from-live-records': {
     summary:
-      'Max is the highest record in memory, and sinks when records are forgotten; the right one remembers the highest instance ever heard of.',
-    hint: 'Let everybody be done with everything, and look at Max.',
+      'Max is the highest record in memory, so it drops when records are garbage-collected. A correct server remembers the highest instance it has ever seen.',
+    hint: 'Call Done for every instance on all servers, and look at Max.',
   },
   'serial-instances': {
     summary:
-      'A proposer keeps silent until all lower instances are decided; right instances are independent and may be decided in any order.',
+      'A proposer waits until all lower instances are decided. In Paxos, instances are independent and may be decided in any order.',
     hint: 'Start instance 7 and nothing below it.',
   },
   'done-only-in-decided': {
     summary:
-      'A server tells its Done only in decided messages of its own proposals, so that one which proposes nothing never tells it; the right one writes it on every message, replies too.',
-    hint: 'Let one server propose everything, and call Done everywhere.',
+      'A server sends its Done only in the decided messages of its own proposals, so a server that never proposes never reports it. A correct server piggybacks it on every message, including replies.',
+    hint: 'Let one server propose everything, and call Done on all servers.',
   },
 };

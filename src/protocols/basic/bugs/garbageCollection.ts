@@ -5,7 +5,7 @@ import { type BasicBug, overridePeer } from './overrides';
 const forgetAtOwnDone: BasicBug = {
   id: 'forget-at-own-Done',
   alsoKnownAs: ['BL-23'],
-  title: 'Forget at one’s own Done',
+  title: 'Garbage collection uses only the local Done',
   breaks: 'GC-needed',
   applyTo: overridePeer(() => ({ firstRetainedInstance: (peer) => getOwnDone(peer) + 1 })),
 };
@@ -13,7 +13,7 @@ const forgetAtOwnDone: BasicBug = {
 const minOverHeard: BasicBug = {
   id: 'min-over-heard',
   alsoKnownAs: ['BL-24'],
-  title: 'Min over those heard from',
+  title: 'Min ignores silent servers',
   breaks: 'GC-min-bound',
   applyTo: overridePeer((correct) => ({
     minOf(done) {
@@ -26,7 +26,7 @@ const minOverHeard: BasicBug = {
 const doneStartsAt0: BasicBug = {
   id: 'done-starts-at-0',
   alsoKnownAs: ['BL-25 (table)', 'BL-25'],
-  title: 'Everybody is done with instance 0 from the start',
+  title: 'Done starts at 0 instead of -1',
   breaks: 'GC-min-bound',
   applyTo: overridePeer(() => ({ initialDone: () => 0 })),
 };
@@ -34,7 +34,7 @@ const doneStartsAt0: BasicBug = {
 const minWithoutPlusOne: BasicBug = {
   id: 'min-without-plus-one',
   alsoKnownAs: ['BL-25 (Min)'],
-  title: 'Min without the plus one',
+  title: 'Min is off by one',
   breaks: 'GC-min-bound',
   applyTo: overridePeer((correct) => ({ minOf: (done) => Math.max(0, correct.minOf(done) - 1) })),
 };
@@ -42,7 +42,7 @@ const minWithoutPlusOne: BasicBug = {
 const doneNotMonotone: BasicBug = {
   id: 'done-not-monotone',
   alsoKnownAs: ['BL-26'],
-  title: 'A later Done may be lower',
+  title: 'Done can decrease',
   breaks: 'GC-monotone',
   applyTo: overridePeer(() => ({ replacesDone: (known, heard) => heard !== known })),
 };
@@ -50,7 +50,7 @@ const doneNotMonotone: BasicBug = {
 const oldMessagesResurrect: BasicBug = {
   id: 'old-messages-resurrect',
   alsoKnownAs: ['BL-27'],
-  title: 'Old messages bring instances back',
+  title: 'Late messages recreate garbage-collected instances',
   breaks: 'GC-forgotten',
   applyTo: overridePeer(() => ({ rejectsInstance: () => false })),
 };
@@ -58,7 +58,7 @@ const oldMessagesResurrect: BasicBug = {
 const maxFromLiveRecords: BasicBug = {
   id: 'max-from-live-records',
   alsoKnownAs: ['BL-28'],
-  title: 'Max read off the records that are left',
+  title: 'Max decreases after garbage collection',
   breaks: 'GC-monotone',
   applyTo: overridePeer(() => ({
     maxAfterForgetting: ({ instances }) => (instances.size === 0 ? -1 : lastKey(instances)),
@@ -68,7 +68,7 @@ const maxFromLiveRecords: BasicBug = {
 const serialInstances: BasicBug = {
   id: 'serial-instances',
   alsoKnownAs: ['BL-29'],
-  title: 'One instance after the other',
+  title: 'Instances run one at a time',
   breaks: null,
   applyTo: overridePeer(() => ({
     maySend(peer, seq) {
@@ -83,7 +83,7 @@ const serialInstances: BasicBug = {
 const doneOnlyInDecided: BasicBug = {
   id: 'done-only-in-decided',
   alsoKnownAs: ['BL-30'],
-  title: 'Done travels only with decisions',
+  title: 'Done is piggybacked only on decisions',
   breaks: null,
   applyTo: overridePeer(() => ({
     doneToSend: (peer, { kind }) => (kind === 'decided' ? getOwnDone(peer) : -1),

@@ -28,7 +28,7 @@ function promisedEverywhere(peer: Peer, seq: number): Peer {
 const newBallotReopens: BasicBug = {
   id: 'new-ballot-reopens',
   alsoKnownAs: [],
-  title: 'A new ballot opens the instance again',
+  title: 'A new ballot reopens a decided instance',
   breaks: 'SD-stability',
   applyTo: overridePeer(() => ({ learnerAfterPrepare: () => INITIAL_LEARNER })),
 };
@@ -36,7 +36,7 @@ const newBallotReopens: BasicBug = {
 const maxFromOwnStarts: BasicBug = {
   id: 'max-from-own-starts',
   alsoKnownAs: [],
-  title: 'Max of one’s own instances',
+  title: 'Max counts only the server’s own instances',
   breaks: 'LIB-max',
   applyTo: overridePeer(() => ({ maxAfterHearing: ({ max }) => max })),
 };

@@ -7,7 +7,7 @@ const offByOne = ({ servers }: ProposerContext) => Math.max(1, majoritySize(serv
 const smallQuorum: BasicBug = {
   id: 'small-quorum',
   alsoKnownAs: ['BL-05 (both phases)'],
-  title: 'One too few for a majority',
+  title: 'The quorum is one server too small',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer(() => ({ promisesNeeded: offByOne, votesNeeded: offByOne })),
 };
@@ -15,7 +15,7 @@ const smallQuorum: BasicBug = {
 const smallVoteQuorum: BasicBug = {
   id: 'small-vote-quorum',
   alsoKnownAs: ['BL-05 (phase 2)', 'BL-05'],
-  title: 'One vote too few',
+  title: 'The phase 2 quorum is one server too small',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer(() => ({ votesNeeded: offByOne })),
 };
@@ -52,7 +52,7 @@ const majorityOfAnswers = (answers: number, { servers }: ProposerContext) =>
 const majorityOfReplies: BasicBug = {
   id: 'majority-of-replies',
   alsoKnownAs: ['BL-06'],
-  title: 'A majority of those who answer',
+  title: 'Only servers that reply count toward the majority',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer(() => ({
     promisesNeeded: (campaign) =>
@@ -65,7 +65,7 @@ const majorityOfReplies: BasicBug = {
 const countRejections: BasicBug = {
   id: 'count-rejections',
   alsoKnownAs: ['BL-07'],
-  title: 'A refusal counts as agreement',
+  title: 'A rejection counts as agreement',
   breaks: 'SD-quorum-distinct',
   applyTo: overridePeer((correct) => ({
     readReply(from, reply) {
@@ -81,7 +81,7 @@ const countRejections: BasicBug = {
 const countReplies: BasicBug = {
   id: 'count-replies',
   alsoKnownAs: ['BL-08'],
-  title: 'Replies are counted, not servers',
+  title: 'Duplicate replies are counted twice',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer(() => ({ hasAnswered: () => false })),
 };
@@ -89,7 +89,7 @@ const countReplies: BasicBug = {
 const sameValueIsChosen: BasicBug = {
   id: 'same-value-is-chosen',
   alsoKnownAs: ['BL-16'],
-  title: 'The same value counts, whatever its ballot',
+  title: 'Acceptances are added up across ballots',
   breaks: 'SD-quorum-distinct',
   applyTo: overrideProposer(() => ({
     votesWith({ promises, acceptances, value }, from) {

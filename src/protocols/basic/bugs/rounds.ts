@@ -17,7 +17,7 @@ const asksTwice: BasicBug = {
 const noBackOff: BasicBug = {
   id: 'no-back-off',
   alsoKnownAs: ['BL-18'],
-  title: 'No back-off',
+  title: 'No backoff',
   breaks: null,
   applyTo: overrideProposer(() => ({ retryAfter: (retryMs) => [retryMs, retryMs] })),
 };
@@ -25,7 +25,7 @@ const noBackOff: BasicBug = {
 const retryOnlyWhenRefused: BasicBug = {
   id: 'retry-only-when-refused',
   alsoKnownAs: ['BL-19'],
-  title: 'A new round only after refusals',
+  title: 'Retry on rejections, but not on timeout',
   breaks: null,
   applyTo: overrideProposer(() => ({ setsTimer: (trigger) => trigger === 'has lost' })),
 };
@@ -33,7 +33,7 @@ const retryOnlyWhenRefused: BasicBug = {
 const givesUp: BasicBug = {
   id: 'gives-up',
   alsoKnownAs: ['BL-20'],
-  title: 'One round and no more',
+  title: 'The proposer gives up after one round',
   breaks: null,
   applyTo: overrideProposer(() => ({ setsTimer: () => false })),
 };
@@ -41,7 +41,7 @@ const givesUp: BasicBug = {
 const callsItselfByNetwork: BasicBug = {
   id: 'self-by-network',
   alsoKnownAs: ['BL-21'],
-  title: 'Messages to oneself go through the network',
+  title: 'A server calls itself over the network',
   breaks: null,
   // Prepare stays a local call: a ballot missing from the server's own disk would be reused after a
   // restart.

@@ -28,7 +28,7 @@ const lowestBallotWins: BasicBug = {
 const firstReplyWins: BasicBug = {
   id: 'first-reply-wins',
   alsoKnownAs: ['BL-04 (first)'],
-  title: 'The first report wins',
+  title: 'The first reported value wins',
   breaks: 'SD-P2c',
   applyTo: overrideProposer(() => ({ voteToAdopt: (promises) => votesIn(promises)[0] ?? null })),
 };
@@ -44,7 +44,7 @@ const mostVotesWins: BasicBug = {
 const inventedValue: BasicBug = {
   id: 'invented-value',
   alsoKnownAs: [],
-  title: 'A value that nobody gave',
+  title: 'The proposer invents a value',
   breaks: 'SD-validity',
   applyTo: overrideProposer(() => ({ valueWhenFree: () => 'nil' })),
 };

@@ -3,67 +3,67 @@ import type { BugDescriptions } from '../../../paxos/bug';
 export const BASIC_KV_BUG_DESCRIPTIONS: BugDescriptions = {
   'local-read': {
     summary:
-      'A server answers a get from its own map at once; the right one sends gets through the log as well, for its map may be old.',
-    hint: 'Cut one server off, change a value on the other side, and read it here.',
+      'A server answers a get from its own map immediately. A correct server puts gets in the log too, because its map may be stale.',
+    hint: 'Cut one server off, change a value on the other side, and read it from the isolated server.',
   },
   'decided-is-mine': {
     summary:
-      'A server takes whatever is decided in its instance for its own operation and answers; the right one compares, and proposes again when another one won.',
-    hint: 'Call two servers at the same moment.',
+      'A server treats whatever is decided in its instance as its own operation, and replies. A correct server compares them, and proposes again if another operation won.',
+    hint: 'Send requests to two servers at the same time.',
   },
   'append-twice': {
     summary:
-      'A server carries out every request and every log entry it sees; the right one knows the last operation of each clerk and does none twice.',
-    hint: 'Lose the reply to an append, so that the clerk asks again.',
+      'A server applies every request and every log entry that it sees. A correct server remembers each clerk’s last operation and applies none twice.',
+    hint: 'Drop the reply to an append, so that the clerk retransmits.',
   },
   'filter-on-arrival-only': {
     summary:
-      'A server looks for duplicates when a request arrives and not when it applies the log; the right one looks again when applying, for the first entry may not be applied yet.',
-    hint: 'Let the clerk’s second try reach a server that has not applied the first one yet.',
+      'A server checks for duplicates when a request arrives, but not when it applies the log. A correct server checks again when applying, because the first entry may not have been applied on arrival.',
+    hint: 'Let the clerk’s retry reach a server that has not applied the first attempt yet.',
   },
   'noted-when-proposing': {
     summary:
-      'A server notes an operation as done when it proposes it, and answers the next try with OK; the right one notes it when it is applied.',
-    hint: 'Cut a server off together with its clerk, and let the clerk try twice.',
+      'A server records an operation as done when it proposes it, and answers the next retry with OK. A correct server records it only when it is applied.',
+    hint: 'Cut off a server together with its clerk, and let the clerk retry.',
   },
   'apply-over-holes': {
     summary:
-      'A server applies a decided instance although it does not know what is decided in an earlier one; the right one waits, for something may be chosen there.',
-    hint: 'Hold the accepts of instance 0 and have instance 1 decided.',
+      'A server applies a decided instance without knowing the decision of an earlier one. A correct server waits, because a value may be chosen there.',
+    hint: 'Hold the accepts of instance 0 and get instance 1 decided.',
   },
   'reply-before-prefix': {
     summary:
-      'A server answers as soon as the operation is decided; the right one waits until everything before it in the log is decided and applied.',
-    hint: 'Leave instance 0 open on one server, get an answer for instance 1, and have 0 decided by another.',
+      'A server replies as soon as the operation is decided. A correct server waits until everything before it in the log is decided and applied.',
+    hint: 'Leave instance 0 open on one server, get a reply for instance 1, and let another server get 0 decided.',
   },
   'done-before-applied': {
     summary:
-      'A server calls Done for every instance it has heard of; the right one calls it only for what it has applied, for the rest is forgotten for ever.',
-    hint: 'Keep one decision from a server while the others go on.',
+      'A server calls Done for every instance it has heard of. A correct server calls it only for what it has applied, because garbage collection cannot be undone.',
+    hint: 'Keep one decision from a server while the others continue.',
   },
   'real-filler': {
     summary:
-      'A server fills a hole with an operation it has proposed elsewhere, and applies both; the right filler is a no-op, and applying counts each operation once.',
-    hint: 'Let a server die in instance 0, and append through another one.',
+      'A server fills a hole with an operation that it has also proposed elsewhere, and applies both. A correct server fills it with a no-op, and applies each operation once.',
+    hint: 'Kill a server during instance 0, and append through another one.',
   },
   'answers-kept-for-ever': {
     summary:
-      'A server keeps the answer to every request it ever applied; the right one keeps the last answer of each clerk, whose next call acknowledges it.',
-    hint: 'Put a large value and get it again and again.',
+      'A server caches the reply to every request it has applied. A correct server keeps only each clerk’s latest reply, because the next call acknowledges the previous one.',
+    hint: 'Put a large value and get it repeatedly.',
   },
   'apply-below-min-only': {
     summary:
-      'A server applies an instance once Min has passed it, which waits for Done, which waits for applying; the right one applies what is decided, in order.',
-    hint: 'Call anything.',
+      'A server applies an instance only after Min has passed it. Min waits for Done, which waits for applying. A correct server applies decided instances in order.',
+    hint: 'Send any request.',
   },
   'holes-never-filled': {
     summary:
-      'A server waits for ever for an instance that nobody drives; the right one proposes a no-op there in the end.',
-    hint: 'Let a server die between its prepares and its accepts, and call another one.',
+      'A server waits forever for an instance that has no proposer. A correct server proposes a no-op there after a timeout.',
+    hint: 'Kill a server between its prepares and its accepts, and send a request to another one.',
   },
   'eager-filler': {
     summary:
-      'A server proposes a no-op for every instance it sees open, and takes the place of operations in flight; the right one is patient first. Safe, but it wastes instances.',
-    hint: 'Make an operation’s accepts slow.',
+      'A server immediately proposes a no-op in every open instance, which displaces operations in flight. A correct server waits for a timeout first. Safe, but it wastes instances.',
+    hint: 'Delay the accepts of an operation.',
   },
 };

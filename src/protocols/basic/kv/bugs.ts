@@ -15,7 +15,7 @@ export type BasicKvBug = Bug<ReplicaRules>;
 const localRead: BasicKvBug = {
   id: 'local-read',
   alsoKnownAs: ['BL-31'],
-  title: 'Reads from one’s own map',
+  title: 'Get reads the local map',
   breaks: 'KV-response',
   applyTo: (correct) => ({
     ...correct,
@@ -30,7 +30,7 @@ const localRead: BasicKvBug = {
 const decidedIsMine: BasicKvBug = {
   id: 'decided-is-mine',
   alsoKnownAs: ['BL-32'],
-  title: 'Decided, so it must be mine',
+  title: 'The server assumes that its operation won',
   breaks: 'KV-response',
   applyTo: (correct) => ({ ...correct, isOutcome: (pending, seq) => pending.seq === seq }),
 };
@@ -38,7 +38,7 @@ const decidedIsMine: BasicKvBug = {
 const appendTwice: BasicKvBug = {
   id: 'append-twice',
   alsoKnownAs: ['BL-33'],
-  title: 'No filter for duplicates',
+  title: 'No duplicate detection',
   breaks: 'KV-at-most-once',
   applyTo: (correct) => ({ ...correct, knownAnswer: () => null, isRepeated: () => false }),
 };
@@ -46,7 +46,7 @@ const appendTwice: BasicKvBug = {
 const filterOnArrivalOnly: BasicKvBug = {
   id: 'filter-on-arrival-only',
   alsoKnownAs: ['BL-34'],
-  title: 'Duplicates are filtered on arrival only',
+  title: 'Duplicates are filtered only on arrival',
   breaks: 'KV-at-most-once',
   applyTo: (correct) => ({ ...correct, isRepeated: () => false }),
 };
@@ -54,7 +54,7 @@ const filterOnArrivalOnly: BasicKvBug = {
 const notedWhenProposing: BasicKvBug = {
   id: 'noted-when-proposing',
   alsoKnownAs: ['BL-35'],
-  title: 'Noted as done when it is proposed',
+  title: 'An operation is marked done when proposed',
   breaks: 'KV-response',
   applyTo: (correct) => ({
     ...correct,
@@ -71,7 +71,7 @@ const notedWhenProposing: BasicKvBug = {
 const applyOverHoles: BasicKvBug = {
   id: 'apply-over-holes',
   alsoKnownAs: ['BL-36 (applying)'],
-  title: 'Holes are passed over',
+  title: 'Holes are skipped',
   breaks: 'KV-prefix',
   applyTo: (correct) => ({
     ...correct,
@@ -87,7 +87,7 @@ function hasLaterDecision({ instances }: Peer, seq: number): boolean {
 const replyBeforePrefix: BasicKvBug = {
   id: 'reply-before-prefix',
   alsoKnownAs: ['BL-36'],
-  title: 'Answered before its turn',
+  title: 'The server replies before applying earlier instances',
   breaks: 'KV-response',
   applyTo: (correct) => ({ ...correct, answersUnapplied: () => true }),
 };
@@ -95,7 +95,7 @@ const replyBeforePrefix: BasicKvBug = {
 const doneBeforeApplied: BasicKvBug = {
   id: 'done-before-applied',
   alsoKnownAs: ['BL-37'],
-  title: 'Done before it is applied',
+  title: 'Done is called before applying',
   breaks: 'KV-done-applied',
   applyTo: (correct) => ({
     ...correct,
@@ -121,7 +121,7 @@ const realFiller: BasicKvBug = {
 const answersKeptForEver: BasicKvBug = {
   id: 'answers-kept-for-ever',
   alsoKnownAs: ['BL-40 (memory)'],
-  title: 'Every answer is kept for ever',
+  title: 'Every reply is cached forever',
   breaks: 'KV-memory',
   applyTo: (correct) => ({ ...correct, sessionsWith: (sessions, latest) => [latest, ...sessions] }),
 };
@@ -129,7 +129,7 @@ const answersKeptForEver: BasicKvBug = {
 const applyBelowMinOnly: BasicKvBug = {
   id: 'apply-below-min-only',
   alsoKnownAs: ['BL-38'],
-  title: 'Only what is forgotten is applied',
+  title: 'Only instances below Min are applied',
   breaks: null,
   applyTo: (correct) => ({
     ...correct,
@@ -148,7 +148,7 @@ const holesNeverFilled: BasicKvBug = {
 const eagerFiller: BasicKvBug = {
   id: 'eager-filler',
   alsoKnownAs: ['BL-40 (eager)', 'BL-40'],
-  title: 'Holes are filled at once',
+  title: 'Holes are filled too early',
   breaks: null,
   applyTo: (correct) => ({ ...correct, shouldFillHoles: () => true }),
 };

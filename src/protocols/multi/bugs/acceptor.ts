@@ -5,7 +5,7 @@ import { defineRoleBug, type MultiBug } from './defineBug';
 const lowerBallotAccepted = defineRoleBug('acceptor', () => ({ mayAccept: () => true }), {
   id: 'lower-ballot-accepted',
   alsoKnownAs: ['no-promise-check', 'BL-43'],
-  title: 'An acceptor votes in any ballot',
+  title: 'An acceptor accepts any ballot',
   breaks: 'MP-accept-guard',
 });
 
@@ -18,7 +18,7 @@ const storesEveryVote = defineRoleBug(
   {
     id: 'stores-every-pvalue',
     alsoKnownAs: ['BL-59'],
-    title: 'A refused vote is stored all the same',
+    title: 'A rejected P2A is stored anyway',
     breaks: 'MP-accept-guard',
   },
 );
@@ -35,7 +35,7 @@ const keepsOldValue = defineRoleBug(
   {
     id: 'vote-keeps-old-value',
     alsoKnownAs: [],
-    title: 'A second vote keeps the old value',
+    title: 'Accepting again keeps the old value',
     breaks: 'MP-no-invention',
   },
 );
@@ -46,7 +46,7 @@ const votesWiped = defineRoleBug(
   {
     id: 'new-ballot-wipes-votes',
     alsoKnownAs: [],
-    title: 'A new ballot wipes the votes',
+    title: 'A new ballot erases accepted values',
     breaks: 'MP-log-status-monotone',
   },
 );
@@ -69,7 +69,7 @@ const sameBallots = defineRoleBug(
 const resurrectCleared: MultiBug = {
   id: 'resurrect-cleared',
   alsoKnownAs: ['BL-53'],
-  title: 'Late messages bring cleared slots back',
+  title: 'Late messages recreate garbage-collected slots',
   breaks: 'GC-no-repropose',
   applyTo: (rules) => ({
     ...rules,
@@ -84,7 +84,7 @@ const resurrectCleared: MultiBug = {
 const amnesiaPromise: MultiBug = {
   id: 'amnesia-np',
   alsoKnownAs: ['BL-13'],
-  title: 'The ballot it follows is not on disk',
+  title: 'The promised ballot is not saved to disk',
   breaks: 'MP-ballots-rise',
   applyTo: (rules) => ({
     ...rules,
@@ -99,7 +99,7 @@ const amnesiaPromise: MultiBug = {
 const amnesiaVote: MultiBug = {
   id: 'amnesia-vote',
   alsoKnownAs: ['BL-14'],
-  title: 'Votes are not on disk',
+  title: 'Accepted values are not saved to disk',
   breaks: 'SD-promise-monotone',
   applyTo: (rules) => ({
     ...rules,

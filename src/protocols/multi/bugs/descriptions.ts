@@ -3,172 +3,172 @@ import type { BugDescriptions } from '../../../paxos/bug';
 export const MULTI_BUG_DESCRIPTIONS: BugDescriptions = {
   'late-rejections': {
     summary:
-      'A leader counts every P2B that names its ballot, yes or no. It must count only a yes to its present P2A: who refuses an old P2A names the ballot it follows, too.',
-    hint: 'Depose and re-elect a leader while its first P2A is in flight; then deliver that one.',
+      'A leader counts every P2B that carries its ballot, including rejections. It must count only acceptances of its current P2A, because a rejection of an old P2A also carries the acceptor’s current ballot.',
+    hint: 'Depose and re-elect a leader while its first P2A is in flight, then deliver that P2A.',
   },
   'old-votes-count': {
     summary:
-      'A leader counts every yes, also one to a P2A of its earlier ballot. A vote counts only in the ballot it was given in: the voter may have voted otherwise since.',
-    hint: 'Five servers: hold a P2B back until its leader leads again.',
+      'A leader also counts acceptances of its earlier ballot. An acceptance counts only for its own ballot, because the acceptor may have accepted another value since.',
+    hint: 'With five servers, hold a P2B until its leader is elected again.',
   },
   'ignore-P1B': {
     summary:
-      'A new leader asks for a no-op in every slot that it has not decided itself. It must ask for the value of the highest vote reported there: that one may be chosen.',
+      'A new leader proposes a no-op in every slot that it has not decided itself. It must propose the reported value with the highest ballot, because that value may be chosen.',
     hint: 'Choose a command with S1 and S2, and let S3 take over.',
   },
   'merge-without-ballots': {
     summary:
-      'A new leader takes over the first vote that it finds in a slot, its own before all. It must take that of the highest ballot: only that one can be chosen.',
-    hint: 'Leave S1 with a vote of its own, choose another value with S2 and S3, and let S1 lead again.',
+      'A new leader adopts the first value that it finds for a slot, starting with its own. It must adopt the value with the highest ballot, the only one that can have been chosen.',
+    hint: 'Leave S1 with a value that only it accepted, choose another with S2 and S3, and let S1 lead again.',
   },
   'holes-left-open': {
     summary:
-      'A new leader asks for nothing in a slot that nobody voted in, though later ones are taken. It must fill it with a no-op: nothing after a hole is ever applied.',
-    hint: 'Lose the P2A of slot 1, deliver that of slot 2, and kill the leader.',
+      'A new leader proposes nothing in a slot with no reported value, although later slots are in use. It must propose a no-op, because nothing after a hole can be applied.',
+    hint: 'Drop the P2A of slot 1, deliver that of slot 2, and kill the leader.',
   },
   'made-up-filler': {
     summary:
-      'A new leader asks for “nil” in a slot that nobody voted in, a command that no client gave. It must ask for a no-op, the one command that everybody knows to change nothing.',
-    hint: 'Leave a hole below a vote, and let another server take over.',
+      'A new leader fills a slot that has no reported value with “nil”, which no client sent. It must propose a no-op, the only command that is known to change nothing.',
+    hint: 'Leave a hole below an accepted slot, and let another server take over.',
   },
   'no-clear-bound': {
     summary:
-      'A new leader looks for holes from slot 1 on. It must begin behind what is applied and cleared: what is missing there is not empty, it is done with.',
-    hint: 'Let a slot be cleared, and elect a new leader.',
+      'A new leader looks for holes starting at slot 1. It must start after the applied and garbage-collected slots, which are finished rather than empty.',
+    hint: 'Let a slot be garbage-collected, and elect a new leader.',
   },
   'slot-in-not-moved': {
     summary:
-      'A new leader gives its next command the first slot that is not applied, though it has asked for a value there. It must go behind all slots that it takes over: one ballot carries one value a slot.',
-    hint: 'Let a new leader take over slot 1, and ask it for a command before that is decided.',
+      'A new leader puts its next command in the first unapplied slot, although it has already proposed a value there. It must start after all recovered slots, because a ballot has only one value per slot.',
+    hint: 'Let a new leader recover slot 1, and send it a command before that slot is decided.',
   },
   'clear-at-majority': {
     summary:
-      'A leader clears what a majority has applied. It must wait for all: who comes back later can learn a cleared slot from nobody.',
-    hint: 'Cut S3 off, have S1 and S2 apply a command, and beat twice.',
+      'A leader garbage-collects what a majority has applied. It must wait for all servers, because one that returns later cannot learn a garbage-collected slot.',
+    hint: 'Cut S3 off, let S1 and S2 apply a command, and send two heartbeats.',
   },
   'min-over-answers': {
     summary:
-      'A leader clears what all servers that answered have applied. A server that has not answered counts as having applied nothing.',
-    hint: 'Cut S3 off from the beginning, and beat twice.',
+      'A leader garbage-collects what all responding servers have applied. It must treat a server that has not replied as having applied nothing.',
+    hint: 'Cut S3 off from the start, and send two heartbeats.',
   },
   'announces-over-holes': {
     summary:
-      'A leader announces its last decided slot as “all is decided up to here”. It must stop before the first hole: its followers take their votes up to there for decided.',
-    hint: 'Decide slot 2 before slot 1, and beat.',
+      'A leader announces that everything up to its last decided slot is decided. It must stop before the first hole, because followers treat their accepted values up to that slot as decided.',
+    hint: 'Decide slot 2 before slot 1, and send a heartbeat.',
   },
   'no-retransmission': {
     summary:
-      'A leader asks for votes only once. It must ask again until a majority has answered: when too few P2As arrive, the log would stop for ever.',
-    hint: 'Lose the P2As of one slot, and wait.',
+      'A leader sends each P2A only once. It must retransmit until a majority has replied, or the log stops when too few P2As arrive.',
+    hint: 'Drop the P2As of one slot, and wait.',
   },
   'P1A-not-resent': {
     summary:
-      'A leader ignores that an acceptor does not follow its ballot yet. It must send it the P1A again: else the acceptor refuses every P2A.',
-    hint: 'Lose the P1A to S3, and then S2 for good.',
+      'A leader ignores that an acceptor has not promised its ballot yet. It must resend the P1A, or the acceptor rejects every P2A.',
+    hint: 'Drop the P1A to S3, then kill S2.',
   },
   'lower-ballot-accepted': {
     summary:
-      'An acceptor says yes to every P2A. It must vote only in the very ballot that it follows: following a ballot is the promise to take part in no lower one.',
-    hint: 'Let a second leader be elected while a P2A of the first is in flight; deliver it late.',
+      'An acceptor accepts every P2A. It must accept only the ballot that it promised, because a promise rules out all lower ballots.',
+    hint: 'Elect a second leader while a P2A of the first is in flight, then deliver that P2A.',
   },
   'stores-every-pvalue': {
     summary:
-      'An acceptor refuses a P2A of another ballot, but stores it like a vote. What is stored is a vote: it must store only what it accepts.',
-    hint: 'Deliver a P2A to an acceptor that follows a higher ballot already, and look at its vote.',
+      'An acceptor rejects a P2A of another ballot but still stores its value. A stored value counts as accepted, so it must store only what it accepts.',
+    hint: 'Deliver a P2A to an acceptor that has promised a higher ballot, and look at its log.',
   },
   'vote-keeps-old-value': {
     summary:
-      'An acceptor that has voted in the slot before notes the new ballot, but leaves its old value. It must store ballot and value together: a vote is for what its leader asked for.',
-    hint: 'Leave S1 with a vote that no one else has, and let S3 ask for another value there.',
+      'An acceptor that already has a value in the slot records the new ballot but keeps the old value. It must update ballot and value together.',
+    hint: 'Leave S1 with a value that only it accepted, and let S3 propose another value in that slot.',
   },
   'new-ballot-wipes-votes': {
     summary:
-      'An acceptor that adopts a higher ballot throws its votes of lower ones away. It must keep and report them: one of them may have chosen something.',
-    hint: 'Choose a command with S1 and S2, and let S3 ask S2 for its promise.',
+      'An acceptor that promises a higher ballot discards the values it accepted in lower ones. It must keep and report them, because one of them may be chosen.',
+    hint: 'Choose a command with S1 and S2, and let S3 ask S2 for a promise.',
   },
   'same-ballots': {
     summary:
-      'To an acceptor 1.S1 and 1.S3 are the same ballot. They must differ by their server, too: else two leaders share one ballot.',
-    hint: 'Let S1 and S3 run for leader with the same round, with S2 as the second vote of both.',
+      'An acceptor treats 1.S1 and 1.S3 as the same ballot. It must compare the server too, or two leaders share one ballot.',
+    hint: 'Let S1 and S3 start elections in the same round, and let S2 complete both majorities.',
   },
   'resurrect-cleared': {
     summary:
-      'A server stores what a late P2A or decision says about a slot that is cleared. It must ignore it: everybody has applied that slot, and nobody remembers what was chosen there.',
-    hint: 'Duplicate a P2A, let three heartbeats clear its slot, and deliver the copy.',
+      'A server stores a late P2A or decision for a garbage-collected slot. It must ignore it, because every server has applied that slot and none remembers what was chosen.',
+    hint: 'Duplicate a P2A, let three heartbeats garbage-collect its slot, and deliver the copy.',
   },
   'amnesia-np': {
     summary:
-      'After a restart an acceptor follows no ballot, though it keeps its votes. The promise must be on disk before its answer leaves: else it promises a lower ballot, too.',
-    hint: 'Restart an acceptor between its promise to the new leader and a P1A of the old one that comes late.',
+      'After a restart, an acceptor has its accepted values but no promise. It must write the promise to disk before replying, or it may then promise a lower ballot.',
+    hint: 'Restart an acceptor after its promise to the new leader and before a late P1A from the old one.',
   },
   'amnesia-vote': {
     summary:
-      'After a restart an acceptor still follows its ballot, but has forgotten how it voted. Votes must be on disk before their answers leave: the next leader must hear of them.',
-    hint: 'Choose a value with the vote of one acceptor, restart that one, and elect a leader with its promise.',
+      'After a restart, an acceptor has its promise but no accepted values. It must write them to disk before replying, so that the next leader learns of them.',
+    hint: 'Choose a value, restart an acceptor that accepted it, and elect a leader with that acceptor’s promise.',
   },
   'small-quorum': {
     summary:
-      'A leader is content with half of the servers, rounded down: one of three. It needs more than half, for only then do any two such groups share a server.',
-    hint: 'Part the servers into two groups and let both choose something in slot 1.',
+      'A leader needs only half of the servers, rounded down: one of three. It must have more than half, because only then do any two quorums overlap.',
+    hint: 'Partition the servers into two groups and let both choose something in slot 1.',
   },
   'adopts-after-one-P1B': {
     summary:
-      'A candidate leads as soon as one acceptor follows it, be it its own. It needs promises from a majority: else it does not hear of what was chosen.',
-    hint: 'Let a value be chosen by S1 and S2, and S3 run for leader without hearing of it.',
+      'A candidate becomes leader after one promise, even its own. It needs promises from a majority, or it may miss a chosen value.',
+    hint: 'Choose a value with S1 and S2, and let S3 start an election without having heard of it.',
   },
   'stale-promise': {
     summary:
-      'A candidate counts a P1B for an earlier ballot of its own. A promise counts only for the very ballot it was given to: what it reports is out of date for any other.',
-    hint: 'Hold a P1B back until its candidate runs again with a higher ballot.',
+      'A candidate counts a P1B for one of its earlier ballots. A promise counts only for its own ballot, because its report is out of date for any later one.',
+    hint: 'Hold a P1B until its candidate starts another election with a higher ballot.',
   },
   'old-promises-count': {
     summary:
-      'A candidate that runs again still counts the promises that others gave to its last ballot. It must start from none: they promised another ballot, and have voted since.',
-    hint: 'Depose a leader, choose something under the new one, and let the old one run again.',
+      'A candidate in a new election still counts the promises for its previous ballot. It must start from zero, because those acceptors may have accepted other values since.',
+    hint: 'Depose a leader, choose something under the new one, and let the old one start an election.',
   },
   'count-replies': {
     summary:
-      'A leader counts every answer, also the second one of the same server. It must count servers: the network may deliver an answer twice.',
-    hint: 'Five servers: let one vote arrive twice.',
+      'A leader counts every reply, including a second one from the same server. It must count distinct servers, because the network may duplicate a reply.',
+    hint: 'With five servers, duplicate one P2B.',
   },
   'borrowed-ballot': {
     summary:
-      'Who runs for leader takes the highest ballot it has seen, though it is another server’s. It must take a new one of its own: one ballot has one leader, and one value a slot.',
-    hint: 'Let S2 run for leader while S1 leads, and ask both for a command.',
+      'A candidate reuses the highest ballot it has seen, although that belongs to another server. It must pick a new ballot of its own, because a ballot has one leader and one value per slot.',
+    hint: 'Let S2 start an election while S1 leads, and send a command to both.',
   },
   'own-counter-only': {
     summary:
-      'A candidate counts up from its own last ballot. It must go above every ballot it has seen: else those who follow a higher one refuse it, again and again.',
-    hint: 'Let S1 lead with a high ballot and die: how long does S2 need?',
+      'A candidate increments its own last ballot. It must go above every ballot it has seen, or acceptors that promised a higher one keep rejecting it.',
+    hint: 'Let S1 lead with a high ballot, kill it, and see how long S2 needs to take over.',
   },
   'ballot-reused': {
     summary:
-      'A restarted server has forgotten which ballots it has seen, its own among them. It must remember the highest one: a ballot that is used twice carries two values.',
-    hint: 'Restart a leader and let it run again.',
+      'A restarted server has lost the ballots it has seen, including its own. It must remember the highest, because a reused ballot can carry two values.',
+    hint: 'Restart a leader and let it start another election.',
   },
   'old-heartbeat': {
     summary:
-      'A follower takes the heartbeat of any ballot for a sign of life. Only that of the highest ballot it has seen counts: else a deposed leader keeps everybody from replacing a dead one.',
-    hint: 'Let a deposed leader beat on while the new one is dead.',
+      'A follower resets its timeout on a heartbeat of any ballot. Only the highest ballot it has seen may count, or a deposed leader prevents a dead one from being replaced.',
+    hint: 'Let a deposed leader keep sending heartbeats while the new one is dead.',
   },
   'never-steps-down': {
     summary:
-      'A leader that hears of a higher ballot goes on leading, and announces what it learns from the new leader as if it had asked for that itself. It must step down: whoever voted for its own command there takes that one for decided. Clients are answered all the same, for they ask all servers.',
-    hint: 'Five servers: leave S1 and S5 with a vote for A, let S3 choose B without them and tell S1, and let S1 beat.',
+      'A leader that sees a higher ballot keeps leading, and announces the new leader’s decisions as its own. It must step down, or followers that accepted its command in that slot treat that command as decided. Clients still get replies, because they contact all servers.',
+    hint: 'With five servers, leave A accepted on S1 and S5, let S3 choose B without them and tell S1, then let S1 send a heartbeat.',
   },
   're-election-at-once': {
     summary:
-      'A follower runs for leader at its first check without a word from the leader. It must wait for a second one: one late heartbeat would depose a leader that lives.',
+      'A follower starts an election at the first check without a message from the leader. It must wait for a second check, or one late heartbeat deposes a live leader.',
     hint: 'Delay one heartbeat.',
   },
   'apply-over-holes': {
     summary:
-      'A server applies a decided slot although it does not know what is decided in an earlier one. It must wait: all servers must apply the same commands in the same order.',
+      'A server applies a decided slot without knowing the decision of an earlier one. It must wait, because all servers must apply the same commands in the same order.',
     hint: 'Decide slot 2 before slot 1.',
   },
   'any-vote-is-decided': {
     summary:
-      'When a leader says that a slot is decided, a follower takes its own vote there for the value, whatever its ballot. Only a vote in that leader’s ballot tells: an older one may be for another value.',
-    hint: 'Leave S1 with a vote of its own, choose another value without it, and let it hear the new leader’s heartbeat.',
+      'When the leader announces that a slot is decided, a follower uses its own accepted value regardless of the ballot. It may do so only for the leader’s ballot, because an older value may differ.',
+    hint: 'Leave S1 with a value that only it accepted, choose another without S1, and deliver the new leader’s heartbeat to it.',
   },
 };

@@ -6,7 +6,7 @@ const half = (servers: number) => Math.max(1, Math.floor(servers / 2));
 const smallQuorum = defineRoleBug('leader', () => ({ promisesNeeded: half, votesNeeded: half }), {
   id: 'small-quorum',
   alsoKnownAs: ['BL-05'],
-  title: 'Half is a majority',
+  title: 'Half counts as a majority',
   breaks: 'MP-quorum',
 });
 
@@ -41,7 +41,7 @@ const oldPromisesCount = defineRoleBug(
   {
     id: 'old-promises-count',
     alsoKnownAs: ['candidate-keeps-old-promises', 'BL-57'],
-    title: 'Promises are kept from ballot to ballot',
+    title: 'Promises carry over to the next ballot',
     breaks: 'MP-quorum',
   },
 );
@@ -49,7 +49,7 @@ const oldPromisesCount = defineRoleBug(
 const countReplies = defineRoleBug('leader', () => ({ isCounted: () => false }), {
   id: 'count-replies',
   alsoKnownAs: ['BL-08'],
-  title: 'Answers are counted, not servers',
+  title: 'The leader counts replies instead of servers',
   breaks: 'MP-vote-match',
 });
 
@@ -59,7 +59,7 @@ const borrowedBallot = defineRoleBug(
   {
     id: 'borrowed-ballot',
     alsoKnownAs: ['two-proposers', 'BL-49'],
-    title: 'Two leaders in one ballot',
+    title: 'Two leaders share one ballot',
     breaks: 'MP-ballot-own',
   },
 );
@@ -73,7 +73,7 @@ const ownCounterOnly = defineRoleBug(
   {
     id: 'own-counter-only',
     alsoKnownAs: ['BL-22'],
-    title: 'The next ballot ignores those of others',
+    title: 'The next ballot ignores other servers’ ballots',
     breaks: null,
   },
 );
@@ -81,7 +81,7 @@ const ownCounterOnly = defineRoleBug(
 const ballotReused: MultiBug = {
   id: 'ballot-reused',
   alsoKnownAs: ['BL-12'],
-  title: 'A ballot is used again after a restart',
+  title: 'A ballot is reused after a restart',
   breaks: 'MP-ballot-own',
   applyTo: (rules) => ({
     ...rules,
@@ -119,7 +119,7 @@ const neverStepsDown = defineRoleBug(
 const electsAtOnce = defineRoleBug('leader', () => ({ hasTimedOut: () => true }), {
   id: 're-election-at-once',
   alsoKnownAs: ['BL-56'],
-  title: 'One silent check starts an election',
+  title: 'One missed heartbeat starts an election',
   breaks: null,
 });
 

@@ -7,7 +7,7 @@ const applyOverHoles = defineRoleBug(
   {
     id: 'apply-over-holes',
     alsoKnownAs: ['BL-54b'],
-    title: 'Applies over holes',
+    title: 'Slots are applied past a hole',
     breaks: 'MP-exec-order',
   },
 );
@@ -15,7 +15,7 @@ const applyOverHoles = defineRoleBug(
 const anyVoteIsDecided = defineRoleBug('learner', () => ({ voteImpliesDecision: () => true }), {
   id: 'any-vote-is-decided',
   alsoKnownAs: ['same-value-is-chosen'],
-  title: 'An old vote is taken for the decision',
+  title: 'An old accepted value is treated as decided',
   breaks: 'SD-learned-chosen',
 });
 

@@ -19,7 +19,7 @@ const oldVotesCount = defineRoleBug(
   {
     id: 'old-votes-count',
     alsoKnownAs: ['BL-42', 'D23'],
-    title: 'Votes of an older ballot count',
+    title: 'Acceptances of an older ballot count',
     breaks: 'SD-learned-chosen',
   },
 );
@@ -30,7 +30,7 @@ const ignoreP1B = defineRoleBug(
   {
     id: 'ignore-P1B',
     alsoKnownAs: ['BL-45'],
-    title: 'A new leader ignores what is reported',
+    title: 'A new leader ignores reported values',
     breaks: 'MP-merge',
   },
 );
@@ -49,7 +49,7 @@ const mergeWithoutBallots = defineRoleBug(
   {
     id: 'merge-without-ballots',
     alsoKnownAs: ['BL-46'],
-    title: 'The first vote reported wins',
+    title: 'Logs are merged without comparing ballots',
     breaks: 'MP-merge',
   },
 );
@@ -60,7 +60,7 @@ const holesLeftOpen = defineRoleBug(
   {
     id: 'holes-left-open',
     alsoKnownAs: ['BL-47'],
-    title: 'Holes are left open',
+    title: 'A new leader leaves holes open',
     breaks: 'MP-merge',
   },
 );
@@ -82,7 +82,7 @@ const noClearBound = defineRoleBug(
   {
     id: 'no-clear-bound',
     alsoKnownAs: ['BL-52'],
-    title: 'Cleared is taken for empty',
+    title: 'Garbage-collected slots look like holes',
     breaks: 'GC-no-repropose',
   },
 );
@@ -93,7 +93,7 @@ const slotNotMoved = defineRoleBug(
   {
     id: 'slot-in-not-moved',
     alsoKnownAs: ['BL-48'],
-    title: 'New commands land in slots taken over',
+    title: 'New commands overwrite recovered slots',
     breaks: 'MP-merge',
   },
 );
@@ -107,7 +107,7 @@ const clearAtMajority = defineRoleBug(
   {
     id: 'clear-at-majority',
     alsoKnownAs: ['BL-50'],
-    title: 'A majority is enough to clear',
+    title: 'Garbage collection waits only for a majority',
     breaks: 'GC-needed',
   },
 );
@@ -123,7 +123,7 @@ const minOverAnswers = defineRoleBug(
   {
     id: 'min-over-answers',
     alsoKnownAs: ['BL-51'],
-    title: 'Silent servers do not hold clearing up',
+    title: 'Garbage collection ignores silent servers',
     breaks: 'GC-needed',
   },
 );
@@ -134,7 +134,7 @@ const announcesOverHoles = defineRoleBug(
   {
     id: 'announces-over-holes',
     alsoKnownAs: [],
-    title: 'Decided up to the last one, holes and all',
+    title: 'The leader announces decisions past a hole',
     breaks: 'MP-learned-chosen',
   },
 );
@@ -142,14 +142,14 @@ const announcesOverHoles = defineRoleBug(
 const noRetransmission = defineRoleBug('leader', () => ({ isOverdue: () => false }), {
   id: 'no-retransmission',
   alsoKnownAs: ['BL-62'],
-  title: 'A lost P2A is never sent again',
+  title: 'A lost P2A is never retransmitted',
   breaks: null,
 });
 
 const laggardsForgotten = defineRoleBug('leader', () => ({ needsP1A: () => false }), {
   id: 'P1A-not-resent',
   alsoKnownAs: ['BL-61'],
-  title: 'Who missed the P1A never votes',
+  title: 'A lost P1A is never retransmitted',
   breaks: null,
 });
 

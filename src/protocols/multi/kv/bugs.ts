@@ -12,7 +12,7 @@ type MultiKvBug = Bug<MultiKvRules>;
 const localRead: MultiKvBug = {
   id: 'local-read',
   alsoKnownAs: ['BL-31'],
-  title: 'Any server answers a get by itself',
+  title: 'Any server answers a get locally',
   breaks: 'KV-response',
   applyTo: (rules) => ({ ...rules, isLocal: ({ op }) => op === 'get' }),
 };
@@ -20,7 +20,7 @@ const localRead: MultiKvBug = {
 const answersEarly: MultiKvBug = {
   id: 'answers-early',
   alsoKnownAs: ['BL-54a'],
-  title: 'The leader answers before the command is chosen',
+  title: 'The leader replies before the command is chosen',
   breaks: 'KV-response',
   applyTo: (rules) => ({ ...rules, answersEarly: () => true }),
 };
@@ -28,7 +28,7 @@ const answersEarly: MultiKvBug = {
 const appendTwice: MultiKvBug = {
   id: 'append-twice',
   alsoKnownAs: ['BL-33'],
-  title: 'Nobody remembers what was applied',
+  title: 'The service has no duplicate table',
   breaks: 'KV-fold',
   applyTo: (rules) => ({
     ...rules,
@@ -40,7 +40,7 @@ const appendTwice: MultiKvBug = {
 const filterOnArrivalOnly: MultiKvBug = {
   id: 'filter-on-arrival-only',
   alsoKnownAs: ['BL-34'],
-  title: 'Repetitions are looked for only when a request arrives',
+  title: 'Duplicates in the log are applied twice',
   breaks: 'KV-fold',
   applyTo: (rules) => ({ ...rules, execute: executeWithoutDedup(rules) }),
 };
@@ -55,7 +55,7 @@ const executeWithoutDedup =
 const dropsRepeated: MultiKvBug = {
   id: 'drops-instead-of-re-answering',
   alsoKnownAs: ['BL-65'],
-  title: 'A repeated request is dropped',
+  title: 'A duplicate request gets no reply',
   breaks: null,
   applyTo: (rules) => ({ ...rules, answersAgain: () => false }),
 };

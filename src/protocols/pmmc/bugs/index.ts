@@ -35,7 +35,7 @@ const beyondWindow = defineRoleBug(
   {
     id: 'beyond-the-window',
     alsoKnownAs: [],
-    title: 'A replica proposes as far ahead as it likes',
+    title: 'A replica proposes beyond the window',
     breaks: 'PM-window',
   },
 );
@@ -71,7 +71,7 @@ const ownValueFirst = defineRoleBug(
   {
     id: 'wish-beats-accepted',
     alsoKnownAs: [],
-    title: 'A leader’s own wish beats what was accepted',
+    title: 'A leader prefers its own proposal to an accepted one',
     breaks: 'MP-safe-command',
   },
 );
@@ -96,7 +96,7 @@ const storesAll = defineRoleBug(
   {
     id: 'stores-every-pvalue',
     alsoKnownAs: ['BL-59'],
-    title: 'What is refused is stored',
+    title: 'A rejected pvalue is stored',
     breaks: 'MP-accept-guard',
   },
 );
@@ -118,7 +118,7 @@ const endlessLease = defineRoleBug(
   {
     id: 'lease-never-ends',
     alsoKnownAs: ['BL-66'],
-    title: 'A replica reads on after its lease',
+    title: 'A replica reads after its lease expires',
     breaks: 'PM-one-lease',
   },
 );
