@@ -36,13 +36,13 @@ export async function watch(called, findBuild) {
 /** @param {string} called */
 function readWatched(called) {
   const misused = (/** @type {string} */ reason) =>
-    giveUp(`${usage(called)}\n${escapeControls(reason)}; --help says more`, 2);
+    giveUp(`${usage(called)}\n${escapeControls(reason)}; see --help`, 2);
   const { values, positionals } = readArguments(misused);
   if (values.help) {
     console.log(`${usage(called)}\n\n${HELP}`);
     process.exit();
   }
-  if (positionals.length === 0) misused('no file is named');
+  if (positionals.length === 0) misused('no file given');
   for (const path of positionals) {
     // Windows rejects wildcards in a path.
     const found = /[*?]/.test(path) ? null : statOf(path, misused);

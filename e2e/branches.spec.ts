@@ -28,7 +28,7 @@ class Branches {
   }
 
   get comparison(): Locator {
-    return this.page.getByRole('dialog', { name: 'Two branches, side by side' });
+    return this.page.getByRole('dialog', { name: 'Compare branches' });
   }
 
   async open(): Promise<void> {
@@ -140,6 +140,6 @@ test('what if: an earlier message is dropped instead, and an event finds its ser
   await expect(branches.opener).toHaveAccessibleName('Branches 2, shown: what if 1');
 
   await scope.onTimeline(/^accepted .* S1 to S5/).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Kill S5 before it came' }).click();
+  await page.getByRole('menuitem', { name: 'Kill S5 before it arrived' }).click();
   await expect(branches.opener).toHaveAccessibleName('Branches 3, shown: what if 2');
 });

@@ -27,7 +27,7 @@ export class BugLab {
 
   /** The badge showing that bugs are enabled. */
   get badge(): Locator {
-    return this.page.getByRole('list', { name: 'Rules that are wrong on purpose' });
+    return this.page.getByRole('list', { name: 'Enabled bugs' });
   }
 
   get branches(): Locator {

@@ -25,9 +25,9 @@ test('toggling a bug appears on screen, in the events and on the timeline, and c
 
   // Before the toggle no bug is active, and the badge's space stays reserved.
   await scope.stepBack();
-  await expect(page.getByText('Every rule is right at this moment')).toBeVisible();
+  await expect(page.getByText('No bug is enabled at this event')).toBeVisible();
   await scope.step();
-  await page.getByRole('button', { name: `Set right: ${TITLE}` }).click();
+  await page.getByRole('button', { name: `Disable: ${TITLE}` }).click();
   await expect(lab.badge).toHaveCount(0);
   await expect(lab.rule(TITLE)).not.toBeChecked();
   await scope.button('Undo').click();
@@ -78,7 +78,7 @@ test('the bug badge is visible in every phone tab and opens the bug lab @slow', 
   await expect(lab.badge).toBeVisible();
   await page.getByRole('tab', { name: 'Log', exact: true }).click();
   await expect(lab.badge).toBeVisible();
-  await page.getByRole('button', { name: 'Wrong on purpose:' }).click();
+  await page.getByRole('button', { name: 'Bugs enabled:' }).click();
   await expect(lab.rule(LATE_REJECTIONS_TITLE)).toBeChecked();
   expect(await lab.violations()).toEqual([]);
 });

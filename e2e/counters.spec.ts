@@ -58,8 +58,8 @@ class Costs {
 const VARIANTS = [
   'One Paxos per instance',
   'Stable leader',
-  'Leader with pauses',
-  'Leader without patience',
+  'Leader with backoff',
+  'Leader without backoff',
   'PMMC',
 ];
 
@@ -78,7 +78,7 @@ test('the counters match the script’s own expectation', async ({ page }) => {
   expect(await costs.said()).toEqual([
     'messages between servers: 0',
     'messages per decided command: –',
-    'times that a server began phase 1: 0',
+    'phase 1 runs: 0',
     'the last takeover lasted: none so far',
   ]);
   await costs.openKinds();
@@ -98,7 +98,7 @@ test('the counters match the script’s own expectation', async ({ page }) => {
   expect(await costs.said()).toEqual([
     'messages between servers: 20',
     'messages per decided command: 5.0',
-    'times that a server began phase 1: 1',
+    'phase 1 runs: 1',
     'the last takeover lasted: none so far',
   ]);
 });
@@ -156,7 +156,7 @@ test('comparing five variants shows that a command needs more messages without a
   expect(counterTexts[0]).toBe(`messages between servers: ${rows.get('Stable leader')?.[1]}`);
   expect(counterTexts[1]).toBe(`messages per decided command: ${rows.get('Stable leader')?.[0]}`);
   await expect(costs.table.getByRole('row').filter({ hasText: 'One Paxos' })).toContainText(
-    '2 acts are left out',
+    '2 actions are left out',
   );
 
   const { violations } = await new AxeBuilder({ page }).include('dialog').analyze();
@@ -171,7 +171,7 @@ test('a variant can be opened from its row @slow', async ({ page }) => {
   await costs.row('Stable leader');
   const run = (variant: string) => costs.scope.button(`Run it here: ${variant}`);
   await expect(run('One Paxos per instance')).toBeDisabled();
-  await run('Leader without patience').click();
+  await run('Leader without backoff').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('combobox', { name: 'When preempted' })).toHaveValue('retry');
   await expect(page.getByRole('combobox', { name: 'Scenario' })).toHaveValue(LESSON);
@@ -186,7 +186,7 @@ test('a run without client calls offers a lesson that has some @slow', async ({ 
   await costs.compare();
   await expect(page.getByRole('dialog')).toContainText('There is nothing to compare here');
   await costs.scope.button('A duel without end').click();
-  expect((await costs.row('Leader without patience'))[0]).toBe('none decided');
+  expect((await costs.row('Leader without backoff'))[0]).toBe('none decided');
   expect((await costs.row('Stable leader'))[7]).toBe('2 of 2');
 });
 

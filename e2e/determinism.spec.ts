@@ -15,7 +15,7 @@ for (const id of ['opening', 'mit-paxos/t-p10-many-unreliable', 'mit-kvpaxos/t-k
     const scope = new Paxoscope(page);
     await scope.openPaused(id);
     await scope.button('Help').click();
-    await scope.button('Fingerprint of this one').click();
+    await scope.button('Hash of this run').click();
     await expect(page.getByLabel('Fingerprint', { exact: true })).toHaveText(hashInNode(id));
   });
 }

@@ -34,10 +34,10 @@ test('a new run can have a leader and clients @slow', async ({ page }) => {
   await scope.button('New run…').click();
   const form = page.getByRole('dialog', { name: 'New run' });
   await form
-    .getByRole('combobox', { name: 'How they agree' })
+    .getByRole('combobox', { name: 'Consensus protocol' })
     .selectOption({ label: 'Multi-Paxos, a leader' });
   await form
-    .getByRole('combobox', { name: 'A leader that is overtaken' })
+    .getByRole('combobox', { name: 'A preempted leader' })
     .selectOption('tries again at once');
   await form.getByRole('combobox', { name: 'Clients' }).selectOption('2');
   await form.getByRole('button', { name: 'Begin' }).click();

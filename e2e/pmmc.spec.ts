@@ -14,8 +14,8 @@ async function beginWithSpare(page: Page, improvement?: string): Promise<Paxosco
   const form = page.getByRole('dialog', { name: 'New run' });
   await form.getByRole('combobox', { name: 'Servers', exact: true }).selectOption('4');
   await form
-    .getByRole('combobox', { name: 'How they agree' })
-    .selectOption({ label: 'PMMC, roles apart' });
+    .getByRole('combobox', { name: 'Consensus protocol' })
+    .selectOption({ label: 'PMMC, separate roles' });
   await form.getByRole('combobox', { name: 'Spare servers' }).selectOption('1');
   if (improvement) await form.getByRole('checkbox', { name: improvement }).check();
   await form.getByRole('button', { name: 'Begin' }).click();

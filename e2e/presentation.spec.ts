@@ -139,7 +139,7 @@ test('a lesson is presented with clicker keys, a blank screen, a jump and a what
   await expect(presentation.caption).toContainText('What can S1 do?');
 
   await page.keyboard.press('.');
-  const blank = presentation.button('Blank screen: show the picture again');
+  const blank = presentation.button('Blank screen: show the slide again');
   await expect(blank).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(blank).toBeHidden();

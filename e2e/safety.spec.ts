@@ -52,7 +52,7 @@ test('properties show their status and link to the event that last exercised the
 }) => {
   const scope = new Safety(page);
   await scope.openPaused();
-  await expect(scope.safety.getByRole('status')).toHaveText(/^\d+ properties are watched$/);
+  await expect(scope.safety.getByRole('status')).toHaveText(/^\d+ properties are monitored$/);
   await scope.toEnd();
   await expect(scope.safety.getByRole('status')).toHaveText(/^All \d+ properties hold$/);
   const rows = scope.safety.getByRole('region', { name: 'Single-decree Paxos' });
@@ -62,7 +62,7 @@ test('properties show their status and link to the event that last exercised the
   const event = /event (\d+)/.exec((await link.textContent()) ?? '')?.[1] ?? '';
   await link.click();
   await expect(scope.position).toHaveValue(event);
-  const sometimes = scope.safety.getByRole('region', { name: /^So that this is not an empty run/ });
+  const sometimes = scope.safety.getByRole('region', { name: /^Coverage of this run/ });
   await expect(
     sometimes.getByRole('listitem').filter({ hasText: 'Something was chosen.' }),
   ).toContainText(/reached at event \d+/);
@@ -77,7 +77,7 @@ test('the history of an append shows bars with their linearization points @slow'
   await scope.tab('History').click();
   await expect(scope.safety).toContainText('No client has called yet');
   await scope.toEnd();
-  await expect(scope.safety.getByRole('status')).toHaveText('Linearizable: all 2 answers');
+  await expect(scope.safety.getByRole('status')).toHaveText('Linearizable: all 2 results');
   const bars = scope.safety.getByRole('group', { name: /^Calls of the clients/ });
   await expect(bars.getByRole('button')).toHaveCount(2);
   await bars.getByRole('button', { name: /^C1 append\(k, x\): took effect as number 1/ }).focus();
@@ -99,7 +99,7 @@ test('a violation stops the run; its proof is shown, highlighted and closed @slo
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
   await scope.button('Play').click();
   const alert = page.getByRole('alert').filter({ hasText: 'A safety property is broken' });
-  await expect(alert).toContainText('No longer true: “');
+  await expect(alert).toContainText('Violated: “');
   await expect(scope.button('Play')).toBeVisible();
   await alert.getByRole('button', { name: 'Show the proof' }).click();
   await expect(alert).toHaveCount(0);

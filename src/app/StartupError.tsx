@@ -8,7 +8,7 @@ export function StartupError({ reason, onRetry }: { reason: string; onRetry(): v
   return (
     <main className="not-started" role="alert" data-told>
       <h1>Paxoscope has not started</h1>
-      <p>A part of it could not be loaded. Is there a connection?</p>
+      <p>Part of it could not be loaded. Check your connection.</p>
       <p className="mono">{reason}</p>
       <button type="button" className="button button-primary" onClick={onRetry}>
         Try again

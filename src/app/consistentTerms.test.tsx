@@ -62,7 +62,7 @@ const OTHERS: readonly (readonly [string, ReactElement])[] = [
 ];
 
 /** Bug ids in scenario files do not follow the vocabulary. */
-const FILE_NAME = /Its name in a scenario file: \S+/g;
+const FILE_NAME = /Its id in a scenario file: \S+/g;
 
 const RUNS = {
   basic: [{ start: { peer: 'S1', seq: 0, value: 'x' } }, { run: 100 }],

@@ -83,7 +83,7 @@ describe('a link', () => {
     expect(state().scenarioId).toBe('opening');
     expect(state().problem).toMatchObject({
       title: 'There is no such scenario',
-      reason: '“no-such-thing”: the list has those that there are.',
+      reason: '“no-such-thing”: see the library for the available scenarios.',
     });
   });
 

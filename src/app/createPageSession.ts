@@ -317,7 +317,7 @@ function notifyOfInvalidPreferences(
 ): void {
   const [unread] = storage.getInvalidNames?.() ?? [];
   if (unread === undefined) return;
-  notices.showToast(`A preference of yours, “${unread}”, means nothing here. The others are kept.`);
+  notices.showToast(`The saved preference “${unread}” is not recognized. The others are kept.`);
   updatePreferences({});
 }
 

@@ -61,7 +61,7 @@ export function readCommandLine(command: CommandHelp): Arguments | null {
 }
 
 export function reportUsageError(command: CommandHelp, reason: string): void {
-  console.error(`${usage(command)}\n${escapeControls(reason)}; --help says more`);
+  console.error(`${usage(command)}\n${escapeControls(reason)}; see --help`);
   process.exitCode = USAGE_ERROR_STATUS;
 }
 
@@ -94,7 +94,7 @@ function readArguments(flags: CommandHelp['flags'], args: string[]): Arguments |
       },
     });
     if (values.help) return 'help';
-    if (positionals.length === 0) return 'no file is named';
+    if (positionals.length === 0) return 'no file given';
     const numbers: Record<string, number> = {};
     const paths: Record<string, string> = {};
     for (const [flag, kind] of Object.entries(flags)) {
@@ -131,7 +131,7 @@ function help(manual: CommandHelp): string {
     `--${flag} ${'isFile' in kind ? 'FILE' : 'N'}`,
     kind.about,
   ]);
-  const rows = [...flags, ['--json', 'one JSON object a line']];
+  const rows = [...flags, ['--json', 'print one JSON object per line']];
   const width = Math.max(...rows.map(([flag = '']) => flag.length));
   const verdicts = Object.entries(manual.statuses).map(([verdict, it]) => `${it} ${verdict}`);
   return [

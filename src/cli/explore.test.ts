@@ -127,7 +127,7 @@ describe('npm run explore', () => {
   });
 
   test.each([
-    ['strange', /^invalid .*\/cluster\/broken\/0: no wrong rule "none-such"$/],
+    ['strange', /^invalid .*\/cluster\/broken\/0: no bug "none-such"$/],
     ['stuck', /^invalid .*the script fails at step 2: /],
     ['missing', /^invalid .*cannot be read: /],
   ])('%s: no search', async (name, message) => {

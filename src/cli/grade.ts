@@ -50,7 +50,7 @@ function formatLine(file: string, grade: Grade): string {
 }
 
 async function main([exerciseFile = '', ...submissions]: readonly string[], json: boolean) {
-  if (submissions.length === 0) return reportUsageError(COMMAND, 'no submission is named');
+  if (submissions.length === 0) return reportUsageError(COMMAND, 'no submission given');
   let highest = 0;
   function report(file: string, grade: Grade): void {
     console.log(

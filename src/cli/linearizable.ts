@@ -86,7 +86,7 @@ runCommand<ResultLine>({
   name: 'linearizable',
   about: 'Checks whether each history of calls is linearizable.',
   flags: {
-    seconds: { about: `time for each file; ${DEFAULT_SECONDS} unless given`, fractions: true },
+    seconds: { about: `time limit per file; ${DEFAULT_SECONDS} by default`, fractions: true },
   },
   statuses: { linearizable: 0, 'not linearizable': 1, invalid: 2, unknown: 3 },
   checkFile: (file: string, { seconds = DEFAULT_SECONDS }: FlagValues) => [

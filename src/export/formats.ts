@@ -75,7 +75,7 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
   {
     id: 'log',
     title: 'Event log',
-    summary: 'One sentence an event.',
+    summary: 'One sentence per event.',
     extension: '.log.txt',
     type: 'text/plain',
     write: writeEventLog,

@@ -81,7 +81,7 @@ const LOSS_REASONS: Readonly<Record<Exclude<DeliveryResult | LossReason, 'receiv
   cut: 'the link is cut',
   deaf: 'not heard',
   dropped: 'dropped',
-  crashed: 'nobody is there',
+  crashed: 'the receiver is down',
 };
 
 type Envelope = StepWithBefore['outcome']['posted'][number]['wire'];

@@ -93,14 +93,14 @@ function parseString(reader: Reader): string {
   const { text, at } = reader;
   let end = text.indexOf('"', at + 1);
   while (end >= 0 && isEscaped(text, end)) end = text.indexOf('"', end + 1);
-  if (end < 0) throw new JsonSyntaxError('a text that begins here has no end', at, true);
+  if (end < 0) throw new JsonSyntaxError('an unterminated string', at, true);
   reader.at = end + 1;
   const inner = text.slice(at + 1, end);
   if (!ESCAPE_OR_CONTROL.test(inner)) return inner;
   try {
     return JSON.parse(text.slice(at, end + 1)) as string;
   } catch {
-    throw new JsonSyntaxError('a text with a line break or an unknown escape in it', at);
+    throw new JsonSyntaxError('a string with a line break or an unknown escape', at);
   }
 }
 
@@ -126,7 +126,7 @@ function parseObject(reader: Reader, depth: number): object {
     if (text[at] !== '"') throw unexpected(text, at, 'a key in double quotes');
     const key = parseString(reader);
     if (fields.has(key))
-      throw new JsonSyntaxError(`the key ${JSON.stringify(key)} stands here twice`, at);
+      throw new JsonSyntaxError(`the key ${JSON.stringify(key)} appears twice`, at);
     reader.at = skipSpace(text, reader.at);
     if (text[reader.at] !== ':') throw unexpected(text, reader.at, 'a colon');
     reader.at++;
@@ -147,7 +147,7 @@ function parseItems(reader: Reader, bracket: ']' | '}', parseItem: () => void): 
     if (text[at] !== ',') throw unexpected(text, at, `a comma or "${bracket}"`);
     reader.at = skipSpace(text, at + 1);
     if (text[reader.at] === bracket)
-      throw new JsonSyntaxError(`a comma with nothing behind it before "${bracket}"`, at);
+      throw new JsonSyntaxError(`a trailing comma before "${bracket}"`, at);
   }
   reader.at++;
 }
@@ -161,9 +161,9 @@ function skipSpace(text: string, from: number): number {
 const isSpace = (code: number) => code === 32 || code === 10 || code === 13 || code === 9;
 
 const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
-  [/^(\/\/|\/\*|#)/, 'a comment, which JSON does not know'],
+  [/^(\/\/|\/\*|#)/, 'a comment, which JSON does not allow'],
   [/^'/, 'a single quote: JSON wants "double quotes"'],
-  [/^[“”„‘’«»]/, 'a typographic quote: JSON wants "straight quotes"'],
+  [/^[“”„‘’«»]/, 'a typographic quote: JSON requires "straight quotes"'],
   [/^```/, 'the marks of a code block: leave them out'],
   [/^-?(NaN|Infinity)\b/, 'a number that JSON does not know: write null'],
   [/^(None|True|False)\b/, 'a word of Python: JSON writes null, true and false'],

@@ -44,7 +44,7 @@ describe('a saved session', () => {
   ])('that is %s is reported as the reason for starting fresh', async (_what, text, reason) => {
     const { state } = await openTestPage('', drawer(text).outside);
     expect(state().scenarioId).toBe('opening');
-    expect(state().problem?.title).toBe('Your last session could not be brought back as it was');
+    expect(state().problem?.title).toBe('Your last session could not be fully restored');
     expect(state().problem?.reason).toContain(reason);
   });
 

@@ -35,7 +35,7 @@ export function startAutosave(
     storage.save(encoded.ok ? encoded.text : null);
     if (isSaved && !encoded.ok)
       session.notices.showToast(
-        'This run is too large to be there after a reload. Share… saves it as a file.',
+        'This run is too large to be restored after a reload. Share… saves it as a file.',
       );
     isSaved = encoded.ok;
   }
@@ -55,7 +55,7 @@ export function startAutosave(
 }
 
 export function notifySessionRestored(session: Session, problem: Problem | null): void {
-  const title = 'Your last session could not be brought back as it was';
+  const title = 'Your last session could not be fully restored';
   if (problem) session.notices.report({ ...problem, title });
-  else session.notices.showToast('Your last session is back. Share… has a way to start afresh.');
+  else session.notices.showToast('Your last session was restored. To start over, open Share….');
 }

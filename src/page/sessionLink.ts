@@ -87,12 +87,12 @@ async function replayLink(
   const { course, cursor, selection } = link;
   const stopped = await session.openRunPath(scenario, id, course, cursor, selection);
   if (stopped !== null)
-    return { title: 'The run of this link could not be shown whole', reason: stopped };
+    return { title: 'The run in this link could not be fully replayed', reason: stopped };
   if (matchesSharedSnapshot(link, session.store.getState().snapshot)) return null;
   const reason = changed
-    ? 'The scenario that it was made from has changed since; the acts were done again on the present one.'
-    : 'This version of the page plays the scenario in another way than the one that made the link.';
-  return { title: 'Not quite the moment that was shared', reason };
+    ? 'Its scenario has changed since the link was made, so the actions were replayed on the current version.'
+    : 'This version of the page plays the scenario differently from the version that made the link.';
+  return { title: 'This differs from the state that was shared', reason };
 }
 
 function toProblem(error: LinkError): Problem {

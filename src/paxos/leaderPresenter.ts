@@ -32,7 +32,7 @@ export const getLeaderLogMarkers = ({
     name: 'first non-cleared',
     label: 'First kept',
     role: 'acceptor',
-    title: 'First non-cleared: every slot before it is cleared here',
+    title: 'First non-cleared: every slot before it is garbage-collected here',
   },
   {
     of: 'lastHeard',

@@ -14,7 +14,7 @@ test('built-in text follows the vocabulary, and user values are unchanged', () =
 
 test.each([
   [
-    'What a server tells others to be decided has been chosen.',
+    'A value that a server announces as decided has been chosen.',
     'What a server tells others to be chosen has been majority-accepted.',
   ],
   ['The server assumes that its operation won', 'Chosen, so it must be mine'],

@@ -70,14 +70,14 @@ export function findScenarioError({
   if (unknownIndex >= 0)
     return {
       pointer: `/cluster/broken/${unknownIndex}`,
-      reason: `no wrong rule "${broken[unknownIndex]}"`,
+      reason: `no bug "${broken[unknownIndex]}"`,
     };
   const breaking = script.findIndex((step) => findUnknownBug(step, protocol) !== undefined);
   const step = script[breaking];
   if (step)
     return {
       pointer: origin[breaking] ?? '/script',
-      reason: `no wrong rule "${findUnknownBug(step, protocol)}"`,
+      reason: `no bug "${findUnknownBug(step, protocol)}"`,
     };
   if (clerks === 0 && script.some(({ verb }) => verb === 'call')) {
     return { pointer: '/cluster/clerks', reason: 'the script calls a clerk, and there is none' };

@@ -45,7 +45,7 @@ export function createGoalRunner(options: GoalRunnerOptions) {
       else if (left > 0) options.frames.request(frame);
       else
         options.onEnd(
-          phrase`${describeMissedGoal(goal, options.branch().snapshot)} within ${options.max} events. Ask again to go on.`,
+          phrase`${describeMissedGoal(goal, options.branch().snapshot)} within ${options.max} events. Run it again to continue.`,
         );
     }
     options.frames.request(frame);

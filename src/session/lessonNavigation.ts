@@ -32,11 +32,11 @@ export function createLessonNavigation(core: SessionCore): LessonNavigation {
   ): void {
     const isReached = () => nth < branch()[list].length;
     playUntilReached(core, {
-      label: 'Going to the next words',
+      label: 'Going to the next slide',
       isReached,
       arrived(reason) {
         if (isReached()) branch().seek(branch()[list][nth] ?? 0);
-        else core.tell(`That slide has not come. ${reason}`);
+        else core.tell(`That slide was not reached. ${reason}`);
       },
       stop,
     });

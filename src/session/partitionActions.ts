@@ -15,7 +15,7 @@ export function getPartitionSides(world: ClusterWorld): readonly number[] {
 export function submitPartition(session: Session, sides: readonly number[]): string | null {
   const groups = [...new Set(sides)].sort().map((side) => addressesOn(sides, side));
   if (groups.length === 1)
-    return 'Put somebody on another side; to join them again, heal the network.';
+    return 'Move at least one server to another side. To reconnect them, heal the network.';
   partitionNetwork(session, groups);
   return null;
 }

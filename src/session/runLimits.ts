@@ -15,8 +15,8 @@ export function getRunLimitWarning(
 ): string | null {
   if (eventIndex === 0 || eventIndex < length || eventIndex % WARN_EVERY_EVENTS !== 0) return null;
   if (eventIndex % MAX_RUN_EVENTS === 0)
-    return `Stopped at event ${eventIndex}. After a reload a run is there up to event ${MAX_RUN_EVENTS}: what comes now is not kept.`;
+    return `Stopped at event ${eventIndex}. A reload restores a run only up to event ${MAX_RUN_EVENTS}, so later events are not kept.`;
   return (isMemoryTight() ?? eventIndex === FALLBACK_WARNING_EVENTS)
-    ? `Stopped at event ${eventIndex}: the memory of this page may soon be full. Save the run by Share… before you go on.`
+    ? `Stopped at event ${eventIndex}: this page may soon run out of memory. Save the run with Share… before you continue.`
     : null;
 }

@@ -239,7 +239,7 @@ function openRunPath(
   let ending: ReplayEnd | null = null;
   return new Promise((resolve) => {
     runInFrameChunks(core, {
-      label: 'Doing again what was done',
+      label: 'Replaying the actions',
       last: path.length,
       event: () => opened.eventIndex,
       step() {

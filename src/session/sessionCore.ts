@@ -227,11 +227,11 @@ function getViolationProblem(
   if (!first) return null;
   const { property } = first;
   const more =
-    others.length > 0 ? ` Broken with it: ${others.map((o) => o.property).join(', ')}.` : '';
+    others.length > 0 ? ` Also violated: ${others.map((o) => o.property).join(', ')}.` : '';
   return {
     title: 'A safety property is broken',
     reason: renderPhrase(
-      phrase`No longer true: “${getPropertyStatement(property)}” (${property}).${more}`,
+      phrase`Violated: “${getPropertyStatement(property)}” (${property}).${more}`,
       vocabulary,
     ),
     broken: { property, at },

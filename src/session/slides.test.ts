@@ -275,7 +275,7 @@ test('a slide that is never reached is reported', () => {
   const waiting = scenario([{ run: { events: 5 } }, say('A')], { delivery: 'manual' });
   const { session, state } = createTestSession(waiting);
   session.lesson.nextSlide();
-  expect(state().toast?.text).toMatch(/^That slide has not come\. /);
+  expect(state().toast?.text).toMatch(/^That slide was not reached\. /);
   expect(state().lesson.slide).toBe(-1);
 });
 

@@ -84,7 +84,7 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
   {
     id: 'leader',
     label: () => 'Another server leads',
-    noun: () => 'change of leader came',
+    noun: () => 'change of leader occurred',
     isAvailable: ({ protocol }) => getProtocol(protocol).hasLeader,
     describeIfMet: describeNewLeader,
   },
@@ -98,8 +98,8 @@ export const STOP_CONDITIONS: readonly StopCondition[] = [
   },
   {
     id: 'answer',
-    label: () => 'A client has its answer',
-    noun: () => 'answer to a client came',
+    label: () => 'A client gets a reply',
+    noun: () => 'client got a reply',
     isAvailable: ({ world }) => world.clerks.length > 0,
     describeIfMet: (step) => describeFiredRule(step, REPLY_RULES),
   },
@@ -238,8 +238,8 @@ export type RunGoal =
 
 /** For example, "No hole came". */
 export function describeMissedGoal(goal: RunGoal, snapshot: Snapshot): PhraseOrString {
-  if ('event' in goal) return `Event ${goal.event} did not come`;
-  if ('time' in goal) return `${microsToMs(goal.time)} ms did not come`;
+  if ('event' in goal) return `Event ${goal.event} was not reached`;
+  if ('time' in goal) return `${microsToMs(goal.time)} ms was not reached`;
   if ('breakpoint' in goal) return 'No breakpoint was met';
   const asked = STOP_CONDITIONS.find(({ id }) => id === goal.condition);
   return phrase`No ${asked?.noun(slotNoun(snapshot)) ?? goal.condition}`;

@@ -13,9 +13,9 @@ export const PREEMPTION_OPTIONS: readonly {
   readonly label: string;
 }[] = [
   { value: 'wait', label: 'Preempted: wait' },
-  { value: 'backoff', label: 'Preempted: pause' },
+  { value: 'backoff', label: 'Preempted: back off' },
   { value: 'retry', label: 'Preempted: retry' },
-  { value: 'pre-vote', label: 'Preempted: ask first' },
+  { value: 'pre-vote', label: 'Preempted: pre-vote' },
 ];
 
 /** Empty for leaderless protocols. */

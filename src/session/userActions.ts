@@ -31,7 +31,7 @@ export function createUserActions(
   return {
     perform(untimedEvent, description) {
       if (store.getState().work) {
-        tell('The page is still on its way: stop it first.');
+        tell('The page is still busy. Stop the current operation first.');
         return false;
       }
       const at = Math.max(

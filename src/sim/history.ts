@@ -133,7 +133,7 @@ export function createHistory<State, Event, Record, Finding = unknown>(
 
   function assertValid(snapshot: SnapshotId): SnapshotId {
     if (snapshot >= 0 && snapshot < tree.size) return snapshot;
-    throw new RangeError(`no moment ${snapshot} in a history of ${tree.size}`);
+    throw new RangeError(`no snapshot ${snapshot} in a history of ${tree.size}`);
   }
 
   function extend(snapshot: SnapshotId, event: Event): SnapshotId {

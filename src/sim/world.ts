@@ -97,7 +97,7 @@ export function getNode<S, M, K>(world: World<S, M, K>, address: Address): SimNo
     address > CLERK_ADDRESS_BASE
       ? world.clerks[address - CLERK_ADDRESS_BASE - 1]
       : findServer(world, address);
-  if (!node) throw new RangeError(`nobody lives at address ${address}`);
+  if (!node) throw new RangeError(`there is no node at address ${address}`);
   return node;
 }
 

@@ -174,7 +174,7 @@ test.each<[string, string, number, string]>([
   ['a list with a mistake', '[\n  {\n    "kind": NaN\n  }\n]', 3, 'write null (column 13)'],
   ['half a line', '{"kind":"prepare",', 1, 'not JSON: it ends too early'],
   ['a Python dictionary', "{'kind': 'prepare'}", 1, 'a single quote: JSON wants "double quotes"'],
-  ['a doubled key', '{"kind":"crash","peer":1,"peer":2}', 1, 'the key "peer" stands here twice'],
+  ['a doubled key', '{"kind":"crash","peer":1,"peer":2}', 1, 'the key "peer" appears twice'],
   ['an object of another kind', '{"a":1}', 1, 'missing "kind"'],
 ])('a file of %s is rejected', (_what, text, line, reason) => {
   const answer = parseLogText(text);

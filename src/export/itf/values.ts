@@ -102,7 +102,7 @@ function decodeMap(json: readonly unknown[], pointer: string): ItfMap {
       throw new ParseError(here, `expected a key and a value, found ${describeJsonValue(pair)}`);
     const key = decodeItf(pair[0], appendPointer(here, 0));
     const text = toCanonicalItfString(key);
-    if (keys.has(text)) throw new ParseError(here, 'this key stands in the map twice');
+    if (keys.has(text)) throw new ParseError(here, 'duplicate key in the map');
     keys.add(text);
     return [key, decodeItf(pair[1], appendPointer(here, 1))];
   });

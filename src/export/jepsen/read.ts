@@ -186,7 +186,7 @@ function pairCallsWithReturns(entries: readonly Entry[]): HistoryOperation[] {
  */
 function ended(call: Entry, end: Entry): HistoryOperation | null {
   if (end.f !== call.f || end.key !== call.key)
-    throw new ParseError(end.pointer, 'this answers another call than its process made');
+    throw new ParseError(end.pointer, 'this result does not match the call that its process made');
   if (end.type === 'fail') return null;
   return operationOf(call, end.type === 'info' ? null : end);
 }

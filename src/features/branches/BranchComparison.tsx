@@ -53,7 +53,7 @@ export function BranchComparison({ shown, other }: { shown: BranchView; other: B
   return (
     <div className="apart">
       <p>
-        Both went the same way up to event {fork}.{' '}
+        The branches are identical up to event {fork}.{' '}
         {describeActionsSinceFork(session, [shown, other], fork)}
       </p>
       <ComparisonTimeSlider time={time} times={times} onChange={setTime} />
@@ -73,7 +73,7 @@ export function BranchComparison({ shown, other }: { shown: BranchView; other: B
           </section>
         ))}
       </div>
-      <h3>How it went</h3>
+      <h3>Timelines</h3>
       <p className="apart-key">
         Both diagrams use the same time axis. Thick arrows are the messages that differ.
       </p>
@@ -136,7 +136,7 @@ function summarizeDifferences(slots: ReturnType<typeof compareSlots>, position: 
   const count = slots.filter(({ differs }) => differs).length;
   const all = slots.length;
   const noun = all === 1 ? position : `${position}s`;
-  if (all === 0) return 'Nothing is known anywhere yet.';
+  if (all === 0) return 'No server has any entries yet.';
   if (count === 0) return `Nothing differs in ${all} ${noun}.`;
   const cut = all > MAX_SLOTS ? ' The others are left out.' : '';
   const limitNote = count > MAX_SLOTS ? ` The first ${MAX_SLOTS} of them are shown.` : cut;

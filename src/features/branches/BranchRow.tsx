@@ -80,7 +80,7 @@ export function BranchRow({ branch, parent, onCompare }: BranchRowProps) {
             event.currentTarget.closest<HTMLElement>('.branches')?.focus();
             session.branches.remove(id);
             session.notices.showToast(
-              `Deleted the branch “${name}”. Doing again what made it brings it back.`,
+              `Deleted the branch “${name}”. Repeat the same actions to recreate it.`,
             );
           }}
         >
@@ -94,8 +94,8 @@ export function BranchRow({ branch, parent, onCompare }: BranchRowProps) {
 }
 
 function getDeleteDisabledReason({ parent, isCurrent }: BranchView): string | null {
-  if (parent === null) return 'The first branch stays';
-  return isCurrent ? 'The shown branch stays: show another one first' : null;
+  if (parent === null) return 'The first branch cannot be deleted';
+  return isCurrent ? 'Switch to another branch before deleting this one' : null;
 }
 
 /** For example, "left main at 640 ms, event 36 · 212 events". */
@@ -105,7 +105,7 @@ function describeOrigin(
   session: Session,
 ): string {
   const lengthText = `${formatThousands(length)} ${length === 1 ? 'event' : 'events'}`;
-  if (!parent) return `as the run went first · ${lengthText}`;
+  if (!parent) return `the original run · ${lengthText}`;
   const at = session.branches.read(id)?.eventAt(forkEventIndex)?.at ?? 0;
-  return `left ${parent.name} at ${formatMs(at)}, event ${formatThousands(forkEventIndex)} · ${lengthText}`;
+  return `forked from ${parent.name} at ${formatMs(at)}, event ${formatThousands(forkEventIndex)} · ${lengthText}`;
 }

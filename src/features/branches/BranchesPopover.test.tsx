@@ -31,7 +31,7 @@ test('a comparison lists the actions of all intermediate branches and each sideâ
   await act(() => session.actions.perform({ type: 'restart', node: 2 }, 'Restarted S2.'));
   await act(() => session.playback.seek(2));
   await act(() => session.actions.perform({ type: 'crash', node: 3 }, 'Killed S3.'));
-  expect(page.textContent).toContain('Both went the same way up to event 1.');
+  expect(page.textContent).toContain('The branches are identical up to event 1.');
   expect(page.textContent).toContain('In what if 2: Killed S2. Killed S3.');
   expect(page.textContent).toContain('event 3 of 3, 0\u00a0ms: its end');
   const marked = [...page.querySelectorAll('.log-cell[data-lit="difference"]')].map((cell) =>

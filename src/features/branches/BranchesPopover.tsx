@@ -32,7 +32,7 @@ export function BranchesPopover() {
         <Popover.Trigger
           className="button branches-button"
           aria-label={`Branches ${count}, shown: ${shown}`}
-          title="What was done in the past made another branch; the old future is kept. Show, name and compare them"
+          title="Acting on an earlier event creates a new branch and keeps the old one. Show, rename or compare them"
         >
           <GitBranch size={14} aria-hidden="true" />
           <span className="branches-word">Branches</span> {count}

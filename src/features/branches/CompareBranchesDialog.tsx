@@ -9,7 +9,7 @@ export function CompareBranchesDialog({ other, onClose }: { other: number; onClo
   const compared = useSession(({ branches }) => branches.find(({ id }) => id === other));
   if (!shown || !compared || shown === compared) return null;
   return (
-    <Dialog title="Two branches, side by side" onClose={onClose}>
+    <Dialog title="Compare branches" onClose={onClose}>
       <BranchComparison shown={shown} other={compared} />
     </Dialog>
   );

@@ -27,27 +27,27 @@ export function ActiveBugsBanner() {
         <button
           type="button"
           className="wrong-now-lab"
-          title="To the bug lab"
+          title="Open the bug list"
           onClick={openBugList}
         >
-          <Bug size={16} aria-hidden="true" /> Every rule is right at this moment
+          <Bug size={16} aria-hidden="true" /> No bug is enabled at this event
         </button>
       </div>
     );
   const titles = getBugTitles(protocol, broken).map((title) => text(toPhrase(title)));
   return (
     <div className="wrong-now">
-      <button type="button" className="wrong-now-lab" title="To the bug lab" onClick={openBugList}>
-        <Bug size={16} aria-hidden="true" /> Wrong on purpose:
+      <button type="button" className="wrong-now-lab" title="Open the bug list" onClick={openBugList}>
+        <Bug size={16} aria-hidden="true" /> Bugs enabled:
       </button>
-      <ul className="wrong-now-rules" aria-label="Rules that are wrong on purpose">
+      <ul className="wrong-now-rules" aria-label="Enabled bugs">
         {broken.map((id, i) => (
           <li key={id}>
             <span title={titles[i]}>{titles[i]}</span>
             <button
               type="button"
-              aria-label={`Set right: ${titles[i]}`}
-              title="Set it right from here on"
+              aria-label={`Disable: ${titles[i]}`}
+              title="Disable this bug from the current event on"
               onClick={() => setBugEnabled(session, id, false)}
             >
               <X size={16} aria-hidden="true" />
@@ -59,10 +59,10 @@ export function ActiveBugsBanner() {
         <button
           type="button"
           className="wrong-now-all"
-          title="Every rule is right from here on"
+          title="Disable all bugs from the current event on"
           onClick={() => disableAllBugs(session)}
         >
-          Set all right
+          Disable all
         </button>
       )}
     </div>

@@ -35,7 +35,7 @@ export const BugCard = memo(function BugCard({
         <label htmlFor={`${id}-switch`} className="lab-title">
           {card.title}
         </label>
-        <span className="lab-number" title={`Its name in a scenario file: ${card.id}`}>
+        <span className="lab-number" title={`Its id in a scenario file: ${card.id}`}>
           {card.number}
         </span>
         <button
@@ -56,7 +56,7 @@ export const BugCard = memo(function BugCard({
       <div id={`${id}-more`} className="lab-details" hidden={!open}>
         <BrokenProperty card={card} />
         <p>
-          <b>To see it:</b> {card.hint}
+          <b>To trigger it:</b> {card.hint}
         </p>
         {card.lesson && (
           <button

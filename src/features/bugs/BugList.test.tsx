@@ -41,7 +41,7 @@ test('a switch enables a bug, expands its card and shows a banner until it is di
   await act(() => session.playback.stepBack());
   expect(page.querySelector('.wrong-now')?.textContent).toContain('Every rule is right');
   await act(() => session.playback.step());
-  await act(() => getByAccessibleName(page, `Set right: ${TITLE}`).click());
+  await act(() => getByAccessibleName(page, `Disable: ${TITLE}`).click());
   expect(session.store.getState().snapshot.world.broken).toBeUndefined();
   expect(page.querySelector('.wrong-now')?.textContent).toContain('Every rule is right');
   await act(() => session.actions.undo());
@@ -56,7 +56,7 @@ test('several bugs can be enabled together and disabled at once', async () => {
   await act(() => switchOf(page, 'Accepting does not raise the promise').click());
   expect(session.store.getState().snapshot.world.broken).toHaveLength(2);
   const all = [...page.querySelectorAll('button')].find(
-    ({ textContent }) => textContent === 'Set all right',
+    ({ textContent }) => textContent === 'Disable all',
   );
   await act(() => all?.click());
   expect(session.store.getState().snapshot.world.broken).toBeUndefined();
@@ -70,7 +70,7 @@ test('a card expands on request', async () => {
   await act(() => more.click());
   expect(more.getAttribute('aria-expanded')).toBe('true');
   expect(details?.hasAttribute('hidden')).toBe(false);
-  expect(details?.textContent).toMatch(/^Breaks: .*To see it: /s);
+  expect(details?.textContent).toMatch(/^Breaks: .*To trigger it: /s);
 });
 
 test('the filter keeps the matching bugs and shows their count', async () => {

@@ -27,8 +27,8 @@ export function BugList() {
   return (
     <div className="safety-scroll lab">
       <p className="lab-intro">
-        One bug is enough to break Paxos. Throw a switch, then play on, or let <b>Explore</b> find
-        the run that breaks it. A switch counts from the moment under the cursor on.
+        One bug is enough to break Paxos. Enable one and keep playing, or let <b>Explore</b> find
+        a run that breaks it. A change applies from the current event on.
       </p>
       <div className="lab-filter">
         <Search size={14} aria-hidden="true" />
@@ -46,8 +46,8 @@ export function BugList() {
       {count === 0 && (
         <p className="lab-empty">
           {all === 0
-            ? 'There is no bug lab for this protocol yet.'
-            : 'No bug says that. Try a word of the paper, like “promise”, “majority” or “Done”.'}
+            ? 'This protocol has no bugs to enable.'
+            : 'No bug matches. Try a term such as “promise”, “majority” or “Done”.'}
         </p>
       )}
       {groups.map(({ role, cards }, i) => (

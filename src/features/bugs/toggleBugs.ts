@@ -9,13 +9,13 @@ export function setBugEnabled(session: SessionActions, id: string, enabled: bool
   const { world, protocol } = session.store.getState().snapshot;
   const others = (world.broken ?? []).filter((other) => other !== id);
   const title = formatQuotedBugTitles(protocol, [id]);
-  if (enabled) setBugs(session, [...others, id], phrase`Wrong on purpose from here on: ${title}.`);
-  else setBugs(session, others, phrase`Right again from here on: ${title}.`);
+  if (enabled) setBugs(session, [...others, id], phrase`Bug enabled: ${title}.`);
+  else setBugs(session, others, phrase`Bug disabled: ${title}.`);
 }
 
 /** Takes effect from the cursor on. */
 export function disableAllBugs(session: SessionActions): void {
-  setBugs(session, [], 'Every rule is right again from here on.');
+  setBugs(session, [], 'All bugs are disabled.');
 }
 
 function setBugs(

@@ -8,7 +8,7 @@ import './protocolComparison.css';
 export function CompareProtocolsDialog({ onClose }: { onClose(): void }) {
   const hasCalls = useSession(({ snapshot }) => snapshot.facts.calls.length > 0);
   return (
-    <Dialog title="The same run, agreed on in other ways" onClose={onClose}>
+    <Dialog title="The same run with other protocols" onClose={onClose}>
       {hasCalls ? <ProtocolComparison onClose={onClose} /> : <NothingToCompare />}
     </Dialog>
   );

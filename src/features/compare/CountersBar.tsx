@@ -39,8 +39,8 @@ export function CountersBar({ children }: { children?: ReactNode }) {
           before="phase 1 runs"
           number={formatThousands(phaseOneRuns)}
           size="medium"
-          description={`times that a server began phase 1: ${phaseOneRuns}`}
-          hint="How often a server began phase 1"
+          description={`phase 1 runs: ${phaseOneRuns}`}
+          hint="How often a server started phase 1"
         />
         {hasLeaders && (
           <Counter
@@ -48,14 +48,14 @@ export function CountersBar({ children }: { children?: ReactNode }) {
             number={formatDuration(takeover)}
             size="large"
             description={`the last takeover lasted: ${takeover === null ? 'none so far' : formatDuration(takeover)}`}
-            hint={`The last change of leaders: from when the old leader crashed or last reached a majority, until the next one leads. ${takeovers.length || NO_VALUE_PLACEHOLDER} so far`}
+            hint={`The last change of leader: the time from when the old leader crashed or last reached a majority until the next one was elected. ${takeovers.length || NO_VALUE_PLACEHOLDER} so far`}
           />
         )}
         {children}
         <button
           type="button"
           className="button counters-compare"
-          title="The same calls, faults and seed, agreed on in other ways"
+          title="Run the same calls, faults and seed with other protocols"
           onClick={() => {
             pause();
             setComparing(true);

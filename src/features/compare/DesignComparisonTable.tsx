@@ -41,7 +41,7 @@ export function DesignComparisonTable({
     ];
   });
   return (
-    <table className="compare-table compare-questions" aria-label="One class, or roles apart">
+    <table className="compare-table compare-questions" aria-label="One class, or separate roles">
       <thead>
         <tr>
           <th scope="col">As seen in this run</th>

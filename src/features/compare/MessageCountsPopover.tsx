@@ -17,9 +17,9 @@ import '../../ui/menu.css';
 import './messageCountsPopover.css';
 
 const PURPOSES: readonly { readonly purpose: MessagePurpose; readonly title: string }[] = [
-  { purpose: 'agreement', title: 'To agree' },
-  { purpose: 'heartbeat', title: 'To say that the leader is alive' },
-  { purpose: 'client', title: 'With clients' },
+  { purpose: 'agreement', title: 'Consensus' },
+  { purpose: 'heartbeat', title: 'Failure detection' },
+  { purpose: 'client', title: 'Clients' },
 ];
 
 /** Message counts by kind. Stays open and updates while the user steps. */
@@ -28,7 +28,7 @@ export function MessageCountsPopover({ counters }: { readonly counters: RunCount
     <Popover.Root>
       <Popover.Trigger
         className="figure-button"
-        title="Messages that servers sent each other to agree, lost ones too: show them kind by kind"
+        title="Consensus messages between servers, including lost ones. Click for a breakdown by kind"
       >
         <Counter
           before="messages"

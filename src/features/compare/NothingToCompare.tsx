@@ -2,7 +2,7 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 
 const LESSONS: readonly { readonly id: string; readonly title: string }[] = [
   { id: 'multi/stable-leader', title: 'The stable leader' },
-  { id: 'multi/duel-wait', title: 'A duel, and one waits' },
+  { id: 'multi/duel-wait', title: 'Dueling candidates: the loser waits' },
   { id: 'multi/duel-retry', title: 'A duel without end' },
 ];
 
@@ -16,8 +16,7 @@ export function NothingToCompare() {
       {hasClerks ? (
         <>
           <p>
-            No client has called yet, so there is nothing to compare. Let the run go on, or make a
-            call in the panel Key/value.
+            No client has sent a request yet, so there is nothing to compare. Continue the run, or send a request from the Key/value panel.
           </p>
           <button type="button" className="button button-primary" onClick={() => goToEnd()}>
             Go to the end and compare
@@ -25,8 +24,7 @@ export function NothingToCompare() {
         </>
       ) : (
         <p>
-          There is nothing to compare here: Start and Propose speak to one protocol only. The calls
-          of clients mean the same to every protocol, so open a scenario with clerks (C1, C2, …).
+          There is nothing to compare here: Start and Propose are specific to one protocol. Client requests work with every protocol, so open a scenario with clerks (C1, C2, …).
         </p>
       )}
       <p>Or open a lesson, played to its end:</p>

@@ -30,7 +30,7 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
         <table className="compare-table" aria-busy={done.length < COMPARED_VARIANTS.length}>
           <thead>
             <tr>
-              <th scope="col">Way to agree</th>
+              <th scope="col">Protocol variant</th>
               {columns.map(({ title, hint }) => (
                 <th key={title} scope="col" title={hint}>
                   {title}
@@ -57,7 +57,7 @@ export function ProtocolComparison({ onClose }: { onClose(): void }) {
       <DesignComparisonTable results={results} />
       <p className="compare-note">
         Clients of a leader ask every server; without one they ask one server after the other.
-        Messages count as in a script’s <code>sent</code>: lost ones too, copies not.
+        Messages count as in a script’s <code>sent</code>: lost messages count, duplicates do not.
       </p>
       <p className="visually-hidden" role="status">
         {done.length === COMPARED_VARIANTS.length ? 'The comparison is complete.' : ''}

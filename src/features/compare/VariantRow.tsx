@@ -60,12 +60,11 @@ function Remarks({ result, until }: RemarksProps) {
   return (
     <>
       {getProtocol(variant.protocol).hasLeader && counters.phaseOneRuns === 0 && (
-        <span className="compare-remark">too short a run: nobody has missed a leader yet</span>
+        <span className="compare-remark">the run is too short: no election has started yet</span>
       )}
       {skippedActions > 0 && (
         <span className="compare-remark">
-          {skippedActions === 1 ? '1 act is' : `${skippedActions} acts are`} left out: it has no
-          such thing
+          {skippedActions === 1 ? '1 action is' : `${skippedActions} actions are`} skipped: not supported by this protocol
         </span>
       )}
       {reached < until && (
@@ -93,7 +92,7 @@ function RunVariantButton({ variant, onClose }: Pick<VariantRowProps, 'variant' 
       title={
         possible
           ? 'Opens this scenario with this protocol, from its beginning'
-          : 'This script speaks of what only its own protocol has: it cannot be played with another'
+          : 'This script uses features of its own protocol, so it cannot be played with another'
       }
       onClick={() => {
         onClose();

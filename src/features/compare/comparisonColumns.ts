@@ -17,7 +17,7 @@ const sum = (times: readonly number[]): number => times.reduce((all, time) => al
 
 export const getComparisonColumns = ({ decided }: ProtocolLabels): readonly ComparisonColumn[] => [
   {
-    title: 'Messages a command',
+    title: 'Messages per command',
     hint: `Messages between servers, divided by the commands that were ${decided}`,
     value: ({ counters }) => messagesPerCommand(counters),
     text: ({ counters }) =>
@@ -25,25 +25,25 @@ export const getComparisonColumns = ({ decided }: ProtocolLabels): readonly Comp
   },
   {
     title: 'Messages',
-    hint: 'What servers sent each other to agree, lost messages included',
+    hint: 'Consensus messages between servers, including lost ones',
     value: ({ counters }) => counters.messages,
     text: ({ counters }) => formatThousands(counters.messages),
   },
   {
     title: 'Heartbeats',
-    hint: 'Heartbeats of leaders and the answers to them; they grow with time, not with commands',
+    hint: 'Heartbeats and their replies. They grow with time, not with commands',
     value: ({ counters }) => counters.heartbeats,
     text: ({ counters }) => formatThousands(counters.heartbeats),
   },
   {
     title: 'Phase 1 runs',
-    hint: 'How often a server began phase 1',
+    hint: 'How often a server started phase 1',
     value: ({ counters }) => counters.phaseOneRuns,
     text: ({ counters }) => formatThousands(counters.phaseOneRuns),
   },
   {
     title: 'Without a leader',
-    hint: 'How long the log stood without a leader after it had lost one, all takeovers together, and how many there were',
+    hint: 'The total time without a leader during takeovers, and the number of takeovers',
     value: ({ counters }) => sum(counters.takeovers),
     text({ counters: { takeovers } }) {
       return takeovers.length === 0
@@ -52,20 +52,20 @@ export const getComparisonColumns = ({ decided }: ProtocolLabels): readonly Comp
     },
   },
   {
-    title: 'Usual wait',
-    hint: 'How long a client waited for an answer that came, on the average',
+    title: 'Average wait',
+    hint: 'The average time that a client waited for a reply, over completed calls',
     value: ({ meanWait }) => meanWait,
     text: ({ meanWait }) => formatDuration(meanWait),
   },
   {
     title: 'Longest wait',
-    hint: 'The longest time that a client waited for one answer so far',
+    hint: 'The longest time that a client waited for one reply so far',
     value: ({ longestWait }) => longestWait,
     text: ({ longestWait }) => formatDuration(longestWait),
   },
   {
     title: 'Answered',
-    hint: 'Calls of clients that were answered, of those that were made',
+    hint: 'Completed client calls, out of all calls',
     value: () => null,
     text: ({ answered, calls }) => `${formatThousands(answered)} of ${formatThousands(calls)}`,
   },

@@ -20,7 +20,7 @@ export function BreakpointList() {
               type="button"
               className="button breakpoint"
               aria-label={`Remove breakpoint: ${name}`}
-              title="A breakpoint: the run stops here. A click removes it."
+              title="The run stops at this breakpoint. Click to remove it."
               onClick={() => removeBreakpoint(breakpoint)}
             >
               {name} <X size={12} aria-hidden="true" />

@@ -20,7 +20,7 @@ export function FoldedHeartbeatsRow({ last, ...frame }: FoldedHeartbeatsRowProps
     <EventRowFrame selected={false} routine {...frame}>
       <div
         className="event-line"
-        title={`Heartbeats, their answers and checks from ${formatMsWithoutUnit(from)} to ${formatMsWithoutUnit(to)} ms. A click shows each of them.`}
+        title={`Heartbeats, their replies and checks from ${formatMsWithoutUnit(from)} to ${formatMsWithoutUnit(to)} ms. Click to expand.`}
       >
         <span className="event-time">{formatMsWithoutUnit(from)}</span>
         <EventIcon sign={{ sign: 'heartbeat', action: 'deliver' }} />

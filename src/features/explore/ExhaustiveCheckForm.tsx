@@ -29,7 +29,7 @@ export function ExhaustiveCheckForm() {
   const choices = [
     { key: 'acceptors', label: 'Acceptors', options: [3, 5] },
     { key: 'proposers', label: 'Proposers', options: [1, 2, 3] },
-    { key: 'rounds', label: 'Ballots each', options: [1, 2, 3] },
+    { key: 'rounds', label: 'Ballots per server', options: [1, 2, 3] },
   ] as const;
   return (
     <section className="explore-prove" aria-labelledby="explore-prove">
@@ -41,8 +41,7 @@ export function ExhaustiveCheckForm() {
         }}
       >
         <p>
-          A small cluster without crashes or duplicated messages, searched to any depth: either
-          every state is safe, or here is the shortest run that is not.
+          A small cluster without crashes or duplicated messages, searched to any depth: either every state is safe, or you get the shortest counterexample.
         </p>
         <div className="explore-row">
           {choices.map(({ key, label, options }) => (
@@ -62,7 +61,7 @@ export function ExhaustiveCheckForm() {
         </div>
         <p className="explore-help">{description.what}</p>
         {broken.length > 0 && (
-          <p className="explore-wrong">With what is wrong on purpose: {titles}.</p>
+          <p className="explore-wrong">With these bugs enabled: {titles}.</p>
         )}
         <p className="explore-warning">{description.warning}</p>
         <SearchButton label="Prove it" searching={isRunning} disabled={status === 'searching'} />

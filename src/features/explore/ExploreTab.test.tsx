@@ -49,7 +49,7 @@ test('a counterexample is listed as steps that can be navigated', async () => {
       .listener.found(createSearchResult({ verdict: 'violation', violated: 'SD-agreement', run })),
   );
   expect(headline(page)).toBe('Broken in 2 steps.');
-  expect(page.textContent).toContain('No longer true: “At most one value');
+  expect(page.textContent).toContain('Violated: “At most one value');
   const list = getByAccessibleName(page, 'The steps of the run');
   expect(list.querySelectorAll('li')).toHaveLength(2);
   const current = () => list.querySelector('[aria-current]')?.textContent;
@@ -64,7 +64,7 @@ test('a counterexample is listed as steps that can be navigated', async () => {
   await act(() => button(page, 'Show it again').click());
   expect(session.store.getState().length).toBe(3);
   await act(() => session.actions.undo());
-  expect(page.textContent).toContain('Its branch was taken back.');
+  expect(page.textContent).toContain('Its branch was undone.');
 });
 
 test('a failed search reports why', async () => {

@@ -25,8 +25,7 @@ export function ExploreTab() {
         }}
       >
         <p className="explore-intro">
-          Every order of deliveries and timers, tried by the machine: the run that you see stays as
-          it is.
+          Searches every order of deliveries and timers. The current run is not changed.
         </p>
         <SearchStartFields />
         <SearchGoalFields />

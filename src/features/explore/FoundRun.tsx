@@ -25,7 +25,7 @@ export function FoundRun({
         <GitBranch size={14} aria-hidden="true" />{' '}
         {run.length === 1 ? 'Show the step' : `Show the ${run.length} steps`}
       </button>
-      {kind === 'prove' && <p>It opens in the place of what is on the screen now.</p>}
+      {kind === 'prove' && <p>It replaces the current run.</p>}
     </div>
   );
 }
@@ -44,7 +44,7 @@ function ShownSteps({ shown }: { shown: OpenedRun }) {
   }, [done]);
   const branchExists = useSession(({ branches }) => branches.some(({ id }) => id === shown.branch));
   const isShown = branch === shown.branch;
-  if (!branchExists) return <p>Its branch was taken back.</p>;
+  if (!branchExists) return <p>Its branch was undone.</p>;
   return (
     <div className="explore-run">
       <div className="explore-tools">

@@ -38,8 +38,8 @@ export function SearchBoundsFields() {
         <Fields fields={SEARCH_LIMIT_FIELDS} />
       </CollapsibleSection>
       <CollapsibleSection
-        title="Do not go on from"
-        summary={prune.trim() === '' ? 'go on from everywhere' : 'where a condition holds'}
+        title="Prune the search"
+        summary={prune.trim() === '' ? 'no pruning' : 'where a condition holds'}
         hasError={refused === 'prune'}
       >
         <label className="explore-prune">

@@ -62,7 +62,7 @@ export function SearchOutcome({ kind }: { kind: SearchQuery['kind'] }) {
             <OctagonX size={18} aria-hidden="true" />
             <div>
               <p className="explore-headline">The search ended early. Nothing else is lost.</p>
-              <p>{failure} Press the button again to start anew.</p>
+              <p>{failure} Press the button again to restart it.</p>
             </div>
           </div>
         )}

@@ -3,7 +3,7 @@ import type { ExploreFormValues } from './exploreFormValues';
 import { useExplorer } from './useExplorer';
 
 const STARTS: readonly { value: ExploreFormValues['from']; label: string }[] = [
-  { value: 'here', label: 'This moment' },
+  { value: 'here', label: 'The current event' },
   { value: 'beginning', label: 'The scenario’s beginning' },
 ];
 

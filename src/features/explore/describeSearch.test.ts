@@ -153,7 +153,7 @@ describe('summarizing a search result', () => {
       tone: 'bad',
       headline: 'Broken in 2 steps.',
       detail:
-        'No longer true: “At most one value is ever chosen in an instance, and all servers learn the same value.” (SD-agreement) No run within these bounds is shorter.',
+        'Violated: “At most one value is ever chosen in an instance, and all servers learn the same value.” (SD-agreement) No run within these bounds is shorter.',
     });
     expect(summarizeSearchResult({ ...found, phase: 'walks' }, ASKED).detail).toContain(
       'may be a shorter',
@@ -184,7 +184,7 @@ describe('summarizing a search result', () => {
 test('a proof is described in advance', () => {
   const size = { protocol: 'basic', acceptors: 3, proposers: 2, rounds: 1 } as const;
   expect(describeProofSize(size)).toEqual({
-    what: '2 of 3 servers propose a value each for one instance. No server uses more than 1 ballot. Messages come in any order, or never.',
+    what: '2 of 3 servers propose a value each for one instance. No server uses more than 1 ballot. Messages arrive in any order, or never.',
     warning: '',
   });
   expect(describeProofSize({ ...size, acceptors: 5, rounds: 3 })).toEqual({

@@ -67,7 +67,7 @@ function getSummaryPhrases(result: SearchResult, query: SearchQuery): SummaryPhr
       tone: 'open',
       headline: `Nothing can happen from ${query.from}: nothing was tried.`,
       detail:
-        'No message is in flight there that would change anything, and these limits allow nothing else. This proves nothing.',
+        'No message in flight there would change anything, and these limits allow nothing else. This proves nothing.',
     };
   switch (result.verdict) {
     case 'violation':
@@ -109,7 +109,7 @@ function describeStateSpace(
 }
 
 function describeViolation({ violated = '' }: SearchResult): PhraseOrString {
-  return phrase`No longer true: “${describeProperty(violated)}” (${violated})`;
+  return phrase`Violated: “${describeProperty(violated)}” (${violated})`;
 }
 
 const steps = ({ run = [] }: Pick<SearchResult, 'run'>): string =>
@@ -129,7 +129,7 @@ function summarizeNoEffect(result: SearchResult, query: SearchQuery): SummaryPhr
   return {
     tone: 'open',
     headline: phrase`${quoted(query)} made no difference from ${query.from} on.`,
-    detail: phrase`In ${describeStateSpace(result, query)}, every server did what the right rules say: no proof of what the wrong one does.`,
+    detail: phrase`In ${describeStateSpace(result, query)}, every server behaved like a correct one, so this proves nothing about the bug.`,
   };
 }
 
@@ -140,12 +140,12 @@ const noEffectNote = ({ asIfRight }: SearchResult, query: SearchQuery): PhraseOr
 function describeUntriggeredBugs(query: SearchQuery): PhraseOrString {
   const { broken, protocol } = query;
   if (broken.length === 0) return '';
-  const rules = broken.length === 1 ? 'this rule is' : 'these rules are';
+  const rules = broken.length === 1 ? 'this bug is' : 'these bugs are';
   const isUnsafe = broken.some((id) => findBug(protocol, id)?.breaks !== null);
   const why = isUnsafe
     ? 'A violation needs another starting point or wider bounds.'
     : 'That makes the cluster slow or stuck, and breaks no safety property.';
-  return phrase` This although ${rules} wrong on purpose: ${quoted(query)}. ${why}`;
+  return phrase` This holds although ${rules} enabled: ${quoted(query)}. ${why}`;
 }
 
 function summarizeSafe(result: SearchResult, query: SearchQuery): SummaryPhrases {
@@ -157,14 +157,14 @@ function summarizeSafe(result: SearchResult, query: SearchQuery): SummaryPhrases
   return {
     tone: 'proof',
     headline,
-    detail: phrase`${isPruned ? 'Nothing was left out but what lies beyond the states that it was not to go on from' : 'Nothing was left out'}: a proof for this starting point, these bounds and these assumptions only.${describeUntriggeredBugs(query)}`,
+    detail: phrase`${isPruned ? 'Nothing was left out except beyond the pruned states' : 'Nothing was left out'}: a proof for this starting point, these bounds and these assumptions only.${describeUntriggeredBugs(query)}`,
   };
 }
 
 function summarizeUnreachable(result: SearchResult, query: SearchQuery): SummaryPhrases {
   return {
     tone: 'proof',
-    headline: phrase`It never comes to that in ${describeStateSpace(result, query)}.`,
+    headline: phrase`The condition never holds in ${describeStateSpace(result, query)}.`,
     detail: phrase`Another starting point or wider bounds may still lead there.${noEffectNote(result, query)}`,
   };
 }
@@ -177,7 +177,7 @@ function summarizeInconclusive(result: SearchResult, query: SearchQuery): Summar
   return {
     tone: 'open',
     headline: phrase`${what} in ${formatCount(result.states)} states, up to ${result.depth} steps deep.`,
-    detail: phrase`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may come to an end.${noEffectNote(result, query)}`,
+    detail: phrase`${by}: no proof. ${kind === 'prove' ? 'A smaller size' : 'A search with fewer timers, rounds and faults'} may finish.${noEffectNote(result, query)}`,
   };
 }
 
@@ -201,7 +201,7 @@ export function describeProofSize(size: ProofClusterSize): {
   readonly warning: string;
 } {
   return {
-    what: `${getInspector(size.protocol).describeExhaustiveCheck(size)} Messages come in any order, or never.`,
+    what: `${getInspector(size.protocol).describeExhaustiveCheck(size)} Messages arrive in any order, or never.`,
     warning: getProofSizeWarning(size) ?? '',
   };
 }
@@ -213,7 +213,7 @@ export function describeAlternativeSearch(
 ): { readonly why: PhraseOrString; readonly verb: string } {
   if (alternative.kind === 'story') {
     return {
-      why: phrase`${formatQuotedBugTitles(protocol, [alternative.rule])} has a lesson that ends with what it breaks.`,
+      why: phrase`${formatQuotedBugTitles(protocol, [alternative.rule])} has a lesson that ends with a violation.`,
       verb: 'Search in its lesson',
     };
   }
@@ -228,7 +228,7 @@ export function describeAlternativeSearch(
       verb: 'Search from before the break',
     };
   }
-  const does = broken.length > 0 ? 'what is wrong makes a difference' : 'something can happen';
+  const does = broken.length > 0 ? 'the bug makes a difference' : 'something can happen';
   return { why: `From ${label} on, ${does}.`, verb: `Search from ${label}` };
 }
 
@@ -243,7 +243,7 @@ export function getFoundBranchName(
 /** The notice shown when a found run is opened. */
 export function describeOpenedRun(result: SearchResult): string {
   const what = result.verdict === 'violation' ? 'A counterexample' : 'Such a run';
-  return `${what} in ${steps(result)}, on a branch of its own: step through it.`;
+  return `${what} in ${steps(result)}, on a new branch: step through it.`;
 }
 
 function describeProperty(property: string): PhraseOrString {

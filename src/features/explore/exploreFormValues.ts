@@ -22,7 +22,7 @@ const FAULT_BOUND_FIELDS: readonly BoundField[] = [
   {
     key: 'timeouts',
     label: 'Timers that fire',
-    help: 'Each at any moment: a retry, a missed leader, a heartbeat.',
+    help: 'Each can fire at any time: a retry, a leader timeout, a heartbeat.',
     mayBeEmpty: false,
   },
   {
@@ -47,13 +47,13 @@ const FAULT_BOUND_FIELDS: readonly BoundField[] = [
   {
     key: 'losses',
     label: 'Messages lost',
-    help: 'Rarely needed: a message that never comes is as good as lost.',
+    help: 'Rarely needed: a message that is never delivered has the same effect.',
     mayBeEmpty: false,
   },
   {
     key: 'duplications',
-    label: 'Messages that come twice',
-    help: 'Any message, at any later moment.',
+    label: 'Messages duplicated',
+    help: 'Any message, at any later time.',
     mayBeEmpty: false,
   },
 ];
@@ -72,7 +72,7 @@ export function getFaultBoundFields({
 export const SEARCH_LIMIT_FIELDS: readonly BoundField[] = [
   { key: 'depth', label: 'Steps', help: 'From the start. Empty: any number.', mayBeEmpty: true },
   { key: 'states', label: 'States', help: 'About 60 bytes each.', mayBeEmpty: true },
-  { key: 'seconds', label: 'Seconds', help: 'Then it says how far it came.', mayBeEmpty: true },
+  { key: 'seconds', label: 'Seconds', help: 'Then it reports how far it got.', mayBeEmpty: true },
 ];
 
 /** Lists the bounds in one line, omitting those that are 0 or empty. */

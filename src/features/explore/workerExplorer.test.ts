@@ -134,7 +134,7 @@ describe('reports a failure once, and uses a new worker for the next search:', (
     const it = explorer();
     it.explore(REQUEST, listener);
     postFromWorker({ type: 'failed', id: 1, reason: 'no such rule' });
-    expect(received).toEqual([['failed', 'The search broke down: no such rule']]);
+    expect(received).toEqual([['failed', 'The search failed: no such rule']]);
     expect(latest().ended).toBe(false);
   });
 
@@ -146,6 +146,6 @@ describe('reports a failure once, and uses a new worker for the next search:', (
       () => ({ cancel: () => {} }),
     );
     it.explore(REQUEST, listener);
-    expect(received).toEqual([['failed', 'The search could not begin: not allowed here']]);
+    expect(received).toEqual([['failed', 'The search could not start: not allowed here']]);
   });
 });

@@ -38,7 +38,7 @@ export function createWorkerExplorer(
 
   function resetWatchdog(ms: number): void {
     watchdog?.cancel();
-    watchdog = startTimer(ms, () => fail('The search no longer answers, and was ended.'));
+    watchdog = startTimer(ms, () => fail('The search stopped responding and was ended.'));
   }
 
   function fail(reason: string): void {
@@ -58,7 +58,7 @@ export function createWorkerExplorer(
 
   function handleMessage(data: unknown): void {
     if (!isReport(data)) {
-      fail('The search said something that makes no sense.');
+      fail('The search sent an invalid message.');
       return;
     }
     if (data.id !== searches || !listener) return;
@@ -71,7 +71,7 @@ export function createWorkerExplorer(
         end()?.found(data.result);
         break;
       case 'failed':
-        end()?.failed(`The search broke down: ${data.reason}`);
+        end()?.failed(`The search failed: ${data.reason}`);
     }
   }
 
@@ -79,8 +79,8 @@ export function createWorkerExplorer(
     if (worker) return worker;
     const made = makeWorker();
     made.onmessage = ({ data }) => handleMessage(data);
-    made.onmessageerror = () => fail('What the search said could not be read.');
-    made.onerror = ({ message }) => fail(`The search broke down${message ? `: ${message}` : ''}.`);
+    made.onmessageerror = () => fail('A message from the search could not be read.');
+    made.onerror = ({ message }) => fail(`The search failed${message ? `: ${message}` : ''}.`);
     worker = made;
     return made;
   }
@@ -93,7 +93,7 @@ export function createWorkerExplorer(
         getWorker().postMessage({ type: 'start', id: searches, request });
         resetWatchdog(SILENCE_MS);
       } catch (error) {
-        fail(`The search could not begin: ${(error as Error).message}`);
+        fail(`The search could not start: ${(error as Error).message}`);
       }
     },
     stop() {

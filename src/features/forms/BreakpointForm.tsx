@@ -63,7 +63,7 @@ export function BreakpointForm() {
 function parseBreakpoint(data: FormData): Breakpoint | string {
   const [kind, peer, typed] = ['kind', 'peer', 'position'].map((name) => `${data.get(name) ?? ''}`);
   const position = typed?.trim() ? parseInstanceNumber(typed) : undefined;
-  if (position === null) return 'The position is a whole number from 0 on.';
+  if (position === null) return 'The position must be a whole number, 0 or more.';
   const breakpoint = {
     ...(kind && { kind }),
     ...(peer && { peer: Number(peer) }),

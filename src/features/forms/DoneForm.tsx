@@ -28,8 +28,7 @@ export function DoneForm({ server }: { server: number }) {
       }}
     >
       <p>
-        The application needs no instance up to this one any more. Nothing is forgotten before every
-        server says so.
+        The application no longer needs any instance up to this one. Nothing is garbage-collected until every server has called Done.
       </p>
       <ServerSelect server={server} />
       <label>

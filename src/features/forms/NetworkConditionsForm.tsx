@@ -19,8 +19,8 @@ export function NetworkConditionsForm() {
       setError={setError}
       submit={(data) => submitNetworkConditions(session, (name) => String(data.get(name)))}
     >
-      <NumberField name="least" label="Least delay, ms" value={networkConditions.delay[0]} />
-      <NumberField name="most" label="Most delay, ms" value={networkConditions.delay[1]} />
+      <NumberField name="least" label="Minimum delay, ms" value={networkConditions.delay[0]} />
+      <NumberField name="most" label="Maximum delay, ms" value={networkConditions.delay[1]} />
       <NumberField name="loss" label="Requests lost, %" value={percent(networkConditions.loss)} />
       <NumberField
         name="replyLoss"

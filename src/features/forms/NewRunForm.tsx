@@ -48,7 +48,7 @@ export function NewRunForm() {
         </select>
       </label>
       <label>
-        How they agree
+        Consensus protocol
         <select
           value={protocol}
           onChange={(event) => setProtocol(event.target.value as ProtocolName)}
@@ -62,7 +62,7 @@ export function NewRunForm() {
       </label>
       {getProtocol(protocol).hasLeader && (
         <label>
-          A leader that is overtaken
+          A preempted leader
           <select name="policy" defaultValue="wait">
             {getPreemptionOptions(protocol).map(({ value }) => (
               <option key={value} value={value}>
@@ -78,7 +78,7 @@ export function NewRunForm() {
           <select name="spare" defaultValue={0}>
             {SPARE_COUNTS.map((count) => (
               <option key={count} value={count}>
-                {count === 0 ? 'none: everybody votes' : `${count}: to be taken in later`}
+                {count === 0 ? 'none: all are acceptors' : `${count}: to be added later`}
               </option>
             ))}
           </select>
@@ -113,7 +113,7 @@ export function NewRunForm() {
 
 const PREEMPTION_LABELS: Readonly<Record<PreemptionPolicy, string>> = {
   wait: 'waits for the new leader',
-  backoff: 'pauses, then tries again',
-  retry: 'tries again at once',
-  'pre-vote': 'waits, and asks before it runs again',
+  backoff: 'backs off, then retries',
+  retry: 'retries immediately',
+  'pre-vote': 'waits, then holds a pre-vote',
 };

@@ -26,7 +26,7 @@ export function PartitionForm() {
         )
       }
     >
-      <p>Servers talk only within their side. What is in flight still arrives.</p>
+      <p>Servers can reach only their own side. Messages already in flight still arrive.</p>
       <div className="form-sides">
         {nodes.map(({ address }, i) => (
           <fieldset key={address} className="form-side">

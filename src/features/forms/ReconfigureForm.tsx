@@ -38,7 +38,7 @@ export function ReconfigureForm({ server: preferred }: { server: number }) {
     >
       <p>
         A command like any other: it gets a slot, and {window} {window === 1 ? 'slot' : 'slots'}{' '}
-        later these servers decide. Every replica learns it from the log.
+        later these servers become the acceptors. Every replica learns it from the log.
       </p>
       <div className="form-sides">
         {snapshot.world.nodes.map(({ address }) => (

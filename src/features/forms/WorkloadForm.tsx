@@ -29,7 +29,7 @@ export function WorkloadForm() {
         return errors.find((message) => message !== null) ?? null;
       }}
     >
-      <p>Gets, puts and appends in a mixed order, each call after the answer to the one before.</p>
+      <p>Gets, puts and appends in mixed order. Each call waits for the previous reply.</p>
       <label>
         Clerk
         <select name="clerk" defaultValue={ALL_CLERKS}>
@@ -41,8 +41,8 @@ export function WorkloadForm() {
           ))}
         </select>
       </label>
-      <NumberField name="calls" label="Calls of each clerk" value={10} />
-      <NumberField name="rate" label="Calls a second (virtual time)" value={2} />
+      <NumberField name="calls" label="Calls per clerk" value={10} />
+      <NumberField name="rate" label="Calls per second (virtual time)" value={2} />
       <NumberField name="keys" label="Keys" value={3} />
     </ActionFormDialog>
   );

@@ -19,7 +19,7 @@ export function getNextUnusedInstance(snapshot: Snapshot): number {
   return getHighestSlot(snapshot) + 1;
 }
 
-const SEQ_REASON = 'The instance is a whole number from 0 on.';
+const SEQ_REASON = 'The instance must be a whole number, 0 or more.';
 
 /** Returns an error message, or null on success. */
 export function callStart(
@@ -65,8 +65,8 @@ export function callReconfigure(
   server: Address,
   { acceptors, leaders }: Pick<MembershipConfiguration, 'acceptors' | 'leaders'>,
 ): string | null {
-  if (acceptors.length === 0) return 'Somebody has to vote.';
-  if (leaders.length === 0) return 'Somebody has to lead.';
+  if (acceptors.length === 0) return 'Choose at least one acceptor.';
+  if (leaders.length === 0) return 'Choose at least one leader.';
   const value = encodeReconfiguration({ acceptors, leaders });
   const call = { type: 'call', node: server, request: { type: 'propose', value } } as const;
   return session.actions.perform(call, `Proposed ${value} to ${formatAddress(server)}.`)

@@ -16,9 +16,9 @@ export function submitNetworkConditions(
   ] as const;
   const [min, max] = delay;
   if (min === null || max === null) return `A delay is a number from 0 to ${MAX_DELAY_MS} ms.`;
-  if (min > max) return 'The least delay is above the most.';
+  if (min > max) return 'The minimum delay is above the maximum.';
   const ratios = ['loss', 'replyLoss', 'duplicate'].map((name) => readNumber(field(name), 100));
-  if (ratios.some((ratio) => ratio === null)) return 'A share is a number from 0 to 100 %.';
+  if (ratios.some((ratio) => ratio === null)) return 'A rate is a number from 0 to 100 %.';
   const [loss, replyLoss, duplicate] = ratios.map((ratio) => (ratio ?? 0) / 100) as [
     number,
     number,

@@ -90,7 +90,7 @@ describe('image export', () => {
   test('explains what to do if the panel is not on the page', async () => {
     const { page, act } = await renderWithSession(<ImageExportMenu />, {}, SCRIPT);
     expect(await take(page, act, 'Log as PNG')).toBe(
-      'The Log is not on the page now: show it, then come back.',
+      'The Log is hidden. Show it, then try again.',
     );
     expect(saved).toEqual([]);
   });

@@ -50,7 +50,7 @@ export function ImageExportMenu() {
     await attempt(async () => {
       isVisible = await downloadPanelImage(panel, format, getImageCaptions(store.getState()));
     });
-    if (!isVisible) setStatus(`The ${panel} is not on the page now: show it, then come back.`);
+    if (!isVisible) setStatus(`The ${panel} is hidden. Show it, then try again.`);
   }
 
   async function attempt(draw: () => Promise<void>): Promise<void> {
@@ -90,7 +90,7 @@ export function ImageExportMenu() {
       </div>
       <p className="share-told" role="status">
         {status ??
-          'Presentation and cluster are as large as a slide; of timeline and log you get what is in view.'}
+          'The presentation and cluster are exported at slide size. The timeline and log include only what is in view.'}
       </p>
       {slide && (
         <OffscreenSlide

@@ -37,7 +37,7 @@ describe('the inspector', () => {
     await act(() => stepTimes(session, 1));
     expect(page.querySelector('h3')?.textContent).toContain('S1 · instance 0');
     expect(texts(page, '.chart-taken')[0]).toBe(
-      'promise [completes a majority of promises] / ask to accept',
+      'promise [completes a majority of promises] / send accepts',
     );
   });
 
@@ -61,7 +61,7 @@ describe('the inspector', () => {
       .trace.messages.find(({ message }) => message.kind === 'accept');
     await act(() => session.select({ kind: 'message', id: accept?.id ?? 0 }));
     expect(page.textContent).toContain('2 of 3 promised 1.S1');
-    expect(texts(page, '.quorum li')).toEqual(['S1 itself', 'S2 reported no vote']);
+    expect(texts(page, '.quorum li')).toEqual(['S1 itself', 'S2 reported nothing accepted']);
     expect(texts(page, '.things .visually-hidden')).toEqual([
       'promise 1.S1, S2 to S1, instance 0',
       'prepare 1.S1, S1 to S2, instance 0',
@@ -131,7 +131,7 @@ describe('the inspector of Multi-Paxos', () => {
     await act(() => stepTimes(session, STEP_S3_LEADS));
     expect(texts(page, tabs)).toEqual(['leader', 'acceptor', 'learner']);
     expect(open(page)).toBe('leader');
-    expect(texts(page, '[aria-current="step"]')).toContain('ask for no-op in each gap below');
+    expect(texts(page, '[aria-current="step"]')).toContain('propose no-op in each hole below');
     expect(texts(page, '.chart-node[data-present] text')).toEqual(['leading']);
     expect(texts(page, '.chart-taken')).toEqual([
       'p1b [completes a majority of promises] / lead',
@@ -175,7 +175,7 @@ describe('the inspector of Multi-Paxos', () => {
     const { messages } = session.store.getState().trace;
     const no = messages.find(({ message }) => message.kind === 'p2b' && !message.accepted);
     await act(() => session.select({ kind: 'message', id: no?.id ?? 0 }));
-    expect(page.querySelector('.wrong')?.textContent).toContain('S4 counted it all the same');
+    expect(page.querySelector('.wrong')?.textContent).toContain('S4 counted it anyway');
     await act(() => session.select({ kind: 'instance', seq: 1 }));
     expect(page.textContent).toContain('Nothing is chosen yet.');
     expect(texts(page, '[data-refused]')).toEqual(['S4 ⚠ decided A, which is not chosen']);
@@ -196,7 +196,7 @@ describe('the inspector of Multi-Paxos', () => {
     await act(() => session.select({ kind: 'message', id: asked?.id ?? 0 }));
     expect(page.textContent).toContain('The majority behind it: 2 of 3 promised 1.S3');
     expect(texts(page, '.quorum li')).toEqual([
-      'S3 itself, reported no vote',
+      'S3 itself, reported nothing accepted',
       'S2 reported B at 1.S1',
     ]);
   });

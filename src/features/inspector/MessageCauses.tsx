@@ -10,7 +10,7 @@ export function MessageCauses({ causes }: { causes: ReadonlySet<number> }) {
   const { shown, more } = truncateList(getMessagesByIds(causes, trace).toReversed());
   return (
     <>
-      <h4>Without these it would not have been sent</h4>
+      <h4>Events that caused it</h4>
       <ul className="things">
         {shown.map((cause) => (
           <li key={cause.id}>

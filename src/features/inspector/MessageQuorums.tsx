@@ -27,7 +27,7 @@ export function MessageQuorums({ evidence }: { evidence: MessageEvidence }) {
       {more > 0 && <p className="said">… and {more} more slots.</p>}
       {appliedSlots && (
         <>
-          <h4>{capitalize(terms.applied)} everywhere, so it may be cleared</h4>
+          <h4>{capitalize(terms.applied)} everywhere, so it may be garbage-collected</h4>
           <p className="said">
             {appliedSlots.map((slot, i) => `${formatAddress(i + 1)} up to ${slot}`).join(', ')}
           </p>
@@ -94,7 +94,7 @@ function describeMember(
   formatValue: ValueFormatter,
   terms: ProtocolLabels,
 ): string {
-  if (member.isRejection) return '✕ said no, and was counted all the same';
+  if (member.isRejection) return '✕ rejected, but was counted anyway';
   if (!member.message)
     return member.report ? `itself, ${describeReport(member, formatValue, terms)}` : 'itself';
   return describeReport(member, formatValue, terms);
@@ -110,5 +110,5 @@ function describeReport(
   if (decided !== null) return `reported ${formatValue(decided)} as ${terms.decided}`;
   return vote
     ? `reported ${formatValue(vote.value)} at ${formatBallot(vote.ballot)}`
-    : 'reported no vote';
+    : 'reported nothing accepted';
 }

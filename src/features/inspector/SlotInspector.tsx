@@ -41,9 +41,9 @@ export function SlotInspector({ seq }: { seq: number }) {
       ) : (
         <p className="said">What is {terms.chosen} is hidden (View).</p>
       )}
-      <h4>{hasLeader ? 'Asked for by leaders' : 'Proposed values'}</h4>
+      <h4>{hasLeader ? 'Proposed by leaders' : 'Proposed values'}</h4>
       <p className="said mono">{formatProposals(facts) || '–'}</p>
-      <h4>Votes, by ballot ({majority} make a majority)</h4>
+      <h4>Acceptances, by ballot ({majority} make a majority)</h4>
       {ballots.length === 0 ? (
         <p className="said">Nobody has {terms.accepted} anything.</p>
       ) : (

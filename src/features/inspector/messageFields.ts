@@ -22,7 +22,7 @@ const FATE_LABELS: Readonly<Record<TracedMessage['fate'], string>> = {
   received: 'received',
   dropped: 'dropped',
   crashed: 'lost: receiver down',
-  lost: 'lost on the way',
+  lost: 'lost in transit',
   cut: 'lost: link cut',
   deaf: 'lost: receiver deaf',
 };

@@ -15,7 +15,7 @@ const EVENT_LABELS: Readonly<Record<string, string>> = {
   BACKOFF: 'pause over',
 };
 
-/** For example, "promise [completes a majority of promises] / ask to accept". */
+/** For example, "promise [completes a majority of promises] / send accepts". */
 export function formatTransition({ event, guard, actions }: StatechartTransition): string {
   const when = guard ? ` [${guard}]` : '';
   const does = actions.length > 0 ? ` / ${actions.join(', ')}` : '';

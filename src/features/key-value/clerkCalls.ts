@@ -65,7 +65,7 @@ export function startWorkload(session: Session, workload: ClerkWorkload): string
   const { clerk, calls, perSecond, keys } = workload;
   if (!(calls >= 1 && calls <= MAX_CALLS)) return `A workload has 1 to ${MAX_CALLS} calls.`;
   if (!(perSecond > 0 && perSecond <= 1000))
-    return 'The rate is a number of calls a second, up to 1000.';
+    return 'The rate is a number of calls per second, up to 1000.';
   if (!(keys >= 1 && keys <= 26)) return 'A workload uses 1 to 26 keys.';
   const { world } = session.store.getState().snapshot;
   const servers = world.nodes.map(({ address }) => address);

@@ -168,7 +168,7 @@ function BlankScreen({ presentation: { ui } }: { readonly presentation: Presenta
     <button
       type="button"
       className="st-blank"
-      aria-label="Blank screen: show the picture again"
+      aria-label="Blank screen: show the slide again"
       onClick={() => ui.setState({ isBlank: false })}
     />
   );

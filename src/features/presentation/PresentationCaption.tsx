@@ -58,7 +58,7 @@ function WhatIfCaption() {
   );
   return (
     <p className="st-caption st-what-if" role="status" aria-live="polite">
-      <strong>What if</strong> {done.length > 0 ? formatList(done) : 'it goes another way'}?{' '}
+      <strong>What if</strong> {done.length > 0 ? formatList(done) : 'the run goes differently'}?{' '}
       {describeProgressObstacle(snapshot)}
       <small>{simplifyForPresentation(snapshot, headline)}</small>
     </p>

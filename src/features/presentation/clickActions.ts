@@ -15,9 +15,9 @@ export interface ClickAction {
 
 /** The first enabled one is used. */
 const SERVER_ACTIONS: readonly (readonly [id: string, words: string])[] = [
-  ['resume', 'let it go on'],
+  ['resume', 'resume it'],
   ['kill', 'crash it'],
-  ['restart', 'bring it back'],
+  ['restart', 'restart it'],
 ];
 const MESSAGE_ACTIONS = [['drop', 'drop it']] as const;
 const DELIVER_ACTIONS = [['deliver', 'deliver it']] as const;

@@ -60,8 +60,8 @@ export function useSpeakerWindow(): readonly [SpeakerWindowHandle | null, () => 
     opened.current?.focus();
     if (!opened.current)
       notices.report({
-        title: 'The browser did not let the speaker window open',
-        reason: `Allow windows for this page, or open this address in a tab: ${url}`,
+        title: 'The browser blocked the speaker window',
+        reason: `Allow pop-ups for this page, or open this address in a tab: ${url}`,
       });
   }, [pairId, notices]);
   return [speaker, open];

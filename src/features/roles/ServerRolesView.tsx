@@ -39,7 +39,7 @@ export function ServerRolesView({ server }: { readonly server: Address }) {
     <section
       ref={bringIntoView}
       className="unfolded"
-      aria-label={`${name} with its roles apart`}
+      aria-label={`${name}, role by role`}
       style={{ '--edge': `var(--server-${server})` } as CSSProperties}
     >
       <header>
@@ -87,7 +87,7 @@ function Replica({ applied, window, waiting }: ExpandedReplica) {
       <p>
         {window
           ? `may propose in slots ${window[0]} to ${window[1]}`
-          : 'the leader hands out the slots'}
+          : 'the leader assigns the slots'}
         {waiting > 0 && `; ${waiting} waiting`}
       </p>
     </>
@@ -110,10 +110,10 @@ function Leader({ leadership, roles }: { leadership: Leadership; roles: Expanded
             promises for {formatBallot(scout.ballot)}
           </QuorumRequest>
         ))}
-        {commanders.length === 0 && <EmptyItem name="Commander" what="the votes of one slot" />}
+        {commanders.length === 0 && <EmptyItem name="Commander" what="the acceptances of one slot" />}
         {commanders.slice(0, MAX_COMMANDERS).map((one) => (
           <QuorumRequest key={one.slot} name="Commander" progress={one}>
-            votes in slot {one.slot}: <b>{formatShortEntry(one.value)}</b>
+            accepts in slot {one.slot}: <b>{formatShortEntry(one.value)}</b>
           </QuorumRequest>
         ))}
         {more > 0 && <li className="unfolded-none">and {more} more</li>}
@@ -127,13 +127,13 @@ function describeLeaderStatus({ leaderStatus, own, believedLeader }: Leadership)
     case 'leading':
       return `leads with ${formatBallot(own)}`;
     case 'electing':
-      return `wants to lead with ${formatBallot(own)}`;
+      return `is a candidate with ${formatBallot(own)}`;
     case 'backing off':
-      return 'pauses before its next ballot';
+      return 'backs off before its next ballot';
     case 'following':
       return believedLeader === null
         ? 'knows of no leader'
-        : `leaves the lead to ${formatAddress(believedLeader)}`;
+        : `defers to ${formatAddress(believedLeader)}`;
   }
 }
 

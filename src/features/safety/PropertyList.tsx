@@ -33,7 +33,7 @@ export function PropertyList() {
       <section className="safety-group" aria-label={REACHABILITY_TITLE}>
         <h3>{REACHABILITY_TITLE}</h3>
         <p className="safety-hint">
-          What should come about now and then: a run in which nothing happens breaks nothing either.
+          Situations that should occur at least sometimes, because a run in which nothing happens is trivially safe.
         </p>
         <ul className="safety-rows">
           {view.sometimes.map((sometimes) => (
@@ -45,7 +45,7 @@ export function PropertyList() {
   );
 }
 
-const REACHABILITY_TITLE = 'So that this is not an empty run';
+const REACHABILITY_TITLE = 'Coverage of this run';
 
 function ReachabilityRow({ sometimes: { says, at } }: { sometimes: ReachabilityView }) {
   return (

@@ -32,7 +32,7 @@ export const PropertyRow = memo(function PropertyRow({ property }: PropertyRowPr
       ) : (
         <div className="safety-state">
           {at === null ? (
-            'not put to the test yet'
+            'not exercised yet'
           ) : (
             <>
               holds · <EventLink at={at}>last at</EventLink>

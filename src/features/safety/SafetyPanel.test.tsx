@@ -22,7 +22,7 @@ describe('the properties', () => {
   test('are untested before anything happens', async () => {
     const { page } = await renderWithSession(<SafetyPanel />, {}, script);
     expect(page.querySelector('[role="status"]')?.textContent).toMatch(/^\d+ properties are watch/);
-    expect(row(page, 'SD-agreement')?.textContent).toContain('not put to the test yet');
+    expect(row(page, 'SD-agreement')?.textContent).toContain('not exercised yet');
     expect(page.querySelector('[role="tab"]')?.textContent).toBe('Properties');
   });
 

@@ -48,17 +48,17 @@ function CoverageNote({ view: { tested, count } }: { view: SafetyView }) {
   if (tested > 0)
     return (
       <p className="safety-hint">
-        {tested === count ? 'Every one was' : `${tested} of them were`} put to the test so far.
+        {tested === count ? 'Every one was' : `${tested} of them were`} exercised so far.
       </p>
     );
   return (
     <p className="safety-hint">
-      None has been put to the test yet{atStart ? ': press Play or Step.' : '.'}
+      None has been exercised yet{atStart ? ': press Play or Step.' : '.'}
     </p>
   );
 }
 
 function describeVerdict({ broken, count, tested }: SafetyView): string {
   if (broken.length > 0) return `Broken: ${broken.length} of ${count} properties`;
-  return tested > 0 ? `All ${count} properties hold` : `${count} properties are watched`;
+  return tested > 0 ? `All ${count} properties hold` : `${count} properties are monitored`;
 }

@@ -78,7 +78,7 @@ export function ViolationProofDetails({ property }: { property: string }) {
       )}
       {messages.shown.length > 0 && (
         <>
-          <h4>The messages that carried it</h4>
+          <h4>The messages involved</h4>
           <ul className="safety-messages">
             {messages.shown.map((message) => (
               <li key={message.id}>
@@ -91,7 +91,7 @@ export function ViolationProofDetails({ property }: { property: string }) {
       )}
       <div className="safety-acts">
         <button type="button" className="button" onClick={() => session.playback.seek(step)}>
-          Show the moment
+          Show the event
         </button>
         <button type="button" className="button" onClick={() => session.playback.seek(step - 1)}>
           Go back before it

@@ -62,17 +62,17 @@ export const MESSAGE_COMMANDS: readonly Command<number>[] = [
   messageCommand(
     'deliver',
     'Deliver now',
-    'It arrives at this moment.',
+    'It arrives immediately.',
     'a',
     'Delivered',
     'deliver',
   ),
   messageCommand('hold', 'Hold', 'It waits until it is released.', 'h', 'Held', 'hold'),
-  messageCommand('release', 'Release', 'It goes on to its receiver.', 'h', 'Released', 'release'),
+  messageCommand('release', 'Release', 'It continues to its receiver.', 'h', 'Released', 'release'),
   messageCommand(
     'duplicate',
     'Duplicate',
-    'A second copy sets out.',
+    'A second copy is sent.',
     'r',
     'Duplicated',
     'duplicate',
@@ -148,7 +148,7 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   serverCommand(
     'kill',
     'Kill',
-    'It crashes; its disk keeps what the cluster’s storage keeps.',
+    'It crashes, and keeps only what is saved on its disk.',
     (snapshot, server) => !isDown(snapshot, server),
     (node) => ({ type: 'crash', node }),
     (name) => `Killed ${name}.`,
@@ -157,7 +157,7 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   serverCommand(
     'restart',
     'Restart',
-    'It comes back with what its disk kept.',
+    'It restarts with the state on its disk.',
     isDown,
     (node) => ({ type: 'restart', node }),
     (name) => `Restarted ${name}.`,
@@ -166,7 +166,7 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   serverCommand(
     'restart-lost',
     'Restart with an empty disk',
-    'It comes back without its promises and votes: not safe.',
+    'It restarts without its promises and accepted values, which is unsafe.',
     isDown,
     (node) => ({ type: 'restart', node, storage: 'lost' }),
     (name) => `Restarted ${name} with an empty disk.`,
@@ -183,7 +183,7 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   serverCommand(
     'resume',
     'Resume',
-    'It handles what has piled up.',
+    'It handles the messages and timers that were waiting.',
     (snapshot, server) => statusOf(snapshot, server) === 'paused',
     (node) => ({ type: 'resume', node }),
     (name) => `Resumed ${name}.`,
@@ -192,7 +192,7 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   serverCommand(
     'deafen',
     'Make deaf',
-    'Nobody can call it; it still calls others and hears their replies.',
+    'It receives no requests, but can still send them and receive the replies.',
     (snapshot, server) => !isDeaf(snapshot, server),
     (node) => ({ type: 'deaf', nodes: [node] }),
     (name) => `${name} is deaf now.`,
@@ -200,11 +200,11 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   ),
   serverCommand(
     'hear',
-    'Let it hear',
-    'Others can call it again.',
+    'Stop being deaf',
+    'It receives requests again.',
     isDeaf,
     (node) => ({ type: 'hear', nodes: [node] }),
-    (name) => `${name} hears again.`,
+    (name) => `${name} is no longer deaf.`,
     'e',
   ),
   {
@@ -226,15 +226,15 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   {
     id: 'propose',
     label: 'Propose…',
-    hint: 'Ask it to have a command agreed on.',
+    hint: 'Give it a command to propose.',
     keys: 's',
     isEnabled: (snapshot, server) => hasCall(snapshot, 'propose') && isUp(snapshot, server),
     perform: (session, server) => session.openForm({ kind: 'propose', server }),
   },
   {
     id: 'retry',
-    label: 'Let it try again',
-    hint: 'Its retry timer fires, as it does when a proposal has brought no decision in time.',
+    label: 'Fire retry timer',
+    hint: 'Its retry timer fires, as it does when a round times out.',
     keys: 't',
     isEnabled: (snapshot, server) =>
       isUp(snapshot, server) && retriesOf(snapshot, server).length > 0,
@@ -248,8 +248,8 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   },
   timerCommand(
     'heartbeatCheck',
-    'Let a heartbeat check fire',
-    'A follower that heard nothing since the last check counts a miss; at the second in a row it runs for leader.',
+    'Fire heartbeat check',
+    'A follower that heard nothing since the last check counts a miss; after two in a row it starts an election.',
     (name) => `The heartbeat check of ${name} fires.`,
     'c',
     // The check has no effect on a leader or on a server that is backing off.
@@ -258,22 +258,22 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   ),
   timerCommand(
     'heartbeat',
-    'Let it send heartbeats',
-    'They say how far all is decided, and that the leader is alive.',
+    'Send heartbeats',
+    'They show that the leader is alive and how much of the log is decided.',
     (name) => `${name} sends heartbeats.`,
     'b',
   ),
   timerCommand(
     'backoff',
-    'Let its pause end',
-    'It runs for leader again.',
-    (name) => `The pause of ${name} ends.`,
+    'End backoff',
+    'It starts another election.',
+    (name) => `The backoff of ${name} ends.`,
     'c',
   ),
   {
     id: 'unfold',
-    label: 'Unfold its roles',
-    hint: 'Shows its replica, its leader with scout and commanders, and its acceptor apart; once more folds them.',
+    label: 'Show its roles',
+    hint: 'Shows its replica, its leader with scout and commanders, and its acceptor separately. Choose it again to collapse them.',
     keys: 'r',
     isEnabled: canExpandRoles,
     perform: toggleExpandedServer,
@@ -281,7 +281,7 @@ export const SERVER_COMMANDS: readonly Command<Address>[] = [
   {
     id: 'reconfigure',
     label: 'Reconfigure…',
-    hint: 'Change who votes and who leads: a command in the log, which takes effect a window later.',
+    hint: 'Change the acceptors and leaders with a command in the log, which takes effect one window later.',
     isEnabled: (snapshot, server) => hasCall(snapshot, 'reconfigure') && isUp(snapshot, server),
     perform: (session, server) => session.openForm({ kind: 'reconfigure', server }),
   },
@@ -322,7 +322,7 @@ export const LINK_COMMANDS: readonly Command<DirectedLink>[] = [
   {
     id: 'cut',
     label: 'Cut',
-    hint: 'What is sent this way from now on is lost.',
+    hint: 'From now on, messages in this direction are dropped.',
     isEnabled: ({ world }, { from, to }) => !isLinkCut(world.cuts, from, to),
     perform: (session, link) =>
       session.actions.perform(
@@ -333,7 +333,7 @@ export const LINK_COMMANDS: readonly Command<DirectedLink>[] = [
   {
     id: 'mend',
     label: 'Heal',
-    hint: 'Messages pass this way again.',
+    hint: 'Messages in this direction are delivered again.',
     isEnabled: ({ world }, { from, to }) => isLinkCut(world.cuts, from, to),
     perform: (session, link) =>
       session.actions.perform(
@@ -355,7 +355,7 @@ export const NETWORK_COMMANDS: readonly Command<null>[] = [
   {
     id: 'heal',
     label: 'Heal the network',
-    hint: 'All links back, nobody deaf; network conditions are unchanged.',
+    hint: 'Restores all links and deaf servers. Network conditions are unchanged.',
     keys: 'l',
     isEnabled: ({ world }) => world.cuts.length > 0 || world.nodes.some(({ deaf }) => deaf),
     perform: (session) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
@@ -374,7 +374,7 @@ export const NETWORK_COMMANDS: readonly Command<null>[] = [
 export const SELECT_COMMAND: Command<SelectionTarget> = {
   id: 'select',
   label: 'Select',
-  hint: 'Shows it in the inspector and lights it up everywhere.',
+  hint: 'Shows it in the inspector and highlights it in every panel.',
   keys: 'v Shift+Enter Shift+Space',
   isEnabled: () => true,
   perform: (session, target) => session.select(target),

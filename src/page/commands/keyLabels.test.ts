@@ -13,7 +13,7 @@ describe('a button’s tooltip', () => {
       formatCommandTooltip(getPageCommand(id), 'events', DEFAULT_PREFERENCES);
     expect(title('undo')).toBe('Undo the last action (U or Ctrl+Z)');
     expect(title('redo')).toBe('Redo (Ctrl+Y or Ctrl+Shift+Z)');
-    expect(title('share')).toBe('Share: a link to this moment, files, pictures');
+    expect(title('share')).toBe('Share: a link to this event, files, pictures');
   });
 
   test('names the lesson shortcuts during a lesson, and no disabled letter', () => {
@@ -36,7 +36,7 @@ describe('the help', () => {
       expect(new Set(keys).size, group.title).toBe(keys.length);
     }
     expect(rows('Everywhere')).toContainEqual({ keys: ['Space'], description: 'Play or pause' });
-    expect(rows('At a server that Tab has led to')).toContainEqual({
+    expect(rows('On a focused server')).toContainEqual({
       keys: ['X'],
       description: 'Kill or restart',
     });

@@ -144,7 +144,7 @@ const COMMANDS = [
   {
     id: 'unfold',
     label: 'Unfold',
-    hint: 'One server with its roles apart: replica, leader with scout and commanders, acceptor',
+    hint: 'One server with its roles shown separately: replica, leader with scout and commanders, acceptor',
     keys: 'r',
     yieldsToFocus: true,
     isEnabled: (state) => canExpandRoles(state.snapshot) && getExpandedServer(state) === null,
@@ -153,7 +153,7 @@ const COMMANDS = [
   {
     id: 'fold',
     label: 'Fold',
-    hint: 'Fold the roles of that server into one again',
+    hint: 'Collapse that server’s roles',
     keys: 'r',
     yieldsToFocus: true,
     isEnabled: (state) => getExpandedServer(state) !== null,
@@ -227,14 +227,14 @@ const COMMANDS = [
   {
     id: 'share',
     label: 'Share',
-    hint: 'Share: a link to this moment, files, pictures',
+    hint: 'Share: a link to this event, files, pictures',
     isEnabled: always,
     perform: (session) => session.openForm({ kind: 'share' }),
   },
   {
     id: 'code',
     label: 'QR code',
-    hint: 'A QR code of this moment, over the whole screen',
+    hint: 'A full-screen QR code that links to this event',
     keys: 'q',
     isEnabled: always,
     perform: (session) => session.openForm({ kind: 'code' }),

@@ -47,13 +47,13 @@ interface PresentationCommand {
 const COMMANDS = [
   {
     id: 'next',
-    hint: 'On to the next slide',
+    hint: 'Go to the next slide',
     keys: 'PageDown ArrowRight ArrowDown Space',
     perform: ({ lessonPlayer }) => lessonPlayer.next(),
   },
   {
     id: 'back',
-    hint: 'To the slide before; in a “What if …”, one step back',
+    hint: 'Go to the previous slide; in a “What if …”, one step back',
     keys: 'PageUp ArrowLeft ArrowUp',
     perform: ({ lessonPlayer }) => lessonPlayer.back(),
   },
@@ -71,13 +71,13 @@ const COMMANDS = [
   },
   {
     id: 'go-to-beat',
-    hint: 'To a slide by its number, which can be typed at once',
+    hint: 'Go to a slide by typing its number',
     keys: 'g',
     perform: (_, { ui }) => ui.setState({ typedSlide: '' }),
   },
   {
     id: 'blank',
-    hint: 'Blank the screen, and back',
+    hint: 'Blank or unblank the screen',
     keys: 'b .',
     perform: (_, { ui }) => ui.setState({ isBlank: true }),
   },
@@ -89,7 +89,7 @@ const COMMANDS = [
   },
   {
     id: 'timeline',
-    hint: 'Show the slide as a timeline, and back',
+    hint: 'Switch the slide to or from a timeline',
     keys: 'l',
     perform: (_, { ui }) => ui.setState({ showsTimeline: !ui.getState().showsTimeline }),
   },
@@ -117,7 +117,7 @@ const COMMANDS = [
   },
   {
     id: 'unfold',
-    hint: 'One server with its roles apart, and folded again',
+    hint: 'Show or hide one server’s roles',
     keys: 'r',
     perform(session) {
       const state = session.store.getState();
@@ -127,7 +127,7 @@ const COMMANDS = [
   },
   {
     id: 'code',
-    hint: 'A QR code of this moment, over the whole screen',
+    hint: 'A full-screen QR code that links to this event',
     keys: 'q',
     perform: (session) => session.openForm({ kind: 'code' }),
   },

@@ -38,9 +38,9 @@ export function getAllShortcutGroups(preferences: Preferences): readonly Shortcu
       rows: rows(page, 'beats').filter((row) => !same.has(textOf(row))),
     },
     getPresentationShortcuts(preferences),
-    { title: 'At anything that Tab has led to', rows: rows([SELECT_COMMAND]) },
-    { title: 'At a message that Tab has led to', rows: rows(MESSAGE_COMMANDS) },
-    { title: 'At a server that Tab has led to', rows: rows(SERVER_COMMANDS) },
+    { title: 'On any focused item', rows: rows([SELECT_COMMAND]) },
+    { title: 'On a focused message', rows: rows(MESSAGE_COMMANDS) },
+    { title: 'On a focused server', rows: rows(SERVER_COMMANDS) },
   ].filter((group) => group.rows.length > 0);
 }
 

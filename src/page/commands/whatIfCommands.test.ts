@@ -53,7 +53,7 @@ describe('a message that has arrived', () => {
     const row = getWhatIfCommands(session, 'message', late.id).find(({ label }) =>
       label.startsWith('Kill'),
     );
-    expect(row?.label).toBe(`Kill S${late.to} before it came`);
+    expect(row?.label).toBe(`Kill S${late.to} before it arrived`);
     row?.perform(session, late.id);
     expect(state().branches[1]?.forkEventIndex).toBe(endEventIndex - 1);
     expect(state().snapshot.world.nodes[late.to - 1]?.status).toBe('crashed');

@@ -41,18 +41,18 @@ function getAlternativeFates(
     fate !== 'dropped' &&
       createWhatIf(session, before, findMessageCommand('drop'), id, {
         label: 'Drop it instead',
-        hint: 'Goes back to just before it arrived, and drops it there: a branch of its own.',
+        hint: 'Goes back to just before it arrived, and drops it there, on a new branch.',
       }),
     !wasFirst &&
       createWhatIf(session, sentEventIndex, findMessageCommand('deliver'), id, {
         label: 'Deliver it first',
-        hint: 'Goes back to when it was sent, and delivers it before anything else: a branch of its own.',
+        hint: 'Goes back to when it was sent, and delivers it before anything else, on a new branch.',
       }),
     createWhatIf(session, before, findMessageCommand('hold'), id, {
       label: 'Hold it instead',
-      hint: 'Goes back to just before it ended, and holds it until it is released: a branch of its own.',
+      hint: 'Goes back to just before it ended, and holds it until it is released, on a new branch.',
     }),
-    kill(session, before, to, `Kill ${formatAddress(to)} before it came`),
+    kill(session, before, to, `Kill ${formatAddress(to)} before it arrived`),
   ].filter(isPossible);
 }
 
@@ -78,7 +78,7 @@ function kill(
 ): WhatIfCommand | false {
   return createWhatIf(session, eventIndex, KILL, server, {
     label,
-    hint: `Goes back to just before this, and kills ${formatAddress(server)} there: a branch of its own.`,
+    hint: `Goes back to just before this, and kills ${formatAddress(server)} there, on a new branch.`,
   });
 }
 

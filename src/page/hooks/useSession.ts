@@ -16,7 +16,7 @@ export const ThrottledSessionContext = createContext<RenderSource | null>(null);
 /** The whole session, for components that pass it on to commands. */
 export function usePageSession(): PageSession {
   const session = useContext(SessionContext);
-  if (!session) throw new Error('a view stands outside its session');
+  if (!session) throw new Error('useSession was called outside a session provider');
   return session;
 }
 

@@ -62,7 +62,7 @@ export function createProposerRole(rules: ProposerRules): ProposerRole {
       'count the promise': assign(({ context, event }) =>
         actions.countPromise(rules, context, event as PromiseEvent),
       ),
-      'ask to accept': assign(({ context, event }) =>
+      'send accepts': assign(({ context, event }) =>
         actions.sendAccepts(rules, context, event as PromiseEvent),
       ),
       'count the vote': assign(({ context, event }) =>
@@ -84,8 +84,8 @@ export function createProposerRole(rules: ProposerRules): ProposerRole {
         actions.ignoreSecondStart(context, event as ProposeEvent),
       ),
       stop: assign(({ context }) => actions.stopProposing(context)),
-      'tell it again': assign(({ context }) => decisionResending.resendDecision(rules, context)),
-      'note who knows': assign(({ context, event }) =>
+      'retransmit': assign(({ context }) => decisionResending.resendDecision(rules, context)),
+      'count the ack': assign(({ context, event }) =>
         decisionResending.recordAck(context, event as AnsweredEvent),
       ),
     },
@@ -113,7 +113,7 @@ export function createProposerRole(rules: ProposerRules): ProposerRole {
               {
                 guard: 'completes a majority of promises',
                 target: 'accepting',
-                actions: 'ask to accept',
+                actions: 'send accepts',
               },
               { guard: 'first answer to this ballot', actions: 'count the promise' },
               late,
@@ -147,9 +147,9 @@ export function createProposerRole(rules: ProposerRules): ProposerRole {
             REJECT: late,
             RETRY: {
               guard: 'an answer is missing, policy until-answered',
-              actions: 'tell it again',
+              actions: 'retransmit',
             },
-            ANSWERED: { guard: 'first answer, policy until-answered', actions: 'note who knows' },
+            ANSWERED: { guard: 'first answer, policy until-answered', actions: 'count the ack' },
           },
         },
       },

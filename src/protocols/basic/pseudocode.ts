@@ -69,7 +69,7 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode[] = [
       line(0, 'every message: update done[sender]', 'library.hearDone', 'library.hearAllDone'),
       line(0, 'Min = 1 + the least of done', ...DONES, 'library.forget'),
       line(0, 'forget every instance below Min', 'library.forget'),
-      line(0, 'below Min: refuse requests, keep nothing', 'library.ignoreForgotten'),
+      line(0, 'below Min: reject requests, keep nothing', 'library.ignoreForgotten'),
     ],
   },
 ];

@@ -35,11 +35,11 @@ const setUp = (acceptorRules: rules.AcceptorRules) =>
       'promise again': assign(({ context, event }) =>
         rules.promiseAgain(context, event as P1AEvent),
       ),
-      'refuse the P1A': assign(({ context, event }) => rules.rejectP1A(context, event as P1AEvent)),
+      'reject the P1A': assign(({ context, event }) => rules.rejectP1A(context, event as P1AEvent)),
       accept: assign(({ context, event }) =>
         rules.accept(acceptorRules, context, event as P2AEvent),
       ),
-      'refuse the P2A': assign(({ context, event }) =>
+      'reject the P2A': assign(({ context, event }) =>
         rules.rejectP2A(acceptorRules, context, event as P2AEvent),
       ),
       'ignore the cleared slot': assign(({ context, event }) =>
@@ -60,7 +60,7 @@ const createAcceptorMachine = (acceptorRules: rules.AcceptorRules) =>
       free: {
         on: {
           P1A: { target: 'bound', actions: 'adopt' },
-          P2A: [outdated, { actions: 'refuse the P2A' }],
+          P2A: [outdated, { actions: 'reject the P2A' }],
           CLEAR: { actions: 'clear' },
         },
       },
@@ -69,12 +69,12 @@ const createAcceptorMachine = (acceptorRules: rules.AcceptorRules) =>
           P1A: [
             { guard: 'ballot > own', actions: 'adopt' },
             { guard: 'ballot = own', actions: 'promise again' },
-            { actions: 'refuse the P1A' },
+            { actions: 'reject the P1A' },
           ],
           P2A: [
             outdated,
             { guard: 'ballot = own', actions: 'accept' },
-            { actions: 'refuse the P2A' },
+            { actions: 'reject the P2A' },
           ],
           CLEAR: { actions: 'clear' },
         },

@@ -65,7 +65,7 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
         leaderRules.needsP1A(context, event as P2BEvent),
       'answers this leadership': ({ context, event }) =>
         proposing.isReplyToCurrentBallot(context, event as HeartbeatReplyEvent),
-      'is in hand or in the log': ({ context, event }) =>
+      'is pending or in the log': ({ context, event }) =>
         proposing.isDuplicateCommand(leaderRules, context, event as WithLog<ProposeEvent>),
     },
     actions: {
@@ -100,7 +100,7 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
       'step down for a while': assign(({ context, event }) =>
         election.backOff(leaderRules, context, event as BallotSeenEvent),
       ),
-      'note a sign of life': assign({ heard: true, outbox: [] }),
+      'reset the timeout': assign({ heard: true, outbox: [] }),
       'count the promise': assign(({ context, event }) =>
         election.countPromise(context, event as WithLog<P1BEvent>),
       ),
@@ -136,7 +136,7 @@ const setUp = (leaderRules: proposing.LeaderRules) =>
       'send heartbeats': assign(({ context, event }) =>
         proposing.sendHeartbeats(leaderRules, context, event),
       ),
-      'keep it in step': assign(({ context, event }) =>
+      'help it catch up': assign(({ context, event }) =>
         proposing.handleHeartbeatReply(leaderRules, context, event as WithLog<HeartbeatReplyEvent>),
       ),
       clear: assign(({ context, event }) =>
@@ -183,7 +183,7 @@ const createLeaderMachine = (leaderRules: proposing.LeaderRules) =>
           ],
           SEEN: [
             { guard: 'ballot > any seen', actions: 'follow the higher ballot' },
-            { guard: 'first sign of the leader', actions: 'note a sign of life' },
+            { guard: 'first sign of the leader', actions: 'reset the timeout' },
           ],
           P1B: { actions: 'ignore the promise' },
           PRE_VOTE_REPLY: [
@@ -246,7 +246,7 @@ const createLeaderMachine = (leaderRules: proposing.LeaderRules) =>
             { actions: 'ignore the promise' },
           ],
           PROPOSE: [
-            { guard: 'is in hand or in the log', actions: 'propose nothing new' },
+            { guard: 'is pending or in the log', actions: 'propose nothing new' },
             { actions: 'propose' },
           ],
           P2B: [
@@ -255,7 +255,7 @@ const createLeaderMachine = (leaderRules: proposing.LeaderRules) =>
             { guard: 'has not adopted this ballot', actions: 'send it the P1A' },
             { actions: 'ignore the vote' },
           ],
-          HEARTBEAT_REPLY: { guard: 'answers this leadership', actions: 'keep it in step' },
+          HEARTBEAT_REPLY: { guard: 'answers this leadership', actions: 'help it catch up' },
         },
       },
       'backing off': {

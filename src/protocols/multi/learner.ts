@@ -18,7 +18,7 @@ const setUp = (learnerRules: rules.LearnerRules) =>
     types: {} as { context: LearnerContext & Outbox<MultiMessage>; events: LearnerEvent },
     guards: {
       'leaves no hole': ({ context, event }) => rules.leavesNoHole(learnerRules, context, event),
-      'is no news': ({ context, event }) => rules.hasNoNewEntries(learnerRules, context, event),
+      'is already known': ({ context, event }) => rules.hasNoNewEntries(learnerRules, context, event),
     },
     actions: {
       'learn and execute': assign(({ context, event }) =>
@@ -29,7 +29,7 @@ const setUp = (learnerRules: rules.LearnerRules) =>
   });
 
 const learning = [
-  { guard: 'is no news' },
+  { guard: 'is already known' },
   { guard: 'leaves no hole', target: 'in order', actions: 'learn and execute' },
   { target: 'hole', actions: 'learn and execute' },
 ] as const;

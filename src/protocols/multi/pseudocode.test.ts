@@ -45,8 +45,8 @@ describe('the lines that ran', () => {
     expect(textsRun('leader.lead', 'leader.adopt', 'leader.fillGap')).toEqual([
       'on P1B(ballot, accepted): note it',
       'from a majority: active = true',
-      'ask for the highest vote of each slot',
-      'ask for no-op in each gap below',
+      'propose each slot’s highest-ballot value',
+      'propose no-op in each hole below',
       'by P2A(ballot, slot, value) to all',
     ]);
   });
@@ -56,7 +56,7 @@ describe('the lines that ran', () => {
       'on P2B(ballot, slot, yes): count it',
       'from a majority: c is decided',
       'on “slot is decided: v”,',
-      'or “all up to slot”, if I voted in that b:',
+      'or “all up to slot”, if accepted in that b:',
       'log[slot] = v',
       'while log[applied + 1] is known:',
       'nothing after a hole is applied',

@@ -36,15 +36,15 @@ const setUp = (acceptorRules: rules.AcceptorRules) =>
       'promise again': assign(({ context, event }) =>
         rules.promiseAgain(context, event as P1AEvent),
       ),
-      'refuse the P1A': assign(({ context, event }) => rules.rejectP1A(context, event as P1AEvent)),
+      'reject the P1A': assign(({ context, event }) => rules.rejectP1A(context, event as P1AEvent)),
       accept: assign(({ context, event }) => rules.accept(context, event as P2AEvent)),
-      'refuse the P2A': assign(({ context, event }) =>
+      'reject the P2A': assign(({ context, event }) =>
         rules.rejectP2A(acceptorRules, context, event as P2AEvent),
       ),
       'ignore the cleared slot': assign(({ context, event }) =>
         rules.ignoreCleared(context, event as P2AEvent),
       ),
-      'refuse the cleared slot': assign(({ context, event }) =>
+      'reject the cleared slot': assign(({ context, event }) =>
         rules.refuseCleared(context, event as P2AEvent),
       ),
       clear: assign(({ context, event }) => rules.garbageCollect(context, event as ClearEvent)),
@@ -52,7 +52,7 @@ const setUp = (acceptorRules: rules.AcceptorRules) =>
   });
 
 const outdated = [
-  { guard: 'slot is cleared, edition 3', actions: 'refuse the cleared slot' },
+  { guard: 'slot is cleared, edition 3', actions: 'reject the cleared slot' },
   { guard: 'slot is cleared', actions: 'ignore the cleared slot' },
 ] as const;
 
@@ -65,7 +65,7 @@ const createAcceptorMachine = (acceptorRules: rules.AcceptorRules) =>
       free: {
         on: {
           P1A: { target: 'bound', actions: 'adopt' },
-          P2A: [...outdated, { actions: 'refuse the P2A' }],
+          P2A: [...outdated, { actions: 'reject the P2A' }],
           CLEAR: { actions: 'clear' },
         },
       },
@@ -74,12 +74,12 @@ const createAcceptorMachine = (acceptorRules: rules.AcceptorRules) =>
           P1A: [
             { guard: 'ballot > own', actions: 'adopt' },
             { guard: 'ballot = own', actions: 'promise again' },
-            { actions: 'refuse the P1A' },
+            { actions: 'reject the P1A' },
           ],
           P2A: [
             ...outdated,
             { guard: 'ballot = own', actions: 'accept' },
-            { actions: 'refuse the P2A' },
+            { actions: 'reject the P2A' },
           ],
           CLEAR: { actions: 'clear' },
         },

@@ -55,7 +55,7 @@ const setUp = (leaderRules: rules.LeaderRules) =>
       'note it and send out scouts': assign(({ context, event }) =>
         rules.recordAndSpawnScouts(context, event as ProposeEvent),
       ),
-      'appoint a commander': assign(({ context, event }) =>
+      'spawn a commander': assign(({ context, event }) =>
         rules.spawnCommander(context, event as ProposeEvent),
       ),
       'answer with the decision': assign(({ context, event }) =>
@@ -71,7 +71,7 @@ const setUp = (leaderRules: rules.LeaderRules) =>
       'try the next ballot': assign(({ context, event }) =>
         rules.retryWithNextBallot(context, event as PreemptedEvent),
       ),
-      'pause for a while': assign(({ context, event }) =>
+      'back off': assign(({ context, event }) =>
         rules.backOff(context, event as PreemptedEvent),
       ),
       'watch the other leader': assign(({ context, event }) =>
@@ -104,7 +104,7 @@ const settled = [
 ] as const;
 const preempted = [
   { guard: 'ballot > own, policy retry', target: 'scouting', actions: 'try the next ballot' },
-  { guard: 'ballot > own, policy backoff', target: 'backing off', actions: 'pause for a while' },
+  { guard: 'ballot > own, policy backoff', target: 'backing off', actions: 'back off' },
   { guard: 'ballot > own', target: 'waiting', actions: 'watch the other leader' },
 ] as const;
 const adopted = { guard: 'ballot = own', target: 'active', actions: 'take over' } as const;
@@ -129,7 +129,7 @@ const createLeaderMachine = (leaderRules: rules.LeaderRules) =>
           ...always,
           PROPOSE: [
             ...settled,
-            { guard: 'its acceptors follow', actions: 'appoint a commander' },
+            { guard: 'its acceptors follow', actions: 'spawn a commander' },
             { actions: 'note it and send out a scout' },
           ],
           ADOPTED: [{ guard: 'adopted already', actions: 'ignore the report' }, adopted],

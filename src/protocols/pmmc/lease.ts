@@ -48,14 +48,14 @@ const setUpLeaseHolder = (leaseRules: rules.LeaseRules) =>
       'wait until the old lease ends': assign(({ context, event }) =>
         rules.moveToConfiguration(context, event as ReconfiguredEvent),
       ),
-      'ask to prolong it': assign(({ context }) => rules.requestLease(context)),
-      'pause for a while': assign(({ context }) => rules.pauseRequests(context)),
+      'ask to renew it': assign(({ context }) => rules.requestLease(context)),
+      'back off': assign(({ context }) => rules.pauseRequests(context)),
       'give it up': assign(({ context }) => rules.expireHeldLease(context)),
       'count the grant': assign(({ context, event }) =>
         rules.countGrant(context, event as GrantEvent),
       ),
       'hold it': assign(({ context, event }) => rules.acquireLease(context, event as GrantEvent)),
-      'hold it longer': assign(({ context, event }) =>
+      'renew it': assign(({ context, event }) =>
         rules.extendLease(context, event as GrantEvent),
       ),
     },
@@ -83,7 +83,7 @@ const createLeaseHolderMachine = (leaseRules: rules.LeaseRules) =>
           ...always,
           DUE: [
             { guard: 'grants may still come', actions: 'ask again' },
-            { target: 'idle', actions: 'pause for a while' },
+            { target: 'idle', actions: 'back off' },
           ],
           GRANT: [
             tooLate,
@@ -102,10 +102,10 @@ const createLeaseHolderMachine = (leaseRules: rules.LeaseRules) =>
               actions: 'give it up and ask again',
             },
             { guard: 'lease runs out', target: 'idle', actions: 'give it up' },
-            { actions: 'ask to prolong it' },
+            { actions: 'ask to renew it' },
           ],
           GRANT: [
-            { guard: 'completes a majority', actions: 'hold it longer' },
+            { guard: 'completes a majority', actions: 'renew it' },
             { actions: 'count the grant' },
           ],
         },

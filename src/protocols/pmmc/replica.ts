@@ -22,14 +22,14 @@ const setUp = (replicaRules: rules.ReplicaRules) =>
   setup({
     types: {} as { context: ReplicaContext & Outbox<PmmcRoleMessage>; events: ReplicaEvent },
     guards: {
-      'is in hand or decided': ({ context, event }) =>
+      'is pending or decided': ({ context, event }) =>
         rules.isDuplicateCommand(replicaRules, context, (event as RequestEvent).value),
-      'is no news': ({ context, event }) =>
+      'is already known': ({ context, event }) =>
         rules.hasNoNewDecisions(context, event as DecisionEvent),
       'sender is stuck behind': ({ context, event }) =>
         (event as ProgressEvent).slotOut < context.slotOut &&
         replicaRules.isStuck(event as ProgressEvent),
-      'slot_out stands still': ({ context }) => rules.isStalled(context),
+      'slot_out is stuck': ({ context }) => rules.isStalled(context),
     },
     actions: {
       'take the request': assign(({ context, event }) =>
@@ -62,15 +62,15 @@ const createReplicaMachine = (replicaRules: rules.ReplicaRules) =>
       serving: {
         on: {
           REQUEST: [
-            { guard: 'is in hand or decided', actions: 'ignore the request' },
+            { guard: 'is pending or decided', actions: 'ignore the request' },
             { actions: 'take the request' },
           ],
           DECISION: [
-            { guard: 'is no news', actions: 'ignore the decision' },
+            { guard: 'is already known', actions: 'ignore the decision' },
             { actions: 'perform and propose' },
           ],
           RETRY: [
-            { guard: 'slot_out stands still', actions: 'ask again' },
+            { guard: 'slot_out is stuck', actions: 'ask again' },
             { actions: 'note slot_out' },
           ],
           REPORT_DUE: { actions: 'report slot_out' },

@@ -155,7 +155,7 @@ function replayAndVerify(
   };
   const expected = search.getFinalState(path);
   if (!expected || fingerprintOf(real) !== fingerprintOf(expected))
-    throw new Error('the run that was found does not play again to the same state');
+    throw new Error('the run that was found does not replay to the same state');
   return events;
 }
 

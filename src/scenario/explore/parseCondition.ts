@@ -29,7 +29,7 @@ export function parseCondition(text: string, cluster: ClusterSettings): Conditio
   if (counted)
     return {
       place: '',
-      reason: `"${counted}" is about the way to a state; a search looks at states alone`,
+      reason: `"${counted}" depends on the path to a state, but a search checks only states`,
     };
   return { condition: step.arg };
 }

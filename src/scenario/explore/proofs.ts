@@ -49,7 +49,7 @@ export function getProofSizeWarning({
 }: ProofClusterSize): string | null {
   if (rounds === 1 && (acceptors === 3 || proposers === 1)) return null;
   if (rounds === 2 && acceptors === 3 && proposers === 1) return null;
-  return 'Likely too many states for a proof: it will stop at its bounds, and say how far it came.';
+  return 'Likely too many states for a proof: it will stop at its bounds, and report how far it got.';
 }
 
 function boundsOf(

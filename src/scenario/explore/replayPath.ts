@@ -61,6 +61,6 @@ function toUntimedEvent(
   const envelope = [...envelopes, ...held].find((one) => {
     return one.from === from && one.to === to && isJsonEqual(one.message, action.message);
   });
-  if (!envelope) throw new Error(`no ${action.message.kind} from ${from} to ${to} is under way`);
+  if (!envelope) throw new Error(`no ${action.message.kind} from ${from} to ${to} is in flight`);
   return { type: EVENT_TYPE_BY_ACTION[action.type], wire: envelope.id };
 }

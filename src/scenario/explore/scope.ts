@@ -43,7 +43,7 @@ export function describeCaveats(
 
 /** For a violation caused by an event that a search never takes. */
 export const describeUnsearchableEvent = (event: number): string =>
-  `Event ${event} is a call or a change by hand, which a search does not repeat.`;
+  `Event ${event} is a call or a manual change, which a search does not repeat.`;
 
 /** "3 servers and 2 proposals". */
 export function describeWorkload({ protocol, world, facts }: Snapshot): string {

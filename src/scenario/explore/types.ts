@@ -21,7 +21,7 @@ export interface SearchBounds {
   readonly losses?: number;
   /** Messages that may arrive twice. 0 when absent. */
   readonly duplications?: number;
-  /** Timers that may fire, each at any moment. 0 when absent. */
+  /** Timers that may fire, each at any time. 0 when absent. */
   readonly timeouts?: number;
   /**
    * Done calls by the application on top of basic Paxos (without clerks), each for any known

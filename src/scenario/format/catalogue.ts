@@ -36,7 +36,7 @@ const GROUPS: Readonly<Record<string, string>> = {
       catalogueHeading ? [[name, catalogueHeading]] : [],
     ),
   ),
-  bugs: 'The bug lab: wrong on purpose',
+  bugs: 'The bug lab',
   'mit-paxos': 'MIT 6.824 library tests',
   'mit-kvpaxos': 'MIT 6.824 key/value tests',
   dslabs: 'DSLabs Paxos lab tests (without 1 and 20–26)',

@@ -19,39 +19,39 @@ const count = (min: number, max: number) => {
   );
 };
 
-const DELAY = 'expected [least, most] milliseconds';
+const DELAY = 'expected [min, max] milliseconds';
 
 export const network = v.pipe(
   object({
     delay: optional(
       v.pipe(
         v.strictTuple([fineMs, fineMs], DELAY),
-        v.check(([min, max]) => min <= max, 'expected [least, most] with least not above most'),
-        v.description('The least and the most milliseconds a message travels.'),
+        v.check(([min, max]) => min <= max, 'expected [min, max] with min not above max'),
+        v.description('The minimum and maximum delay of a message, in milliseconds.'),
       ),
     ),
-    loss: optional(v.pipe(ratio, v.description('How many of the requests are lost, 0 to 1.'))),
+    loss: optional(v.pipe(ratio, v.description('The fraction of requests that are lost, 0 to 1.'))),
     replyLoss: optional(
       v.pipe(
         ratio,
         v.description(
-          'How many of the requests that arrive are carried out while their reply is lost, 0 to 1.',
+          'The fraction of delivered requests whose reply is lost, 0 to 1.',
         ),
       ),
     ),
     duplicate: optional(
-      v.pipe(ratio, v.description('How many of the messages arrive twice, 0 to 1.')),
+      v.pipe(ratio, v.description('The fraction of messages that are duplicated, 0 to 1.')),
     ),
   }),
   v.title('Weather'),
-  v.description('What the network does to messages. In a step, what is not named stays as it was.'),
+  v.description('The network conditions. In a step, omitted keys keep their values.'),
 );
 
 export type RawNetwork = v.InferOutput<typeof network>;
 
 export const bugIdsSchema = v.pipe(
-  v.array(name, 'expected a list of rule ids'),
-  v.maxLength(MAX_ENABLED_BUGS, `expected at most ${MAX_ENABLED_BUGS} rule ids`),
+  v.array(name, 'expected a list of bug ids'),
+  v.maxLength(MAX_ENABLED_BUGS, `expected at most ${MAX_ENABLED_BUGS} bug ids`),
 );
 
 const serverList = v.pipe(
@@ -114,12 +114,12 @@ export const cluster = v.pipe(
         v.description('How many key/value clients; they are called C1, C2, …'),
       ),
     ),
-    seed: optional(v.pipe(count(0, 0xffff_ffff), v.description('The only source of chance.'))),
+    seed: optional(v.pipe(count(0, 0xffff_ffff), v.description('The only source of randomness.'))),
     delivery: optional(
       v.pipe(
         v.picklist(['auto', 'manual'], 'expected "auto" or "manual"'),
         v.description(
-          'auto: virtual time delivers; manual: nothing moves unless the script says so.',
+          'auto: messages arrive as virtual time passes; manual: only the script delivers them.',
         ),
       ),
     ),
@@ -147,7 +147,7 @@ export const cluster = v.pipe(
           'expected "wait", "retry", "backoff" or "pre-vote"',
         ),
         v.description(
-          `${protocolsWithOption('preemption').join(', ')}: what a leader or candidate does when it sees a higher ballot. wait (default): waits for its owner to lead, which pmmc finds out by pings; retry: runs phase 1 again at once; backoff: runs it again after a pause drawn by chance, which grows; pre-vote (multi): waits, and whoever misses the leader asks first whether a majority hears none either.`,
+          `${protocolsWithOption('preemption').join(', ')}: what a leader or candidate does when it sees a higher ballot. wait (default): waits for its owner to lead, which pmmc finds out by pings; retry: runs phase 1 again at once; backoff: runs it again after a random backoff, which grows; pre-vote (multi): waits, and whoever misses the leader asks first whether a majority hears none either.`,
         ),
       ),
     ),
@@ -155,7 +155,7 @@ export const cluster = v.pipe(
       v.pipe(
         v.picklist(['call', 'message'], 'expected "call" or "message"'),
         v.description(
-          `${protocolsWithOption('toSelf').join(', ')}: whether what a server says to itself is a function call (default) or travels as a message, as on the CS 505 slides.`,
+          `${protocolsWithOption('toSelf').join(', ')}: whether a server reaches itself by a function call (default) or by a message, as on the CS 505 slides.`,
         ),
       ),
     ),
@@ -171,12 +171,12 @@ export const cluster = v.pipe(
     broken: optional(
       v.pipe(
         bugIdsSchema,
-        v.description('Ids of deliberately wrong rules (the bug lab); none is correct Paxos.'),
+        v.description('Ids of the bugs to enable. An empty list is the correct protocol.'),
       ),
     ),
   }),
   v.title('Cluster'),
-  v.description('The world before the script begins.'),
+  v.description('The cluster before the script starts.'),
 );
 
 export type RawCluster = v.InferOutput<typeof cluster>;

@@ -7,15 +7,15 @@ const scenario = (script: string) =>
 test.each([
   [
     '[{ "kill": "S1", "kill": "S2" }]',
-    ': not JSON: the key "kill" stands here twice (line 2, column 29)',
+    ': not JSON: the key "kill" appears twice (line 2, column 29)',
   ],
   [
     '[{ "run": 1 } // wait\n]',
-    ': not JSON: a comment, which JSON does not know (line 2, column 26)',
+    ': not JSON: a comment, which JSON does not allow (line 2, column 26)',
   ],
   [
     '[{ "start": { "Peer": "S1", "seq": 0, "value": "a" } }]',
-    '/script/0/start: missing "peer": "Peer" stands there, in another letter case',
+    '/script/0/start: missing "peer": "Peer" is present, but in a different letter case',
   ],
   [
     '[{ "crash": "S1" }]',

@@ -13,7 +13,7 @@ export const kind = v.pipe(
 const concerned = v.pipe(
   seq,
   v.description(
-    'The instance that the message is about; with multi the slot. A decision may tell of several slots, and is about each of them.',
+    'The instance that the message is about; with multi the slot. A decision may cover several slots, and matches each of them.',
   ),
 );
 
@@ -116,7 +116,7 @@ const sent = v.pipe(
   }),
   v.check((test) => a.hasNumberBound(test), a.MISSING_BOUND_MESSAGE),
   v.description(
-    'Messages sent since the script began, lost or not; what a peer says to itself does not count.',
+    'Messages sent since the script began, lost or not; a peer’s calls to itself do not count.',
   ),
 );
 
@@ -143,7 +143,7 @@ const waited = v.pipe(
   object({ clerk: optional(a.clerk), ...a.bounds }),
   v.check((test) => a.hasNumberBound(test), a.MISSING_BOUND_MESSAGE),
   v.description(
-    'The longest time in ms that this clerk (default: any) waited for one answer so far; a call still outstanding counts.',
+    'The longest time in ms that this clerk (default: any) waited for one reply so far; a call still outstanding counts.',
   ),
 );
 
@@ -165,7 +165,7 @@ const sameResults = v.pipe(
 const appended = v.pipe(
   object({ key: a.key }),
   v.description(
-    'DSLabs’ check of appends to that key: each answer ends with what was appended; sorted by length each begins with the one before, and no two are equal.',
+    'DSLabs’ check of appends to that key: each result ends with what was appended; sorted by length each begins with the one before, and no two are equal.',
   ),
 );
 
@@ -205,7 +205,7 @@ const leaf = {
     ),
   ),
   leader: optional(
-    v.pipe(v.nullable(peer), v.description('Exactly that peer (null: nobody) believes it leads.')),
+    v.pipe(v.nullable(peer), v.description('Exactly that peer (null: none) believes it leads.')),
   ),
   promised: optional(
     v.pipe(
@@ -226,7 +226,7 @@ const leaf = {
         seq,
         value: v.pipe(v.nullable(value), v.description('null: a no-op.')),
       }),
-      v.description('What the proposer or leader of that peer asks the acceptors for there.'),
+      v.description('What the proposer or leader of that peer proposes there.'),
     ),
   ),
   executed: optional(ofPeer('The highest slot or instance applied, in order.')),
@@ -247,7 +247,7 @@ const leaf = {
         nth: optional(a.ordinal),
         value: v.pipe(
           v.nullable(value),
-          v.description('null: the key was absent, or the answer said nothing.'),
+          v.description('null: the key was absent, or the reply had no value.'),
         ),
       }),
       v.description(
@@ -308,7 +308,7 @@ export const condition: v.GenericSchema<RawCondition> = v.pipe(
     any: optional(v.pipe(several, v.description('At least one of these.'))),
     not: optional(inner),
   }),
-  v.minEntries(1, 'expected at least one thing that must hold'),
+  v.minEntries(1, 'expected at least one condition'),
   v.title('Condition'),
   v.description('Every key in it must hold.'),
 );

@@ -188,7 +188,7 @@ describe('decoding a scenario', () => {
     const { script } = accepted(file([ask('S2'), ask(0)]));
     expect(script.map((step) => step.verb === 'ask' && step.arg.answer)).toEqual([1, 0]);
     expect(refused(file([ask('S3')]))).toBe(
-      '/script/0/ask/answer: expected one of the options, or its place, 0 to 1',
+      '/script/0/ask/answer: expected one of the options, or its index, 0 to 1',
     );
     expect(refused(file([ask(2)]))).toMatch(/^\/script\/0\/ask\/answer: /);
   });
@@ -362,7 +362,7 @@ describe('an error gives the location and what was expected', () => {
     [
       'an empty condition',
       file([{ expect: {} }]),
-      /^\/script\/0\/expect: expected at least one thing that must hold$/,
+      /^\/script\/0\/expect: expected at least one condition$/,
     ],
     [
       'an unknown condition',

@@ -109,7 +109,7 @@ function tokensOf(text: string, scope: RepeatScope | null): Token[] {
     const found = TOKEN.exec(text);
     if (!found)
       throw new ExpressionError(
-        `only integers, counters, + - * % and parentheses may stand in "${text}" (character ${from + 1})`,
+        `only integers, counters, + - * % and parentheses are allowed in "${text}" (character ${from + 1})`,
       );
     const [, digits, name, operator] = found;
     if (digits !== undefined) tokens.push(safe(Number(digits)));
@@ -121,7 +121,7 @@ function tokensOf(text: string, scope: RepeatScope | null): Token[] {
 
 function known(name: string, scope: RepeatScope | null): number {
   const value = getCounterValue(name, scope);
-  if (value === null) throw new ExpressionError(`no repeat around here counts with "$${name}"`);
+  if (value === null) throw new ExpressionError(`no enclosing repeat has the counter "$${name}"`);
   return value;
 }
 

@@ -20,7 +20,7 @@ const playback = v.pipe(
       v.pipe(
         v.picklist(['beats', 'events'], 'expected "beats" or "events"'),
         v.description(
-          'What the arrow keys and a clicker go by: what the script says, or events (default).',
+          'What the arrow keys and a clicker step by: slides, or events (default).',
         ),
       ),
     ),
@@ -37,7 +37,7 @@ export function createScenarioFileSchema<const S extends v.GenericSchema>(step: 
       v.literal(SCENARIO_FORMAT, `expected "${SCENARIO_FORMAT}"`),
       v.description('This version of the format.'),
     ),
-    title: v.pipe(title, v.description('The name it is chosen by.')),
+    title: v.pipe(title, v.description('The name shown in lists.')),
     summary: optional(
       v.pipe(prose, v.description('One paragraph: what it shows and what to watch.')),
     ),

@@ -39,7 +39,7 @@ export function buildPlaylistJsonSchema(): JsonSchema {
 
 const { peer, clerk, process, seq, slot, ms, fineMs, value, numberTest, name, prose, key, ballot } =
   atoms;
-const at = v.pipe(fineMs, v.description('Virtual time runs to this moment first.'));
+const at = v.pipe(fineMs, v.description('Virtual time first advances to this time.'));
 const atomDefinitions = {
   peer,
   clerk,
@@ -70,7 +70,7 @@ const step = v.pipe(
   ]),
   v.title('Step'),
   v.description(
-    'Exactly one verb, and optionally the moment ("at") to which virtual time runs first.',
+    'Exactly one verb, and optionally the time ("at") to which virtual time first advances.',
   ),
 );
 
@@ -96,7 +96,7 @@ function withRepeated({ repeatedStep: _placeholder, ...definitions }: Definition
       type: 'string',
       pattern: '^=|\\$',
       description:
-        '"$i", a text with $i in it, or "=$i*10+1", where i is the counter of a repeat around it.',
+        '"$i", a text with $i in it, or "=$i*10+1", where i is the counter of an enclosing repeat.',
     },
   };
 }

@@ -32,7 +32,7 @@ function caseMismatchHint({ expected, path }: v.StrictObjectIssue): string {
   const given = path?.at(-1)?.input;
   const missing = expected?.slice(1, -1).toLowerCase();
   const meant = isObject(given) && Object.keys(given).find((key) => key.toLowerCase() === missing);
-  return meant ? `: ${describeJsonValue(meant)} stands there, in another letter case` : '';
+  return meant ? `: ${describeJsonValue(meant)} is present, but in a different letter case` : '';
 }
 
 export function isObject(input: unknown): input is Readonly<Record<string, unknown>> {
@@ -114,7 +114,7 @@ export const ratio = v.pipe(
 
 export const ordinal = v.pipe(
   wholeNumber(1, MAX_SEQ, 'an ordinal, from 1'),
-  v.description('The how-manieth, from 1.'),
+  v.description('An ordinal, starting at 1.'),
 );
 
 export const title = text(1, MAX_TITLE_LENGTH, `a title of 1 to ${MAX_TITLE_LENGTH} characters`);
@@ -140,7 +140,7 @@ const fill = v.pipe(
       v.pipe(
         wholeNumber(0, MAX_SCRIPT_STEPS, `a step of the script, 0 to ${MAX_SCRIPT_STEPS}`),
         v.description(
-          'The very text that a fill at that step is, steps counted from 0; default: this step, in a condition any earlier one.',
+          'Uses the same text as the fill at that step, counted from 0; default: this step, in a condition any earlier one.',
         ),
       ),
     ),

@@ -31,7 +31,7 @@ function findProblem(step: Step): Problem | null {
       const { answer, options } = step.arg;
       const last = options.length - 1;
       return options[answer] === undefined
-        ? ['/answer', `expected one of the options, or its place, 0 to ${last}`]
+        ? ['/answer', `expected one of the options, or its index, 0 to ${last}`]
         : null;
     }
     default:

@@ -32,7 +32,7 @@ const peerWithStorage = v.union(
       storage: optional(
         v.pipe(
           v.picklist(['kept', 'lost'], 'expected "kept" or "lost"'),
-          v.description('What becomes of the disk; default: what the cluster says.'),
+          v.description('What happens to the disk; default: the cluster’s storage setting.'),
         ),
       ),
     }),
@@ -43,9 +43,9 @@ const peerWithStorage = v.union(
 const panels = v.pipe(
   v.array(
     v.picklist(SCRIPT_PANEL_NAMES, `expected one of ${SCRIPT_PANEL_NAMES.join(', ')}`),
-    'expected a list of regions, such as ["cluster", "log"]',
+    'expected a list of panels, such as ["cluster", "log"]',
   ),
-  v.minLength(1, 'expected at least one region'),
+  v.minLength(1, 'expected at least one panel'),
 );
 
 const logPart = described(
@@ -64,9 +64,9 @@ const highlightTargets = v.pipe(
       ],
       'expected {"server": "S1"}, {"server": "S1", "seq": 0}, {"server": "S1", "part": "store"}, {"chosen": 0}, {"message": match} or {"quorum": ["S1", "S2"]}',
     ),
-    'expected a list of things, such as [{"server": "S1"}]',
+    'expected a list of items, such as [{"server": "S1"}]',
   ),
-  v.minLength(1, 'expected at least one thing'),
+  v.minLength(1, 'expected at least one item'),
 );
 
 const link = object({ from: a.process, to: a.process });
@@ -80,7 +80,7 @@ const operation = {
   pause: optional(
     described(
       a.ms,
-      'How long the client thinks before this call when it waits in line; the line goes on after that.',
+      'How long the client pauses before this call when it is queued. Later calls wait too.',
     ),
   ),
 };
@@ -113,13 +113,13 @@ export const stepArgSchemas = {
         v.maxLength(MAX_WORKLOAD_CALLS, `expected at most ${MAX_WORKLOAD_CALLS} calls`),
       ),
     }),
-    'Several calls of one clerk, handed to it at once: it makes each after the answer to the one before.',
+    'Several calls, queued at one clerk. It makes each after the previous one returns.',
   ),
-  propose: described(object({ peer, value }), 'Hand a command straight to a server (multi, pmmc).'),
+  propose: described(object({ peer, value }), 'Give a command directly to a server (multi, pmmc).'),
   kill: described(peerWithStorage, 'Crash a peer.'),
-  restart: described(peerWithStorage, 'A crashed peer comes back.'),
-  pause: described(peer, 'The peer handles nothing meanwhile; nothing is lost.'),
-  resume: described(peer, 'A paused peer goes on.'),
+  restart: described(peerWithStorage, 'Restart a crashed peer.'),
+  pause: described(peer, 'Pause a peer. Its messages and timers wait.'),
+  resume: described(peer, 'Resume a paused peer.'),
   partition: v.pipe(
     v.array(group, 'expected a list of groups, such as [["S1", "S2"], ["S3"]]'),
     v.maxLength(MAX_PEERS + MAX_CLERKS, 'expected each name once'),
@@ -129,27 +129,27 @@ export const stepArgSchemas = {
   ),
   heal: described(
     v.literal(true, 'expected true'),
-    'All links back, nobody deaf, weather unchanged.',
+    'Restores all links and deaf peers. Network conditions are unchanged.',
   ),
-  deaf: described(peers, 'Nobody can call these; they still call others and hear the replies.'),
-  hear: described(peers, 'These can be called again.'),
+  deaf: described(peers, 'These peers receive no requests, but can still send them and receive the replies.'),
+  hear: described(peers, 'These peers receive requests again.'),
   cut: described(link, 'Cut one direction of one link.'),
-  mend: described(link, 'Mend one direction of one link.'),
-  network: described(network, 'Change the weather from here on; what is not named stays.'),
+  mend: described(link, 'Heal one direction of one link.'),
+  network: described(network, 'Change the network conditions. Omitted keys keep their values.'),
   broken: described(
     bugIdsSchema,
-    'From here on exactly these rules of the bug lab are wrong; [] is correct Paxos.',
+    'Enable exactly these bugs from here on; [] is the correct protocol.',
   ),
-  drop: described(match, 'Lose one message in flight.'),
+  drop: described(match, 'Drop one message in flight.'),
   deliver: described(match, 'Deliver one message in flight now.'),
-  duplicate: described(match, 'Copy one message in flight.'),
+  duplicate: described(match, 'Duplicate one message in flight.'),
   hold: described(match, 'Keep one message in flight until it is released.'),
-  release: described(match, 'Let go of a held message.'),
+  release: described(match, 'Release a held message.'),
   fire: described(object({ peer: a.process, timer: a.name }), 'Make a pending timer fire now.'),
   reconfigure: described(
     object({
       peers: described(peers, 'The acceptors of the new configuration.'),
-      leaders: optional(described(peers, 'Its leaders; default: those of the present one.')),
+      leaders: optional(described(peers, 'Its leaders; default: those of the current one.')),
     }),
     'Ask for a new configuration (pmmc): a command in the log, which takes effect `window` slots later.',
   ),
@@ -164,12 +164,12 @@ export const stepArgSchemas = {
   until: described(
     object({
       when: condition,
-      within: described(a.ms, 'Failing to hold in that time is a failure of the script.'),
+      within: described(a.ms, 'The script fails if the condition does not hold within this time.'),
     }),
     'Let time pass until the condition holds.',
   ),
   expect: described(condition, 'Must hold now.'),
-  never: described(condition, 'Must not hold at any moment from here to the end of the script.'),
+  never: described(condition, 'Must never hold from here to the end of the script.'),
   say: described(
     v.union(
       [
@@ -177,20 +177,20 @@ export const stepArgSchemas = {
         object({
           text: a.prose,
           show: optional(
-            described(panels, 'The regions that this beat is told with; default: all.'),
+            described(panels, 'The panels that this slide shows; default: all.'),
           ),
           point: optional(
-            described(highlightTargets, 'What the words speak of: it is lit, the rest steps back.'),
+            described(highlightTargets, 'The items to highlight, which the caption refers to.'),
           ),
           expect: optional(
-            described(condition, 'What the words claim: it must hold at this beat.'),
+            described(condition, 'What the caption claims. It must hold at this slide.'),
           ),
-          notes: optional(described(a.prose, 'For whoever tells the story.')),
+          notes: optional(described(a.prose, 'Speaker notes.')),
         }),
       ],
-      'expected a text, or {"text": …, "show": [regions], "point": [things], "expect": condition, "notes": …}',
+      'expected a text, or {"text": …, "show": [panels], "point": [items], "expect": condition, "notes": …}',
     ),
-    'Narration for this moment (Markdown subset).',
+    'A slide with this caption (Markdown subset).',
   ),
   ask: described(
     object({
@@ -203,15 +203,15 @@ export const stepArgSchemas = {
       answer: described(
         v.union(
           [v.string(), v.pipe(v.number(), v.integer())],
-          'expected one of the options, or its place from 0',
+          'expected one of the options, or its index from 0',
         ),
-        'The right option: its text, or its place from 0.',
+        'The right option: its text, or its index from 0.',
       ),
       because: described(a.prose, 'Why it is right.'),
       starred: optional(
         described(
           v.boolean('expected true or false'),
-          'Asked whether or not the reader wants to be asked.',
+          'Always asked, even if Quiz me is off.',
         ),
       ),
     }),
@@ -241,7 +241,7 @@ const times = described(
     v.minValue(0, TIMES),
     v.maxValue(MAX_SCRIPT_STEPS, TIMES),
   ),
-  'How often the inner script is carried out.',
+  'How many times the inner script runs.',
 );
 
 export const createRepeatSchema = <const S extends v.GenericSchema>(step: S) =>

@@ -12,7 +12,7 @@ export interface UnrollBudget {
 export function spendUnrollBudget(budget: UnrollBudget, pointer: string): void {
   budget.parts++;
   if (budget.parts > MAX_UNROLLED_PARTS) {
-    throw new ParseError(pointer, 'the repeats unroll to too much');
+    throw new ParseError(pointer, 'the unrolled repeats are too large');
   }
 }
 
@@ -52,7 +52,7 @@ function valueIn(
   const result = interpolate(text, scope);
   budget.characters += result.length;
   if (budget.characters > MAX_INTERPOLATED_CHARS) {
-    throw new ParseError(pointer, 'the repeats unroll to too much text');
+    throw new ParseError(pointer, 'the unrolled repeats contain too much text');
   }
   return result;
 }

@@ -259,7 +259,7 @@ export interface Challenge {
   readonly par?: number;
   readonly hints?: readonly string[];
   readonly solution?: readonly Step[];
-  /** Known wrong ideas, which must not reach the goal. */
+  /** Plausible wrong attempts, which must not reach the goal. */
   readonly decoys?: readonly (readonly Step[])[];
   /** What was learned, shown with the verdict. */
   readonly after?: string;

@@ -39,7 +39,7 @@ export function findClusterEventError(
     }
     case 'rules': {
       const unknown = untimedEvent.broken.find((rule) => !isKnownBug(cluster.protocol, rule));
-      return unknown === undefined ? null : `there is no wrong rule "${unknown}"`;
+      return unknown === undefined ? null : `there is no bug "${unknown}"`;
     }
     default:
       return null;
@@ -60,7 +60,7 @@ function findMissingNodeError(
 
 function findDuplicateNodeError(addresses: readonly Address[]): string | null {
   const twice = addresses.find((address, i) => addresses.indexOf(address) < i);
-  return twice === undefined ? null : `${formatAddress(twice)} stands in two groups`;
+  return twice === undefined ? null : `${formatAddress(twice)} is in two groups`;
 }
 
 function findNotServerError(
@@ -70,7 +70,7 @@ function findNotServerError(
   const clerk = addresses.find((address) => address > CLERK_ADDRESS_BASE);
   return clerk === undefined
     ? findMissingNodeError(addresses, cluster)
-    : `${formatAddress(clerk)} is no server`;
+    : `${formatAddress(clerk)} is not a server`;
 }
 
 function findCallError(
@@ -79,7 +79,7 @@ function findCallError(
 ): string | null {
   const known = node > CLERK_ADDRESS_BASE ? CLERK_CALLS : getProtocol(cluster.protocol).calls;
   if (!known.some((call) => call === request.type))
-    return `nobody can call ${request.type} at ${formatAddress(node)}`;
+    return `${request.type} cannot be called at ${formatAddress(node)}`;
   return findNotServerError(
     callsIn(request).flatMap(({ servers }) => servers),
     cluster,

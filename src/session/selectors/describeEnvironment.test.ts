@@ -25,10 +25,10 @@ const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });
 
 test('a heartbeat check reports that the leader is alive, also on the leader itself', () => {
   expect(describeScript(LATE_REJECTION_SCRIPT, 5)[10]?.headline).toBe(
-    'S4 has heard from S5 since its last check, and goes on following it.',
+    'S4 has heard from S5 since its last check, and keeps following it.',
   );
   expect(describeScript([...TAKEOVER_SCRIPT, check('S3')]).at(-1)?.headline).toBe(
-    'S3 leads: its check has nobody to wait for.',
+    'S3 is the leader, so its heartbeat check does nothing.',
   );
 });
 

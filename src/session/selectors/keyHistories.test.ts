@@ -63,7 +63,7 @@ describe('a linearization', () => {
       call(2, 'append', 'x', 'b', [6, null]),
     );
     expect(calls.map(({ number }) => number)).toEqual([1, null]);
-    expect(verdict).toBe('Linearizable: the one answer');
+    expect(verdict).toBe('Linearizable: 1 result');
     expect(calls.map(({ description }) => description)[1]).toMatch(
       /^C2 append\(x, b\): no answer yet/,
     );
@@ -103,7 +103,7 @@ describe('when there is no linearization', () => {
     expect(calls.map(({ stuck }) => stuck)).toEqual([false, false, true, false]);
     expect(calls.map(({ number }) => number)).toEqual([1, 2, null, null]);
     expect(calls.map(({ description }) => description).slice(2)).toEqual([
-      'C2 get(x): no order has a place for it.',
+      'C2 get(x): it fits no valid order.',
       'C1 get(x): it came after the one that cannot be placed.',
     ]);
   });
@@ -129,7 +129,7 @@ describe('an oversized history', () => {
     );
     const { state, reason, calls, omittedCount } = view(...many);
     expect(state).toBe('untested');
-    expect(reason).toBe('301 calls on key x: more than are put in order here.');
+    expect(reason).toBe('301 calls on key x: too many to check here.');
     expect(calls.length + omittedCount).toBe(301);
     expect(calls.at(-1)?.label).toBe('put x=300');
   });
@@ -141,8 +141,8 @@ describe('an oversized history', () => {
       call(i + 1, 'append', 'x', letters(2 * i + 2), [i, null]),
     );
     const { verdict, reason } = view(...open, call(30, 'get', 'x', letters(101), [50, 60]));
-    expect(verdict).toBe('Linearizable? Nobody knows');
-    expect(reason).toBe('Key x is too hard: the search was given up.');
+    expect(verdict).toBe('Linearizability unknown');
+    expect(reason).toBe('Key x could not be checked within the search limit.');
   });
 });
 

@@ -79,21 +79,21 @@ function verdictOf(
   if (open)
     return {
       state: 'untested',
-      verdict: 'Linearizable? Nobody knows',
+      verdict: 'Linearizability unknown',
       reason:
         open.verdict === 'too long'
-          ? `${open.calls.length} calls on key ${open.key}: more than are put in order here.`
-          : `Key ${open.key} is too hard: the search was given up.`,
+          ? `${open.calls.length} calls on key ${open.key}: too many to check here.`
+          : `Key ${open.key} could not be checked within the search limit.`,
     };
   const answers = calls.filter(({ returnedAt }) => returnedAt !== null).length;
   return {
     state: answers > 0 ? 'holds' : 'untested',
     verdict:
       answers === 0
-        ? 'No answer has come yet'
+        ? 'No call has returned yet'
         : answers === 1
-          ? 'Linearizable: the one answer'
-          : `Linearizable: all ${answers} answers`,
+          ? 'Linearizable: 1 result'
+          : `Linearizable: all ${answers} results`,
     reason: null,
   };
 }
@@ -140,10 +140,10 @@ interface CallPlacement {
 
 function describePlacement({ call, number, holds, stuck }: CallPlacement): string {
   const who = `${formatAddress(call.clerk)} ${formatClerkCall(call)}`;
-  if (stuck) return `${who}: no order has a place for it.`;
+  if (stuck) return `${who}: it fits no valid order.`;
   if (number === null)
     return call.returnedAt === null
-      ? `${who}: no answer yet; whether it took effect does not matter so far.`
+      ? `${who}: no reply yet; whether it took effect does not matter so far.`
       : `${who}: it came after the one that cannot be placed.`;
   const held = holds === null ? 'nothing' : `“${clipped(holds)}”`;
   return `${who}: took effect as number ${number}; then ${call.key} held ${held}.`;

@@ -48,7 +48,7 @@ const SILENT = [
   'note who answers',
   'begin to listen',
   'listen on',
-  'note a sign of life',
+  'reset the timeout',
 ];
 
 interface TransitionConfig {
@@ -254,7 +254,7 @@ function listen(settings: Scenario, max: number) {
   const spies = Object.entries(ROLES).map(([role, { step }]) =>
     vi.spyOn(ROLES[role as 'leader'], 'step').mockImplementation((state, event) => {
       const result = step(state as never, event as never);
-      // Transitions without an action ("is no news") are ignored.
+      // Transitions without an action ("is already known") are ignored.
       if (result.state.context !== state.context || result.effects.length > 0) {
         const steps = heard.at(-1) as Record<string, Step[]>;
         steps[role] = [...(steps[role] ?? []), [state.value, event.type, result.state.value]];

@@ -31,7 +31,7 @@ export function createEnvelopeTable<M>(
     },
     intern(from, to, message) {
       if (!Number.isInteger(to) || to < 0 || to >= nodeCount) {
-        throw new RangeError(`a message to place ${to}, where nobody lives`);
+        throw new RangeError(`a message to place ${to}, which has no node`);
       }
       const id = envelopes.intern({ from, to, message });
       receivers[id] = to;

@@ -106,7 +106,7 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
           width={width}
           height={height}
           role="group"
-          aria-label="Calls of the clients in the order in which they began"
+          aria-label="Client calls in the order in which they started"
           onKeyDown={onKeyDown}
         >
           <CallBarPatterns id={patterns} scale={scale} />
@@ -156,8 +156,8 @@ export function CallHistoryDiagram(props: CallHistoryDiagramProps) {
   );
 }
 
-const HINT_STUCK = 'The numbers are an order of what was answered before it.';
-const HINT = 'The numbers are one order that explains the answers.';
+const HINT_STUCK = 'The numbers give a valid order of the calls that returned before it.';
+const HINT = 'The numbers give one order that explains the results.';
 
 const keyOf = ({ call: { clerk, id } }: CallView) => `${clerk}-${id}`;
 

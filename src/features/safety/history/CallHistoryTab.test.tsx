@@ -46,7 +46,7 @@ describe('the history', () => {
       'put m=1',
     ]);
     expect(points(page)).toEqual(['1', '2', '3']);
-    expect(page.querySelector('[role="status"]')?.textContent).toBe('Linearizable: all 3 answers');
+    expect(page.querySelector('[role="status"]')?.textContent).toBe('Linearizable: all 3 results');
   });
 
   test('can be filtered to one key', async () => {

@@ -9,13 +9,13 @@ export function EmptyHistory() {
   if (hasClerks)
     return (
       <p className="hist-empty">
-        No client has called yet: press Play, or let one call in the Key/value panel.
+        No client has called yet: press Play, or send a request from the Key/value panel.
       </p>
     );
   return (
     <div className="hist-empty">
       <p>
-        Here stand the calls of clients, and one order that explains every answer. This scenario has
+        This tab shows the clients’ calls and one order that explains every result. This scenario has
         no clients: open one with a key/value service.
       </p>
       {example && (

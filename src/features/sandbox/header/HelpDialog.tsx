@@ -11,7 +11,7 @@ import './helpDialog.css';
 export function HelpDialog({ onClose }: { onClose(): void }) {
   const preferences = useSession((state) => state.preferences);
   return (
-    <Dialog title="Paxos you can hold" onClose={onClose}>
+    <Dialog title="Paxoscope help" onClose={onClose}>
       <p>
         Every server is proposer, acceptor and learner. Click a message in flight to drop it, click
         a server to kill or restart it; hold Shift to select instead. Whatever you do can be undone,

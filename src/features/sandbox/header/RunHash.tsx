@@ -18,7 +18,7 @@ export function RunHash() {
           className="button"
           onClick={() => setHash(computeScenarioRunHash(scenario))}
         >
-          Fingerprint of this one
+          Hash of this run
         </button>
       ) : (
         <output className="mono" aria-label="Fingerprint">

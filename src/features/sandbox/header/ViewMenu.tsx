@@ -10,7 +10,7 @@ import type { Preferences } from '../../../session/preferences';
 import '../../../ui/menu.css';
 
 const THEMES: readonly { value: Preferences['theme']; label: string }[] = [
-  { value: 'system', label: 'Like the system' },
+  { value: 'system', label: 'System default' },
   { value: 'light', label: 'Light' },
   { value: 'dark', label: 'Dark' },
   { value: 'projector', label: 'Projector: large, high contrast' },

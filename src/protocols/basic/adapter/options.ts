@@ -8,14 +8,14 @@ export const BASIC_OPTIONS: OptionDefinitions<BasicOptions> = {
   announce: {
     default: DEFAULT_BASIC_SETTINGS.announce,
     description:
-      'whether a decision is sent once (default), as in the lecture’s pseudo-code, or again until everyone has answered, as in the notes of the handout.',
+      'whether a decision is sent once (default), as in the lecture’s pseudo-code, or retransmitted until every peer has acknowledged it, as in the handout’s notes.',
     createSchema: () =>
       v.picklist(['once', 'until-answered'], 'expected "once" or "until-answered"'),
   },
   tellDone: {
     default: DEFAULT_BASIC_SETTINGS.tellDone,
     description:
-      'whether a message carries its sender’s own Done (default, the lab’s rule), or what it knows of everybody’s.',
+      'whether a message carries its sender’s own Done (default, the lab’s rule), or also what it knows of all peers’ Done.',
     createSchema: () => v.picklist(['own', 'all'], 'expected "own" or "all"'),
   },
 };

@@ -119,7 +119,7 @@ function describeProposer(server: Server): readonly DetailBlock[] {
 }
 
 const NOT_ASKED: TableCell = { text: '–', state: 'none' };
-const NO_REPLY: TableCell = { text: '…', state: 'none', tooltip: 'no answer yet' };
+const NO_REPLY: TableCell = { text: '…', state: 'none', tooltip: 'no reply yet' };
 
 /** One acceptor's replies to the current ballot, in phase 1 and phase 2. */
 function getReplyCells(proposer: ProposerContext | undefined, acceptor: Address): TableCell[] {
@@ -141,9 +141,9 @@ function getReplyCells(proposer: ProposerContext | undefined, acceptor: Address)
 }
 
 function getPromiseCell({ vote }: ProposerContext['promises'][number]): TableCell {
-  if (!vote) return { text: 'no vote', state: 'promised', tooltip: 'promised; it had no vote' };
+  if (!vote) return { text: 'no vote', state: 'promised', tooltip: 'promised, nothing accepted' };
   const text = `${formatBallot(vote.ballot)}: ${formatShortEntry(vote.value)}`;
-  return { text, state: 'promised', tooltip: `promised, and reported its vote ${text}` };
+  return { text, state: 'promised', tooltip: `promised, and reported ${text}` };
 }
 
 function describeRetry(
@@ -154,10 +154,10 @@ function describeRetry(
     ({ node, name }) => node === address && name.endsWith(` ${slot}`),
   );
   if (!timer || !state) return 'No retry timer is running.';
-  const action = isDecided ? phrase`Tells the decision again` : 'Tries again';
+  const action = isDecided ? phrase`Retransmits the decision` : 'Retries';
   if (world.delivery === 'manual')
-    return phrase`${action} when you let it: here no timer fires by itself.`;
-  const unless = isDecided ? 'everyone has answered' : phrase`it is decided`;
+    return phrase`${action} when you fire its timer: timers are manual here.`;
+  const unless = isDecided ? 'every server has acknowledged it' : phrase`it is decided`;
   return phrase`${action} ${formatCountdown(timer.at - world.now)} unless ${unless}.`;
 }
 
@@ -174,7 +174,7 @@ function describeGarbageCollection({ data, world }: Server): readonly DetailBloc
         const text = seq < 0 ? 'never' : seq;
         const holdsBackMin = seq === lowest && lowest < highest;
         return [
-          holdsBackMin ? { text: `${text} · the least: holds Min`, state: 'least' } : { text },
+          holdsBackMin ? { text: `${text} · lowest, limits Min`, state: 'least' } : { text },
         ];
       }),
     },

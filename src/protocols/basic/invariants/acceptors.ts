@@ -9,7 +9,7 @@ import { type InstanceStep, instanceProperty } from './instanceStep';
 export const noInventionProperty = instanceProperty(
   {
     id: 'SD-no-invention',
-    says: 'An acceptor votes only for what a proposer asked for, and says only what it did: with a promise the vote that it holds.',
+    says: 'An acceptor accepts only proposed values, and its replies are truthful: a promise reports the value that it has accepted.',
   },
   {
     concerns: (view) => view.voted || sendsReply(view),

@@ -45,7 +45,7 @@ const movesMax = ({ peer, before }: PeerStep) => peer.max !== (before?.max ?? -1
 const knownDoneProperty = peerProperty(
   {
     id: 'LIB-known-le-true',
-    says: 'What a server believes others are done with, they are done with; and it knows what itself is done with.',
+    says: 'A server’s record of another’s Done never exceeds the real value, and its record of its own is exact.',
   },
   {
     concerns: (view) => changesDone(view) || getDoneArgument(view) !== null,
@@ -72,7 +72,7 @@ function getDoneArgument({ step }: PeerStep): number | null {
 const minBoundProperty = peerProperty(
   {
     id: 'GC-min-bound',
-    says: 'Min is one more than the least Done known, and never passes an instance that some server is not done with.',
+    says: 'Min is one more than the lowest known Done, and never passes an instance that some server is not done with.',
   },
   {
     concerns: (view) => changesDone(view) || movesMin(view),
@@ -91,7 +91,7 @@ const minBoundProperty = peerProperty(
 
 /** The basic Paxos variant of GC-monotone. */
 const basicGcMonotoneProperty = peerProperty(
-  { id: 'GC-monotone', says: 'Done, Min and Max, and the bound of a cleared log, never decrease.' },
+  { id: 'GC-monotone', says: 'Done, Min and Max, and a log’s garbage collection point, never decrease.' },
   {
     concerns: (view) => changesDone(view) || movesMin(view) || movesMax(view),
     check({ peer, before }) {
@@ -108,7 +108,7 @@ const basicGcMonotoneProperty = peerProperty(
 const basicGcNeededProperty = peerProperty(
   {
     id: 'GC-needed',
-    says: 'Nothing is forgotten, or said to be forgettable, while somebody may still need it.',
+    says: 'Nothing is garbage-collected, or announced as collectable, while a server may still need it.',
   },
   {
     concerns: (view) => movesMin(view) || dropsInstances(view),
@@ -181,7 +181,7 @@ function getHeardInstance({ peer, step }: PeerStep): number | null {
 const independentInstancesProperty = peerProperty(
   {
     id: 'LIB-independent',
-    says: 'A message about one instance changes what no acceptor holds in another.',
+    says: 'A message about one instance never changes an acceptor’s state in another.',
   },
   {
     concerns: ({ peer, before, step }) =>
@@ -217,7 +217,7 @@ function otherChanged(
 const statusFinalProperty = peerProperty(
   {
     id: 'LIB-status-local',
-    says: 'What Status once said to be decided stays decided until it is forgotten.',
+    says: 'Once Status reports an instance as decided, it stays decided until it is garbage-collected.',
   },
   {
     concerns: (view) => {
@@ -245,7 +245,7 @@ function isDecided({ instances }: Peer, seq: number): boolean {
 const messageBudgetProperty = peerProperty(
   {
     id: 'LIB-budget',
-    says: 'A round asks each other server once to promise, once to accept, and tells it once, or until it answers.',
+    says: 'A round sends each other server one prepare, one accept and one decision, which may be retransmitted until it is acknowledged.',
   },
   {
     concerns: ({ step }) => step.outcome.posted.some(isProposerRequest),

@@ -14,7 +14,7 @@ import { type InstanceStep, instanceProperty } from './instanceStep';
 const uniqueBallotProperty = instanceProperty(
   {
     id: 'SD-number-unique',
-    says: 'A proposer’s ballots are its own and strictly increase, over restarts too.',
+    says: 'A proposer’s ballots are its own and strictly increase, even across restarts.',
   },
   {
     concerns: (view) => getStartedBallot(view) !== null,
@@ -78,7 +78,7 @@ function getDecidingVoters({ roles, rolesBefore }: InstanceStep): readonly Addre
 const distinctQuorumProperty = instanceProperty(
   {
     id: 'SD-quorum-distinct',
-    says: 'Whoever goes on has a majority behind it: different acceptors, each of which said yes to this very ballot.',
+    says: 'A proposer finishes a phase only when a majority of distinct acceptors has agreed to that ballot.',
   },
   {
     concerns: (view) => getIssuedProposal(view) !== null || getDecidingVoters(view) !== null,
@@ -137,7 +137,7 @@ function isQuorum(
 const safeProposalProperty = instanceProperty(
   {
     id: 'SD-P2c',
-    says: 'A proposer asks for the value of the highest vote that a majority of promises tells of, for its own only if they tell of none.',
+    says: 'A proposer proposes the highest-ballot value reported by a majority of promises, and its own only if they report none.',
   },
   {
     concerns: (view) => getIssuedProposal(view) !== null,

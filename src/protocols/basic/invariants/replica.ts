@@ -12,7 +12,7 @@ const changesDoneOrApplied = ({ peer, before }: PeerStep) =>
 const doneAppliedProperty = peerProperty(
   {
     id: 'KV-done-applied',
-    says: 'A replica says Done only of what it has applied.',
+    says: 'A replica calls Done only for instances that it has applied.',
     needsClerks: true,
   },
   {

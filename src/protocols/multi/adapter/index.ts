@@ -172,11 +172,11 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
   describeIdleTimer(state, timer) {
     if (timer !== 'heartbeatCheck') return null;
     const me = formatAddress(state.self);
-    if (isMultiLeader(state)) return `${me} leads: its check has nobody to wait for.`;
+    if (isMultiLeader(state)) return `${me} is the leader, so its heartbeat check does nothing.`;
     const { heard, seen } = state.leader.context;
     return heard && seen
-      ? `${me} has heard from ${formatAddress(seen.server)} since its last check, and goes on following it.`
-      : `${me} pauses: its check waits.`;
+      ? `${me} has heard from ${formatAddress(seen.server)} since its last check, and keeps following it.`
+      : `${me} is backing off, so its heartbeat check does nothing.`;
   },
 };
 

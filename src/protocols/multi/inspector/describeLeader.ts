@@ -14,7 +14,7 @@ type Server = InspectedServer<MultiTypes>;
 
 const COUNTS_REJECTIONS: DetailBlock = {
   kind: 'bug',
-  text: 'A bug is on: a P2B that names its ballot counts, yes or no.',
+  text: 'A bug is on: a P2B with its ballot counts, even if it is a rejection.',
 };
 
 /** The leader that a server believes in, its next timer and the replies it received. */
@@ -73,7 +73,7 @@ function describeReplies(
       { label: `needs ${view.leadership?.majority ?? '–'}`, tooltip: 'A majority of all servers' },
       { label: 'P1B', count: reports.length, tooltip: `What a P1B reported of slot ${slot}` },
       { label: 'P2B', count: proposal?.votes.length ?? 0, tooltip: `The P2Bs for slot ${slot}` },
-      { label: terms.applied, tooltip: `The latest slot that it told to have ${terms.applied}` },
+      { label: terms.applied, tooltip: `The latest slot that it reported as ${terms.applied}` },
     ],
     rows: world.nodes.map(({ address }, i) => {
       const report = reports.find(({ from }) => from === address);
@@ -90,10 +90,10 @@ function describeReplies(
 }
 
 function describeGarbageCollection(lowestApplied: number | null): string {
-  if (lowestApplied === null) return 'Only a leader says what may be cleared.';
+  if (lowestApplied === null) return 'Only a leader announces what may be garbage-collected.';
   return lowestApplied === 0
-    ? 'Nothing may be cleared: the least is none.'
-    : `May be cleared: up to slot ${lowestApplied}, the least.`;
+    ? 'Nothing may be garbage-collected: a server has reported no progress.'
+    : `May be garbage-collected: up to slot ${lowestApplied}, the minimum.`;
 }
 
 function getPromiseCell(report: SlotReport, terms: Vocabulary): TableCell {
@@ -114,6 +114,6 @@ function describeReport({ vote, decided, cleared }: SlotReport, terms: Vocabular
 function getVoteCell(proposal: SlotView['proposal'], voter: Address): TableCell {
   if (!proposal?.votes.includes(voter)) return { text: proposal ? '…' : '–', state: 'none' };
   return proposal.invalidVotes.includes(voter)
-    ? { text: '✕ no', state: 'unfounded', tooltip: 'It said no, and is counted all the same' }
+    ? { text: '✕ no', state: 'unfounded', tooltip: 'It rejected, but is counted anyway' }
     : { text: 'yes', state: 'accepted', tooltip: 'It accepted' };
 }

@@ -17,7 +17,7 @@ export const multiInspector: ProtocolInspector<MultiTypes> = {
   getMessageEvidence,
   formatValue: formatShortEntry,
   unfolding: {
-    note: 'In the lab one server is all of this. What it counts are fields of its leader.',
+    note: 'In the lab, one server plays all these roles. The counts are fields of its leader.',
     getRoles: getExpandedRoles,
   },
   conflictRules: ['acceptor.refuseP1A', 'acceptor.refuseP2A', 'leader.stepDown'],
@@ -32,26 +32,26 @@ export const multiInspector: ProtocolInspector<MultiTypes> = {
   comparedVariants: [
     {
       name: 'Stable leader',
-      description: 'preempted, it waits for the new leader',
+      description: 'waits for the new leader when preempted',
       preemption: 'wait',
     },
     {
-      name: 'Leader with pauses',
-      description: 'preempted, it tries again after a random, growing pause',
+      name: 'Leader with backoff',
+      description: 'retries after a growing random backoff when preempted',
       preemption: 'backoff',
     },
     {
-      name: 'Leader without patience',
-      description: 'preempted, it runs phase 1 again at once',
+      name: 'Leader without backoff',
+      description: 'reruns phase 1 immediately when preempted',
       preemption: 'retry',
     },
   ],
   design: {
     heading: 'The lab: one class',
     describe: ({ voters, scouts, commanders }) => ({
-      roles: `one class: each of ${pluralize(voters.length, 'server')} is everything`,
-      threads: `none: its leaders counted promises for ${pluralize(scouts, 'ballot')} and votes for ${pluralize(commanders, 'slot')} themselves`,
-      reconfiguration: `none: ${formatList(voters.map(formatAddress))} vote in every slot`,
+      roles: `one class: each of ${pluralize(voters.length, 'server')} plays every role`,
+      threads: `none: its leaders counted promises for ${pluralize(scouts, 'ballot')} and acceptances for ${pluralize(commanders, 'slot')} themselves`,
+      reconfiguration: `none: ${formatList(voters.map(formatAddress))} are the acceptors of every slot`,
       electionTrigger: 'when heartbeats are missed',
     }),
   },

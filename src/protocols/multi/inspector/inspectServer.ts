@@ -74,7 +74,7 @@ function describeAcceptor(
     [terms.promised, formatBallot(adopted)],
     ['cleared', cleared === 0 ? 'nothing' : `up to ${cleared}`],
     [
-      `vote in slot ${slot}`,
+      `accepted in slot ${slot}`,
       status === 'cleared' ? 'cleared' : vote ? formatCourseVote(vote) : 'none',
     ],
   );

@@ -10,9 +10,9 @@ import type { MultiRuleId } from '../ruleDescriptions';
 const ACTIONS_BY_RULE: ActionsByRule<MultiRuleId> = {
   'acceptor.adopt': ['adopt'],
   'acceptor.promiseAgain': ['promise again'],
-  'acceptor.refuseP1A': ['refuse the P1A'],
+  'acceptor.refuseP1A': ['reject the P1A'],
   'acceptor.vote': ['accept'],
-  'acceptor.refuseP2A': ['refuse the P2A'],
+  'acceptor.refuseP2A': ['reject the P2A'],
   'acceptor.ignoreCleared': ['ignore the cleared slot'],
   'leader.miss': ['count a miss'],
   'leader.elect': ['run phase 1'],
@@ -35,7 +35,7 @@ const ACTIONS_BY_RULE: ActionsByRule<MultiRuleId> = {
   'leader.ignoreVote': ['ignore the vote'],
   'leader.sendP1A': ['send it the P1A'],
   'leader.beat': ['send heartbeats'],
-  'leader.noteExecuted': ['keep it in step'],
+  'leader.noteExecuted': ['help it catch up'],
   'learner.execute': ['learn and execute'],
   'learner.hole': ['learn and execute'],
   'log.clear': ['clear'],
@@ -78,6 +78,6 @@ export const statecharts: RoleStatecharts<MultiServer> = {
     if (checksQuorum && was.context.answered !== is?.context.answered) return 'note who answers';
     const heard = !was?.context.heard && is?.context.heard;
     const isExplained = explanations.some(({ rule }) => LIVENESS_RULES.includes(rule));
-    return heard && !isExplained ? 'note a sign of life' : null;
+    return heard && !isExplained ? 'reset the timeout' : null;
   },
 };

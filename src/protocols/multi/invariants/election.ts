@@ -26,7 +26,7 @@ const ownBallotProperty = leaderServerProperty(
   {
     id: 'MP-ballot-own',
     alsoKnownAs: ['SD-number-unique'],
-    says: 'A server leads, or tries to, only with ballots of its own, each above all it used before, over restarts too.',
+    says: 'A leader or candidate uses only its own ballots, each higher than any it used before, even across restarts.',
   },
   {
     concerns: ({ previous, is }) =>
@@ -57,7 +57,7 @@ const promiseReportProperty = leaderServerProperty(
   {
     id: 'MP-report',
     alsoKnownAs: ['SD-no-invention'],
-    says: 'With its promise a server reports every vote it holds, every decision it knows, and how far it has cleared.',
+    says: 'A promise reports all of the server’s accepted values and decisions, and how far it has garbage-collected.',
   },
   {
     concerns: (view) => sendsMessageOfKind(view, ['p1b']),
@@ -104,7 +104,7 @@ function beginsToLead({ previous, is }: LeaderStep): LeaderContext | null {
 const LEADER_QUORUM_INFO = {
   id: 'MP-quorum',
   alsoKnownAs: ['SD-quorum-distinct'],
-  says: 'Whoever leads has promises for its very ballot from a majority of different servers.',
+  says: 'A leader has promises for its current ballot from a majority of distinct servers.',
 } as const;
 
 const leaderQuorumProperty = leaderServerProperty(LEADER_QUORUM_INFO, {
@@ -146,7 +146,7 @@ const mergeReportsProperty = leaderServerProperty(
   {
     id: 'MP-merge',
     alsoKnownAs: ['SD-P2c'],
-    says: 'A new leader asks for the value of the highest ballot reported in each slot, for a no-op in each gap, and for nothing above.',
+    says: 'A new leader proposes the highest-ballot value reported for each slot, a no-op in each hole, and nothing beyond them.',
   },
   {
     concerns: (view) => beginsToLead(view) !== null,

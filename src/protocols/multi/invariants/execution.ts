@@ -5,7 +5,7 @@ import { leaderServerProperty } from './leaderStep';
 const EXECUTION_ORDER_INFO = {
   id: 'MP-exec-order',
   alsoKnownAs: ['R2', 'R3', 'R4'],
-  says: 'A server applies slot after slot from the first on, each only when it knows what is decided there.',
+  says: 'A server applies slots in order from the first, each only once it knows what is decided there.',
 } as const;
 
 export const executionOrderProperty = leaderServerProperty(EXECUTION_ORDER_INFO, {

@@ -3,7 +3,7 @@ import { firstKey, type IntMap } from '../../../lib/intMap';
 import { type LeaderStep, leaderServerProperty } from './leaderStep';
 
 const gcNeededProperty = leaderServerProperty(
-  { id: 'GC-needed', says: 'A slot is cleared only when every server has applied it.' },
+  { id: 'GC-needed', says: 'A slot is garbage-collected only when every server has applied it.' },
   {
     concerns: (view) => clears(view) || announces(view),
     check({ is, facts, step }) {
@@ -32,7 +32,7 @@ const announces = ({ step }: LeaderStep) =>
   );
 
 const gcMonotoneProperty = leaderServerProperty(
-  { id: 'GC-monotone', says: 'The slot up to which a log is cleared never goes down.' },
+  { id: 'GC-monotone', says: 'The slot up to which a log is garbage-collected never decreases.' },
   {
     concerns: clears,
     check({ is, kept }) {
@@ -45,7 +45,7 @@ const gcMonotoneProperty = leaderServerProperty(
 const gcNoReproposeProperty = leaderServerProperty(
   {
     id: 'GC-no-repropose',
-    says: 'Nothing of a cleared slot is kept, voted for or proposed, and no slot comes back.',
+    says: 'Nothing is stored, accepted or proposed in a garbage-collected slot, and no such slot is recreated.',
   },
   {
     concerns: (view) => {

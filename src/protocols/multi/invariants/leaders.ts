@@ -29,7 +29,7 @@ type LeaderMessage = Extract<SentMessage, { kind: (typeof LEADER_MESSAGE_KINDS)[
 const uniqueLeaderProperty = leaderServerProperty(
   {
     id: 'MP-leader-unique-per-ballot',
-    says: 'Only the owner of a ballot speaks in its name, and asks for votes only while it leads.',
+    says: 'Only a ballot’s owner sends requests with it, and it sends P2As only while it leads.',
   },
   {
     concerns: (view) => sendsMessageOfKind(view, LEADER_MESSAGE_KINDS),
@@ -56,7 +56,7 @@ const voteMatchProperty = leaderServerProperty(
   {
     id: 'MP-vote-match',
     alsoKnownAs: ['SD-quorum-distinct'],
-    says: 'Every vote that a leader counts was given: in its ballot, in that slot, for that value.',
+    says: 'Every acceptance that a leader counts really happened, for that ballot, slot and value.',
   },
   {
     concerns: ({ proposalSlots }) => proposalSlots.length > 0,
@@ -86,7 +86,7 @@ const voteMatchProperty = leaderServerProperty(
 const commandValidityProperty = leaderServerProperty(
   {
     id: 'MP-validity',
-    says: 'A leader asks only for commands that a client gave, and for no-ops.',
+    says: 'A leader proposes only client commands and no-ops.',
   },
   {
     concerns: ({ proposalSlots }) => proposalSlots.length > 0,
@@ -111,7 +111,7 @@ function wasSubmitted(value: Value, { commands, calls }: GhostFacts): boolean {
 const announcedIsChosenProperty = leaderServerProperty(
   {
     id: 'MP-learned-chosen',
-    says: 'What a server tells others to be decided has been chosen.',
+    says: 'A value that a server announces as decided has been chosen.',
   },
   {
     concerns: (view) => sendsMessageOfKind(view, ['p2a', 'heartbeat', 'decision']),

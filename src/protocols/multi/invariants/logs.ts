@@ -103,7 +103,7 @@ const logsConsistentProperty = leaderServerProperty(
   {
     id: 'LOGS_CONSISTENT',
     alsoKnownAs: ['MP-slotValid'],
-    says: 'All logs agree: what one knows to be chosen a majority stands behind, and every log is cleared up to one slot and empty from another on.',
+    says: 'All logs agree: a majority has accepted whatever one knows to be chosen, and every log is cleared up to one slot and empty from another on.',
     scope: 'cluster',
   },
   {

@@ -40,9 +40,9 @@ const hasClientId = (value: Value): boolean => decodeOperation(value) !== null;
 /** Paxos Made Moderately Complex. With clerks, each replica also runs the key/value service. */
 export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> = {
   name: 'pmmc',
-  label: 'PMMC, roles apart',
+  label: 'PMMC, separate roles',
   summary: 'Paxos Made Moderately Complex',
-  catalogueHeading: 'Every role by itself (PMMC)',
+  catalogueHeading: 'Separate roles (PMMC)',
   slotName: 'slot',
   promiseScope: 'log',
   hasLeader: true,
@@ -205,8 +205,8 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   headlinePriority: PMMC_HEADLINE_PRIORITY,
   describeIdleTimer({ self }, timer) {
     const me = formatAddress(self);
-    if (timer === 'retry') return `${me} has not waited long enough to ask again.`;
-    return timer === 'heartbeatCheck' ? `${me} waits for no other leader any more.` : null;
+    if (timer === 'retry') return `${me} has not waited long enough to retransmit.`;
+    return timer === 'heartbeatCheck' ? `${me} is no longer waiting for another leader.` : null;
   },
 };
 

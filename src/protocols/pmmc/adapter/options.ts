@@ -18,13 +18,13 @@ export const PMMC_OPTIONS: OptionDefinitions<PmmcOptions> = {
   },
   roles: {
     default: {},
-    description: 'who plays which role at first; a list that is absent means everybody.',
+    description: 'the initial roles of the servers; an omitted list means all servers.',
     createSchema: ({ serverLists }) => serverLists(['replicas', 'leaders', 'acceptors']),
   },
   improvements: {
     default: DEFAULT_PMMC_SETTINGS.improvements,
     description:
-      'what makes the protocol practical. one-value: acceptors keep one value a slot; clearing: leaders and acceptors forget what enough replicas have applied; lease: one replica at a time answers reads by itself.',
+      'the paper’s optimizations. one-value: acceptors keep one value per slot; clearing: leaders and acceptors garbage-collect what enough replicas have applied; lease: one replica at a time answers reads locally.',
     createSchema: () =>
       v.array(
         v.picklist(

@@ -16,19 +16,19 @@ export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
   inspectServer,
   formatValue: formatShortEntry,
   unfolding: {
-    note: 'In PMMC each of these is a machine of its own, and could live on another server.',
+    note: 'In PMMC each of these is a separate process, and could run on another server.',
     getRoles: getExpandedRoles,
   },
   conflictRules: ['acceptor.refuseBallot', 'acceptor.refusePvalue', 'leader.preempted'],
   iconByMessageKind: LEADER_MESSAGE_ICONS,
   improvementLabels: {
-    'one-value': 'An acceptor keeps one vote a slot',
+    'one-value': 'An acceptor keeps one value per slot',
     clearing: 'Acceptors drop what replicas no longer need',
     lease: 'Reads under a lease take no slot',
   } satisfies Record<PmmcImprovement, string>,
   describeExhaustiveCheck: ({ acceptors, proposers, rounds }) =>
     proposers === 1
-      ? 'One server proposes a value for slot 1. Nobody can preempt the only leader, so it uses one ballot.'
+      ? 'One server proposes a value for slot 1. The only leader cannot be preempted, so it uses one ballot.'
       : `${proposers} of ${acceptors} servers propose a value each for slot 1. No server uses more than ${pluralize(rounds, 'ballot')}.`,
   comparedVariants: [
     {
@@ -38,7 +38,7 @@ export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
     },
   ],
   design: {
-    heading: 'PMMC: roles apart',
+    heading: 'PMMC: separate roles',
     describe: ({ serversByRole, scouts, commanders, reconfigurations, voters }, preemption) => ({
       roles: Object.entries(serversByRole)
         .map(([role, count]) => pluralize(count, role))

@@ -33,8 +33,8 @@ export function inspectServer(server: Server): ServerInspection {
       (one): Fact => [`slot ${one.slot}: ${formatShortEntry(one.value)}`, formatTally(one)],
     );
     addRole('leader', describeLeader(leader, state, server));
-    addRole('scout', factsOrText(scouts, 'No scout is out.'));
-    addRole('commander', factsOrText(commanders, 'No slot is being commanded.'));
+    addRole('scout', factsOrText(scouts, 'No scout is running.'));
+    addRole('commander', factsOrText(commanders, 'No commander is running.'));
   }
   if (acceptor) addRole('acceptor', describeAcceptor(acceptor, server));
   if (replica && tenant) addRole('lease');

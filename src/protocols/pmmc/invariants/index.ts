@@ -85,7 +85,7 @@ function followedBy({ server, is, facts }: PmmcStep, acceptor: Address): Ballot 
 const pmmcLeaderQuorumProperty = pmmcProperty(
   {
     id: 'MP-quorum',
-    says: 'A leader commands slots only once a majority of their acceptors has adopted its ballot.',
+    says: 'A leader spawns a commander for a slot only once a majority of that slot’s acceptors has adopted its ballot.',
   },
   {
     concerns: (view) => getNewlyLedConfigurations(view).length > 0,
@@ -110,7 +110,7 @@ const pmmcLeaderQuorumProperty = pmmcProperty(
 const pmmcExecutionOrderProperty = pmmcProperty(
   {
     id: 'MP-exec-order',
-    says: 'A replica applies slot after slot from the first on, each only when it knows what is decided there.',
+    says: 'A replica applies slots in order from the first, each only once it knows what is decided there.',
   },
   {
     concerns: ({ kept, is }) =>
@@ -135,7 +135,7 @@ const windowProperty = pmmcProperty(
   {
     id: 'PM-window',
     alsoKnownAs: ['R5'],
-    says: 'A replica proposes only for slots below slot_out + WINDOW: who decides later ones is not known yet.',
+    says: 'A replica proposes only for slots below slot_out + WINDOW, because the configuration of later slots is not known yet.',
   },
   {
     concerns: ({ previous, is }) =>
@@ -151,7 +151,7 @@ const windowProperty = pmmcProperty(
 const configurationProperty = pmmcProperty(
   {
     id: 'PM-configuration',
-    says: 'Who decides a slot follows from what is decided at least WINDOW slots before it, and from nothing later.',
+    says: 'A slot’s configuration depends only on what is decided at least WINDOW slots before it.',
   },
   {
     concerns: ({ previous, is }) =>
@@ -241,7 +241,7 @@ const clearedIn = (records: PmmcRecords | null) => records?.acceptor?.context.cl
 const pmmcGcNeededProperty = pmmcProperty(
   {
     id: 'GC-needed',
-    says: 'A slot is cleared only when so many replicas have applied it that one of them survives.',
+    says: 'A slot is garbage-collected only when enough replicas have applied it for one of them to survive.',
   },
   {
     concerns: ({ kept, is }) => clearedIn(is) !== clearedIn(kept),

@@ -14,7 +14,7 @@ import type { PmmcRecords, PmmcServer } from '../server';
 import type { PmmcTypes } from './types';
 
 // Presents a PMMC server as a Multi-Paxos one: a scout maps to the counted promises, a commander to
-// the votes of one slot.
+// the acceptances of one slot.
 
 const LEADER_STATES: Readonly<Record<string, LeaderStatus>> = {
   active: 'leading',

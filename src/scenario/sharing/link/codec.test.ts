@@ -86,9 +86,9 @@ describe('released links keep opening:', () => {
 
 describe('a link as a whole', () => {
   test.each<[what: string, text: string, reason: string]>([
-    ['nothing', '', 'this is no link to a run'],
-    ['something else', 'opening', 'this is no link to a run'],
-    ['no version', named.slice(1), 'this is no link to a run'],
+    ['nothing', '', 'this is not a link to a run'],
+    ['something else', 'opening', 'this is not a link to a run'],
+    ['no version', named.slice(1), 'this is not a link to a run'],
     ['its beginning', named.slice(0, -20), 'the link is damaged or cut off'],
     ['all but a character', named.slice(0, -1), 'the link is damaged or cut off'],
     ['its end', `1.${named.slice(-30)}`, 'the link is damaged'],
@@ -118,7 +118,7 @@ describe('a link as a whole', () => {
   test.each<[version: string, reason: RegExp]>([
     ['2', /^the link was made by a newer version of this page: it is in version 2, and this page/],
     ['999999', /newer version/],
-    ['0', /^there never was a version 0 of links$/],
+    ['0', /^link version 0 does not exist$/],
   ])('in version %s', async (version, reason) => {
     const later = `${version}${named.slice(1)}`;
     expect(await refusal(later)).toMatchObject({ reason: expect.stringMatching(reason) });

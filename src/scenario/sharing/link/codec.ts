@@ -78,7 +78,7 @@ function getVersionError(version: number): string | null {
   if (READERS[version]) return null;
   return version > LINK_VERSION
     ? `the link was made by a newer version of this page: it is in version ${version}, and this page reads up to ${LINK_VERSION}`
-    : `there never was a version ${version} of links`;
+    : `link version ${version} does not exist`;
 }
 
 function textOf(bytes: Uint8Array): string {

@@ -30,7 +30,7 @@ const oneOrMore = v.pipe(
   v.maxLength(MAX_PEERS, `expected at most ${MAX_PEERS} servers`),
 );
 
-const DELAY = 'expected [least, most] milliseconds';
+const DELAY = 'expected [min, max] milliseconds';
 const delayMs = v.pipe(v.number(DELAY), v.minValue(0, DELAY), v.maxValue(MAX_TIME_MS, DELAY));
 const delay = v.pipe(
   v.strictTuple([delayMs, delayMs], DELAY),

@@ -30,7 +30,7 @@ export function parseLinkText(
   if (text.length > MAX_LINK_LENGTH)
     throw new ParseError('', `expected at most ${MAX_LINK_LENGTH} characters`);
   const digits = /^\d{1,6}(?=\.)/.exec(text)?.[0];
-  if (digits === undefined) throw new ParseError('', 'this is no link to a run');
+  if (digits === undefined) throw new ParseError('', 'this is not a link to a run');
   const versionError = getVersionError(Number(digits));
   if (versionError !== null) throw new ParseError('', versionError);
   const [packed = '', sum, ...rest] = text.slice(digits.length + 1).split('.');

@@ -11,13 +11,13 @@ import { findMatchingMessages, getStepAction, type MessageVerb } from '../../ste
 /** Returns the script step that produces this event in this world, or an error message. */
 export function eventToStep(event: ClusterEvent, world: ClusterWorld): Step | string {
   const step = toStep(event, world);
-  if (!step) return `a script has no word for "${event.type}"`;
+  if (!step) return `a script has no step for "${event.type}"`;
   const present = world.now === event.at ? world : { ...world, now: event.at };
   const action = getStepAction(step, present);
   if (action && 'refused' in action) return action.refused;
   return action && isJsonEqual(action.event, event)
     ? step
-    : `a script cannot say what "${event.type}" was`;
+    : `a script cannot express this "${event.type}" event`;
 }
 
 function toStep(event: ClusterEvent, world: ClusterWorld): Step | null {

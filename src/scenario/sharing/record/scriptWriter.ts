@@ -131,8 +131,8 @@ function findUnrecordableReason(
   { world }: Snapshot,
 ): string | null {
   if (event.at === world.now)
-    return event.type === 'wait' ? 'a script cannot wait for no time at all' : null;
-  return own && own.at <= event.at ? 'a script cannot let time pass over what is due' : null;
+    return event.type === 'wait' ? 'a script cannot wait for zero time' : null;
+  return own && own.at <= event.at ? 'a script cannot advance time past an event that is due' : null;
 }
 
 /**
