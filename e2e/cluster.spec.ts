@@ -138,7 +138,7 @@ test('a partition is created from the menu, drawn and healed', async ({ page }) 
   await dialog.getByRole('button', { name: 'Partition' }).click();
   await expect(page.getByText('Partition: S1 S2 S3 | S4 S5.')).toBeVisible();
   await scope.panel('Cluster').getByRole('button', { name: /Heal/ }).click();
-  await expect(scope.narration).toContainText('The network is whole again');
+  await expect(scope.narration).toContainText('The network is healed');
 });
 
 test('an invalid scenario is rejected with its location and reason, and the current run is kept', async ({

@@ -40,9 +40,9 @@ test('late rejections: the counterexample opens as a branch, and its link restor
 
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(steps.first()).toHaveAttribute('aria-current', 'step');
-  await expect(scope.narration).not.toContainText('Safety is broken');
+  await expect(scope.narration).not.toContainText('Safety violation');
   await page.getByRole('button', { name: 'Next step' }).click();
-  await expect(scope.narration).toContainText('Safety is broken');
+  await expect(scope.narration).toContainText('Safety violation');
 
   await scope.button('Share').click();
   const link = page.getByRole('textbox', { name: 'Link to this moment' });
@@ -125,7 +125,7 @@ test('a worker crash during a search is reported, loses nothing, and exploring w
   const [worker] = page.workers();
   await worker?.evaluate(() => self.close());
   await expect(lab.verdict('The search ended early')).toBeVisible();
-  await expect(lab.verdict('Nothing else is lost')).toContainText('no longer answers');
+  await expect(lab.verdict('Nothing else is lost')).toContainText('stopped responding');
   expect(await standing(lab)).toEqual(before);
 
   // A new worker replaces the crashed one and responds to Stop.
@@ -156,7 +156,7 @@ test('a search goal can be a preset or a typed condition, and an invalid one is 
   await written.fill('{ "leader": null, "sent": { "atLeast": 3 } }');
   await scope.button('Explore').click();
   await expect(
-    page.getByRole('alert').filter({ hasText: '"sent" is about the way' }),
+    page.getByRole('alert').filter({ hasText: '"sent" depends on the path' }),
   ).toBeVisible();
   await written.fill('{ "decided": { "seq": 0, "peers": { "atLeast": 1 }, "value": "apple" } }');
   await page.getByLabel('The shortest such run').uncheck();

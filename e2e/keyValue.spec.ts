@@ -55,8 +55,8 @@ test('a clerk retries after its reply is dropped, and the append happens once @s
   for (let i = 0; i < 120 && (await reply.count()) === 0; i++) await scope.step();
   await reply.click();
   await expect(reply).toHaveCount(0);
-  await scope.stepUntil(/C2 has no answer from S1/);
-  await scope.stepUntil(/C2 gets its answer/);
+  await scope.stepUntil(/C2 has no reply from S1/);
+  await scope.stepUntil(/C2 gets a reply/);
   await scope.step(12);
   for (const name of ['S1', 'S2', 'S3']) {
     await expect(service.replica(name)).not.toContainText('onceonce');

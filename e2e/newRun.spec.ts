@@ -38,7 +38,7 @@ test('a new run can have a leader and clients @slow', async ({ page }) => {
     .selectOption({ label: 'Multi-Paxos, a leader' });
   await form
     .getByRole('combobox', { name: 'A preempted leader' })
-    .selectOption('tries again at once');
+    .selectOption('retries immediately');
   await form.getByRole('combobox', { name: 'Clients' }).selectOption('2');
   await form.getByRole('button', { name: 'Begin' }).click();
 

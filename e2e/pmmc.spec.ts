@@ -45,7 +45,7 @@ async function expectAccessible(page: Page): Promise<void> {
 }
 
 const apart = (page: Page, server: string) =>
-  page.getByRole('region', { name: `${server} with its roles apart` });
+  page.getByRole('region', { name: `${server}, role by role` });
 
 test('one key expands a server into its roles and collapses it again, also for Multi-Paxos', async ({
   page,
@@ -60,7 +60,7 @@ test('one key expands a server into its roles and collapses it again, also for M
   await expectAccessible(page);
 
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('multi');
-  await expect(roles).toContainText('In the lab one server is all of this');
+  await expect(roles).toContainText('In the lab, one server plays all these roles');
   await expect(roles.getByRole('region', { name: 'Leader' })).toContainText('Scout');
   await scope.server('S2, up').focus();
   await page.keyboard.press('r');
@@ -189,7 +189,7 @@ test('the comparison explains an idle leader, and when this PMMC variant elects 
   await scope.toEnd();
   await scope.button('Compare…').click();
   await expect(page.getByRole('row', { name: /^Stable leader preempted/ })).toContainText(
-    'too short a run',
+    'the run is too short',
   );
   await expect(page.getByRole('row', { name: /^An election begins/ })).toContainText('preempted');
 });

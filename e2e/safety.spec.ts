@@ -78,7 +78,7 @@ test('the history of an append shows bars with their linearization points @slow'
   await expect(scope.safety).toContainText('No client has called yet');
   await scope.toEnd();
   await expect(scope.safety.getByRole('status')).toHaveText('Linearizable: all 2 results');
-  const bars = scope.safety.getByRole('group', { name: /^Calls of the clients/ });
+  const bars = scope.safety.getByRole('group', { name: /^Client calls/ });
   await expect(bars.getByRole('button')).toHaveCount(2);
   await bars.getByRole('button', { name: /^C1 append\(k, x\): took effect as number 1/ }).focus();
   await page.keyboard.press('ArrowRight');
@@ -131,7 +131,7 @@ for (const theme of THEMES) {
     await scope.paste(OLD_ANSWER);
     await scope.toEnd();
     await scope.openBesideEvents();
-    await scope.safety.getByRole('button', { name: 'There is one order of all calls' }).click();
+    await scope.safety.getByRole('button', { name: 'Some order of all calls' }).click();
     await expect(scope.safety).toContainText('What happened.');
     const read = async () => {
       const { violations } = await new AxeBuilder({ page }).analyze();

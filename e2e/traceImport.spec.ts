@@ -32,7 +32,7 @@ test('a faulty trace opens at the line that violates a promise', async ({ page }
   ).toBeInViewport();
   const lesson = page.waitForEvent('popup');
   await page.getByRole('link', { name: 'The acceptor ignores its promise' }).click();
-  const title = (await lesson).getByRole('heading', { name: 'no comparison with the promise' });
+  const title = (await lesson).getByRole('heading', { name: 'ignores its promise' });
   await expect(title).toBeVisible();
 
   await page.getByRole('combobox', { name: 'Show' }).selectOption('All lines');

@@ -41,7 +41,7 @@ test('two crashes leave no majority, until a server comes back', async ({ page }
   await crash(page, 'S3');
   await expect(caption(page)).toContainText('No majority: only 1 of 3 servers is up.');
   await nextUntil(page, 'Nothing is decided.');
-  await page.getByRole('button', { name: 'S2: bring it back' }).click();
+  await page.getByRole('button', { name: 'S2: restart it' }).click();
   await expect(caption(page)).not.toContainText('No majority');
   await nextUntil(page, '“apple” is decided.');
 });

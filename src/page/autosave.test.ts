@@ -33,14 +33,14 @@ describe('a saved session', () => {
     expect(state().scenarioId).toBe('multi/hole-takeover');
     expect(state().lesson.slide).toBe(3);
     expect(state().snapshot.world.nodes[1]?.status).toBe('crashed');
-    expect(state().toast?.text).toContain('Your last session is back');
+    expect(state().toast?.text).toContain('Your last session was restored');
     expect(kept.text).not.toBeNull();
   });
 
   test.each([
     ['damaged', '1.Lco.1b0450', 'the link is damaged'],
     ['of a later version', '7.Lco.1b0450', 'made by a newer version'],
-    ['no session at all', 'nonsense', 'no link to a run'],
+    ['no session at all', 'nonsense', 'not a link to a run'],
   ])('that is %s is reported as the reason for starting fresh', async (_what, text, reason) => {
     const { state } = await openTestPage('', drawer(text).outside);
     expect(state().scenarioId).toBe('opening');

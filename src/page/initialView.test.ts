@@ -80,7 +80,7 @@ describe('the page', () => {
     const { session: inPresentation, state } = await again('stage');
     expect(inPresentation.layout.getState().view).toBe('stage');
     expect(state()).toMatchObject({ lesson: { slide: 2 }, toast: null });
-    expect((await again('bench')).state().toast?.text).toContain('Your last session is back');
+    expect((await again('bench')).state().toast?.text).toContain('Your last session was restored');
   });
 
   test('leaves the presentation for a non-lesson, and stays for a lesson', async () => {

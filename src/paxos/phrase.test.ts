@@ -15,9 +15,9 @@ test('built-in text follows the vocabulary, and user values are unchanged', () =
 test.each([
   [
     'A value that a server announces as decided has been chosen.',
-    'What a server tells others to be chosen has been majority-accepted.',
+    'A value that a server announces as chosen has been majority-accepted.',
   ],
-  ['The server assumes that its operation won', 'Chosen, so it must be mine'],
+  ['Decided slots are applied', 'Chosen slots are executed'],
   ['A replica applies what was chosen', 'A replica executes what was majority-accepted'],
   [
     'the value is decided, and it tells the other servers',

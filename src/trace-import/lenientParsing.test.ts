@@ -238,7 +238,7 @@ test('all objects on a line are parsed, and a malformed one is reported', () => 
   expect(read).toMatchObject({
     lineStats: {
       read: CORRECT_LINES.length - 1,
-      unread: [{ line: CORRECT_LINES.length, reason: expect.stringContaining('a comma with') }],
+      unread: [{ line: CORRECT_LINES.length, reason: expect.stringContaining('a trailing comma') }],
     },
   });
 });

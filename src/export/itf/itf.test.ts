@@ -231,7 +231,7 @@ describe('any file is read or rejected without throwing:', () => {
         ],
       }),
       '/states/0/x/#map/1',
-      'this key',
+      'duplicate key',
     ],
     [
       file({ states: [{ x: { '#unserializable': 'Nat' } }] }),

@@ -276,7 +276,7 @@ describe('a third-party history', () => {
       'another answer',
       [entry({}), entry({ type: 'ok', f: 'write', value: 1 })],
       '/1',
-      'this answers',
+      'this result does not match',
     ],
   ])('is rejected for %s', (_what, entries, pointer, reason) => {
     expect(read(...entries)).toEqual({

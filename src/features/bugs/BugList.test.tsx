@@ -39,11 +39,11 @@ test('a switch enables a bug, expands its card and shows a banner until it is di
 
   // Before the bug was enabled, the banner stays visible and says that no bug is active.
   await act(() => session.playback.stepBack());
-  expect(page.querySelector('.wrong-now')?.textContent).toContain('Every rule is right');
+  expect(page.querySelector('.wrong-now')?.textContent).toContain('No bug is enabled');
   await act(() => session.playback.step());
   await act(() => getByAccessibleName(page, `Disable: ${TITLE}`).click());
   expect(session.store.getState().snapshot.world.broken).toBeUndefined();
-  expect(page.querySelector('.wrong-now')?.textContent).toContain('Every rule is right');
+  expect(page.querySelector('.wrong-now')?.textContent).toContain('No bug is enabled');
   await act(() => session.actions.undo());
   await act(() => session.actions.undo());
   expect(page.querySelector('.wrong-now')).toBeNull();
@@ -85,5 +85,5 @@ test('the filter keeps the matching bugs and shows their count', async () => {
   expect(page.querySelectorAll('.lab-card')).toHaveLength(1);
   expect(page.querySelector('.lab-count')?.textContent).toBe(`1 of ${all}`);
   await act(() => type('xyzzy'));
-  expect(page.querySelector('.lab-empty')?.textContent).toContain('No bug says that');
+  expect(page.querySelector('.lab-empty')?.textContent).toContain('No bug matches');
 });

@@ -66,7 +66,7 @@ describe('summarizing a search result', () => {
       ...ASKED,
       isPruned: true,
     });
-    expect(verdict.detail).toContain('Nothing was left out but what lies beyond');
+    expect(verdict.detail).toContain('Nothing was left out except beyond');
   });
 
   test('with a bug enabled, safe only means that the bounds do not expose it', () => {
@@ -76,7 +76,7 @@ describe('summarizing a search result', () => {
       broken,
     });
     expect(verdict.detail).toContain(
-      'This although this rule is wrong on purpose: “The acceptor ignores its promise”.',
+      'This holds although this bug is enabled: “The acceptor ignores its promise”.',
     );
   });
 
@@ -176,7 +176,7 @@ describe('summarizing a search result', () => {
       summarizeSearchResult(createSearchResult({ verdict: 'exhausted' }), question),
     ).toMatchObject({
       tone: 'proof',
-      headline: expect.stringMatching(/^It never comes to that/),
+      headline: expect.stringMatching(/^The condition never holds/),
     });
   });
 });

@@ -106,16 +106,16 @@ describe('reports a failure once, and uses a new worker for the next search:', (
       /out of memory/,
     ],
     ['what cannot be read', () => latest().onmessageerror?.(), /could not be read/],
-    ['nonsense', () => postFromWorker({ type: 'progress', id: 1 }), /makes no sense/],
-    ['text', () => postFromWorker('hello'), /makes no sense/],
-    ['silence', wait, /no longer answers/],
+    ['nonsense', () => postFromWorker({ type: 'progress', id: 1 }), /invalid message/],
+    ['text', () => postFromWorker('hello'), /invalid message/],
+    ['silence', wait, /stopped responding/],
     [
       'silence after a stop',
       (stop) => {
         stop();
         wait();
       },
-      /no longer answers/,
+      /stopped responding/,
     ],
   ])('%s', (_what, breaks, reason) => {
     const it = explorer();

@@ -43,7 +43,7 @@ describe('the properties', () => {
       SMALL_QUORUM_CLUSTER,
       TWO_DECISIONS_SCRIPT,
     );
-    const section = () => page.querySelector('[aria-label^="So that this is not"]');
+    const section = () => page.querySelector('[aria-label^="Coverage of"]');
     expect(section()?.textContent).toContain('not yet');
     await act(() => stepTimes(session, 2));
     expect(button(section(), 'reached at event 2').textContent).toContain('event 2');

@@ -23,8 +23,8 @@ test.each([
   ['{"status":{"peer":"S9","seq":0,"is":"decided"}}', '/status/peer', /S9/],
   ['{"status":{"peer":"S1","seq":0,"is":"lost"}}', '/status/is', /"decided", "pending"/],
   ['{"safe":true}],"title":"x","script":[{"expect":{"safe":true}', '', /not JSON/],
-  ['{"any":[{"violated":"SD-agreement"}]}', '', /"violated" is about the way/],
-  ['{"not":{"sent":{"kind":"prepare","atLeast":3}}}', '', /"sent" is about the way/],
+  ['{"any":[{"violated":"SD-agreement"}]}', '', /"violated" depends on the path/],
+  ['{"not":{"sent":{"kind":"prepare","atLeast":3}}}', '', /"sent" depends on the path/],
 ])('rejects %s with the location and reason', (text, place, reason) => {
   const read = parseCondition(text, cluster);
   expect(read).toEqual({ place, reason: expect.stringMatching(reason) });

@@ -100,7 +100,7 @@ describe('a basic Paxos server', () => {
       deliver('S2', 'S1', 'reject'),
     );
     expect(inspect(second, 1).replies?.[1]).toBe('no vote | ✕ has 1.S3');
-    expect(inspect(second, 1).retry).toMatch(/^Retries when you let it/);
+    expect(inspect(second, 1).retry).toMatch(/^Retries when you fire its timer/);
   });
 
   test('that has crashed shows its persisted state and no proposer', () => {

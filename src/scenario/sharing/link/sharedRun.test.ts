@@ -181,9 +181,9 @@ describe('an event that is impossible in this cluster is rejected with its locat
   test.each<[happening: UserAction, reason: string]>([
     [{ type: 'crash', node: 4 }, 'there is no S4'],
     [{ type: 'rules', broken: ['none-such'] }, 'there is no bug "none-such"'],
-    [{ type: 'crash', node: 101 }, 'C1 is no server'],
+    [{ type: 'crash', node: 101 }, 'C1 is not a server'],
     [{ type: 'fire', node: 102, timer: 'x' }, 'there is no C2'],
-    [{ type: 'deaf', nodes: [1, 101] }, 'C1 is no server'],
+    [{ type: 'deaf', nodes: [1, 101] }, 'C1 is not a server'],
     [{ type: 'partition', groups: [[1], [2, 1]] }, 'S1 is in two groups'],
     [{ type: 'partition', groups: [[50]] }, 'there is no S50'],
     [{ type: 'cut', link: { from: 2, to: 2 } }, 'S2 has no link to itself'],
