@@ -212,7 +212,8 @@ function formatInconclusiveNote({ verdict, transitions, asIfRight, tryFrom }: Re
 
 runCommand<ResultLine>({
   name: 'explore',
-  about: 'Plays the script of each scenario, then explores every possible order of events from there.',
+  about:
+    'Plays the script of each scenario, then explores every possible order of events from there.',
   flags: {
     depth: { about: 'steps from the start' },
     states: { about: `distinct states; ${DEFAULT_MAX_STATES} by default` },

@@ -12,7 +12,8 @@ export function withScenarioSuggestion(
   const title = 'There is no such scenario';
   const asked = `“${id.slice(0, 80)}”`;
   const meant = nearest(id, catalogue);
-  if (!meant) return { problem: { title, reason: `${asked}: see the library for the available scenarios.` } };
+  if (!meant)
+    return { problem: { title, reason: `${asked}: see the library for the available scenarios.` } };
   return { problem: { title, reason: `${asked}: did you mean “${meant.id}”?`, suggestion: meant } };
 }
 

@@ -37,7 +37,12 @@ export function ActiveBugsBanner() {
   const titles = getBugTitles(protocol, broken).map((title) => text(toPhrase(title)));
   return (
     <div className="wrong-now">
-      <button type="button" className="wrong-now-lab" title="Open the bug list" onClick={openBugList}>
+      <button
+        type="button"
+        className="wrong-now-lab"
+        title="Open the bug list"
+        onClick={openBugList}
+      >
         <Bug size={16} aria-hidden="true" /> Bugs enabled:
       </button>
       <ul className="wrong-now-rules" aria-label="Enabled bugs">

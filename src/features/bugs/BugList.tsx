@@ -27,8 +27,8 @@ export function BugList() {
   return (
     <div className="safety-scroll lab">
       <p className="lab-intro">
-        One bug is enough to break Paxos. Enable one and keep playing, or let <b>Explore</b> find
-        a run that breaks it. A change applies from the current event on.
+        One bug is enough to break Paxos. Enable one and keep playing, or let <b>Explore</b> find a
+        run that breaks it. A change applies from the current event on.
       </p>
       <div className="lab-filter">
         <Search size={14} aria-hidden="true" />

@@ -16,7 +16,8 @@ export function NothingToCompare() {
       {hasClerks ? (
         <>
           <p>
-            No client has sent a request yet, so there is nothing to compare. Continue the run, or send a request from the Key/value panel.
+            No client has sent a request yet, so there is nothing to compare. Continue the run, or
+            send a request from the Key/value panel.
           </p>
           <button type="button" className="button button-primary" onClick={() => goToEnd()}>
             Go to the end and compare
@@ -24,7 +25,8 @@ export function NothingToCompare() {
         </>
       ) : (
         <p>
-          There is nothing to compare here: Start and Propose are specific to one protocol. Client requests work with every protocol, so open a scenario with clerks (C1, C2, …).
+          There is nothing to compare here: Start and Propose are specific to one protocol. Client
+          requests work with every protocol, so open a scenario with clerks (C1, C2, …).
         </p>
       )}
       <p>Or open a lesson, played to its end:</p>

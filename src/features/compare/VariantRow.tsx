@@ -64,7 +64,8 @@ function Remarks({ result, until }: RemarksProps) {
       )}
       {skippedActions > 0 && (
         <span className="compare-remark">
-          {skippedActions === 1 ? '1 action is' : `${skippedActions} actions are`} skipped: not supported by this protocol
+          {skippedActions === 1 ? '1 action is' : `${skippedActions} actions are`} skipped: not
+          supported by this protocol
         </span>
       )}
       {reached < until && (

@@ -41,7 +41,8 @@ export function ExhaustiveCheckForm() {
         }}
       >
         <p>
-          A small cluster without crashes or duplicated messages, searched to any depth: either every state is safe, or you get the shortest counterexample.
+          A small cluster without crashes or duplicated messages, searched to any depth: either
+          every state is safe, or you get the shortest counterexample.
         </p>
         <div className="explore-row">
           {choices.map(({ key, label, options }) => (
@@ -60,9 +61,7 @@ export function ExhaustiveCheckForm() {
           ))}
         </div>
         <p className="explore-help">{description.what}</p>
-        {broken.length > 0 && (
-          <p className="explore-wrong">With these bugs enabled: {titles}.</p>
-        )}
+        {broken.length > 0 && <p className="explore-wrong">With these bugs enabled: {titles}.</p>}
         <p className="explore-warning">{description.warning}</p>
         <SearchButton label="Prove it" searching={isRunning} disabled={status === 'searching'} />
       </form>

@@ -89,9 +89,7 @@ describe('image export', () => {
 
   test('explains what to do if the panel is not on the page', async () => {
     const { page, act } = await renderWithSession(<ImageExportMenu />, {}, SCRIPT);
-    expect(await take(page, act, 'Log as PNG')).toBe(
-      'The Log is hidden. Show it, then try again.',
-    );
+    expect(await take(page, act, 'Log as PNG')).toBe('The Log is hidden. Show it, then try again.');
     expect(saved).toEqual([]);
   });
 });

@@ -94,7 +94,9 @@ export function MessageInspector({ message }: { message: TracedMessage }) {
         </div>
       </dl>
       {evidence.isCountedRejection && (
-        <p className="wrong">It is a rejection, but {formatAddress(to)} counted it anyway: a bug.</p>
+        <p className="wrong">
+          It is a rejection, but {formatAddress(to)} counted it anyway: a bug.
+        </p>
       )}
       <h4>Why</h4>
       <SendingEventLink message={message} />

@@ -110,7 +110,9 @@ function Leader({ leadership, roles }: { leadership: Leadership; roles: Expanded
             promises for {formatBallot(scout.ballot)}
           </QuorumRequest>
         ))}
-        {commanders.length === 0 && <EmptyItem name="Commander" what="the acceptances of one slot" />}
+        {commanders.length === 0 && (
+          <EmptyItem name="Commander" what="the acceptances of one slot" />
+        )}
         {commanders.slice(0, MAX_COMMANDERS).map((one) => (
           <QuorumRequest key={one.slot} name="Commander" progress={one}>
             accepts in slot {one.slot}: <b>{formatShortEntry(one.value)}</b>

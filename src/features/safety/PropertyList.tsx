@@ -33,7 +33,8 @@ export function PropertyList() {
       <section className="safety-group" aria-label={REACHABILITY_TITLE}>
         <h3>{REACHABILITY_TITLE}</h3>
         <p className="safety-hint">
-          Situations that should occur at least sometimes, because a run in which nothing happens is trivially safe.
+          Situations that should occur at least sometimes, because a run in which nothing happens is
+          trivially safe.
         </p>
         <ul className="safety-rows">
           {view.sometimes.map((sometimes) => (

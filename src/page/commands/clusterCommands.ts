@@ -59,14 +59,7 @@ function canDo(type: MessageVerb, snapshot: Snapshot, id: number): boolean {
 /** Commands for a message in flight, identified by its id. */
 export const MESSAGE_COMMANDS: readonly Command<number>[] = [
   messageCommand('drop', 'Drop', 'It never arrives.', 'd Delete Backspace', 'Dropped', 'drop'),
-  messageCommand(
-    'deliver',
-    'Deliver now',
-    'It arrives immediately.',
-    'a',
-    'Delivered',
-    'deliver',
-  ),
+  messageCommand('deliver', 'Deliver now', 'It arrives immediately.', 'a', 'Delivered', 'deliver'),
   messageCommand('hold', 'Hold', 'It waits until it is released.', 'h', 'Held', 'hold'),
   messageCommand('release', 'Release', 'It continues to its receiver.', 'h', 'Released', 'release'),
   messageCommand(

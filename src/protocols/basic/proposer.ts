@@ -84,7 +84,7 @@ export function createProposerRole(rules: ProposerRules): ProposerRole {
         actions.ignoreSecondStart(context, event as ProposeEvent),
       ),
       stop: assign(({ context }) => actions.stopProposing(context)),
-      'retransmit': assign(({ context }) => decisionResending.resendDecision(rules, context)),
+      retransmit: assign(({ context }) => decisionResending.resendDecision(rules, context)),
       'count the ack': assign(({ context, event }) =>
         decisionResending.recordAck(context, event as AnsweredEvent),
       ),

@@ -18,7 +18,8 @@ const setUp = (learnerRules: rules.LearnerRules) =>
     types: {} as { context: LearnerContext & Outbox<MultiMessage>; events: LearnerEvent },
     guards: {
       'leaves no hole': ({ context, event }) => rules.leavesNoHole(learnerRules, context, event),
-      'is already known': ({ context, event }) => rules.hasNoNewEntries(learnerRules, context, event),
+      'is already known': ({ context, event }) =>
+        rules.hasNoNewEntries(learnerRules, context, event),
     },
     actions: {
       'learn and execute': assign(({ context, event }) =>

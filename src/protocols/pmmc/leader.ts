@@ -71,9 +71,7 @@ const setUp = (leaderRules: rules.LeaderRules) =>
       'try the next ballot': assign(({ context, event }) =>
         rules.retryWithNextBallot(context, event as PreemptedEvent),
       ),
-      'back off': assign(({ context, event }) =>
-        rules.backOff(context, event as PreemptedEvent),
-      ),
+      'back off': assign(({ context, event }) => rules.backOff(context, event as PreemptedEvent)),
       'watch the other leader': assign(({ context, event }) =>
         rules.monitorRival(context, event as PreemptedEvent),
       ),

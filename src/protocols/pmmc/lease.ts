@@ -55,9 +55,7 @@ const setUpLeaseHolder = (leaseRules: rules.LeaseRules) =>
         rules.countGrant(context, event as GrantEvent),
       ),
       'hold it': assign(({ context, event }) => rules.acquireLease(context, event as GrantEvent)),
-      'renew it': assign(({ context, event }) =>
-        rules.extendLease(context, event as GrantEvent),
-      ),
+      'renew it': assign(({ context, event }) => rules.extendLease(context, event as GrantEvent)),
     },
   });
 

@@ -37,12 +37,17 @@ export function createChallengeSchema<const S extends v.GenericSchema>(step: S) 
   const par = wholeNumber(1, MAX_SOLUTION_STEPS, `a number of actions, 1 to ${MAX_SOLUTION_STEPS}`);
   return described(
     object({
-      goal: described(condition, 'The condition that the student must reach. Checked after every event.'),
+      goal: described(
+        condition,
+        'The condition that the student must reach. Checked after every event.',
+      ),
       allow: described(allow, 'The actions that the student may use.'),
       par: optional(described(par, 'The number of actions in the solution.')),
       hints: optional(described(hints, 'Revealed one at a time.')),
       solution: optional(described(steps, 'Steps that reach the goal at par.')),
-      decoys: optional(described(decoys, 'Plausible wrong attempts, which must not reach the goal.')),
+      decoys: optional(
+        described(decoys, 'Plausible wrong attempts, which must not reach the goal.'),
+      ),
       after: optional(described(prose, 'What was learned, shown with the verdict.')),
       explore: optional(
         described(

@@ -34,9 +34,7 @@ export const network = v.pipe(
     replyLoss: optional(
       v.pipe(
         ratio,
-        v.description(
-          'The fraction of delivered requests whose reply is lost, 0 to 1.',
-        ),
+        v.description('The fraction of delivered requests whose reply is lost, 0 to 1.'),
       ),
     ),
     duplicate: optional(

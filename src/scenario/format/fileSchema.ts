@@ -19,9 +19,7 @@ const playback = v.pipe(
     step: optional(
       v.pipe(
         v.picklist(['beats', 'events'], 'expected "beats" or "events"'),
-        v.description(
-          'What the arrow keys and a clicker step by: slides, or events (default).',
-        ),
+        v.description('What the arrow keys and a clicker step by: slides, or events (default).'),
       ),
     ),
   }),

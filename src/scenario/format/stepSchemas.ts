@@ -131,7 +131,10 @@ export const stepArgSchemas = {
     v.literal(true, 'expected true'),
     'Restores all links and deaf peers. Network conditions are unchanged.',
   ),
-  deaf: described(peers, 'These peers receive no requests, but can still send them and receive the replies.'),
+  deaf: described(
+    peers,
+    'These peers receive no requests, but can still send them and receive the replies.',
+  ),
   hear: described(peers, 'These peers receive requests again.'),
   cut: described(link, 'Cut one direction of one link.'),
   mend: described(link, 'Heal one direction of one link.'),
@@ -176,9 +179,7 @@ export const stepArgSchemas = {
         a.prose,
         object({
           text: a.prose,
-          show: optional(
-            described(panels, 'The panels that this slide shows; default: all.'),
-          ),
+          show: optional(described(panels, 'The panels that this slide shows; default: all.')),
           point: optional(
             described(highlightTargets, 'The items to highlight, which the caption refers to.'),
           ),
@@ -209,10 +210,7 @@ export const stepArgSchemas = {
       ),
       because: described(a.prose, 'Why it is right.'),
       starred: optional(
-        described(
-          v.boolean('expected true or false'),
-          'Always asked, even if Quiz me is off.',
-        ),
+        described(v.boolean('expected true or false'), 'Always asked, even if Quiz me is off.'),
       ),
     }),
     'A prediction before the next step.',

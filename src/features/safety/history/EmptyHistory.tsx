@@ -15,8 +15,8 @@ export function EmptyHistory() {
   return (
     <div className="hist-empty">
       <p>
-        This tab shows the clients’ calls and one order that explains every result. This scenario has
-        no clients: open one with a key/value service.
+        This tab shows the clients’ calls and one order that explains every result. This scenario
+        has no clients: open one with a key/value service.
       </p>
       {example && (
         <button type="button" className="button" onClick={() => void openById(EXAMPLE_SCENARIO_ID)}>

@@ -173,9 +173,7 @@ function describeGarbageCollection({ data, world }: Server): readonly DetailBloc
       rows: done.map((seq) => {
         const text = seq < 0 ? 'never' : seq;
         const holdsBackMin = seq === lowest && lowest < highest;
-        return [
-          holdsBackMin ? { text: `${text} · lowest, limits Min`, state: 'least' } : { text },
-        ];
+        return [holdsBackMin ? { text: `${text} · lowest, limits Min`, state: 'least' } : { text }];
       }),
     },
   ];

@@ -91,7 +91,10 @@ const minBoundProperty = peerProperty(
 
 /** The basic Paxos variant of GC-monotone. */
 const basicGcMonotoneProperty = peerProperty(
-  { id: 'GC-monotone', says: 'Done, Min and Max, and a log’s garbage collection point, never decrease.' },
+  {
+    id: 'GC-monotone',
+    says: 'Done, Min and Max, and a log’s garbage collection point, never decrease.',
+  },
   {
     concerns: (view) => changesDone(view) || movesMin(view) || movesMax(view),
     check({ peer, before }) {

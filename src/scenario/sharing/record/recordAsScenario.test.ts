@@ -257,7 +257,10 @@ describe('the recording ends with a reason at an event that a script cannot expr
     ['a script cannot advance time past an event that is due', { type: 'heal' }, 20_000],
     ['a script cannot advance time past an event that is due', { type: 'wait' }, 10_000],
     ['a script cannot wait for zero time', { type: 'wait' }],
-    ['a script cannot express this "crash" event', { type: 'crash', node: 1, storage: 'kept', more: 1 }],
+    [
+      'a script cannot express this "crash" event',
+      { type: 'crash', node: 1, storage: 'kept', more: 1 },
+    ],
   ])('%s', (stopped, action, late = 0) => {
     const { ending, text, refused } = recordingOf(
       [

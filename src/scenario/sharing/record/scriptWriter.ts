@@ -132,7 +132,9 @@ function findUnrecordableReason(
 ): string | null {
   if (event.at === world.now)
     return event.type === 'wait' ? 'a script cannot wait for zero time' : null;
-  return own && own.at <= event.at ? 'a script cannot advance time past an event that is due' : null;
+  return own && own.at <= event.at
+    ? 'a script cannot advance time past an event that is due'
+    : null;
 }
 
 /**
