@@ -96,6 +96,6 @@ test('is described with the bugs’ titles', () => {
     renderPhrase(describeBugChange('multi', ['small-quorum', 'late-rejections'], ['small-quorum'])),
   ).toBe(`Bug disabled: “${title}”.`);
   expect(renderPhrase(describeBugChange('multi', ['late-rejections'], []))).toMatch(
-    /^Every rule is right again/,
+    /^All bugs are disabled/,
   );
 });

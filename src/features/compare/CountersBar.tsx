@@ -30,7 +30,7 @@ export function CountersBar({ children }: { children?: ReactNode }) {
         <MessageCountsPopover counters={counters} />
         <Counter
           number={formatOneDecimal(perCommand)}
-          after="a command"
+          after="per command"
           size="medium"
           description={`messages per ${decided} command: ${formatOneDecimal(perCommand)}`}
           hint={`Those messages, divided by the commands that are ${decided} at some server`}

@@ -144,7 +144,7 @@ function KeyValueFacts({ server }: { server: Address }) {
         facts={[
           [`${terms.applied} up to`, applied < terms.first ? 'nothing' : applied],
           ['waits for', awaited ?? 'nothing'],
-          ['in hand', pending.join(', ') || 'no request'],
+          ['pending', pending.join(', ') || 'no request'],
           ['keys', entries.length],
         ]}
       />

@@ -21,7 +21,7 @@ const script = [start, { deliver: { kind: 'prepare', to: 'S2' } }];
 describe('the properties', () => {
   test('are untested before anything happens', async () => {
     const { page } = await renderWithSession(<SafetyPanel />, {}, script);
-    expect(page.querySelector('[role="status"]')?.textContent).toMatch(/^\d+ properties are watch/);
+    expect(page.querySelector('[role="status"]')?.textContent).toMatch(/^\d+ properties are monitor/);
     expect(row(page, 'SD-agreement')?.textContent).toContain('not exercised yet');
     expect(page.querySelector('[role="tab"]')?.textContent).toBe('Properties');
   });
@@ -72,7 +72,7 @@ describe('a violated property', () => {
     expect(toggle.getAttribute('aria-expanded')).toBe('false');
     await act(() => toggle.click());
     expect(toggle.getAttribute('aria-expanded')).toBe('true');
-    expect(broken?.textContent).toContain('S2 took B for decided');
+    expect(broken?.textContent).toContain('S2 considered B decided');
     expect(session.store.getState().selection).toEqual({ kind: 'property', id: 'SD-agreement' });
     await act(() => button(broken, 'Go back before it').click());
     expect(session.store.getState().eventIndex).toBe(1);

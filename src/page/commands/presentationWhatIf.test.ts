@@ -38,7 +38,7 @@ describe('an action in the presentation', () => {
     expect(telling.describeActions()).toEqual([
       'S2 crashes',
       'the prepare from S1 to S3 is lost',
-      'S2 comes back',
+      'S2 restarts',
     ]);
     expect(state().toast).toBeNull();
   });
