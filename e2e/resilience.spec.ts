@@ -93,7 +93,7 @@ test('a worker that is missing on the server is reported, and a reload resumes t
   await expect(page.getByText('Part of Paxoscope could not be downloaded')).toBeVisible();
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Reload and continue' }).click();
-  await expect(page.getByText('Your last session is back.')).toBeVisible();
+  await expect(page.getByText('Your last session was restored.')).toBeVisible();
   await expect(scope.position).toHaveValue('7');
 });
 

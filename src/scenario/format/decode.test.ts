@@ -215,7 +215,7 @@ describe('an error gives the location and what was expected', () => {
     [
       'a delay upside down',
       file([{ network: { delay: [2, 1] } }]),
-      /^\/script\/0\/network\/delay: expected \[least, most\] with least not above most$/,
+      /^\/script\/0\/network\/delay: expected \[min, max\] with min not above max$/,
     ],
     [
       'a list for an object',

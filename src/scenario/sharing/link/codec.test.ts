@@ -198,7 +198,7 @@ describe('an invalid link body is rejected with its location and reason:', () =>
     [
       untimedEvent(['weather', [[9, 3], 0, 0, 0]]),
       '/deviations/1/2/1/0',
-      /^expected \[least, most\]/,
+      /^expected \[min, max\]/,
     ],
     [untimedEvent(['weather', [[1, 3], 0, 0, 2]]), '/deviations/1/2/1/3', /^expected a ratio/],
     [untimedEvent(['fire', 1, '']), '/deviations/1/2/2', /^expected a name/],
