@@ -169,7 +169,7 @@ describe('an oversized repeat is rejected before it is expanded', () => {
     ],
     ['long texts', [times(50_000, [{ say: `$i${'x'.repeat(9_000)}` }])]],
   ])('%s', (_what, script) => {
-    expect(refusal(script)).toMatch(/too much|more than 100000 steps/);
+    expect(refusal(script)).toMatch(/too large|too much text|more than 100000 steps/);
   });
 
   test('but one at the limit is accepted', () => {

@@ -190,10 +190,10 @@ describe('an event that is impossible in this cluster is rejected with its locat
     [{ type: 'mend', link: { from: 2, to: 9 } }, 'there is no S9'],
     [
       { type: 'call', node: 1, request: { type: 'propose', value: 'x' } },
-      'nobody can call propose at S1',
+      'propose cannot be called at S1',
     ],
-    [{ type: 'call', node: 1, request: { type: 'call', call } }, 'nobody can call call at S1'],
-    [{ type: 'call', node: 101, request: { type: 'done', seq: 1 } }, 'nobody can call done at C1'],
+    [{ type: 'call', node: 1, request: { type: 'call', call } }, 'call cannot be called at S1'],
+    [{ type: 'call', node: 101, request: { type: 'done', seq: 1 } }, 'done cannot be called at C1'],
     [
       {
         type: 'call',
