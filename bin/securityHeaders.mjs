@@ -12,9 +12,9 @@ export const POLICY = [
   "object-src 'none'",
 ].join('; ');
 
-/** For servers that can send headers. Framing cannot be restricted from a meta tag. */
+/** For servers that can send headers. Any site may embed the page. */
 export const SECURITY_HEADERS = {
-  'Content-Security-Policy': `${POLICY}; frame-ancestors 'self'`,
+  'Content-Security-Policy': POLICY,
   'X-Content-Type-Options': 'nosniff',
   'Referrer-Policy': 'no-referrer',
 };

@@ -33,6 +33,8 @@ export function listWatchedFiles(paths) {
  */
 export function watchedFiles({ paths, patternsFile }) {
   return (request, response) => {
+    // This server's page shows local files, so no site may embed it.
+    response.setHeader('X-Frame-Options', 'DENY');
     const route = /^\/watch(?:\/(\d+|patterns))?$/.exec(request.url ?? '');
     if (!route || !isForThisMachine(request)) return false;
     const [, name] = route;

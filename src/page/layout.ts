@@ -42,6 +42,8 @@ export interface PageLayout {
    * Most recently requested first. Of the panels in a group, the earliest in this list is shown.
    */
   readonly front: readonly PanelName[];
+  /** Set in an iframe: 'deck' once a slide deck has sent a command, and 'page' until then. */
+  readonly embeddedIn: 'page' | 'deck' | null;
 }
 
 /** 'course' lists the lessons, and 'all' the other scenarios. */
@@ -58,6 +60,7 @@ export const DEFAULT_LAYOUT: PageLayout = {
   hidden: [],
   full: null,
   front: ['Cluster'],
+  embeddedIn: null,
 };
 
 export interface LayoutStorage {

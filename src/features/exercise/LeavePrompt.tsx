@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { useActions } from '../../page/hooks/useSession';
 import type { Attempt } from '../../session/exercisePlayer';
+import { useEmbeddedIn } from '../embed/useEmbeddedIn';
 import { ExerciseButton } from './ExerciseButton';
 import { hasFollowingSlide } from './withExerciseNavigation';
 
@@ -8,7 +9,8 @@ import { hasFollowingSlide } from './withExerciseNavigation';
 export function LeavePrompt({ attempt: { hasBegun, exercise } }: { readonly attempt: Attempt }) {
   const { ui, showSolution } = useActions('exercise');
   const { next } = useActions('lessonPlayer');
-  const canSkip = useStore(useActions('order'), hasFollowingSlide);
+  const isInDeck = useEmbeddedIn() === 'deck';
+  const canSkip = useStore(useActions('order'), hasFollowingSlide) || isInDeck;
   const { solution, explore } = exercise.challenge;
   return (
     <div className="exercise-prompt" role="alert">

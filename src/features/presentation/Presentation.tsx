@@ -1,4 +1,4 @@
-import { ChartNoAxesGantt, Code, FlaskConical, LayoutGrid } from 'lucide-react';
+import { ChartNoAxesGantt, Code, FlaskConical, LayoutGrid, Share2 } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
@@ -11,6 +11,8 @@ import { useActions, useSession } from '../../page/hooks/useSession';
 import { getExpandedServer } from '../../session/expandRoles';
 import { getQuestionsToAsk } from '../../session/questions';
 import { useMediaQuery } from '../../ui/useMediaQuery';
+import { FullPageLink } from '../embed/FullPageLink';
+import { useEmbeddedIn } from '../embed/useEmbeddedIn';
 import { ExerciseSlide } from '../exercise/ExerciseSlide';
 import { useAttempt } from '../exercise/useAttempt';
 import { LectureTools } from '../lecture/LectureTools';
@@ -20,6 +22,7 @@ import { PresentationCaption } from './PresentationCaption';
 import { PresentationControls } from './PresentationControls';
 import { PresentationHelp } from './PresentationHelp';
 import { PresentationQuestion } from './PresentationQuestion';
+import { PresentationShare } from './PresentationShare';
 import { PresentationTextSlide } from './PresentationTextSlide';
 import { PresentationTitle } from './PresentationTitle';
 import { QuizSwitch } from './QuizSwitch';
@@ -36,7 +39,7 @@ import './presentationHeader.css';
 /** The presentation screen: a caption, a diagram and the back and next controls. */
 export function Presentation() {
   const layout = useActions('layout');
-  const openForm = useActions('openForm');
+  const isEmbedded = useEmbeddedIn() !== null;
   const scenario = useSession((state) => state.scenario);
   const display = useSlideDisplay();
   const { textSlide, isNewRun, isPending } = useDeckSlide();
@@ -56,7 +59,7 @@ export function Presentation() {
   const diagrams: readonly SlideDiagram[] =
     expandedServer === null ? chosenDiagrams : ['cluster', 'log'];
   const isCodeOpen = useStore(uiStore, ({ sheet }) => sheet === 'pseudocode');
-  const isHelpOpen = useSession(({ form }) => form?.kind === 'help');
+  const dialog = useSession(({ form }) => form?.kind);
   usePresentationKeys(presentation);
   useClearHoverOnStep();
   const hasQuestions = getQuestionsToAsk(scenario, quizMe).length > 0;
@@ -75,7 +78,7 @@ export function Presentation() {
     >
       <header className="st-top">
         <PresentationTitle />
-        <MainNavigation />
+        {!isEmbedded && <MainNavigation />}
         <QuizSwitch />
         <button
           type="button"
@@ -99,34 +102,7 @@ export function Presentation() {
           <ChartNoAxesGantt aria-hidden="true" />
           <span>Timeline</span>
         </button>
-        <button
-          type="button"
-          className="st-bench st-overview"
-          aria-label="Overview"
-          title={formatPresentationTooltip('overview')}
-          onClick={() => uiStore.setState({ sheet: 'overview' })}
-        >
-          <LayoutGrid aria-hidden="true" />
-          <span>Overview</span>
-        </button>
-        <button
-          type="button"
-          className="st-bench st-overview"
-          aria-label="Open in sandbox"
-          title={formatPresentationTooltip('bench')}
-          onClick={() => layout.setState({ view: 'bench' })}
-        >
-          <FlaskConical aria-hidden="true" />
-          <span>Open in sandbox</span>
-        </button>
-        <button
-          type="button"
-          className="st-bench st-help"
-          title={formatPresentationTooltip('help')}
-          onClick={() => openForm({ kind: 'help' })}
-        >
-          Help
-        </button>
+        {isEmbedded ? <FullPageLink /> : <FullPageTools presentation={presentation} />}
       </header>
       {textSlide && <PresentationTextSlide slide={textSlide} />}
       {!textSlide && !isPending && (
@@ -149,14 +125,66 @@ export function Presentation() {
       )}
       <PresentationControls presentation={presentation} />
       <BlankScreen presentation={presentation} />
-      {isHelpOpen && (
+      {dialog === 'help' && (
         <PresentationHelp
           showsMaps={display.diagrams.includes('log') && scenario.cluster.clerks > 0}
         />
       )}
+      {dialog === 'share' && <PresentationShare />}
       {isCodeOpen && <SlideCodeDialog onClose={() => uiStore.setState({ sheet: null })} />}
-      <LectureTools presentation={presentation} speaker={speaker} />
+      {!isEmbedded && <LectureTools presentation={presentation} speaker={speaker} />}
     </div>
+  );
+}
+
+/** The header's buttons that an embed does not have. */
+function FullPageTools({
+  presentation: { ui, layout },
+}: {
+  readonly presentation: PresentationContext;
+}) {
+  const openForm = useActions('openForm');
+  return (
+    <>
+      <button
+        type="button"
+        className="st-bench st-overview"
+        aria-label="Overview"
+        title={formatPresentationTooltip('overview')}
+        onClick={() => ui.setState({ sheet: 'overview' })}
+      >
+        <LayoutGrid aria-hidden="true" />
+        <span>Overview</span>
+      </button>
+      <button
+        type="button"
+        className="st-bench st-overview"
+        aria-label="Open in sandbox"
+        title={formatPresentationTooltip('bench')}
+        onClick={() => layout.setState({ view: 'bench' })}
+      >
+        <FlaskConical aria-hidden="true" />
+        <span>Open in sandbox</span>
+      </button>
+      <button
+        type="button"
+        className="st-bench st-overview"
+        aria-label="Share"
+        title="Copy a link, or embed these slides in another page"
+        onClick={() => openForm({ kind: 'share' })}
+      >
+        <Share2 aria-hidden="true" />
+        <span>Share</span>
+      </button>
+      <button
+        type="button"
+        className="st-bench st-help"
+        title={formatPresentationTooltip('help')}
+        onClick={() => openForm({ kind: 'help' })}
+      >
+        Help
+      </button>
+    </>
   );
 }
 

@@ -2,6 +2,7 @@ import { ArrowRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useActions } from '../../page/hooks/useSession';
 import { findLesson, findNextLesson } from '../../scenario/course/course';
+import { useEmbeddedIn } from '../embed/useEmbeddedIn';
 import { useIsLessonOver } from './useIsLessonOver';
 import './presentationNext.css';
 
@@ -14,7 +15,9 @@ interface NextOption {
 /** The Next button. At the end of a lesson it offers what to do afterwards. */
 export function PresentationNext() {
   const { next } = useActions('lessonPlayer');
-  const isOver = useIsLessonOver();
+  const isInDeck = useEmbeddedIn() === 'deck';
+  // In a slide deck, Next goes on to the deck's next slide.
+  const isOver = useIsLessonOver() && !isInDeck;
   const options = useEndOptions();
   const [first, ...others] = options;
   // The first option reuses the Next button's element, so that it keeps focus.
@@ -48,7 +51,10 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const { openById } = useActions('scenarios');
   const { goToSlide } = useActions('lessonPlayer');
   const playlist = useStore(useActions('order'));
+  const isEmbedded = useEmbeddedIn() !== null;
 
+  const restart: NextOption = { label: 'From the beginning', go: () => goToSlide(0) };
+  if (isEmbedded) return [restart];
   const all: NextOption = {
     label: 'All lessons',
     go: () => layout.setState({ libraryMode: 'course' }),
@@ -56,7 +62,7 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   if (!playlist)
     return [all, { label: 'Library', go: () => layout.setState({ libraryMode: 'all' }) }];
   const lesson = findLesson(playlist.lesson);
-  if (!lesson) return [{ label: 'From the beginning', go: () => goToSlide(0) }, all];
+  if (!lesson) return [restart, all];
   const next = findNextLesson(lesson);
   if (!next)
     return [all, { label: 'Check your lab', go: () => layout.setState({ view: 'check' }) }];

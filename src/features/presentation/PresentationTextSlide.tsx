@@ -1,5 +1,6 @@
 import { useActions } from '../../page/hooks/useSession';
 import { findLesson, type NumberedLesson } from '../../scenario/course/course';
+import { useEmbeddedIn } from '../embed/useEmbeddedIn';
 import type { TextSlide } from '../lecture/playlistSlides';
 import { TextSlideBody } from '../lecture/TextSlideBody';
 import './presentationTextSlide.css';
@@ -7,13 +8,16 @@ import './presentationTextSlide.css';
 /** A title or text slide in place of the caption and the diagrams. */
 export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) {
   const lesson = findLesson(slide.lesson);
+  const isEmbedded = useEmbeddedIn() !== null;
   const isTitle = slide.kind === 'title';
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
     <main className="st-text" aria-live="polite" tabIndex={0}>
       {isTitle && lesson?.number === 1 && <Welcome />}
       <TextSlideBody slide={slide}>
-        {lesson && (isTitle ? <HowToContinue /> : <RelatedScenarios lesson={lesson} />)}
+        {lesson &&
+          !isEmbedded &&
+          (isTitle ? <HowToContinue /> : <RelatedScenarios lesson={lesson} />)}
       </TextSlideBody>
     </main>
   );

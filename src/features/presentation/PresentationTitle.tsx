@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { useEmbeddedIn } from '../embed/useEmbeddedIn';
 import './presentationNext.css';
 
 /** The lesson or playlist title, as a button that opens the list of lessons. */
@@ -9,6 +10,13 @@ export function PresentationTitle() {
   const playlist = useStore(useActions('order'));
   const lesson = useSession((state) => state.scenario.title);
   const title = playlist?.title ?? lesson;
+  const isEmbedded = useEmbeddedIn() !== null;
+  if (isEmbedded)
+    return (
+      <h1 className="embed-title">
+        <span>{title}</span>
+      </h1>
+    );
   return (
     <h1>
       <button

@@ -7,10 +7,13 @@ import { useActions, usePageSession } from '../../page/hooks/useSession';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { ActiveBugsBanner } from '../bugs/ActiveBugsBanner';
 import { LessonEditor } from '../editor/LessonEditor';
+import { useEmbeddedIn } from '../embed/useEmbeddedIn';
 import { enableShortestCounterexampleSearch } from '../explore/enableShortestSearch';
 import { ActiveDialog } from '../forms/ActiveDialog';
 import { PlaybackBar } from '../playback/PlaybackBar';
 import { ColumnLayout } from './ColumnLayout';
+import { CompactLayout } from './CompactLayout';
+import { EmbeddedHeader } from './header/EmbeddedHeader';
 import { SandboxCaption } from './header/SandboxCaption';
 import { SandboxHeader } from './header/SandboxHeader';
 import { PhoneLayout } from './PhoneLayout';
@@ -23,6 +26,8 @@ export function Sandbox() {
   const session = usePageSession();
   useEffect(() => enableShortestCounterexampleSearch(session), [session]);
   const narrow = useMediaQuery('(max-width: 560px)');
+  const isEmbedded = useEmbeddedIn() !== null;
+  const isLow = useMediaQuery('(max-height: 699px)');
   const printed = useMediaQuery('print');
   const full = useStore(useActions('layout'), (present) => present.full);
   const isEditing = useStore(useActions('layout'), ({ view }) => view === 'write');
@@ -38,7 +43,7 @@ export function Sandbox() {
         <div className="app-head">
           <ErrorBoundary name="The header">
             <ThrottledRender pace="legible">
-              <SandboxHeader />
+              {isEmbedded ? <EmbeddedHeader /> : <SandboxHeader />}
             </ThrottledRender>
           </ErrorBoundary>
         </div>
@@ -59,6 +64,8 @@ export function Sandbox() {
                 <LessonEditor />
               ) : MaximizedPanel ? (
                 <MaximizedPanel />
+              ) : isSimple && isEmbedded && isLow && !narrow ? (
+                <CompactLayout />
               ) : isSimple ? (
                 <SimpleLayout />
               ) : narrow ? (

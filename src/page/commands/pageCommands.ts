@@ -12,6 +12,8 @@ export interface PageCommandContext {
 type PageCommand = Command<PageCommandContext, SessionState>;
 
 const always = () => true;
+const isFullPage = (_: SessionState, { layout }: PageCommandContext) =>
+  layout.getState().embeddedIn === null;
 
 const COMMANDS = [
   {
@@ -165,7 +167,7 @@ const COMMANDS = [
     hint: 'Present this run as a lesson, at the same event',
     keys: 'v',
     yieldsToFocus: true,
-    isEnabled: always,
+    isEnabled: isFullPage,
     perform: (_, { layout }) => layout.setState({ view: 'stage' }),
   },
   {
@@ -187,7 +189,7 @@ const COMMANDS = [
     label: 'Browse scenarios',
     hint: 'Browse and search lessons, tests, bugs and your own files',
     keys: 'o',
-    isEnabled: always,
+    isEnabled: isFullPage,
     perform: (_, { layout }) => layout.setState({ libraryMode: 'all' }),
   },
   {
@@ -236,7 +238,7 @@ const COMMANDS = [
     label: 'QR code',
     hint: 'A full-screen QR code that links to this event',
     keys: 'q',
-    isEnabled: always,
+    isEnabled: isFullPage,
     perform: (session) => session.openForm({ kind: 'code' }),
   },
   {
@@ -244,7 +246,7 @@ const COMMANDS = [
     label: 'Help',
     hint: 'Help and keys',
     keys: '?',
-    isEnabled: always,
+    isEnabled: isFullPage,
     perform: (session) => session.openForm({ kind: 'help' }),
   },
 ] as const satisfies readonly PageCommand[];

@@ -41,6 +41,8 @@ interface PresentationCommand {
   readonly id: string;
   readonly hint: string;
   readonly keys: string;
+  /** Not available in an embed. */
+  readonly needsFullPage?: boolean;
   perform(session: Session, presentation: PresentationContext): void;
 }
 
@@ -79,12 +81,14 @@ const COMMANDS = [
     id: 'blank',
     hint: 'Blank or unblank the screen',
     keys: 'b .',
+    needsFullPage: true,
     perform: (_, { ui }) => ui.setState({ isBlank: true }),
   },
   {
     id: 'overview',
     hint: 'All slides at a glance',
     keys: 't',
+    needsFullPage: true,
     perform: (_, { ui }) => ui.setState({ sheet: 'overview' }),
   },
   {
@@ -103,6 +107,7 @@ const COMMANDS = [
     id: 'speaker',
     hint: 'The speaker window: notes, the next slide, a clock',
     keys: 's',
+    needsFullPage: true,
     perform(_, { ui, openSpeakerWindow }) {
       // Close the overview, so that the audience does not see upcoming slides.
       ui.setState({ sheet: null });
@@ -113,6 +118,7 @@ const COMMANDS = [
     id: 'hand-out',
     hint: 'Print a handout',
     keys: 'Ctrl+p',
+    needsFullPage: true,
     perform: (_, { ui }) => ui.setState({ sheet: 'hand-out' }),
   },
   {
@@ -129,24 +135,28 @@ const COMMANDS = [
     id: 'code',
     hint: 'A full-screen QR code that links to this event',
     keys: 'q',
+    needsFullPage: true,
     perform: (session) => session.openForm({ kind: 'code' }),
   },
   {
     id: 'bench',
     hint: 'Open this lesson in the sandbox, at the same event',
     keys: 'v',
+    needsFullPage: true,
     perform: (_, { layout }) => layout.setState({ view: 'bench' }),
   },
   {
     id: 'browse',
     hint: 'Browse the course and the library',
     keys: 'o',
+    needsFullPage: true,
     perform: (_, { layout }) => layout.setState({ libraryMode: 'course' }),
   },
   {
     id: 'help',
     hint: 'Help, glossary and keyboard shortcuts',
     keys: '?',
+    needsFullPage: true,
     perform: (session) => session.openForm({ kind: 'help' }),
   },
   {
@@ -185,6 +195,7 @@ export function handlePresentationKey(
   const option = lesson.question && !presentation.ui.getState().isBlank ? optionAt(key) : -1;
   const command = commandAt(key);
   if (lesson.question?.options[option] !== undefined) session.lessonPlayer.selectAnswer(option);
+  else if (command?.needsFullPage && presentation.layout.getState().embeddedIn) return false;
   else if (command) perform(session, presentation, command);
   else if (/^[1-9]$/.test(key)) presentation.ui.setState({ isBlank: false, typedSlide: key });
   else return false;
