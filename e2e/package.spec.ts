@@ -45,7 +45,9 @@ for (const origin of ['a packed file', 'a git address'] as const) {
 
     test('paxoscope serves the page and checks files', async ({ page, installed }) => {
       const response = await page.goto('./');
-      expect(response?.headers()['content-security-policy']).toContain("frame-ancestors 'self'");
+      const headers = response?.headers() ?? {};
+      expect(headers['content-security-policy']).toContain("default-src 'none'");
+      expect(JSON.stringify(headers), 'any site may embed it').not.toContain('frame');
       await page.getByRole('button', { name: 'Next', exact: true }).click();
       await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
       // The second file exists, but outside the served folder.

@@ -1,3 +1,4 @@
+import { useEmbeddedIn } from '../features/embed/useEmbeddedIn';
 import { ScenarioLibrary } from '../features/library/ScenarioLibrary';
 import { CheckProgressToast } from '../features/notices/CheckProgressToast';
 import { FileDropTarget } from '../features/notices/FileDropTarget';
@@ -12,6 +13,7 @@ import { useSession } from '../page/hooks/useSession';
 import { usePreferredTheme } from '../page/hooks/useTheme';
 import { Screen } from './Screen';
 import './app.css';
+import '../features/embed/embed.css';
 
 /**
  * The root component: shows the simulation or an imported file, plus the dialogs and notices common
@@ -20,8 +22,9 @@ import './app.css';
 export function App() {
   usePreferredTheme();
   const showsQrCode = useSession(({ form }) => form?.kind === 'code');
+  const isEmbedded = useEmbeddedIn() !== null;
   return (
-    <div className="app">
+    <div className="app" data-embedded={isEmbedded || undefined}>
       <Screen />
       <ErrorBoundary name="The list of scenarios">
         <ScenarioLibrary />
@@ -37,8 +40,8 @@ export function App() {
         <CheckProgressToast />
         <ProblemAlert />
         <UnsavedDraft />
-        <UpdateOffer />
-        <FileDropTarget />
+        {!isEmbedded && <UpdateOffer />}
+        {!isEmbedded && <FileDropTarget />}
       </ErrorBoundary>
     </div>
   );

@@ -2,6 +2,8 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../ui/index.css';
+import { getFullPageHash, hasEmbedOption } from '../features/embed/embedOptions';
+import { fixedHistory, isolateStorage } from '../features/embed/isolation';
 import { createPairedExplorer } from '../features/explore/pairedExplorer';
 import { createWorkerExplorer } from '../features/explore/workerExplorer';
 import { registerServiceWorker } from '../features/offline/registerServiceWorker';
@@ -25,7 +27,7 @@ import {
   browserSessionStorage,
 } from './browserSessionStorage';
 import { createPageSession } from './createPageSession';
-import { mountApp, mountStartupError, preloadView } from './mount';
+import { mountApp, mountEmbed, mountStartupError, preloadView } from './mount';
 import { watchServerFileSource } from './watchServer';
 import { createCheckerWorker, createExplorerWorker } from './workers';
 
@@ -37,10 +39,12 @@ async function main(root: HTMLElement): Promise<void> {
     mountSpeakerWindow(root, pair, { ...DEFAULT_PREFERENCES, ...browserPreferenceStorage.load() });
     return;
   }
+  const isEmbedded = hasEmbedOption(location.hash);
+  if (isEmbedded) isolateStorage();
   const session = await createPageSession({
     lastSession: browserSessionStorage,
     drafts: browserDrafts(),
-    history: browserHistory,
+    history: isEmbedded ? fixedHistory : browserHistory,
     frames: browserFrameScheduler,
     explorer: createExplorer(),
     checker: createWorkerChecker(createCheckerWorker),
@@ -51,12 +55,13 @@ async function main(root: HTMLElement): Promise<void> {
     isMemoryTight: isBrowserMemoryTight,
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
-    link: parseUrlOptions(location.hash),
+    link: parseUrlOptions(isEmbedded ? getFullPageHash(location.hash) : location.hash),
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
     loadCatalogue: () => loadCatalogue(fetchText),
   });
-  mountApp(root, session);
+  if (isEmbedded) await mountEmbed(root, session);
+  else mountApp(root, session);
   // Events without an Error object are only browser warnings.
   addEventListener('error', ({ error }) => error instanceof Error && session.reportError(error));
   addEventListener('unhandledrejection', ({ reason }) => {
@@ -71,8 +76,11 @@ async function main(root: HTMLElement): Promise<void> {
   const buildId = getHostedBuildId();
   // Browsers refuse service workers without HTTPS and in some private windows. The page then works online only.
   if (buildId) registerServiceWorker(buildId).catch(() => {});
-  // Following files starts with the page.
-  addEventListener('hashchange', () => hasWatchOption(location.hash) && location.reload());
+  // Embedding and following files start with the page.
+  addEventListener('hashchange', () => {
+    if (isEmbedded || hasEmbedOption(location.hash) || hasWatchOption(location.hash))
+      location.reload();
+  });
   if (hasWatchOption(location.hash)) {
     const { followFiles } = await import('../features/trace-viewer');
     void followFiles(session, watchServerFileSource);
