@@ -96,3 +96,8 @@ test('seven tabs all follow the file @slow', async ({ context, baseURL, watching
   writeFileSync(watching.file, linesOf('wrong', 0));
   for (const tab of tabs) await expect(tab.getByText('SD-accept-guard:')).toBeVisible();
 });
+
+test('no site may embed the page that shows watched files', async ({ request }) => {
+  for (const path of ['./', 'index.html', 'watch'])
+    expect((await request.get(path)).headers()['x-frame-options'], path).toBe('DENY');
+});

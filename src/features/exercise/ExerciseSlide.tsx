@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import type { Attempt } from '../../session/exercisePlayer';
 import { simplifyForPresentation } from '../../session/selectors/presentationViews';
+import { useMediaQuery } from '../../ui/useMediaQuery';
 import { type ClickActions, ClickActionsContext } from '../presentation/clickActionsContext';
 import { SlideDiagrams, type SlideDiagramsProps } from '../presentation/SlideDiagrams';
 import {
@@ -32,9 +33,10 @@ export function ExerciseSlide({ attempt, diagrams, ...display }: ExerciseSlidePr
     if (attempt.hasBegun) void saveNow();
   }, [attempt, saveNow]);
   const clickActions = useMemo(() => toClickActions(groups), [groups]);
-  // A phone has room for one diagram above the controls.
+  // A phone or a small frame has room for one diagram next to the controls.
+  const isNarrow = useMediaQuery('(max-width: 900px)');
   const [switches, setSwitches] = useState(0);
-  const takesTurns = display.isTall === true && diagrams.length > 1;
+  const takesTurns = (display.isTall === true || isNarrow) && diagrams.length > 1;
   const current = switches % diagrams.length;
   const shown = takesTurns ? diagrams.slice(current, current + 1) : diagrams;
   const diagramSwitch = takesTurns && (

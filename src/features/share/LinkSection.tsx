@@ -23,8 +23,7 @@ export function LinkSection({ link }: { link: string }) {
   return (
     <section className="share-part" aria-label="Link">
       <p className="said">
-        Opens this run on exactly this moment, in any browser: the scenario, what was done by hand,
-        the cursor and what is selected.
+        Opens this run at the current event, with your actions and your selection.
       </p>
       <FileLinkNote />
       <div className="share-row">

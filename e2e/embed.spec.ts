@@ -1,0 +1,259 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import AxeBuilder from '@axe-core/playwright';
+import type { FrameLocator, Page } from '@playwright/test';
+import { CHECKOUT_DIR } from './installedPackage';
+import { findLayoutProblems } from './layoutProblems';
+import { test as base, expect } from './test';
+
+const LESSON = 'scenario=course/06-holes';
+const EXERCISE = `${LESSON}-exercise`;
+
+const HOST_FILES = {
+  '/reveal.js': 'node_modules/reveal.js/dist/reveal.js',
+  '/reveal.css': 'node_modules/reveal.js/dist/reveal.css',
+  '/reveal-paxoscope.js': 'dist/reveal-paxoscope.js',
+};
+
+const test = base.extend<{ host(body: string): Promise<void>; frame(options: string): string }>({
+  /** Opens a page with this body on another origin. */
+  async host({ page, misdeeds }, use) {
+    let html = '';
+    const server = createServer(({ url }, response) => {
+      const file = HOST_FILES[url];
+      if (file) response.end(readFileSync(join(CHECKOUT_DIR, file)));
+      else response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).end(html);
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const address = `http://127.0.0.1:${server.address().port}/`;
+    await use(async (body) => {
+      html = `<!doctype html><title>Host</title>${body}`;
+      await page.goto(address);
+    });
+    server.close().closeAllConnections();
+    misdeeds.externalRequests = misdeeds.externalRequests.filter((url) => !url.startsWith(address));
+  },
+  frame: ({ baseURL }, use) =>
+    use((options) => `<iframe src="${baseURL}#embed&${options}" width=720 height=450></iframe>`),
+});
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const createDeck = (...slides: string[]) => `
+  <link rel="stylesheet" href="/reveal.css">
+  <div class="reveal"><div class="slides">
+    ${slides.map((slide, i) => `<section id="s${i}">${slide}</section>`).join('')}
+  </div></div>
+  <script>
+    const answered = new Set();
+    addEventListener('message', ({ source }) => answered.add(source));
+  </script>
+  <script src="/reveal.js"></script>
+  <script src="/reveal-paxoscope.js"></script>
+  <script>Reveal.initialize({ plugins: [RevealPaxoscope], transition: 'none' });</script>`;
+
+const waitForDeck = (page: Page, frames: number) =>
+  expect.poll(() => page.evaluate('Reveal.isReady() && answered.size')).toBe(frames);
+
+async function pressTo(page: Page, key: string, deckSlide: number): Promise<void> {
+  await page.keyboard.press(key);
+  await expect(page.locator('section.present')).toHaveId(`s${deckSlide}`);
+}
+
+const expectSlide = (frame: FrameLocator, slide: number) =>
+  expect(frame.getByRole('list', { name: `Slide ${slide} of` })).toBeVisible();
+
+const button = (scope: Page | FrameLocator, name: string) =>
+  scope.getByRole('button', { name, exact: true });
+
+test('a clicker takes a reveal.js deck through a lesson, in both directions', async ({
+  page,
+  host,
+  frame,
+}) => {
+  await host(createDeck('Before', frame(`${LESSON}&slides=3-4`), frame(EXERCISE), 'After'));
+  await waitForDeck(page, 2);
+  const [lesson, exercise] = [page.frameLocator('#s1 iframe'), page.frameLocator('#s2 iframe')];
+  const question = lesson.getByRole('region', { name: 'Options:' });
+
+  await pressTo(page, 'PageDown', 1);
+  await expectSlide(lesson, 1);
+  await page.keyboard.press('PageDown');
+  // From here on, the keys go to the frame.
+  await question.getByRole('button').first().click();
+  await page.keyboard.press('PageDown');
+  await expect(lesson.getByText('(your answer)')).toBeVisible();
+  await pressTo(page, 'PageDown', 2);
+  await page.keyboard.press('PageDown');
+  await expect(exercise.getByText('Skip this exercise?')).toBeVisible();
+  await pressTo(page, 'PageDown', 3);
+
+  await pressTo(page, 'PageUp', 2);
+  await pressTo(page, 'PageUp', 1);
+  await expectSlide(lesson, 2);
+  await page.keyboard.press('PageUp');
+  await expect(question).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(question).toBeHidden();
+  await pressTo(page, 'PageUp', 0);
+});
+
+test('the clicker plays a solution in a lazily loaded frame @slow', async ({
+  page,
+  host,
+  frame,
+}) => {
+  await host(createDeck('Before', frame(EXERCISE).replace('src=', 'data-src='), 'After'));
+  await waitForDeck(page, 0);
+  await pressTo(page, 'PageDown', 1);
+  await waitForDeck(page, 1);
+  const exercise = page.frameLocator('iframe');
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageUp');
+  await expect(exercise.getByRole('heading', { name: 'Solution' })).toBeVisible();
+  const verdict = exercise.getByRole('status', { name: 'Verdict' }).getByRole('heading');
+  const lastEvent = exercise.getByRole('status', { name: 'Last event' });
+  while (!(await verdict.isVisible())) {
+    const before = await lastEvent.innerText();
+    await page.keyboard.press('PageDown');
+    await expect(lastEvent).not.toHaveText(before);
+  }
+  await pressTo(page, 'PageDown', 2);
+});
+
+test('a broken frame or the sandbox never traps the clicker @slow', async ({
+  page,
+  host,
+  frame,
+}) => {
+  const missing = frame(LESSON).replace('#', 'missing/#');
+  await host(createDeck(missing, frame(`${LESSON}&slides=9-99`), frame('view=sandbox'), 'After'));
+  await waitForDeck(page, 1);
+  for (const [i, text] of ['no such file', 'The slides are numbered 1 to'].entries()) {
+    await page.frameLocator(`#s${i} iframe`).getByText(text).click();
+    await expect(page.locator('iframe:focus')).toHaveCount(0);
+    await expect.poll(() => page.evaluate('document.activeElement.tagName')).toBe('BODY');
+    await pressTo(page, 'PageDown', i + 1);
+  }
+  await page.frameLocator('#s2 iframe').getByRole('textbox', { name: 'Key' }).click();
+  await pressTo(page, 'PageDown', 3);
+  await pressTo(page, 'PageUp', 2);
+  await pressTo(page, 'PageUp', 1);
+});
+
+test('the deck and the lesson ignore messages from other windows @slow', async ({
+  page,
+  host,
+  frame,
+}) => {
+  await host(createDeck(`${frame(LESSON)}<iframe name="other" srcdoc="Other"></iframe>`, 'After'));
+  await waitForDeck(page, 1);
+  await page.frame('other').evaluate(() => {
+    parent.frames[0].postMessage({ paxoscope: 'last' }, '*');
+    parent.postMessage({ paxoscope: 'after-last' }, '*');
+  });
+  await waitForDeck(page, 2);
+  await pressTo(page, 'PageDown', 0);
+  await expectSlide(page.frameLocator('iframe >> nth=0'), 2);
+});
+
+test('snippets from Share disturb neither each other, the host nor saved data @slow', async ({
+  page,
+  host,
+}) => {
+  await page.goto(`./#view=stage&${LESSON}`);
+  await button(page, 'Next').click();
+  await button(page, 'Share').click();
+  const what = page.getByRole('combobox', { name: 'What to embed' });
+  const html = page.getByRole('textbox', { name: 'HTML to embed' });
+  const snippets = [await html.inputValue()];
+  await what.selectOption('A range of slides');
+  await page.getByLabel('First and last slide').fill('5-99');
+  await expect(page.getByText('The slides are numbered 1 to')).toBeVisible();
+  await page.getByLabel('First and last slide').fill('5-6');
+  snippets.push(await html.inputValue());
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await what.selectOption('This run, in the sandbox');
+  snippets.push(await html.inputValue());
+  await expect.poll(() => page.evaluate("localStorage['paxoscope.session']")).toBeTruthy();
+
+  // The host is on the same site, so that its frames get the storage of the page above.
+  await host(`<input autofocus><p style="height: 2000px"></p>${snippets.join('')}`);
+  const readSaved = async () => {
+    const cdp = await page.context().newCDPSession(page);
+    const securityOrigin = new URL(page.frames()[1].url()).origin;
+    const read = (isLocalStorage: boolean) =>
+      cdp.send('DOMStorage.getDOMStorageItems', { storageId: { securityOrigin, isLocalStorage } });
+    return [await read(true), await read(false)].map(({ entries }) => Object.fromEntries(entries));
+  };
+  const readHistory = () => page.evaluate('[history.length, location.href]');
+  const [whole, range, sandbox] = [0, 1, 2].map((i) => page.frameLocator(`iframe >> nth=${i}`));
+  await expectSlide(whole, 1);
+  await expect(range.getByRole('list', { name: 'Slide 1 of 2' })).toBeVisible();
+  await expect(button(sandbox, 'Put')).toBeVisible();
+  await expect(page.locator('input')).toBeFocused();
+  expect(await page.evaluate('scrollY')).toBe(0);
+  const [saved, history] = [await readSaved(), await readHistory()];
+  expect(saved[0]['paxoscope.progress']).toBe('started:course/06-holes');
+  expect(saved[0]['paxoscope.regions']).toBeUndefined();
+
+  await button(whole, 'Next').click();
+  await page.keyboard.press('End');
+  await expect(button(whole, 'From the beginning')).toBeVisible();
+  await expectSlide(range, 1);
+  await button(range, 'Next').click();
+  for (const key of ['PageDown', 'v', 'o', 't']) await page.keyboard.press(key);
+  await expectSlide(range, 2);
+  await expect(range.getByRole('dialog')).toHaveCount(0);
+  await button(sandbox, 'Put').click();
+  await sandbox.getByRole('tab', { name: 'Timeline' }).click();
+  await page.reload();
+  await expectSlide(whole, 1);
+  expect([await readSaved(), await readHistory()]).toEqual([saved, history]);
+
+  const opened = page.context().waitForEvent('page');
+  await range.getByRole('link', { name: 'Open in Paxoscope' }).click();
+  await expect((await opened).getByRole('navigation', { name: 'Main' })).toBeVisible();
+});
+
+test('an embed works when storage is blocked @slow', async ({ page, host, frame }) => {
+  await page.addInitScript(() => {
+    for (const name of ['localStorage', 'sessionStorage'])
+      Object.defineProperty(window, name, {
+        get() {
+          throw new DOMException('Access is denied', 'SecurityError');
+        },
+      });
+  });
+  await host(frame(LESSON));
+  await button(page.frameLocator('iframe'), 'Next').click();
+  await expectSlide(page.frameLocator('iframe'), 2);
+});
+
+test('_headers lets static hosts be embedded @slow', () => {
+  const headers = readFileSync(join(CHECKOUT_DIR, 'dist/_headers'), 'utf8');
+  expect(headers).toContain('Content-Security-Policy');
+  expect(headers).not.toMatch(/frame/i);
+});
+
+test.describe('at 720x450 @slow', () => {
+  test.use({ viewport: { width: 720, height: 450 } });
+
+  for (const [name, options, presses, shown] of [
+    ['a timeline', `${LESSON}&slides=2`, 0, 'Timeline'],
+    ['a log and a question', `${LESSON}&slides=3-4`, 1, 'Options:'],
+    ['a cluster', 'scenario=course/02-two-phases&slides=2', 0, 'Cluster'],
+    ['an exercise', EXERCISE, 0, 'Exercise'],
+    ['the sandbox', 'view=sandbox', 0, 'Key/value'],
+  ] as const)
+    test(`${name} fits, and axe finds nothing`, async ({ page }) => {
+      await page.goto(`./#embed&${options}`);
+      await expect(page.getByRole('link', { name: 'Open in Paxoscope' })).toBeVisible();
+      for (let i = 0; i < presses; i++) await page.keyboard.press('PageDown');
+      await expect(page.getByRole('region', { name: shown })).toBeInViewport({ ratio: 0.99 });
+      expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(450);
+      await expect.poll(() => findLayoutProblems(page)).toEqual([]);
+      expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+    });
+});
