@@ -162,6 +162,7 @@ test('snippets from Share disturb neither each other, the host nor saved data @s
   page,
   host,
 }) => {
+  await page.setViewportSize({ width: 2200, height: 720 });
   await page.goto(`./#view=stage&${LESSON}`);
   await button(page, 'Next').click();
   await button(page, 'Share').click();
@@ -179,7 +180,7 @@ test('snippets from Share disturb neither each other, the host nor saved data @s
   await expect.poll(() => page.evaluate("localStorage['paxoscope.session']")).toBeTruthy();
 
   // The host is on the same site, so that its frames get the storage of the page above.
-  await host(`<input autofocus><p style="height: 2000px"></p>${snippets.join('')}`);
+  await host(`<input autofocus><p style="height: 2000px"></p><div style="display: flex">${snippets.join('')}</div>`);
   const readSaved = async () => {
     const cdp = await page.context().newCDPSession(page);
     const securityOrigin = new URL(page.frames()[1].url()).origin;
@@ -198,6 +199,7 @@ test('snippets from Share disturb neither each other, the host nor saved data @s
   expect(saved[0]['paxoscope.progress']).toBe('started:course/06-holes');
   expect(saved[0]['paxoscope.regions']).toBeUndefined();
 
+  await page.evaluate('scrollTo(0, document.body.scrollHeight)');
   await button(whole, 'Next').click();
   await page.keyboard.press('End');
   await expect(button(whole, 'From the beginning')).toBeVisible();
