@@ -180,7 +180,9 @@ test('snippets from Share disturb neither each other, the host nor saved data @s
   await expect.poll(() => page.evaluate("localStorage['paxoscope.session']")).toBeTruthy();
 
   // The host is on the same site, so that its frames get the storage of the page above.
-  await host(`<input autofocus><p style="height: 2000px"></p><div style="display: flex">${snippets.join('')}</div>`);
+  await host(
+    `<input autofocus><p style="height: 2000px"></p><div style="display: flex">${snippets.join('')}</div>`,
+  );
   const readSaved = async () => {
     const cdp = await page.context().newCDPSession(page);
     const securityOrigin = new URL(page.frames()[1].url()).origin;

@@ -1,8 +1,7 @@
 import { Copy } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
-import { getPageUrl } from '../../page/pageUrl';
-import { isLocalUrl } from '../share/encodeQrCode';
+import { getOwnUrl, getPageUrl, isLocalUrl } from '../../page/pageUrl';
 import { copyText } from '../../ui/copyText';
 import { parseSlideRange } from './embedOptions';
 import { createEmbedSnippet, type EmbedChoice, getEmbedChoices } from './embedSnippet';
@@ -70,7 +69,7 @@ export function EmbedSection({ runLink }: { readonly runLink: string | null }) {
       <p className={error ? 'form-error' : 'share-told'} aria-live="polite">
         {copied?.snippet === snippet && (copied.isDone ? 'Copied. ' : 'Copy the selected HTML. ')}
         {error ??
-          (isLocalUrl(getPageUrl()) &&
+          (isLocalUrl(getOwnUrl()) &&
             'This address works only on this computer. For a course site, embed a hosted copy.')}
       </p>
     </section>
