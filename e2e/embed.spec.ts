@@ -216,6 +216,7 @@ test('snippets from Share disturb neither each other, the host nor saved data @s
   await expectSlide(whole, 1);
   expect([await readSaved(), await readHistory()]).toEqual([saved, history]);
 
+  await page.evaluate('scrollTo(0, document.body.scrollHeight)');
   const opened = page.context().waitForEvent('page');
   await range.getByRole('link', { name: 'Open in Paxoscope' }).click();
   await expect((await opened).getByRole('navigation', { name: 'Main' })).toBeVisible();
