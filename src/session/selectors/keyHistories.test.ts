@@ -65,7 +65,7 @@ describe('a linearization', () => {
     expect(calls.map(({ number }) => number)).toEqual([1, null]);
     expect(verdict).toBe('Linearizable: 1 result');
     expect(calls.map(({ description }) => description)[1]).toMatch(
-      /^C2 append\(x, b\): no answer yet/,
+      /^C2 append\(x, b\): no reply yet/,
     );
   });
 
