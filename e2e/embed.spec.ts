@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import type { FrameLocator, Page } from '@playwright/test';
@@ -11,10 +12,11 @@ import { test as base, expect } from './test';
 const LESSON = 'scenario=course/06-holes';
 const EXERCISE = `${LESSON}-exercise`;
 
+const require = createRequire(import.meta.url);
 const HOST_FILES = {
-  '/reveal.js': 'node_modules/reveal.js/dist/reveal.js',
-  '/reveal.css': 'node_modules/reveal.js/dist/reveal.css',
-  '/reveal-paxoscope.js': 'dist/reveal-paxoscope.js',
+  '/reveal.js': require.resolve('reveal.js'),
+  '/reveal.css': require.resolve('reveal.js/reveal.css'),
+  '/reveal-paxoscope.js': join(CHECKOUT_DIR, 'dist/reveal-paxoscope.js'),
 };
 
 const test = base.extend<{ host(body: string): Promise<void>; frame(options: string): string }>({
@@ -23,7 +25,7 @@ const test = base.extend<{ host(body: string): Promise<void>; frame(options: str
     let html = '';
     const server = createServer(({ url }, response) => {
       const file = HOST_FILES[url];
-      if (file) response.end(readFileSync(join(CHECKOUT_DIR, file)));
+      if (file) response.end(readFileSync(file));
       else response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).end(html);
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
