@@ -35,7 +35,7 @@ test('a run as a sequence diagram', () => {
   Note over S3: crash
   Note over S1: call start 0: x
   S1->>S2: prepare 1.S1, instance 0
-  S1-xS3: prepare 1.S1, instance 0 (nobody is there)
+  S1-xS3: prepare 1.S1, instance 0 (the receiver is down)
   S2-->>S1: promise 1.S1, instance 0
 `);
 });
