@@ -22,9 +22,7 @@ const decisionTo = (to) => ({ sent: { kind: 'decision', to, atLeast: 1 } });
 
 /** For each question of a scenario, what each option predicts for the next slide. */
 const PREDICTIONS = {
-  '09-stable-leader-election': [
-    { 2: afterElection(2), 4: afterElection(4), 10: afterElection(10) },
-  ],
+  '09-stable-leader-election': [{ 2: afterElection(2), 4: afterElection(4), 8: afterElection(8) }],
   '09-stable-leader-heartbeats': [
     {
       'A prepare with ballot 1.S3': all(sent('p1a', 'S3', 2), {

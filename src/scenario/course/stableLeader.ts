@@ -61,7 +61,7 @@ export const STABLE_LEADER: CoursePart = {
       ],
       recap: [
         'A server can lead twice, while messages from its first ballot are still in flight.',
-        'A rejection of such a message carries the leader’s current ballot, so that ballot alone does not prove a vote.',
+        'A rejection of such a message can carry the leader’s current ballot, so that ballot alone does not prove a vote.',
         'A reply must name the ballot and slot that it answers. Count it only if it accepts the current request.',
       ],
       related: ['bugs/late-rejections', 'bugs/old-votes-count', 'bugs/multi-stale-promise'],

@@ -27,7 +27,7 @@ export function formatValueLabel(value: Value): string {
 
 const stylesByScenario = new WeakMap<Scenario, ReadonlyMap<string, number>>();
 
-/** The scenario's own values get distinct styles, in order of appearance. */
+/** The scenario's own values get distinct styles, in order of appearance. Others share the rest. */
 export function getValueBadge(scenario: Scenario, value: Value): ValueBadge {
   const text = formatValueLabel(value);
   if (text === formatValueLabel(NO_OP)) return { text, styleIndex: null };
@@ -37,10 +37,11 @@ export function getValueBadge(scenario: Scenario, value: Value): ValueBadge {
     known = new Map([...values].map((one, i) => [one, i % BADGE_STYLE_COUNT]));
     stylesByScenario.set(scenario, known);
   }
+  const firstFree = known.size < BADGE_STYLE_COUNT ? known.size : 0;
+  const hash = () => Math.abs(updateDigest(EMPTY_DIGEST, text).low);
   return {
     text,
-    styleIndex:
-      known.get(text) ?? Math.abs(updateDigest(EMPTY_DIGEST, text).low) % BADGE_STYLE_COUNT,
+    styleIndex: known.get(text) ?? firstFree + (hash() % (BADGE_STYLE_COUNT - firstFree)),
   };
 }
 
