@@ -212,8 +212,8 @@ test('snippets from Share disturb neither each other, the host nor saved data @s
   for (const key of ['PageDown', 'v', 'o', 't']) await page.keyboard.press(key);
   await expectSlide(range, 2);
   await expect(range.getByRole('dialog')).toHaveCount(0);
-  await button(sandbox, 'Put').click();
   await sandbox.getByRole('tab', { name: 'Timeline' }).click();
+  await button(sandbox, 'Put').click();
   await page.reload();
   await expectSlide(whole, 1);
   expect([await readSaved(), await readHistory()]).toEqual([saved, history]);
