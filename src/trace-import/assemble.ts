@@ -74,6 +74,8 @@ export function assembleTrace(
     unit: 'line',
     files,
     steps,
+    doAllPeersLog:
+      new Set(parts.flatMap(({ members }) => [...members])).size === peers.names.length,
     lateLines,
     subtestLines: parts.flatMap((part) =>
       part.isDeclared || parts.length > 1 ? [] : part.subtestLines,

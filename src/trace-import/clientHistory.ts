@@ -101,6 +101,19 @@ export function checkClientCalls(
   if (result.verdict === 'unknown') return { ...verdict, judged: 0, untold: calls.length };
   const stuck = calls[result.stuck] as HistoryOperation;
   const line = stuck.return ?? stuck.call;
+  const step = Math.max(
+    0,
+    trace.steps.findLastIndex((it) => it.line <= line),
+  );
+  const found = { property, says, line, step, slot: null };
+  // If the search for the first offending call gave up, the prefix ends earlier.
+  const explained = new Set(result.prefix.map(({ operation }) => operation));
+  if (
+    calls.some((it, i) => it.key === stuck.key && (it.return ?? line) < line && !explained.has(i))
+  ) {
+    const sentence = `No order of the calls on ${formatImportedValue(stuck.key)} up to this line explains their results.`;
+    return { ...verdict, violation: { ...found, sentence, because: [] } };
+  }
   const write = result.prefix
     .map(({ operation }) => calls[operation])
     .findLast((it) => it?.op !== 'get');
@@ -109,9 +122,5 @@ export function checkClientCalls(
     typeof value === 'string' ? formatImportedValue(value) : 'no value';
   const returned = describe('result' in stuck ? stuck.result : null);
   const sentence = `${stuck.client}'s ${stuck.op} of ${formatImportedValue(stuck.key)} returns ${returned}, but no order of the calls explains that: the key had ${describe(result.holds)}${write ? ` ${citeLines(trace, ...because)}` : ''}.`;
-  const step = Math.max(
-    0,
-    trace.steps.findLastIndex((it) => it.line <= line),
-  );
-  return { ...verdict, violation: { property, says, line, step, slot: null, sentence, because } };
+  return { ...verdict, violation: { ...found, sentence, because } };
 }

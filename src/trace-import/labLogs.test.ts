@@ -306,6 +306,28 @@ describe('variants', () => {
     expect(outcomeOf([...handle(7), ...handle(3)])).toEqual(['SD-promise-monotone@4']);
   });
 
+  test('a decision in a minority is suspected if the silent peers are known to log', () => {
+    const vote = (peer) => message('accepted', peer, undefined, 0, { value: 'a' });
+    const minority = [vote(1), vote(3), decide(1, 'a')];
+    expect(outcomeOf([...declare(5), ...minority])).toEqual(['possible-violation']);
+    expect(outcomeOf([{ kind: 'cluster', peers: 5 }, ...minority])).toEqual(['ok']);
+    expect(outcomeOf([...declare(5), vote(4), ...minority])).toEqual(['ok']);
+    const complete = declare(5).map((line) => ({ ...line, complete: true }));
+    expect(outcomeOf([...complete, ...minority])).toEqual(['SD-learned-chosen@8']);
+  });
+
+  test('a rival proposer does not count as an unlogged voter if peers log their own votes', () => {
+    const [rival, proposal] = [
+      message('prepare', 2, undefined, 2, { seq: 1 }),
+      message('accept', 1, undefined, 0, { value: 'a' }),
+    ];
+    const vote = (peer) => message('accepted', peer, undefined, 0, { value: 'a' });
+    const outcomeWith = (voter) =>
+      outcomeOf([...declare(), rival, proposal, vote(voter), decide(1, 'a')]);
+    expect(outcomeWith(1)).toEqual(['possible-violation']);
+    expect(outcomeWith(0)).toEqual(['ok']);
+  });
+
   test('a proposer that ignores every promise is found even if nothing is chosen', () => {
     const promises = [0, 1, 2].map((peer) =>
       message('promise', peer, 1, 7, { vote: peer ? { ballot: 3, value: 'a' } : null }),
@@ -409,6 +431,89 @@ describe('DSLabs', () => {
     );
     expect(check([...rows, unmatched]).runs[0].notes).toEqual([
       expect.stringContaining('were not checked'),
+    ]);
+  });
+
+  test('debug prints, stack traces and other loggers are irrelevant, but a broken message is not', () => {
+    const rows = rowsOf('dslabs-lower-name-wins.log');
+    const repeated = (row) => Array(50).fill(row);
+    const noise = [
+      'server1 is now the leader',
+      '\tat app//dslabs.paxos.PaxosTest.test02Basic(PaxosTest.java:405)',
+      '[FINER  ] [2026-03-01 10:00:00] [java.io.serialization] Builtin factory: null -> new: null',
+    ].flatMap(repeated);
+    expect(check([...rows, ...noise]).runs).toMatchObject([{ verdict: 'ok', notes: [] }]);
+    const broken = repeated(`${PREFIX} MessageSend(server1 -> server2, P2a(log=`);
+    expect(outcomeOf([...rows, ...broken])).toEqual(['not-understood']);
+  });
+
+  test.each([
+    ['LogEntry{ballot=1.1, command=%, status=CHOSEN}'],
+    ['{Ballot=1.1|Status=CHOSEN|Command=%|Result=null}'],
+    ['Entry(ballot=1.1; command=%; status=CHOSEN)'],
+  ])('a custom toString like %s is read', (entry) => {
+    const decides = (value) => [
+      send('server1', 'server2', `Decision(slot=1, command=${command('a')})`),
+      send('server3', 'server2', `Heartbeat(log={1=${entry.replace('%', command(value))}})`),
+    ];
+    expect(outcomeOf(decides('a'))).toEqual(['ok']);
+    expect(outcomeOf(decides('b'))).toEqual(['SD-agreement@2']);
+  });
+
+  test('an object without toString is named, and its hash is never compared', () => {
+    const request = receive('client1', 'server1', `PaxosRequest(command=${command('a')})`);
+    const adviceFor = (...messages) => {
+      const [run] = check([request, ...messages.map((it) => send('server1', 'server2', it))]).runs;
+      expect(run.verdict).toBe('inconclusive');
+      return run.reasons[0].advice;
+    };
+    expect(adviceFor('dslabs.paxos.P2aMessage@1b6d3586')).toContain(
+      'P2aMessage prints no fields, so add @ToString',
+    );
+    expect(
+      adviceFor(
+        'P1b(ballot=dslabs.paxos.PaxosServer$Ballot@9e25)',
+        'P1b(ballot=dslabs.paxos.PaxosServer$Ballot@1e25)',
+      ),
+    ).toContain('Ballot prints no fields');
+    const proposal = (hash) => `P2a(ballot=${ballot(1, 1)}, slot=1, command=dslabs.Op@${hash})`;
+    expect(adviceFor(proposal('4f2b'), proposal('77a0'))).toContain('with its value');
+  });
+
+  test('a test without progress does not ask for more logging', () => {
+    const [{ reasons }] = check([
+      receive('client1', 'server1', `PaxosRequest(command=${command('a')})`),
+      send('server1', '[server2, server3]', `P1a(ballot=${ballot(1, 1)})`),
+    ]).runs;
+    expect(reasons).toMatchObject([
+      { code: 'no-agreement', advice: expect.stringContaining('allows no progress') },
+    ]);
+  });
+
+  test('the first stale read is found after many concurrent writes', { tags: ['slow'] }, () => {
+    const clients = Array.from({ length: 15 }, (_, i) => `client${i}`);
+    const calls = (number, toCommand, toResult) => [
+      ...clients.map((it) => receive(it, 'server1', `Request(c=${toCommand(it)}, num=${number})`)),
+      ...clients.map((it) => receive('server1', it, `Reply(r=${toResult(it)}, num=${number})`)),
+    ];
+    const round = (number, read) => [
+      ...calls(
+        2 * number,
+        (it) => `Put(key=k, value=${it}-${number})`,
+        () => 'PutOk()',
+      ),
+      ...calls(
+        2 * number + 1,
+        () => 'Get(key=k)',
+        (it) => `GetResult(value=${read(it)}-${number})`,
+      ),
+    ];
+    const rows = [
+      ...round(0, (it) => (it === 'client3' ? 'client8' : 'client7')),
+      ...round(1, () => 'client7'),
+    ];
+    expect(check(rows).runs[0].violations).toMatchObject([
+      { line: 49, message: expect.stringContaining("client3's get of k returns client8-0") },
     ]);
   });
 

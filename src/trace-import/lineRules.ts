@@ -12,13 +12,14 @@ import {
   parseLoggedValue,
 } from './messageNames';
 import {
+  findUnprintedClass,
   normalizeBallotText,
   type PrintedStruct,
   parsePositionalStruct,
   parseStruct,
 } from './printedStruct';
 import { findOkInStruct, findOkInWords, parseOkWord } from './replyStatus';
-import { parseTestOutput } from './testOutput';
+import { isDslabsLog, mentionsDslabsMessage, parseTestOutput } from './testOutput';
 
 /**
  * A user-supplied pattern for custom log lines. Its named groups supply the fields of the entry.
@@ -157,6 +158,7 @@ export function* parseEntriesWithRules(text: string, rules: LineRules): Generato
   const seen = new Set<string>();
   const isNew = (key: string) => !seen.has(key) && Boolean(seen.add(key));
   const lastLine = lines.at(-1) === '' ? null : lines.length;
+  const isDslabs = isDslabsLog(text);
   let isContinuation = false;
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue;
@@ -168,7 +170,9 @@ export function* parseEntriesWithRules(text: string, rules: LineRules): Generato
       ? readMatch(found, rules, line, content, isNew)
       : {
           line,
-          ...(isContinuation ? { type: 'irrelevant' } : readUnmatched(content, line === lastLine)),
+          ...(isContinuation
+            ? { type: 'irrelevant' }
+            : readUnmatched(content, line === lastLine, isDslabs)),
         };
     isContinuation = found?.match[0].includes('\n') ?? false;
     if (item.type === 'test') seen.clear();
@@ -176,7 +180,10 @@ export function* parseEntriesWithRules(text: string, rules: LineRules): Generato
   }
 }
 
-function readUnmatched(content: string, isUnterminated: boolean) {
+function readUnmatched(content: string, isUnterminated: boolean, isDslabs: boolean) {
+  // DSLabs logs every message itself, so debug prints and stack traces cannot hide an event.
+  if (isDslabs && !isUnterminated && !mentionsDslabsMessage(content))
+    return parseTestOutput(content) ?? ({ type: 'irrelevant' } as const);
   if (content.length > MAX_LINE_LENGTH)
     return { type: 'invalid', reason: 'expected at most 100,000 characters on a line' } as const;
   const output = parseTestOutput(content);
@@ -200,7 +207,8 @@ function readMatch(
   const clientItem = readClientMessage(groups, line, before, isNew);
   if (clientItem) return clientItem;
   const struct = message === undefined ? null : structIn(message, structs);
-  const name = groups.kind ?? struct?.name ?? '';
+  const unprinted = findUnprintedClass(struct ? '' : (message ?? ''));
+  const name = groups.kind ?? struct?.name ?? unprinted ?? '';
   const kind = rule.kind ?? names.get(normalizeTypeName(name)) ?? guessKindFromName(name);
   if (kind === IGNORED_KIND) return { line, type: 'irrelevant' };
   if (kind === undefined)
@@ -215,6 +223,9 @@ function readMatch(
       reason: `this ${name} does not have the ${listed.length} fields listed for it`,
     };
   const fields = fieldsIn(groups, struct, kind, rule.kind === null);
+  const opaque = unprinted ?? findUnprintedClass(String(fields.get('ballot')));
+  if (opaque)
+    return { line, type: 'invalid', reason: `${opaque} prints no fields, so add @ToString to it` };
   // DSLabs logs a broadcast as one line: "server1 -> [server2, server3]".
   const receivers = /^\[(.*)\]$/.exec(groups.to ?? '')?.[1]?.split(', ');
   const messages = receivers?.map((to) => new Map(fields).set('to', to)) ?? [fields];
@@ -293,7 +304,7 @@ function fieldsIn(
     entryFields.set('ok', named ?? unnamed);
   }
   const [ballot, value] = [entryFields.get('ballot'), entryFields.get('value')];
-  if (typeof ballot === 'string')
+  if (typeof ballot === 'string' && !findUnprintedClass(ballot))
     entryFields.set('ballot', parseLoggedValue(normalizeBallotText(ballot)));
   // DSLabs solutions propose a null command as a no-op.
   const isNoOp = value === 'null' && !isReply(kind);

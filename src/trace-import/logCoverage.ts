@@ -1,3 +1,4 @@
+import { compareBallots } from '../paxos/ballot';
 import type { Address } from '../sim/address';
 import { usesOneBallotForAllSlots } from './lineKinds';
 import {
@@ -35,16 +36,23 @@ export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
   if (trace.shows === 'all')
     return { mayBeUnlogged: () => false, logsVotes: (acceptor) => voters.has(acceptor) };
   if (trace.shows === 'some') return ANYTHING_MISSING;
-  const writers = new Set<Address>();
+  const writers = new Set<Address>(trace.doAllPeersLog ? trace.names.map((_, i) => i + 1) : []);
   const proposers = new Set<Address>();
   const written = {
     sent: new Set<ImportedAction>(),
     heard: new Set<ImportedAction>(),
     inside: new Set<ImportedAction>(),
   };
-  for (const { act: action, peer, from, to } of trace.steps) {
+  const latestRequests = new Map<Address, ImportedStep>();
+  for (const step of trace.steps) {
+    const { act: action, peer, from, to } = step;
     writers.add(peer);
-    if (from !== null && (action === 'prepare' || action === 'accept')) proposers.add(from);
+    if (from !== null && (action === 'prepare' || action === 'accept')) {
+      proposers.add(from);
+      latestRequests.set(from, step);
+    }
+    // A reply without a receiver goes to the peer itself if it answers that peer's own ballot.
+    if (to === null && answers(step, latestRequests.get(peer))) written.inside.add(action);
     written[from === to ? 'inside' : peer === from ? 'sent' : 'heard'].add(action);
   }
   return {
@@ -62,6 +70,12 @@ export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
     },
   };
 }
+
+const answers = (reply: ImportedStep, request: ImportedStep | undefined) =>
+  (reply.act === 'promise' || reply.act === 'accepted') &&
+  request?.act === REQUEST_FOR_REPLY[reply.act] &&
+  request.position === reply.position &&
+  compareBallots(request.ballot, reply.ballot) === 0;
 
 /** True if a reply has no logged request although its proposer logs requests. */
 export function hasMissingLines({

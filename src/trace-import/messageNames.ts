@@ -1,5 +1,6 @@
 import { findLineKind } from './lineKinds';
 import {
+  findUnprintedClass,
   normalizeBallotText,
   type PrintedStruct,
   parseStruct,
@@ -97,7 +98,8 @@ export function extractMessageFields(struct: PrintedStruct, kind: string): Messa
   if (!isPromise) return extracted;
   const [ballot, value, votes] = [field(VOTED_BALLOT), field(VOTED_VALUE), field(VOTES)];
   if (ballot !== undefined) extracted.set('vote', voteOf(ballot, value));
-  else if (votes !== undefined && /[[{(]/.test(votes)) extracted.set('votes', votesIn(votes));
+  else if (votes !== undefined && /[[{(]/.test(votes) && !findUnprintedClass(votes))
+    extracted.set('votes', votesIn(votes));
   return extracted;
 }
 
@@ -171,5 +173,6 @@ export function findChosenEntries({ fields }: PrintedStruct): { slot: string; va
 
 /** Returns null for an empty value or a memory address. */
 export function parseLoggedValue(text: string | undefined): string | null {
-  return text === undefined || /^(0x[\da-f]+|<nil>|null)?$/.test(text) ? null : text;
+  if (text === undefined || findUnprintedClass(text)) return null;
+  return /^(0x[\da-f]+|<nil>|null)?$/.test(text) ? null : text;
 }

@@ -14,12 +14,23 @@ const HEAD = /^[*&\s]*(?:([\w.$/]*)[.$/])?(\w*)\s*&?\s*([({])(.*)[)}]\s*$/s;
 export function parseStruct(text: string): PrintedStruct | null {
   const [, , name = '', bracket, body = ''] = HEAD.exec(text) ?? [];
   if (bracket === undefined) return null;
-  const separator = bracket === '(' ? ',' : ' ';
+  const separator = findSeparator(body, bracket);
   const fields = rejoinValues(partsOf(body, separator), separator).map((part, i) => {
     const [, key, value = ''] = NAMED.exec(part) ?? [];
     return key === undefined ? ([String(i), part] as const) : ([key.toLowerCase(), value] as const);
   });
   return { name, fields: new Map(fields) };
+}
+
+type Separator = ',' | '|' | ';' | ' ';
+
+/** Go puts spaces between fields. A Java `toString` names them with "=" and may use any brackets. */
+function findSeparator(body: string, bracket: string): Separator {
+  const usual = bracket === '(' ? ',' : ' ';
+  if (!/^\s*\w+=/.test(body)) return usual;
+  const separates = (it: Separator) =>
+    body.includes(it) && splitAt(body, it).some((part, i) => i > 0 && NAMED.test(part));
+  return ([',', '|', ';'] as const).find(separates) ?? usual;
 }
 
 /**
@@ -59,7 +70,7 @@ export function parseStructCollection(
   text: string,
 ): { key: string | null; struct: PrintedStruct }[] {
   const [, body = ''] = /^\w*[[{](.*)[\]}]$/s.exec(text.trim()) ?? [];
-  const isOfJava = /\w\(/.test(body);
+  const isOfJava = /\w\(|^([\w.$]*\{)?\w+=/.test(body);
   return partsOf(body, isOfJava ? ',' : ' ').flatMap((part) => {
     const [, key, rest = ''] = /^(?:(\w+)[=:])?(.*)$/s.exec(part) ?? [];
     const struct = parseStruct(rest);
@@ -67,11 +78,11 @@ export function parseStructCollection(
   });
 }
 
-const partsOf = (body: string, separator: ',' | ' ') =>
+const partsOf = (body: string, separator: Separator) =>
   splitAt(body, separator).filter((part) => part !== '');
 
 /** Splits at separators that are not inside brackets. */
-function splitAt(body: string, separator: ',' | ' '): string[] {
+function splitAt(body: string, separator: Separator): string[] {
   const parts: string[] = [];
   let [depth, from] = [0, 0];
   for (let i = 0; i <= body.length; i++) {
@@ -85,6 +96,10 @@ function splitAt(body: string, separator: ',' | ' '): string[] {
   }
   return parts;
 }
+
+/** Finds the class of an object that Java printed without its fields: "dslabs.paxos.Ballot@5e25a92e". */
+export const findUnprintedClass = (text: string): string | undefined =>
+  text.includes('@') ? /[a-z]\.(?:\w+\$)?([A-Z]\w*)@[\da-f]{1,8}\b/.exec(text)?.[1] : undefined;
 
 const SERVERS = /^(id|address|server|peer|me|who|leader|node|owner|pid)$/;
 

@@ -11,6 +11,8 @@ export interface RawRun {
   readonly title: string | null;
   readonly firstLine: number;
   readonly cluster: DeclaredCluster | null;
+  /** The peers that have logged a cluster line in this run. */
+  readonly members: ReadonlySet<RawPeer>;
   readonly statements: readonly LogStatement[];
   readonly clientEvents: readonly ClientEvent[];
   /** Whether a cluster id, a cluster line or a test header says where the run begins. */
@@ -37,10 +39,11 @@ export interface ClusterMarker {
 }
 
 type Draft = { -readonly [K in keyof RawRun]: RawRun[K] } & {
+  readonly members: Set<RawPeer>;
   readonly statements: LogStatement[];
   readonly clientEvents: ClientEvent[];
   readonly subtestLines: number[];
-  /** The peers that have logged a cluster line. */
+  /** The peers that have logged a cluster line without an id. */
   declaredBy: Set<RawPeer>;
 };
 
@@ -73,6 +76,7 @@ export function splitIntoRuns(
       title: testTitle ?? subtestTitle,
       firstLine,
       cluster: null,
+      members: new Set(),
       statements: [],
       clientEvents: [],
       isDeclared,
@@ -105,7 +109,9 @@ export function splitIntoRuns(
     run.cluster = cluster;
     run.title = title ?? run.title;
     run.isDeclared = true;
-    if (peer === null || id !== null) return;
+    if (peer === null) return;
+    run.members.add(peer);
+    if (id !== null) return;
     run.declaredBy.add(peer);
     declarers.add(peer);
   }

@@ -30,5 +30,10 @@ export function parseTestOutput(content: string): TestOutput | null {
   return IRRELEVANT.test(line) ? { type: 'irrelevant' } : null;
 }
 
+export const isDslabsLog = (text: string): boolean => text.includes('[dslabs.framework.Node]');
+
+export const mentionsDslabsMessage = (line: string): boolean =>
+  /Message(Send|Receive)?\(/.test(line);
+
 /** A DSLabs search test explores many executions and logs them all, interleaved. */
 export const isSearchTest = (title: string | null): boolean => title?.includes('[SEARCH]') ?? false;

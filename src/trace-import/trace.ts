@@ -30,6 +30,8 @@ export interface ImportedTrace {
   readonly files: readonly ImportedFile[];
   /** In chronological order. */
   readonly steps: readonly ImportedStep[];
+  /** Every peer has logged a cluster line, so one without events took no part. */
+  readonly doAllPeersLog?: boolean;
   /** Lines without a cluster id that could also belong to the previous run. */
   readonly lateLines?: readonly number[];
   /** Lines of subtest headers at which another cluster may begin, because none is declared. */

@@ -117,7 +117,7 @@ export function listInconclusiveReasons(
     calls && calls.untold > 0 && HISTORY_TOO_HARD,
     !isAgreementChecked &&
       !(isMostlyUnread && events === 0) &&
-      describeUncheckedAgreement(run, log.lineStats),
+      describeUncheckedAgreement(run, log),
   ].filter((it) => typeof it === 'object');
 }
 
@@ -156,24 +156,24 @@ function describeUnknownNames({ unknownMessages }: LineStats): string | null {
   return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}.`;
 }
 
-function describeUnreadLines(
-  { lineStats, files }: ImportedLog,
-  isAllUnread: boolean,
-): InconclusiveReason {
+function describeInvalidLines({ lineStats, files }: ImportedLog): string | null {
   const [invalid] = lineStats.unread;
-  const place =
-    invalid &&
-    formatLineReference({ unit: 'line', files: files.length > 1 ? files : [] }, invalid.line);
+  if (!invalid) return null;
+  const source = { unit: 'line', files: files.length > 1 ? files : [] } as const;
+  return `Fix the lines like ${formatLineReference(source, invalid.line)}: ${invalid.reason}.`;
+}
+
+function describeUnreadLines(log: ImportedLog, isAllUnread: boolean): InconclusiveReason {
+  const { lineStats } = log;
+  const areMostInvalid = lineStats.unread.length * 2 >= countNotUnderstood(lineStats);
   return {
     code: 'not-understood',
     problem: isAllUnread
       ? 'Nothing could be checked, because no Paxos message was understood.'
       : 'Most lines were not understood.',
     advice:
-      invalid && lineStats.unread.length * 2 >= countNotUnderstood(lineStats)
-        ? `Fix the lines like ${place}: ${invalid.reason}.`
-        : (describeUnknownNames(lineStats) ??
-          'Add patterns for the other lines, or remove them if they are not about Paxos.'),
+      (areMostInvalid ? describeInvalidLines(log) : describeUnknownNames(lineStats)) ??
+      'Add patterns for the other lines, or remove them if they are not about Paxos.',
   };
 }
 
@@ -210,16 +210,20 @@ function describePossibleViolation(
   }
 }
 
-function describeUncheckedAgreement({ trace }: CheckedRun, stats: LineStats): InconclusiveReason {
+function describeUncheckedAgreement({ trace }: CheckedRun, log: ImportedLog): InconclusiveReason {
   const { isDeclared, isAssumed } = trace.voters;
   const declare = isDeclared || isAssumed ? '' : ' Say how many acceptors there are.';
+  // Only DSLabs logs have clients. They show every message, so more logging would not help.
+  const isStalled =
+    trace.clients && trace.steps.every(({ act, value }) => act !== 'accept' || value !== null);
+  const advice = isStalled
+    ? 'This is expected if the test allows no progress. Otherwise, find out why no proposal reaches a majority.'
+    : `Log each decision with its value, or every accept request and its reply.${declare}`;
   return {
     code: 'no-agreement',
     problem:
       'Agreement could not be checked, because the log shows no value being chosen or decided.',
-    advice:
-      describeUnknownNames(stats) ??
-      `Log each decision with its value, or every accept request and its reply.${declare}`,
+    advice: describeUnknownNames(log.lineStats) ?? describeInvalidLines(log) ?? advice,
   };
 }
 

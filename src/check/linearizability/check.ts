@@ -56,7 +56,7 @@ export function checkLinearizability(
   for (let steps = FIRST_ROUND_STEPS; ; steps *= ROUND_GROWTH) {
     const isLastRound = steps >= limits.steps;
     const round = runRound(open, { ...limits, steps: Math.min(steps, limits.steps) }, solved);
-    if (round.violating !== null) return toViolation(round.violating, limits);
+    if (round.violating !== null) return toViolation(round.violating, limits, steps);
     const [first] = round.open;
     if (first === undefined) return combineKeys(solved, turns.ofClient, limits);
     if (
@@ -183,6 +183,11 @@ function withConstraint(part: KeyHistory, { before, after }: OrderConstraint): K
 function toViolation(
   { key, operations }: KeyHistory,
   limits: LinearizationLimits,
+  verdictSteps?: number,
 ): LinearizabilityResult {
-  return { verdict: 'not linearizable', key, ...explainViolation(operations, limits) };
+  return {
+    verdict: 'not linearizable',
+    key,
+    ...explainViolation(operations, limits, verdictSteps),
+  };
 }

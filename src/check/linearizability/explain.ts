@@ -21,13 +21,18 @@ const STEPS_PER_PROBE = 200_000;
  * operations that return later count as pending. Every prefix of a linearizable history is
  * linearizable, so binary search applies. Unlike the deepest point a search reached, this result
  * does not depend on search order.
+ * @param verdictSteps the budget that the verdict needed, which a violating prefix may need too
  */
 export function explainViolation(
   operations: readonly IndexedOperation[],
   limits: LinearizationLimits,
+  verdictSteps = 0,
 ): ViolationExplanation {
   const returns = sortByReturn(operations);
-  const bounds = { ...limits, steps: Math.min(limits.steps, STEPS_PER_PROBE) };
+  const bounds = {
+    ...limits,
+    steps: Math.min(limits.steps, Math.max(STEPS_PER_PROBE, verdictSteps)),
+  };
   let explained: Omit<ViolationExplanation, 'stuck'> = { prefix: [], holds: null };
   let low = -1;
   let high = returns.length - 1;
