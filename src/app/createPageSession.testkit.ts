@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createFakeExplorer } from '../features/explore/fakeExplorer.testkit';
 import { directChecker } from '../features/trace-viewer/directChecker.testkit';
 import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
-import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
+import { fetchBundledPlaylist, loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import type { PageOptions, PageSession } from '../page/pageSession';
 import { parseUrlOptions } from '../page/urlHash';
 import { createPageSession } from './createPageSession';
@@ -21,6 +21,7 @@ export async function openTestPage(address: string, outside: Partial<PageOptions
     link: parseUrlOptions(`#paused&${address}`),
     loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
     loadCatalogue: () => loadCatalogue(fetchShipped),
+    fetchPlaylist: (name) => fetchBundledPlaylist(fetchShipped, name),
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,
     checker: directChecker,

@@ -5,7 +5,12 @@ import { createLessonDecks } from '../features/course/lessonDecks';
 import { presentDraft } from '../features/editor/draftLesson';
 import { withExerciseNavigation } from '../features/exercise/withExerciseNavigation';
 import { type ActivePlaylist, createPlaylistPlayer } from '../features/lecture/playlistPlayer';
-import { openPlaylistLink, openPlaylistText, restorePlaylist } from '../features/lecture/playlists';
+import {
+  openFetchedPlaylist,
+  openPlaylistLink,
+  openPlaylistText,
+  restorePlaylist,
+} from '../features/lecture/playlists';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../features/safety/safetyPanelStore';
 import type { CheckProgress } from '../features/trace-viewer/traceState';
 import { notifySessionRestored, startAutosave } from '../page/autosave';
@@ -161,6 +166,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       openById,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
+      openPlaylist: (name) =>
+        openFetchedPlaylist(page, options.fetchPlaylist(name), navigation.visit),
       follow,
       compare: (onResult) => compareProtocolVariants(session, options.frames, onResult),
     },

@@ -17,7 +17,7 @@ import {
 } from '../page/browser';
 import { browserDrafts } from '../page/browserDrafts';
 import { fetchText, getHostedBuildId } from '../page/bundledFiles';
-import { loadBundledScenario, loadCatalogue } from '../page/loadScenario';
+import { fetchBundledPlaylist, loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/urlHash';
 import type { Explorer } from '../scenario/explore/types';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
@@ -59,6 +59,7 @@ async function main(root: HTMLElement): Promise<void> {
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
     loadCatalogue: () => loadCatalogue(fetchText),
+    fetchPlaylist: (name) => fetchBundledPlaylist(fetchText, name),
   });
   if (isEmbedded) await mountEmbed(root, session);
   else mountApp(root, session);

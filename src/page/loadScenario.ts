@@ -72,6 +72,9 @@ async function loadCurrentVersion(fetchText: FetchText, id: string): Promise<Sce
   }
 }
 
+export const fetchBundledPlaylist = (fetchText: FetchText, name: string): Promise<string> =>
+  fetchText(`playlists/${name}.json`);
+
 export async function loadCatalogue(fetchText: FetchText): Promise<readonly CatalogueEntry[]> {
   const { scenarios } = JSON.parse(await fetchText('scenarios/index.json')) as {
     scenarios: CatalogueEntry[];

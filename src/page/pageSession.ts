@@ -22,6 +22,8 @@ export interface PageOptions extends SessionOptions {
   /** With a digest, loads that version if it is still available. */
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
   loadCatalogue(): Promise<readonly CatalogueEntry[]>;
+  /** Reads the file of a bundled playlist. */
+  fetchPlaylist(name: string): Promise<string>;
   readonly lastSession: SavedSessionStorage;
   readonly drafts: DraftEnvironment;
   readonly history: BrowserHistory;
@@ -98,6 +100,8 @@ export interface ScenarioActions {
   openSandbox(): Promise<void>;
   /** Opens a bundled scenario in this view. */
   openInView(id: string, view: PageView): Promise<void>;
+  /** Presents a bundled playlist. */
+  openPlaylist(name: string): Promise<void>;
   /**
    * Opens a scenario, playlist, trace or client history. Invalid input is reported and leaves the
    * current run intact.

@@ -1,26 +1,37 @@
+import { formatList } from '../../paxos/ruleText';
+import type { Challenge } from '../../scenario/format/types';
 import type { QuizQuestion } from '../../session/questions';
 import type { LoadedPlaylist } from './playlistPlayer';
 import { isRunSlide, type LoadedSlide, startsNewRun } from './playlistSlides';
 import { LessonTextScope, SlideText, SlideThumbnail } from './SlideThumbnail';
-import { getQuestionsAfterSlide } from './slideExtras';
+import { getExercisesAtSlide, getQuestionsAfterSlide, getSpeakerNotes } from './slideExtras';
 import { TextSlideBody } from './TextSlideBody';
 import './handout.css';
 
 const letterOf = (option: number) => 'ABCDEFGHI'[option];
 
-interface NumberedQuestion {
-  readonly question: QuizQuestion;
-  readonly after: LoadedSlide;
+/** A question or an exercise. Each kind is numbered from 1. */
+interface Numbered<Task> {
+  readonly task: Task;
+  readonly slide: LoadedSlide;
+  /** The slide's index in the playlist. */
+  readonly at: number;
   readonly number: number;
 }
 
+interface HandoutProps {
+  readonly playlist: LoadedPlaylist;
+  readonly hasNotes: boolean;
+}
+
 /**
- * A printable lecture: each slide with its diagram, the questions in place, and the answers at the
- * end.
+ * A printable lecture: each slide with its diagram, the questions and exercises in place, and the
+ * answers and hints at the end.
  */
-export function Handout({ playlist }: { readonly playlist: LoadedPlaylist }) {
+export function Handout({ playlist, hasNotes }: HandoutProps) {
   const { title, beats: slides } = playlist;
-  const asked = getNumberedQuestions(playlist);
+  const questions = numberTasks(slides, (_, at) => getQuestionsAfterSlide(playlist, at));
+  const exercises = numberTasks(slides, getExercisesAtSlide);
   return (
     <article className="handout" aria-label="Handout">
       <h1>{title}</h1>
@@ -28,7 +39,7 @@ export function Handout({ playlist }: { readonly playlist: LoadedPlaylist }) {
         {slides.map((slide, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a slide may appear twice, so only its index identifies it
           <li key={at}>
-            <section className="ho-beat">
+            <section className="ho-beat" data-kind={isRunSlide(slide) ? undefined : slide.kind}>
               <div className="ho-said">
                 <b>{at + 1}</b>
                 {isRunSlide(slide) ? (
@@ -40,43 +51,59 @@ export function Handout({ playlist }: { readonly playlist: LoadedPlaylist }) {
                 )}
               </div>
               {isRunSlide(slide) && <SlideThumbnail of={slide} />}
+              {hasNotes && <Notes slide={slide} notes={getSpeakerNotes(playlist, at)} />}
             </section>
-            {asked
-              .filter(({ after }) => after === slide)
-              .map((one) => (
-                <PrintedQuestion key={one.number} asked={one} />
-              ))}
+            {questions.map((one) => one.at === at && <Question key={one.number} {...one} />)}
+            {exercises.map((one) => one.at === at && <Exercise key={one.number} {...one} />)}
           </li>
         ))}
       </ol>
-      {asked.length > 0 && <Answers asked={asked} />}
+      {questions.length + exercises.length > 0 && (
+        <section className="ho-answers">
+          <h2>Answers</h2>
+          <ol>
+            {questions.map((one) => (
+              <Answer key={one.number} {...one} />
+            ))}
+            {exercises.map((one) => (
+              <Hints key={one.number} {...one} />
+            ))}
+          </ol>
+        </section>
+      )}
     </article>
   );
 }
 
-function getNumberedQuestions(playlist: LoadedPlaylist): readonly NumberedQuestion[] {
-  return playlist.beats
-    .flatMap((after, at) =>
-      getQuestionsAfterSlide(playlist, at).map((question) => ({ question, after })),
-    )
+function numberTasks<Task>(
+  slides: readonly LoadedSlide[],
+  getTasks: (slide: LoadedSlide, at: number) => readonly Task[],
+): readonly Numbered<Task>[] {
+  return slides
+    .flatMap((slide, at) => getTasks(slide, at).map((task) => ({ task, slide, at })))
     .map((one, i) => ({ ...one, number: i + 1 }));
 }
 
-function PrintedQuestion({
-  asked: { question, after, number },
-}: {
-  readonly asked: NumberedQuestion;
-}) {
+function Notes({ slide, notes }: { readonly slide: LoadedSlide; readonly notes: string }) {
+  if (!notes) return null;
+  return (
+    <p className="ho-notes">
+      <b>Notes.</b> <LessonTextScope of={slide}>{(prose) => prose(notes)}</LessonTextScope>
+    </p>
+  );
+}
+
+function Question({ task: { question, options }, slide, number }: Numbered<QuizQuestion>) {
   return (
     <section className="ho-question">
-      <LessonTextScope of={after}>
+      <LessonTextScope of={slide}>
         {(prose) => (
           <>
             <p>
-              <b>Question {number}.</b> {prose(question.question)}
+              <b>Question {number}.</b> {prose(question)}
             </p>
             <ul>
-              {question.options.map((option, i) => (
+              {options.map((option, i) => (
                 <li key={letterOf(i)}>
                   <b>{letterOf(i)}</b> <span>{prose(option)}</span>
                 </li>
@@ -89,27 +116,46 @@ function PrintedQuestion({
   );
 }
 
-function Answers({ asked }: { readonly asked: readonly NumberedQuestion[] }) {
+function Exercise({ task: { allow, par }, number }: Numbered<Challenge>) {
   return (
-    <section className="ho-answers">
-      <h2>Answers</h2>
-      <ol>
-        {asked.map(({ question: { answer, options, because }, after, number }) => (
-          <li key={number}>
-            <LessonTextScope of={after}>
-              {(prose) => (
-                <>
-                  <b>
-                    {number}. {letterOf(answer)}:
-                  </b>{' '}
-                  {prose(options[answer] ?? '')}
-                  <p>{prose(because)}</p>
-                </>
-              )}
-            </LessonTextScope>
-          </li>
-        ))}
-      </ol>
+    <section className="ho-question">
+      <b>Exercise {number}.</b> Start from the diagram above. Allowed actions: {formatList(allow)}.
+      {par !== undefined && ` Par: ${par}.`}
     </section>
+  );
+}
+
+function Answer({ task: { answer, options, because }, slide, number }: Numbered<QuizQuestion>) {
+  return (
+    <li>
+      <LessonTextScope of={slide}>
+        {(prose) => (
+          <>
+            <b>
+              {number}. {letterOf(answer)}:
+            </b>{' '}
+            {prose(options[answer] ?? '')}
+            <p>{prose(because)}</p>
+          </>
+        )}
+      </LessonTextScope>
+    </li>
+  );
+}
+
+function Hints({ task: { hints = [] }, slide, number }: Numbered<Challenge>) {
+  return (
+    <li>
+      <b>Exercise {number}.</b> {hints.length === 0 && 'No hints.'}
+      <LessonTextScope of={slide}>
+        {(prose) =>
+          [...hints.entries()].map(([i, hint]) => (
+            <p key={i}>
+              Hint {i + 1}: {prose(hint)}
+            </p>
+          ))
+        }
+      </LessonTextScope>
+    </li>
   );
 }

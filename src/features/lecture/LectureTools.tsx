@@ -21,15 +21,22 @@ export function LectureTools({ presentation, speaker }: LectureToolsProps) {
   const playlist = useCurrentPlaylist();
   const sheet = useStore(presentation.ui, (place) => place.sheet);
   const isPrinting = useIsPrinting();
+  const [printsNotes, setPrintsNotes] = useState(false);
   const close = () => presentation.ui.setState({ sheet: null });
   if (!playlist) return null;
   return (
     <>
       {sheet === 'overview' && (
-        <SlideOverview playlist={playlist} presentation={presentation} onClose={close} />
+        <SlideOverview
+          playlist={playlist}
+          presentation={presentation}
+          printsNotes={printsNotes}
+          onPrintsNotesChange={setPrintsNotes}
+          onClose={close}
+        />
       )}
       {(isPrinting || sheet === 'hand-out') &&
-        createPortal(<Handout playlist={playlist} />, document.body)}
+        createPortal(<Handout playlist={playlist} hasNotes={printsNotes} />, document.body)}
       {sheet === 'hand-out' && <PrintOnMount onPrinted={close} />}
     </>
   );

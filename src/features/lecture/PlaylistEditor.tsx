@@ -1,29 +1,37 @@
 import { ArrowDown, ArrowUp, Check, Link, Plus, Save, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { usePageSession } from '../../page/hooks/useSession';
 import { getPageUrl } from '../../page/pageUrl';
 import { createExportFileName } from '../../page/sessionExport';
 import { createPlaylistHash } from '../../page/urlHash';
+import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../scenario/format/limits';
+import { MAX_PLAYLIST_SLIDES } from '../../scenario/format/playlist';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
 import { copyText } from '../../ui/copyText';
 import { downloadFile } from '../../ui/downloadFile';
 import { LessonSlidePicker } from './LessonSlidePicker';
 import type { LoadedPlaylist } from './playlistPlayer';
-import { type LoadedSlide, startsNewRun } from './playlistSlides';
+import { isRunSlide, type LoadedSlide, startsNewRun, type TextSlide } from './playlistSlides';
 import { serializePlaylist, updatePlaylist } from './playlists';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getSpeakerNotes } from './slideExtras';
+import { TextSlideFields } from './TextSlideFields';
 
 /**
- * Edits a playlist: the order of its slides, their speaker notes, and slides added from other
- * lessons.
+ * Edits a playlist: the order of its slides, their speaker notes, its title and text slides, and
+ * slides added from other lessons.
  */
 export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist }) {
   const session = usePageSession();
   const list = useRef<HTMLOListElement>(null);
   const [dragged, setDragged] = useState<number | null>(null);
+  const [insertBefore, setInsertBefore] = useState<number | null>(null);
+  const [isTooLong, setTooLong] = useState(false);
   const { title, beats: slides } = playlist;
+  const { length } = slides;
+  const insertAt = Math.min(insertBefore ?? length, length);
 
   const setSlides = (next: readonly LoadedSlide[]) =>
     updatePlaylist(session, { title, beats: next });
@@ -35,24 +43,28 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
     setSlides(others.toSpliced(to, 0, entry));
   }
 
-  function add(entry: LoadedSlide): void {
-    setSlides([...slides, entry]);
+  function add(added: readonly LoadedSlide[]): void {
+    setTooLong(length + added.length > MAX_PLAYLIST_SLIDES);
+    if (length + added.length > MAX_PLAYLIST_SLIDES) return;
+    flushSync(() => {
+      setSlides(slides.toSpliced(insertAt, 0, ...added));
+      if (insertAt < length) setInsertBefore(insertAt + added.length);
+    });
+    list.current?.children[insertAt]?.scrollIntoView({ block: 'nearest' });
   }
 
-  const { length } = slides;
-  const before = useRef(length);
-  useEffect(() => {
-    if (length > before.current) list.current?.lastElementChild?.scrollIntoView({ block: 'end' });
-    before.current = length;
-  }, [length]);
+  function addText(kind: TextSlide['kind']): void {
+    add([{ kind, heading: '', text: '' }]);
+    list.current?.children[insertAt]?.querySelector('input')?.focus();
+  }
 
   return (
     <div className="ar">
       <section className="ar-order" aria-label="Playlist">
         <div className="ar-head">
           <input
-            aria-label="Title of the lecture"
-            maxLength={200}
+            aria-label="Playlist title"
+            maxLength={MAX_TITLE_LENGTH}
             value={title}
             onChange={({ target }) =>
               target.value && updatePlaylist(session, { title: target.value, beats: slides })
@@ -86,18 +98,27 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                 }}
                 onDragEnd={() => setDragged(null)}
               >
-                <SlideThumbnail of={entry} />
+                <SlideThumbnail of={entry} isLazy />
               </div>
               <div className="ar-words">
-                <p>
-                  <b className="ov-nth">{at + 1}</b>{' '}
-                  <SlideText of={entry} isNewRun={startsNewRun(slides, at)} />
-                </p>
+                {isRunSlide(entry) ? (
+                  <p>
+                    <b className="ov-nth">{at + 1}</b>{' '}
+                    <SlideText of={entry} isNewRun={startsNewRun(slides, at)} />
+                  </p>
+                ) : (
+                  <TextSlideFields
+                    slide={entry}
+                    number={at + 1}
+                    onChange={(changed) => setSlides(slides.with(at, changed))}
+                  />
+                )}
                 <textarea
+                  dir="auto"
                   aria-label={`Notes for slide ${at + 1}`}
-                  placeholder="Notes for you"
+                  placeholder="Speaker notes"
                   rows={1}
-                  maxLength={10_000}
+                  maxLength={MAX_TEXT_LENGTH}
                   value={getSpeakerNotes(playlist, at)}
                   onChange={({ target }) =>
                     setSlides(slides.with(at, { ...entry, notes: target.value }))
@@ -106,21 +127,21 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
               </div>
               <div className="ar-acts">
                 <IconButton
-                  name={`Slide ${at + 1}: earlier`}
+                  name={`Move slide ${at + 1} up`}
                   disabled={at === 0}
                   onClick={() => move(at, at - 1)}
                 >
                   <ArrowUp />
                 </IconButton>
                 <IconButton
-                  name={`Slide ${at + 1}: later`}
+                  name={`Move slide ${at + 1} down`}
                   disabled={at === length - 1}
                   onClick={() => move(at, at + 1)}
                 >
                   <ArrowDown />
                 </IconButton>
                 <IconButton
-                  name={`Slide ${at + 1}: leave out`}
+                  name={`Remove slide ${at + 1}`}
                   disabled={length === 1}
                   onClick={() => setSlides(slides.toSpliced(at, 1))}
                 >
@@ -131,16 +152,31 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
           ))}
         </ol>
       </section>
-      <LessonSlidePicker playlist={playlist}>
-        {(entry) => (
-          <button type="button" className="ar-add" onClick={() => add(entry)}>
-            <SlideThumbnail of={entry} />
-            <span>
-              <Plus className="ar-plus" aria-label="Add:" /> <SlideText of={entry} />
-            </span>
+      <div className="ar-new">
+        <div className="ar-head">
+          <button type="button" className="button" onClick={() => addText('title')}>
+            <Plus aria-label="Add" /> Title slide
           </button>
-        )}
-      </LessonSlidePicker>
+          <button type="button" className="button" onClick={() => addText('text')}>
+            <Plus aria-label="Add" /> Text slide
+          </button>
+          <select
+            className="select"
+            aria-label="Where to add slides"
+            value={insertAt < length ? insertAt : ''}
+            onChange={({ target }) => setInsertBefore(target.value ? Number(target.value) : null)}
+          >
+            <option value="">At the end</option>
+            {[...slides.keys()].map((at) => (
+              <option key={at} value={at}>
+                Before slide {at + 1}
+              </option>
+            ))}
+          </select>
+        </div>
+        {isTooLong && <p role="alert">A playlist holds at most {MAX_PLAYLIST_SLIDES} slides.</p>}
+        <LessonSlidePicker playlist={playlist} onAdd={add} />
+      </div>
     </div>
   );
 }
@@ -171,14 +207,14 @@ function IconButton({ name, disabled, onClick, children }: IconButtonProps) {
 function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist }) {
   const field = useRef<HTMLInputElement>(null);
   const [link, setLink] = useState('');
-  const [entry, setStatus] = useState('');
+  const [status, setStatus] = useState('');
   // biome-ignore lint/correctness/useExhaustiveDependencies: the copied link is stale once the playlist changes
   useEffect(() => setStatus(''), [playlist]);
 
   async function copy(): Promise<void> {
     const encoded = await encodePlaylistLink(serializePlaylist(playlist));
     if (!encoded.ok) {
-      setStatus(`No link: ${encoded.reason}.`);
+      setStatus(`Cannot create a link: ${encoded.reason}.`);
       return;
     }
     const address = getPageUrl(createPlaylistHash(encoded.text));
@@ -203,15 +239,16 @@ function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist 
         <Save aria-hidden="true" /> Save file
       </button>
       <button type="button" className="button" onClick={() => void copy()}>
-        {entry === 'Copied.' ? <Check aria-hidden="true" /> : <Link aria-hidden="true" />} Copy link
+        {status === 'Copied.' ? <Check aria-hidden="true" /> : <Link aria-hidden="true" />} Copy
+        link
       </button>
-      <span role="status" className={entry === 'Copied.' ? 'visually-hidden' : undefined}>
-        {entry}
+      <span role="status" className={status === 'Copied.' ? 'visually-hidden' : undefined}>
+        {status}
       </span>
       <input
         ref={field}
-        className={entry === 'Copy it here:' ? 'mono' : 'visually-hidden'}
-        tabIndex={entry === 'Copy it here:' ? 0 : -1}
+        className={status === 'Copy it here:' ? 'mono' : 'visually-hidden'}
+        tabIndex={status === 'Copy it here:' ? 0 : -1}
         aria-label="Link to the playlist"
         readOnly
         value={link}

@@ -16,11 +16,15 @@ import './slideOverview.css';
 interface SlideOverviewProps {
   readonly playlist: LoadedPlaylist;
   readonly presentation: PresentationContext;
+  /** Whether the handout includes the speaker notes. */
+  readonly printsNotes: boolean;
+  onPrintsNotesChange(printsNotes: boolean): void;
   onClose(): void;
 }
 
 /** Thumbnails for jumping to a slide, and the entry to the playlist editor. */
-export function SlideOverview({ playlist, presentation, onClose }: SlideOverviewProps) {
+export function SlideOverview(props: SlideOverviewProps) {
+  const { playlist, presentation, printsNotes, onPrintsNotesChange, onClose } = props;
   const [isArranging, setArranging] = useState(false);
   const { title, beats: slides } = playlist;
   return (
@@ -45,6 +49,14 @@ export function SlideOverview({ playlist, presentation, onClose }: SlideOverview
         >
           <Printer aria-hidden="true" /> Handout
         </button>
+        <label className="ov-notes">
+          <input
+            type="checkbox"
+            checked={printsNotes}
+            onChange={({ target }) => onPrintsNotesChange(target.checked)}
+          />
+          Print notes
+        </label>
         <button
           type="button"
           className="button"
@@ -102,7 +114,7 @@ function SlideGrid({ playlist, onClose }: Pick<SlideOverviewProps, 'playlist' | 
               goToSlide(at);
             }}
           >
-            <SlideThumbnail of={slide} />
+            <SlideThumbnail of={slide} isLazy />
             <span className="ov-said">
               <b className="ov-nth">{at + 1}</b>
               <span>

@@ -2,6 +2,7 @@ import { memo, type ReactNode, useMemo } from 'react';
 import { RichText } from '../../page/components/RichText';
 import { SessionProvider, useSession } from '../../page/hooks/useSession';
 import type { Snapshot } from '../../scenario/run';
+import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { SlideDiagrams } from '../presentation/SlideDiagrams';
 import { useSlideDisplay } from '../presentation/useSlideDisplay';
 import { isRunSlide, type LoadedSlide, type RunSlide } from './playlistSlides';
@@ -15,12 +16,15 @@ interface SlideThumbnailProps {
   readonly of: LoadedSlide;
   /** Shown instead of the slide's own state during a what-if. */
   readonly snapshot?: Snapshot | null;
+  /** Draws the diagrams only while they are on the screen, for long lists. */
+  readonly isLazy?: boolean;
 }
 
 /** A slide's diagrams or text, scaled to its container. Not interactive. */
 export const SlideThumbnail = memo(function SlideThumbnail({
   of,
   snapshot = null,
+  isLazy = false,
 }: SlideThumbnailProps) {
   if (!isRunSlide(of))
     return (
@@ -32,7 +36,7 @@ export const SlideThumbnail = memo(function SlideThumbnail({
     );
   return (
     <SlideScope of={of} snapshot={snapshot}>
-      <ThumbnailContent />
+      <ThumbnailContent isLazy={isLazy} />
     </SlideScope>
   );
 });
@@ -52,13 +56,14 @@ function SlideScope({ of: { scenario, beat }, snapshot = null, children }: Slide
   return <SessionProvider value={staticSession}>{children}</SessionProvider>;
 }
 
-function ThumbnailContent() {
+function ThumbnailContent({ isLazy }: { readonly isLazy: boolean }) {
+  const [ref, isOnScreen] = useIsOnScreen<HTMLDivElement>();
   const display = useSlideDisplay();
   const isWide = display.diagrams.join() !== 'cluster';
   return (
-    <div className="still" data-wide={isWide} inert aria-hidden="true">
+    <div ref={isLazy ? ref : null} className="still" data-wide={isWide} inert aria-hidden="true">
       <div className="still-regions">
-        <SlideDiagrams {...display} />
+        {(isOnScreen || !isLazy) && <SlideDiagrams {...display} />}
       </div>
     </div>
   );
@@ -81,7 +86,7 @@ interface SlideTextProps {
 }
 
 /** A slide's marks and caption. For a text slide, its heading or else its first line. */
-export function SlideText({ of, isNewRun = false }: SlideTextProps) {
+export const SlideText = memo(function SlideText({ of, isNewRun = false }: SlideTextProps) {
   if (!isRunSlide(of)) return of.heading || <RichText text={of.text.split('\n', 1).join()} />;
   return (
     <SlideScope of={of}>
@@ -89,4 +94,4 @@ export function SlideText({ of, isNewRun = false }: SlideTextProps) {
       <RichText text={getSlideState(of.scenario, of.beat).lesson.text ?? ''} />
     </SlideScope>
   );
-}
+});

@@ -24,7 +24,6 @@ import {
   getScenarioSlides,
   isRunSlide,
   type LoadedSlide,
-  type RunSlide,
 } from './playlistSlides';
 
 /** Loading, editing and saving playlists. */
@@ -118,15 +117,32 @@ async function resolveScenario(
   throw new ParseError(pointer, `there is no scenario "${written.slice(0, 80)}" here`);
 }
 
-/** All slides of a bundled scenario. Reuses the scenario object if the playlist already has it. */
+/**
+ * All slides of a bundled scenario or, if it is part of a course lesson, of that lesson. Rejects if
+ * a file cannot be loaded.
+ */
 export async function loadLessonSlides(
+  session: PageSession,
+  playlist: LoadedPlaylist,
+  id: string,
+): Promise<readonly LoadedSlide[]> {
+  const load = (one: string) => loadSharedScenario(session, playlist, one);
+  const lesson = findLesson(id);
+  return lesson
+    ? getLessonSlides(lesson, await Promise.all(lesson.scenarios.map(load)))
+    : getScenarioSlides(await load(id), id);
+}
+
+/** Reuses the playlist's own scenario object, so that added slides continue the same run. */
+async function loadSharedScenario(
   { scenarios }: PageSession,
   { beats: slides }: LoadedPlaylist,
   id: string,
-): Promise<readonly RunSlide[]> {
+): Promise<Scenario> {
   const known = slides.filter(isRunSlide).find((one) => one.id === id);
   const loaded = known ?? (await scenarios.load(id));
-  return 'scenario' in loaded ? getScenarioSlides(withSlideStepping(loaded.scenario), id) : [];
+  if ('problem' in loaded) throw new Error(loaded.problem.reason);
+  return withSlideStepping(loaded.scenario);
 }
 
 /** In a playlist every scenario is stepped by slides, whatever its own setting. */
@@ -147,7 +163,7 @@ function toEntry(slide: LoadedSlide): PlaylistEntry {
   if (isRunSlide(slide)) return { scenario: slide.id ?? slide.scenario, beat: slide.beat + 1 };
   const { kind, heading, text, lesson } = slide;
   if (lesson) return { lesson, only: kind === 'title' ? 'title' : 'recap' };
-  if (kind === 'title') return { title: heading, ...(text && { text }) };
+  if (kind === 'title' && heading) return { title: heading, ...(text && { text }) };
   return { ...(heading && { heading }), text };
 }
 
@@ -181,6 +197,7 @@ const activate = ({ title, beats }: LoadedPlaylist, at: number): ActivePlaylist 
 /** Presents the playlist from the slide at index `at`. */
 export function startPlaylist(session: PageSession, playlist: LoadedPlaylist, at = 0): void {
   session.order.setState(activate(playlist, at), true);
+  session.imported.setState(null, true);
   session.layout.setState({ view: 'stage' });
   session.lessonPlayer.goToSlide(at);
 }
@@ -218,6 +235,17 @@ export async function openPlaylistText(
   if ('problem' in read) session.notices.report(read.problem);
   else visit(() => startPlaylist(session, read.programme));
 }
+
+/** Reports a failed download like an invalid playlist. */
+export const openFetchedPlaylist = (
+  session: PageSession,
+  fetched: Promise<string>,
+  visit: (open: () => void) => void,
+): Promise<void> =>
+  fetched.then(
+    (text) => openPlaylistText(session, text, visit),
+    ({ message }: Error) => session.notices.report(toProblem('', message).problem),
+  );
 
 export async function openPlaylistLink(session: PageSession, link: string): Promise<void> {
   const decoded = await decodePlaylistLink(link);

@@ -1,7 +1,8 @@
+import type { Challenge } from '../../scenario/format/types';
 import { getQuestions, getQuestionsBetween, type QuizQuestion } from '../../session/questions';
 import { getSlides } from '../../session/slides';
 import type { LoadedPlaylist } from './playlistPlayer';
-import { isRunSlide } from './playlistSlides';
+import { isRunSlide, type LoadedSlide } from './playlistSlides';
 
 /** The questions after a slide, provided that the playlist continues with the same lesson. */
 export function getQuestionsAfterSlide(
@@ -21,6 +22,12 @@ export function getQuestionsAfterSlide(
     present.step,
     following?.step ?? Number.POSITIVE_INFINITY,
   );
+}
+
+/** The exercise that starts on a slide, if any: a scenario's last slide states its task. */
+export function getExercisesAtSlide(slide: LoadedSlide): readonly Challenge[] {
+  const isLast = isRunSlide(slide) && slide.beat === getSlides(slide.scenario).length - 1;
+  return isLast && slide.scenario.challenge ? [slide.scenario.challenge] : [];
 }
 
 /** Notes in the playlist override those in the lesson. */

@@ -38,7 +38,7 @@ const LIBRARY_CATEGORIES: readonly CatalogueCategory[] = ['More scenarios', 'Bug
  * opens.
  */
 export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; onClose(): void }) {
-  const { catalogue, openById, openInView, openText } = useActions('scenarios');
+  const { catalogue, openById, openInView, openPlaylist, openText } = useActions('scenarios');
   const [text, setText] = useState('');
   const [isCourseChosen, setCourseChosen] = useState(from === 'course');
   const isSearching = text.trim() !== '';
@@ -61,6 +61,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   // On a touch screen, focusing the search field would cover the list with the keyboard.
   const hasMouse = !useMediaQuery('(hover: none)');
   const name = useId();
+  const getListId = (groupIndex: number) => `${name}-list-${groupIndex}`;
   useCloseWhenOpened(onClose);
   useEffect(() => {
     list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
@@ -119,8 +120,8 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
         className="sheet-search"
         role="combobox"
         aria-label="Search"
-        aria-expanded="true"
-        aria-controls={name}
+        aria-expanded={groups.length > 0}
+        aria-controls={groups.map((_, i) => getListId(i)).join(' ') || undefined}
         aria-activedescendant={entries[activeIndex] && `${name}-${activeIndex}`}
         placeholder="Search lessons and scenarios: no-op, livelock, stale read …"
         autoComplete="off"
@@ -175,14 +176,23 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
         {entries.length + shownDrafts.length === 0 && (
           <p role="status">No lesson or scenario matches. Try fewer words.</p>
         )}
-        <div id={name} role="listbox" aria-label={showsCourse ? 'Lessons' : 'Scenarios'}>
-          {groups.map((group, groupIndex) => (
-            // biome-ignore lint/a11y/useSemanticElements: a listbox cannot contain a fieldset
-            <div key={group.title} role="group" aria-label={group.title}>
-              <div className="sheet-shelf" aria-hidden="true">
-                {group.title}
-              </div>
-              {group.entries.map((entry, i) => {
+        {groups.map(({ title, playlist, entries: listed }, groupIndex) => (
+          // biome-ignore lint/a11y/useSemanticElements: a group of links, not a form fieldset
+          <div key={title} role="group" aria-label={title}>
+            <div className="sheet-shelf">
+              <span aria-hidden="true">{title}</span>
+              {playlist && (
+                <button
+                  type="button"
+                  aria-label={`Lecture playlist: ${title}`}
+                  onClick={() => void openPlaylist(playlist)}
+                >
+                  Lecture playlist
+                </button>
+              )}
+            </div>
+            <div id={getListId(groupIndex)} role="listbox" aria-label={title}>
+              {listed.map((entry, i) => {
                 const index = getGroupStartIndex(groups, groupIndex) + i;
                 return (
                   <LibraryItem
@@ -195,8 +205,8 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
                 );
               })}
             </div>
-          ))}
-        </div>
+          </div>
+        ))}
         {showsCourse ? (
           <p className="sheet-foot">
             Your progress is saved on this device. <ResetProgressButton onReset={showProgress} />

@@ -19,6 +19,8 @@ export interface CatalogueSection {
   readonly category: CatalogueCategory;
   readonly title: string;
   readonly entries: readonly CatalogueEntry[];
+  /** The name of the bundled playlist that presents the section. */
+  readonly playlist?: string;
 }
 
 const BUG_SECTION_TITLES: Readonly<Record<NonNullable<CatalogueEntry['breaks']>, string>> = {
@@ -32,6 +34,7 @@ export function getCourseSections(catalogue: readonly CatalogueEntry[]): Catalog
   return [...new Set(COURSE_LESSONS.map(({ part }) => part))].map((part) => ({
     category: 'Course',
     title: formatPartTitle(part),
+    playlist: part.playlist,
     entries: COURSE_LESSONS.filter((lesson) => lesson.part === part).map((lesson) =>
       toLessonEntry(lesson, catalogue),
     ),

@@ -2,6 +2,7 @@ import type { CoursePart } from './types';
 
 export const ONE_VALUE: CoursePart = {
   title: 'One value',
+  playlist: 'one-value',
   lessons: [
     {
       title: 'Why consensus, and how Paxos agrees',

@@ -3,6 +3,7 @@ import type { CoursePart } from './types';
 export const STABLE_LEADER: CoursePart = {
   title: 'A stable leader',
   lab: 'CS 505, DSLabs',
+  playlist: 'stable-leader',
   lessons: [
     {
       title: 'A stable leader skips phase 1',

@@ -15,5 +15,7 @@ export interface CoursePart {
   readonly title: string;
   /** The lab that this part prepares for. */
   readonly lab?: string;
+  /** The name of its lecture playlist in `public/playlists`, without `.json`. */
+  readonly playlist: string;
   readonly lessons: readonly CourseLesson[];
 }

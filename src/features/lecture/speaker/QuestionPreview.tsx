@@ -22,9 +22,9 @@ export function QuestionPreview({ question: asked, of, isAsked }: QuestionPrevie
             <p>{prose(question)}</p>
             <ul>
               {options.map((option, i) => (
-                <li key={option} data-right={i === answer}>
+                <li key={'ABCDEFGHI'[i]} data-right={i === answer}>
                   <b className="sp-letter">
-                    {i === answer ? <Check aria-label="Right:" /> : 'ABCDEFGHI'[i]}
+                    {i === answer ? <Check aria-label="Correct:" /> : 'ABCDEFGHI'[i]}
                   </b>
                   <span>{prose(option)}</span>
                 </li>

@@ -99,7 +99,8 @@ function Notes({ of, notes }: { readonly of: LoadedSlide; readonly notes: string
         </LessonTextScope>
       ) : (
         <small>
-          No notes for this slide. In the presentation, Overview and Arrange have a place for them.
+          No notes for this slide. To add some, choose Overview and then Arrange in the
+          presentation.
         </small>
       )}
     </section>
