@@ -4,7 +4,7 @@ import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const caption = (page: Page) => page.getByRole('textbox', { name: 'Words for this moment' });
+const caption = (page: Page) => page.getByRole('textbox', { name: 'Caption', exact: true });
 const drafts = (page: Page) => page.getByRole('region', { name: 'Your drafts' });
 
 async function write(page: Page, text: string): Promise<void> {

@@ -11,7 +11,7 @@ const SECOND = 'S2 has promised.';
 
 /** Page object for the lesson editor. */
 class Writing extends Paxoscope {
-  readonly words = this.page.getByRole('textbox', { name: 'Words for this moment' });
+  readonly words = this.page.getByRole('textbox', { name: 'Caption', exact: true });
   readonly slides = this.page
     .getByRole('list', { name: 'Slides of the lesson' })
     .getByRole('button');
@@ -24,21 +24,21 @@ class Writing extends Paxoscope {
     await form.getByRole('combobox', { name: 'Servers' }).selectOption('3');
     await form.getByRole('button', { name: 'Begin' }).click();
     await this.button('Write a lesson').click();
-    await this.button('Make things happen').click();
+    await this.button('Act on cluster').click();
     await this.server('S1, up').hover();
     await this.button('Start… at S1').click();
     const start = this.page.getByRole('dialog');
     await start.getByRole('textbox', { name: 'Value' }).fill('pear');
     await start.getByRole('button', { name: 'Start' }).click();
-    await this.button('Point at things').click();
+    await this.button('Highlight').click();
   }
 
   async writeTwoSlides(): Promise<void> {
     await this.words.fill(FIRST);
-    await this.page.getByRole('button', { name: 'S1: point at it' }).click();
+    await this.page.getByRole('button', { name: 'S1: highlight it' }).click();
     await this.step();
     await this.words.fill(SECOND);
-    await this.page.getByRole('button', { name: /^promise 1\.S1.*: point at it$/ }).click();
+    await this.page.getByRole('button', { name: /^promise 1\.S1.*: highlight it$/ }).click();
     await this.page.getByRole('textbox', { name: 'Title of the lesson' }).fill('My pear');
   }
 
@@ -110,7 +110,7 @@ test('a draft survives a reload and appears in the presentation', async ({ page 
   await expect(writing.words).toHaveValue(SECOND);
   await writing.slides.first().click();
   await writing.words.fill('S1 begins.');
-  await writing.button('Tell it').click();
+  await writing.button('Present').click();
   await expectSlide(page, 'S1 begins.', /^S1/);
 });
 
@@ -126,8 +126,41 @@ test('a slide is moved, deleted and restored @slow', async ({ page }) => {
   await expect(writing.slides).toHaveText([`1${SECOND}`, `2${FIRST}`]);
   await writing.button('Delete slide').click();
   await expect(writing.slides).toHaveText([`1${FIRST}`]);
-  await writing.button('Put it back').click();
+  await writing.button('Restore slide').click();
   await expect(writing.slides).toHaveText([`1${SECOND}`, `2${FIRST}`]);
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html)}`)).toEqual([]);
+});
+
+test('a question and speaker notes survive saving and reopening', async ({ page }) => {
+  const writing = new Writing(page);
+  const field = (name: string | RegExp) => page.getByRole('textbox', { name, exact: true });
+  await writing.begin();
+  await writing.writeTwoSlides();
+  await writing.slides.first().click();
+  await field('Speaker notes').fill('Pause here.');
+  await writing.button('Add question').click();
+  await field('Question').fill('What will S2 do?');
+  await field('Option 1').fill('Reject');
+  await field('Option 2').fill('Promise');
+  await page.getByRole('radio', { name: 'Option 2 is correct' }).check();
+  await field(/^Reason/).fill('It has seen no higher ballot.');
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await page.getByRole('dialog').getByRole('button', { name: 'Done' }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    writing.button('Save file').click(),
+  ]);
+
+  const text = await readFile(await download.path(), 'utf8');
+  await writing.openFile(text.replace('Pause here.', 'Pause now.'));
+  await expect(field('Speaker notes')).toHaveValue('Pause now.');
+  await writing.button('Edit question').click();
+  await expect(page.getByRole('radio', { name: 'Option 2 is correct' })).toBeChecked();
+  await expect(field(/^Reason/)).toHaveValue('It has seen no higher ballot.');
+  await page.keyboard.press('Escape');
+  await writing.button('Present').click();
+  await expectSlide(page, FIRST, /^S1/);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.st-caption')).toContainText('What will S2 do?');
 });

@@ -214,12 +214,12 @@ test('the overview opens a slide and builds a playlist for a file and a link @sl
   await page.getByRole('button', { name: 'Overview' }).click();
   await overview.getByRole('button', { name: 'Arrange' }).click();
   for (let i = 0; i < 5; i++)
-    await overview.getByRole('button', { name: 'Slide 1: leave out' }).click();
-  await overview.getByLabel('Add slides of').selectOption('multi/hole-takeover');
+    await overview.getByRole('button', { name: 'Remove slide 1' }).click();
+  await overview.getByLabel('Lesson to add from').selectOption('multi/hole-takeover');
   await overview.getByRole('button', { name: /^Add: S1 crashes/ }).click();
-  await overview.getByRole('button', { name: 'Slide 4: earlier' }).click();
+  await overview.getByRole('button', { name: 'Move slide 4 up' }).click();
   await overview.getByRole('textbox', { name: 'Notes for slide 3' }).fill('Breathe.');
-  await overview.getByRole('textbox', { name: 'Title of the lecture' }).fill('Mine');
+  await overview.getByRole('textbox', { name: 'Playlist title' }).fill('Mine');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     overview.getByRole('button', { name: 'Save file' }).click(),
@@ -259,9 +259,7 @@ test('axe finds nothing in the overview, the playlist editor or the speaker wind
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await faults(page)).toEqual([]);
   await page.getByRole('button', { name: 'Arrange' }).click();
-  await expect(page.getByRole('region', { name: 'Add slides' }).getByRole('button')).toHaveCount(
-    12,
-  );
+  await expect(page.getByRole('button', { name: /^Add:/ })).toHaveCount(12);
   expect(await faults(page)).toEqual([]);
 });
 
@@ -284,4 +282,58 @@ test('a handout has each slide with its diagram, and the answers at the end @slo
   const pdf = await page.pdf({ preferCSSPageSize: true });
   // The slides, plus a page of answers.
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(3);
+});
+
+test('a part of the course opens as a playlist, which takes new slides and whole lessons', async ({
+  page,
+}) => {
+  await openLesson(page);
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await page.getByRole('button', { name: 'Lecture playlist: One value' }).click();
+  await expect(page.getByRole('heading', { name: 'Paxos: agreeing on one value' })).toBeVisible();
+  await page.getByRole('button', { name: 'Overview' }).click();
+  await page.getByRole('button', { name: 'Arrange' }).click();
+  await page.getByLabel('Where to add slides').selectOption('Before slide 2');
+  await page.getByRole('button', { name: 'Add Text slide' }).click();
+  await page.keyboard.type('Today');
+  await page.getByLabel('Text of slide 2', { exact: true }).fill('- Holes');
+  await page.getByLabel('Lesson to add from').selectOption('course/06-holes');
+  await expect(page.getByRole('button', { name: 'Add: Holes and no-ops' })).toBeVisible();
+  await page.getByRole('button', { name: 'Add whole lesson' }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save file' }).click(),
+  ]);
+  const { beats } = JSON.parse(await readFile(await download.path(), 'utf8'));
+  expect(beats.slice(1, 4)).toEqual([
+    { heading: 'Today', text: '- Holes' },
+    { lesson: 'course/06-holes', only: 'title' },
+    { scenario: 'course/06-holes', beat: 1 },
+  ]);
+  expect(beats).toContainEqual({ lesson: 'course/06-holes', only: 'recap' });
+  // Only the thumbnails on the screen are drawn.
+  expect(await page.locator('.ar .slide-diagrams').count()).toBeLessThan(20);
+});
+
+test('printing from the browser menu gives the handout, with notes if asked for @slow', async ({
+  page,
+}) => {
+  await openLesson(page, 'course/04-dueling-proposers');
+  await page.getByRole('button', { name: 'Overview' }).click();
+  await page.getByRole('checkbox', { name: 'Print notes' }).check();
+  await page.keyboard.press('Escape');
+  // The browser prints what is there when its listeners return.
+  const printed = await page.evaluate(() => {
+    window.dispatchEvent(new Event('beforeprint'));
+    return {
+      text: document.querySelector('.handout')?.textContent,
+      diagrams: [...document.querySelectorAll('.handout .slide-diagrams > *')].map(
+        ({ textContent }) => textContent,
+      ),
+    };
+  });
+  for (const part of ['Notes.', 'New run', 'Bug enabled', 'Exercise 1.', 'Hint 3:', 'Recap'])
+    expect(printed.text).toContain(part);
+  expect(printed.diagrams.length).toBeGreaterThan(10);
+  for (const diagram of printed.diagrams) expect(diagram).toContain('S1');
 });

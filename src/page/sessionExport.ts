@@ -7,21 +7,21 @@ import {
   recordAsScenario,
 } from '../scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '../scenario/sharing/replay';
-import { getDraftSlides, type LessonDraft } from '../session/lessonDraft';
+import { getDraftNarration, type LessonDraft } from '../session/lessonDraft';
 import { narrateEvent } from '../session/selectors/narrator';
 import type { Session } from '../session/session';
 
 type RecordingMetadata = Omit<RecordingOptions, 'narration' | 'replacesNarration'>;
 
-/** Records the current branch event by event, with its captions. */
+/** Records the current branch event by event, with its captions and questions. */
 export function startSessionRecording(
   { record: { getCurrentRun, getCaptionedBranch } }: Pick<Session, 'record'>,
   draft: LessonDraft | null,
   more: RecordingMetadata = {},
+  path = getCurrentRun().course,
 ): ReturnType<typeof recordAsScenario> {
-  const { run, course } = getCurrentRun();
-  const narration = getDraftSlides(draft, getCaptionedBranch()).filter(({ text }) => text !== '');
-  return recordAsScenario(run, course, { ...more, narration, replacesNarration: true });
+  const narration = getDraftNarration(draft, getCaptionedBranch());
+  return recordAsScenario(getCurrentRun().run, path, { ...more, narration, replacesNarration: true });
 }
 
 /** Saves the current branch, including user actions, as a standalone scenario. */

@@ -1,32 +1,40 @@
 import type { Run } from '../scenario/run';
-import type { RecordedCaption } from '../scenario/sharing/record/scriptWriter';
+import type { RecordedCaption, RecordedQuestion } from '../scenario/sharing/record/scriptWriter';
 import type { SnapshotId } from '../sim/history';
 
-/** A caption at an event index. `order` sorts captions at the same index. */
-export type DraftSlide = RecordedCaption & { readonly order: number };
+/** `order` sorts the slides and questions at the same event index. */
+export interface DraftPosition {
+  readonly eventIndex: number;
+  readonly order: number;
+}
 
-/** The user's edits to a run's captions. A draft applies only to its own run. */
+export type DraftSlide = RecordedCaption & DraftPosition;
+export type DraftQuestion = RecordedQuestion & DraftPosition;
+
+/** The user's edits to a run's slides and questions. A draft applies only to its own run. */
 export interface LessonDraft {
   readonly run: Run;
   /** Null keeps the scenario's own. */
   readonly title: string | null;
   readonly summary: string | null;
-  readonly notes: readonly SlideEdit[];
+  /** A slide without text, highlights or notes is deleted. */
+  readonly notes: readonly Edit<DraftSlide>[];
+  /** A question without options is deleted. */
+  readonly questions: readonly Edit<DraftQuestion>[];
 }
 
 /**
- * Replaces any slide with the same order at that snapshot. Empty text deletes it. Edits belong to
+ * Replaces any slide or question with the same order at that snapshot. Edits belong to
  * snapshots, not event indexes, so they follow their branch when the user switches or undoes.
  */
-interface SlideEdit extends DraftSlide {
-  readonly snapshot: SnapshotId;
-}
+export type Edit<T extends DraftPosition> = T & { readonly snapshot: SnapshotId };
 
 /** The current branch, as the lesson editor sees it. */
 export interface CaptionedBranch {
   readonly run: Run;
   /** The script's own slides on this branch. */
   readonly beats: readonly DraftSlide[];
+  readonly questions: readonly DraftQuestion[];
   idAt(eventIndex: number): SnapshotId | undefined;
 }
 
@@ -34,11 +42,13 @@ export interface CaptionedBranch {
 export const getDraftForBranch = (
   draft: LessonDraft | null,
   { run }: CaptionedBranch,
-): LessonDraft => (draft?.run === run ? draft : { run, title: null, summary: null, notes: [] });
+): LessonDraft =>
+  draft?.run === run ? draft : { run, title: null, summary: null, notes: [], questions: [] };
 
 export function hasDraftEdits(draft: LessonDraft | null, branch: CaptionedBranch): boolean {
-  const { title, summary } = getDraftForBranch(draft, branch);
-  return title !== null || summary !== null || getEditsOnBranch(draft, branch).length > 0;
+  const { title, summary, notes, questions } = getDraftForBranch(draft, branch);
+  const edits = [...notes, ...questions];
+  return title !== null || summary !== null || edits.some((edit) => isOnBranch(edit, branch));
 }
 
 /** The script's slides on the current branch, with the user's edits applied. */
@@ -46,20 +56,44 @@ export function getDraftSlides(
   draft: LessonDraft | null,
   branch: CaptionedBranch,
 ): readonly DraftSlide[] {
-  const notes = getEditsOnBranch(draft, branch);
-  const own = branch.beats.filter(
-    (slide) => !notes.some((note) => isSameSlidePosition(note, slide)),
-  );
-  const written = notes
-    .filter(({ text, point }) => text !== '' || point)
+  const edits = getDraftForBranch(draft, branch).notes.filter((edit) => isOnBranch(edit, branch));
+  const written = edits
+    .filter(({ text, point, notes }) => text !== '' || point || notes)
     .map(({ snapshot: _snapshot, ...slide }) => slide);
-  return [...own, ...written].sort((a, b) => a.eventIndex - b.eventIndex || a.order - b.order);
+  return [...withoutEdited(branch.beats, edits), ...written].sort(comparePositions);
 }
 
-const getEditsOnBranch = (draft: LessonDraft | null, branch: CaptionedBranch) =>
-  getDraftForBranch(draft, branch).notes.filter(
-    ({ eventIndex, snapshot }) => branch.idAt(eventIndex) === snapshot,
-  );
+/** The script's questions on the current branch, with the user's edits applied. */
+export function getDraftQuestions(
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+): readonly DraftQuestion[] {
+  const edits = getDraftForBranch(draft, branch).questions.filter((edit) => isOnBranch(edit, branch));
+  const written = edits
+    .filter(({ options }) => options.length > 0)
+    .map(({ snapshot: _snapshot, ...question }) => question);
+  return [...withoutEdited(branch.questions, edits), ...written].sort(comparePositions);
+}
 
-export const isSameSlidePosition = (a: DraftSlide, b: DraftSlide): boolean =>
-  a.eventIndex === b.eventIndex && a.order === b.order;
+/** What a file of the lesson contains: the slides and questions that have a text, in order. */
+export function getDraftNarration(
+  draft: LessonDraft | null,
+  branch: CaptionedBranch,
+): readonly (DraftSlide | DraftQuestion)[] {
+  return [
+    ...getDraftSlides(draft, branch).filter(({ text }) => text !== ''),
+    ...getDraftQuestions(draft, branch).filter(({ question }) => question !== ''),
+  ].sort(comparePositions);
+}
+
+const isOnBranch = ({ eventIndex, snapshot }: Edit<DraftPosition>, branch: CaptionedBranch) =>
+  branch.idAt(eventIndex) === snapshot;
+
+const withoutEdited = <T extends DraftPosition>(own: readonly T[], edits: readonly DraftPosition[]) =>
+  own.filter((one) => !edits.some((edit) => isSameSlidePosition(edit, one)));
+
+export const comparePositions = (a: DraftPosition, b: DraftPosition): number =>
+  a.eventIndex - b.eventIndex || a.order - b.order;
+
+export const isSameSlidePosition = (a: DraftPosition, b: DraftPosition): boolean =>
+  comparePositions(a, b) === 0;

@@ -160,8 +160,9 @@ export function createSession(
   };
 }
 
-function toCaptionedBranch({ run, slides, slideEventIndexes, idAt }: Branch): CaptionedBranch {
-  const message = slideEventIndexes.flatMap((eventIndex, i) => {
+function toCaptionedBranch(branch: Branch): CaptionedBranch {
+  const { run, slides, slideEventIndexes, questionEventIndexes, idAt } = branch;
+  const beats = slideEventIndexes.flatMap((eventIndex, i) => {
     const order = slides[i]?.step ?? -1;
     const step = run.scenario.script[order];
     if (step?.verb !== 'say') return [];
@@ -169,7 +170,11 @@ function toCaptionedBranch({ run, slides, slideEventIndexes, idAt }: Branch): Ca
     const { expect: _claim, ...say } = step.arg;
     return [{ ...say, order, eventIndex }];
   });
-  return { run, beats: message, idAt };
+  const questions = branch.questions.flatMap(({ step: order, ...ask }, i) => {
+    const eventIndex = questionEventIndexes[i];
+    return eventIndex === undefined ? [] : [{ ...ask, order, eventIndex }];
+  });
+  return { run, beats, questions, idAt };
 }
 
 function createBranchActions({ brancher, travel, show }: SessionCore): BranchActions {

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { Scenario } from '../../scenario/format';
+import { findExercisePath } from './draftLesson';
 import { LessonOutline } from './LessonOutline';
 import { SlideEditor } from './SlideEditor';
 import './lessonEditor.css';
@@ -45,7 +46,9 @@ function useLoadAllSlides(): void {
     played.current = scenario;
     const { eventIndex, lesson } = store.getState();
     const hasAllSlides = record.getCaptionedBranch().beats.length === lesson.slides;
-    if (!hasAllSlides && lesson.leftAtSlide === null)
+    // An exercise is saved only with its whole script, which may go on after the last slide.
+    const lacksExercise = scenario.challenge && !findExercisePath({ record }, null);
+    if ((!hasAllSlides || lacksExercise) && lesson.leftAtSlide === null)
       playback.goToEnd(() => playback.seek(eventIndex));
   }, [store, record, playback, scenario, isBusy]);
 }

@@ -4,9 +4,10 @@ import { useStore } from 'zustand';
 import { CommandButton } from '../../page/components/CommandButton';
 import { RichText } from '../../page/components/RichText';
 import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
-import { usePageSession } from '../../page/hooks/useSession';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../scenario/format/limits';
 import { isSameSlidePosition } from '../../session/lessonDraft';
+import { findExercisePath } from './draftLesson';
 import { copyLessonLink, downloadLesson } from './shareLesson';
 
 /** The lesson's title, summary and slide list, with buttons to present, save and share it. */
@@ -30,7 +31,7 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
       <textarea
         className="write-summary"
         aria-label="Summary of the lesson"
-        placeholder="What it shows, in a sentence"
+        placeholder="Summary, in one sentence"
         rows={2}
         maxLength={MAX_TEXT_LENGTH}
         value={summary}
@@ -38,9 +39,9 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
       />
       {lesson.length === 0 && (
         <ol className="write-hint">
-          <li>Go to a moment with the arrows below, or make something happen.</li>
-          <li>Say above the picture what is seen there.</li>
-          <li>Click what your words speak of.</li>
+          <li>Go to an event with the playback bar, or act on the cluster.</li>
+          <li>Type a caption above the diagram.</li>
+          <li>Click the items that the caption mentions.</li>
         </ol>
       )}
       <ol className="write-beats" aria-label="Slides of the lesson">
@@ -48,7 +49,7 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
           <li key={`${slide.eventIndex} ${slide.order}`}>
             <button
               type="button"
-              aria-label={`Slide ${i + 1}, event ${slide.eventIndex}: ${slide.text || 'no words yet'}`}
+              aria-label={`Slide ${i + 1}, event ${slide.eventIndex}: ${slide.text || 'no caption'}`}
               aria-current={isSameSlidePosition(slide, currentSlide) ? 'step' : undefined}
               onClick={({ currentTarget }) => {
                 goTo(slide);
@@ -57,22 +58,41 @@ export function LessonOutline({ draft }: { readonly draft: ReturnType<typeof use
               }}
             >
               <b>{i + 1}</b>
-              <span>{slide.text ? <RichText text={slide.text} /> : <em>no words yet</em>}</span>
+              <span>{slide.text ? <RichText text={slide.text} /> : <em>no caption</em>}</span>
             </button>
           </li>
         ))}
       </ol>
       {deleted && (
         <p className="write-deleted" role="status">
-          The slide is deleted.
+          Slide deleted.
           <button type="button" className="button" onClick={() => restore(deleted)}>
-            Put it back
+            Restore slide
           </button>
         </p>
       )}
+      <ExerciseStatus />
       <DraftStatus />
       <LessonShareActions isEmpty={lesson.every(({ text }) => text === '')} />
     </div>
+  );
+}
+
+/** Says whether the scenario's exercise will be part of the saved lesson. */
+function ExerciseStatus() {
+  const session = usePageSession();
+  const draft = useStore(session.draft);
+  const hasExercise = useSession(({ scenario }) => scenario.challenge !== undefined);
+  const start = useSession(() => findExercisePath(session, draft)?.length);
+  const isLoading = useSession(({ work }) => work !== null);
+  if (!hasExercise || isLoading) return null;
+  return start === undefined ? (
+    <p className="write-warning" role="alert">
+      The exercise will not be saved. To keep it, return to the original run and delete any slides
+      after the exercise’s start.
+    </p>
+  ) : (
+    <p className="write-saved">The lesson ends at event {start}, where its exercise starts.</p>
   );
 }
 
@@ -108,11 +128,11 @@ function LessonShareActions({ isEmpty }: { readonly isEmpty: boolean }) {
       <button
         type="button"
         className="button button-primary"
-        title="In the presentation, from this moment on"
+        title="Open the lesson in the presentation, at this event"
         disabled={isEmpty}
         onClick={() => session.layout.setState({ view: 'stage' })}
       >
-        <Presentation size={16} aria-hidden="true" /> Tell it
+        <Presentation size={16} aria-hidden="true" /> Present
       </button>
       <button
         type="button"

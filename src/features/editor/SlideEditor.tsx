@@ -12,6 +12,7 @@ import { ClickActionsContext } from '../presentation/clickActionsContext';
 import { PresentationCluster } from '../presentation/PresentationCluster';
 import { PresentationLog } from '../presentation/PresentationLog';
 import { getCaptionSizeClass } from '../sandbox/header/captionSizing';
+import { SlideExtrasEditor } from './SlideExtrasEditor';
 import { useHighlightToggles } from './useHighlightToggles';
 
 /**
@@ -39,26 +40,26 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
     <div className="write-slide stage">
       <textarea
         className="st-caption write-words"
-        aria-label="Words for this moment"
-        placeholder="What is seen here?"
+        aria-label="Caption"
+        placeholder="Type a caption for this event"
         rows={2}
         maxLength={MAX_TEXT_LENGTH}
         data-length={getCaptionSizeClass([slide.text])}
         value={slide.text}
         onChange={({ target }) => write({ ...slide, text: target.value })}
         onKeyDown={onKeyDown}
-        title="**Stars** make words bold. PageDown: on to the next event"
+        title="**Double asterisks** make text bold. PageDown goes to the next event."
       />
       <div className="write-tools">
         {/* biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset */}
-        <div role="group" aria-label="What a click does">
+        <div role="group" aria-label="Click mode">
           <button
             type="button"
             className="button"
             aria-pressed={!isActing}
             onClick={() => setActing(false)}
           >
-            Point at things
+            Highlight
           </button>
           <button
             type="button"
@@ -66,13 +67,14 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
             aria-pressed={isActing}
             onClick={() => setActing(true)}
           >
-            Make things happen
+            Act on cluster
           </button>
         </div>
         <LogSwitch draft={draft} />
         <SlideTools draft={draft} />
       </div>
       {isActing ? <ClusterPanel /> : <SlidePreview draft={draft} />}
+      <SlideExtrasEditor draft={draft} />
     </div>
   );
 }
@@ -92,7 +94,7 @@ function LogSwitch({
         disabled={lesson.length === 0 || lessonNeedsLog(scenario)}
         onChange={() => showLog(!isShown)}
       />
-      With the log
+      Show log
     </label>
   );
 }
@@ -113,7 +115,7 @@ function QuorumButton({
       aria-pressed={isOutlined}
       onClick={() => write({ ...slide, point: toggleQuorumHighlight(point) })}
     >
-      Outline together
+      Outline quorum
     </button>
   );
 }
@@ -128,7 +130,7 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
         type="button"
         className="button"
         aria-label="Earlier"
-        title="This slide comes earlier"
+        title="Move this slide earlier"
         disabled={!isSaved}
         onClick={() => move(slide, -1)}
       >
@@ -138,7 +140,7 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
         type="button"
         className="button"
         aria-label="Later"
-        title="This slide comes later"
+        title="Move this slide later"
         disabled={!isSaved}
         onClick={() => move(slide, 1)}
       >
@@ -147,8 +149,8 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
       <button
         type="button"
         className="button"
-        aria-label="Another slide"
-        title="Another slide at this moment"
+        aria-label="Add slide"
+        title="Add another slide at this event"
         disabled={!isSaved}
         onClick={add}
       >

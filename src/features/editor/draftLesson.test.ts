@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
-import { getDraftSlides } from '../../session/lessonDraft';
-import { encodeDraftLessonLink, recordDraftAsLesson } from './draftLesson';
-import { createEmptySlide, setDraftSlide } from './editDraft';
+import { getDraftQuestions, getDraftSlides } from '../../session/lessonDraft';
+import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './draftLesson';
+import { createEmptyQuestion, createEmptySlide, moveDraftSlide, removeDraftQuestion, setDraftQuestion, setDraftSlide } from './editDraft';
 
 /** A custom lesson: S1 proposes, S3 crashes, and the second and last snapshots have captions. */
 async function written(address = 'scenario=multi/hole-takeover') {
@@ -100,5 +100,66 @@ describe('a lesson written in the editor', () => {
     expect(await encodeDraftLessonLink(session, session.draft.getState())).toMatchObject({
       ok: false,
     });
+  });
+});
+
+const record = async (session) =>
+  (await recordDraftAsLesson(session, session.draft.getState())).scenario;
+const texts = ({ script }) => script.flatMap(({ arg }) => arg?.question ?? arg?.text ?? []);
+
+describe('a question', () => {
+  test('of the script is kept in place, edited or deleted', async () => {
+    const { session, state } = await written('scenario=course/06-holes-no-op');
+    session.lesson.goToSlide(state().lesson.slides - 1);
+    const original = texts(state().scenario);
+    expect(texts(await record(session))).toEqual(original);
+    const branch = session.record.getCaptionedBranch();
+    const [first] = getDraftQuestions(null, branch);
+    session.draft.setState(setDraftQuestion(null, branch, { ...first, question: 'Why?' }), true);
+    expect(texts(await record(session))).toEqual(
+      original.with(original.indexOf(first.question), 'Why?'),
+    );
+    session.draft.setState(removeDraftQuestion(null, branch, first), true);
+    expect(texts(await record(session))).toEqual(original.filter((text) => text !== first.question));
+  });
+
+  test('moves with its slide', async () => {
+    const { session, say: addSlide } = await written('scenario=mit-paxos/t-p01-basic');
+    for (let i = 0; i < 3; i++) session.playback.step();
+    addSlide(2, 'A');
+    addSlide(3, 'B');
+    const branch = session.record.getCaptionedBranch();
+    let beat = getDraftSlides(session.draft.getState(), branch).find(({ text }) => text === 'A');
+    const question = { ...createEmptyQuestion(beat), question: 'Q' };
+    let draft = setDraftQuestion(session.draft.getState(), branch, question);
+    for (const wanted of ['AQB', 'BAQ']) {
+      ({ draft, beat } = moveDraftSlide(draft, branch, beat, 1));
+      session.draft.setState(draft, true);
+      expect(texts(await record(session)).join('')).toContain(wanted);
+    }
+  });
+});
+
+describe('an edited exercise', () => {
+  async function editExercise() {
+    const page = await written('scenario=course/06-holes-exercise');
+    const start = page.state().eventIndex;
+    page.say(start, 'Another task');
+    page.session.actions.perform({ type: 'crash', node: 3 }, 'S3 crashes');
+    return { ...page, start };
+  }
+
+  test('keeps its challenge, even after an attempt', async () => {
+    const { session, state } = await editExercise();
+    const saved = await record(session);
+    expect(saved.challenge).toEqual(state().scenario.challenge);
+    expect(texts(saved)).toContain('Another task');
+  });
+
+  test('is known to lose it once a slide follows its start', async () => {
+    const { session, say: addSlide, start } = await editExercise();
+    addSlide(start + 1, 'S3 is gone');
+    expect(findExercisePath(session, session.draft.getState())).toBeNull();
+    expect(texts(await record(session))).toContain('S3 is gone');
   });
 });

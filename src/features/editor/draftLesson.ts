@@ -5,9 +5,10 @@ import { createRun } from '../../scenario/run';
 import type { EncodedLink } from '../../scenario/sharing/link/codec';
 import { encodeSharedRun } from '../../scenario/sharing/link/sharedRun';
 import type { Recording } from '../../scenario/sharing/record/recordAsScenario';
-import { replayRunPath, runGeneratorSteps } from '../../scenario/sharing/replay';
+import { type RunPath, replayRunPath, runGeneratorSteps } from '../../scenario/sharing/replay';
 import {
   getDraftForBranch,
+  getDraftNarration,
   getDraftSlides,
   hasDraftEdits,
   type LessonDraft,
@@ -36,7 +37,27 @@ export function lessonRecording(
     title: title?.trim() || scenario.title,
     ...(summary !== null && { summary: summary.trim() }),
     playback: { speed, step: 'beats' },
-  });
+  }, findExercisePath(session, draft) ?? undefined);
+}
+
+/**
+ * The run up to the start of the scenario's exercise, which only a recording of exactly that keeps.
+ * Null if there is no exercise, if the branch does not reach it, or if a slide or question follows it.
+ */
+export function findExercisePath(
+  { record }: Pick<Session, 'record'>,
+  draft: LessonDraft | null,
+): RunPath | null {
+  const { run, course } = record.getCurrentRun();
+  if (!run.scenario.challenge) return null;
+  const lastText = getDraftNarration(draft, record.getCaptionedBranch()).at(-1)?.eventIndex ?? 0;
+  const scripted = course.deviations[0]?.eventIndex ?? course.length;
+  for (let length = 0; length <= scripted; length++) {
+    const snapshot = record.snapshotAt(length);
+    if (snapshot && run.isFinished(snapshot))
+      return lastText > length ? null : { deviations: [], length };
+  }
+  return null;
 }
 
 /** Records the current branch and its captions as a standalone lesson. */

@@ -21,11 +21,11 @@ export async function copyLessonLink(
   const [first] = getDraftSlides(draft, session.record.getCaptionedBranch());
   const encoded = await encodeDraftLessonLink(session, draft, first?.eventIndex ?? 0);
   if (!encoded.ok)
-    return { link: null, status: `There is no link to this lesson: ${encoded.reason}` };
+    return { link: null, status: `Cannot create a link: ${encoded.reason}` };
   const link = getPageUrl(createRunHash(encoded.text, 'stage'));
   const isCopied = await copyText(link, null);
   return {
     link,
-    status: isCopied ? describeCopiedLink() : 'This browser lets no page copy: copy it by hand.',
+    status: isCopied ? describeCopiedLink() : 'The browser blocked copying. Copy the link above.',
   };
 }

@@ -15,7 +15,7 @@ function NoteField() {
       <textarea
         className="share-link share-note"
         aria-label={`Say at event ${slide.eventIndex}`}
-        placeholder={`Words for this moment (event ${slide.eventIndex})`}
+        placeholder={`Caption for event ${slide.eventIndex}`}
         rows={2}
         maxLength={MAX_TEXT_LENGTH}
         value={slide.text}

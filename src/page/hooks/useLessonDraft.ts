@@ -1,13 +1,18 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import {
+  createEmptyQuestion,
   createEmptySlide,
+  getQuestionsOfSlide,
+  removeDraftQuestion,
+  setDraftQuestion,
   moveDraftSlide,
   removeDraftSlide,
   setDraftSlide,
 } from '../../features/editor/editDraft';
 import type { Run } from '../../scenario/run';
 import {
+  type DraftQuestion,
   type DraftSlide,
   getDraftForBranch,
   getDraftSlides,
@@ -32,9 +37,17 @@ export function useLessonDraft() {
   /** The most recently deleted slide, which can be restored. */
   const [deleted, setDeleted] = useSlideOfRun(branch.run);
   const { title, summary } = getDraftForBranch(draft, branch);
+  const questions = getQuestionsOfSlide(draft, branch, slide);
+  const writeQuestion = (changed: DraftQuestion) =>
+    store.setState(setDraftQuestion(store.getState(), branch, changed), true);
 
   return {
     lesson,
+    questions,
+    writeQuestion,
+    addQuestion: () => writeQuestion(createEmptyQuestion(questions.at(-1) ?? slide)),
+    eraseQuestion: (removed: DraftQuestion) =>
+      store.setState(removeDraftQuestion(store.getState(), branch, removed), true),
     beat: slide,
     title: title ?? branch.run.scenario.title,
     summary: summary ?? branch.run.scenario.summary ?? '',

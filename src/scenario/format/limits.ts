@@ -20,6 +20,7 @@ export const MAX_ENABLED_BUGS = 64;
 /** Applies to an exercise's solution and to each of its decoys. */
 export const MAX_SOLUTION_STEPS = 1000;
 export const MAX_DECOYS = 10;
+export const MAX_QUESTION_OPTIONS = 9;
 export const MAX_HINTS = 10;
 export const MAX_NAME_LENGTH = 100;
 /** Kept small because the evaluator recurses into parentheses. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { bugIdsSchema, network } from './clusterSchema';
 import { condition, match } from './conditionSchema';
-import { MAX_CLERKS, MAX_PEERS, MAX_SCRIPT_STEPS, MAX_TIME_MS, MAX_WORKLOAD_CALLS } from './limits';
+import { MAX_QUESTION_OPTIONS, MAX_CLERKS, MAX_PEERS, MAX_SCRIPT_STEPS, MAX_TIME_MS, MAX_WORKLOAD_CALLS } from './limits';
 import * as a from './primitiveSchemas';
 import { LOG_PART_NAMES, SCRIPT_PANEL_NAMES, type ScriptVerb } from './types';
 
@@ -199,7 +199,7 @@ export const stepArgSchemas = {
       options: v.pipe(
         v.array(a.prose, 'expected a list of texts'),
         v.minLength(2, 'expected at least two options'),
-        v.maxLength(9, 'expected at most nine options'),
+        v.maxLength(MAX_QUESTION_OPTIONS, 'expected at most nine options'),
       ),
       answer: described(
         v.union(

@@ -3,14 +3,14 @@ import { encodeScenario } from '../../format/encode';
 import { MAX_TITLE_LENGTH } from '../../format/limits';
 import type { Run } from '../../run';
 import { type ReplayEnd, type ReplayedEvent, type RunPath, replayRunPath } from '../replay';
-import { createScriptWriter, type RecordedCaption } from './scriptWriter';
+import { createScriptWriter, type RecordedText } from './scriptWriter';
 
 export interface RecordingOptions {
   readonly title?: string;
   readonly summary?: string;
   /** Sorted by event index. */
-  readonly narration?: readonly RecordedCaption[];
-  /** Discard the scenario's own captions and use only `narration`. */
+  readonly narration?: readonly RecordedText[];
+  /** Discard the scenario's own captions and questions, and use only `narration`. */
   readonly replacesNarration?: boolean;
   readonly playback?: ScenarioPlayback;
 }

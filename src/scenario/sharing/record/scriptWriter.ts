@@ -8,8 +8,8 @@ import { getStepAction } from '../../stepEvents';
 import type { ReplayEnd, ReplayedEvent } from '../replay';
 import { eventToStep } from './eventToStep';
 
-/** A caption for the snapshot after `eventIndex` events. */
-export interface RecordedCaption extends Omit<StepArgs['say'], 'expect'> {
+/** The snapshot after `eventIndex` events. */
+interface RecordedPosition {
   readonly eventIndex: number;
   /**
    * Its position among the scenario's own captions and questions there, as a step index. Defaults
@@ -17,6 +17,10 @@ export interface RecordedCaption extends Omit<StepArgs['say'], 'expect'> {
    */
   readonly order?: number;
 }
+
+export type RecordedCaption = Omit<StepArgs['say'], 'expect'> & RecordedPosition;
+export type RecordedQuestion = StepArgs['ask'] & RecordedPosition;
+export type RecordedText = RecordedCaption | RecordedQuestion;
 
 /** A text step and its sort key among those at the same snapshot. */
 interface OrderedStep {
@@ -34,14 +38,14 @@ export interface ScriptWriter {
 
 /**
  * @param narration sorted by event index
- * @param replacesNarration omits the scenario's captions but keeps its questions
+ * @param replacesNarration omits the scenario's captions and questions
  */
 export function createScriptWriter(
   { scenario, sameEvent, initial }: Run,
-  narration: readonly RecordedCaption[],
+  narration: readonly RecordedText[],
   replacesNarration = false,
 ): ScriptWriter {
-  const keptVerbs = replacesNarration ? TEXT_VERBS.filter((verb) => verb !== 'say') : TEXT_VERBS;
+  const keptVerbs: typeof TEXT_VERBS = replacesNarration ? ['note'] : TEXT_VERBS;
   const kernel = getClusterKernel(scenario.cluster);
   const steps: Step[] = [];
   /** The number of events covered by the script so far. */
@@ -73,7 +77,7 @@ export function createScriptWriter(
       next = narration[narrated]
     ) {
       const { eventIndex: _depth, order = LAST, ...arg } = next;
-      captions.push({ order, step: { verb: 'say', arg } });
+      captions.push({ order, step: 'question' in arg ? { verb: 'ask', arg } : { verb: 'say', arg } });
       narrated++;
     }
     captions.sort((a, b) => a.order - b.order);

@@ -1,0 +1,102 @@
+import { Plus, Trash2, X } from 'lucide-react';
+import { useId } from 'react';
+import { MAX_QUESTION_OPTIONS, MAX_TEXT_LENGTH } from '../../scenario/format/limits';
+import type { DraftQuestion } from '../../session/lessonDraft';
+import { Dialog } from '../../ui/Dialog';
+
+interface QuestionDialogProps {
+  readonly question: DraftQuestion;
+  onChange(question: DraftQuestion): void;
+  onDelete(): void;
+  onClose(): void;
+}
+
+/** Every change goes to the draft at once, so closing the dialog loses nothing. */
+export function QuestionDialog({ question, onChange, onDelete, onClose }: QuestionDialogProps) {
+  const { options, answer } = question;
+  const answerGroup = useId();
+  const change = (fields: Partial<DraftQuestion>) => onChange({ ...question, ...fields });
+  return (
+    <Dialog title="Question after this slide" className="write-question" onClose={onClose}>
+      <label>
+        Question
+        <textarea
+          data-focus
+          dir="auto"
+          rows={2}
+          maxLength={MAX_TEXT_LENGTH}
+          placeholder="Required. For example: What will S2 propose?"
+          value={question.question}
+          onChange={({ target }) => change({ question: target.value })}
+        />
+      </label>
+      <fieldset>
+        <legend>Options. Select the correct one.</legend>
+        {[...options.entries()].map(([i, option]) => (
+          <div key={i}>
+            <input
+              type="radio"
+              name={answerGroup}
+              aria-label={`Option ${i + 1} is correct`}
+              checked={i === answer}
+              onChange={() => change({ answer: i })}
+            />
+            <input
+              type="text"
+              dir="auto"
+              aria-label={`Option ${i + 1}`}
+              maxLength={MAX_TEXT_LENGTH}
+              value={option}
+              onChange={({ target }) => change({ options: options.with(i, target.value) })}
+            />
+            <button
+              type="button"
+              className="button button-plain"
+              aria-label={`Remove option ${i + 1}`}
+              disabled={options.length <= 2 || i === answer}
+              onClick={() =>
+                change({ options: options.toSpliced(i, 1), answer: i < answer ? answer - 1 : answer })
+              }
+            >
+              <X size={16} aria-hidden="true" />
+            </button>
+          </div>
+        ))}
+        <button
+          type="button"
+          className="button"
+          disabled={options.length >= MAX_QUESTION_OPTIONS}
+          onClick={() => change({ options: [...options, ''] })}
+        >
+          <Plus size={16} aria-hidden="true" /> Add option
+        </button>
+      </fieldset>
+      <label>
+        Reason, shown with the answer on the next slide
+        <textarea
+          dir="auto"
+          rows={2}
+          maxLength={MAX_TEXT_LENGTH}
+          value={question.because}
+          onChange={({ target }) => change({ because: target.value })}
+        />
+      </label>
+      <label>
+        <input
+          type="checkbox"
+          checked={question.starred ?? false}
+          onChange={({ target }) => change({ starred: target.checked })}
+        />{' '}
+        Ask even if “Quiz me” is off
+      </label>
+      <footer>
+        <button type="button" className="button" onClick={onDelete}>
+          <Trash2 size={16} aria-hidden="true" /> Delete question
+        </button>
+        <button type="button" className="button button-primary" onClick={onClose}>
+          Done
+        </button>
+      </footer>
+    </Dialog>
+  );
+}

@@ -1,0 +1,58 @@
+import { Plus } from 'lucide-react';
+import { useState } from 'react';
+import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
+import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
+import { QuestionDialog } from './QuestionDialog';
+
+/** The slide's speaker notes, and the questions that follow it. */
+export function SlideExtrasEditor({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+  const { beat: slide, write, questions, addQuestion, writeQuestion, eraseQuestion } = draft;
+  const [openIndex, setOpenIndex] = useState<number | null>(null);
+  const open = openIndex === null ? undefined : questions[openIndex];
+  const { notes = '', ...withoutNotes } = slide;
+  return (
+    <div className="write-extras">
+      <textarea
+        dir="auto"
+        aria-label="Speaker notes"
+        placeholder="Speaker notes"
+        rows={2}
+        maxLength={MAX_TEXT_LENGTH}
+        disabled={slide.text === '' && notes === ''}
+        value={notes}
+        onChange={({ target: { value } }) => write({ ...withoutNotes, ...(value && { notes: value }) })}
+      />
+      {questions.map(({ eventIndex, order, question }, i) => (
+        <button key={`${eventIndex} ${order}`} type="button" className="button" title={question} onClick={() => setOpenIndex(i)}>
+          Edit question{questions.length > 1 && ` ${i + 1}`}
+        </button>
+      ))}
+      <button
+        type="button"
+        className="button"
+        title="Ask a question after this slide"
+        disabled={slide.text === ''}
+        onClick={() => {
+          addQuestion();
+          setOpenIndex(questions.length);
+        }}
+      >
+        <Plus size={16} aria-hidden="true" /> Add question
+      </button>
+      {open && (
+        <QuestionDialog
+          question={open}
+          onChange={writeQuestion}
+          onDelete={() => {
+            eraseQuestion(open);
+            setOpenIndex(null);
+          }}
+          onClose={() => {
+            if ([open.question, open.because, ...open.options].join('') === '') eraseQuestion(open);
+            setOpenIndex(null);
+          }}
+        />
+      )}
+    </div>
+  );
+}
