@@ -21,7 +21,11 @@ export function startSessionRecording(
   path = getCurrentRun().course,
 ): ReturnType<typeof recordAsScenario> {
   const narration = getDraftNarration(draft, getCaptionedBranch());
-  return recordAsScenario(getCurrentRun().run, path, { ...more, narration, replacesNarration: true });
+  return recordAsScenario(getCurrentRun().run, path, {
+    ...more,
+    narration,
+    replacesNarration: true,
+  });
 }
 
 /** Saves the current branch, including user actions, as a standalone scenario. */

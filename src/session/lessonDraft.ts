@@ -68,7 +68,9 @@ export function getDraftQuestions(
   draft: LessonDraft | null,
   branch: CaptionedBranch,
 ): readonly DraftQuestion[] {
-  const edits = getDraftForBranch(draft, branch).questions.filter((edit) => isOnBranch(edit, branch));
+  const edits = getDraftForBranch(draft, branch).questions.filter((edit) =>
+    isOnBranch(edit, branch),
+  );
   const written = edits
     .filter(({ options }) => options.length > 0)
     .map(({ snapshot: _snapshot, ...question }) => question);
@@ -89,8 +91,10 @@ export function getDraftNarration(
 const isOnBranch = ({ eventIndex, snapshot }: Edit<DraftPosition>, branch: CaptionedBranch) =>
   branch.idAt(eventIndex) === snapshot;
 
-const withoutEdited = <T extends DraftPosition>(own: readonly T[], edits: readonly DraftPosition[]) =>
-  own.filter((one) => !edits.some((edit) => isSameSlidePosition(edit, one)));
+const withoutEdited = <T extends DraftPosition>(
+  own: readonly T[],
+  edits: readonly DraftPosition[],
+) => own.filter((one) => !edits.some((edit) => isSameSlidePosition(edit, one)));
 
 export const comparePositions = (a: DraftPosition, b: DraftPosition): number =>
   a.eventIndex - b.eventIndex || a.order - b.order;

@@ -55,7 +55,10 @@ export function QuestionDialog({ question, onChange, onDelete, onClose }: Questi
               aria-label={`Remove option ${i + 1}`}
               disabled={options.length <= 2 || i === answer}
               onClick={() =>
-                change({ options: options.toSpliced(i, 1), answer: i < answer ? answer - 1 : answer })
+                change({
+                  options: options.toSpliced(i, 1),
+                  answer: i < answer ? answer - 1 : answer,
+                })
               }
             >
               <X size={16} aria-hidden="true" />

@@ -5,7 +5,11 @@ import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
 import { QuestionDialog } from './QuestionDialog';
 
 /** The slide's speaker notes, and the questions that follow it. */
-export function SlideExtrasEditor({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+export function SlideExtrasEditor({
+  draft,
+}: {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+}) {
   const { beat: slide, write, questions, addQuestion, writeQuestion, eraseQuestion } = draft;
   const [openIndex, setOpenIndex] = useState<number | null>(null);
   const open = openIndex === null ? undefined : questions[openIndex];
@@ -20,10 +24,18 @@ export function SlideExtrasEditor({ draft }: { readonly draft: ReturnType<typeof
         maxLength={MAX_TEXT_LENGTH}
         disabled={slide.text === '' && notes === ''}
         value={notes}
-        onChange={({ target: { value } }) => write({ ...withoutNotes, ...(value && { notes: value }) })}
+        onChange={({ target: { value } }) =>
+          write({ ...withoutNotes, ...(value && { notes: value }) })
+        }
       />
       {questions.map(({ eventIndex, order, question }, i) => (
-        <button key={`${eventIndex} ${order}`} type="button" className="button" title={question} onClick={() => setOpenIndex(i)}>
+        <button
+          key={`${eventIndex} ${order}`}
+          type="button"
+          className="button"
+          title={question}
+          onClick={() => setOpenIndex(i)}
+        >
           Edit question{questions.length > 1 && ` ${i + 1}`}
         </button>
       ))}

@@ -2,7 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { getDraftQuestions, getDraftSlides } from '../../session/lessonDraft';
 import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './draftLesson';
-import { createEmptyQuestion, createEmptySlide, moveDraftSlide, removeDraftQuestion, setDraftQuestion, setDraftSlide } from './editDraft';
+import {
+  createEmptyQuestion,
+  createEmptySlide,
+  moveDraftSlide,
+  removeDraftQuestion,
+  setDraftQuestion,
+  setDraftSlide,
+} from './editDraft';
 
 /** A custom lesson: S1 proposes, S3 crashes, and the second and last snapshots have captions. */
 async function written(address = 'scenario=multi/hole-takeover') {
@@ -120,7 +127,9 @@ describe('a question', () => {
       original.with(original.indexOf(first.question), 'Why?'),
     );
     session.draft.setState(removeDraftQuestion(null, branch, first), true);
-    expect(texts(await record(session))).toEqual(original.filter((text) => text !== first.question));
+    expect(texts(await record(session))).toEqual(
+      original.filter((text) => text !== first.question),
+    );
   });
 
   test('moves with its slide', async () => {

@@ -33,11 +33,16 @@ export function lessonRecording(
 ): ReturnType<typeof startSessionRecording> {
   const { speed, scenario } = session.store.getState();
   const { title, summary } = getDraftForBranch(draft, session.record.getCaptionedBranch());
-  return startSessionRecording(session, draft, {
-    title: title?.trim() || scenario.title,
-    ...(summary !== null && { summary: summary.trim() }),
-    playback: { speed, step: 'beats' },
-  }, findExercisePath(session, draft) ?? undefined);
+  return startSessionRecording(
+    session,
+    draft,
+    {
+      title: title?.trim() || scenario.title,
+      ...(summary !== null && { summary: summary.trim() }),
+      playback: { speed, step: 'beats' },
+    },
+    findExercisePath(session, draft) ?? undefined,
+  );
 }
 
 /**

@@ -5,8 +5,8 @@ import {
   type DraftQuestion,
   type DraftSlide,
   type Edit,
-  getDraftQuestions,
   getDraftForBranch,
+  getDraftQuestions,
   getDraftSlides,
   isSameSlidePosition,
   type LessonDraft,
@@ -112,7 +112,10 @@ export function moveDraftSlide(
       { from: slide, to: moved },
       { from: neighbour, to: slide },
     ];
-    return { draft: moveQuestions(draft, setDraftSlide(swapped, branch, moved), branch, moves), beat: moved };
+    return {
+      draft: moveQuestions(draft, setDraftSlide(swapped, branch, moved), branch, moves),
+      beat: moved,
+    };
   }
   const eventIndex = slide.eventIndex + direction;
   if (branch.idAt(eventIndex) === undefined) return null;
@@ -121,7 +124,10 @@ export function moveDraftSlide(
     direction > 0 && first ? first.order - ORDER_STEP : createEmptySlide(lesson, eventIndex).order;
   const moved = { ...slide, eventIndex, order };
   const changed = setDraftSlide(removeDraftSlide(draft, branch, slide), branch, moved);
-  return { draft: moveQuestions(draft, changed, branch, [{ from: slide, to: moved }]), beat: moved };
+  return {
+    draft: moveQuestions(draft, changed, branch, [{ from: slide, to: moved }]),
+    beat: moved,
+  };
 }
 
 /** Puts the questions that each slide had in the draft `before` behind its new position. */

@@ -20,8 +20,7 @@ export async function copyLessonLink(
   const draft = session.draft.getState();
   const [first] = getDraftSlides(draft, session.record.getCaptionedBranch());
   const encoded = await encodeDraftLessonLink(session, draft, first?.eventIndex ?? 0);
-  if (!encoded.ok)
-    return { link: null, status: `Cannot create a link: ${encoded.reason}` };
+  if (!encoded.ok) return { link: null, status: `Cannot create a link: ${encoded.reason}` };
   const link = getPageUrl(createRunHash(encoded.text, 'stage'));
   const isCopied = await copyText(link, null);
   return {

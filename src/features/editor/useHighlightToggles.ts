@@ -13,7 +13,9 @@ export function useHighlightToggles({ beat: slide, write }: ReturnType<typeof us
   const snapshot = useSession((state) => state.snapshot);
   return useMemo(() => {
     const getToggleAction = (target: HighlightableTarget): ClickAction => ({
-      label: isTargetHighlighted(snapshot, slide.point, target) ? 'remove highlight' : 'highlight it',
+      label: isTargetHighlighted(snapshot, slide.point, target)
+        ? 'remove highlight'
+        : 'highlight it',
       perform() {
         const { point: _before, ...rest } = slide;
         const point = toggleHighlightTarget(snapshot, slide.point, target);

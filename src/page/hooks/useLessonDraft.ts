@@ -4,10 +4,10 @@ import {
   createEmptyQuestion,
   createEmptySlide,
   getQuestionsOfSlide,
-  removeDraftQuestion,
-  setDraftQuestion,
   moveDraftSlide,
+  removeDraftQuestion,
   removeDraftSlide,
+  setDraftQuestion,
   setDraftSlide,
 } from '../../features/editor/editDraft';
 import type { Run } from '../../scenario/run';

@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import { bugIdsSchema, network } from './clusterSchema';
 import { condition, match } from './conditionSchema';
-import { MAX_QUESTION_OPTIONS, MAX_CLERKS, MAX_PEERS, MAX_SCRIPT_STEPS, MAX_TIME_MS, MAX_WORKLOAD_CALLS } from './limits';
+import {
+  MAX_CLERKS,
+  MAX_PEERS,
+  MAX_QUESTION_OPTIONS,
+  MAX_SCRIPT_STEPS,
+  MAX_TIME_MS,
+  MAX_WORKLOAD_CALLS,
+} from './limits';
 import * as a from './primitiveSchemas';
 import { LOG_PART_NAMES, SCRIPT_PANEL_NAMES, type ScriptVerb } from './types';
 

@@ -77,7 +77,10 @@ export function createScriptWriter(
       next = narration[narrated]
     ) {
       const { eventIndex: _depth, order = LAST, ...arg } = next;
-      captions.push({ order, step: 'question' in arg ? { verb: 'ask', arg } : { verb: 'say', arg } });
+      captions.push({
+        order,
+        step: 'question' in arg ? { verb: 'ask', arg } : { verb: 'say', arg },
+      });
       narrated++;
     }
     captions.sort((a, b) => a.order - b.order);
