@@ -288,7 +288,7 @@ test('a part of the course opens as a playlist, which takes new slides and whole
   page,
 }) => {
   await openLesson(page);
-  await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await page.getByRole('link', { name: 'Course' }).click();
   await page.getByRole('button', { name: 'Lecture playlist: One value' }).click();
   await expect(page.getByRole('heading', { name: 'Paxos: agreeing on one value' })).toBeVisible();
   await page.getByRole('button', { name: 'Overview' }).click();

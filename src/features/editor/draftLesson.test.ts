@@ -152,6 +152,7 @@ describe('a question', () => {
 describe('an edited exercise', () => {
   async function editExercise() {
     const page = await written('scenario=course/06-holes-exercise');
+    page.session.lesson.goToSlide(0);
     const start = page.state().eventIndex;
     page.say(start, 'Another task');
     page.session.actions.perform({ type: 'crash', node: 3 }, 'S3 crashes');
