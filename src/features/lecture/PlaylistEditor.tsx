@@ -114,6 +114,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                   />
                 )}
                 <textarea
+                  className="ar-notes"
                   dir="auto"
                   aria-label={`Notes for slide ${at + 1}`}
                   placeholder="Speaker notes"
