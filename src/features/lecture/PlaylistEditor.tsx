@@ -254,7 +254,7 @@ function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist 
         readOnly
         value={link}
       />
-      {entry && <FileLinkNote />}
+      {status && <FileLinkNote />}
     </>
   );
 }
