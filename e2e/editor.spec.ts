@@ -110,7 +110,7 @@ test('a draft survives a reload and appears in the presentation', async ({ page 
   await expect(writing.words).toHaveValue(SECOND);
   await writing.slides.first().click();
   await writing.words.fill('S1 begins.');
-  await writing.button('Present').click();
+  await writing.button('Present lesson').click();
   await expectSlide(page, 'S1 begins.', /^S1/);
 });
 
@@ -159,7 +159,7 @@ test('a question and speaker notes survive saving and reopening', async ({ page 
   await expect(page.getByRole('radio', { name: 'Option 2 is correct' })).toBeChecked();
   await expect(field(/^Reason/)).toHaveValue('It has seen no higher ballot.');
   await page.keyboard.press('Escape');
-  await writing.button('Present').click();
+  await writing.button('Present lesson').click();
   await expectSlide(page, FIRST, /^S1/);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.st-caption')).toContainText('What will S2 do?');

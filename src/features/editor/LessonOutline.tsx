@@ -132,7 +132,7 @@ function LessonShareActions({ isEmpty }: { readonly isEmpty: boolean }) {
         disabled={isEmpty}
         onClick={() => session.layout.setState({ view: 'stage' })}
       >
-        <Presentation size={16} aria-hidden="true" /> Present
+        <Presentation size={16} aria-hidden="true" /> Present lesson
       </button>
       <button
         type="button"
