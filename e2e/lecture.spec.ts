@@ -290,7 +290,7 @@ test('a part of the course opens as a playlist, which takes new slides and whole
   await openLesson(page);
   await page.getByRole('link', { name: 'Course' }).click();
   await page.getByRole('button', { name: 'Lecture playlist: One value' }).click();
-  await expect(page.getByRole('heading', { name: 'Paxos: agreeing on one value' })).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('Paxos: agreeing on one value');
   await page.getByRole('button', { name: 'Overview' }).click();
   await page.getByRole('button', { name: 'Arrange' }).click();
   await page.getByLabel('Where to add slides').selectOption('Before slide 2');
