@@ -48,6 +48,12 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
   expect(showSlide('multi/hole-slides', 5).label(2, 3)).toBe('promise 1.S3; slot 2: B at 1.S2');
 });
 
+test('a server that has voted for a rival shows no tally of its own older ballot', () => {
+  const { card } = showSlide('course/02-two-phases', 3);
+  expect(card(1)).toBe('promised 1.S2; accepted banana 1.S2; own 1.S1 is outdated');
+  expect(card(2)).toContain('has 1 vote, needs 2');
+});
+
 test('a lesson about garbage collection shows the Done value on a message', () => {
   expect(showSlide('course/08-garbage-collection-min', 3).label(1, 2)).toContain('+ Done 2');
 });

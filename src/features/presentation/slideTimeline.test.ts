@@ -78,6 +78,16 @@ test('a slide about one instance shows its earlier round, and no other instance'
   expect(names.filter((name) => name.includes('instance 1'))).toEqual([]);
 });
 
+test('a slide on which only requests and replies move leaves out the earlier round', () => {
+  const { arrows } = layOut('course/07-at-most-once-stale-read', 3);
+  expect(arrows.map(({ arrow }) => arrow.category)).toEqual([
+    'request',
+    'reply',
+    'request',
+    'reply',
+  ]);
+});
+
 test('heartbeats that change nothing appear only if the caption mentions them', () => {
   const count = (caption: string) =>
     layOut('multi/returning-server', 3, caption).arrows.filter(({ arrow }) =>

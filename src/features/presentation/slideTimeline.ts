@@ -1,3 +1,4 @@
+import { isClerk } from '../../check/clerkCalls';
 import { isMessageAboutSlot } from '../../cluster/messages';
 import { getPresenter } from '../../protocols/presenters';
 import { getLessonTopics } from '../../session/lessonTopics';
@@ -30,9 +31,11 @@ export function buildSlideTimeline(
   const slot = findOnlyInstance(source, topicStep, highlight?.seq ?? null);
   const filter = { slot, showsRoutine: ROUTINE_TOPIC.test(caption), showsPolls: false };
   const contextStep = findStepAfterMessages(trace, filter, eventIndex + 1, -MIN_MESSAGES) ?? 0;
+  const showsOnlyClients = isOnlyAboutClients(source, topicStep);
   /** Where a slide points at something, other messages in flight are its future, not its topic. */
   function isOmitted(message: TracedMessage): boolean {
     if (highlighted === null || highlighted.has(message.id)) return false;
+    if (showsOnlyClients && !isClientMessage(message)) return true;
     return (
       getMessageFateAt(message, eventIndex) === 'underWay' &&
       (highlighted.size > 0 || message.sentEventIndex !== eventIndex)
@@ -50,6 +53,25 @@ export function buildSlideTimeline(
   const usedLanes = new Set(model.arrows.flatMap(({ from, to }) => [from, to]));
   const lanes = model.lanes.filter(({ id, isClient }) => !isClient || usedLanes.has(id));
   return { ...model, lanes, topicStep };
+}
+
+const isClientMessage = ({ from, to }: TracedMessage): boolean => isClerk(from) || isClerk(to);
+
+/**
+ * Whether only requests and replies have moved since the previous slide. Earlier rounds of basic
+ * Paxos would then bury them.
+ */
+function isOnlyAboutClients(
+  { trace, eventIndex, snapshot }: TimelineSource,
+  topicStep: number,
+): boolean {
+  if (getPresenter(snapshot.protocol).leader) return false;
+  const isRecent = (step: number | null) =>
+    step !== null && step >= topicStep && step <= eventIndex;
+  const moved = trace.messages.filter(
+    ({ sentEventIndex, endEventIndex }) => isRecent(sentEventIndex) || isRecent(endEventIndex),
+  );
+  return moved.length > 0 && moved.every(isClientMessage);
 }
 
 /**

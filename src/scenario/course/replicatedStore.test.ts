@@ -62,7 +62,7 @@ const PREDICTIONS = {
     {
       'Apply it, because it is chosen': store('S2', 'xx'),
       'Get a no-op chosen there instead': { chosen: { slot: 1, value: null } },
-      'Leave it in the log, but skip it': all(store('S2', 'x'), {
+      'Keep it, but do not run it again': all(store('S2', 'x'), {
         executed: { peer: 'S2', is: 1 },
         status: { peer: 'S2', seq: 1, is: 'decided', value: append('x', 'C1.1') },
       }),

@@ -1,4 +1,5 @@
 import { getAt } from '../../../lib/intMap';
+import { type Ballot, compareBallots, formatBallot } from '../../../paxos/ballot';
 import type { ServerContext } from '../../../paxos/presenter';
 import { formatTally } from '../../../paxos/presenterHelpers';
 import { majoritySize } from '../../../paxos/quorum';
@@ -11,9 +12,10 @@ export function describeServer(
   slot: number,
 ): ServerDetails {
   const round = state && getRound(state, slot);
+  const promised = (data && getAt(data.instances, slot))?.acceptor.context.promised ?? null;
   return {
-    promised: (data && getAt(data.instances, slot))?.acceptor.context.promised ?? null,
-    activity: round && status === 'up' ? describeRound(round) : '',
+    promised,
+    activity: round && status === 'up' ? describeRound(round, promised) : '',
     round,
     leadership: null,
     scouts: [],
@@ -31,7 +33,12 @@ function getRound({ instances, servers }: Peer, slot: number): ProposerRound | n
   return { phase, ballot, replies, majority: majoritySize(servers.length) };
 }
 
-function describeRound({ phase, replies, majority }: ProposerRound): string {
+function describeRound(
+  { phase, ballot, replies, majority }: ProposerRound,
+  promised: Ballot | null,
+): string {
   if (phase === 'outvoted') return 'preempted, waits';
+  // Below a rival's promise or vote, a tally would read as that ballot's.
+  if (compareBallots(promised, ballot) > 0) return `own ${formatBallot(ballot)} is outdated`;
   return formatTally(replies.length, phase === 'preparing' ? 'promise' : 'vote', majority);
 }
