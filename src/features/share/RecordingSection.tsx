@@ -29,7 +29,7 @@ function NoteField() {
           layout.setState({ view: 'write', full: null });
         }}
       >
-        <PenLine size={16} aria-hidden="true" /> Write a lesson of several moments…
+        <PenLine size={16} aria-hidden="true" /> Write a lesson with several slides…
       </button>
     </>
   );
@@ -39,6 +39,7 @@ function NoteField() {
 export function RecordingSection() {
   const session = usePageSession();
   const title = useSession((state) => state.scenario.title);
+  const isExercise = useSession(({ scenario }) => scenario.challenge !== undefined);
   const [status, setStatus] = useState<string | null>(null);
 
   function onSave(event: FormEvent<HTMLFormElement>) {
@@ -65,7 +66,8 @@ export function RecordingSection() {
         </button>
       </form>
       <p className="share-told" role="status">
-        {status ?? 'A file that does again what the script and you did, event by event.'}
+        {status ?? 'A file that replays the script and your actions, event by event.'}
+        {isExercise && ' It leaves out the exercise’s goal, hints and solution.'}
       </p>
     </section>
   );

@@ -451,7 +451,7 @@ describe('the catalogue', () => {
     for (const { id, title } of BASIC_BUGS) {
       const { summary = '', hint = '' } = BASIC_BUG_DESCRIPTIONS[id] ?? {};
       expect(title).toMatch(/^[A-Z][^.]+$/);
-      expect(summary).toMatch(/^[A-Z].* the right |^[A-Z].* right (ballots|instances|handler) /);
+      expect(summary).toMatch(/^[A-Z].*(\b[Cc]orrect|In Paxos)/);
       expect(summary).toMatch(/\.$/);
       expect(hint).toMatch(/^[A-Z].*\.$/);
     }

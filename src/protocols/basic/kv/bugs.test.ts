@@ -171,7 +171,7 @@ describe('the catalogue', () => {
     for (const { id, title } of BASIC_KV_BUGS) {
       const { summary = '', hint = '' } = BASIC_KV_BUG_DESCRIPTIONS[id] ?? {};
       expect(title).toMatch(/^[A-Z][^.]+$/);
-      expect(summary).toMatch(/^[A-Z].* the right .*\.$/);
+      expect(summary).toMatch(/^[A-Z].*\b[Cc]orrect.*\.$/);
       expect(hint).toMatch(/^[A-Z].*\.$/);
     }
   });
