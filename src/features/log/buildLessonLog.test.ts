@@ -16,7 +16,7 @@ function decode(json: object) {
 }
 
 /** @param slide one-based; negative to count from the end */
-function logAt(lesson: string | object, slide: number, isAlone = false) {
+function logAt(lesson: string | object, slide: number, isAlone = false, isAsking = false) {
   const scenario = decode(typeof lesson === 'string' ? read(lesson) : lesson);
   const index = slide < 0 ? getSlides(scenario).length + slide : slide - 1;
   const { snapshot, lesson: position } = getSlideState(scenario, index);
@@ -29,6 +29,7 @@ function logAt(lesson: string | object, slide: number, isAlone = false) {
     slot: labels.first,
     targets,
     isAlone,
+    isAsking,
   });
   const values = (id: string) =>
     model.rows.map((row) => row.values[model.fields.findIndex((field) => field.id === id)]);
@@ -72,6 +73,16 @@ describe('garbage collection', () => {
     expect(logAt('who-may-forget', 3).notes).toContain(
       'S3 is holding up garbage collection: S1 has not heard Done 3 from it.',
     );
+  });
+
+  test('does not give away the answer to an open question', () => {
+    const { model, notes } = logAt('who-may-forget', 3, false, true);
+    expect(notes.join()).not.toContain('holding up');
+    expect(model.boundaryLabel).toBeNull();
+  });
+
+  test('does not blame a server that the bug does not wait for', () => {
+    expect(logAt('course/12-leader-garbage-collection', 1).notes).toEqual([]);
   });
 
   test.each(['bugs/min-without-plus-one', 'bugs/min-over-heard'])(
@@ -183,4 +194,15 @@ describe('pointing at the log', () => {
   test('rejects an unknown part', () => {
     expect(() => decode(pointingAt([{ server: 'S2', part: 'map' }]))).toThrow(/"point"/);
   });
+});
+
+test('a row names every role of its server', () => {
+  const { rows } = logAt('course/13-pmmc-exercise', 1).model;
+  expect(rows.map(({ detail }) => detail)).toEqual([
+    'replica, leader',
+    'acceptor',
+    'acceptor',
+    'acceptor',
+    'spare',
+  ]);
 });

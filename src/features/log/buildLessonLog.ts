@@ -23,6 +23,8 @@ interface Slide {
   readonly isPhone?: boolean;
   /** No other diagram is there to report a safety violation. */
   readonly isAlone?: boolean;
+  /** A question is open, which the explanations below the log could give away. */
+  readonly isAsking?: boolean;
 }
 
 export interface LessonLog {
@@ -64,11 +66,12 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const named = (slots.at(-1) ?? labels.first) - labels.first + 1;
   const isKept = (column: number) => model.getColumn(column).cells.some((cell) => cell.isBoundary);
   const used = model.columnCount + (isKept(model.columnCount) ? 1 : 0);
+  const notes = model.notes.filter(({ kind }) => !(slide.isAsking && kind === 'gc'));
   return {
     model: {
       ...model,
-      notes:
-        slide.isAlone && snapshot.violations.length > 0 ? [VIOLATION, ...model.notes] : model.notes,
+      notes: slide.isAlone && snapshot.violations.length > 0 ? [VIOLATION, ...notes] : notes,
+      boundaryLabel: slide.isAsking ? null : model.boundaryLabel,
       columnCount: Math.max(used, focusColumn + 1),
       footerLines: model.footerLines + (hasClients || window ? 1 : 0),
     },

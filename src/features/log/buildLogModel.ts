@@ -67,10 +67,10 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
   };
 }
 
-/** Names the roles that hold the row's contents, unless the server has all roles. */
+/** Names the server's roles, unless it has all of them. */
 function formatLogRoles(roles: LogRowView['roles']): string {
   if (roles.length === ALL_SERVER_ROLES.length) return '';
-  return roles.filter((role) => role !== 'leader').join(', ') || (roles[0] ?? 'spare');
+  return roles.join(', ') || 'spare';
 }
 
 const valueLengths = new WeakMap<Scenario, number>();

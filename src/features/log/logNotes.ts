@@ -74,7 +74,9 @@ function describeGarbageCollection(
   source: LogSource,
   rows: readonly LogRowView[],
 ): readonly LogNote[] {
-  const { labels } = source;
+  const { labels, snapshot } = source;
+  // With this bug the leader does not wait for the slowest server.
+  if (snapshot.world.broken?.includes('clear-at-majority')) return [];
   const { of, name } = getProgressMarker(source);
   const reports = rows.flatMap(({ server, status, progress, heardProgress, blockers }) => {
     const behind = heardProgress.filter((one) => blockers.includes(one.server));
@@ -83,7 +85,7 @@ function describeGarbageCollection(
     if (status === 'crashed' || reached + 1 !== progress.firstKept || blockers.includes(server))
       return [];
     if (
-      getLogCell(source.snapshot, server, progress.firstKept).state === 'untouched' &&
+      getLogCell(snapshot, server, progress.firstKept).state === 'untouched' &&
       (progress.done ?? -1) >= progress.firstKept
     )
       return [];

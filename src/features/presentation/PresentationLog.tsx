@@ -22,6 +22,7 @@ interface PresentationLogProps {
 export function PresentationLog({ seq, spotlight, isAlone = false }: PresentationLogProps) {
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
+  const isAsking = useSession((state) => Boolean(state.lesson.question));
   const labels = useProtocolTerms();
   const { atCell } = useContext(ClickActionsContext);
   const isPhone = useMediaQuery('(max-width: 600px)');
@@ -35,8 +36,9 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
         targets: spotlight?.targets ?? [],
         isPhone,
         isAlone,
+        isAsking,
       }),
-    [snapshot, scenario, labels, seq, spotlight, isPhone, isAlone],
+    [snapshot, scenario, labels, seq, spotlight, isPhone, isAlone, isAsking],
   );
   function renderAction(server: number, slot: number) {
     const action = atCell?.(server, slot);

@@ -68,7 +68,10 @@ function arrange(
   { hasFieldsBelow, isSingleLine }: Arrangement,
 ): LogLayout {
   const longestName = Math.max(0, ...rows.map(({ name }) => name.length));
-  const nameWidth = clamp(longestName * CHARACTER_WIDTH + 1, isSingleLine ? 6.6 : 4.9, 13);
+  const hasLongDetail =
+    density === 'presentation' && rows.some(({ detail }) => detail.includes(','));
+  const minNameWidth = (isSingleLine ? 6.6 : 4.9) + (hasLongDetail ? 2.8 : 0);
+  const nameWidth = clamp(longestName * CHARACTER_WIDTH + 1, minNameWidth, 13);
   const fullWidth = valueLength * VALUE_CHARACTER_WIDTH + 0.8;
   const hasBallotBelow = density === 'compact' && !isSingleLine && fullWidth > STATUS_WITH_BALLOT;
   const valueWidth = hasBallotBelow
