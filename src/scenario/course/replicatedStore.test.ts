@@ -82,7 +82,7 @@ const PREDICTIONS = {
     },
   ],
   'course/08-garbage-collection-min': [
-    byOption(['Min = 0', 'Min = 1', 'Min = 2', 'Min = 3'], (option) => min('S1', option)),
+    byOption(['Min = 0', 'Min = 1', 'Min = 3'], (option) => min('S1', option)),
     byOption(['Min = 4', 'Min = 3', 'Min = 1'], (option) =>
       all(min('S1', option), min('S2', option)),
     ),

@@ -13,7 +13,7 @@ const chosen = (slot) => ({ chosen: { slot } });
 const all = (...conditions) => ({ all: conditions });
 const not = (condition) => ({ not: condition });
 const hasNewAcceptors = (slot) => ({
-  configuration: { peer: 'S1', slot, acceptors: ['S2', 'S3', 'S5'] },
+  configuration: { peer: 'S1', slot, acceptors: ['S3', 'S4', 'S6'] },
 });
 const firstWithNewAcceptors = (slot) => all(hasNewAcceptors(slot), not(hasNewAcceptors(slot - 1)));
 /** The election took four messages. */
@@ -48,29 +48,29 @@ const PREDICTIONS = {
   ],
   '10-takeover-no-op': [
     {
-      'Command A': asked('S3', 1, 'A'),
+      'Command X': asked('S3', 1, 'X'),
       Nothing: slot('S3', 1, 'empty'),
       'A no-op': asked('S3', 1, null),
     },
     {
-      'Decides it, but waits to apply it': all(slot('S3', 2, 'chosen', 'B'), applied('S3', 0)),
+      'Decides it, but waits to apply it': all(slot('S3', 2, 'chosen', 'Y'), applied('S3', 0)),
       'Decides and applies it': applied('S3', 2),
       'Waits to decide it': slot('S3', 2, 'accepted'),
     },
     {
-      'Command A: it beats a no-op': asked('S1', 1, 'A'),
-      'The no-op': asked('S1', 1, null),
-      'Command A: it came first': asked('S1', 1, 'A'),
+      'Puts it back in slot 1': slot('S1', 1, 'chosen', 'X'),
+      'Puts it in slot 3': slot('S1', 3, 'chosen', 'X'),
+      'Ignores it as a duplicate': slot('S1', 3, 'empty'),
     },
   ],
   '11-late-rejections': [
     {
-      'Accepts A, since S1 is its leader': slot('S2', 1, 'accepted'),
-      'Accepts A, since the value is the same': slot('S2', 1, 'accepted'),
+      'Accepts X, since S1 is its leader': slot('S2', 1, 'accepted'),
+      'Accepts X, since the value is the same': slot('S2', 1, 'accepted'),
       'Rejects it': all(slot('S2', 1, 'empty'), sent('p2b', 'S2', 1)),
     },
     {
-      'It decides A': slot('S1', 1, 'chosen', 'A'),
+      'It decides X': slot('S1', 1, 'chosen', 'X'),
       'It steps down': { leader: null },
       'It ignores the reply': slot('S1', 1, 'accepted'),
     },
@@ -78,7 +78,7 @@ const PREDICTIONS = {
   '11-late-rejections-fix': [
     {
       'It counts a second vote': slot('S1', 1, 'chosen'),
-      'It ignores the reply': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'A')),
+      'It ignores the reply': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'X')),
       'It steps down, as it was rejected': { leader: null },
     },
   ],
