@@ -68,8 +68,9 @@ function arrange(
   { hasFieldsBelow, isSingleLine }: Arrangement,
 ): LogLayout {
   const longestName = Math.max(0, ...rows.map(({ name }) => name.length));
+  // On a phone a list of roles wraps instead, which leaves room for another slot.
   const hasLongDetail =
-    density === 'presentation' && rows.some(({ detail }) => detail.includes(','));
+    density === 'presentation' && width > 500 && rows.some(({ detail }) => detail.includes(','));
   const minNameWidth = (isSingleLine ? 6.6 : 4.9) + (hasLongDetail ? 2.8 : 0);
   const nameWidth = clamp(longestName * CHARACTER_WIDTH + 1, minNameWidth, 13);
   const fullWidth = valueLength * VALUE_CHARACTER_WIDTH + 0.8;
