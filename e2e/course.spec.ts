@@ -110,13 +110,15 @@ test.describe('on a phone', () => {
     const scope = new Paxoscope(page);
     await page.goto('./');
     await scope.button('Next').tap();
-    await expect(page.locator('.st-hint')).toHaveText(/^Tap a message/, { useInnerText: true });
+    await expect(slide(page, 2)).toBeVisible();
     await expect(scope.button('Help')).toBeInViewport({ ratio: 1 });
     await page.locator('.st-caption').getByRole('button').last().tap();
     await expect(page.getByRole('note')).toBeInViewport({ ratio: 1 });
     await page.getByRole('link', { name: 'Course' }).tap();
     await course(page).getByRole('option', { name: 'Holes and no-ops' }).tap();
     await expect(heading(page, 'Holes and no-ops')).toBeInViewport({ ratio: 1 });
+    await openSlide(page, 'course/01-why-consensus-paxos');
+    await expect(page.locator('.st-hint')).toHaveText(/^Tap a message/, { useInnerText: true });
   });
 });
 

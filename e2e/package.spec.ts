@@ -49,7 +49,7 @@ for (const origin of ['a packed file', 'a git address'] as const) {
       expect(headers['content-security-policy']).toContain("default-src 'none'");
       expect(JSON.stringify(headers), 'any site may embed it').not.toContain('frame');
       await page.getByRole('button', { name: 'Next', exact: true }).click();
-      await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
+      await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
       // The second file exists, but outside the served folder.
       for (const path of ['none.json', '..%2fpackage.json'])
         expect((await page.request.get(path)).status()).toBe(404);

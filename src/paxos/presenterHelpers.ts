@@ -31,9 +31,9 @@ export const getAttemptField = (attempt: number): readonly MessageField[] =>
 
 export const ALL_SERVER_ROLES: readonly ServerRole[] = ['replica', 'leader', 'acceptor'];
 
-/** Progress towards a majority, such as "has 1 promise, needs 2". */
+/** Progress towards a majority, such as "1 of 2 promises needed". */
 export const formatTally = (count: number, noun: 'promise' | 'vote', majority: number): string =>
-  `has ${count} ${noun}${count === 1 ? '' : 's'}, needs ${majority}`;
+  `${count} of ${majority} ${noun}${majority === 1 ? '' : 's'} needed`;
 
 export const NO_PROGRESS_HEARD: GarbageCollectionView = { heardProgress: [], blockers: [] };
 

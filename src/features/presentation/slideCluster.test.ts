@@ -42,7 +42,7 @@ function showSlide(lesson: string | ReturnType<typeof load>, number: number) {
 test('a promise shows the ballot that it reports, and a tally says how many are needed', () => {
   const { label, card, model } = showSlide('introduction', 6);
   expect(label(2, 3)).toBe('promise 1.S3; accepted apple at 1.S1');
-  expect(card(3)).toContain('has 1 promise, needs 2');
+  expect(card(3)).toContain('1 of 2 promises needed');
   expect(card(1)).toBe('promised 1.S1; accepted apple 1.S1; state on disk');
   expect(model.slotLabel).toBeNull();
   expect(showSlide('multi/hole-slides', 5).label(2, 3)).toBe('promise 1.S3; slot 2: B at 1.S2');
@@ -51,7 +51,7 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
 test('a server that has voted for a rival shows no tally of its own older ballot', () => {
   const { card } = showSlide('course/02-two-phases', 3);
   expect(card(1)).toBe('promised 1.S2; accepted banana 1.S2; own 1.S1 is outdated');
-  expect(card(2)).toContain('has 1 vote, needs 2');
+  expect(card(2)).toContain('1 of 2 votes needed');
 });
 
 test('a lesson about garbage collection shows the Done value on a message', () => {
@@ -78,8 +78,8 @@ test('cards name their instance, so that a decided value never seems to change',
 });
 
 test('a PMMC leader shows its scout, and later its commander', () => {
-  expect(showSlide('pmmc/roles', 1).card(2)).toBe('scout 0.S2; has 0 promises, needs 2');
-  expect(showSlide('pmmc/roles', 4).card(2)).toBe('commander 0.S2 c; has 0 votes, needs 2');
+  expect(showSlide('pmmc/roles', 1).card(2)).toBe('scout 0.S2; 0 of 2 promises needed');
+  expect(showSlide('pmmc/roles', 4).card(2)).toBe('commander 0.S2 c; 0 of 2 votes needed');
 });
 
 test('the introduction ends safely, with two majorities that overlap', () => {

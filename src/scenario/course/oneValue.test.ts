@@ -38,7 +38,7 @@ function duelNeverEnds() {
   ]);
   const { script } = scenario([
     { repeat: { times: 20, as: 'i', script: turns } },
-    { expect: { not: { chosen: { slot: 0 } }, promised: { peer: 'S2', seq: 0, ballot: '24.S3' } } },
+    { expect: { not: { chosen: { slot: 0 } }, promised: { peer: 'S2', seq: 0, ballot: '23.S3' } } },
   ]);
   return runToVerdict({ ...lesson, script: [...lesson.script, ...script] }).verdict === 'pass';
 }

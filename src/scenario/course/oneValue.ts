@@ -27,6 +27,7 @@ export const ONE_VALUE: CoursePart = {
         'course/02-two-phases',
         'course/02-two-phases-promise',
         'course/02-two-phases-quorum',
+        'course/02-two-phases-partition',
         'course/02-two-phases-majority',
         'course/02-two-phases-exercise',
       ],

@@ -51,7 +51,10 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
       density,
     );
   }, [size, em, servers, clients, cardLines, density]);
-  const scene = useMemo(() => layoutScene(model, layout), [model, layout]);
+  const scene = useMemo(
+    () => layoutScene(model, layout, density === 'presentation'),
+    [model, layout, density],
+  );
 
   useLayoutEffect(() => {
     if (!motion) return;
@@ -81,6 +84,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
               <path key={layer + path} className="cluster-quorum" data-layer={layer} d={path} />
             )),
           )}
+          {scene.partition && <path className="cluster-partition" d={toSvgPath(scene.partition)} />}
           {links.map(({ ends, path, isCut }) => (
             <g key={ends.join()} className="cluster-link" data-menu={`link:${ends.join('-')}`}>
               <path d={toSvgPath(path)} data-cut={isCut} />

@@ -12,6 +12,7 @@ import {
 } from './geometry';
 import type { NodeLayout } from './layoutNodes';
 import type { ClusterModel, MessageModel, ServerModel, TextLine } from './model';
+import { getPartitionLine } from './partitionLine';
 import { getDirectRoute, type Obstacles, type Route, routeArrow } from './routeArrow';
 import { countLines, getLabelSize, getTextWidth, LINE_HEIGHT } from './textLayout';
 
@@ -35,6 +36,8 @@ export interface PlacedNote {
 
 export interface Scene {
   readonly links: readonly PlacedLink[];
+  /** Drawn instead of the links. */
+  readonly partition: readonly [Point, Point] | null;
   /** SVG paths. */
   readonly quorums: readonly string[];
   /** Sorted by id, so that elements keep their order and their focus. */
@@ -51,8 +54,11 @@ const ICON: Size = { width: 1.8, height: 1.8 };
 const MAX_FAILED_LABELS = 6;
 const MAX_CUT_LABELS = 8;
 
-/** Places everything that lies between the nodes, the most important first. */
-export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
+/**
+ * Places everything that lies between the nodes, the most important first.
+ * @param mergesCuts draws a partition as one line, where possible
+ */
+export function layoutScene(model: ClusterModel, layout: NodeLayout, mergesCuts = false): Scene {
   const { bounds } = layout;
   const boxes = getNodeBoxes(model, layout);
   const labels: CenteredBox[] = [];
@@ -99,7 +105,9 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
 
   const cuts = new Set(model.cuts.map(({ from, to }) => `${from} ${to}`));
   const isCut = (from: ServerModel, to: ServerModel) => cuts.has(`${from.id} ${to.id}`);
-  const links = model.servers.flatMap((a, i) =>
+  const partition = mergesCuts ? getPartitionLine(model, layout.servers) : null;
+  if (partition) addNote('cut', [{ text: 'partition', kind: 'strong' }], getPointsAlong(partition));
+  const links = (partition ? [] : model.servers).flatMap((a, i) =>
     model.servers.slice(i + 1).map((b): PlacedLink => {
       const path = getLinkPath(boxes.get(a.id) as CenteredBox, boxes.get(b.id) as CenteredBox);
       const [forward, backward] = [isCut(a, b), isCut(b, a)];
@@ -130,7 +138,7 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout): Scene {
     if (!isPlaced) addNote('chosen', model.chosen, corner);
   }
   messages.sort((a, b) => a.message.id - b.message.id);
-  return { links, quorums, messages, notes, violation };
+  return { links, partition, quorums, messages, notes, violation };
 }
 
 /** Tries the whole label, then its first line, then an icon. */
