@@ -95,13 +95,13 @@ function toUnparsedLine(error: JsonSyntaxError, text: string): UnparsedLine {
  * @throws JsonSyntaxError
  */
 function* readDocument(text: string): Generator<LogItem> {
-  const between = /(?:[\s,\uFEFF]|\/\/[^\n]*|#[^\n]*|```\w*)*/y;
+  // Bounded, because matching megabytes of blanks at once can overflow the engine's stack.
+  const filler = /[\s,\uFEFF]{1,4096}|\/\/[^\n]*|#[^\n]*|```\w*/y;
   let [at, line] = [0, 1];
   const skip = () => {
-    between.lastIndex = at;
-    const [space = ''] = between.exec(text) ?? [];
-    at += space.length;
-    line += countNewlines(space);
+    const start = at;
+    for (filler.lastIndex = at; filler.test(text); ) at = filler.lastIndex;
+    line += countNewlines(text.slice(start, at));
   };
   skip();
   const isList = text[at] === '[';
