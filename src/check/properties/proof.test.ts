@@ -35,8 +35,8 @@ test('two chosen values are proved by both majorities and their overlap', () => 
     [2, 3],
   ]);
   expect(describeProof(proof)).toBe(
-    '1.S1: x was accepted by S1, S2; 2.S3: y was accepted by S2, S3; S2 took x for decided; ' +
-      'S1 took y for decided; S2 accepted both',
+    '1.S1: x was accepted by S1, S2; 2.S3: y was accepted by S2, S3; S2 considered x decided; ' +
+      'S1 considered y decided; S2 accepted both',
   );
 });
 
@@ -68,5 +68,5 @@ test('a long value is truncated', () => {
   const value = 'v'.repeat(100);
   const is = { records: { 0: { learned: value } } };
   const description = describeProof(proofIn({ is, known: { proposed: [value] } }));
-  expect(description).toBe(`S1 took ${'v'.repeat(40)}… for decided`);
+  expect(description).toBe(`S1 considered ${'v'.repeat(40)}… decided`);
 });

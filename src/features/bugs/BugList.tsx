@@ -28,7 +28,7 @@ export function BugList() {
     <div className="safety-scroll lab">
       <p className="lab-intro">
         One bug is enough to break Paxos. Enable one and keep playing, or let <b>Explore</b> find a
-        run that breaks it. A change applies from the current event on.
+        run that breaks it. A change takes effect at the current event.
       </p>
       <div className="lab-filter">
         <Search size={14} aria-hidden="true" />

@@ -38,14 +38,14 @@ interface Reader {
 function skip(reader: Reader): void {
   for (;;) {
     SPACE.lastIndex = reader.at;
-    reader.at += SPACE.exec(reader.text)?.[0].length ?? 0;
+    while (SPACE.test(reader.text)) reader.at = SPACE.lastIndex;
     if (!reader.text.startsWith('#_', reader.at)) return;
     reader.at += 2;
     formOf(reader, 0);
   }
 }
 
-const SPACE = /(?:[\s,\uFEFF]|;[^\n]*)*/y;
+const SPACE = /[\s,\uFEFF]{1,4096}|;[^\n]*/y;
 const CLOSING = { '(': ')', '[': ']', '{': '}', '#{': '}' } as const;
 const ATOM = /[^\s,;"()[\]{}]+/y;
 
