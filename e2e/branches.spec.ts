@@ -65,7 +65,7 @@ test('dropping in the past makes a branch, and both are listed, named and shown'
 
   await branches.open();
   await expect(list.getByRole('listitem')).toHaveCount(2);
-  await expect(list).toContainText(/left main at \d+\sms, event 38 · 39 events/);
+  await expect(list).toContainText(/forked from main at \d+\sms, event 38 · 39 events/);
   await expect(list).toContainText(/Dropped decided \S+, S5 to S1\./);
   await expect(list.getByRole('button', { name: 'Delete what if 1' })).toBeDisabled();
   expect(await branches.violations()).toEqual([]);
@@ -102,7 +102,7 @@ test('comparing branches marks the slot that differs @slow', async ({ page }) =>
     comparison
       .getByRole('region', { name: `Log of ${side}` })
       .getByRole('row', { name: new RegExp(`^${server}\\b`) });
-  await expect(rowOf('what if 1', 'S1')).toContainText(/banana\s*\d\.S5\s*≠ accepted/);
+  await expect(rowOf('what if 1', 'S1')).toContainText(/banana\s*≠ accepted \d\.S5/);
   await expect(rowOf('main', 'S1')).toContainText(/banana\s*≠ ✓ decided/);
   await expect(rowOf('main', 'S2')).not.toContainText('≠');
   await expect(comparison.getByRole('group', { name: / messages, / })).toHaveCount(2);

@@ -156,7 +156,7 @@ test('comparing five variants shows that a command needs more messages without a
   expect(counterTexts[0]).toBe(`messages between servers: ${rows.get('Stable leader')?.[1]}`);
   expect(counterTexts[1]).toBe(`messages per decided command: ${rows.get('Stable leader')?.[0]}`);
   await expect(costs.table.getByRole('row').filter({ hasText: 'One Paxos' })).toContainText(
-    '2 actions are left out',
+    '2 actions are skipped',
   );
 
   const { violations } = await new AxeBuilder({ page }).include('dialog').analyze();

@@ -100,7 +100,7 @@ test('titles, recaps and marks are in the overview, the speaker window and the h
     page.getByRole('list', { name: 'Slides' }),
     page.locator('.handout'),
   ])
-    await expect(slides).toContainText(/Why consensus.*Bug enabled: .*New run: .*Recap/);
+    await expect(slides).toContainText(/Why consensus.*Bug enabled: .*New run: .*Recap/s);
 });
 
 test.describe('on a phone', () => {

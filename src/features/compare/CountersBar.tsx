@@ -31,7 +31,7 @@ export function CountersBar({ children }: { children?: ReactNode }) {
         <Counter
           number={formatOneDecimal(perCommand)}
           after="per command"
-          size="medium"
+          size="large"
           description={`messages per ${decided} command: ${formatOneDecimal(perCommand)}`}
           hint={`Those messages, divided by the commands that are ${decided} at some server`}
         />

@@ -52,7 +52,10 @@ export function buildSlideTimeline(
   });
   const usedLanes = new Set(model.arrows.flatMap(({ from, to }) => [from, to]));
   const lanes = model.lanes.filter(({ id, isClient }) => !isClient || usedLanes.has(id));
-  return { ...model, lanes, topicStep };
+  // Earlier violations lead up to the last one, and their labels would crowd it.
+  const lastViolation = model.markers.findLast(({ kind }) => kind === 'violation');
+  const markers = model.markers.filter((one) => one.kind !== 'violation' || one === lastViolation);
+  return { ...model, lanes, markers, topicStep };
 }
 
 const isClientMessage = ({ from, to }: TracedMessage): boolean => isClerk(from) || isClerk(to);

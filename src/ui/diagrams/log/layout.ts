@@ -50,6 +50,7 @@ const STATUS_WITH_BALLOT = 7.1;
 const LINE_HEIGHT = 1.4;
 const GAP = 0.3;
 const NOTE_WIDTH = 36;
+const WIDE_BOX = 60;
 
 export const hasFields = ({ values }: LogRow): boolean => values.some((value) => value !== null);
 
@@ -72,7 +73,10 @@ function arrange(
   const hasLongDetail =
     density === 'presentation' && width > 500 && rows.some(({ detail }) => detail.includes(','));
   const minNameWidth = (isSingleLine ? 6.6 : 4.9) + (hasLongDetail ? 2.8 : 0);
-  const nameWidth = clamp(longestName * CHARACTER_WIDTH + 1, minNameWidth, 13);
+  // A wide box keeps a server's roles on one line, so that its row is no higher than the others.
+  const details = width > WIDE_BOX && !isSingleLine ? rows.map(({ detail }) => detail.length) : [];
+  const longestLine = Math.max(longestName, ...details.map((length) => length - 2));
+  const nameWidth = clamp(longestLine * CHARACTER_WIDTH + 1, minNameWidth, 13);
   const fullWidth = valueLength * VALUE_CHARACTER_WIDTH + 0.8;
   const hasBallotBelow = density === 'compact' && !isSingleLine && fullWidth > STATUS_WITH_BALLOT;
   const valueWidth = hasBallotBelow
