@@ -42,7 +42,7 @@ async function readCaptions(page: Page): Promise<unknown[]> {
 async function readRunHash(page: Page): Promise<string> {
   const scope = new Paxoscope(page);
   await scope.button('Help').click();
-  await page.getByRole('button', { name: /^Fingerprint/ }).click();
+  await scope.button('Hash of this run').click();
   return page.getByLabel('Fingerprint', { exact: true }).innerText();
 }
 

@@ -17,6 +17,7 @@ interface Pointed {
   readonly server?: string;
   readonly seq?: number;
   readonly quorum?: readonly string[];
+  readonly part?: string;
   readonly message?: {
     readonly kind?: string;
     readonly from?: string;
@@ -68,7 +69,10 @@ for (const [id, slides] of LESSONS) {
         .dispatchEvent('click');
       const caption = page.getByRole('status').filter({ hasText: text.replaceAll(/[*`]/g, '') });
       await expect(caption).toBeVisible();
-      for (const target of point)
+      const hasCluster = show.includes('cluster');
+      for (const target of hasCluster ? [] : point)
+        await expect(highlightedInLog(page, target), text).toBeInViewport({ ratio: 1 });
+      for (const target of hasCluster ? point : [])
         for (const pointed of pointedIn(page, target))
           await expect
             .soft(
@@ -137,6 +141,11 @@ function pointedIn(page: Page, { server, quorum, message }: Pointed): readonly L
     `^${MESSAGE_NAME_PATTERNS[kind] ?? kind}${ballot ? ` ${ballot}` : '( \\S+)?'}, ${from} to ${to}${about}`,
   );
   return [cluster.getByRole('img', { name }).and(page.locator('[data-light="lit"]')).first()];
+}
+
+function highlightedInLog(page: Page, { server = '', seq, part }: Pointed): Locator {
+  const place = part ? `[data-field="${part}"]` : `[data-seq="${seq}"]`;
+  return page.locator(`.log [data-lit][data-server="${server.slice(1)}"]${place}`);
 }
 
 /** Reasons why the element would not be visible from the back row. */

@@ -188,7 +188,7 @@ test('the comparison explains an idle leader, and when this PMMC variant elects 
   await scope.openPaused('pmmc/decided-twice');
   await scope.toEnd();
   await scope.button('Compare…').click();
-  await expect(page.getByRole('row', { name: /^Stable leader preempted/ })).toContainText(
+  await expect(page.getByRole('row', { name: /^Stable leader waits/ })).toContainText(
     'the run is too short',
   );
   await expect(page.getByRole('row', { name: /^An election begins/ })).toContainText('preempted');

@@ -34,9 +34,11 @@ class Watching {
   }
 }
 
-const test = base.extend<{ watching: Watching }>({
+const test = base.extend<{ watching: Watching }, { commands: string }>({
+  // A `beforeAll` hook would come too late, because it already needs `baseURL`.
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the pattern
-  watching: async ({}, use) => {
+  commands: [async ({}, use) => use(await buildCommands()), { scope: 'worker' }],
+  watching: async ({ commands: _commands }, use) => {
     const folder = mkdtempSync(join(tmpdir(), 'paxoscope-watch-'));
     const watching = new Watching(join(folder, 'paxos.jsonl'), await freePort());
     await use(watching);
@@ -48,7 +50,6 @@ const test = base.extend<{ watching: Watching }>({
 
 // The tests share one build, so they must not run at the same time.
 test.describe.configure({ mode: 'default' });
-test.beforeAll(() => buildCommands());
 
 const linesOf = (name: string, from: number, to?: number) =>
   readFileSync(join(CHECKOUT_DIR, `public/foreign/${name}.jsonl`), 'utf8')
