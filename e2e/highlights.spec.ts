@@ -106,7 +106,8 @@ function drawnIn(panel: Locator): Promise<string> {
       .filter((one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
       .map((one) => {
         const { x, y, width, height } = one.getBoundingClientRect();
-        return [one.getAttribute('data-light'), ...[x, y, width, height].map(Math.round)].join();
+        const highlight = one.getAttribute('data-light') ?? one.getAttribute('data-lit');
+        return [highlight, ...[x, y, width, height].map(Math.round)].join();
       });
     return [root.innerText, ...parts].join('\n');
   });
