@@ -11,7 +11,8 @@ export const createCheckerWorker = () => reportFailedDownload(new CheckerWorker(
 /** A script that cannot be fetched causes a plain event, and one that throws an ErrorEvent. */
 function reportFailedDownload(worker: Worker): Worker {
   worker.addEventListener('error', (event: Event) => {
-    if (!(event instanceof ErrorEvent)) dispatchEvent(new ErrorEvent('error', { error: new DownloadError() }));
+    if (!(event instanceof ErrorEvent))
+      dispatchEvent(new ErrorEvent('error', { error: new DownloadError() }));
   });
   return worker;
 }

@@ -61,7 +61,12 @@ test('the deck survives a what-if and the sandbox', async () => {
 
 test('a reload restores every slide', async () => {
   let saved = null;
-  const playlistStorage = { load: () => saved, save(playlist) { saved = playlist; } };
+  const playlistStorage = {
+    load: () => saved,
+    save(playlist) {
+      saved = playlist;
+    },
+  };
   const { session, deck } = await open('', { playlistStorage });
   for (const at of deck().beats.keys()) {
     session.lessonPlayer.goToSlide(at);

@@ -21,7 +21,9 @@ const script = [start, { deliver: { kind: 'prepare', to: 'S2' } }];
 describe('the properties', () => {
   test('are untested before anything happens', async () => {
     const { page } = await renderWithSession(<SafetyPanel />, {}, script);
-    expect(page.querySelector('[role="status"]')?.textContent).toMatch(/^\d+ properties are monitor/);
+    expect(page.querySelector('[role="status"]')?.textContent).toMatch(
+      /^\d+ properties are monitor/,
+    );
     expect(row(page, 'SD-agreement')?.textContent).toContain('not exercised yet');
     expect(page.querySelector('[role="tab"]')?.textContent).toBe('Properties');
   });

@@ -195,11 +195,7 @@ describe('an invalid link body is rejected with its location and reason:', () =>
     [untimedEvent(['deaf', 3]), '/deviations/1/2/1', /^expected a list/],
     [untimedEvent(['deaf', new Array(40).fill(1)]), '/deviations/1/2/1', /^expected at most 39$/],
     [untimedEvent(['cut', [1]]), '/deviations/1/2/1', /^missing "to"$/],
-    [
-      untimedEvent(['weather', [[9, 3], 0, 0, 0]]),
-      '/deviations/1/2/1/0',
-      /^expected \[min, max\]/,
-    ],
+    [untimedEvent(['weather', [[9, 3], 0, 0, 0]]), '/deviations/1/2/1/0', /^expected \[min, max\]/],
     [untimedEvent(['weather', [[1, 3], 0, 0, 2]]), '/deviations/1/2/1/3', /^expected a ratio/],
     [untimedEvent(['fire', 1, '']), '/deviations/1/2/2', /^expected a name/],
     [untimedEvent(['call', 1, ['sing']]), '/deviations/1/2/2/0', /^unknown kind "sing"$/],
