@@ -13,7 +13,7 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   'SD-one-value-per-n': 'two values in one ballot',
   'SD-future': 'a higher ballot has another value',
   'SD-number-unique': 'a proposer used an invalid ballot',
-  'SD-quorum-distinct': 'a proposer did not wait for a majority',
+  'SD-quorum-distinct': 'a proposer acted without a majority',
   'SD-P2c': 'the wrong value was proposed',
   'LIB-known-le-true': 'a wrong record of Done',
   'LIB-max': 'Max is too low',

@@ -6,7 +6,11 @@ function layout(servers: number, width: number, height: number) {
   const model = {
     chosenHeading: 'chosen',
     fields: [field],
-    rows: Array.from({ length: servers }, (_, i) => ({ name: `S${i + 1}`, values: [{}] })),
+    rows: Array.from({ length: servers }, (_, i) => ({
+      name: `S${i + 1}`,
+      detail: '',
+      values: [{}],
+    })),
     valueLength: 8,
     footerLines: 2,
   };
