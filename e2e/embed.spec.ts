@@ -257,7 +257,10 @@ test.describe('at 720x450 @slow', () => {
     test(`${name} fits, and axe finds nothing`, async ({ page }) => {
       await page.goto(`./#embed&${options}`);
       await expect(page.getByRole('link', { name: 'Open in Paxoscope' })).toBeVisible();
-      for (let i = 0; i < presses; i++) await page.keyboard.press('PageDown');
+      for (let i = 0; i < presses; i++) {
+        await expect(page.locator('.st-caption')).toBeVisible();
+        await page.getByRole('button', { name: 'Next', exact: true }).click();
+      }
       await expect(page.getByRole('region', { name: shown })).toBeInViewport({ ratio: 0.99 });
       expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(450);
       await expect.poll(() => findLayoutProblems(page)).toEqual([]);
