@@ -37,7 +37,7 @@ export type OpenDialog =
   | { readonly kind: 'goTo' }
   | { readonly kind: 'newRun' }
   | { readonly kind: 'breakpoint' }
-  | { readonly kind: 'weather' }
+  | { readonly kind: 'networkConditions' }
   | { readonly kind: 'workload' };
 
 /** Everything that views render. Plain data, replaced by the session's actions. */

@@ -138,7 +138,7 @@ describe('manual actions on a message', () => {
   });
 
   test.each([
-    ['under way', world],
+    ['in flight', world],
     ['held', applyActions(world, { type: 'hold', wire: 1 })],
   ])('deliver now, when %s', (_where, before) => {
     const { world: delivered } = step(before, { type: 'deliver', wire: 1 });

@@ -10,7 +10,7 @@ import type { NetworkConditions } from '../../sim/world';
 const BUTTONS: Readonly<Record<string, { readonly icon: LucideIcon; readonly word: string }>> = {
   partition: { icon: SquareSplitHorizontal, word: 'Partition…' },
   heal: { icon: HeartPulse, word: 'Heal' },
-  weather: { icon: CloudRain, word: 'Network conditions…' },
+  networkConditions: { icon: CloudRain, word: 'Network conditions…' },
 };
 
 /** Shows the focused slot and the commands that affect the whole network. */
@@ -23,7 +23,7 @@ export function NetworkToolbar() {
       <span className="cluster-focus">
         {position} {focus}
       </span>
-      {faultSummary && <span className="cluster-weather">{faultSummary}</span>}
+      {faultSummary && <span className="cluster-faults">{faultSummary}</span>}
       {NETWORK_COMMANDS.map((action) => (
         <NetworkButton key={action.id} action={action} />
       ))}

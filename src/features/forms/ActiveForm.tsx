@@ -29,7 +29,7 @@ export function ActiveForm({
       return <NewRunForm />;
     case 'breakpoint':
       return <BreakpointForm />;
-    case 'weather':
+    case 'networkConditions':
       return <NetworkConditionsForm />;
     case 'workload':
       return <WorkloadForm />;

@@ -79,6 +79,7 @@ describe('garbage collection', () => {
     const { model, notes } = logAt('who-may-forget', 3, false, true);
     expect(notes.join()).not.toContain('holding up');
     expect(model.boundaryLabel).toBeNull();
+    expect(logAt('hole-and-no-op', 4, false, true).notes.join()).not.toContain('hole');
   });
 
   test('does not blame a server that the bug does not wait for', () => {

@@ -66,7 +66,9 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const named = (slots.at(-1) ?? labels.first) - labels.first + 1;
   const isKept = (column: number) => model.getColumn(column).cells.some((cell) => cell.isBoundary);
   const used = model.columnCount + (isKept(model.columnCount) ? 1 : 0);
-  const notes = model.notes.filter(({ kind }) => !(slide.isAsking && kind === 'gc'));
+  const notes = slide.isAsking
+    ? model.notes.filter(({ kind }) => kind !== 'gc' && kind !== 'hole')
+    : model.notes;
   return {
     model: {
       ...model,

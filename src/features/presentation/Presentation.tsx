@@ -18,6 +18,7 @@ import { useAttempt } from '../exercise/useAttempt';
 import { LectureTools } from '../lecture/LectureTools';
 import { SlideMarks } from '../lecture/SlideMarks';
 import { ServerRolesView } from '../roles/ServerRolesView';
+import { HeaderButton } from './HeaderButton';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationControls } from './PresentationControls';
 import { PresentationHelp } from './PresentationHelp';
@@ -80,28 +81,20 @@ export function Presentation() {
         <PresentationTitle />
         {!isEmbedded && <MainNavigation />}
         <QuizSwitch />
-        <button
-          type="button"
-          className="st-bench st-overview"
-          aria-label="Code"
+        <HeaderButton
+          icon={Code}
+          label="Code"
           aria-haspopup="dialog"
           title={formatPresentationTooltip('pseudocode')}
           onClick={() => uiStore.setState({ sheet: 'pseudocode' })}
-        >
-          <Code aria-hidden="true" />
-          <span>Code</span>
-        </button>
-        <button
-          type="button"
-          className="st-bench st-overview"
-          aria-label="Timeline"
+        />
+        <HeaderButton
+          icon={ChartNoAxesGantt}
+          label="Timeline"
           aria-pressed={showsTimeline}
           title={formatPresentationTooltip('timeline')}
           onClick={() => uiStore.setState({ showsTimeline: !showsTimeline })}
-        >
-          <ChartNoAxesGantt aria-hidden="true" />
-          <span>Timeline</span>
-        </button>
+        />
         {isEmbedded ? <FullPageLink /> : <FullPageTools presentation={presentation} />}
       </header>
       {textSlide && <PresentationTextSlide slide={textSlide} />}
@@ -146,36 +139,24 @@ function FullPageTools({
   const openForm = useActions('openForm');
   return (
     <>
-      <button
-        type="button"
-        className="st-bench st-overview"
-        aria-label="Overview"
+      <HeaderButton
+        icon={LayoutGrid}
+        label="Overview"
         title={formatPresentationTooltip('overview')}
         onClick={() => ui.setState({ sheet: 'overview' })}
-      >
-        <LayoutGrid aria-hidden="true" />
-        <span>Overview</span>
-      </button>
-      <button
-        type="button"
-        className="st-bench st-overview"
-        aria-label="Open in sandbox"
+      />
+      <HeaderButton
+        icon={FlaskConical}
+        label="Open in sandbox"
         title={formatPresentationTooltip('bench')}
         onClick={() => layout.setState({ view: 'bench' })}
-      >
-        <FlaskConical aria-hidden="true" />
-        <span>Open in sandbox</span>
-      </button>
-      <button
-        type="button"
-        className="st-bench st-overview"
-        aria-label="Share"
+      />
+      <HeaderButton
+        icon={Share2}
+        label="Share"
         title="Copy a link, or embed these slides in another page"
         onClick={() => openForm({ kind: 'share' })}
-      >
-        <Share2 aria-hidden="true" />
-        <span>Share</span>
-      </button>
+      />
       <button
         type="button"
         className="st-bench st-help"

@@ -354,12 +354,12 @@ export const NETWORK_COMMANDS: readonly Command<null>[] = [
     perform: (session) => session.actions.perform({ type: 'heal' }, 'Healed the network.'),
   },
   {
-    id: 'weather',
+    id: 'networkConditions',
     label: 'Network conditions…',
     hint: 'Delay, loss and duplication from now on.',
     keys: 'w',
     isEnabled: () => true,
-    perform: (session) => session.openForm({ kind: 'weather' }),
+    perform: (session) => session.openForm({ kind: 'networkConditions' }),
   },
 ];
 

@@ -41,7 +41,7 @@ export const network = v.pipe(
       v.pipe(ratio, v.description('The fraction of messages that are duplicated, 0 to 1.')),
     ),
   }),
-  v.title('Weather'),
+  v.title('Network conditions'),
   v.description('The network conditions. In a step, omitted keys keep their values.'),
 );
 
