@@ -6,6 +6,7 @@ import type { ClusterSettings, ProtocolName } from '../protocol-api/settings';
 import type {
   ClusterCall,
   ClusterMessage,
+  ClusterWorld,
   PaxosMessage,
   ServerData,
   ServerState,
@@ -43,6 +44,20 @@ export function describeMessage(message: ClusterMessage): MessageView {
   return isPaxosMessage(message)
     ? getPresenterOf(message).describeMessage(message)
     : describeKvMessage(message);
+}
+
+/**
+ * The envelope with its message reduced to what the receiver reads under the enabled bugs. It is
+ * for labels only, and must not be given to the simulator.
+ */
+export function withMessageAsRead<T extends { readonly message: ClusterMessage }>(
+  envelope: T,
+  { broken }: Pick<ClusterWorld, 'broken'>,
+): T {
+  const { message } = envelope;
+  if (!broken || !isPaxosMessage(message)) return envelope;
+  const read = getPresenterOf(message).getMessageAsRead?.(message, broken) ?? message;
+  return read === message ? envelope : { ...envelope, message: read };
 }
 
 /** The payload apart from kind and ballot. Long slot maps are cut to the slots around `focus`. */

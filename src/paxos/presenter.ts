@@ -35,6 +35,8 @@ export interface Presenter<T extends ProtocolTypes> {
   readonly labels: Readonly<Record<VocabularyName, ProtocolLabels>>;
 
   describeMessage(message: T['message']): MessageView;
+  /** A message that only this presenter can describe. Omit if no bug makes a receiver read less. */
+  getMessageAsRead?(message: T['message'], enabledBugs: readonly string[]): unknown;
   /** The payload apart from kind and ballot. Long slot maps are cut to the slots around `focus`. */
   getMessageFields(
     message: T['message'],

@@ -11,12 +11,13 @@ import { MULTI_BUGS } from '../bugs';
 import { getCorrectMultiRules } from '../rules';
 import { DEFAULT_MULTI_SETTINGS } from '../settings';
 import { getLeaderView, getSlotView } from './leader';
-import { describeMessage, getMessageFields } from './messages';
+import { describeMessage, getMessageAsRead, getMessageFields } from './messages';
 import type { MultiTypes } from './types';
 
 export const multiPresenter: Presenter<MultiTypes> = {
   labels: LEADER_PROTOCOL_LABELS,
   describeMessage,
+  getMessageAsRead,
   getMessageFields,
   heartbeatKinds: ['heartbeat', 'heartbeat-reply'],
 

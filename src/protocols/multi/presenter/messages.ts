@@ -7,12 +7,34 @@ import { getSlotEntries } from '../../../paxos/slotLists';
 import { formatShortEntry } from '../../../paxos/valueLabels';
 import type { MessageField, MessageView } from '../../../paxos/viewModels';
 import { multiProtocol } from '../adapter';
-import { getMultiMessageSlots, type MultiMessage } from '../messages';
+import { getMultiMessageSlots, type MultiMessage, type P2B } from '../messages';
 
 const isRejection = (message: MultiMessage): boolean =>
   multiProtocol.getMessageCategory(message) === 'reject';
 
-export function describeMessage(message: MultiMessage): MessageView {
+/** A vote or a rejection that carries only the acceptor's ballot, as in PMMC and the CS 505 slides. */
+interface BareP2B extends Omit<P2B, 'ballot'> {
+  readonly isBare: true;
+  readonly ballot: P2B['promised'];
+}
+
+type ReadMessage = MultiMessage | BareP2B;
+
+/** A leader that counts late rejections reads a P2B's slot and promise, so all look like votes. */
+export function getMessageAsRead(
+  message: MultiMessage,
+  enabledBugs: readonly string[],
+): ReadMessage {
+  return message.kind === 'p2b' && enabledBugs.includes('late-rejections')
+    ? { ...message, isBare: true, ballot: message.promised, accepted: true }
+    : message;
+}
+
+export function describeMessage(message: ReadMessage): MessageView {
+  if ('isBare' in message) {
+    const { ballot, slot, attempt } = message;
+    return { ...createMessageView('accepted', attempt), name: 'P2B', ballot, slots: [slot, slot] };
+  }
   const category = multiProtocol.getMessageCategory(message);
   const view: MessageView = {
     ...createMessageView(category, 'attempt' in message ? message.attempt : 0),
@@ -53,10 +75,11 @@ export function describeMessage(message: MultiMessage): MessageView {
 }
 
 export function getMessageFields(
-  message: MultiMessage,
+  message: ReadMessage,
   { promised, accepted, decided, applied }: ProtocolLabels,
   focus: number,
 ): readonly MessageField[] {
+  if ('isBare' in message) return [[promised, formatBallot(message.promised)]];
   switch (message.kind) {
     case 'p1a':
       return getAttemptField(message.attempt);
