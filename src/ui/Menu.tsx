@@ -6,20 +6,31 @@ import './menu.css';
 interface MenuProps {
   /** The button that opens the menu. */
   readonly trigger: ReactElement;
+  readonly side?: 'top' | 'bottom';
   readonly children: ReactNode;
 }
 
-export function Menu({ trigger, children }: MenuProps): ReactElement {
+export function Menu({ trigger, side = 'bottom', children }: MenuProps): ReactElement {
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
       <DropdownMenu.Portal>
-        <DropdownMenu.Content className="menu" align="end" sideOffset={4} collisionPadding={8}>
+        <DropdownMenu.Content
+          className="menu"
+          side={side}
+          align="end"
+          sideOffset={4}
+          collisionPadding={8}
+        >
           {children}
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>
   );
+}
+
+export function MenuHeading({ children }: { readonly children: string }): ReactElement {
+  return <DropdownMenu.Label className="menu-title">{children}</DropdownMenu.Label>;
 }
 
 interface MenuItemProps {

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { formatAddress } from '../../sim/address';
-import { Menu, MenuItem } from '../../ui/Menu';
+import { Menu, MenuHeading, MenuItem } from '../../ui/Menu';
 import type { ClerkCallForm } from './clerkCalls';
 
 export type RequestOptions = Pick<ClerkCallForm, 'first' | 'only' | 'autoplay'>;
@@ -47,7 +47,7 @@ export function RequestOptionsMenu({ options, onChange }: RequestOptionsMenuProp
         checked={options.autoplay}
         onSelect={() => onChange({ ...options, autoplay: !options.autoplay })}
       />
-      <DropdownMenu.Label className="menu-title">Send each request to</DropdownMenu.Label>
+      <MenuHeading>Send each request to</MenuHeading>
       <DropdownMenu.RadioGroup
         aria-label="Send each request to"
         value={describeTarget(options, hasLeader)}

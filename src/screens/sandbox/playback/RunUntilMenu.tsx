@@ -1,9 +1,8 @@
 import { ChevronDown } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { useActions, useSession } from '../../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import { formatBreakpoint, STOP_CONDITIONS } from '../../../session/stopConditions';
-import '../../../ui/menu.css';
+import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
 
 /**
  * Runs until a chosen condition holds or the user pauses, and manages breakpoints.
@@ -16,62 +15,46 @@ export function RunUntilMenu() {
   const snapshot = useSession((state) => state.snapshot);
   const terms = useProtocolTerms();
   const text = usePhraseFormatter();
+  const trigger = (
+    <button
+      type="button"
+      className="button button-link run-until"
+      aria-label={breakpoints.length > 0 ? `Run until, ${breakpoints.length} set` : 'Run until'}
+      title="Run until something happens, or set a breakpoint"
+      data-running={running || undefined}
+    >
+      Run until{breakpoints.length > 0 && ` (${breakpoints.length})`}
+      <ChevronDown size={14} aria-hidden="true" />
+    </button>
+  );
   return (
-    <DropdownMenu.Root modal={false}>
-      <DropdownMenu.Trigger
-        className="button button-link run-until"
-        aria-label={breakpoints.length > 0 ? `Run until, ${breakpoints.length} set` : 'Run until'}
-        title="Run until something happens, or set a breakpoint"
-        data-running={running || undefined}
-      >
-        Run until{breakpoints.length > 0 && ` (${breakpoints.length})`}
-        <ChevronDown size={14} aria-hidden="true" />
-      </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className="menu" side="top" sideOffset={4} collisionPadding={8}>
-          <DropdownMenu.Label className="menu-title">Run until</DropdownMenu.Label>
-          {STOP_CONDITIONS.filter(({ isAvailable }) => isAvailable(snapshot)).map(
-            ({ id, label }) => (
-              <DropdownMenu.Item
-                key={id}
-                className="menu-item"
-                onSelect={() => playback.runUntil({ condition: id })}
-              >
-                {label(terms)}
-              </DropdownMenu.Item>
-            ),
-          )}
-          {breakpoints.length > 0 && (
-            <DropdownMenu.Item
-              className="menu-item"
-              onSelect={() => playback.runUntil({ breakpoint: 'next' })}
-            >
-              The next breakpoint
-            </DropdownMenu.Item>
-          )}
-          <DropdownMenu.Label className="menu-title">
-            Breakpoints also stop playing
-          </DropdownMenu.Label>
-          {breakpoints.map((breakpoint) => {
-            const name = text(formatBreakpoint(breakpoint, terms));
-            return (
-              <DropdownMenu.Item
-                key={name}
-                className="menu-item"
-                onSelect={() => playback.removeBreakpoint(breakpoint)}
-              >
-                Remove “{name}”
-              </DropdownMenu.Item>
-            );
-          })}
-          <DropdownMenu.Item
-            className="menu-item"
-            onSelect={() => openForm({ kind: 'breakpoint' })}
-          >
-            Breakpoint…
-          </DropdownMenu.Item>
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
+    <Menu trigger={trigger} side="top">
+      <MenuHeading>Run until</MenuHeading>
+      {STOP_CONDITIONS.filter(({ isAvailable }) => isAvailable(snapshot)).map(({ id, label }) => (
+        <MenuItem
+          key={id}
+          label={label(terms)}
+          onSelect={() => playback.runUntil({ condition: id })}
+        />
+      ))}
+      {breakpoints.length > 0 && (
+        <MenuItem
+          label="The next breakpoint"
+          onSelect={() => playback.runUntil({ breakpoint: 'next' })}
+        />
+      )}
+      <MenuHeading>Breakpoints also stop playing</MenuHeading>
+      {breakpoints.map((breakpoint) => {
+        const name = text(formatBreakpoint(breakpoint, terms));
+        return (
+          <MenuItem
+            key={name}
+            label={`Remove “${name}”`}
+            onSelect={() => playback.removeBreakpoint(breakpoint)}
+          />
+        );
+      })}
+      <MenuItem label="Breakpoint…" onSelect={() => openForm({ kind: 'breakpoint' })} />
+    </Menu>
   );
 }
