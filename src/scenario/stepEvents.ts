@@ -169,7 +169,7 @@ export function findMatchingMessages(
 function messageAction(world: ClusterWorld, verb: MessageVerb, match: MessageMatch): StepAction {
   const found = findMatchingMessages(world, verb, match)[match.nth - 1];
   if (!found)
-    return reject(`no message ${describe(match)} is ${verb === 'release' ? 'held' : 'under way'}`);
+    return reject(`no message ${describe(match)} is ${verb === 'release' ? 'held' : 'in flight'}`);
   const status = findServer(world, found.to)?.status;
   if (verb === 'deliver' && status === 'paused')
     return reject(`S${found.to} is paused: it handles nothing`);

@@ -112,7 +112,7 @@ test('an impossible event changes nothing and reports why', () => {
   ).toBe(false);
   expect(state()).toMatchObject({ ...before, undoable: 0 });
   expect(state().branches).toHaveLength(1);
-  expect(state().toast?.text).toBe('That cannot be shown: message 999 is not under way.');
+  expect(state().toast?.text).toBe('That cannot be shown: message 999 is not in flight.');
 });
 
 test('a position from another run is rejected', () => {

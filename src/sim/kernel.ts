@@ -191,7 +191,7 @@ export function createKernel<S, M, C, K = never>(
   // ---- messages and timers ----------------------------------------------------------------------------------------
 
   function envelopeOf(world: W, id: number): Envelope<M> {
-    return findEnvelope(world, id) ?? impossible(`message ${id} is not under way`);
+    return findEnvelope(world, id) ?? impossible(`message ${id} is not in flight`);
   }
 
   function removeEnvelope(draft: D, envelope: Envelope<M>): void {

@@ -172,7 +172,7 @@ describe('a replay', () => {
   });
 
   test.each<[reason: string, happening: UserAction, late?: number]>([
-    ['message 99 is not under way', { type: 'drop', wire: 99 }],
+    ['message 99 is not in flight', { type: 'drop', wire: 99 }],
     ['message 4 is not held', { type: 'release', wire: 4 }],
     ['node 2 has no timer "retry 7"', { type: 'fire', node: 2, timer: 'retry 7' }],
     ['node 3 is up, not crashed', { type: 'restart', node: 3 }],
