@@ -21,7 +21,7 @@ test('a first visit starts lesson 1, whose recap leads to lesson 2 and counts as
   const scope = new Paxoscope(page);
   await page.goto('./');
   await scope.button('Start the course').click();
-  await expect(page.getByText('interactive course on the Paxos consensus algorithm')).toBeVisible();
+  await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();
   await scope.button('Next').click();
   await expect(slide(page, 2)).toBeVisible();
   const idea = page.getByText('Trying an idea: What if each server decided alone?');

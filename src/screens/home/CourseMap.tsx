@@ -10,8 +10,8 @@ import {
   formatLessonTitle,
   type NumberedLesson,
 } from '../../scenario/course/course';
+import { LessonPicture } from '../../ui/LessonPicture';
 import { onPlainClick } from '../../ui/onPlainClick';
-import { LessonPicture } from './LessonPicture';
 
 /** The parts of the course, each with its lessons and its playlist. */
 export function CourseMap(): ReactElement {

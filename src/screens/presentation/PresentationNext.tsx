@@ -8,7 +8,7 @@ import './presentationNext.css';
 
 interface NextOption {
   readonly label: string;
-  readonly kind?: string;
+  readonly tooltip?: string;
   go(): void;
 }
 
@@ -26,13 +26,11 @@ export function PresentationNext() {
       <button
         type="button"
         className="presentation-button presentation-next"
+        title={isOver ? first.tooltip : undefined}
         onClick={isOver ? first.go : next}
       >
         {isOver ? (
-          <>
-            {first.kind && <small>{first.kind} </small>}
-            <span>{first.label}</span>
-          </>
+          first.label
         ) : (
           <>
             Next <ArrowRight aria-hidden="true" />
@@ -70,5 +68,5 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   if (!lesson) return [restart, all];
   const next = findNextLesson(lesson);
   if (!next) return [all, { label: 'Check your lab', go: showCheck }];
-  return [{ kind: 'Next lesson', label: next.title, go: () => void openById(next.id) }, all];
+  return [{ label: 'Next lesson', tooltip: next.title, go: () => void openById(next.id) }];
 }

@@ -4,6 +4,7 @@ import { useActions } from '../../page/hooks/useSession';
 import { findLessonPractice } from '../../page/practiceLink';
 import { findLesson, type NumberedLesson } from '../../scenario/course/course';
 import type { TextSlide } from '../../session/playlist/playlistSlides';
+import { LessonPicture } from '../../ui/LessonPicture';
 import { TextSlideBody } from './lecture/TextSlideBody';
 import './presentationTextSlide.css';
 
@@ -15,23 +16,14 @@ export function PresentationTextSlide({ slide }: { readonly slide: TextSlide }) 
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard
     <main className="presentation-text" aria-live="polite" tabIndex={0}>
-      {isTitle && lesson?.number === 1 && <Welcome />}
       {/* Following a link within an embed would replace the embedded slides. */}
       <TextSlideBody slide={slide} target={isEmbedded ? '_blank' : undefined}>
         {lesson &&
           !isEmbedded &&
           (isTitle ? <HowToContinue /> : <RelatedScenarios lesson={lesson} />)}
       </TextSlideBody>
+      {isTitle && lesson && <LessonPicture number={lesson.number} />}
     </main>
-  );
-}
-
-function Welcome() {
-  return (
-    <p className="presentation-welcome">
-      <b>Paxoscope</b> is an interactive course on the Paxos consensus algorithm. Every diagram is a
-      running simulation: you can drop its messages and crash its servers.
-    </p>
   );
 }
 
@@ -51,14 +43,19 @@ function RelatedScenarios({ lesson }: { readonly lesson: NumberedLesson }) {
   if (related.length === 0 && !practice) return null;
   return (
     <nav className="presentation-aside presentation-related" aria-label="Related scenarios">
-      <span>Go further:</span>
+      <h3>Go further</h3>
       {practice && (
-        <button type="button" onClick={() => showPractice(practice.link)}>
+        <button type="button" className="button" onClick={() => showPractice(practice.link)}>
           Practice: {practice.title}
         </button>
       )}
       {related.map((entry) => (
-        <button key={entry.id} type="button" onClick={() => void openById(entry.id)}>
+        <button
+          key={entry.id}
+          type="button"
+          className="button"
+          onClick={() => void openById(entry.id)}
+        >
           {getRelatedLinkText(entry)}
         </button>
       ))}

@@ -9,7 +9,6 @@ const ANSWER_LINE = 0.8;
 const ANSWER_MARGIN = 0.6;
 /** For an option's letter and border, in characters. */
 const OPTION_PADDING = 8;
-const MIN_ANSWER_LINES = 2;
 
 /**
  * The characters on a line of a caption and of an answer, and the limits of the height. A what-if
@@ -35,8 +34,8 @@ export function getHeadingHeight(
     const [longest = 0, second = 0] = widths.toSorted((a, b) => b - a);
     const explanation = Math.max(because.length, ...reasons.map(({ length }) => length));
     // An answer repeats the right option and the user's.
-    const answerLength = longest + second + OPTION_PADDING + explanation;
-    const lines = Math.max(MIN_ANSWER_LINES, Math.ceil(answerLength / answer));
+    const lines =
+      countRows([longest + OPTION_PADDING, second], answer) + Math.ceil(explanation / answer);
     const next = slides.find((slide) => slide.step > step) ?? slides.at(-1);
     return [
       getCaptionHeight(question) + rows * OPTION_ROW + ANSWER_MARGIN,
