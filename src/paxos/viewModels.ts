@@ -181,6 +181,8 @@ export interface LogRowView extends GarbageCollectionView {
   readonly status: ServerStatus;
   readonly roles: readonly ServerRole[];
   readonly progress: LogProgress;
+  /** The one ballot that a leader-based protocol's acceptor has promised for all slots. */
+  readonly promised: Ballot | null;
   /** The entries of `progress` that this server's roles have, with their names. */
   readonly markers: readonly LogMarker[];
   /** The key/value store and duplicate table; null unless it runs the key/value service. */

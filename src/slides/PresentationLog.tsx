@@ -74,6 +74,11 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
       )
     );
   }
+  function renderBandGlow(server: number, field: number) {
+    const describe = ({ rows }: LogGridModel) =>
+      rows.find(({ id }) => id === server)?.values[field]?.accessibleName;
+    return earlier && describe(earlier) !== describe(log.model) && <i className="slide-glow" />;
+  }
   return (
     <section
       className="presentation-log"
@@ -85,6 +90,7 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
         {...log}
         density="presentation"
         renderCellOverlay={renderAction}
+        renderBandOverlay={renderBandGlow}
         renderNameOverlay={(server) => <ServerClickAction server={server} place="log" />}
       />
     </section>

@@ -150,7 +150,7 @@ const elected = [
 
 /** The accessible names of a server's three numbers and its first cells. */
 function rowOf(page: HTMLElement, server: string, slots: number) {
-  const names = [...page.querySelectorAll('[role="gridcell"]')]
+  const names = [...page.querySelectorAll('[role="gridcell"]:not(.log-band)')]
     .map((cell) => cell.getAttribute('aria-label') ?? '')
     .filter((name) => name.startsWith(`${server}, `));
   return [...names.slice(-3), ...names.slice(0, slots)];
@@ -170,7 +170,7 @@ describe('the log of a stable leader', () => {
     expect(getByAccessibleName(page, 'Slot 1').dataset.focus).toBe('true');
     await act(() => getByAccessibleName(page, 'S2, slot 1, empty').focus());
     await act(() => pressKey('End'));
-    expect(active()).toBe('S2, applied none');
+    expect(active()).toBe('S2, nothing promised');
   });
 
   test('distinguishes accepted, chosen, decided and garbage-collected', async () => {

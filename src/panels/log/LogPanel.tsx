@@ -20,7 +20,7 @@ import { getUnawaitedHoleNotes } from './logNotes';
 import type { LogFieldId, LogHighlights } from './logSource';
 import './logPanel.css';
 
-const DEFAULT_FIELDS: readonly LogFieldId[] = ['min', 'max', 'done', 'applied', 'store'];
+const DEFAULT_FIELDS: readonly LogFieldId[] = ['min', 'max', 'done', 'applied', 'store', 'promise'];
 
 /** The sandbox's log: each server's slots, markers and store. */
 export function LogPanel() {

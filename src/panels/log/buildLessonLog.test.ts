@@ -207,3 +207,24 @@ test('a row names every role of its server', () => {
     'spare',
   ]);
 });
+
+test('a promise is a band on every acceptor, in a lesson that points at one', () => {
+  const lesson = {
+    format: 'paxoscope/1',
+    title: 'Promise',
+    cluster: { protocol: 'multi', edition: 3, peers: 3, delivery: 'manual' },
+    script: [
+      { fire: { peer: 'S1', timer: 'heartbeatCheck' } },
+      { fire: { peer: 'S1', timer: 'heartbeatCheck' } },
+      { deliver: { kind: 'p1a', from: 'S1', to: 'S2' } },
+      { kill: 'S2' },
+      { say: { text: 'Promised.', point: [{ server: 'S1', part: 'promise' }] } },
+    ],
+  };
+  expect(logAt(lesson, 1).values('promise')).toMatchObject([
+    { accessibleName: 'S1, promised 1.S1 for all slots', highlight: 'selection' },
+    { accessibleName: 'S2, promised 1.S1 for all slots', highlight: undefined },
+    { accessibleName: 'S3, nothing promised', band: { isUnset: true } },
+  ]);
+  expect(logAt('multi/clearing-3', 1).model.fields.map(({ id }) => id)).not.toContain('promise');
+});

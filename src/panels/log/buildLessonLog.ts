@@ -51,6 +51,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     heard: garbageCollection && !isPhone && scenario.cluster.peers <= 3,
     store: !(garbageCollection && isPhone),
     duplicates,
+    promise: false,
   };
   const model = buildLogModel({
     snapshot,

@@ -1,3 +1,5 @@
+import { getPresenter } from '../../cluster/presenters';
+import { formatBallot } from '../../paxos/ballot';
 import type { ClerkSession } from '../../paxos/kv/store';
 import type { LogMarker, LogRowView } from '../../paxos/viewModels';
 import { formatLogMarkerLabel, getLogMarkers } from '../../session/queries/logMarkers';
@@ -29,6 +31,7 @@ export function getFieldReaders(source: LogSource): readonly FieldReader[] {
     ...markers.map(createMarkerField),
     createHeardField(getProgressMarker(source), snapshot.world.nodes.length),
     ...(snapshot.world.clerks.length > 0 ? [STORE_FIELD, DUPLICATES_FIELD] : []),
+    ...(getPresenter(snapshot.protocol).leader ? [createPromiseField(source)] : []),
   ].filter(({ id }) => fields.includes(id));
 }
 
@@ -79,6 +82,30 @@ function createHeardField({ label, name }: LogMarker, servers: number): FieldRea
           text: `${formatAddress(one.server)}: ${one.slot ?? '–'}`,
           isEmphasized: status !== 'crashed' && blockers.includes(one.server),
         })),
+      };
+    },
+  };
+}
+
+function createPromiseField({ labels }: LogSource): FieldReader {
+  return {
+    id: 'promise',
+    kind: 'band',
+    heading: 'promise',
+    shortHeading: 'promise',
+    accessibleName: 'promise',
+    description: `The highest ballot that this acceptor has ${labels.promised}`,
+    width: 0,
+    read({ server, roles, promised }) {
+      if (!roles.includes('acceptor')) return null;
+      const brief = promised ? formatBallot(promised) : '';
+      const text = promised
+        ? `${labels.promised} ${brief} for all ${labels.position}s`
+        : `nothing ${labels.promised}`;
+      return {
+        accessibleName: `${formatAddress(server)}, ${text}`,
+        entries: [],
+        band: { text, brief, isUnset: !promised },
       };
     },
   };

@@ -22,7 +22,7 @@ export function getLogRow(
   server: Address,
   { labels, settings }: LogRowOptions,
 ): LogRowView {
-  const { log } = getPresenter(snapshot.protocol);
+  const { log, leader } = getPresenter(snapshot.protocol);
   const context = getServerContext(snapshot, server);
   const node = findServer(snapshot.world, server);
   const roles = getServerRoles(snapshot, server);
@@ -31,6 +31,7 @@ export function getLogRow(
     status: context.status,
     roles,
     progress: getLogProgress(snapshot, server),
+    promised: leader?.getLeaderView(context).adopted ?? null,
     markers: log
       .getMarkers(labels)
       .filter(({ role }) => (role ? roles.includes(role) : holdsLog(roles))),

@@ -138,6 +138,7 @@ export const LOG_PART_NAMES = [
   'heard',
   'store',
   'duplicates',
+  'promise',
   'waiting',
   'blocking',
 ] as const;

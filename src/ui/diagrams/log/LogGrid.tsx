@@ -31,6 +31,7 @@ interface LogGridProps {
   readonly actions?: LogGridActions;
   renderCellOverlay?(row: number, slot: number): ReactNode;
   renderNameOverlay?(row: number): ReactNode;
+  renderBandOverlay?(row: number, field: number): ReactNode;
 }
 
 export interface LogGridActions {
@@ -92,6 +93,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     hasFieldsBelow: layout.hasFieldsBelow,
     ballotPlace: layout.ballotPlace,
     renderNameOverlay: props.renderNameOverlay,
+    renderBandOverlay: props.renderBandOverlay,
     getCellProps: actions ? focus.getCellProps : getStaticCellProps,
   };
   // Without cells that take focus, the keyboard needs another way to scroll.
@@ -104,6 +106,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-density={density}
       data-auto-height={hasAutoHeight || undefined}
       data-single-line={layout.isSingleLine || undefined}
+      data-slim-bands={layout.hasSlimBands || undefined}
     >
       <i className="log-probe" ref={probe} />
       <div
@@ -145,7 +148,9 @@ function getSheetStyle(
   layout: LogLayout,
   scale: SlotScale,
 ): CSSProperties {
-  const beside = layout.hasFieldsBelow ? [] : fields.map(({ width }) => `${width}em`);
+  const beside = fields.flatMap(({ kind, width }) =>
+    layout.hasFieldsBelow || kind === 'band' ? [] : `${width}em`,
+  );
   const slots = `repeat(${layout.visibleColumns}, ${scale.cellWidth})`;
   return {
     fontSize: `${layout.scale.toFixed(3)}em`,

@@ -1,8 +1,9 @@
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { memoByValue } from '../../memoByValue';
 import { ValueChip } from '../../ValueChip';
+import { LogBand } from './LogBand';
 import { LogCellView } from './LogCellView';
-import { hasFields, type LogLayout } from './layout';
+import { countBands, hasFields, type LogLayout } from './layout';
 import type { LogCell, LogColumn, LogField, LogFieldValue, LogGridModel, LogRow } from './model';
 import { findBoundary, renderRowMarks } from './rowMarks';
 import type { SlotScale } from './slotScale';
@@ -23,6 +24,7 @@ export interface RowContext {
   readonly ballotPlace: LogLayout['ballotPlace'];
   readonly getCellProps: GetCellProps;
   readonly renderNameOverlay: ((row: number) => ReactNode) | undefined;
+  readonly renderBandOverlay: ((row: number, field: number) => ReactNode) | undefined;
 }
 
 const named = (name: string, isSelected?: boolean) => ({
@@ -60,7 +62,9 @@ export function renderHeadRows(context: RowContext): ReactNode {
         {model.fields.map((field, i) => (
           <div
             key={field.id}
-            className={context.hasFieldsBelow ? 'visually-hidden' : 'log-heading'}
+            className={
+              context.hasFieldsBelow || field.kind === 'band' ? 'visually-hidden' : 'log-heading'
+            }
             title={field.description}
             data-kind={field.kind}
             {...named(field.accessibleName)}
@@ -124,28 +128,50 @@ export function renderServerRow(
     ballotPlace,
     getCellProps,
     renderNameOverlay,
+    renderBandOverlay,
   }: RowContext,
   row: LogRow,
   index: number,
   renderCellOverlay?: (row: number, slot: number) => ReactNode,
 ) {
   const gridRow = index + (model.chosenHeading ? 2 : 1);
-  const fields = model.fields.map((field, i) => (
-    <FieldCell
-      key={field.id}
-      id={field.id}
-      kind={field.kind}
-      heading={hasFieldsBelow ? field.shortHeading : null}
-      name={row.values[i]?.accessibleName ?? `${row.name} has no ${field.accessibleName}`}
-      value={row.values[i] ?? null}
-      row={row.id}
-      gridProps={getCellProps(gridRow, firstField + i)}
-    />
-  ));
+  const getFieldProps = ({ id, accessibleName }: LogField, i: number) => ({
+    id,
+    name: row.values[i]?.accessibleName ?? `${row.name} has no ${accessibleName}`,
+    value: row.values[i] ?? null,
+    row: row.id,
+    gridProps: getCellProps(gridRow, firstField + i),
+  });
+  const fields = model.fields.flatMap((field, i) =>
+    field.kind === 'band' ? (
+      []
+    ) : (
+      <FieldCell
+        key={field.id}
+        kind={field.kind}
+        heading={hasFieldsBelow ? field.shortHeading : null}
+        {...getFieldProps(field, i)}
+      />
+    ),
+  );
+  const bands = model.fields.map(
+    (field, i) =>
+      field.kind === 'band' && (
+        <LogBand
+          key={field.id}
+          line={countBands({ values: row.values.slice(0, i) })}
+          box={scale.getSpan(0, Number.POSITIVE_INFINITY)}
+          {...getFieldProps(field, i)}
+        >
+          {renderBandOverlay?.(row.id, i)}
+        </LogBand>
+      ),
+  );
   return (
     <div
       key={row.id}
       className="log-row"
+      style={{ '--log-bands': countBands(row) } as CSSProperties}
       data-down={row.isDown || undefined}
       {...getRowProps(gridRow)}
     >
@@ -182,6 +208,7 @@ export function renderServerRow(
       ) : (
         fields
       )}
+      {bands}
       {renderRowMarks(columns, start, index, scale)}
     </div>
   );

@@ -17,6 +17,8 @@ export interface LogLayout {
   readonly hasFieldsBelow: boolean;
   /** A low box has each cell's value and status on one line. */
   readonly isSingleLine: boolean;
+  /** Without room for their text, bands are lines between the rows. */
+  readonly hasSlimBands: boolean;
   /** An accepted value's ballot is beside it, unless that would make the columns too wide. */
   readonly ballotPlace: 'value' | 'status' | 'tooltip';
   readonly overflows: boolean;
@@ -31,10 +33,10 @@ interface LayoutOptions {
   readonly maxColumns?: number | undefined;
 }
 
-type Arrangement = Pick<LogLayout, 'hasFieldsBelow' | 'isSingleLine'>;
+type Arrangement = Pick<LogLayout, 'hasFieldsBelow' | 'isSingleLine' | 'hasSlimBands'>;
 
 /** In order of preference. */
-const ARRANGEMENTS: readonly Arrangement[] = [
+const ARRANGEMENTS: readonly Omit<Arrangement, 'hasSlimBands'>[] = [
   { hasFieldsBelow: false, isSingleLine: false },
   { hasFieldsBelow: true, isSingleLine: false },
   { hasFieldsBelow: false, isSingleLine: true },
@@ -55,6 +57,8 @@ const STATUS_WIDTH = 5.4;
 /** The width of "accepted 1.S1". */
 const STATUS_WITH_BALLOT = 7.1;
 const LINE_HEIGHT = 1.4;
+/** With the gap below; `--log-band-height` in logGrid.css. */
+const BAND_HEIGHT = 1.55;
 /** Between rows and columns; `--log-gap` in logGrid.css. */
 export const GAP = 0.25;
 const NOTE_WIDTH = 36;
@@ -62,32 +66,50 @@ const NARROW_BOX = 21;
 const PHONE_BOX = 30;
 const WIDE_BOX = 60;
 
-export const hasFields = ({ values }: LogRow): boolean => values.some((value) => value !== null);
+export const hasFields = ({ values }: LogRow): boolean =>
+  values.some((value) => value !== null && !value.band);
+
+export const countBands = ({ values }: Pick<LogRow, 'values'>): number =>
+  values.filter((value) => value?.band).length;
 
 /** Picks the arrangement and the largest font with which the grid fits its box. */
 export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogLayout {
-  const layouts = ARRANGEMENTS.map((arrangement) => arrange(model, options, arrangement));
+  const full = ARRANGEMENTS.map((one) => ({ ...one, hasSlimBands: false }));
+  const slim = (one: Arrangement) => ({ ...one, hasSlimBands: true });
+  // A slide has bands only if it is about them, so there they are the last thing to shrink.
+  const arrangements = !model.rows.some(countBands)
+    ? full
+    : options.density === 'presentation'
+      ? [...full, ...full.map(slim)]
+      : full.flatMap((one) => [one, slim(one)]);
+  const layouts = arrangements.map((arrangement) => arrange(model, options, arrangement));
   const wanted = Math.min(options.maxColumns ?? MIN_USEFUL_COLUMNS, MIN_USEFUL_COLUMNS);
   // If nothing fits, lower rows at least leave less to scroll to.
-  const rank = ({ visibleColumns, overflows, isSingleLine }: LogLayout) =>
+  const rank = ({ visibleColumns, overflows, isSingleLine, hasSlimBands }: LogLayout) =>
     Math.min(visibleColumns, wanted) +
-    (!overflows && visibleColumns > 1 ? wanted : 0) +
-    (overflows && isSingleLine ? 0.5 : 0);
+    (!overflows && visibleColumns > 1 ? 2 * wanted : 0) +
+    (overflows && isSingleLine ? 0.5 : 0) +
+    (overflows && hasSlimBands ? wanted : 0);
   return layouts.reduce((best, layout) => (rank(layout) > rank(best) ? layout : best));
 }
 
 function arrange(
-  { rows, fields, chosenHeading, valueLength, footerLines }: LogGridModel,
+  { rows, fields: allFields, chosenHeading, valueLength, footerLines }: LogGridModel,
   { width, height, density, maxColumns }: LayoutOptions,
-  { hasFieldsBelow, isSingleLine }: Arrangement,
+  { hasFieldsBelow, isSingleLine, hasSlimBands }: Arrangement,
 ): LogLayout {
+  const fields = allFields.filter(({ kind }) => kind !== 'band');
+  const bandsHeight = hasSlimBands ? 0 : sum(rows.map(countBands)) * BAND_HEIGHT;
   const longestName = Math.max(0, ...rows.map(({ name }) => name.length));
   // On a phone a list of roles wraps instead, which leaves room for another slot.
   const hasLongDetail =
     density === 'presentation' &&
     width > PHONE_BOX &&
     rows.some(({ detail }) => detail.includes(','));
-  const minNameWidth = (isSingleLine ? 6.6 : 4.9) + (hasLongDetail ? 2.8 : 0);
+  const minNameWidth =
+    (isSingleLine ? 6.6 : 4.9) +
+    (hasLongDetail ? 2.8 : 0) +
+    (hasSlimBands && isSingleLine ? BALLOT_WIDTH : 0);
   // A wide box keeps a server's roles on one line, so that its row is no higher than the others.
   const details = width > WIDE_BOX && !isSingleLine ? rows.map(({ detail }) => detail.length) : [];
   const longestLine = Math.max(longestName, ...details.map((length) => length - 2));
@@ -127,6 +149,7 @@ function arrange(
   const getSpareHeight = (scale: number) =>
     height / scale -
     headHeight -
+    bandsHeight -
     rows.length * (minCellHeight + GAP) -
     rowsWithFields * getFieldsHeight(scale) -
     getFooterHeight(scale);
@@ -153,6 +176,7 @@ function arrange(
     hasShortFooter: footerSlack > 0 && spareHeight < 0,
     hasFieldsBelow,
     isSingleLine,
+    hasSlimBands,
     ballotPlace: hidesBallot ? 'tooltip' : hasBallotBelow ? 'status' : 'value',
     overflows: spareHeight < -footerSlack,
   };

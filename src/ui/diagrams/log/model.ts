@@ -29,7 +29,8 @@ export type LogHighlight = 'hover' | 'selection' | 'difference';
 /** A piece of per-server state shown with each row, such as Min or the key/value store. */
 export interface LogField {
   readonly id: string;
-  readonly kind: 'number' | 'entries';
+  /** A band lies above the row's cells, and the others have a column. */
+  readonly kind: 'number' | 'entries' | 'band';
   readonly heading: string;
   /** Precedes the value where there is no room for a column. */
   readonly shortHeading: string;
@@ -55,7 +56,16 @@ export interface LogRow {
 export interface LogFieldValue {
   readonly accessibleName: string;
   readonly entries: readonly { readonly text: string; readonly isEmphasized?: boolean }[];
+  readonly band?: LogBandValue;
   readonly highlight?: LogHighlight | undefined;
+}
+
+export interface LogBandValue {
+  readonly text: string;
+  /** Replaces the text where the band is only a line. */
+  readonly brief: string;
+  /** There is nothing to cover yet, but the band keeps its room. */
+  readonly isUnset?: boolean;
 }
 
 export interface LogColumn {
