@@ -39,6 +39,8 @@ export type PageView = (typeof PAGE_VIEWS)[number];
 export interface PageLayout {
   /** 'stage' is the presentation, 'bench' the sandbox with Details open and 'write' the editor. */
   readonly view: PageView;
+  /** The view that closing the editor returns to. */
+  readonly viewBehindEditor: PageView;
   /** Where the scenario library opens; null if it is closed. */
   readonly libraryMode: LibraryMode | null;
   /** Explicitly requested columns, left to right; null for the default. */
@@ -70,6 +72,7 @@ export type SavedLayout = Pick<PageLayout, 'hidden' | 'front'>;
 
 export const DEFAULT_LAYOUT: PageLayout = {
   view: 'bench',
+  viewBehindEditor: 'sandbox',
   libraryMode: null,
   columns: null,
   hidden: [],
@@ -136,6 +139,15 @@ export function showPanel(layout: LayoutStore, panel: PanelName): void {
     hidden: hidden.filter((other) => other !== panel),
     front: [panel, ...front.filter((other) => other !== panel)],
     columns: columns?.flat(2).includes(panel) ? columns : null,
+  }));
+}
+
+/** Opens the editor on the current run. */
+export function openEditor(layout: LayoutStore): void {
+  layout.setState(({ view }) => ({
+    view: 'write',
+    viewBehindEditor: view === 'stage' || view === 'bench' ? view : 'sandbox',
+    full: null,
   }));
 }
 

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../scenario/format';
 import type { RunPath } from '../scenario/sharing/replay';
-import type { PageView } from './layout';
+import { openEditor, type PageView } from './layout';
 import type { Navigation } from './navigation';
 import type { PageStores } from './pageLocation';
 import type { PracticeLink } from './practiceLink';
@@ -19,6 +19,8 @@ export interface ScreenActions {
   showPractice(link?: PracticeLink): void;
   /** Returns to the user's run, or starts one. */
   showSandbox(): Promise<void>;
+  /** Opens the editor on the user's run, or on a new one. */
+  showEditor(): Promise<void>;
   /** Opens a run of another session, such as Home's, at its last event. */
   continueInSandbox(scenario: Scenario, path: RunPath): Promise<void>;
   /** Brings back the run that the open one replaced. */
@@ -54,6 +56,20 @@ export function createScreenActions({
     layout.setState({ view, libraryMode: null });
   }
 
+  async function showSandbox(): Promise<void> {
+    const { view } = layout.getState();
+    const isInSandbox = isSandboxView(view) && view !== 'write';
+    if (isInSandbox && imported.getState()) imported.setState(null, true);
+    else if (runs.isOpen()) {
+      if (!isInSandbox) visit(() => setView(sandboxView));
+    } else if (session.store.getState().hasReplacedRun)
+      visit(() => {
+        runs.restore();
+        setView(isInSandbox ? view : sandboxView);
+      });
+    else await openSandbox();
+  }
+
   return {
     homeRequest,
     showHome(part: HomePart): void {
@@ -66,18 +82,13 @@ export function createScreenActions({
         layout.setState({ practice });
         setView('practice');
       }),
-    async showSandbox(): Promise<void> {
-      const { view } = layout.getState();
-      const isInSandbox = isSandboxView(view) && view !== 'write';
-      if (isInSandbox && imported.getState()) imported.setState(null, true);
-      else if (runs.isOpen()) {
-        if (!isInSandbox) visit(() => setView(sandboxView));
-      } else if (session.store.getState().hasReplacedRun)
-        visit(() => {
-          runs.restore();
-          setView(isInSandbox ? view : sandboxView);
-        });
-      else await openSandbox();
+    showSandbox,
+    async showEditor(): Promise<void> {
+      if (layout.getState().view !== 'write') {
+        await showSandbox();
+        openEditor(layout);
+      }
+      layout.setState({ libraryMode: null });
     },
     async continueInSandbox(scenario: Scenario, path: RunPath): Promise<void> {
       await visit(() => {

@@ -39,6 +39,7 @@ const LIBRARY_CATEGORIES: readonly CatalogueCategory[] = ['More scenarios', 'Bug
  */
 export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; onClose(): void }) {
   const { catalogue, openById, openInView, openPlaylist, openText } = useActions('scenarios');
+  const { showEditor } = useActions('screens');
   const [text, setText] = useState('');
   const [isCourseChosen, setCourseChosen] = useState(from === 'course');
   const isSearching = text.trim() !== '';
@@ -168,7 +169,14 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
             {category}
           </button>
         ))}
-        <OpenFileButton className="button button-link library-open">Open a file…</OpenFileButton>
+        <button
+          type="button"
+          className="button button-link library-open"
+          onClick={() => void showEditor()}
+        >
+          Write a lesson
+        </button>
+        <OpenFileButton className="button button-link">Open a file…</OpenFileButton>
       </nav>
       <div ref={list} className="library-all">
         {parseQuery(text).terms.map((entry) => (

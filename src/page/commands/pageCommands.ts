@@ -1,7 +1,7 @@
 import { canExpandRoles, getDefaultServer, getExpandedServer } from '../../session/expandRoles';
 import { getProtocol } from '../../session/narration/protocolLabels';
 import type { SessionState } from '../../session/state';
-import { type LayoutStore, type PanelName, setMaximizedPanel } from '../layout';
+import { type LayoutStore, openEditor, type PanelName, setMaximizedPanel } from '../layout';
 import type { Command } from './command';
 
 /** The panel layout and the focused panel. */
@@ -66,7 +66,7 @@ const COMMANDS = [
     keys: { events: 'ArrowRight PageDown Shift+ArrowRight', beats: 'Shift+ArrowRight' },
     isEnabled: always,
     perform: ({ playback }, { layout }) =>
-      isDetailsClosed(layout) ? playback.stepToChange() : playback.step(),
+      skipsRoutineEvents(layout) ? playback.stepToChange() : playback.step(),
   },
   {
     id: 'step-back',
@@ -75,7 +75,7 @@ const COMMANDS = [
     keys: { events: 'ArrowLeft PageUp Shift+ArrowLeft', beats: 'Shift+ArrowLeft' },
     isEnabled: ({ eventIndex }) => eventIndex > 0,
     perform: ({ playback }, { layout }) =>
-      isDetailsClosed(layout) ? playback.stepBackToChange() : playback.stepBack(),
+      skipsRoutineEvents(layout) ? playback.stepBackToChange() : playback.stepBack(),
   },
   {
     id: 'start',
@@ -181,14 +181,14 @@ const COMMANDS = [
     label: 'Write a lesson',
     hint: 'Write a lesson: add captions to the events of this run',
     isEnabled: (_, { layout }) => !isEditorOpen(layout),
-    perform: (_, { layout }) => layout.setState({ view: 'write', full: null }),
+    perform: (_, { layout }) => openEditor(layout),
   },
   {
     id: 'stop-writing',
-    label: 'Back to the sandbox',
-    hint: 'Back to the sandbox; your draft is kept',
+    label: 'Close the editor',
+    hint: 'Close the editor; your draft is kept',
     isEnabled: (_, { layout }) => isEditorOpen(layout),
-    perform: (_, { layout }) => layout.setState({ view: 'bench' }),
+    perform: (_, { layout }) => layout.setState({ view: layout.getState().viewBehindEditor }),
   },
   {
     id: 'browse',
@@ -259,6 +259,7 @@ const COMMANDS = [
 
 const isDetailsClosed = (layout: LayoutStore) => layout.getState().view === 'sandbox';
 const isEditorOpen = (layout: LayoutStore) => layout.getState().view === 'write';
+const skipsRoutineEvents = (layout: LayoutStore) => isDetailsClosed(layout) || isEditorOpen(layout);
 
 /** Whether an idle cluster still has something to watch. */
 function showsHeartbeats({ snapshot, preferences }: SessionState): boolean {

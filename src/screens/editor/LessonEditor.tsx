@@ -19,10 +19,13 @@ export function LessonEditor() {
   );
 }
 
-/** A slide can be added at any event, so the keys step by events while editing. */
+/** A caption belongs to one event, so the run pauses and the keys step by events while editing. */
 function useStepByEvents(): void {
-  const { store, lesson } = usePageSession();
+  const { store, lesson, playback } = usePageSession();
   const scenario = useSession((state) => state.scenario);
+  useEffect(() => {
+    if (store.getState().autoplay || store.getState().playing) playback.pause();
+  }, [store, playback]);
   useEffect(() => {
     const { stepping } = store.getState().lesson;
     lesson.setSteppingMode('events');

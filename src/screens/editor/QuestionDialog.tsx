@@ -13,9 +13,14 @@ interface QuestionDialogProps {
 
 /** Every change goes to the draft at once, so closing the dialog loses nothing. */
 export function QuestionDialog({ question, onChange, onDelete, onClose }: QuestionDialogProps) {
-  const { options, answer, reasons } = question;
+  const { options, answer, reasons = options.map(() => '') } = question;
   const answerGroup = useId();
-  const change = (fields: Partial<DraftQuestion>) => onChange({ ...question, ...fields });
+
+  function change(fields: Partial<DraftQuestion>): void {
+    const { reasons: written, ...rest } = { ...question, ...fields };
+    onChange({ ...rest, ...(written?.some(Boolean) && { reasons: written }) });
+  }
+
   return (
     <Dialog title="Question after this slide" className="editor-question" onClose={onClose}>
       <label>
@@ -46,6 +51,7 @@ export function QuestionDialog({ question, onChange, onDelete, onClose }: Questi
               dir="auto"
               aria-label={`Option ${i + 1}`}
               maxLength={MAX_TEXT_LENGTH}
+              placeholder={`Option ${i + 1}`}
               value={option}
               onChange={({ target }) => change({ options: options.with(i, target.value) })}
             />
@@ -57,28 +63,37 @@ export function QuestionDialog({ question, onChange, onDelete, onClose }: Questi
               onClick={() =>
                 change({
                   options: options.toSpliced(i, 1),
-                  ...(reasons && { reasons: reasons.toSpliced(i, 1) }),
+                  reasons: reasons.toSpliced(i, 1),
                   answer: i < answer ? answer - 1 : answer,
                 })
               }
             >
               <X size={16} aria-hidden="true" />
             </button>
+            {i !== answer && (
+              <textarea
+                dir="auto"
+                rows={1}
+                aria-label={`Why option ${i + 1} is wrong`}
+                placeholder="Optional: why it is wrong, shown to whoever picks it"
+                maxLength={MAX_TEXT_LENGTH}
+                value={reasons[i]}
+                onChange={({ target }) => change({ reasons: reasons.with(i, target.value) })}
+              />
+            )}
           </div>
         ))}
         <button
           type="button"
           className="button"
           disabled={options.length >= MAX_QUESTION_OPTIONS}
-          onClick={() =>
-            change({ options: [...options, ''], ...(reasons && { reasons: [...reasons, ''] }) })
-          }
+          onClick={() => change({ options: [...options, ''], reasons: [...reasons, ''] })}
         >
           <Plus size={16} aria-hidden="true" /> Add option
         </button>
       </fieldset>
       <label>
-        Reason, shown with the answer on the next slide
+        Reason for the correct answer, shown on the next slide
         <textarea
           dir="auto"
           rows={2}
@@ -87,22 +102,6 @@ export function QuestionDialog({ question, onChange, onDelete, onClose }: Questi
           onChange={({ target }) => change({ because: target.value })}
         />
       </label>
-      {reasons &&
-        [...reasons.entries()].map(
-          ([i, reason]) =>
-            i !== answer && (
-              <label key={i}>
-                Shown instead to whoever picks option {i + 1}
-                <textarea
-                  dir="auto"
-                  rows={2}
-                  maxLength={MAX_TEXT_LENGTH}
-                  value={reason}
-                  onChange={({ target }) => change({ reasons: reasons.with(i, target.value) })}
-                />
-              </label>
-            ),
-        )}
       <label>
         <input
           type="checkbox"

@@ -30,8 +30,8 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
 
   /** PageDown and PageUp step through events without leaving the text field. */
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.key === 'PageDown') playback.step();
-    else if (event.key === 'PageUp') playback.stepBack();
+    if (event.key === 'PageDown') playback.stepToChange();
+    else if (event.key === 'PageUp') playback.stepBackToChange();
     else return;
     event.preventDefault();
   }

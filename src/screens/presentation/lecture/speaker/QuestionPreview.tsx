@@ -10,9 +10,9 @@ interface QuestionPreviewProps {
   readonly isAsked: boolean;
 }
 
-/** A question with its options, the correct answer and the explanation. */
+/** A question with its options, and why each is right or wrong. */
 export function QuestionPreview({ question: asked, of, isAsked }: QuestionPreviewProps) {
-  const { question, options, answer, because, starred } = asked;
+  const { question, options, answer, because, reasons, starred } = asked;
   return (
     <section className="speaker-question" aria-label="Question" data-asked={isAsked}>
       <LessonTextScope of={of}>
@@ -26,11 +26,13 @@ export function QuestionPreview({ question: asked, of, isAsked }: QuestionPrevie
                   <b className="speaker-letter">
                     {i === answer ? <Check aria-label="Correct:" /> : 'ABCDEFGHI'[i]}
                   </b>
-                  <span>{prose(option)}</span>
+                  <span>
+                    {prose(option)}
+                    <small>{prose(i === answer ? because : (reasons?.[i] ?? ''))}</small>
+                  </span>
                 </li>
               ))}
             </ul>
-            <p>{prose(because)}</p>
           </>
         )}
       </LessonTextScope>
