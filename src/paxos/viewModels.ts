@@ -94,6 +94,10 @@ export interface ServerDetails {
   readonly leadership: Leadership | null;
   readonly scouts: readonly QuorumTally[];
   readonly commanders: readonly (QuorumTally & SlotValue)[];
+  /** Whether this leader had a commander for the slot, and now knows the decision. */
+  readonly hasCommanderEnded?: boolean;
+  /** The command that this replica has proposed for the slot. */
+  readonly proposed?: Value | null;
 }
 
 /** The replies that a server has counted in one phase. */

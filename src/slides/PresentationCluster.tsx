@@ -8,6 +8,7 @@ import type { Snapshot } from '../scenario/run';
 import { getMessageFateAt } from '../session/indexes/runTrace';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
 import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
+import { getSlides } from '../session/slides';
 import {
   getCurrentPhase,
   getPhaseProgress,
@@ -18,6 +19,7 @@ import { ClusterDiagram } from '../ui/diagrams/cluster/ClusterDiagram';
 import type { ClusterTarget, MessageMotion } from '../ui/diagrams/cluster/model';
 import { ClickActionButton, ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
+import { getSlideDiagrams } from './slideLayout';
 import { type SlideEnd, selectMovingMessages, selectSlideMessages } from './slideMessages';
 import { useTransitionFrame } from './useTransition';
 import './presentationCluster.css';
@@ -38,6 +40,10 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
   const current = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const traced = useSession(({ trace }) => trace.messages);
+  // The log has a row for what is chosen.
+  const isBesideLog = useSession(({ lesson }) =>
+    getSlideDiagrams(lesson.show, getSlides(scenario), scenario).includes('log'),
+  );
   const { phase, snapshot, before } = useTransitionFrame();
 
   const [expandedAt, setExpandedAt] = useState<Snapshot | null>(null);
@@ -56,7 +62,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
         snapshot,
         slot: seq,
         density: 'presentation',
-        preferences,
+        preferences: { ...preferences, observer: preferences.observer && !isBesideLog },
         messages,
         // A quorum is outlined once its votes are cast.
         quorums: (snapshot === current && slideHighlight?.quorums) || [],
@@ -80,6 +86,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
     current,
     seq,
     preferences,
+    isBesideLog,
     slideHighlight,
     destination,
     transition,

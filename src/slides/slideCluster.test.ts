@@ -51,7 +51,7 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
 
 test('a server that has voted for a rival shows no tally of its own older ballot', () => {
   const { card } = showSlide('course/02-two-phases', 3);
-  expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana; own 1.S1 is outdated');
+  expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana; 1.S1 is preempted');
   expect(card(2)).toContain('●○ has 1, needs 2 votes');
 });
 
@@ -76,10 +76,11 @@ test('a lesson about garbage collection shows the Done value on a message', () =
   expect(showSlide('course/08-garbage-collection-min', 3).label(1, 2)).toContain('+ Done 2');
 });
 
-test('a rejection shows the higher ballot', () => {
-  expect(showSlide('multi/late-rejections-wrong', 6).label(2, 4)).toMatch(
-    /1\.S4; has promised 2\.S4; slot 1$/,
+test('a rejection shows the higher ballot, unless the server reads only the bare reply', () => {
+  expect(showSlide('course/13-two-leaders', 1).label(4, 2)).toBe(
+    'reject 0.S2; has promised 0.S3; slot 1',
   );
+  expect(showSlide('multi/late-rejections-wrong', 6).label(2, 4)).toBe('P2B 2.S4; slot 1');
 });
 
 test('a heartbeat and its reply show the slots that they report', () => {
@@ -95,21 +96,45 @@ test('cards name their instance, so that a decided value never seems to change',
   expect(after.card(1)).toContain('decided pear');
 });
 
-test('a PMMC leader shows its scout, and later its commander', () => {
-  expect(showSlide('pmmc/roles', 1).card(2)).toBe('scout 0.S2; ○○ has 0, needs 2 promises');
-  expect(showSlide('pmmc/roles', 4).card(2)).toBe('commander 0.S2 c; ○○ has 0, needs 2 votes');
+test('a PMMC leader holds its scout and commander, each with a tally, until they end', () => {
+  const cards = [2, 3, 5, 6].map((slide) => showSlide('course/13-roles', slide).card(2));
+  expect(cards).toEqual([
+    'scout, all slots; ballot 0.S2; ●○ has 1, needs 2 promises',
+    'scout: ended',
+    'scout: ended; commander, slot 1; proposes 0.S2 X; ●○ has 1, needs 2 votes',
+    'scout: ended; commander, slot 1: ended',
+  ]);
+  expect(showSlide('course/13-roles', 3).card(1)).toBe('proposed X');
+});
+
+test('a slide draws a client only if it has a message or the captions name it', () => {
+  const getShown = (steps: object[]) => {
+    const cluster = { protocol: 'basic', peers: 3, clerks: 2 };
+    const decoded = decodeScenario(
+      JSON.stringify({ format: 'paxoscope/1', title: 'Clients', cluster, script: steps }),
+    );
+    if (!decoded.ok) throw new Error(decoded.reason);
+    return showSlide(decoded.scenario, 1).model.clients.flatMap(({ name, isHidden }) =>
+      isHidden ? [] : name,
+    );
+  };
+  expect(getShown([{ say: 'Three servers.' }])).toEqual([]);
+  expect(getShown([{ say: 'Three servers.' }, { say: 'C2 waits.' }])).toEqual(['C2']);
+  expect(
+    getShown([{ call: { clerk: 'C1', op: 'put', key: 'k', value: 'v' } }, { say: 'A request.' }]),
+  ).toEqual(['C1']);
 });
 
 test('the introduction ends safely, with two majorities that overlap', () => {
   const { model } = showSlide('introduction', 8);
   expect(model.quorums.map(({ label }) => label)).toEqual(['majority: S1, S2', 'majority: S2, S3']);
-  expect(toPlainText([model.chosen ?? []])).toBe('★ chosen apple');
+  expect(toPlainText([model.chosen ?? []])).toBe('★ apple is chosen');
   expect(model.violation).toBeNull();
 });
 
 test('broken agreement shows a banner and no tick', () => {
   const { model, card } = showSlide('introduction-wrong', 7);
-  expect(model.violation).toEqual({ kind: 'outcome', detail: 'There are two different values.' });
+  expect(model.violation).toEqual({ kind: 'outcome', detail: 'Two values: apple and banana.' });
   expect(card(1)).toContain('⚠ decided apple');
   expect(card(3)).toContain('⚠ decided banana');
 });
@@ -152,8 +177,8 @@ describe.each(['.', 'multi', 'pmmc', 'bugs'])('lessons in %s', (folder) => {
       const scenario = bundled.load(file);
       for (const i of getSlides(scenario).keys()) {
         const { model, highlight } = showSlide(scenario, i + 1);
-        const { servers, clients, cardLines } = model;
-        const counts = { servers: servers.length, clients: clients.length, cardLines };
+        const { servers, clients, cardLines, groups } = model;
+        const counts = { servers: servers.length, clients: clients.length, cardLines, groups };
         // Beside the log, on a 1280 x 720 screen.
         const scene = layoutScene(
           model,

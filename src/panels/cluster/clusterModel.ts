@@ -1,11 +1,13 @@
 import { getMainViolation } from '../../check/mainViolation';
 import { getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory } from '../../cluster/messages';
-import { getPresenter } from '../../cluster/presenters';
+import { getPresenter, withMessageAsRead } from '../../cluster/presenters';
 import { renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
 import { majoritySize } from '../../paxos/quorum';
+import type { Value } from '../../paxos/value';
 import type { MessageCategory, ServerView } from '../../paxos/viewModels';
+import type { Violation } from '../../protocol-api/properties/property';
 import { getProtocol } from '../../protocols/registry';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
@@ -26,10 +28,14 @@ import type {
   QuorumModel,
   TextLine,
 } from '../../ui/diagrams/cluster/model';
+import { BOX_LINES } from '../../ui/diagrams/cluster/textLayout';
 import { type DrawnMessage, getMessageLines } from './messageModels';
+import { getRoleGroups } from './roleGroups';
 import { getServerModel, strong, type TextContext, term } from './serverModels';
 
 const REPLIES: readonly MessageCategory[] = ['promise', 'accepted', 'ack', 'heartbeat-reply'];
+
+const MAX_NAMED_LENGTH = 32;
 
 export interface ClusterModelOptions {
   readonly scenario: Scenario;
@@ -71,23 +77,63 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     (one) =>
       one === violation || (violation?.kind === 'rule' && one.property === 'SD-learned-chosen'),
   );
+  const groups = getRoleGroups(scenario);
   return {
-    servers: views.map((view) => getServerModel(view, marked, context)),
-    clients: world.clerks.map(({ address }) => ({ id: address, name: formatAddress(address) })),
+    servers: views.map((view, i) =>
+      getServerModel(
+        view,
+        marked,
+        context,
+        groups.find(({ members }) => members.includes(i))?.roles ?? null,
+      ),
+    ),
+    clients: world.clerks.map(({ address }) => ({
+      id: address,
+      name: formatAddress(address),
+      isHidden: isPresentation && !isClientInvolved(address, options),
+    })),
     messages: separateDuplicates(
-      options.messages.map((drawn) => getMessageModel(drawn, options, context)),
+      options.messages.map((drawn) =>
+        getMessageModel(withMessageAsRead(drawn, world), options, context),
+      ),
     ),
     slotLabel: namesSlot ? `${terms.position} ${slot}` : null,
     // Separate roles need a line for their names, or for a scout or commander.
-    cardLines: getPresenter(protocol).getRoles ? 4 : 3,
+    cardLines: getPresenter(protocol).getRoles ? 4 + BOX_LINES : showsOnlyDecisions ? 1 : 3,
+    groups,
     cuts: world.cuts,
     quorums: (options.quorums ?? []).map((servers) => getQuorumModel(servers, views)),
     chosen: preferences.observer ? getChosenLine(snapshot, context) : null,
     violation: violation && {
       kind: violation.kind,
-      detail: `${capitalize(renderPhrase(summarizeViolation(violation), preferences.words))}.`,
+      detail:
+        nameConflictingValues(violation, context, namesSlot) ??
+        `${capitalize(renderPhrase(summarizeViolation(violation), preferences.words))}.`,
     },
   };
+}
+
+/** Whether one of its messages is drawn, or a caption above this run's cluster names it. */
+function isClientInvolved(client: Address, { scenario, messages }: ClusterModelOptions): boolean {
+  const name = new RegExp(`\\b${formatAddress(client)}\\b`);
+  return (
+    messages.some(({ from, to }) => from === client || to === client) ||
+    getSlides(scenario).some(
+      ({ text, show }) => (show?.includes('cluster') ?? true) && name.test(text),
+    )
+  );
+}
+
+/** "Two values in slot 2: A and B." Null for any other violation, and for long values. */
+function nameConflictingValues(
+  { property, because, proof }: Violation,
+  { terms, formatValue }: TextContext,
+  namesSlot: boolean,
+): string | null {
+  if (property !== 'SD-agreement') return null;
+  const [a = '', b = ''] = (because.values as readonly Value[]).map((one) => formatValue(one).text);
+  if (a === b || a.length + b.length > MAX_NAMED_LENGTH) return null;
+  return `Two values${namesSlot ? ` in ${terms.position} ${proof.position}` : ''}: ${a} and ${b}.`;
 }
 
 function getMessageModel(
@@ -140,7 +186,7 @@ function getQuorumModel(servers: readonly Address[], views: readonly ServerView[
   const members = acceptors.filter(({ address }) => servers.includes(address));
   const names = servers.map(formatAddress).join(', ');
   const isMajority = members.length >= majoritySize(acceptors.length);
-  return { servers, label: isMajority ? `majority: ${names}` : names };
+  return { servers, label: `${isMajority ? 'majority' : 'quorum'}: ${names}` };
 }
 
 function getChosenLine({ facts }: Snapshot, context: TextContext): TextLine | null {
@@ -148,7 +194,8 @@ function getChosenLine({ facts }: Snapshot, context: TextContext): TextLine | nu
   const values = [...new Set(getSlotFacts(facts, slot).chosen.map(({ value }) => value))];
   if (values.length === 0) return null;
   return [
-    strong(`★ ${terms.chosen}`),
+    strong('★'),
     ...values.flatMap((value, i) => [...(i > 0 ? [term('and')] : []), formatValue(value)]),
+    strong(`${values.length > 1 ? 'are' : 'is'} ${terms.chosen}`),
   ];
 }

@@ -8,6 +8,13 @@ test('a dragged card leaves its zone only by moving away from or towards the cen
   expect(getDragZone(home, { x: -40, y: 0 })).toBe('inside');
 });
 
+test('a card in the centre is cut off by a drag in any direction, and reconnected by the next', () => {
+  expect(getDragZone({ x: 0, y: 8 }, { x: 10, y: 0 })).toBe('home');
+  expect(getDragZone({ x: 0, y: 8 }, { x: 0, y: -40 })).toBe('away');
+  expect(getPartitionAfterDrag(3, null, 2, 'away')).toEqual([[1, 3], [2]]);
+  expect(getPartitionAfterDrag(3, [[1, 3], [2]], 2, 'away')).toEqual([[1, 2, 3]]);
+});
+
 describe('releasing a card', () => {
   test('outside an unpartitioned ring isolates the server', () => {
     expect(getPartitionAfterDrag(3, null, 2, 'outside')).toEqual([[1, 3], [2]]);

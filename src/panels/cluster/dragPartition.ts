@@ -1,15 +1,18 @@
 import type { Point } from '../../lib/geometry';
 import type { Address } from '../../sim/address';
-import { getDirection } from '../../ui/diagrams/cluster/geometry';
+import { distance, getDirection } from '../../ui/diagrams/cluster/geometry';
 
-/** Where a card is dragged, relative to its place on the ring. */
-export type DragZone = 'outside' | 'home' | 'inside';
+/** Where a card is dragged, relative to its place. A card in the centre can only go `away`. */
+export type DragZone = 'outside' | 'home' | 'inside' | 'away';
 
 const ZONE_DISTANCE_PX = 34;
 
 /** `home` is the card's place relative to the diagram's centre, and `offset` how far it has moved. */
 export function getDragZone(home: Point, offset: Point): DragZone {
-  const outwards = getDirection({ x: 0, y: 0 }, home);
+  const center = { x: 0, y: 0 };
+  if (distance(center, home) < 2 * ZONE_DISTANCE_PX)
+    return distance(center, offset) < ZONE_DISTANCE_PX ? 'home' : 'away';
+  const outwards = getDirection(center, home);
   const moved = offset.x * outwards.x + offset.y * outwards.y;
   if (Math.abs(moved) < ZONE_DISTANCE_PX) return 'home';
   return moved > 0 ? 'outside' : 'inside';
@@ -19,7 +22,8 @@ type Groups = readonly (readonly Address[])[];
 
 /**
  * The partition after a card is released, or null if nothing changes. Outside the ring, the server
- * moves to the other side or is isolated. Inside, it rejoins the largest side.
+ * moves to the other side or is isolated. Inside, it rejoins the largest side. Away is
+ * inside for a server that is cut off, and outside for any other.
  */
 export function getPartitionAfterDrag(
   count: number,
@@ -31,13 +35,13 @@ export function getPartitionAfterDrag(
   const own = current.find((side) => side.includes(server)) ?? [];
   const others = current.filter((side) => side !== own);
   if (zone === 'home') return null;
-  if (zone === 'outside') {
+  const main = current.reduce((best, side) => (side.length > best.length ? side : best));
+  if (zone === 'outside' || (zone === 'away' && main === own)) {
     if (own.length < 2) return null;
     return others.length === 1
       ? move(current, server, others[0])
       : move(current, server, undefined);
   }
-  const main = current.reduce((best, side) => (side.length > best.length ? side : best));
   return main === own ? null : move(current, server, main);
 }
 

@@ -2,7 +2,7 @@ import { type Ballot, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
-import type { ReplyTally, ServerView } from '../../paxos/viewModels';
+import type { QuorumTally, ReplyTally, ServerRole, ServerView } from '../../paxos/viewModels';
 import type { Violation } from '../../protocol-api/properties/property';
 import { getNamedServer } from '../../session/narration/violationSummaries';
 import { formatAddress } from '../../sim/address';
@@ -35,6 +35,8 @@ const NONE: TextPart = { text: '–' };
 
 /** A card's rows, from the first to be left out to the last. */
 const PRIORITY = {
+  endedScout: -2,
+  endedCommander: -1,
   nothingAccepted: 0,
   nothingPromised: 1,
   remark: 2,
@@ -45,17 +47,19 @@ const PRIORITY = {
   value: 7,
 } as const;
 
+/** @param groupRoles the roles that the title of the server's group names; null in a ring */
 export function getServerModel(
   view: ServerView,
   violations: readonly Violation[],
   context: TextContext,
+  groupRoles: readonly ServerRole[] | null,
 ): ServerModel {
   const { address, status, deaf, leadership } = view;
   const name = formatAddress(address);
   const isLeader = leadership?.active ?? false;
   const involved = violations.filter((violation) => isInvolved(view, violation));
   const isDecisionWrong = involved.some(({ property }) => DECISION_PROPERTIES.includes(property));
-  const roles = getRoleTags(view);
+  const isGrouped = groupRoles !== null;
   const state = getStateRows(view, isDecisionWrong, context);
   return {
     id: address,
@@ -66,14 +70,19 @@ export function getServerModel(
       ...(status === 'up' ? [] : [status]),
       ...(deaf ? ['deaf'] : []),
       ...(context.showsOwnValue ? getOwnValueTags(view, context) : []),
-      ...(isLeader && roles.length === 0 ? ['leads'] : roles),
+      ...getRoleTags(view, groupRoles),
     ],
     isLeader,
+    showsSlot: view.roles.some((role) => role !== 'leader') && !groupRoles?.includes('leader'),
     violation: involved[0]?.kind ?? null,
     rows:
       status === 'crashed' && context.offersRestart
         ? getRestartRows(state)
-        : [...state, ...getProcessRows(view, context), ...getActivityRows(view, roles.length > 0)],
+        : [
+            ...state,
+            ...getProcessRows(view, context, isGrouped),
+            ...getActivityRows(view, isGrouped),
+          ],
   };
 }
 
@@ -88,10 +97,16 @@ const getOwnValueTags = ({ round }: ServerView, { formatValue }: TextContext): r
     ? [`wants ${formatValue(round.own).text}`]
     : [];
 
-/** Empty for a server that has all roles. */
-function getRoleTags({ roles }: ServerView): readonly string[] {
-  if (roles.length === ALL_SERVER_ROLES.length) return [];
-  return roles.length === 0 ? ['spare'] : roles.map((r, i) => (i < roles.length - 1 ? `${r},` : r));
+/** The roles that the diagram does not show otherwise, or else what a leader is doing. */
+function getRoleTags(
+  { roles, leadership }: ServerView,
+  groupRoles: readonly ServerRole[] | null,
+): readonly string[] {
+  if (roles.length === 0) return ['spare'];
+  if (roles.join() !== (groupRoles ?? ALL_SERVER_ROLES).join())
+    return roles.map((role, i) => (i < roles.length - 1 ? `${role},` : role));
+  if (!leadership?.active) return leadership && groupRoles ? ['passive'] : [];
+  return groupRoles ? ['active', `with ${formatBallot(leadership.own)}`] : ['leads'];
 }
 
 /** The server that the banner names or, if the value is wrong, those that have decided. */
@@ -105,7 +120,7 @@ function isInvolved({ address, slot, decided }: ServerView, violation: Violation
 }
 
 function getStateRows(
-  { gone, roles, promised, accepted, decided }: ServerView,
+  { gone, roles, promised, accepted, decided, proposed }: ServerView,
   isDecisionWrong: boolean,
   { terms, showsOnlyDecisions, formatValue }: TextContext,
 ): readonly CardRow[] {
@@ -130,6 +145,11 @@ function getStateRows(
       parts: [term(terms.accepted), ballotPart(accepted.ballot), formatValue(accepted.value)],
       priority: PRIORITY.value,
     });
+  else if (proposed && !isAcceptor)
+    rows.push({
+      parts: [term('proposed'), formatValue(proposed)],
+      priority: PRIORITY.remark + 0.5,
+    });
   else if (isAcceptor || roles.includes('replica'))
     rows.push({
       parts: [term(isAcceptor ? terms.accepted : terms.decided), NONE],
@@ -138,30 +158,87 @@ function getStateRows(
   return rows;
 }
 
-/** The newest scout, and the commander of the cards' slot or else the number of other ones. */
+/**
+ * Boxes for the newest scout, for the commander of the cards' slot and for the other commanders. In a ring, where
+ * cards are smaller, a box has two lines, and those that have ended are left out.
+ */
 function getProcessRows(
-  { scouts, commanders }: ServerView,
-  { terms, slot, formatValue }: TextContext,
+  { scouts, commanders, activity, leadership, slot, hasCommanderEnded }: ServerView,
+  { terms, formatValue }: TextContext,
+  isGrouped: boolean,
 ): readonly CardRow[] {
   const rows: CardRow[] = [];
+  const addEnded = (name: string, priority: number) =>
+    rows.push({
+      parts: name.split(/(?<=,) /).map((text) => ({ text })),
+      priority,
+      tone: 'ended',
+      box: name,
+    });
+  const add = (
+    name: string,
+    scope: string,
+    details: TextPart[],
+    tally: ReplyTally,
+    priority: number,
+  ) => {
+    const box = `${name} ${priority}`;
+    const title: CardRow = {
+      parts: [strong(name), ...details],
+      priority,
+      tone: `phase-${tally.phase}`,
+      box,
+    };
+    if (isGrouped)
+      rows.push(
+        { ...title, parts: [strong(`${name},`), strong(scope)] },
+        {
+          parts: [term(tally.phase === 1 ? 'ballot' : 'proposes'), ...details],
+          priority: priority - 0.01,
+          box,
+        },
+      );
+    else rows.push(title);
+    rows.push({ ...getTallyRow(tally), priority: priority - 0.02, box });
+  };
+  const count = ({ replies, majority }: QuorumTally, phase: 1 | 2): ReplyTally => ({
+    phase,
+    count: replies.length,
+    needed: majority,
+  });
+
   const scout = scouts.at(-1);
-  const commander = commanders.findLast((one) => one.slot === slot);
-  const add = (priority: number, parts: readonly TextPart[]) =>
-    rows.push({ parts, priority, tone: 'process' });
-  if (scout?.ballot) add(PRIORITY.scout, [strong('scout'), ballotPart(scout.ballot)]);
-  if (commander?.ballot)
-    add(PRIORITY.commander, [
-      strong('commander'),
-      ballotPart(commander.ballot),
-      formatValue(commander.value),
-    ]);
-  else if (commanders[0])
+  if (scout?.ballot) {
+    // The activity knows how many promises a bug makes it wait for.
+    const tally = typeof activity === 'object' && activity.phase === 1 ? activity : count(scout, 1);
+    add('scout', 'all slots', [ballotPart(scout.ballot)], tally, PRIORITY.scout);
+  } else if (isGrouped && leadership?.active) addEnded('scout: ended', PRIORITY.endedScout);
+
+  const own = commanders.findLast((one) => one.slot === slot);
+  if (isGrouped && !own && hasCommanderEnded)
+    addEnded(`commander, ${terms.position} ${slot}: ended`, PRIORITY.endedCommander);
+  const shown = own ?? (isGrouped ? commanders[0] : undefined);
+  if (shown) {
+    const details = [strong(formatBallot(shown.ballot)), formatValue(shown.value)];
     add(
+      'commander',
+      `${terms.position} ${shown.slot}`,
+      details,
+      count(shown, 2),
       PRIORITY.commander,
-      commanders.length === 1
-        ? [strong('commander,'), { text: `${terms.position} ${commanders[0].slot}` }]
-        : [strong(`${commanders.length} commanders`)],
     );
+  }
+  const [other, ...more] = commanders.filter((one) => one !== shown);
+  if (other)
+    rows.push({
+      parts:
+        more.length > 0
+          ? [strong(`${shown ? '+ ' : ''}${more.length + 1} commanders`)]
+          : [strong('commander,'), strong(`${terms.position} ${other.slot}`)],
+      priority: PRIORITY.commander - 0.1,
+      tone: 'phase-2',
+      box: 'other commanders',
+    });
   return rows;
 }
 
@@ -179,18 +256,21 @@ function getTallyRow({ phase, count, needed }: ReplyTally): CardRow {
   };
 }
 
-function getActivityRows(view: ServerView, showsRoles: boolean): readonly CardRow[] {
-  const { address, status, gone, activity, leadership, promised } = view;
+function getActivityRows(view: ServerView, isGrouped: boolean): readonly CardRow[] {
+  const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
   const remark = (...parts: TextPart[]) => [{ parts, priority: PRIORITY.remark }];
   if (status === 'crashed') return gone === 'lost' ? [] : remark(term('state on disk'));
-  if (typeof activity === 'object') return [getTallyRow(activity)];
+  // Scouts and commanders have tallies of their own.
+  if (typeof activity === 'object')
+    return scouts.length + commanders.length > 0 ? [] : [getTallyRow(activity)];
   if (activity)
     return [
       { parts: activity.split(/(?<=,) /).map((text) => ({ text })), priority: PRIORITY.activity },
     ];
   const { active, own = null, believedLeader = null } = leadership ?? {};
   // Otherwise the heading and the promise already say this.
-  if (active && own && (showsRoles || !isSameBallot(own, promised)))
+  const showsRoles = roles.length < ALL_SERVER_ROLES.length;
+  if (active && own && !isGrouped && (showsRoles || !isSameBallot(own, promised)))
     return remark(term('leads with'), ballotPart(own));
   if (believedLeader !== null && believedLeader !== address)
     return remark({ text: `follows ${formatAddress(believedLeader)}` });

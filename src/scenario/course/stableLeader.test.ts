@@ -91,7 +91,7 @@ const PREDICTIONS = {
   '12-leader-garbage-collection-five': [
     { None: firstKept(1), 'Slots 1 to 3': firstKept(4), 'Slots 1 to 4': firstKept(5) },
   ],
-  '13-pmmc': [
+  '13-roles': [
     {
       'The acceptors': decisionTo(['S3', 'S4', 'S5']),
       'The replica': decisionTo('S1'),

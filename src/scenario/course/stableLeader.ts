@@ -89,12 +89,22 @@ export const STABLE_LEADER: CoursePart = {
       summary:
         'How does Paxos Made Moderately Complex differ from the lab, and what is WINDOW for?',
       scenarios: [
-        'course/13-pmmc',
-        'course/13-pmmc-preemption',
+        'course/13-roles',
+        'course/13-two-leaders',
         'course/13-pmmc-lab',
         'course/13-pmmc-no-window',
         'course/13-pmmc-window',
         'course/13-pmmc-exercise',
+      ],
+      formerly: [
+        [
+          'course/13-pmmc',
+          'course/13-pmmc-preemption',
+          'course/13-pmmc-lab',
+          'course/13-pmmc-no-window',
+          'course/13-pmmc-window',
+          'course/13-pmmc-exercise',
+        ],
       ],
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',

@@ -42,7 +42,7 @@ function describeRound(
   if (!proposer) return '';
   if (phase === 'outvoted') return 'preempted, waits';
   // Below a rival's promise or vote, a tally would read as that ballot's.
-  if (compareBallots(promised, ballot) > 0) return `own ${formatBallot(ballot)} is outdated`;
+  if (compareBallots(promised, ballot) > 0) return `${formatBallot(ballot)} is preempted`;
   const rules = withEnabledBugs(BASIC_RULES, BASIC_BUGS).proposer;
   return phase === 'preparing'
     ? { phase: 1, count: replies.length, needed: rules.promisesNeeded(proposer) }

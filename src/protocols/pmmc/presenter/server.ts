@@ -1,3 +1,4 @@
+import { getAt } from '../../../lib/intMap';
 import { describeLeaderActivity } from '../../../paxos/leaderPresenter';
 import type { ServerContext } from '../../../paxos/presenter';
 import { ALL_SERVER_ROLES } from '../../../paxos/presenterHelpers';
@@ -15,6 +16,7 @@ import type { PmmcTypes } from './types';
 export function describeServer(server: ServerContext<PmmcTypes>, slot: number): ServerDetails {
   const { state } = server;
   const { adopted, leadership } = getLeaderView(server);
+  const proposal = state?.leader && getAt(state.leader.context.proposals, slot);
   return {
     promised: adopted,
     activity:
@@ -24,6 +26,8 @@ export function describeServer(server: ServerContext<PmmcTypes>, slot: number): 
       }),
     round: null,
     leadership,
+    proposed: (state?.replica && getAt(state.replica.context.proposals, slot)) ?? null,
+    hasCommanderEnded: Boolean(proposal?.decided && proposal.asked),
     scouts: state?.scouts.map(getTally) ?? [],
     commanders:
       state?.commanders.map((commander) => ({

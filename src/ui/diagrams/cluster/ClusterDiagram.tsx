@@ -5,7 +5,7 @@ import { useElementSize } from '../../useElementSize';
 import { clamp, toSvgPath } from './geometry';
 import { getBoxStyle, getPointStyle, Line } from './Line';
 import { layoutNodes } from './layoutNodes';
-import { layoutScene } from './layoutScene';
+import { getVisibleClients, layoutScene } from './layoutScene';
 import { MessageArrow, MessageLabel, moveMessage } from './Message';
 import type {
   ClusterHighlight,
@@ -33,8 +33,6 @@ interface ClusterDiagramProps {
 const RULER_WIDTH = 10;
 /** Used while the diagram has no size, such as in a hidden tab. */
 const DEFAULT_SIZE = { width: 44, height: 28 };
-/** More idle links than those of three servers only clutter a slide. */
-const MAX_IDLE_LINKS = 3;
 
 /** Servers, clients and the messages between them. Fills its positioned parent. */
 export function ClusterDiagram(props: ClusterDiagramProps) {
@@ -43,16 +41,16 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const [ruler, rulerSize] = useElementSize<HTMLSpanElement>();
   const em = clamp(rulerSize.width / RULER_WIDTH, 1, 100);
   const [servers, clients] = [model.servers.length, model.clients.length];
-  const { cardLines } = model;
+  const { cardLines, groups } = model;
   const layout = useMemo(() => {
     const measured = { width: size.width / em, height: size.height / em };
     const isMeasured = measured.width > 0 && measured.height > 0;
     return layoutNodes(
       isMeasured ? measured : DEFAULT_SIZE,
-      { servers, clients, cardLines },
+      { servers, clients, cardLines, groups },
       density,
     );
-  }, [size, em, servers, clients, cardLines, density]);
+  }, [size, em, servers, clients, cardLines, groups, density]);
   const scene = useMemo(
     () => layoutScene(model, layout, density === 'presentation'),
     [model, layout, density],
@@ -83,12 +81,13 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   }
 
   const { bounds, zoom } = layout;
-  const showsIdleLinks = density === 'compact' || scene.links.length <= MAX_IDLE_LINKS;
-  const links = scene.links.filter(({ isCut }) => isCut || showsIdleLinks);
   return (
     <div ref={root} className="cluster-diagram" data-density={density} translate="no">
       <span ref={ruler} className="cluster-ruler" />
       <div className="cluster-scene" style={{ fontSize: `${zoom.toFixed(3)}em` }}>
+        {layout.groups.map((group) => (
+          <div key={group.title} className="cluster-group" style={getBoxStyle(group)} />
+        ))}
         <svg viewBox={`0 0 ${bounds.width} ${bounds.height}`} aria-hidden="true">
           {/* The tints come last and are translucent, so that they show where quorums overlap. */}
           {['edge', 'fill', 'tint'].flatMap((layer) =>
@@ -97,7 +96,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             )),
           )}
           {scene.partition && <path className="cluster-partition" d={toSvgPath(scene.partition)} />}
-          {links.map(({ ends, path, isCut }) => (
+          {scene.links.map(({ ends, path, isCut }) => (
             <g key={ends.join()} className="cluster-link" data-menu={`link:${ends.join('-')}`}>
               <path d={toSvgPath(path)} data-cut={isCut} />
               {getButtonProps && <path d={toSvgPath(path)} className="cluster-link-target" />}
@@ -107,6 +106,16 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             <MessageArrow key={placed.message.id} {...getMessageProps(placed)} />
           ))}
         </svg>
+        {layout.groups.map(({ title, titleBox }) => (
+          <div
+            key={title}
+            className="cluster-note"
+            data-kind="group"
+            style={getPointStyle(titleBox)}
+          >
+            <Line parts={[{ text: title, kind: 'strong' }]} />
+          </div>
+        ))}
         {scene.notes.map(({ kind, lines, box }) => (
           <div
             key={kind === 'chosen' ? kind : `${box.x} ${box.y}`}
@@ -131,7 +140,6 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
               slotLabel={model.slotLabel}
               showsSlot={density === 'presentation'}
               box={box}
-              shape={layout.card}
               isHighlighted={highlight?.servers.has(server.id) ?? false}
               buttonProps={getButtonProps?.(target)}
             >
@@ -139,7 +147,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             </ServerCard>
           );
         })}
-        {layout.clients.map(({ first, last, ...box }) => (
+        {getVisibleClients(model, layout).map(({ first, last, ...box }) => (
           <div key={first} className="cluster-client" style={getBoxStyle(box)}>
             {[...new Set([first, last])].map((i) => model.clients[i]?.name).join('–')}
           </div>

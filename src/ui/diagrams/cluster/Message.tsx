@@ -1,7 +1,7 @@
 import type { ButtonHTMLAttributes, DOMAttributes, ReactNode } from 'react';
 import type { Point } from '../../../lib/geometry';
 import { MessageIcon } from '../../MessageIcon';
-import { distance, getDirection, getPointOnPath, toSvgPath } from './geometry';
+import { boxesOverlap, distance, getDirection, getPointOnPath, toSvgPath } from './geometry';
 import { getPointStyle, Line } from './Line';
 import type { PlacedMessage } from './placeMessages';
 import { ARROWHEAD_LENGTH } from './routeArrow';
@@ -117,10 +117,36 @@ export function MessageLabel(props: MessageLabelProps) {
   );
 }
 
-/** Moves a message's dot or label to a point of its arrow, without rendering. */
-export function moveMessage(element: Element, { path, label, rest }: PlacedMessage, to: number) {
-  const { x, y } = getPointOnPath(path, to);
-  if (element instanceof HTMLElement)
-    element.style.translate = to === rest ? '' : `${x - label.x}em ${y - label.y}em`;
-  else element.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
+/** The share of its way, at either end, over which a label fades. */
+const FADE = 0.3;
+const TRAVEL_STEP = 0.02;
+
+/** How far along its arrow, towards the end 0 or 1, a label gets before it touches a card. */
+function getTravelLimit({ path, label, rest, ends }: PlacedMessage, end: number): number {
+  const step = Math.sign(end - rest) * TRAVEL_STEP;
+  const isFree = (t: number) =>
+    t > 0 &&
+    t < 1 &&
+    !ends.some((box) => boxesOverlap({ ...label, ...getPointOnPath(path, t) }, box));
+  let limit = rest;
+  while (isFree(limit + step)) limit += step;
+  return limit;
+}
+
+/** Moves a message's dot or label along its arrow, without rendering. A label stays off the cards. */
+export function moveMessage(element: Element, placed: PlacedMessage, to: number) {
+  const { path, rest } = placed;
+  if (!(element instanceof HTMLElement)) {
+    const { x, y } = getPointOnPath(path, to);
+    element.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
+  } else if (to === rest) {
+    Object.assign(element.style, { translate: '', opacity: '' });
+  } else {
+    const end = to > rest ? 1 : 0;
+    const share = (to - rest) / (end - rest);
+    const from = getPointOnPath(path, rest);
+    const { x, y } = getPointOnPath(path, rest + share * (getTravelLimit(placed, end) - rest));
+    element.style.translate = `${x - from.x}em ${y - from.y}em`;
+    element.style.opacity = String(Math.min(1, (1 - share) / FADE));
+  }
 }

@@ -1,29 +1,32 @@
 import { Crown } from 'lucide-react';
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
-import type { CenteredBox } from './geometry';
 import { getBoxStyle, Line, toPlainText } from './Line';
-import type { ServerModel } from './model';
-import { type CardShape, fitCardContent } from './textLayout';
+import type { CardRow, ServerModel } from './model';
+import type { CardBox } from './nodeLayout';
+import { fitCardContent } from './textLayout';
 
 interface ServerCardProps {
   readonly server: ServerModel;
   readonly slotLabel: string | null;
   /** Otherwise only the tooltip names the slot. */
   readonly showsSlot: boolean;
-  readonly box: CenteredBox;
-  readonly shape: CardShape;
+  readonly box: CardBox;
   readonly isHighlighted: boolean;
   /** Makes the card a button. */
   readonly buttonProps: ButtonHTMLAttributes<HTMLElement> | undefined;
   readonly children: ReactNode;
 }
 
+const renderRow = ({ parts, tone, priority }: CardRow) => (
+  <Line key={priority} parts={parts} tone={tone} />
+);
+
 export function ServerCard(props: ServerCardProps) {
-  const { server, box, shape, buttonProps } = props;
+  const { server, box, buttonProps } = props;
   const { tags, slotLabel, hasCrown, tally, rows } = fitCardContent(
     server,
-    props.showsSlot ? props.slotLabel : null,
-    shape,
+    props.showsSlot && server.showsSlot ? props.slotLabel : null,
+    box,
   );
   const Element = buttonProps ? 'button' : 'div';
   const heading = [...server.tags, props.slotLabel ?? ''].filter(Boolean).map((text) => ({ text }));
@@ -50,9 +53,17 @@ export function ServerCard(props: ServerCardProps) {
           {slotLabel && <span className="cluster-slot">{slotLabel}</span>}
           {tally && <Line parts={tally.parts} tone={tally.tone} />}
         </span>
-        {rows.map(({ parts, tone, priority }) => (
-          <Line key={priority} parts={parts} tone={tone} />
-        ))}
+        {rows.map((row) => {
+          if (!row.box) return renderRow(row);
+          const boxed = rows.filter(({ box }) => box === row.box);
+          return (
+            boxed[0] === row && (
+              <span key={row.box} className="cluster-box" data-tone={row.tone}>
+                {boxed.map(renderRow)}
+              </span>
+            )
+          );
+        })}
       </Element>
       {props.children}
     </div>

@@ -97,5 +97,8 @@ export function getConvexHull(boxes: readonly CenteredBox[]): readonly Point[] {
   return [...getChain(corners), ...getChain(corners.toReversed())];
 }
 
+export const isInHull = (hull: readonly Point[], point: Point): boolean =>
+  hull.every((corner, i) => cross(hull.at(i - 1) as Point, corner, point) >= 0);
+
 const cross = (a: Point, b: Point, c: Point): number =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);

@@ -1,12 +1,22 @@
-import { expect, test } from 'vitest';
-import type { Point } from '../../../lib/geometry';
-import { boxesOverlap, type CenteredBox, containsPoint, pathCrossesBox } from './geometry';
+import { describe, expect, test } from 'vitest';
+import type { Point, Size } from '../../../lib/geometry';
+import {
+  boxesOverlap,
+  type CenteredBox,
+  containsPoint,
+  distance,
+  getConvexHull,
+  pathCrossesBox,
+} from './geometry';
 import { layoutNodes } from './layoutNodes';
 import { layoutScene } from './layoutScene';
 import type { ClusterModel, MessageModel, ServerModel } from './model';
+import type { PlacedMessage } from './placeMessages';
 import { createCardShape, fitCardContent } from './textLayout';
 
 const SANDBOX = { width: 39, height: 24 };
+const SLIDE = { width: 65, height: 24 };
+const PHONE = { width: 25, height: 35 };
 const SIZES = [SANDBOX, { width: 73, height: 29 }, { width: 22, height: 22 }];
 
 const server = (id: number): ServerModel => ({
@@ -16,6 +26,7 @@ const server = (id: number): ServerModel => ({
   status: 'up',
   tags: [],
   isLeader: false,
+  showsSlot: true,
   violation: null,
   rows: [],
 });
@@ -38,6 +49,7 @@ function draw(links: readonly (readonly [number, number])[], more: Partial<Clust
     messages: links.map(message),
     slotLabel: null,
     cardLines: 3,
+    groups: [],
     cuts: [],
     quorums: [],
     chosen: null,
@@ -106,7 +118,7 @@ test('a link that is cut in one direction says which', () => {
   expect(scene.notes.map(({ lines }) => lines[0]?.[0]?.text)).toEqual(['× cut S3 to S2']);
 });
 
-test('the chosen value names its slot, and stays in its corner whatever is in flight', () => {
+test('the chosen value names its slot, and stays in its place whatever is in flight', () => {
   const more = { slotLabel: 'slot 2', chosen: [{ text: '★ chosen' }, { text: 'A' }] };
   const [note] = draw([], more).scene.notes;
   expect(note?.lines.flat().map(({ text }) => text)).toEqual(['★ chosen', 'A', 'in slot 2']);
@@ -126,6 +138,76 @@ test('five servers with four broadcasts in flight have a label for each, and str
   expect(labelled.map(({ message }) => message.from)).toEqual([1, 2, 4, 5]);
   expect(findOverlaps([...layout.servers, ...labelled.map(({ label }) => label)])).toEqual([]);
   expect(placed.filter(({ path }) => path.length === 2).length).toBeGreaterThan(placed.length / 2);
+});
+
+test('on a slide, the arrows of a triangle are straight and mostly visible, in either direction', () => {
+  const layout = layoutNodes(SLIDE, { servers: 3, clients: 0, cardLines: 3 }, 'presentation');
+  for (const from of [1, 2, 3])
+    for (const to of [1, 2, 3].filter((id) => id !== from)) {
+      const model = { ...draw([[from, to]]).model, clients: [] };
+      const { path, label } = layoutScene(model, layout, true).messages[0] as PlacedMessage;
+      expect(path).toHaveLength(2);
+      expect(distance(path[0] as Point, path[1] as Point)).toBeGreaterThan(1.5 * label.width);
+    }
+});
+
+describe('servers in groups', () => {
+  const group = (title: string, members: number[], cardLines: number) => ({
+    title,
+    members,
+    cardLines,
+    hasBoxes: cardLines > 2,
+  });
+  const arrange = (size: Size, leaders: number, acceptors: number, clients = 0) => {
+    const range = (start: number, length: number) => Array.from({ length }, (_, i) => start + i);
+    // The replica is the last server, so that the groups are not in the order of the servers.
+    const groups = [
+      group('Replicas', [leaders + acceptors], 1),
+      group('Leaders', range(0, leaders), 5),
+      group('Acceptors', range(leaders, acceptors), 2),
+    ];
+    const counts = { servers: leaders + acceptors + 1, clients, cardLines: 4, groups };
+    return { groups, layout: layoutNodes(size, counts, 'presentation') };
+  };
+
+  test('stand inside their own panel, and nothing overlaps', () => {
+    for (const size of [...SIZES, SLIDE, PHONE])
+      for (const [leaders, acceptors, clients] of [
+        [1, 3, 0],
+        [2, 4, 2],
+        [3, 5, 30],
+      ] as const) {
+        const { groups, layout } = arrange(size, leaders, acceptors, clients);
+        const titles = layout.groups.map(({ titleBox }) => titleBox);
+        expect(findOverlaps([...layout.servers, ...layout.clients, ...titles])).toEqual([]);
+        expect(findOverlaps([...layout.groups, ...layout.clients])).toEqual([]);
+        for (const [i, { members }] of groups.entries())
+          for (const corner of getConvexHull(
+            members.map((one) => layout.servers[one] as CenteredBox),
+          ))
+            expect(containsPoint(layout.groups[i] as CenteredBox, corner)).toBe(true);
+      }
+  });
+
+  test('form columns on a slide and rows on a phone, with text of full size', () => {
+    const [slide, phone] = [arrange(SLIDE, 2, 3).layout, arrange(PHONE, 2, 3).layout];
+    expect(new Set(slide.groups.map(({ x }) => x)).size).toBe(3);
+    expect(new Set(phone.groups.map(({ x }) => x)).size).toBe(1);
+    expect(Math.min(slide.zoom, phone.zoom)).toBeGreaterThanOrEqual(1);
+    expect(slide.servers.map(({ lines }) => lines)).toEqual([5, 5, 2, 2, 2, 1]);
+  });
+});
+
+test('a box keeps its title longest, and its tally then moves to the heading', () => {
+  const rows: ServerModel['rows'] = [
+    { priority: 3, box: 'scout', parts: [{ text: 'scout' }] },
+    { priority: 2, box: 'scout', parts: [{ text: '●○', kind: 'dots' }] },
+  ];
+  const fitted = (lines: number) =>
+    fitCardContent({ ...server(1), rows }, null, createCardShape(13, lines));
+  expect(fitted(2.5)).toMatchObject({ rows, tally: null });
+  expect(fitted(2)).toMatchObject({ rows: [rows[0]], tally: rows[1] });
+  expect(fitted(1).rows).toEqual([{ priority: 3, parts: [{ text: 'scout' }] }]);
 });
 
 test('text grows with the panel', () => {

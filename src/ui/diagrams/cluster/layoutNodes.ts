@@ -1,30 +1,19 @@
 import type { Size } from '../../../lib/geometry';
 import { boxesOverlap, type CenteredBox } from './geometry';
+import { layoutGroups } from './layoutGroups';
 import type { Density } from './model';
+import {
+  type CardBox,
+  CLIENT,
+  CLIENT_ROW_HEIGHT,
+  type ClientBox,
+  MAX_ZOOM,
+  MIN_ZOOM,
+  type NodeCounts,
+  type NodeLayout,
+  placeClientsInRow,
+} from './nodeLayout';
 import { type CardShape, createCardShape } from './textLayout';
-
-export interface NodeCounts {
-  readonly servers: number;
-  readonly clients: number;
-  readonly cardLines: number;
-}
-
-/** One client, or a range of clients if there are too many to draw singly. */
-export interface ClientBox extends CenteredBox {
-  /** 0-based and inclusive. */
-  readonly first: number;
-  readonly last: number;
-}
-
-export interface NodeLayout {
-  /** Scales the font, and with it the whole diagram. */
-  readonly zoom: number;
-  readonly bounds: Size;
-  readonly card: CardShape;
-  /** The first server is at the top. */
-  readonly servers: readonly CenteredBox[];
-  readonly clients: readonly ClientBox[];
-}
 
 /** Leaves room for outlines. */
 const MARGIN = 0.85;
@@ -38,21 +27,21 @@ const MAX_COVERAGE: Readonly<Record<Density, number>> = { presentation: 0.41, co
 const MAX_COVERAGE_OF_THREE = 0.37;
 /** In a large area, the diagram grows until the cards cover this share. */
 const ZOOMED_COVERAGE = 0.27;
-const MAX_ZOOM = 1.9;
 /** It also keeps this width beside two cards, for the label of a message between them. */
 const LABEL_ROOM: Readonly<Record<Density, number>> = { presentation: 13.5, compact: 10 };
 const CARD_WIDTH = 13.4;
 /** Has room to say what a tally counts. */
 const WIDE_CARD_WIDTH = 15.6;
 const MIN_WIDE_ZOOM = 1.2;
-const MIN_ZOOM = 0.3;
-const MAX_ASPECT_RATIO = 2.5;
-const CLIENT: Size = { width: 2.9, height: 1.9 };
-const CLIENT_RANGE_WIDTH = 5.6;
-const CLIENT_ROW_HEIGHT = 4.6;
+const MAX_ASPECT_RATIO = 3.4;
+
+export const layoutNodes = (size: Size, counts: NodeCounts, density: Density): NodeLayout =>
+  counts.groups?.length
+    ? layoutGroups(size, counts.groups, counts.clients)
+    : layoutRing(size, counts, density);
 
 /** Uses the most detailed card that leaves room for messages. Shrinks the text only as a last resort. */
-export function layoutNodes(size: Size, counts: NodeCounts, density: Density): NodeLayout {
+function layoutRing(size: Size, counts: NodeCounts, density: Density): NodeLayout {
   const { servers, cardLines } = counts;
   const full = createCardShape(CARD_WIDTH, cardLines);
   const wide = createCardShape(WIDE_CARD_WIDTH, cardLines);
@@ -91,11 +80,10 @@ export function layoutNodes(size: Size, counts: NodeCounts, density: Density): N
   }
 }
 
-function hasRoom({ servers, clients, card, bounds }: NodeLayout, gap = MIN_LINK_LENGTH): boolean {
+function hasRoom({ servers, clients, bounds }: NodeLayout, gap = MIN_LINK_LENGTH): boolean {
   const boxes = [...servers, ...clients];
   return (
-    card.width < bounds.width &&
-    card.height < bounds.height &&
+    servers.every(({ width, height }) => width < bounds.width && height < bounds.height) &&
     servers.every((a, i) => boxes.slice(i + 1).every((b) => !boxesOverlap(a, b, gap)))
   );
 }
@@ -111,20 +99,17 @@ function arrange(size: Size, counts: NodeCounts, card: CardShape, zoom: number):
   return {
     zoom,
     bounds,
-    card,
+    groups: [],
     servers: placeOnRing(counts.servers, ring, card),
     clients: usesCorners
       ? placeInCorners(counts.clients, ring)
-      : placeInRow(counts.clients, bounds),
+      : placeClientsInRow(counts.clients, bounds.width, bounds.height - CLIENT.height / 2 - 0.2),
   };
 }
 
-/** A ring stretched to touch all four sides of the area. Two servers stand side by side. */
-function placeOnRing(
-  count: number,
-  area: CenteredBox,
-  { width, height }: Size,
-): readonly CenteredBox[] {
+/** A ring stretched to touch all four sides of the area. The first server is at the top, but two stand side by side. */
+function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonly CardBox[] {
+  const { width, height } = card;
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   const angles = Array.from({ length: count }, (_, i) => start - (i * 2 * Math.PI) / count);
   const xs = normalize(angles.map(Math.cos));
@@ -135,8 +120,7 @@ function placeOnRing(
   return xs.map((x, i) => ({
     x: area.x + (Math.abs(x) < 0.01 ? 0 : Math.sign(x) * Math.max(minOffset, Math.abs(x) * reach)),
     y: area.y + ((ys[i] as number) * Math.max(0, area.height - height)) / 2,
-    width,
-    height,
+    ...card,
   }));
 }
 
@@ -153,20 +137,5 @@ function placeInCorners(count: number, ring: CenteredBox): readonly ClientBox[] 
     y: MARGIN + CLIENT.height / 2,
     first: i,
     last: i,
-  }));
-}
-
-function placeInRow(count: number, bounds: Size): readonly ClientBox[] {
-  const capacity = (width: number) => Math.max(1, Math.floor(bounds.width / (width + 0.4)));
-  const perBox =
-    count <= capacity(CLIENT.width) ? 1 : Math.ceil(count / capacity(CLIENT_RANGE_WIDTH));
-  const boxes = Math.ceil(count / perBox);
-  return Array.from({ length: boxes }, (_, i) => ({
-    width: perBox > 1 ? CLIENT_RANGE_WIDTH : CLIENT.width,
-    height: CLIENT.height,
-    x: (bounds.width * (i + 0.5)) / boxes,
-    y: bounds.height - CLIENT.height / 2 - 0.2,
-    first: i * perBox,
-    last: Math.min(count, (i + 1) * perBox) - 1,
   }));
 }

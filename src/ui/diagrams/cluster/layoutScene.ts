@@ -5,13 +5,14 @@ import {
   distance,
   fitBox,
   getConvexHull,
-  getEdgePoint,
   interpolate,
+  isInHull,
   pathCrossesBox,
   toSvgPath,
 } from './geometry';
-import type { NodeLayout } from './layoutNodes';
+import { getLinkLine } from './lanes';
 import type { ClusterModel, ServerModel, TextLine } from './model';
+import type { ClientBox, NodeLayout } from './nodeLayout';
 import { getPartitionLine } from './partitionLine';
 import { type PlacedMessage, placeMessages } from './placeMessages';
 import type { Obstacles } from './routeArrow';
@@ -44,7 +45,10 @@ export interface Scene {
 /** Fits the title on one line. */
 const MIN_BANNER_WIDTH = 11;
 const MAX_CUT_LABELS = 8;
-const BELOW_CLIENT = 3;
+/** More idle links than these only clutter a slide. */
+const MAX_IDLE_LINKS = 4;
+/** Between a line and the centre of its label. */
+const BESIDE_LINE = 1.7;
 
 /**
  * Places everything that lies between the nodes, the most important first.
@@ -53,12 +57,13 @@ const BELOW_CLIENT = 3;
 export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = false): Scene {
   const { bounds } = layout;
   const boxes = getNodeBoxes(model, layout);
-  const labels: CenteredBox[] = [];
+  const labels: CenteredBox[] = layout.groups.map(({ titleBox }) => titleBox);
   const paths: (readonly Point[])[] = [];
-  const obstacles = { bounds, nodes: [...layout.servers, ...layout.clients], labels, paths };
+  const nodes = [...layout.servers, ...getVisibleClients(model, layout)];
+  const obstacles = { bounds, nodes, labels, paths };
 
-  // Placed before anything that comes and goes, so that it stays in its corner.
-  const chosen = placeChosen(model, obstacles);
+  // Placed before anything that comes and goes, so that it keeps its place.
+  const chosen = placeChosen(model, layout);
   const notes: PlacedNote[] = chosen ? [chosen] : [];
   if (chosen) labels.push(chosen.box);
 
@@ -76,28 +81,53 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
 
   const cuts = new Set(model.cuts.map(({ from, to }) => `${from} ${to}`));
   const isCut = (from: ServerModel, to: ServerModel) => cuts.has(`${from.id} ${to.id}`);
-  const partition = isSlide ? getPartitionLine(model, layout.servers) : null;
-  if (partition) addNote('cut', [{ text: 'partition', kind: 'strong' }], getPointsAlong(partition));
-  const links = (partition ? [] : model.servers).flatMap((a, i) =>
-    model.servers.slice(i + 1).map((b): PlacedLink => {
-      const path = getLinkPath(boxes.get(a.id) as CenteredBox, boxes.get(b.id) as CenteredBox);
-      const [forward, backward] = [isCut(a, b), isCut(b, a)];
-      const [from, to] = forward ? [a, b] : [b, a];
-      if (forward !== backward || (forward && cuts.size <= 2 * MAX_CUT_LABELS)) {
-        const text = forward === backward ? '× cut' : `× cut ${from.name} to ${to.name}`;
-        addNote('cut', [{ text, kind: 'strong' }], getPointsAlong(path));
-      }
-      return { ends: [a.id, b.id], path, isCut: forward || backward };
-    }),
+  const isRing = model.groups.length === 0;
+  const partition = isSlide && isRing ? getPartitionLine(model, layout.servers) : null;
+  if (partition) {
+    paths.push(partition);
+    const beside = [0.06, 0.94, 0.15, 0.85, 0.5].flatMap((t) => {
+      const { x, y } = interpolate(...partition, t);
+      return [1, -1].flatMap((sign) => [
+        { x, y: y + sign * BESIDE_LINE },
+        { x: x + sign * 2.5 * BESIDE_LINE, y },
+      ]);
+    });
+    addNote('cut', [{ text: 'partition', kind: 'strong' }], beside);
+  }
+
+  const pairs = (partition ? [] : model.servers).flatMap((a, i) =>
+    model.servers.slice(i + 1).map((b) => [a, b] as const),
   );
+  const getGroup = (server: ServerModel) =>
+    model.groups.findIndex(({ members }) => members.includes(model.servers.indexOf(server)));
+  const neighbours = pairs.filter(([a, b]) => isRing || Math.abs(getGroup(a) - getGroup(b)) === 1);
+  const isIdle = (ends: readonly ServerModel[]) =>
+    !model.messages.some(({ from, to }) => ends.every(({ id }) => id === from || id === to));
+  const drawn = !isSlide
+    ? neighbours
+    : neighbours.length <= MAX_IDLE_LINKS
+      ? neighbours.filter(isIdle)
+      : [];
+  const links = pairs.flatMap((pair): PlacedLink[] => {
+    const [a, b] = pair;
+    const path = getLinkLine(
+      boxes.get(a.id) as CenteredBox,
+      boxes.get(b.id) as CenteredBox,
+      bounds,
+    );
+    const [forward, backward] = [isCut(a, b), isCut(b, a)];
+    const [from, to] = forward ? [a, b] : [b, a];
+    if (forward !== backward || (forward && cuts.size <= 2 * MAX_CUT_LABELS)) {
+      const text = forward === backward ? '× cut' : `× cut ${from.name} to ${to.name}`;
+      addNote('cut', [{ text, kind: 'strong' }], getPointsAlong(path));
+    }
+    const link: PlacedLink = { ends: [a.id, b.id], path, isCut: forward || backward };
+    return link.isCut || drawn.includes(pair) ? [link] : [];
+  });
 
   const quorums = model.quorums.map(({ servers, label }) => {
     const members = servers.flatMap((id) => boxes.get(id) ?? []);
-    const between = members
-      .slice(1)
-      .flatMap((box, i) => getPointsAlong(getLinkPath(members[i] as CenteredBox, box)));
-    const beside = [0, 2.4, -2.4].flatMap((dy) => between.map(({ x, y }) => ({ x, y: y + dy })));
-    addNote('quorum', [{ text: label, kind: 'strong' }], beside);
+    addNote('quorum', [{ text: label, kind: 'strong' }], getPointsAmong(members));
     return getQuorumPath(members, layout.servers);
   });
 
@@ -105,25 +135,50 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   return { links, partition, quorums, messages, notes, violation };
 }
 
-/** In the top right corner or just below a client there, on as few lines as the corner allows. */
-function placeChosen({ chosen, slotLabel }: ClusterModel, obstacles: Obstacles): PlacedNote | null {
+export const getVisibleClients = (model: ClusterModel, layout: NodeLayout): readonly ClientBox[] =>
+  layout.clients.filter(({ first, last }) =>
+    model.clients.slice(first, last + 1).some(({ isHidden }) => !isHidden),
+  );
+
+/** Among the servers, clear of the links between them. Its place depends on nothing that is in flight. */
+function placeChosen(
+  { chosen, slotLabel, groups }: ClusterModel,
+  layout: NodeLayout,
+): PlacedNote | null {
   if (!chosen) return null;
-  const { bounds } = obstacles;
-  // Without its slot, the note can be mistaken for the label of the node beside it.
+  const { bounds, servers, clients } = layout;
+  const links = servers.flatMap((a, i) =>
+    servers.slice(i + 1).map((b) => getLinkLine(a, b, bounds)),
+  );
+  const labels = layout.groups.map(({ titleBox }) => titleBox);
+  const free = { bounds, nodes: [...servers, ...clients], labels, paths: [] };
   const slot: TextLine[] = slotLabel ? [[{ text: `in ${slotLabel}` }]] : [];
-  const narrow = [chosen.slice(0, 1), chosen.slice(1), ...slot];
-  const shapes = [[[...chosen, ...slot.flat()]], [chosen, ...slot], narrow];
-  const tryAt = (lines: readonly TextLine[], points: readonly Point[]): PlacedNote | null => {
-    const box = findFreeBox(points, getLabelSize(lines), obstacles);
-    return box && { kind: 'chosen', lines, box };
-  };
-  for (const top of [0, BELOW_CLIENT])
+  const shapes = [
+    [[...chosen, ...slot.flat()]],
+    [chosen, ...slot],
+    [chosen.slice(0, -1), chosen.slice(-1), ...slot],
+  ];
+  const tryAt = (points: readonly Point[], paths: Obstacles['paths']): PlacedNote | null => {
     for (const lines of shapes) {
-      const note = tryAt(lines, [{ x: bounds.width, y: top + getLabelSize(lines).height / 2 }]);
-      if (note) return note;
+      const box = findFreeBox(points, getLabelSize(lines), { ...free, paths });
+      if (box) return { kind: 'chosen', lines, box };
     }
-  const grid = getCornerPoints(bounds, bounds.width);
-  return tryAt([chosen, ...slot], grid) ?? tryAt(narrow, grid) ?? tryAt([chosen], grid);
+    return null;
+  };
+  // Below the first server of a ring, or below the last server before the acceptors.
+  const above = servers[groups.at(-2)?.members.at(-1) ?? 0] as CenteredBox;
+  // In a larger ring, the middle is lower down.
+  const top =
+    ((groups.length === 0 && servers.length > 4 ? servers[1] : undefined) ?? above).y +
+    above.height / 2;
+  const below = Array.from({ length: 32 }, (_, i) => ({
+    x: above.x,
+    y: top + 1.4 + i / 4,
+  }));
+  const corner =
+    groups.length > 0 ? { x: 0.7 * bounds.width, y: bounds.height } : { x: bounds.width, y: 0 };
+  const grid = getPointsAround(bounds, corner);
+  return tryAt(below, links) ?? tryAt(grid, links) ?? tryAt(grid, []);
 }
 
 function getNodeBoxes(model: ClusterModel, layout: NodeLayout): ReadonlyMap<number, CenteredBox> {
@@ -135,22 +190,29 @@ function getNodeBoxes(model: ClusterModel, layout: NodeLayout): ReadonlyMap<numb
   ]);
 }
 
-const getLinkPath = (a: CenteredBox, b: CenteredBox): [Point, Point] => [
-  getEdgePoint(a, b),
-  getEdgePoint(b, a),
-];
-
 const getPointsAlong = ([start, end]: readonly [Point, Point]): Point[] =>
   [0.5, 0.38, 0.62, 0.26, 0.74].map((t) => interpolate(start, end, t));
 
-/** A grid over the diagram, nearest to the top corner at `x` first. */
-function getCornerPoints({ width, height }: Size, x: number): readonly Point[] {
+/** Points around the boxes' centre: those within their hull first, then the nearest first. */
+function getPointsAmong(boxes: readonly CenteredBox[]): readonly Point[] {
+  const hull = getConvexHull(boxes);
+  const getMean = (axis: 'x' | 'y') =>
+    boxes.reduce((sum, box) => sum + box[axis], 0) / boxes.length;
+  const center = { x: getMean('x'), y: getMean('y') };
+  const getCost = (point: Point) => distance(point, center) + (isInHull(hull, point) ? 0 : 100);
+  return Array.from({ length: 27 * 21 }, (_, i) => ({
+    x: center.x + (i % 27) - 13,
+    y: center.y + (Math.floor(i / 27) - 10) * 0.6,
+  })).sort((a, b) => getCost(a) - getCost(b));
+}
+
+/** A grid over the diagram, nearest to `origin` first. */
+function getPointsAround({ width, height }: Size, origin: Point): readonly Point[] {
   const points = Array.from({ length: 13 * 13 }, (_, i) => ({
     x: ((i % 13) * width) / 12,
     y: (Math.floor(i / 13) * height) / 12,
   }));
-  const corner = { x, y: 0 };
-  return points.sort((a, b) => distance(a, corner) - distance(b, corner));
+  return points.sort((a, b) => distance(a, origin) - distance(b, origin));
 }
 
 function findFreeBox(
@@ -171,7 +233,7 @@ function findFreeBox(
 /** The banner stays near the top left corner. It drops its detail if space is short, never its title. */
 function placeViolation(detail: string, obstacles: Obstacles): Scene['violation'] {
   const { bounds } = obstacles;
-  const points = getCornerPoints(bounds, 0);
+  const points = getPointsAround(bounds, { x: 0, y: 0 });
   const words = detail.split(' ').map(getTextWidth);
   for (const width of [22, 18, 15, 12.5, MIN_BANNER_WIDTH]) {
     const height = (countLines(words, width - 1.2) + 1) * LINE_HEIGHT + 0.9;

@@ -20,7 +20,9 @@ export interface CardRow {
   readonly parts: TextLine;
   /** A card that is too small for all rows keeps those with the highest priority. */
   readonly priority: number;
-  readonly tone?: 'decided' | 'violation' | 'process' | 'phase-1' | 'phase-2';
+  readonly tone?: 'decided' | 'violation' | 'phase-1' | 'phase-2' | 'ended';
+  /** Rows with the same name share a box, such as a scout's. The first of them is its title. */
+  readonly box?: string;
 }
 
 export interface ServerModel {
@@ -31,6 +33,8 @@ export interface ServerModel {
   /** Shown beside the name: "crashed", "leads", or the server's roles. */
   readonly tags: readonly string[];
   readonly isLeader: boolean;
+  /** Whether the card shows the state of one slot, and so names it. */
+  readonly showsSlot: boolean;
   /** Set if this server takes part in what the banner reports. */
   readonly violation: PropertyKind | null;
   readonly rows: readonly CardRow[];
@@ -39,6 +43,19 @@ export interface ServerModel {
 export interface ClientModel {
   readonly id: number;
   readonly name: string;
+  /** Keeps its place, but is not drawn. */
+  readonly isHidden?: boolean;
+}
+
+/** Servers with the same roles, drawn as a column or, in a tall area, as a row. */
+export interface ServerGroup {
+  readonly title: string;
+  /** Indexes into the model's servers. */
+  readonly members: readonly number[];
+  /** The lines that its cards can fill. */
+  readonly cardLines: number;
+  /** Its cards are wider, to hold boxes. */
+  readonly hasBoxes: boolean;
 }
 
 export interface MessageModel {
@@ -70,6 +87,8 @@ export interface ClusterModel {
   readonly slotLabel: string | null;
   /** The lines to reserve below each card's heading. Constant in a run, so that nothing moves. */
   readonly cardLines: number;
+  /** Constant in a run. Without groups, the servers stand in a ring. */
+  readonly groups: readonly ServerGroup[];
   /** One entry for each failed direction of a link. */
   readonly cuts: readonly { readonly from: number; readonly to: number }[];
   readonly quorums: readonly QuorumModel[];

@@ -16,6 +16,8 @@ export interface PlacedMessage extends Route {
   readonly visibleLines: number;
   /** Another message of its group has the label. */
   readonly isRepeat: boolean;
+  /** The sender's and the receiver's boxes. */
+  readonly ends: readonly CenteredBox[];
 }
 
 /** What is drawn so far. Placed messages are added to it. */
@@ -56,7 +58,7 @@ export function placeMessages(
       const size = getLabelSize(message.lines.slice(0, visibleLines));
       const route = routeArrow(from, to, size, drawing, maxDetour);
       if (!route) continue;
-      labelled.set(message, { ...route, message, visibleLines, isRepeat: false });
+      labelled.set(message, { ...route, message, visibleLines, isRepeat: false, ends: [from, to] });
       labelledGroups.add(message.group);
       drawing.labels.push(route.label);
       drawing.paths.push(route.path);
@@ -78,6 +80,6 @@ export function placeMessages(
       drawing.labels.push(route.label);
       drawing.paths.push(route.path);
     }
-    return { ...route, message, visibleLines: 0, isRepeat: isRepeat(message) };
+    return { ...route, message, visibleLines: 0, isRepeat: isRepeat(message), ends: [from, to] };
   });
 }

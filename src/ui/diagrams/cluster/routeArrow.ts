@@ -11,6 +11,7 @@ import {
   interpolate,
   pathCrossesBox,
 } from './geometry';
+import { getLanes, type Lane } from './lanes';
 
 /** An arrow from sender to receiver that runs through its own label. */
 export interface Route {
@@ -37,13 +38,18 @@ const LOOP_RADIUS = 2;
 // Costs are comparable to a detour of that many em.
 const CROSSING_COST = 5;
 const BEHIND_NODE_COST = 14;
+/** An arrow should show this much of itself beside its label. */
+const MIN_VISIBLE_LENGTH = 3;
 /** Bounds the work in a crowded diagram. */
 const MAX_ROUTES_COMPARED = 20;
+
+/** Label positions on a straight arrow, best first. */
+const LANE_POSITIONS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.2, 0.8];
 
 /** Label positions along and beside a link, best first. */
 const LINK_POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
   .flatMap((along) =>
-    Array.from({ length: 23 }, (_, i) => i - 11).map((aside) => ({
+    Array.from({ length: 31 }, (_, i) => i - 15).map((aside) => ({
       along,
       aside,
       cost: Math.abs(aside - 0.1) + 7 * Math.abs(along - 0.5),
@@ -71,6 +77,8 @@ export function routeArrow(
   obstacles: Obstacles,
   maxDetour: number,
 ): Route | null {
+  const straight = getLabelledLane(from, to, size, obstacles);
+  if (straight) return straight;
   const { nodes, labels, paths, bounds } = obstacles;
   let best: Route | null = null;
   let bestCost = Number.POSITIVE_INFINITY;
@@ -99,8 +107,49 @@ export function routeArrow(
   return best;
 }
 
-/** Keeps the arrows of a link's two directions apart. */
-const LANE_OFFSET = 0.3;
+/** A straight arrow with the label on it that touches nothing else; null if there is none. */
+function getLabelledLane(
+  from: CenteredBox,
+  to: CenteredBox,
+  size: Size,
+  obstacles: Obstacles,
+): Route | null {
+  const { nodes, labels, paths, bounds } = obstacles;
+  for (const path of getOpenLanes(from, to, obstacles, labels))
+    for (const rest of LANE_POSITIONS) {
+      const [start, end] = path;
+      const center = interpolate(start, end, rest);
+      const label = fitBox(center, size, bounds);
+      const hidden = distance(getEdgePoint(label, start), getEdgePoint(label, end));
+      if (
+        distance(center, label) < size.width / 4 &&
+        distance(start, end) - hidden >= MIN_VISIBLE_LENGTH &&
+        !containsPoint(label, end, ARROWHEAD_LENGTH) &&
+        ![...nodes, ...labels].some((box) => boxesOverlap(label, box, LABEL_GAP)) &&
+        !paths.some((other) => pathCrossesBox(other, label))
+      )
+        return { path, label, rest };
+    }
+  return null;
+}
+
+/** The lanes of a link that have no oncoming arrow, and pass behind no other node or any of `labels`. */
+function getOpenLanes(
+  from: CenteredBox,
+  to: CenteredBox,
+  { nodes, paths, bounds }: Obstacles,
+  labels: readonly CenteredBox[],
+): readonly Lane[] {
+  if (from === to) return [];
+  const others = [...nodes, ...labels].filter((box) => box !== from && box !== to);
+  const isOncoming = ([start, end]: Lane) =>
+    paths.some(
+      (path) => distance(path[0] as Point, end) + distance(path.at(-1) as Point, start) < 0.5,
+    );
+  return getLanes(from, to, bounds).filter(
+    (lane) => !isOncoming(lane) && !others.some((box) => pathCrossesBox(lane, box)),
+  );
+}
 
 /**
  * A straight arrow with a free place of this size on it; null if there is none.
@@ -110,23 +159,15 @@ export function getStraightRoute(
   from: CenteredBox,
   to: CenteredBox,
   size: Size,
-  { nodes, labels }: Obstacles,
+  obstacles: Obstacles,
   mayCross: boolean,
 ): Route | null {
-  if (from === to) return null;
-  const direction = getDirection(from, to);
-  const shift = ({ x, y }: Point) => ({
-    x: x - direction.y * LANE_OFFSET,
-    y: y + direction.x * LANE_OFFSET,
-  });
-  const [start, end] = [shift(getEdgePoint(from, to)), shift(getEdgePoint(to, from, 0.15))];
-  const path = [start, end];
-  const isCrossed = (box: CenteredBox) => box !== from && box !== to && pathCrossesBox(path, box);
-  if (nodes.some(isCrossed) || (!mayCross && labels.some(isCrossed))) return null;
-  for (const rest of [0.5, 0.35, 0.65, 0.2, 0.8]) {
-    const label = { ...interpolate(start, end, rest), ...size };
-    if (!labels.some((other) => boxesOverlap(label, other))) return { path, label, rest };
-  }
+  const { labels } = obstacles;
+  for (const path of getOpenLanes(from, to, obstacles, mayCross ? [] : labels))
+    for (const rest of LANE_POSITIONS) {
+      const label = { ...interpolate(...path, rest), ...size };
+      if (!labels.some((other) => boxesOverlap(label, other))) return { path, label, rest };
+    }
   return null;
 }
 

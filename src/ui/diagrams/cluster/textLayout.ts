@@ -9,6 +9,9 @@ const PART_GAP = 0.35;
 const BADGE_PADDING = 0.7;
 const MAX_BADGE_WIDTH = 8;
 const CARD_PADDING = 1.3;
+/** What a box around rows adds to their width in em, and to their height in lines. */
+const BOX_PADDING = 0.8;
+export const BOX_LINES = 0.5;
 const DOT_WIDTH = 0.85;
 /** The server's name, and the leader's crown. */
 const NAME_WIDTH = 1.6;
@@ -64,6 +67,10 @@ export const createCardShape = (width: number, lines: number): CardShape => ({
   height: (lines + 1) * LINE_HEIGHT + 1.05,
 });
 
+/** The lines, to the nearest half below, that a card of this height has under its heading. */
+export const getCardLines = (height: number): number =>
+  Math.floor((2 * (height - createCardShape(0, 0).height)) / LINE_HEIGHT) / 2;
+
 export interface CardContent {
   readonly tags: readonly string[];
   readonly slotLabel: string | null;
@@ -74,6 +81,22 @@ export interface CardContent {
 }
 
 const withoutComma = (text: string): string => text.replace(/,$/, '');
+
+const isTally = ({ parts }: CardRow): boolean => parts[0]?.kind === 'dots';
+
+/** Only values can be truncated, so a row with any other part wider than the card never fits. */
+const countRowLines = (parts: TextLine, available: number): number =>
+  parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
+    ? Number.POSITIVE_INFINITY
+    : countLines(parts.map(getPartWidth), available);
+
+/** From the longest to the shortest. */
+function getShortForms(parts: TextLine): readonly TextLine[] {
+  const data = parts.filter(({ kind }) => kind !== 'term');
+  const value = data.filter(({ kind }) => kind === 'value');
+  const withoutBallot = value.length > 0 ? parts.filter(({ kind }) => kind !== 'strong') : [];
+  return [withoutBallot, data, value, data.slice(0, 1)].filter((one) => one.length > 0);
+}
 
 /** Chooses what fits on a card: the heading first, then the rows by priority. */
 export function fitCardContent(
@@ -96,33 +119,30 @@ export function fitCardContent(
   const slot = slotLabel !== null && fits([...tags, slotLabel]) ? slotLabel : null;
   let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
 
-  // Only values can be truncated, so a row with any other part wider than the card never fits.
-  const countRowLines = (parts: CardRow['parts']) =>
-    parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
-      ? Number.POSITIVE_INFINITY
-      : countLines(parts.map(getPartWidth), available);
   const kept = new Map<CardRow, CardRow>();
   for (const row of server.rows.toSorted((a, b) => b.priority - a.priority)) {
+    const title = row.box && server.rows.find(({ box }) => box === row.box);
+    if (title && title !== row && !kept.get(title)?.box) continue;
+    const width = available - (title ? BOX_PADDING : 0);
     const required = row.parts.filter(({ isOptional }) => !isOptional);
-    const lines = countRowLines(required);
-    if (lines <= linesLeft) {
-      kept.set(row, countRowLines(row.parts) === lines ? row : { ...row, parts: required });
-      linesLeft -= lines;
-    } else if (kept.size === 0 && linesLeft > 0) {
+    const lines = countRowLines(required, width);
+    const cost = lines + (title === row ? BOX_LINES : 0);
+    if (cost <= linesLeft) {
+      kept.set(row, countRowLines(row.parts, width) === lines ? row : { ...row, parts: required });
+      linesLeft -= cost;
+    } else if (kept.size === 0) {
       // The most important row is shortened rather than left out.
-      const data = required.filter(({ kind }) => kind !== 'term');
-      const value = data.filter(({ kind }) => kind === 'value');
-      const withoutBallot = required.filter(({ kind }) => kind !== 'strong');
-      const parts = [value.length > 0 ? withoutBallot : [], data, value, data.slice(0, 1)].find(
-        (one) => one.length > 0 && countRowLines(one) <= linesLeft,
+      const parts = getShortForms(required).find(
+        (one) => countRowLines(one, available) <= linesLeft,
       );
       if (!parts) continue;
-      kept.set(row, { ...row, parts });
+      const { box: _box, ...unboxed } = row;
+      kept.set(row, { ...unboxed, parts });
       linesLeft = 0;
     }
   }
   const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
-  const omitted = server.rows.find((row) => row.parts[0]?.kind === 'dots' && !kept.has(row));
+  const omitted = rows.some(isTally) ? undefined : server.rows.find(isTally);
   const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
   const parts = [2, 1]
     .map((count) => omitted?.parts.slice(0, count) ?? [])

@@ -1,0 +1,57 @@
+import type { Point, Size } from '../../../lib/geometry';
+import { type CenteredBox, distance, getDirection, getEdgePoint } from './geometry';
+
+/** A straight line from the edge of one node to the edge of another. */
+export type Lane = readonly [Point, Point];
+
+/** A shorter line between two cards is mostly hidden by a label. */
+const SHORT_LINK = 13;
+const ARROW_GAP = 0.15;
+/** Keeps the arrows of a link's two directions apart. */
+const LANE_OFFSET = 0.3;
+
+const getCenterLine = (from: CenteredBox, to: CenteredBox, gap = 0): Lane => [
+  getEdgePoint(from, to),
+  getEdgePoint(to, from, gap),
+];
+
+/**
+ * Where two cards stand diagonally and close, a longer line from the side of one to the top or bottom
+ * of the other, on the outside of the ring.
+ */
+function getOuterLine(from: CenteredBox, to: CenteredBox, bounds: Size, gap = 0): Lane | null {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const isDiagonal =
+    Math.abs(dx) > Math.max(from.width, to.width) / 2 + 3 &&
+    Math.abs(dy) > Math.max(from.height, to.height) / 2 + 3;
+  if (!isDiagonal || from.width !== to.width || distance(...getCenterLine(from, to)) > SHORT_LINK)
+    return null;
+  const side = (box: CenteredBox, sign: number, margin: number): Point => ({
+    x: box.x + sign * Math.sign(dx) * (box.width / 2 + margin),
+    y: box.y + (sign * Math.sign(dy) * box.height) / 8,
+  });
+  const end = (box: CenteredBox, sign: number, margin: number): Point => ({
+    x: box.x,
+    y: box.y + sign * Math.sign(dy) * (box.height / 2 + margin),
+  });
+  const getOffCenter = (box: Point) => Math.abs(box.x - bounds.width / 2);
+  return getOffCenter(from) < getOffCenter(to)
+    ? [side(from, 1, 0), end(to, -1, gap)]
+    : [end(from, 1, 0), side(to, -1, gap)];
+}
+
+/** The line that stands for the link between two nodes. */
+export const getLinkLine = (a: CenteredBox, b: CenteredBox, bounds: Size): Lane =>
+  getOuterLine(a, b, bounds) ?? getCenterLine(a, b);
+
+/** The lines that an arrow may take, best first. */
+export function getLanes(from: CenteredBox, to: CenteredBox, bounds: Size): readonly Lane[] {
+  const outer = getOuterLine(from, to, bounds, ARROW_GAP);
+  const direction = getDirection(from, to);
+  const shift = ({ x, y }: Point) => ({
+    x: x - direction.y * LANE_OFFSET,
+    y: y + direction.x * LANE_OFFSET,
+  });
+  const [start, end] = getCenterLine(from, to, ARROW_GAP);
+  return [...(outer ? [outer] : []), [shift(start), shift(end)]];
+}
