@@ -268,6 +268,22 @@ test('the snippet from Share fits a phone', async ({ page, host }) => {
   await expect.poll(() => findLayoutProblems(page.frames()[1])).toEqual([]);
 });
 
+test('a released snippet, which stays 450 px high, fits a phone', async ({
+  page,
+  host,
+  baseURL,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await host(
+    `<iframe src="${baseURL}#embed&${LESSON}&slides=6-8" width="720" height="450" style="max-width: 100%"></iframe>`,
+  );
+  const log = page.frameLocator('iframe').getByRole('region', { name: 'Log' });
+  await expect(log).toBeVisible();
+  await expect.poll(() => findLayoutProblems(page.frames()[1])).toEqual([]);
+  for (const row of ['S1', 'S2', 'S3'])
+    await expect(log.locator('.log-name', { hasText: row })).toBeInViewport({ ratio: 0.99 });
+});
+
 test.describe('a static build in a frame on another site', () => {
   test.use({
     async baseURL({ site }, use) {

@@ -5,7 +5,8 @@ import { getFullPageHash } from '../../../page/embedOptions';
 export function FullPageLink() {
   return (
     <a className="embed-link" href={getFullPageHash(location.hash)} target="_blank" rel="noopener">
-      Open in Paxoscope <ExternalLink role="img" aria-label="(new tab)" />
+      Open <span className="embed-link-place">in Paxoscope</span>{' '}
+      <ExternalLink role="img" aria-label="(new tab)" />
     </a>
   );
 }
