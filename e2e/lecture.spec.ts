@@ -262,12 +262,30 @@ test('axe finds nothing in the overview, the playlist editor or the speaker wind
   expect(await faults(page)).toEqual([]);
 });
 
-test('a handout has each slide with its diagram, and the answers at the end', async ({ page }) => {
-  await page.addInitScript(() => {
-    window.print = () => {};
-  });
-  await openLecture(page);
+/** Opens the handout's dialog, and returns a function that counts the pages of its PDF. */
+async function openHandout(page: Page): Promise<() => Promise<number>> {
   await page.keyboard.press('Control+p');
+  await expect(page.getByRole('button', { name: 'Print' })).toBeFocused();
+  return async () => {
+    const pdf = await page.pdf({ preferCSSPageSize: true });
+    return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
+  };
+}
+
+test('in a handout a question ends its page, and the answers are at the end', async ({ page }) => {
+  await openLecture(page);
+  const countPages = await openHandout(page);
+  // The slide with the question, the other two, and the answers.
+  expect(await countPages()).toBe(3);
+  await page.getByRole('checkbox', { name: /^Questions/ }).uncheck();
+  expect(await countPages()).toBe(1);
+  await page.getByRole('checkbox', { name: /^Questions/ }).check();
+  await page.evaluate(() => {
+    window.print = () => document.body.toggleAttribute('data-printed');
+  });
+  await page.getByRole('button', { name: 'Print' }).click();
+  await expect(page.locator('body')).toHaveAttribute('data-printed');
+
   await page.emulateMedia({ media: 'print' });
   const sheet = page.getByRole('article', { name: 'Handout' });
   await expect(sheet.getByRole('heading', { name: 'Lecture 5' })).toBeVisible();
@@ -277,9 +295,84 @@ test('a handout has each slide with its diagram, and the answers at the end', as
   await expect(sheet).toContainText('Question 1. The message to S3 is lost. What can S1 do?');
   await expect(sheet.locator('section').last()).toContainText('1. B: Go on, once S2 has promised');
   await expect(page.getByRole('button', { name: 'Present' })).toBeHidden();
-  const pdf = await page.pdf({ preferCSSPageSize: true });
-  // The slides, plus a page of answers.
-  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(3);
+});
+
+test('a compact handout takes far fewer pages', async ({ page }) => {
+  await openLesson(page, 'course/01-one-seat');
+  const countPages = await openHandout(page);
+  const compact = await countPages();
+  await page.getByRole('checkbox', { name: /^Compact/ }).uncheck();
+  expect(compact).toBeLessThanOrEqual(0.6 * (await countPages()));
+  await expect(page.locator('.handout-answers')).toContainText('Not A:');
+});
+
+test('a lesson downloads the overview and the handout only after some input', async ({ page }) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  await openLesson(page);
+  await page.waitForLoadState('networkidle');
+  expect(requested.join()).not.toContain('LectureDialogs');
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => requested.join()).toContain('LectureDialogs');
+});
+
+test('several slides or a whole lesson are moved and removed, with undo', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const box = (slide: number) => page.getByLabel(`Select slide ${slide}`, { exact: true });
+  const rows = page.locator('.playlist-editor-slide');
+  const [first, second, third] = [/asks for a promise/, /Two of three/, /S1 crashes/];
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await openLecture(page);
+  await page.keyboard.press('t');
+  await button('Arrange').click();
+
+  await box(3).click();
+  await box(1).click({ modifiers: ['Shift'] });
+  await expect(box(2)).toBeChecked();
+  await expect(button('Remove')).toBeDisabled();
+  await box(1).click();
+  await rows
+    .nth(1)
+    .locator('[draggable]')
+    .dragTo(rows.first(), { targetPosition: { x: 99, y: 9 } });
+  await expect(rows).toHaveText([second, third, first]);
+  await page.getByLabel('Where to move them').selectOption('At the end');
+  await button('Move').press('Enter');
+  await expect(rows).toHaveText([first, second, third]);
+
+  await page.getByLabel('Selected slides').selectOption('Start here: how three servers agree');
+  await button('Remove').click();
+  await expect(rows).toHaveText([third]);
+  await page.keyboard.press('Control+z');
+  await expect(rows).toHaveText([first, second, third]);
+  await button('Redo').click();
+  await expect(rows).toHaveText([third]);
+
+  // The history outlives the dialog.
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('t');
+  await button('Arrange').click();
+  await button('Undo').click();
+  await button('Move slide 1 down').click();
+  await page.keyboard.press('Enter');
+  await expect(rows).toHaveText([second, third, first]);
+  await page.keyboard.press('Delete');
+  await expect(rows).toHaveText([second, third]);
+});
+
+test('in a what-if the speaker window keeps its slide and notes', async ({ page }) => {
+  await openLesson(page, 'course/01-one-seat');
+  const speaker = await openSpeaker(page);
+  await speaker.getByRole('button', { name: /^12 ?In phase 2/ }).click();
+  await expect(now(speaker)).toContainText('slide 12 of');
+  const notes = speaker.getByRole('region', { name: 'Notes' });
+  const before = await notes.textContent();
+  await page.getByRole('button', { name: /^accept .*S2.*: drop it$/ }).click();
+  await expect(now(speaker)).toContainText('What if');
+  await speaker.keyboard.press('PageDown');
+  await speaker.keyboard.press('PageDown');
+  await expect(now(speaker)).toContainText('slide 12 of');
+  await expect(notes).toHaveText(before);
 });
 
 test('a part of the course opens as a playlist, which takes new slides and whole lessons', async ({
@@ -317,8 +410,8 @@ test('printing from the browser menu gives the handout, with notes if asked for'
   page,
 }) => {
   await openLesson(page, 'course/04-dueling-proposers');
-  await new Paxoscope(page).choose('Present', 'Overview');
-  await page.getByRole('checkbox', { name: 'Print notes' }).check();
+  await new Paxoscope(page).choose('Present', 'Handout');
+  await page.getByRole('checkbox', { name: /^Speaker notes/ }).check();
   await page.keyboard.press('Escape');
   // The browser prints what is there when its listeners return.
   const printed = await page.evaluate(() => {

@@ -23,48 +23,56 @@ interface Numbered<Task> {
   readonly number: number;
 }
 
+export interface HandoutOptions {
+  readonly isCompact: boolean;
+  readonly hasQuestions: boolean;
+  readonly hasNotes: boolean;
+}
+
 interface HandoutProps {
   readonly playlist: LoadedPlaylist;
-  readonly hasNotes: boolean;
+  readonly options: HandoutOptions;
 }
 
 /**
  * A printable lecture: each slide with its diagram, the questions and exercises in place, and the
- * answers and hints at the end.
+ * answers and hints at the end. A question ends its page, because the slides after it answer it.
  */
-export function Handout({ playlist, hasNotes }: HandoutProps) {
+export function Handout({ playlist, options }: HandoutProps) {
   const { title, slides } = playlist;
-  const questions = numberTasks(slides, (_, at) => getQuestionsAfterSlide(playlist, at));
+  const questions = numberTasks(slides, (_, at) =>
+    options.hasQuestions ? getQuestionsAfterSlide(playlist, at) : [],
+  );
   const exercises = numberTasks(slides, getExercisesAtSlide);
+  const starts = [...new Set([0, ...questions.map(({ at }) => at + 1)])].filter((at) => slides[at]);
+
+  const renderSlide = (slide: LoadedSlide, at: number) => (
+    <li key={at} className="handout-slide" data-kind={isRunSlide(slide) ? 'run' : slide.kind}>
+      <div className="handout-caption">
+        <b>{at + 1}</b>
+        {isRunSlide(slide) ? (
+          <span>
+            <SlideText of={slide} isNewRun={startsNewRun(slides, at)} />
+          </span>
+        ) : (
+          <TextSlideBody slide={slide} />
+        )}
+      </div>
+      {isRunSlide(slide) && <SlideThumbnail of={slide} />}
+      {options.hasNotes && <Notes slide={slide} notes={getSpeakerNotes(playlist, at)} />}
+      {exercises.map((one) => one.at === at && <Exercise key={one.number} {...one} />)}
+      {questions.map((one) => one.at === at && <Question key={one.number} {...one} />)}
+    </li>
+  );
+
   return (
-    <article className="handout" aria-label="Handout">
+    <article className="handout" aria-label="Handout" data-compact={options.isCompact}>
       <h1>{title}</h1>
-      <ol>
-        {slides.map((slide, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a slide may appear twice, so only its index identifies it
-          <li key={at}>
-            <section
-              className="handout-slide"
-              data-kind={isRunSlide(slide) ? undefined : slide.kind}
-            >
-              <div className="handout-caption">
-                <b>{at + 1}</b>
-                {isRunSlide(slide) ? (
-                  <span>
-                    <SlideText of={slide} isNewRun={startsNewRun(slides, at)} />
-                  </span>
-                ) : (
-                  <TextSlideBody slide={slide} />
-                )}
-              </div>
-              {isRunSlide(slide) && <SlideThumbnail of={slide} />}
-              {hasNotes && <Notes slide={slide} notes={getSpeakerNotes(playlist, at)} />}
-            </section>
-            {questions.map((one) => one.at === at && <Question key={one.number} {...one} />)}
-            {exercises.map((one) => one.at === at && <Exercise key={one.number} {...one} />)}
-          </li>
-        ))}
-      </ol>
+      {starts.map((start, i) => (
+        <ol key={start} start={start + 1}>
+          {slides.slice(start, starts[i + 1]).map((slide, j) => renderSlide(slide, start + j))}
+        </ol>
+      ))}
       {questions.length + exercises.length > 0 && (
         <section className="handout-answers">
           <h2>Answers</h2>
@@ -125,14 +133,15 @@ function Question({ task: { question, options }, slide, number }: Numbered<QuizQ
 
 function Exercise({ task: { allow, par }, number }: Numbered<Challenge>) {
   return (
-    <section className="handout-question">
-      <b>Exercise {number}.</b> Start from the diagram above. Allowed actions: {formatList(allow)}.
+    <section className="handout-exercise">
+      <b>Exercise {number}.</b> Start from this diagram. Allowed actions: {formatList(allow)}.
       {par !== undefined && ` Par: ${par}.`}
     </section>
   );
 }
 
-function Answer({ task: { answer, options, because }, slide, number }: Numbered<QuizQuestion>) {
+function Answer({ task, slide, number }: Numbered<QuizQuestion>) {
+  const { answer, options, because, reasons = [] } = task;
   return (
     <li>
       <LessonTextScope of={slide}>
@@ -143,6 +152,15 @@ function Answer({ task: { answer, options, because }, slide, number }: Numbered<
             </b>{' '}
             {prose(options[answer] ?? '')}
             <p>{prose(because)}</p>
+            {reasons.map(
+              (reason, i) =>
+                i !== answer &&
+                reason && (
+                  <p key={letterOf(i)}>
+                    <i>Not {letterOf(i)}:</i> {prose(reason)}
+                  </p>
+                ),
+            )}
           </>
         )}
       </LessonTextScope>

@@ -1,25 +1,32 @@
-import { ArrowDown, ArrowUp, Check, Link, Plus, Save, X } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { ArrowDown, ArrowUp, Plus, Redo2, Undo2, X } from 'lucide-react';
+import {
+  type DragEvent,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useRef,
+  useState,
+} from 'react';
 import { flushSync } from 'react-dom';
-import { FileLinkNote } from '../../../page/components/FileLinkNote';
-import { serializePlaylist, updatePlaylist } from '../../../page/course/playlists';
+import { updatePlaylist } from '../../../page/course/playlists';
 import { usePageSession } from '../../../page/hooks/useSession';
-import { getPageUrl } from '../../../page/pageUrl';
-import { createExportFileName } from '../../../page/sessionExport';
-import { createPlaylistHash } from '../../../page/urlHash';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../scenario/format/limits';
 import { MAX_PLAYLIST_SLIDES } from '../../../scenario/format/playlist';
-import { encodePlaylistLink } from '../../../scenario/sharing/link/playlistLink';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
-import {
-  isRunSlide,
-  type LoadedSlide,
-  startsNewRun,
-  type TextSlide,
-} from '../../../session/playlist/playlistSlides';
-import { copyText } from '../../../ui/copyText';
-import { downloadFile } from '../../../ui/downloadFile';
+import { isRunSlide, startsNewRun, type TextSlide } from '../../../session/playlist/playlistSlides';
 import { LessonSlidePicker } from './LessonSlidePicker';
+import { PlaylistSelectionBar } from './PlaylistSelectionBar';
+import {
+  getSlidesBeforeEdit,
+  getSlidesBeforeUndo,
+  moveSlides,
+  recordEdit,
+  recordUndo,
+  removeSlides,
+  type Slides,
+} from './playlistEdits';
+import { SharePlaylistButtons } from './SharePlaylistButtons';
+import { SlidePositionSelect } from './SlidePositionSelect';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 import { getSpeakerNotes } from './slideExtras';
 import { TextSlideFields } from './TextSlideFields';
@@ -31,40 +38,122 @@ import { TextSlideFields } from './TextSlideFields';
 export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist }) {
   const session = usePageSession();
   const list = useRef<HTMLOListElement>(null);
-  const [dragged, setDragged] = useState<number | null>(null);
+  /** Ascending indexes. */
+  const [selected, setSelected] = useState<readonly number[]>([]);
+  /** Where a range that is selected with Shift begins. */
+  const anchor = useRef<number>(null);
+  const dragged = useRef<readonly number[]>(null);
+  const [dropBefore, setDropBefore] = useState<number | null>(null);
   const [insertBefore, setInsertBefore] = useState<number | null>(null);
   const [isTooLong, setTooLong] = useState(false);
   const { title, slides } = playlist;
   const { length } = slides;
   const insertAt = Math.min(insertBefore ?? length, length);
+  const [undone, redone] = [getSlidesBeforeEdit(slides), getSlidesBeforeUndo(slides)];
+  const getRow = (at = -1) => list.current?.children[at];
 
-  const setSlides = (next: readonly LoadedSlide[]) =>
-    updatePlaylist(session, { title, slides: next });
-
-  function move(from: number, to: number): void {
-    const entry = slides[from];
-    if (!entry || !slides[to]) return;
-    const others = slides.toSpliced(from, 1);
-    setSlides(others.toSpliced(to, 0, entry));
+  /** Renders at once, so that the caller can scroll or focus. */
+  function show(next: Slides, selection: readonly number[] = []): void {
+    flushSync(() => {
+      updatePlaylist(session, { title, slides: next });
+      setSelected(selection);
+    });
+    anchor.current = null;
+    // The button that was pressed may now be disabled or gone, and the keys should go on working.
+    const focused = document.activeElement;
+    if (!focused?.closest('dialog') || focused.matches(':disabled')) list.current?.focus();
   }
 
-  function add(added: readonly LoadedSlide[]): void {
+  function edit(next: Slides, selection?: readonly number[]): void {
+    if (next.length === length && next.every((slide, at) => slide === slides[at])) return;
+    recordEdit(slides, next);
+    show(next, selection);
+  }
+
+  function type(next: Slides, field: string): void {
+    recordEdit(slides, next, field);
+    updatePlaylist(session, { title, slides: next });
+  }
+
+  function undo(): void {
+    if (!undone) return;
+    recordUndo(slides, undone);
+    show(undone);
+  }
+
+  const redo = () => redone && show(redone);
+
+  function select(indexes: readonly number[]): void {
+    setSelected(indexes);
+    getRow(indexes[0])?.scrollIntoView();
+  }
+
+  function toggle(at: number, { shiftKey }: MouseEvent): void {
+    const from = shiftKey ? (anchor.current ?? at) : at;
+    const isInRange = (i: number) => Math.min(from, at) <= i && i <= Math.max(from, at);
+    const isOn = !selected.includes(at);
+    setSelected([...slides.keys()].filter((i) => (isInRange(i) ? isOn : selected.includes(i))));
+    anchor.current = at;
+  }
+
+  function move(indexes: readonly number[], before: number): void {
+    const moved = moveSlides(slides, indexes, before);
+    edit(moved.slides, moved.indexes);
+    getRow(moved.indexes[0])?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The focus follows the slide, so that pressing again moves it further. */
+  function moveByOne(at: number, by: -1 | 1): void {
+    move([at], by < 0 ? at - 1 : at + 2);
+    getRow(at + by)
+      ?.querySelectorAll<HTMLElement>('.playlist-editor-actions button')
+      [by < 0 ? 0 : 1]?.focus();
+  }
+
+  function remove(indexes: readonly number[]): void {
+    if (indexes.length < length) edit(removeSlides(slides, indexes));
+  }
+
+  function onDragOver(event: DragEvent, at: number): void {
+    if (!dragged.current) return;
+    event.preventDefault();
+    const { top, height } = event.currentTarget.getBoundingClientRect();
+    setDropBefore(event.clientY < top + height / 2 ? at : at + 1);
+  }
+
+  function onDrop(event: DragEvent): void {
+    if (!dragged.current || dropBefore === null) return;
+    event.preventDefault();
+    move(dragged.current, dropBefore);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    // Text fields have their own Delete and Undo.
+    if ((event.target as Element).matches('textarea, input:not([type="checkbox"])')) return;
+    const key = `${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${event.key.toLowerCase()}`;
+    if (key === 'delete' || key === 'backspace') remove(selected);
+    else if (key === 'ctrl+y' || (key === 'ctrl+z' && event.shiftKey)) redo();
+    else if (key === 'ctrl+z') undo();
+    else return;
+    event.preventDefault();
+  }
+
+  function add(added: Slides): void {
     setTooLong(length + added.length > MAX_PLAYLIST_SLIDES);
     if (length + added.length > MAX_PLAYLIST_SLIDES) return;
-    flushSync(() => {
-      setSlides(slides.toSpliced(insertAt, 0, ...added));
-      if (insertAt < length) setInsertBefore(insertAt + added.length);
-    });
-    list.current?.children[insertAt]?.scrollIntoView({ block: 'nearest' });
+    if (insertAt < length) setInsertBefore(insertAt + added.length);
+    edit(slides.toSpliced(insertAt, 0, ...added));
+    getRow(insertAt)?.scrollIntoView({ block: 'nearest' });
   }
 
   function addText(kind: TextSlide['kind']): void {
     add([{ kind, heading: '', text: '' }]);
-    list.current?.children[insertAt]?.querySelector('input')?.focus();
+    getRow(insertAt)?.querySelector<HTMLElement>('.playlist-editor-heading input')?.focus();
   }
 
   return (
-    <div className="playlist-editor">
+    // biome-ignore lint/a11y/noStaticElementInteractions: shortcuts for the buttons inside
+    <div className="playlist-editor" onKeyDown={onKeyDown}>
       <section className="playlist-editor-list" aria-label="Playlist">
         <div className="playlist-editor-head">
           <input
@@ -77,31 +166,52 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
           />
           <SharePlaylistButtons playlist={playlist} />
         </div>
-        <ol ref={list}>
+        <PlaylistSelectionBar
+          slides={slides}
+          selected={selected}
+          onSelect={select}
+          onMove={(before) => move(selected, before)}
+          onRemove={() => remove(selected)}
+        >
+          <IconButton name="Undo" disabled={!undone} onClick={undo}>
+            <Undo2 />
+          </IconButton>
+          <IconButton name="Redo" disabled={!redone} onClick={redo}>
+            <Redo2 />
+          </IconButton>
+        </PlaylistSelectionBar>
+        <ol ref={list} tabIndex={-1}>
           {slides.map((entry, at) => (
             <li
               // biome-ignore lint/suspicious/noArrayIndexKey: a slide may appear twice, so only its index identifies it
               key={at}
               className="playlist-editor-slide"
-              data-dragged={at === dragged || undefined}
-              onDragOver={(event) => {
-                if (dragged === null) return;
-                event.preventDefault();
-                if (at === dragged) return;
-                move(dragged, at);
-                setDragged(at);
-              }}
+              data-drop={at === dropBefore ? 'before' : at + 1 === dropBefore ? 'after' : undefined}
+              onDragOver={(event) => onDragOver(event, at)}
+              onDrop={onDrop}
             >
-              {/* biome-ignore lint/a11y/noStaticElementInteractions: the adjacent buttons are the keyboard alternative */}
+              <input
+                type="checkbox"
+                aria-label={`Select slide ${at + 1}`}
+                title="Select. With Shift, select a range."
+                checked={selected.includes(at)}
+                readOnly
+                onClick={(event) => toggle(at, event)}
+              />
+              {/* biome-ignore lint/a11y: the checkbox and the Move button are the keyboard alternative */}
               <div
                 className="playlist-editor-thumbnail"
                 draggable
+                onClick={(event) => toggle(at, event)}
                 onDragStart={(event) => {
                   event.dataTransfer.effectAllowed = 'move';
                   event.dataTransfer.setData('text/plain', String(at + 1));
-                  setDragged(at);
+                  dragged.current = selected.includes(at) ? selected : [at];
                 }}
-                onDragEnd={() => setDragged(null)}
+                onDragEnd={() => {
+                  dragged.current = null;
+                  setDropBefore(null);
+                }}
               >
                 <SlideThumbnail of={entry} isLazy />
               </div>
@@ -115,7 +225,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                   <TextSlideFields
                     slide={entry}
                     number={at + 1}
-                    onChange={(changed) => setSlides(slides.with(at, changed))}
+                    onChange={(changed) => type(slides.with(at, changed), `text ${at}`)}
                   />
                 )}
                 <textarea
@@ -127,7 +237,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                   maxLength={MAX_TEXT_LENGTH}
                   value={getSpeakerNotes(playlist, at)}
                   onChange={({ target }) =>
-                    setSlides(slides.with(at, { ...entry, notes: target.value }))
+                    type(slides.with(at, { ...entry, notes: target.value }), `notes ${at}`)
                   }
                 />
               </div>
@@ -135,21 +245,21 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
                 <IconButton
                   name={`Move slide ${at + 1} up`}
                   disabled={at === 0}
-                  onClick={() => move(at, at - 1)}
+                  onClick={() => moveByOne(at, -1)}
                 >
                   <ArrowUp />
                 </IconButton>
                 <IconButton
                   name={`Move slide ${at + 1} down`}
                   disabled={at === length - 1}
-                  onClick={() => move(at, at + 1)}
+                  onClick={() => moveByOne(at, 1)}
                 >
                   <ArrowDown />
                 </IconButton>
                 <IconButton
                   name={`Remove slide ${at + 1}`}
                   disabled={length === 1}
-                  onClick={() => setSlides(slides.toSpliced(at, 1))}
+                  onClick={() => remove([at])}
                 >
                   <X />
                 </IconButton>
@@ -166,19 +276,12 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
           <button type="button" className="button" onClick={() => addText('text')}>
             <Plus aria-label="Add" /> Text slide
           </button>
-          <select
-            className="select"
-            aria-label="Where to add slides"
-            value={insertAt < length ? insertAt : ''}
-            onChange={({ target }) => setInsertBefore(target.value ? Number(target.value) : null)}
-          >
-            <option value="">At the end</option>
-            {[...slides.keys()].map((at) => (
-              <option key={at} value={at}>
-                Before slide {at + 1}
-              </option>
-            ))}
-          </select>
+          <SlidePositionSelect
+            label="Where to add slides"
+            length={length}
+            before={insertBefore}
+            onChange={setInsertBefore}
+          />
         </div>
         {isTooLong && <p role="alert">A playlist holds at most {MAX_PLAYLIST_SLIDES} slides.</p>}
         <LessonSlidePicker playlist={playlist} onAdd={add} />
@@ -206,63 +309,5 @@ function IconButton({ name, disabled, onClick, children }: IconButtonProps) {
     >
       {children}
     </button>
-  );
-}
-
-/** Saves the playlist as a file or copies a link to it. */
-function SharePlaylistButtons({ playlist }: { readonly playlist: LoadedPlaylist }) {
-  const field = useRef<HTMLInputElement>(null);
-  const [link, setLink] = useState('');
-  const [status, setStatus] = useState('');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the copied link is stale once the playlist changes
-  useEffect(() => setStatus(''), [playlist]);
-
-  async function copy(): Promise<void> {
-    const encoding = encodePlaylistLink(serializePlaylist(playlist));
-    const linking = encoding.then((it) => (it.ok ? getPageUrl(createPlaylistHash(it.text)) : null));
-    const [encoded, address, isCopied] = await Promise.all([
-      encoding,
-      linking,
-      copyText(linking, null),
-    ]);
-    flushSync(() => setLink(address ?? ''));
-    if (encoded.ok && !isCopied) field.current?.focus();
-    if (encoded.ok) setStatus(isCopied ? 'Copied.' : 'Copy it here:');
-    else setStatus(`Cannot create a link: ${encoded.reason}.`);
-  }
-
-  return (
-    <>
-      <button
-        type="button"
-        className="button button-primary"
-        onClick={() =>
-          downloadFile(
-            createExportFileName(playlist.title, '.json'),
-            'application/json',
-            serializePlaylist(playlist),
-          )
-        }
-      >
-        <Save aria-hidden="true" /> Save file
-      </button>
-      <button type="button" className="button" onClick={() => void copy()}>
-        {status === 'Copied.' ? <Check aria-hidden="true" /> : <Link aria-hidden="true" />} Copy
-        link
-      </button>
-      <span role="status" className={status === 'Copied.' ? 'visually-hidden' : undefined}>
-        {status}
-      </span>
-      <input
-        ref={field}
-        className={status === 'Copy it here:' ? 'mono' : 'visually-hidden'}
-        tabIndex={status === 'Copy it here:' ? 0 : -1}
-        aria-label="Link to the playlist"
-        readOnly
-        value={link}
-        onFocus={({ target }) => target.select()}
-      />
-      {status && <FileLinkNote />}
-    </>
   );
 }

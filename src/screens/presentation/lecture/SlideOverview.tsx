@@ -16,15 +16,11 @@ import './slideOverview.css';
 interface SlideOverviewProps {
   readonly playlist: LoadedPlaylist;
   readonly presentation: PresentationContext;
-  /** Whether the handout includes the speaker notes. */
-  readonly printsNotes: boolean;
-  onPrintsNotesChange(printsNotes: boolean): void;
   onClose(): void;
 }
 
 /** Thumbnails for jumping to a slide, and the entry to the playlist editor. */
-export function SlideOverview(props: SlideOverviewProps) {
-  const { playlist, presentation, printsNotes, onPrintsNotesChange, onClose } = props;
+export function SlideOverview({ playlist, presentation, onClose }: SlideOverviewProps) {
   const [isArranging, setArranging] = useState(false);
   const { title, slides } = playlist;
   return (
@@ -49,14 +45,6 @@ export function SlideOverview(props: SlideOverviewProps) {
         >
           <Printer aria-hidden="true" /> Handout
         </button>
-        <label className="overview-notes">
-          <input
-            type="checkbox"
-            checked={printsNotes}
-            onChange={({ target }) => onPrintsNotesChange(target.checked)}
-          />
-          Print notes
-        </label>
         <button
           type="button"
           className="button"

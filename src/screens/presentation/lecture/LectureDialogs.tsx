@@ -1,0 +1,78 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { createPortal, flushSync } from 'react-dom';
+import { useStore } from 'zustand';
+import type { PresentationContext } from '../../../page/commands/presentationCommands';
+import { getCurrentPlaylist } from '../../../page/course/playlists';
+import { usePageSession, useSession } from '../../../page/hooks/useSession';
+import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
+import { getRunSlideAt } from '../../../session/playlist/playlistSlides';
+import { Handout, type HandoutOptions } from './Handout';
+import { HandoutDialog } from './HandoutDialog';
+import { SlideOverview } from './SlideOverview';
+
+const DEFAULT_OPTIONS: HandoutOptions = { isCompact: true, hasQuestions: true, hasNotes: false };
+
+/** The slide overview and the handout. */
+export function LectureDialogs({
+  presentation,
+}: {
+  readonly presentation: PresentationContext;
+}): ReactNode {
+  const playlist = useCurrentPlaylist();
+  const sheet = useStore(presentation.ui, (place) => place.sheet);
+  const isPrinting = useIsPrinting();
+  const [options, setOptions] = useState(DEFAULT_OPTIONS);
+  const close = () => presentation.ui.setState({ sheet: null });
+  if (!playlist) return null;
+  return (
+    <>
+      {sheet === 'overview' && (
+        <SlideOverview playlist={playlist} presentation={presentation} onClose={close} />
+      )}
+      {sheet === 'hand-out' && (
+        <HandoutDialog options={options} onChange={setOptions} onClose={close} />
+      )}
+      {(isPrinting || sheet === 'hand-out') &&
+        createPortal(<Handout playlist={playlist} options={options} />, document.body)}
+    </>
+  );
+}
+
+/** The open playlist, or else all slides of the current lesson. */
+function useCurrentPlaylist(): LoadedPlaylist | null {
+  const session = usePageSession();
+  const order = useStore(session.order);
+  const scenario = useSession((state) => state.scenario);
+  const [lesson, setLesson] = useState<LoadedPlaylist | null>(null);
+  const isLesson = order === null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reloads when the scenario changes
+  useEffect(() => {
+    let isCurrent = isLesson;
+    void getCurrentPlaylist(session).then((found) => isCurrent && setLesson(found));
+    return () => {
+      isCurrent = false;
+    };
+  }, [session, scenario, isLesson]);
+  return (
+    order ?? (lesson && getRunSlideAt(lesson.slides, 0)?.scenario === scenario ? lesson : null)
+  );
+}
+
+/**
+ * True while the browser prints, however printing was started. Renders synchronously, because the
+ * browser does not wait.
+ */
+function useIsPrinting(): boolean {
+  const [isPrinting, setPrinting] = useState(false);
+  useEffect(() => {
+    const begin = () => flushSync(() => setPrinting(true));
+    const end = () => setPrinting(false);
+    window.addEventListener('beforeprint', begin);
+    window.addEventListener('afterprint', end);
+    return () => {
+      window.removeEventListener('beforeprint', begin);
+      window.removeEventListener('afterprint', end);
+    };
+  }, []);
+  return isPrinting;
+}

@@ -1,0 +1,29 @@
+import type { ReactElement } from 'react';
+
+interface SlidePositionSelectProps {
+  readonly label: string;
+  readonly length: number;
+  /** The index of the slide that follows; null for the end. */
+  readonly before: number | null;
+  onChange(before: number | null): void;
+}
+
+/** Chooses a place between the slides of a playlist. */
+export function SlidePositionSelect(props: SlidePositionSelectProps): ReactElement {
+  const { label, length, before, onChange } = props;
+  return (
+    <select
+      className="select"
+      aria-label={label}
+      value={before !== null && before < length ? before : ''}
+      onChange={({ target }) => onChange(target.value ? Number(target.value) : null)}
+    >
+      <option value="">At the end</option>
+      {[...Array(length).keys()].map((at) => (
+        <option key={at} value={at}>
+          Before slide {at + 1}
+        </option>
+      ))}
+    </select>
+  );
+}
