@@ -12,7 +12,7 @@ const SOLUTIONS = {
     'Deliver accepted S2 to S1',
   ],
   6: [
-    'Fire S3 poll',
+    'S3 times out',
     'Deliver prepare S3 to S2',
     'Deliver promise S2 to S3',
     'Deliver accept S3 to S2',
@@ -79,7 +79,9 @@ for (const [input, viewport] of [
           for (const action of actions)
             await user.activate(exercise.getByRole('button', { name: new RegExp(`^${action}`) }));
           if (actions.length > 0)
-            await expect(page.getByRole('status', { name: 'Verdict' })).toContainText('at par');
+            await expect(page.getByRole('status', { name: 'Verdict' })).toContainText(
+              id in WARM_UPS ? 'Solved' : 'as few as the best known solution',
+            );
 
           const text = lesson.textAfter?.[id];
           if (!text) continue;

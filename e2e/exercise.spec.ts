@@ -40,7 +40,7 @@ test('an exercise is solved by keyboard, survives a reload, and its link is grad
     await tabTo(page, button(page, `Deliver ${message}`));
     await page.keyboard.press('Enter');
   }
-  await expect(verdict(page)).toContainText('Solved4 actions, at par.');
+  await expect(verdict(page)).toContainText('Solved4 actions, as few as the best known solution.');
   await new Paxoscope(page).sessionKept();
   await page.reload();
   await expect(verdict(page)).toContainText('Solved');
@@ -81,12 +81,10 @@ test('clicks in the diagram act, and a dead end is not solved', async ({ page })
   await button(page, 'prepare 1.S1, S1 to S2: deliver it').click();
   await expect(page.getByRole('status', { name: 'Last event' })).toContainText('S2 promises');
   await expect(page.getByRole('button', { name: /crash it|kill it/ })).toHaveCount(0);
-  for (let i = 0; i < 3; i++) await button(page, 'Drop').first().click();
-  await expect(verdict(page)).toContainText('Not solved yet');
-  await button(page, 'Drop').first().click();
-  await expect(verdict(page)).toContainText('The run has come to a stop');
-  await button(page, 'Try again').click();
-  await expect(panel(page)).toContainText('Actions: 0');
+  await button(page, 'Drop promise').click();
+  await expect(verdict(page)).toContainText(/promise.*S1 cannot decide Ann/);
+  await button(page, 'Undo to before').click();
+  await expect(panel(page)).toContainText('Actions: 1');
 });
 
 test('a lost exercise says why, and undoes to before the loss', async ({ page }) => {
@@ -103,7 +101,7 @@ test('a lost exercise says why, and undoes to before the loss', async ({ page })
   await expect(page.getByRole('region', { name: 'Hints' })).toBeHidden();
   await expect(button(page, 'Hint 2')).toBeDisabled();
   await button(page, 'Undo to before').click();
-  await expect(panel(page)).toContainText('Actions: 2');
+  await expect(panel(page)).toContainText('Actions: 0');
   await expect(verdict(page)).toBeEmpty();
 });
 

@@ -15,6 +15,7 @@ import type { UntimedClusterEvent } from '../scenario/sharing/deviations';
 import type { SnapshotId } from '../sim/history';
 import { getManualEventTime } from '../sim/manualEventTime';
 import type { Branch } from './branch';
+import { getProtocolLabels } from './narration/protocolLabels';
 import type { SessionCore } from './sessionCore';
 import { createWhatIfController } from './whatIf';
 
@@ -31,7 +32,6 @@ export interface ExerciseUiState {
 export interface Attempt extends AttemptProgress {
   readonly exercise: Exercise;
   readonly hasBegun: boolean;
-  readonly deadEnd: DeadEnd | null;
 }
 
 /** Plays the exercise of the open scenario. */
@@ -39,6 +39,8 @@ export interface ExercisePlayer {
   readonly ui: StoreApi<ExerciseUiState>;
   /** Null unless the lesson has reached its exercise. The same object until the cursor moves. */
   getAttempt(): Attempt | null;
+  /** Why the attempt can no longer be won; null unless that is certain. May take a search. */
+  getDeadEnd(): DeadEnd | null;
   /** Goes to the start of the exercise, from the lesson or from an attempt. */
   startOver(): void;
   act(event: UntimedClusterEvent): void;
@@ -90,7 +92,7 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
     const { eventIndex, idAt, eventAt, snapshotAt } = branch();
     const start = exercise.setup.length;
     if (!attempts.has(idAt(start)))
-      attempts.set(idAt(start), { ...NO_PROGRESS, exercise, hasBegun: false, deadEnd: null });
+      attempts.set(idAt(start), { ...NO_PROGRESS, exercise, hasBegun: false });
     let at = eventIndex;
     while (!attempts.has(idAt(at))) at--;
     let attempt = attempts.get(idAt(at)) as Attempt;
@@ -98,9 +100,7 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
       const [before, after] = [snapshotAt(at), snapshotAt(at + 1)] as [Snapshot, Snapshot];
       const event = eventAt(at + 1) as ClusterEvent;
       const progress = advanceAttempt(exercise, attempt, before, event, after);
-      const isOpen = !progress.hasReachedGoal && progress.forbidden === null;
-      const deadEnd = isOpen ? findDeadEnd(exercise, after) : null;
-      attempt = { ...progress, exercise, hasBegun: true, deadEnd };
+      attempt = { ...progress, exercise, hasBegun: true };
       attempts.set(idAt(at + 1), attempt);
     }
     return attempt;
@@ -114,6 +114,18 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
     const { eventIndex, departures } = branch();
     const followedScript = (departures[0] ?? Number.POSITIVE_INFINITY) > start;
     return eventIndex >= start && followedScript ? judge(current) : null;
+  }
+
+  function getDeadEnd(): DeadEnd | null {
+    const attempt = getAttempt();
+    if (!attempt || attempt.hasReachedGoal || attempt.forbidden !== null) return null;
+    const { setup, start } = attempt.exercise;
+    return findDeadEnd(
+      attempt.exercise,
+      branch().eventIndex - setup.length,
+      (count) => branch().snapshotAt(setup.length + count) as Snapshot,
+      getProtocolLabels(start.protocol).position,
+    );
   }
 
   /** Stays on the last slide, even if others begin at the same event. */
@@ -177,6 +189,7 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
   return {
     ui,
     getAttempt,
+    getDeadEnd,
     startOver,
     act(event) {
       const at = getManualEventTime(branch().snapshot.world, event);
@@ -185,7 +198,9 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
     advance: () => playOwn(thenScheduled([])),
     undo,
     undoDeadEnd() {
-      while (getAttempt()?.deadEnd) undo();
+      const [deadEnd, attempt] = [getDeadEnd(), getAttempt()];
+      if (!deadEnd || !attempt) return;
+      while (branch().eventIndex > attempt.exercise.setup.length + deadEnd.goodEvents) undo();
     },
     showHint: () => ui.setState(({ hintsShown }) => ({ hintsShown: hintsShown + 1 })),
     showSolution() {

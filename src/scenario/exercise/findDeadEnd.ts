@@ -1,69 +1,100 @@
-import { NO_OP } from '../../paxos/kv';
-import { formatShortEntry } from '../../paxos/valueLabels';
-import { getSlotFacts } from '../../protocol-api/ghostFacts';
+import { conditionHolds } from '../evaluateCondition';
 import type { AllowedValues, Condition } from '../format';
 import type { Snapshot } from '../run';
 import type { Exercise } from './exercise';
+import { findConflict, formatPlace, formatValues, getGoalParts } from './findConflict';
+import { searchOutcomes } from './searchOutcomes';
 
-/** The goal needs one of the wanted values in a slot in which another is chosen. */
 export interface DeadEnd {
-  readonly slot: number;
-  readonly chosen: string;
-  readonly wanted: AllowedValues;
+  /** How many of the attempt's events came before the one that lost it. */
+  readonly goodEvents: number;
+  readonly reason: string;
+  /** The reason names its own cause. Otherwise it says only what is out of reach. */
+  readonly hasCause: boolean;
 }
 
 /**
- * Why the goal can no longer be reached by allowed actions. Null unless that is certain, and in
- * exercises that may be impossible from the start (no solution, no par), where it would give the
- * answer away.
+ * Where and why the offered actions stopped being able to reach the goal. Null unless that is
+ * certain, and in exercises that may be impossible from the start, where it would give the answer away.
+ * @param snapshotAfter the snapshot after so many of the attempt's events
+ * @param position the protocol's word for a slot
  */
-export function findDeadEnd(exercise: Exercise, snapshot: Snapshot): DeadEnd | null {
+export function findDeadEnd(
+  exercise: Exercise,
+  eventCount: number,
+  snapshotAfter: (count: number) => Snapshot,
+  position: string,
+): DeadEnd | null {
   const { goal, solution, par } = exercise.challenge;
-  if (!solution && par === undefined) return null;
-  const deadEnd = findConflict(goal, snapshot);
-  if (!deadEnd || snapshot.violations.length > 0 || !isChoiceFinal(exercise)) return null;
-  return findConflict(goal, exercise.start) ? null : deadEnd;
-}
-
-/** `position` is the protocol's word for a slot. Slot 0, often the only one, is not named. */
-export function describeDeadEnd({ slot, chosen, wanted }: DeadEnd, position: string): string {
-  const where = slot === 0 ? '' : ` in ${position} ${slot}`;
-  const names = wanted.map((value) => formatShortEntry(value ?? NO_OP)).join(' or ');
-  return `${formatShortEntry(chosen)} is chosen${where}, so ${names} can never be.`;
-}
-
-/** A bug or a lost disk, in the past or the future, can let a second value be chosen. */
-function isChoiceFinal({ run, setup, challenge }: Exercise): boolean {
-  const { broken = [], storage } = run.initial.world;
-  return (
-    broken.length === 0 &&
-    storage === 'durable' &&
-    !challenge.allow.includes('broken') &&
-    setup.every(
-      (event) => event.type !== 'rules' && !('storage' in event && event.storage === 'lost'),
-    )
+  const isLostAfter = (count: number): boolean => isLost(exercise, snapshotAfter(count));
+  if (eventCount === 0 || (!solution && par === undefined)) return null;
+  if (!isLostAfter(eventCount) || isLostAfter(0)) return null;
+  let [goodEvents, lostEvents] = [0, eventCount];
+  while (lostEvents - goodEvents > 1) {
+    const middle = Math.floor((goodEvents + lostEvents) / 2);
+    if (isLostAfter(middle)) lostEvents = middle;
+    else goodEvents = middle;
+  }
+  const conflict = findConflict(exercise, goal, snapshotAfter(eventCount), position);
+  if (conflict) return { goodEvents, reason: conflict, hasCause: true };
+  const lost = snapshotAfter(lostEvents);
+  const part = getGoalParts(goal).find(
+    (one) =>
+      describeUnreachable(one, position) && (one === goal || isImpossible(exercise, lost, one)),
   );
+  const limit = (part && describeUnreachable(part, position)) ?? 'the task cannot be done in full';
+  return { goodEvents, reason: `With the actions that are left, ${limit}.`, hasCause: false };
 }
 
-/** Ignores `not`: a part that must be false does not need any value to be chosen. */
-function findConflict(goal: Condition, snapshot: Snapshot): DeadEnd | null {
-  const { chosen, status, decided, slot, all = [], any = [] } = goal;
-  const check = (at: number, wanted: AllowedValues | undefined): DeadEnd | null => {
-    const value = getSlotFacts(snapshot.facts, at).chosen[0]?.value;
-    if (value === undefined || !wanted) return null;
-    return wanted.some((one) => (one ?? NO_OP) === value)
-      ? null
-      : { slot: at, chosen: value, wanted };
-  };
-  const needsDecision = decided && (decided.peers.is ?? decided.peers.atLeast ?? 0) > 0;
-  const alternatives = any.map((part) => findConflict(part, snapshot));
-  const conflicts = [
-    chosen && check(chosen.slot, chosen.allowed),
-    status?.is === 'decided' && check(status.seq, status.allowed),
-    needsDecision && check(decided.seq, decided.allowed),
-    slot?.is === 'chosen' && check(slot.slot, slot.allowed),
-    ...all.map((part) => findConflict(part, snapshot)),
-    alternatives.every(Boolean) && alternatives[0],
-  ];
-  return conflicts.find(Boolean) || null;
+/** A snapshot belongs to one run, and so to one exercise. */
+const verdicts = new WeakMap<Snapshot, boolean>();
+
+function isLost(exercise: Exercise, snapshot: Snapshot): boolean {
+  const verdict =
+    verdicts.get(snapshot) ??
+    (findConflict(exercise, exercise.challenge.goal, snapshot, '') !== null ||
+      isImpossible(exercise, snapshot));
+  verdicts.set(snapshot, verdict);
+  return verdict;
+}
+
+/** Searches for the goal, or for one part of it. */
+function isImpossible(exercise: Exercise, from: Snapshot, part?: Condition): boolean {
+  const verdict = searchOutcomes(exercise, from, {
+    isFound: (snapshot) =>
+      part
+        ? conditionHolds(part, { ...snapshot, sentCount: () => 0 })
+        : exercise.run.isGoalReached(snapshot),
+    isHopeless: (snapshot) =>
+      findConflict(exercise, part ?? exercise.challenge.goal, snapshot, '') !== null,
+  });
+  return verdict === 'impossible';
+}
+
+/** Null unless the condition is a single one of the common kinds. */
+function describeUnreachable(part: Condition, position: string): string | null {
+  if (Object.keys(part).length > 1) return null;
+  const { chosen, status, decided, slot, asked, executed, kv, result } = part;
+  const cannot = (
+    who: string,
+    verb: string,
+    at: number,
+    values: AllowedValues = ['a value'],
+  ): string => `${who} cannot ${verb} ${formatValues(values)}${formatPlace(position, at)}`;
+  if (chosen)
+    return `${formatValues(chosen.allowed ?? ['a value'])} cannot be chosen${formatPlace(position, chosen.slot)}`;
+  if (status?.is === 'decided') return cannot(status.peer, 'decide', status.seq, status.allowed);
+  if (decided?.peers.is)
+    return `${formatValues(decided.allowed ?? ['a value'])} cannot be decided on ${decided.peers.is === 1 ? 'just one server' : `${decided.peers.is} servers`}`;
+  if (asked) return cannot(asked.peer, 'propose', asked.seq, asked.allowed);
+  if (slot?.is === 'chosen') return cannot(slot.peer, 'decide', slot.slot, slot.allowed);
+  if (slot?.is === 'accepted') return cannot(slot.peer, 'accept', slot.slot, slot.allowed);
+  if (slot?.is === 'empty') return `${slot.peer}’s ${position} ${slot.slot} cannot be empty again`;
+  if (executed?.test.is !== undefined)
+    return `${executed.peer} cannot apply ${position} ${executed.test.is}`;
+  if (kv && !kv.allowed.includes(null))
+    return `${kv.key} cannot become ${formatValues(kv.allowed)} at ${kv.peer}`;
+  if (result && !result.allowed.includes(null))
+    return `${result.clerk} cannot get ${formatValues(result.allowed)} in reply to ${result.nth ? `request ${result.clerk}.${result.nth}` : 'its last request'}`;
+  return null;
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { condition } from './conditionSchema';
-import { MAX_DECOYS, MAX_HINTS, MAX_SOLUTION_STEPS } from './limits';
-import { object, optional, prose, wholeNumber } from './primitiveSchemas';
+import { MAX_DECOYS, MAX_HINTS, MAX_OFFERED_TIMERS, MAX_SOLUTION_STEPS } from './limits';
+import { name, object, optional, process, prose, wholeNumber } from './primitiveSchemas';
 import { described, SCRIPT_VERBS } from './stepSchemas';
 import { type ActionVerb, PASSIVE_VERBS } from './types';
 
@@ -23,6 +23,19 @@ const hints = v.pipe(
   v.maxLength(MAX_HINTS, `expected at most ${MAX_HINTS} hints`),
 );
 
+const timers = v.pipe(
+  v.array(
+    object({
+      peer: process,
+      timer: name,
+      label: described(name, 'The text of the button, such as "S1 times out".'),
+      when: optional(described(condition, 'The button is shown only while this holds.')),
+    }),
+    'expected a list of timers',
+  ),
+  v.maxLength(MAX_OFFERED_TIMERS, `expected at most ${MAX_OFFERED_TIMERS} timers`),
+);
+
 export const TOO_MANY_STEPS = `expected at most ${MAX_SOLUTION_STEPS} steps`;
 
 export function createChallengeSchema<const S extends v.GenericSchema>(step: S) {
@@ -42,6 +55,9 @@ export function createChallengeSchema<const S extends v.GenericSchema>(step: S) 
         'The condition that the student must reach. Checked after every event.',
       ),
       allow: described(allow, 'The actions that the student may use.'),
+      timers: optional(
+        described(timers, 'The timers that get a button; default: all. Grading ignores it.'),
+      ),
       par: optional(described(par, 'The number of actions in the solution.')),
       hints: optional(described(hints, 'Revealed one at a time.')),
       solution: optional(described(steps, 'Steps that reach the goal at par.')),

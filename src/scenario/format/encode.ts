@@ -18,10 +18,16 @@ export function scenarioToJson(scenario: Scenario): Record<string, unknown> {
   };
 }
 
-function challengeToJson({ goal, solution, decoys, ...rest }: Challenge): object {
+function challengeToJson({ goal, timers, solution, decoys, ...rest }: Challenge): object {
   return {
     goal: conditionToJson(goal),
     ...rest,
+    ...(timers && {
+      timers: timers.map(({ when, ...timer }) => ({
+        ...timer,
+        ...(when && { when: conditionToJson(when) }),
+      })),
+    }),
     ...(solution && { solution: solution.map(stepToJson) }),
     ...(decoys && { decoys: decoys.map((decoy) => decoy.map(stepToJson)) }),
   };

@@ -22,6 +22,7 @@ export const MAX_SOLUTION_STEPS = 1000;
 export const MAX_DECOYS = 10;
 export const MAX_QUESTION_OPTIONS = 9;
 export const MAX_HINTS = 10;
+export const MAX_OFFERED_TIMERS = 50;
 export const MAX_NAME_LENGTH = 100;
 /** Kept small because the evaluator recurses into parentheses. */
 export const MAX_EXPRESSION_LENGTH = 200;

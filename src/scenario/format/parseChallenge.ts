@@ -11,7 +11,7 @@ import type { ValueResolver } from './valueResolver';
 
 /** @param texts the script's resolver, so that the goal can refer to the script's fills */
 export function parseChallenge(
-  { goal, solution, decoys, ...rest }: RawChallenge,
+  { goal, timers, solution, decoys, ...rest }: RawChallenge,
   cluster: ClusterSettings,
   texts: ValueResolver,
   scriptLength: number,
@@ -27,6 +27,15 @@ export function parseChallenge(
       'with "explore", expected {"violated": …}, {"safe": false}, or a condition without sent, waited, safe and violated',
     );
   validateNodeNames(goal, 'goal', '/challenge/goal', cluster);
+  validateNodeNames(timers, 'timers', '/challenge/timers', cluster);
+  const onPath = timers?.findIndex(({ when }) => when && dependsOnPath(when)) ?? -1;
+  if (onPath >= 0)
+    throw new ParseError(
+      `/challenge/timers/${onPath}/when`,
+      'expected a condition without sent, waited, safe and violated',
+    );
+  if (timers && !rest.allow.includes('fire'))
+    throw new ParseError('/challenge/timers', 'expected "fire" in "allow"');
   texts.begin(scriptLength, '/challenge/goal');
 
   function parse(raw: readonly unknown[], pointer: string): Step[] {
@@ -38,6 +47,12 @@ export function parseChallenge(
   return {
     goal: convertCondition(goal, texts),
     ...rest,
+    ...(timers && {
+      timers: timers.map(({ when, ...timer }) => ({
+        ...timer,
+        ...(when && { when: convertCondition(when, texts) }),
+      })),
+    }),
     ...(solution && { solution: parse(solution, '/challenge/solution') }),
     ...(decoys && { decoys: decoys.map((decoy, i) => parse(decoy, `/challenge/decoys/${i}`)) }),
   };

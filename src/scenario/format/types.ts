@@ -258,6 +258,13 @@ export interface Challenge {
   /** Judged after every event. */
   readonly goal: Condition;
   readonly allow: readonly ActionVerb[];
+  /** The timers that get a button, each only while its `when` holds. Defaults to all. */
+  readonly timers?: readonly {
+    readonly peer: ProcessName;
+    readonly timer: string;
+    readonly label: string;
+    readonly when?: Condition;
+  }[];
   /** The number of actions in the solution. */
   readonly par?: number;
   readonly hints?: readonly string[];

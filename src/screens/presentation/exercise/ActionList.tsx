@@ -1,7 +1,7 @@
 import { useActions } from '../../../page/hooks/useSession';
 import { formatList } from '../../../paxos/ruleText';
 import type { ActionVerb } from '../../../scenario/format';
-import { type ActionGroup, getSandboxOnlyVerbs } from './availableActions';
+import { type ActionGroup, type ActionRow, getSandboxOnlyVerbs } from './availableActions';
 import { ExerciseButton } from './ExerciseButton';
 
 interface ActionListProps {
@@ -13,30 +13,17 @@ interface ActionListProps {
 
 /** A button for every available action, so that nothing depends on hitting an arrow. */
 export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
-  const { act, advance } = useActions('exercise');
+  const { advance } = useActions('exercise');
   const sandboxOnly = getSandboxOnlyVerbs(allow);
   return (
     <>
       {canAdvance && <ExerciseButton onClick={advance}>Next event</ExerciseButton>}
       {groups.map(({ title, rows }) => (
         <div key={title}>
-          <h3>{title}</h3>
+          {rows.some(({ actions }) => actions[0]?.verb === 'deliver') && <h3>Deliver a message</h3>}
           <ul className="exercise-rows" aria-label={title}>
-            {rows.map(({ key, name, detail, actions }) => (
-              <li key={key}>
-                <span>
-                  <b>{name}</b> <small>{detail}</small>
-                </span>
-                {actions.map(({ verb, label, event }) => (
-                  <ExerciseButton
-                    key={verb}
-                    label={`${label} ${name.replace('→', 'to')}${detail && `, ${detail}`}`}
-                    onClick={() => act(event)}
-                  >
-                    {label}
-                  </ExerciseButton>
-                ))}
-              </li>
+            {rows.map((row) => (
+              <Row key={row.key} row={row} />
             ))}
           </ul>
         </div>
@@ -45,5 +32,29 @@ export function ActionList({ groups, allow, canAdvance }: ActionListProps) {
         <p>To use {formatList(sandboxOnly)}, choose Open in sandbox, then come back here.</p>
       )}
     </>
+  );
+}
+
+/** The row itself is the button for its first action. */
+function Row({ row: { name, detail, actions } }: { readonly row: ActionRow }) {
+  const { act } = useActions('exercise');
+  return (
+    <li>
+      {actions.map(({ verb, label, event }, i) => (
+        <ExerciseButton
+          key={verb}
+          label={`${label} ${name.replace('→', 'to')}${detail && `, ${detail}`}`.trim()}
+          onClick={() => act(event)}
+        >
+          {i > 0 ? (
+            label
+          ) : (
+            <span>
+              {verb === 'deliver' ? name : `${label} ${name}`} <small>{detail}</small>
+            </span>
+          )}
+        </ExerciseButton>
+      ))}
+    </li>
   );
 }

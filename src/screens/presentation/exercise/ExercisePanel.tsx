@@ -1,8 +1,10 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useDeferredValue, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { RichText } from '../../../page/components/RichText';
 import { useActions, useSession } from '../../../page/hooks/useSession';
+import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Attempt } from '../../../session/exercisePlayer';
+import { simplifyForPresentation } from '../../../session/queries/presentationViews';
 import { ActionList } from './ActionList';
 import { type ActionGroup, isStuck } from './availableActions';
 import { ExerciseButton } from './ExerciseButton';
@@ -19,13 +21,20 @@ interface ExercisePanelProps {
 }
 
 export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelProps) {
-  const { ui, undo, startOver, showHint, showSolution } = useActions('exercise');
+  const { ui, undo, startOver, showHint, showSolution, getDeadEnd } = useActions('exercise');
   const { mode, hintsShown, idleAt } = useStore(ui);
   const snapshot = useSession((state) => state.snapshot);
   const [isHomeworkOpen, setHomeworkOpen] = useState(false);
   const body = useRef<HTMLDivElement>(null);
   useKeepFocus(body);
-  const { actions, hasBegun, hasReachedGoal, deadEnd, exercise } = attempt;
+  const { actions, hasBegun, hasReachedGoal, exercise } = attempt;
+  // The click is drawn first, because the search can take a moment.
+  const drawn = useDeferredValue(attempt);
+  const deadEnd = useMemo(() => (drawn.hasBegun ? getDeadEnd() : null), [drawn, getDeadEnd]);
+  const narration = useSession((state) => state.narration);
+  const happened = [...new Set([narration?.headline, narration?.chosen])].filter(Boolean).join(' ');
+  // The student's very first task has no score, and nothing yet to explain in the words of Paxos.
+  const isWarmUp = isBeforePaxos(exercise.run.scenario);
   const { allow, par, hints = [], solution, explore } = exercise.challenge;
   const isManual = snapshot.world.delivery === 'manual';
   const isIdle = isManual ? isStuck(groups, allow) : idleAt === snapshot;
@@ -35,14 +44,21 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
   return (
     <section className="exercise-panel" aria-label="Exercise">
       <header>
-        <h2 title="Par is the number of actions in the shortest known solution.">
-          Actions: {actions}
-          {par !== undefined && ` (par ${par})`}
-        </h2>
-        {diagramSwitch}
-        <button type="button" className="presentation-link" onClick={() => setHomeworkOpen(true)}>
-          Homework
-        </button>
+        <ExerciseButton isDisabled={!hasBegun} onClick={undo}>
+          Undo
+        </ExerciseButton>
+        <ExerciseButton isDisabled={!hasBegun && mode === 'attempt'} onClick={startOver}>
+          Start over
+        </ExerciseButton>
+        {hasHintsLeft || !solution ? (
+          <ExerciseButton isDisabled={!hasHintsLeft || !offersHints} onClick={showHint}>
+            {hasHintsLeft ? `Hint ${hintsShown + 1}` : 'Hint'}
+          </ExerciseButton>
+        ) : (
+          <ExerciseButton isDisabled={mode === 'solution'} onClick={showSolution}>
+            Solution
+          </ExerciseButton>
+        )}
       </header>
       <div className="exercise-body" ref={body} tabIndex={isPlaying ? -1 : 0}>
         {mode === 'leaving' && <LeavePrompt attempt={attempt} />}
@@ -53,29 +69,37 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
           </div>
         )}
         <div role="status" aria-label="Verdict" hidden={mode === 'leaving'}>
-          <ExerciseVerdict attempt={attempt} isIdle={isIdle} isSolution={mode === 'solution'} />
+          <ExerciseVerdict
+            attempt={attempt}
+            deadEnd={deadEnd}
+            isWarmUp={isWarmUp}
+            isIdle={isIdle}
+            isSolution={mode === 'solution'}
+          />
         </div>
         {explore && !hasReachedGoal && <ExploreQuestion attempt={attempt} />}
         {isPlaying && <ActionList groups={groups} allow={allow} canAdvance={!isManual} />}
       </div>
       {offersHints && hintsShown > 0 && <Hints hints={hints.slice(0, hintsShown)} />}
-      <footer>
-        <ExerciseButton isDisabled={!hasBegun} onClick={undo}>
-          Undo
-        </ExerciseButton>
-        <ExerciseButton isDisabled={!hasBegun && mode === 'attempt'} onClick={startOver}>
-          Start over
-        </ExerciseButton>
-        {hasHintsLeft || !solution ? (
-          <ExerciseButton isDisabled={!hasHintsLeft || !offersHints} onClick={showHint}>
-            {hasHintsLeft ? `Hint ${hintsShown + 1} of ${hints.length}` : 'No hints left'}
-          </ExerciseButton>
-        ) : (
-          <ExerciseButton isDisabled={mode === 'solution'} onClick={showSolution}>
-            Solution
-          </ExerciseButton>
-        )}
-      </footer>
+      <p className="exercise-narration" role="status" aria-label="Last event">
+        {hasBegun &&
+          !hasReachedGoal &&
+          !isWarmUp &&
+          !deadEnd &&
+          simplifyForPresentation(snapshot, happened)}
+      </p>
+      {!isWarmUp && (
+        <footer>
+          <h2>
+            Actions: {actions}
+            {par !== undefined && ` (aim for ${par})`}
+          </h2>
+          {diagramSwitch}
+          <button type="button" className="presentation-link" onClick={() => setHomeworkOpen(true)}>
+            Homework
+          </button>
+        </footer>
+      )}
       {isHomeworkOpen && (
         <HomeworkDialog attempt={attempt} onClose={() => setHomeworkOpen(false)} />
       )}

@@ -1,8 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useActions, useSession } from '../../../page/hooks/useSession';
-import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Attempt } from '../../../session/exercisePlayer';
-import { simplifyForPresentation } from '../../../session/queries/presentationViews';
 import { type ClickActions, ClickActionsContext } from '../../../slides/clickActionsContext';
 import { SlideDiagrams, type SlideDiagramsProps } from '../../../slides/SlideDiagrams';
 import { useMediaQuery } from '../../../ui/useMediaQuery';
@@ -22,10 +20,9 @@ interface ExerciseSlideProps extends SlideDiagramsProps {
 /** The diagrams, in which only the allowed actions work, and the exercise's controls. */
 export function ExerciseSlide({ attempt, diagrams, ...display }: ExerciseSlideProps) {
   const snapshot = useSession((state) => state.snapshot);
-  const narration = useSession((state) => (isBeforePaxos(state.scenario) ? null : state.narration));
-  const { hasReachedGoal, hasBegun, exercise } = attempt;
+  const { hasReachedGoal, exercise } = attempt;
   const groups = useMemo(
-    () => (hasReachedGoal ? [] : getActionGroups(snapshot, exercise.challenge.allow)),
+    () => (hasReachedGoal ? [] : getActionGroups(snapshot, exercise.challenge)),
     [snapshot, exercise, hasReachedGoal],
   );
   const { saveNow } = useActions('sharing');
@@ -45,7 +42,6 @@ export function ExerciseSlide({ attempt, diagrams, ...display }: ExerciseSlidePr
       Show {diagrams[(current + 1) % diagrams.length]}
     </button>
   );
-  const happened = [...new Set([narration?.headline, narration?.chosen])].filter(Boolean).join(' ');
   return (
     <main className="exercise">
       <div className="exercise-diagrams">
@@ -53,9 +49,6 @@ export function ExerciseSlide({ attempt, diagrams, ...display }: ExerciseSlidePr
           <SlideDiagrams {...display} diagrams={shown} />
         </ClickActionsContext.Provider>
       </div>
-      <p className="exercise-narration" role="status" aria-label="Last event">
-        {hasBegun && simplifyForPresentation(snapshot, happened)}
-      </p>
       <ExercisePanel attempt={attempt} groups={groups} diagramSwitch={diagramSwitch} />
     </main>
   );

@@ -1,31 +1,38 @@
 import { RichText } from '../../../page/components/RichText';
 import { useActions } from '../../../page/hooks/useSession';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
-import { describeDeadEnd } from '../../../scenario/exercise/findDeadEnd';
+import type { DeadEnd } from '../../../scenario/exercise/findDeadEnd';
 import type { Attempt } from '../../../session/exercisePlayer';
-import { getProtocolLabels } from '../../../session/narration/protocolLabels';
+import { simplifyForPresentation } from '../../../session/queries/presentationViews';
 import { ExerciseButton } from './ExerciseButton';
 
 interface ExerciseVerdictProps {
   readonly attempt: Attempt;
+  readonly deadEnd: DeadEnd | null;
+  /** Its actions are not counted. */
+  readonly isWarmUp: boolean;
   /** No server or client will run again. */
   readonly isIdle: boolean;
   readonly isSolution: boolean;
 }
 
 /** Renders nothing while the attempt is open and below par. */
-export function ExerciseVerdict({ attempt, isIdle, isSolution }: ExerciseVerdictProps) {
+export function ExerciseVerdict(props: ExerciseVerdictProps) {
+  const { attempt, deadEnd, isWarmUp, isIdle, isSolution } = props;
+  const { narrationAt } = useActions('record');
   const { startOver, undoDeadEnd } = useActions('exercise');
-  const { actions, hasReachedGoal, forbidden, deadEnd, exercise } = attempt;
+  const { actions, hasReachedGoal, forbidden, exercise } = attempt;
   const { par, after, explore } = exercise.challenge;
   if (hasReachedGoal && forbidden === null)
     return (
       <div className="exercise-verdict" data-solved="true">
         <h3>{isSolution ? 'Goal reached' : 'Solved'}</h3>
-        <p>
-          {formatActionCount(actions)}
-          {compareWithPar(actions, par)}.
-        </p>
+        {!isWarmUp && (
+          <p>
+            {formatActionCount(actions)}
+            {compareWithPar(actions, par)}.
+          </p>
+        )}
         {after && (
           <p>
             <RichText text={after} />
@@ -33,20 +40,25 @@ export function ExerciseVerdict({ attempt, isIdle, isSolution }: ExerciseVerdict
         )}
       </div>
     );
-  if (deadEnd)
+  if (deadEnd) {
+    const { goodEvents, hasCause, reason } = deadEnd;
+    const cause = hasCause ? undefined : narrationAt(exercise.setup.length + goodEvents + 1);
     return (
       <div className="exercise-verdict" data-solved="false">
         <h3>Dead end</h3>
-        <p>{describeDeadEnd(deadEnd, getProtocolLabels(exercise.start.protocol).position)}</p>
-        <ExerciseButton onClick={undoDeadEnd}>Undo to before it was chosen</ExerciseButton>
+        <p>
+          {cause && `${simplifyForPresentation(exercise.start, cause.headline)} `}
+          <b>{reason}</b>
+        </p>
+        <ExerciseButton onClick={undoDeadEnd}>Undo to before that</ExerciseButton>
       </div>
     );
+  }
   if (forbidden === null && (!isIdle || isSolution)) {
     if (isSolution || par === undefined || actions < par) return null;
     return (
       <p className="exercise-prompt">
-        Not solved yet. Par, the shortest known solution, is {formatActionCount(par)}. You can go on
-        or start over.
+        Not solved yet. It can be done in {formatActionCount(par)}, so consider starting over.
       </p>
     );
   }
@@ -61,6 +73,6 @@ export function ExerciseVerdict({ attempt, isIdle, isSolution }: ExerciseVerdict
 
 function compareWithPar(actions: number, par: number | undefined): string {
   if (par === undefined) return '';
-  if (actions === par) return ', at par';
-  return actions < par ? `, ${par - actions} under par` : `. It can be done in ${par}`;
+  if (actions === par) return ', as few as the best known solution';
+  return actions < par ? ', fewer than the best known solution' : `. It can be done in ${par}`;
 }

@@ -1,8 +1,10 @@
 import { formatMessageSlots, getMessageCategory } from '../../../cluster/messages';
 import { describeMessage } from '../../../cluster/presenters';
-import { formatShortEntry } from '../../../paxos/valueLabels';
+import { formatShortValue } from '../../../paxos/ruleText';
+import { getLogEntryLabel } from '../../../paxos/valueLabels';
 import type { ClusterMessage } from '../../../protocol-api/world';
-import type { ActionVerb } from '../../../scenario/format';
+import { getOfferedTimers } from '../../../scenario/exercise/offeredTimers';
+import type { ActionVerb, Challenge } from '../../../scenario/format';
 import type { Snapshot } from '../../../scenario/run';
 import type { UntimedClusterEvent } from '../../../scenario/sharing/deviations';
 import { REQUIRED_SERVER_STATUS } from '../../../scenario/stepEvents';
@@ -14,6 +16,7 @@ import { getNode, isHeld } from '../../../sim/world';
 
 export interface ExerciseAction {
   readonly verb: ActionVerb;
+  /** Empty if the row's name already says what happens. */
   readonly label: string;
   readonly event: UntimedClusterEvent;
 }
@@ -40,12 +43,14 @@ const LISTED_VERBS: readonly ActionVerb[] = [
 export const getSandboxOnlyVerbs = (allow: readonly ActionVerb[]): readonly ActionVerb[] =>
   allow.filter((verb) => !LISTED_VERBS.includes(verb));
 
-/** Everything that is both allowed and possible now. Empty rows and groups are left out. */
-export function getActionGroups(snapshot: Snapshot, allow: readonly ActionVerb[]): ActionGroup[] {
+/** Everything that is both offered and possible now. Empty rows and groups are left out. */
+export function getActionGroups(snapshot: Snapshot, challenge: Challenge): ActionGroup[] {
+  const { allow } = challenge;
+  // Messages come last, so that the other buttons stay in place as that list changes.
   const groups = [
-    { title: 'Messages in flight', rows: getMessageRows(snapshot) },
-    { title: 'Timers', rows: getTimerRows(snapshot) },
     { title: 'Servers', rows: getServerRows(snapshot) },
+    { title: 'Timers', rows: getTimerRows(snapshot, challenge) },
+    { title: 'Messages in flight', rows: getMessageRows(snapshot) },
   ];
   const allowed = (row: ActionRow): ActionRow[] => {
     const actions = row.actions.filter(({ verb }) => allow.includes(verb));
@@ -74,7 +79,7 @@ function getMessageRows(snapshot: Snapshot): ActionRow[] {
         name: `${describeMessage(message).name} ${formatAddress(from)} → ${formatAddress(to)}`,
         detail: [
           ...describeContents(snapshot, message),
-          ...when(status === 'crashed', `${formatAddress(to)} is down`),
+          ...when(status === 'crashed', `${formatAddress(to)} has crashed`),
         ].join(', '),
         actions: [
           ...when(status !== 'paused', action('deliver', 'Deliver')),
@@ -89,25 +94,28 @@ function getMessageRows(snapshot: Snapshot): ActionRow[] {
 /** The ballot or request id, the slot and the values. */
 function describeContents(snapshot: Snapshot, message: ClusterMessage): string[] {
   const { values, reports } = describeMessage(message);
-  const entries = [...values, ...reports].map(({ value }) => formatShortEntry(value));
+  const entries = [...values, ...reports].map(({ value }) =>
+    formatShortValue(getLogEntryLabel(value).text),
+  );
   const place = hasSingleInstance(snapshot) ? null : formatMessageSlots(message);
   // A decision holds whichever ballot reached it.
   const tag = getMessageCategory(message) === 'decided' ? '' : getMessageTag(message);
   return [tag, place ?? '', ...entries].filter(Boolean);
 }
 
-function getTimerRows(snapshot: Snapshot): ActionRow[] {
-  const { world } = snapshot;
-  return world.timers
-    .filter(({ node }) => getNode(world, node).status === 'up')
-    .map(({ node, name }): ActionRow => {
+function getTimerRows(snapshot: Snapshot, challenge: Challenge): ActionRow[] {
+  return getOfferedTimers(challenge, snapshot)
+    .map(({ node, name, label }): ActionRow => {
       const [kind = '', instance] = name.split(' ');
       const words = kind.replace(/[A-Z]/g, (char) => ` ${char.toLowerCase()}`);
       return {
         key: `timer ${node} ${name}`,
-        name: `${formatAddress(node)} ${words.replace('clerk ', '')}`,
-        detail: instance === undefined || hasSingleInstance(snapshot) ? '' : `instance ${instance}`,
-        actions: [{ verb: 'fire', label: 'Fire', event: { type: 'fire', node, timer: name } }],
+        name: label ?? `Fire ${formatAddress(node)}’s ${words.replace('clerk ', '')} timer`,
+        detail:
+          label || instance === undefined || hasSingleInstance(snapshot)
+            ? ''
+            : `instance ${instance}`,
+        actions: [{ verb: 'fire', label: '', event: { type: 'fire', node, timer: name } }],
       };
     })
     .sort((a, b) => (a.key < b.key ? -1 : 1));
@@ -120,7 +128,7 @@ const STATUS_ACTIONS = [
   ['resume', 'Resume', 'resume'],
 ] as const;
 
-const STATUS_LABELS = { up: '', crashed: 'down', paused: 'suspended' } as const;
+const STATUS_LABELS = { up: '', crashed: 'crashed', paused: 'suspended' } as const;
 
 function getServerRows({ world }: Snapshot): ActionRow[] {
   const servers = world.nodes.map(({ address: node, status }): ActionRow => {

@@ -26,7 +26,7 @@ async function open(file, hasFollowingSlide = false) {
   if (!hasFollowingSlide) lessonPlayer.goToSlide(Number.POSITIVE_INFINITY);
   const onSolved = vi.fn();
   exercise.onSolved(onSolved);
-  const groups = () => getActionGroups(state().snapshot, file.challenge.allow);
+  const groups = () => getActionGroups(state().snapshot, state().scenario.challenge);
   function press(label, name) {
     const row = groups()
       .flatMap(({ rows }) => rows)
@@ -71,7 +71,7 @@ describe('an attempt', () => {
     const labels = groups().flatMap(({ rows }) =>
       rows.flatMap(({ actions }) => actions.map(({ label }) => label)),
     );
-    expect([...new Set(labels)]).toEqual(['Deliver', 'Drop', 'Crash']);
+    expect([...new Set(labels)]).toEqual(['Crash', 'Deliver', 'Drop']);
     press('Drop', 'prepare S1 → S2');
     expect(isStuck(groups(), allow)).toBe(false);
     press('Drop', 'prepare S1 → S3');
@@ -161,12 +161,15 @@ test.each(getBundledExercises().filter(([, { challenge }]) => challenge?.solutio
     const { session, exercise, attempt, state, goToSlide } = await open(SIMPLE);
     session.open(scenario, null);
     goToSlide(Number.POSITIVE_INFINITY);
-    const { solution, allow, par } = scenario.challenge;
+    const { solution, par } = scenario.challenge;
     for (const { at: _at, ...event } of playSteps(attempt().exercise, solution).events) {
-      const rows = getActionGroups(state().snapshot, allow).flatMap((group) => group.rows);
+      const rows = getActionGroups(state().snapshot, scenario.challenge).flatMap(
+        (group) => group.rows,
+      );
       expect(rows.flatMap(({ actions }) => actions.map((action) => action.event))).toContainEqual(
         event,
       );
+      expect(exercise.getDeadEnd()).toBeNull();
       exercise.act(event);
     }
     expect(attempt()).toMatchObject({ actions: par, hasReachedGoal: true, forbidden: null });
