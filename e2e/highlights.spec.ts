@@ -199,7 +199,7 @@ for (const [id, cells, text] of [
   [
     'apply-over-holes',
     ['S1, key/value store: k: xy', 'S2, key/value store: k: y'],
-    'C1: get(k) → y',
+    'C1: get k → y',
   ],
   ['answers-kept-for-ever', [/^S1, duplicate table: .*\+3 more$/], 'C1: '],
   ['holes-never-filled', [], /C2: .* waiting/],

@@ -93,8 +93,9 @@ test('adding a server by reconfiguration moves the window past the first slot in
   });
   await stepTo(page, change);
   // The first slot that S1 may propose in.
-  const windowStart = log.locator('[data-server="1"][data-window]').first();
-  const firstSlot = async () => Number(await windowStart.getAttribute('data-seq'));
+  const window = log.getByRole('gridcell', { name: /^S1, window: / });
+  const firstSlot = async () =>
+    Number((await window.getAttribute('aria-label'))?.match(/slots (\d+)/)?.[1]);
   await expect(log.locator('.log-column[data-change]')).toHaveAttribute('data-seq', '6');
   expect(await firstSlot()).toBeLessThan(6);
   await expectAccessible(page);

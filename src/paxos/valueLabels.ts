@@ -7,7 +7,7 @@ import type { Value } from './value';
 /** A compact label for a log cell, distinguishable without colour. */
 export interface LogEntryLabel {
   /**
-   * `a=1` for a put, `a+=1` an append, `get a`, `no-op`, and `{2,3,5}` for new acceptors. Other
+   * `a=1` for a put, `a+=1` an append, `get a`, `no-op`, and `use S2,S3,S5` for new acceptors. Other
    * values are unchanged.
    */
   readonly text: string;
@@ -27,9 +27,10 @@ export function getLogEntryLabel(value: Value): LogEntryLabel {
   return { text, owner: formatAddress(clerk) };
 }
 
-/** `{2,3,5}`; with new leaders `{2,3,5} led by {1}`. */
+/** `use S2,S3,S5`, followed by `led by S1` if it names new leaders. */
 function formatMembers({ acceptors, leaders }: Reconfiguration): string {
-  return leaders ? `{${acceptors.join()}} led by {${leaders.join()}}` : `{${acceptors.join()}}`;
+  const led = leaders ? ` led by ${leaders.map(formatAddress).join()}` : '';
+  return `use ${acceptors.map(formatAddress).join()}${led}`;
 }
 
 /** For use inside a sentence. */

@@ -11,6 +11,11 @@ export interface LessonTopics {
   readonly duplicates: boolean;
   readonly max: boolean;
   readonly window: boolean;
+  readonly reconfiguration: boolean;
+  /** A caption mentions a client. */
+  readonly clients: boolean;
+  /** The highest slot at which it expects a server's log to begin; 0 if there is none. */
+  readonly firstKept: number;
   readonly pointsAtLog: boolean;
 }
 
@@ -62,6 +67,14 @@ function findTopics({ script, cluster }: Scenario): LessonTopics {
         hasRepeatedValue(claims)),
     max: claims.some(({ max }) => max),
     window: slides.some(({ text }) => /\bwindow\b/i.test(text)),
+    reconfiguration: script.some(({ verb }) => verb === 'reconfigure'),
+    clients: slides.some(({ text }) => /\bC\d\b|\bclient/i.test(text)),
+    firstKept: Math.max(
+      0,
+      ...claims.map(({ min, slot }) =>
+        slot?.is === 'cleared' ? slot.slot + 1 : (min?.test.is ?? 0),
+      ),
+    ),
     pointsAtLog: parts.size > 0 || targets.some((target) => 'chosen' in target),
   };
 }

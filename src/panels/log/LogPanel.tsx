@@ -16,11 +16,19 @@ import { isTouch } from '../../ui/isTouch';
 import { MenuItem } from '../../ui/Menu';
 import { buildLogModel } from './buildLogModel';
 import { type ClickedHole, HoleOffer } from './HoleOffer';
-import { getUnawaitedHoleNotes } from './logNotes';
+import { getUnawaitedHoleNotes, getWindowNotes } from './logNotes';
 import type { LogFieldId, LogHighlights } from './logSource';
 import './logPanel.css';
 
-const DEFAULT_FIELDS: readonly LogFieldId[] = ['min', 'max', 'done', 'applied', 'store', 'promise'];
+const DEFAULT_FIELDS: readonly LogFieldId[] = [
+  'min',
+  'max',
+  'done',
+  'applied',
+  'store',
+  'promise',
+  'window',
+];
 
 /** The sandbox's log: each server's slots, markers and store. */
 export function LogPanel() {
@@ -68,12 +76,16 @@ function SessionLog({ fields }: { readonly fields: readonly LogFieldId[] }) {
       highlights,
       showsChosen,
       showsGarbageCollection: true,
-      showsWindow: true,
+      showsRequestIds: fields.includes('duplicates'),
     });
     if (built.columnCount > 0)
       return {
         ...built,
-        notes: [...getUnawaitedHoleNotes({ snapshot, scenario, labels }), ...built.notes],
+        notes: [
+          ...getUnawaitedHoleNotes({ snapshot, scenario, labels }),
+          ...built.notes,
+          ...getWindowNotes({ snapshot, scenario, labels }),
+        ],
       };
     const hint =
       snapshot.world.clerks.length > 0

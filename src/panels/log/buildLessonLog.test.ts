@@ -228,3 +228,52 @@ test('a promise is a band on every acceptor, in a lesson that points at one', ()
   ]);
   expect(logAt('multi/clearing-3', 1).model.fields.map(({ id }) => id)).not.toContain('promise');
 });
+
+describe('reconfiguration', () => {
+  test('a command waits outside the window until the window moves', () => {
+    const before = logAt('course/13-reconfiguration-window', 1);
+    expect(before.cells(3)[0]).toMatchObject({ kind: 'queued', value: { text: 'Y' } });
+    const after = logAt('course/13-reconfiguration-window', 2);
+    expect(after.cells(3)[0]?.kind).toBe('proposed');
+    expect(after.values('window').map((value) => value?.band?.columns)).toEqual([
+      [1, 2],
+      [0, 1],
+      ...Array(4).fill(undefined),
+    ]);
+  });
+
+  test('each slot names its acceptors, and the others are out of play', () => {
+    const { model, cells } = logAt('course/13-reconfiguration-window', 2);
+    expect([1, 2].map((i) => model.getColumn(i).members)).toEqual(['S3, S4, S5', 'S4, S5, S6']);
+    const excluded = (slot: number) =>
+      cells(slot).flatMap(({ kind }, i) => (kind === 'excluded' ? i + 1 : []));
+    expect([excluded(2), excluded(3)]).toEqual([[6], [3]]);
+  });
+
+  test('majorities of different configurations are named, and undisputed ones are not', () => {
+    const { cells } = logAt('course/13-reconfiguration', -1);
+    const [old, next] = ['majority of S3, S4, S5', 'majority of S4, S5, S6'];
+    expect(
+      cells(2)
+        .slice(2)
+        .map(({ majority }) => majority),
+    ).toEqual([old, old, next, next]);
+    expect(cells(1).filter(({ majority }) => majority)).toEqual([]);
+  });
+});
+
+test('a lesson that points at parts gets no other fields or notes', () => {
+  const { model, notes, cells } = logAt('course/07-at-most-once', -1);
+  expect(model.fields.map(({ id }) => id)).toEqual(['store']);
+  expect(cells(0)[0]?.detail).toBe('C1.1');
+  expect(notes).toEqual(['C1: k+=x → ok']);
+  expect(logAt('course/12-leader-garbage-collection-five', 1).notes).toEqual([]);
+});
+
+test('marks the servers that are cut off, and says whose first slot the label is under', () => {
+  const lesson = 'course/12-leader-garbage-collection-five';
+  const { rows, boundaryLabel } = logAt(lesson, 1).model;
+  expect(rows.map(({ detail }) => detail)).toEqual(['', 'cut off', '', 'cut off', '']);
+  expect(boundaryLabel).toBe('first slot kept');
+  expect(logAt(lesson, -1).model.boundaryLabel).toBe('first slot kept by S2, S3, S4 and S5');
+});

@@ -13,7 +13,9 @@ import type { LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/
 import { buildLogModel } from './buildLogModel';
 import type { LogFieldId, LogHighlights } from './logSource';
 
-const MIN_COLUMNS = 3;
+const MIN_COLUMNS = 2;
+/** So many are shown if they are in use, even where the lesson names fewer. */
+const UNNAMED_COLUMNS = 3;
 const MAX_COLUMNS = 7;
 
 interface Slide {
@@ -41,40 +43,47 @@ export interface LessonLog {
 /** The log with the state that a lesson discusses. Its shape is the same on every slide. */
 export function buildLessonLog(slide: Slide): LessonLog {
   const { snapshot, scenario, labels, slot, targets, isPhone = false } = slide;
-  const { slots, parts, garbageCollection, duplicates, max, window } = getLessonTopics(scenario);
-  const hasClients = scenario.cluster.clerks > 0;
+  const topics = getLessonTopics(scenario);
+  const { slots, parts, garbageCollection, duplicates, max, window } = topics;
+  // A lesson that points at parts of the log gets those, and any other gets what its topics suggest.
+  const isSelective = parts.size > 0 && scenario.challenge === undefined;
+  const showsProgress = garbageCollection && !isSelective;
+  const showsCalls = scenario.cluster.clerks > 0 && (topics.clients || !isSelective);
   const isDiscussed: Readonly<Record<LogFieldId, boolean>> = {
-    min: garbageCollection,
+    min: showsProgress,
     max,
-    done: garbageCollection,
-    applied: garbageCollection,
-    heard: garbageCollection && !isPhone && scenario.cluster.peers <= 3,
+    done: showsProgress,
+    applied: showsProgress,
+    heard: showsProgress && !isPhone && scenario.cluster.peers <= 3,
     store: !(garbageCollection && isPhone),
-    duplicates,
+    duplicates: duplicates && !isSelective,
     promise: false,
+    window,
   };
   const model = buildLogModel({
     snapshot,
     scenario,
     labels,
     fields: (Object.keys(isDiscussed) as LogFieldId[]).filter(
-      (id) => isDiscussed[id] || parts.has(id),
+      (id) => isDiscussed[id] || (id !== 'window' && parts.has(id)),
     ),
     showsChosen: true,
     showsGarbageCollection: garbageCollection,
-    showsWindow: window,
-    showsCalls: true,
+    showsMembers: topics.reconfiguration,
+    showsRequestIds: duplicates || parts.has('duplicates'),
+    showsCalls,
     highlights: getSlideHighlights(targets, slot),
   });
-  // The garbage collection boundary may lie just past the last slot.
-  const spare = garbageCollection ? 1 : 0;
   const focusColumn = Math.max(0, slot - labels.first);
-  const named = (slots.at(-1) ?? labels.first) - labels.first + 1;
+  const named = Math.max(slots.at(-1) ?? labels.first, topics.firstKept) - labels.first + 1;
   const isKept = (column: number) => model.getColumn(column).cells.some((cell) => cell.isBoundary);
   const used = model.columnCount + (isKept(model.columnCount) ? 1 : 0);
-  const notes = slide.isAsking
-    ? model.notes.filter(({ kind }) => kind !== 'gc' && kind !== 'hole')
-    : model.notes;
+  const notes = model.notes.filter(
+    ({ kind, isEmphasized }) =>
+      (kind !== 'gc' && kind !== 'hole') || (!slide.isAsking && (isEmphasized || !isSelective)),
+  );
+  const hasNotes =
+    (!isSelective && !topics.reconfiguration) || parts.has('waiting') || parts.has('blocking');
   const reportsBugs = slide.isAlone && scenario.cluster.broken.length > 0;
   const violation = slide.isAlone ? getMainViolation(snapshot.violations) : null;
   return {
@@ -83,9 +92,9 @@ export function buildLessonLog(slide: Slide): LessonLog {
       notes: violation ? [toLogNote(violation, slide), ...notes] : notes,
       boundaryLabel: slide.isAsking ? null : model.boundaryLabel,
       columnCount: Math.max(used, focusColumn + 1),
-      footerLines: model.footerLines + (hasClients || window ? 1 : 0) + (reportsBugs ? 1 : 0),
+      footerLines: [garbageCollection, hasNotes, showsCalls, reportsBugs].filter(Boolean).length,
     },
-    maxColumns: clamp(named + spare, MIN_COLUMNS, MAX_COLUMNS),
+    maxColumns: clamp(Math.max(named, Math.min(used, UNNAMED_COLUMNS)), MIN_COLUMNS, MAX_COLUMNS),
     focusColumn,
   };
 }

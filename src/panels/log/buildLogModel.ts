@@ -1,9 +1,12 @@
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
+import { majoritySize } from '../../paxos/quorum';
 import type { LogRowView } from '../../paxos/viewModels';
+import type { ClusterWorld } from '../../protocol-api/world';
 import type { Scenario } from '../../scenario/format';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import { getHighestSlot } from '../../session/queries/logCells';
-import { formatAddress } from '../../sim/address';
+import { getPartitionGroups } from '../../session/queries/partitionGroups';
+import { type Address, formatAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import type { LogGridModel, LogRow } from '../../ui/diagrams/log/model';
 import { buildLogColumn } from './logColumns';
@@ -20,10 +23,12 @@ export function buildLogModel(source: LogSource): LogGridModel {
   );
   const fields = getFieldReaders(source);
   const changes = getConfigurationChanges(snapshot);
+  const showsMembers = source.showsMembers === true || changes.length > 0;
   const lastSlot = Math.max(getHighestSlot(snapshot), changes.at(-1)?.slot ?? -1);
   return {
     slotTerm: labels.position,
     chosenHeading: source.showsChosen ? labels.chosen : null,
+    membersHeading: showsMembers ? 'acceptors' : undefined,
     fields,
     rows: rows.map((row) => buildRow(source, fields, row)),
     columnCount: Math.max(0, lastSlot - labels.first + 1),
@@ -31,13 +36,13 @@ export function buildLogModel(source: LogSource): LogGridModel {
     getColumn(index) {
       const slot = labels.first + index;
       return buildLogColumn(
-        source,
+        { ...source, showsMembers },
         rows,
         slot,
         changes.find((change) => change.slot === slot),
       );
     },
-    valueLength: getLongestValueLength(scenario) + ' 1.S1'.length,
+    valueLength: getLongestValueLength(scenario) + BALLOT_LENGTH,
     boundaryLabel: showsGarbageCollection ? getBoundaryLabel(source, rows) : null,
     notes: getLogNotes(source, rows),
     footerLines: showsGarbageCollection ? 2 : 1,
@@ -52,26 +57,40 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
     ...(status === 'up' ? [] : [status]),
     ...(findServer(snapshot.world, server)?.deaf ? ['deaf'] : []),
   ];
+  const isCutOff = status === 'up' && isInMinority(snapshot.world, server);
   return {
     id: server,
     name,
     accessibleName: [name, ...conditions].join(', '),
-    detail: conditions.join(', ') || formatLogRoles(roles),
+    detail: conditions.join(', ') || (isCutOff ? 'cut off' : formatLogRoles(roles)),
+    isCutOff,
     isDown: status === 'crashed',
     isSelected: highlights?.isSelected?.(server, null),
     highlight: highlights?.row?.(server),
     values: fields.map(({ id, read }) => {
       const value = read(row);
-      return value && { ...value, highlight: highlights?.part?.(server, id) };
+      return (
+        value && {
+          ...value,
+          highlight: id === 'window' ? undefined : highlights?.part?.(server, id),
+        }
+      );
     }),
   };
 }
+
+const isInMinority = (world: ClusterWorld, server: Address): boolean =>
+  (getPartitionGroups(world) ?? []).some(
+    (group) => group.includes(server) && group.length < majoritySize(world.nodes.length),
+  );
 
 /** Names the server's roles, unless it has all of them. */
 function formatLogRoles(roles: LogRowView['roles']): string {
   if (roles.length === ALL_SERVER_ROLES.length) return '';
   return roles.join(', ') || 'spare';
 }
+
+const BALLOT_LENGTH = ' 1.S1'.length;
 
 const valueLengths = new WeakMap<Scenario, number>();
 
@@ -81,7 +100,8 @@ function getLongestValueLength(scenario: Scenario): number {
     valueLengths.get(scenario) ??
     scenario.script.reduce((longest, { verb, arg }) => {
       if (verb === 'start' || verb === 'propose') return Math.max(longest, arg.value.length + 1);
-      if (verb === 'reconfigure') return Math.max(longest, '{1,2,3}'.length);
+      // It is too long to leave room for a ballot as well.
+      if (verb === 'reconfigure') return Math.max(longest, 'use S1,S2,S3'.length - BALLOT_LENGTH);
       if (verb !== 'call' || arg.op === 'get') return longest;
       return Math.max(longest, arg.key.length + arg.op.length / 3 + (arg.value?.length ?? 0));
     }, 'no-op'.length);

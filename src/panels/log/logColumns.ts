@@ -11,6 +11,7 @@ import { getProposalWindow } from '../../session/queries/logMarkers';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { microsToMs } from '../../sim/time';
 import type { LogCell, LogChosen, LogColumn } from '../../ui/diagrams/log/model';
+import { formatMembers, getSlotMembership, type SlotMembership } from './logMembership';
 import type { LogSource } from './logSource';
 import { truncateLongValue } from './truncateLongValue';
 
@@ -21,15 +22,17 @@ export function buildLogColumn(
   change: ConfigurationChange | undefined,
 ): LogColumn {
   const { labels, highlights = {} } = source;
+  const membership = source.showsMembers ? getSlotMembership(source.snapshot, slot) : null;
   return {
     slot,
     accessibleName: `${labels.Position} ${slot}${change ? `, ${change.description}` : ''}`,
-    change: change?.brief,
+    members: membership ? formatMembers(membership.acceptors) : undefined,
+    isChange: change !== undefined,
     isFocused: slot === highlights.focusedSlot,
     isSelected: highlights.isSelected?.(null, slot),
     highlight: highlights.column?.(slot),
     chosen: buildChosen(source, slot),
-    cells: rows.map((row) => buildCell(source, row, slot)),
+    cells: rows.map((row) => buildCell(source, row, slot, membership)),
   };
 }
 
@@ -53,21 +56,37 @@ function buildChosen(
   };
 }
 
-function buildCell(source: LogSource, row: LogRowView, slot: number): LogCell {
+function buildCell(
+  source: LogSource,
+  row: LogRowView,
+  slot: number,
+  membership: SlotMembership | null,
+): LogCell {
   const { snapshot, scenario, labels, highlights } = source;
   const { server, progress, markers } = row;
   const full = getLogCell(snapshot, server, slot);
   const state = source.showsChosen ? full : { ...full, unseen: null };
-  const { kind, value, detail = '', status, remark } = describeState(source, row, state);
+  const described = describeState(source, row, state);
+  const {
+    kind,
+    value,
+    detail = '',
+    status,
+    remark,
+  } = described.kind === 'empty' && !state.hole
+    ? describeEmptyCell(source, row, slot, membership)
+    : described;
+  const majority = membership?.majorities.findLast(({ voters }) => voters.includes(server))?.label;
   const highlight = highlights?.cell?.(server, slot);
   const differs = highlight === 'difference';
   const isHole = state.hole && kind !== 'forgotten';
   const label = isHole ? 'hole' : status;
-  const window = source.showsWindow ? getProposalWindow(snapshot, server) : null;
   const name = formatLogCellLabel({ ...state, value: truncateLongValue(state.value) }, labels);
   return {
     kind,
-    accessibleName: [name, remark, differs && 'differs'].filter(Boolean).join(', '),
+    accessibleName: [name, remark, majority && `in a ${majority}`, differs && 'differs']
+      .filter(Boolean)
+      .join(', '),
     value: value === null ? null : getValueBadge(scenario, value),
     detail,
     status: differs ? `≠ ${label}` : label,
@@ -76,7 +95,7 @@ function buildCell(source: LogSource, row: LogRowView, slot: number): LogCell {
       source.showsGarbageCollection &&
       slot === progress.firstKept &&
       markers.some(({ of }) => of === 'firstKept'),
-    isInWindow: window !== null && window[0] <= slot && slot <= window[1],
+    majority,
     isSelected: highlights?.isSelected?.(server, slot),
     highlight,
   };
@@ -104,7 +123,7 @@ function describeState(source: LogSource, row: LogRowView, cell: LogCellState): 
     case 'accepted':
       return { kind: state, value, detail: formatBallot(ballot), status: labels.accepted };
     case 'decided': {
-      const detail = source.fields.includes('duplicates') ? formatRequestId(value) : '';
+      const detail = source.showsRequestIds ? formatRequestId(value) : '';
       if (slot > (row.progress.applied ?? -1))
         return { kind: state, value, detail, status: `✓ ${labels.decided}` };
       if (facts.skippedBy?.includes(server))
@@ -136,6 +155,32 @@ function describeState(source: LogSource, row: LogRowView, cell: LogCellState): 
       return { kind: 'proposed', value: proposal, status: 'proposed', remark };
     }
   }
+}
+
+/** Queued commands wait just beyond a replica's window, and an acceptor may not be a member. */
+function describeEmptyCell(
+  { snapshot, fields }: LogSource,
+  { server, roles }: LogRowView,
+  slot: number,
+  membership: SlotMembership | null,
+): StateDescription {
+  const window = fields.includes('window') ? getProposalWindow(snapshot, server) : null;
+  const data = window && getServerData(snapshot, server);
+  const value =
+    window &&
+    data &&
+    getPresenter(snapshot.protocol).log.getQueuedValues?.(data)[slot - window[1] - 1];
+  if (typeof value === 'string')
+    return {
+      kind: 'queued',
+      value,
+      status: 'waits',
+      remark: `${truncateLongValue(value)} waits for the window`,
+    };
+  const onlyVotes = roles.every((role) => role === 'acceptor');
+  if (onlyVotes && membership && !membership.acceptors.includes(server))
+    return { kind: 'excluded', value: null, status: 'not a member', remark: 'not a member' };
+  return { kind: 'empty', value: null, status: '' };
 }
 
 /** "C1.3", as in the duplicate table. */

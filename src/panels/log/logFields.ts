@@ -2,7 +2,11 @@ import { getPresenter } from '../../cluster/presenters';
 import { formatBallot } from '../../paxos/ballot';
 import type { ClerkSession } from '../../paxos/kv/store';
 import type { LogMarker, LogRowView } from '../../paxos/viewModels';
-import { formatLogMarkerLabel, getLogMarkers } from '../../session/queries/logMarkers';
+import {
+  formatLogMarkerLabel,
+  getLogMarkers,
+  getProposalWindow,
+} from '../../session/queries/logMarkers';
 import { formatAddress } from '../../sim/address';
 import type { LogField, LogFieldValue } from '../../ui/diagrams/log/model';
 import type { LogFieldId, LogSource } from './logSource';
@@ -32,6 +36,7 @@ export function getFieldReaders(source: LogSource): readonly FieldReader[] {
     createHeardField(getProgressMarker(source), snapshot.world.nodes.length),
     ...(snapshot.world.clerks.length > 0 ? [STORE_FIELD, DUPLICATES_FIELD] : []),
     ...(getPresenter(snapshot.protocol).leader ? [createPromiseField(source)] : []),
+    ...(getPresenter(snapshot.protocol).log.getQueuedValues ? [createWindowField(source)] : []),
   ].filter(({ id }) => fields.includes(id));
 }
 
@@ -106,6 +111,40 @@ function createPromiseField({ labels }: LogSource): FieldReader {
         accessibleName: `${formatAddress(server)}, ${text}`,
         entries: [],
         band: { text, brief, isUnset: !promised },
+      };
+    },
+  };
+}
+
+function createWindowField({ snapshot, labels }: LogSource): FieldReader {
+  return {
+    id: 'window',
+    kind: 'band',
+    heading: 'window',
+    shortHeading: 'window',
+    accessibleName: 'window',
+    description: `The ${labels.position}s in which this replica may propose`,
+    width: 0,
+    read({ server, roles }) {
+      if (!roles.includes('replica')) return null;
+      const name = formatAddress(server);
+      const window = getProposalWindow(snapshot, server);
+      if (!window)
+        return {
+          accessibleName: `${name} has no window`,
+          entries: [],
+          band: { text: '', isUnset: true },
+        };
+      const [first, last] = window;
+      const slots =
+        first === last ? `${labels.position} ${first}` : `${labels.position}s ${first} to ${last}`;
+      return {
+        accessibleName: `${name}, window: ${slots}`,
+        entries: [],
+        band: {
+          text: `${name}’s window: ${slots}`,
+          columns: [first - labels.first, last - labels.first],
+        },
       };
     },
   };

@@ -7,8 +7,9 @@ import {
   isHole,
   isProposingInSlot,
 } from '../../cluster/serverQueries';
-import { decodeOperation } from '../../paxos/kv';
+import { decodeOperation, encodeOperation } from '../../paxos/kv';
 import { formatList } from '../../paxos/ruleText';
+import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { LogRowView } from '../../paxos/viewModels';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getServerState } from '../../protocol-api/world';
@@ -31,14 +32,13 @@ export function getLogNotes(source: LogSource, rows: readonly LogRowView[]): rea
     ...describeHoles(source, rows),
     ...(source.showsGarbageCollection ? describeGarbageCollection(source, rows) : []),
     ...(source.showsGarbageCollection ? describeKeptDecisions(source, rows) : []),
-    ...(source.showsWindow ? describeWindows(source, rows) : []),
     ...(source.showsCalls ? describeCalls(source) : []),
   ];
 }
 
 /** States the rule for Min only where the numbers on screen bear it out. */
 export function getBoundaryLabel(source: LogSource, rows: readonly LogRowView[]): string {
-  if (getProgressMarker(source).of !== 'done') return `first ${source.labels.position} kept`;
+  if (getProgressMarker(source).of !== 'done') return describeFirstKept(source, rows);
   const mins = new Set(rows.map(({ progress }) => progress.firstKept));
   const [min] = mins;
   const lowestDone = Math.min(...rows.map(({ progress }) => progress.done ?? -1));
@@ -51,6 +51,16 @@ export function getBoundaryLabel(source: LogSource, rows: readonly LogRowView[])
   if (source.fields.includes('heard') && followsHeard && !mins.has(0))
     return `Min = lowest Done heard + 1${mins.size === 1 ? ` = ${min}` : ''}`;
   return 'Min, as each server knows it';
+}
+
+/** The label is at the line's lower end, so where servers differ it says whose end that is. */
+function describeFirstKept({ labels }: LogSource, rows: readonly LogRowView[]): string {
+  const marked = rows.filter(({ markers }) => markers.some(({ of }) => of === 'firstKept'));
+  const last = marked.at(-1)?.progress.firstKept;
+  const same = marked.filter(({ progress }) => progress.firstKept === last);
+  const whose =
+    same.length < marked.length ? ` by ${formatServers(same.map(({ server }) => server))}` : '';
+  return `first ${labels.position} kept${whose}`;
 }
 
 const formatServers = (servers: readonly Address[]): string =>
@@ -175,13 +185,11 @@ function describeKeptDecisions(
   return [{ kind: 'info', text }];
 }
 
-function describeWindows(
-  { snapshot, scenario, labels }: LogSource,
-  rows: readonly LogRowView[],
-): readonly LogNote[] {
+/** For a panel, where a window may be only an outline and its queue out of view. */
+export function getWindowNotes({ snapshot, scenario, labels }: HoleSource): readonly LogNote[] {
   const { getQueuedValues } = getPresenter(snapshot.protocol).log;
   if (!getQueuedValues) return [];
-  const queues = rows.flatMap(({ server, status }): LogNote[] => {
+  const queues = snapshot.world.nodes.flatMap(({ address: server, status }): LogNote[] => {
     const data = status === 'crashed' ? null : getServerData(snapshot, server);
     const queued = data ? getQueuedValues(data) : [];
     if (queued.length === 0) return [];
@@ -189,7 +197,7 @@ function describeWindows(
     if (queued.length > MAX_LISTED) texts.push(`${queued.length - MAX_LISTED} more`);
     return [{ kind: 'info', text: `Queued at ${formatAddress(server)}: ${formatList(texts)}.` }];
   });
-  const text = `▔ window: the ${labels.position}s in which a replica may propose`;
+  const text = `▭ window: the ${labels.position}s in which a replica may propose`;
   return [{ kind: 'window', text }, ...queues.slice(0, MAX_LISTED)];
 }
 
@@ -201,9 +209,10 @@ function describeCalls({ snapshot: { world, facts } }: LogSource): readonly LogN
   });
 }
 
-/** "C1: get(k) → x", "C2: put(a, 1) waiting". */
+/** "C1: get k → x", "C2: a=1 waiting". */
 function describeCall({ clerk, op, key, value, returnedAt, result }: ClerkCall): string {
-  const call = `${formatAddress(clerk)}: ${op}(${shorten(key)}${op === 'get' ? '' : `, ${shorten(value)}`})`;
+  const operation = encodeOperation({ clerk, id: 1, op, key: shorten(key), value: shorten(value) });
+  const call = `${formatAddress(clerk)}: ${getLogEntryLabel(operation).text}`;
   if (returnedAt === null) return `${call} waiting`;
   return `${call} → ${op !== 'get' ? 'ok' : result === null ? 'nothing' : shorten(result)}`;
 }

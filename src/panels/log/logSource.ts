@@ -6,7 +6,7 @@ import type { Address } from '../../sim/address';
 import type { LogHighlight } from '../../ui/diagrams/log/model';
 
 /** The parts of a row that are drawn as fields. The others are notes. */
-export type LogFieldId = Exclude<LogPartName, 'waiting' | 'blocking'>;
+export type LogFieldId = Exclude<LogPartName, 'waiting' | 'blocking'> | 'window';
 
 /** A snapshot, and what to show of it in the log grid. */
 export interface LogSource {
@@ -17,7 +17,9 @@ export interface LogSource {
   readonly fields: readonly LogFieldId[];
   readonly showsChosen: boolean;
   readonly showsGarbageCollection: boolean;
-  readonly showsWindow: boolean;
+  /** Names each slot's acceptors even before they have changed. */
+  readonly showsMembers?: boolean;
+  readonly showsRequestIds?: boolean;
   /** Lists each client's latest call. */
   readonly showsCalls?: boolean;
   readonly highlights?: LogHighlights;

@@ -132,7 +132,6 @@ function LiveLog(): ReactElement {
       fields: ['store'],
       showsChosen: true,
       showsGarbageCollection: true,
-      showsWindow: false,
     } as const;
     return {
       ...buildLogModel({ snapshot, scenario, labels, ...shown }),

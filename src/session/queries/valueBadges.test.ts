@@ -21,8 +21,9 @@ test('a value’s badge is determined by its text, however long', () => {
   expect(getValueBadge(lesson, NO_OP).styleIndex).toBeNull();
 });
 
-test('a configuration does not look like one of the lesson’s commands', () => {
+test('a reconfiguration looks the same in every run, and unlike a client’s command', () => {
   const lesson = getBundledScenarios('course').load('13-pmmc-window.json');
-  const styleOf = (value) => getValueBadge(lesson, value).styleIndex;
-  expect(['X', 'Y', 'Z'].map(styleOf)).not.toContain(styleOf('{3,4,6}'));
+  const badge = getValueBadge(lesson, 'reconfigure(S3 S4 S6, leaders S1)');
+  expect(badge).toEqual({ text: 'use S3,S4,S6 led by S1', styleIndex: null });
+  expect(getValueBadge(lesson, badge.text)).toEqual(badge);
 });

@@ -11,7 +11,7 @@ export const BADGE_STYLE_COUNT = 6;
 /** A value's appearance, which is the same on messages, on servers, in the log and in captions. */
 export interface ValueBadge {
   readonly text: string;
-  /** 0-based; null for the no-op. */
+  /** 0-based; null for the protocol's own commands, the no-op and a reconfiguration. */
   readonly styleIndex: number | null;
 }
 
@@ -25,12 +25,16 @@ export function formatValueLabel(value: Value): string {
   return text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH)}…` : text;
 }
 
+/** Captions have only the label, not the command. */
+const RECONFIGURATION_LABEL = /^use S\d(,S\d)*( led by S\d(,S\d)*)?$/;
+
 const stylesByScenario = new WeakMap<Scenario, ReadonlyMap<string, number>>();
 
 /** The scenario's own values get distinct styles, in order of appearance. Others share the rest. */
 export function getValueBadge(scenario: Scenario, value: Value): ValueBadge {
   const text = formatValueLabel(value);
-  if (text === formatValueLabel(NO_OP)) return { text, styleIndex: null };
+  if (text === formatValueLabel(NO_OP) || RECONFIGURATION_LABEL.test(text))
+    return { text, styleIndex: null };
   let known = stylesByScenario.get(scenario);
   if (!known) {
     const values = new Set(scenario.script.flatMap(getProposedLabels));
@@ -68,5 +72,7 @@ function textOf(call: { op: 'get' | 'put' | 'append'; key: string; value?: strin
 /** Returns null unless the word is one of the scenario's values. */
 export function findBadgeForWord(scenario: Scenario, word: string): ValueBadge | null {
   const badge = getValueBadge(scenario, word);
-  return stylesByScenario.get(scenario)?.has(word) ? badge : null;
+  return RECONFIGURATION_LABEL.test(word) || stylesByScenario.get(scenario)?.has(word)
+    ? badge
+    : null;
 }

@@ -28,7 +28,6 @@ export function BranchLog({ side: { snapshot, name }, slots, stores }: BranchLog
     fields: ['store'],
     showsChosen: true,
     showsGarbageCollection: false,
-    showsWindow: false,
     highlights: {
       cell: (server, slot) => mark(find(slot)?.cells[server - 1]),
       chosen: (slot) => mark(find(slot)?.chosen),

@@ -27,7 +27,6 @@ export const LogCellView = memoByValue(function LogCellView(props: LogCellViewPr
       data-seq={slot}
       data-state={kind}
       data-hole={cell.isHole || undefined}
-      data-window={cell.isInWindow || undefined}
       data-boundary={cell.isBoundary || undefined}
       data-lit={cell.highlight}
       {...gridProps}

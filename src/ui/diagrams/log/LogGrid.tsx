@@ -156,6 +156,7 @@ function getSheetStyle(
     fontSize: `${layout.scale.toFixed(3)}em`,
     '--log-columns': [`${layout.nameWidth}em`, slots, ...beside].join(' '),
     '--log-cell-height': `${layout.cellHeight.toFixed(2)}em`,
+    '--log-row-margin': `${layout.rowMargin.toFixed(2)}em`,
     '--log-fields-height': `${layout.fieldsHeight.toFixed(2)}em`,
     '--log-footer-height': `${layout.footerHeight.toFixed(2)}em`,
   } as CSSProperties;

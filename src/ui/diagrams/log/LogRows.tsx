@@ -48,15 +48,15 @@ export function renderHeadRows(context: RowContext): ReactNode {
           <div
             key={columnKeys[i]}
             className="log-column"
-            title={column.change && column.accessibleName}
+            title={column.isChange ? column.accessibleName : undefined}
             data-seq={column.slot}
             data-focus={column.isFocused || undefined}
-            data-change={column.change ? true : undefined}
+            data-change={column.isChange || undefined}
             data-lit={column.highlight}
             {...named(column.accessibleName, column.isSelected)}
             {...getCellProps(0, start + i + 1, 'columnheader')}
           >
-            {column.change ? `${column.slot} (${column.change})` : column.slot}
+            {column.slot}
           </div>
         ))}
         {model.fields.map((field, i) => (
@@ -83,6 +83,7 @@ export function renderHeadRows(context: RowContext): ReactNode {
           </b>
         )}
       </div>
+      {model.membersHeading && renderMembersRow(context)}
       {model.chosenHeading && (
         <div className="log-row log-chosen" {...getRowProps(1)}>
           <div
@@ -113,6 +114,23 @@ export function renderHeadRows(context: RowContext): ReactNode {
         </div>
       )}
     </>
+  );
+}
+
+/** One label for each stretch of slots with the same acceptors. The column headers say the same. */
+function renderMembersRow({ model, columns }: RowContext): ReactNode {
+  const starts = columns.flatMap(({ members }, i) =>
+    members === columns[i - 1]?.members ? [] : i,
+  );
+  return (
+    <div className="log-row log-members" aria-hidden="true">
+      <div className="log-heading">{model.membersHeading}</div>
+      {starts.map((first, i) => (
+        <b key={first} style={{ gridColumn: `span ${(starts[i + 1] ?? columns.length) - first}` }}>
+          {columns[first]?.members}
+        </b>
+      ))}
+    </div>
   );
 }
 
@@ -160,7 +178,8 @@ export function renderServerRow(
         <LogBand
           key={field.id}
           line={countBands({ values: row.values.slice(0, i) })}
-          box={scale.getSpan(0, Number.POSITIVE_INFINITY)}
+          scale={scale}
+          visible={[start, start + columns.length - 1]}
           {...getFieldProps(field, i)}
         >
           {renderBandOverlay?.(row.id, i)}
@@ -170,8 +189,9 @@ export function renderServerRow(
   return (
     <div
       key={row.id}
-      className="log-row"
+      className="log-row log-server"
       style={{ '--log-bands': countBands(row) } as CSSProperties}
+      data-cut-off={row.isCutOff || undefined}
       data-down={row.isDown || undefined}
       {...getRowProps(gridRow)}
     >

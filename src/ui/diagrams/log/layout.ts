@@ -9,6 +9,8 @@ export interface LogLayout {
   /** Of the fields beside the cells, with the gap before each. */
   readonly fieldsWidth: number;
   readonly cellHeight: number;
+  /** Above each server's row, in addition to the gap. */
+  readonly rowMargin: number;
   readonly fieldsHeight: number;
   readonly footerHeight: number;
   /** The footer has room for the notes or the boundary's label, but not for both. */
@@ -46,7 +48,10 @@ const ARRANGEMENTS: readonly Omit<Arrangement, 'hasSlimBands'>[] = [
 const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.65, compact: 1.7 };
 const TWO_LINE_HEIGHT: Readonly<Record<LogDensity, number>> = { presentation: 2.6, compact: 2.75 };
 /** Text grows only once each cell has this much more height than its content. */
-const CELL_PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.1, compact: 0.25 };
+const CELL_PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.55, compact: 0.25 };
+/** A slide gives up a cell's padding before it gives up a column. */
+const MIN_SQUEEZE = 0.95;
+const MAX_ROW_MARGIN = 0.4;
 const MIN_USEFUL_COLUMNS = 4;
 const COMPACT_COLUMNS = 5;
 const CHARACTER_WIDTH = 0.53;
@@ -94,7 +99,14 @@ export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogL
 }
 
 function arrange(
-  { rows, fields: allFields, chosenHeading, valueLength, footerLines }: LogGridModel,
+  {
+    rows,
+    fields: allFields,
+    chosenHeading,
+    membersHeading,
+    valueLength,
+    footerLines,
+  }: LogGridModel,
   { width, height, density, maxColumns }: LayoutOptions,
   { hasFieldsBelow, isSingleLine, hasSlimBands }: Arrangement,
 ): LogLayout {
@@ -145,7 +157,8 @@ function arrange(
   const getFooterHeight = (scale: number) =>
     (footerLines + (footerLines > 1 ? countWraps(scale) : 0)) * LINE_HEIGHT;
   const minCellHeight = isSingleLine ? 1.55 : TWO_LINE_HEIGHT[density];
-  const headHeight = (chosenHeading ? 2 : 1) * LINE_HEIGHT + 2 * GAP;
+  const headHeight =
+    (chosenHeading ? 2 : 1) * LINE_HEIGHT + 2 * GAP + (membersHeading ? LINE_HEIGHT + GAP : 0);
   const getSpareHeight = (scale: number) =>
     height / scale -
     headHeight -
@@ -159,17 +172,24 @@ function arrange(
   while (scale > 1 && getSpareHeight(scale) < rows.length * CELL_PADDING[density])
     scale = Math.max(1, scale - 0.05);
 
-  const fitting = Math.floor((width / scale - fixedWidth) / cellWidth + 0.001);
+  const narrowest = density === 'presentation' ? cellWidth * MIN_SQUEEZE : cellWidth;
+  const fitting = Math.floor((width / scale - fixedWidth) / narrowest + 0.001);
   const spareHeight = getSpareHeight(scale);
   // A panel would rather scroll to a second note than keep room for it.
   const footerSlack = density === 'compact' && footerLines > 1 ? LINE_HEIGHT : 0;
   const maxGrowth = Number.isFinite(height) ? 1.6 : 0.2;
+  const growth = Math.max(0, spareHeight / Math.max(1, rows.length));
+  const rowMargin =
+    density === 'presentation' && Number.isFinite(height)
+      ? Math.min(growth / 3, MAX_ROW_MARGIN)
+      : 0;
   return {
     scale,
     visibleColumns: clamp(fitting, 1, maxColumns ?? fitting),
     nameWidth,
     fieldsWidth,
-    cellHeight: minCellHeight + clamp(spareHeight / Math.max(1, rows.length), 0, maxGrowth),
+    cellHeight: minCellHeight + Math.min(growth - rowMargin, maxGrowth),
+    rowMargin,
     fieldsHeight: getFieldsHeight(scale),
     // Room that is only kept for later notes is no reason to scroll.
     footerHeight: Math.max(0, getFooterHeight(scale) + Math.min(spareHeight, 0)),

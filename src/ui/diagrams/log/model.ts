@@ -4,6 +4,8 @@ export interface LogGridModel {
   readonly slotTerm: string;
   /** The heading of the row of chosen values; null to omit the row. */
   readonly chosenHeading: string | null;
+  /** The heading of the row that names each slot's acceptors; omit if they never change. */
+  readonly membersHeading?: string | undefined;
   readonly fields: readonly LogField[];
   readonly rows: readonly LogRow[];
   /** The number of columns in use. */
@@ -47,6 +49,8 @@ export interface LogRow {
   /** Its status or roles. */
   readonly detail: string;
   readonly isDown?: boolean;
+  /** It is on a minority side of a partition. */
+  readonly isCutOff?: boolean;
   readonly isSelected?: boolean | undefined;
   readonly highlight?: LogHighlight | undefined;
   /** One per field; null where this server has no such state. */
@@ -63,7 +67,9 @@ export interface LogFieldValue {
 export interface LogBandValue {
   readonly text: string;
   /** Replaces the text where the band is only a line. */
-  readonly brief: string;
+  readonly brief?: string;
+  /** The first and last column that it brackets. Without them, it covers all. */
+  readonly columns?: readonly [number, number];
   /** There is nothing to cover yet, but the band keeps its room. */
   readonly isUnset?: boolean;
 }
@@ -71,8 +77,10 @@ export interface LogBandValue {
 export interface LogColumn {
   readonly slot: number;
   readonly accessibleName: string;
-  /** A membership change that takes effect in this slot. */
-  readonly change?: string | undefined;
+  /** The acceptors that vote in this slot, such as "S3, S4, S5". */
+  readonly members?: string | undefined;
+  /** A membership change takes effect in this slot. */
+  readonly isChange?: boolean;
   readonly isFocused?: boolean;
   readonly isSelected?: boolean | undefined;
   readonly highlight?: LogHighlight | undefined;
@@ -96,6 +104,8 @@ export interface LogValue {
 
 export type LogCellKind =
   | 'empty'
+  | 'excluded'
+  | 'queued'
   | 'proposed'
   | 'promised'
   | 'accepted'
@@ -116,8 +126,8 @@ export interface LogCell {
   readonly isHole?: boolean;
   /** The first slot that this server has not garbage-collected. */
   readonly isBoundary?: boolean;
-  /** The server may propose in this slot. */
-  readonly isInWindow?: boolean;
+  /** Names the majority that this vote belongs to, where that is disputed. */
+  readonly majority?: string | undefined;
   readonly isSelected?: boolean | undefined;
   readonly highlight?: LogHighlight | undefined;
 }

@@ -7,8 +7,8 @@ export const findBoundary = (columns: readonly LogColumn[], row: number): number
   columns.findIndex(({ cells }) => cells[row]?.isBoundary);
 
 /**
- * What is drawn over one server's cells: its part of the garbage collection boundary, its window of
- * proposals, and membership changes. The cells' accessible names and the notes say the same.
+ * What is drawn over one server's cells: its part of the garbage collection boundary, membership
+ * changes and disputed majorities. The cells' accessible names and the notes say the same.
  * @param start the index of the first of `columns`
  */
 export function renderRowMarks(
@@ -18,17 +18,32 @@ export function renderRowMarks(
   scale: SlotScale,
 ): ReactNode {
   const [own, below] = [findBoundary(columns, row), findBoundary(columns, row + 1)];
-  const isInWindow = ({ cells }: LogColumn) => cells[row]?.isInWindow;
-  const [first, last] = [columns.findIndex(isInWindow), columns.findLastIndex(isInWindow)];
   const getSpan = (from: number, to: number) => scale.getSpan(start + from, start + to);
   const getLine = (column: number) => ({ left: scale.getEdge(start + column) });
   return (
     <>
       {columns.map(
-        ({ slot, change }, i) =>
-          change && <i key={slot} className="log-change" style={getLine(i)} />,
+        ({ slot, isChange }, i) =>
+          isChange && <i key={slot} className="log-change" style={getLine(i)} />,
       )}
-      {first >= 0 && <i className="log-window" style={getSpan(first, last)} />}
+      {columns.map(({ slot, cells }, i) => {
+        const { majority, value } = cells[row] ?? {};
+        if (!majority) return null;
+        const joins = (other: number) => cells[other]?.majority === majority || undefined;
+        return (
+          <div
+            key={slot}
+            className="log-majority"
+            style={getSpan(i, i)}
+            data-look={value?.styleIndex ?? 'none'}
+            data-joins-above={joins(row - 1)}
+            data-joins-below={joins(row + 1)}
+            aria-hidden="true"
+          >
+            {!joins(row - 1) && <b>{majority}</b>}
+          </div>
+        );
+      })}
       {own >= 0 && <i className="log-boundary" style={getLine(own)} />}
       {own >= 0 && below >= 0 && own !== below && (
         <i
