@@ -13,7 +13,7 @@ const chosen = (slot) => ({ chosen: { slot } });
 const all = (...conditions) => ({ all: conditions });
 const not = (condition) => ({ not: condition });
 const hasNewAcceptors = (slot) => ({
-  configuration: { peer: 'S1', slot, acceptors: ['S3', 'S4', 'S6'] },
+  configuration: { peer: 'S1', slot, acceptors: ['S4', 'S5', 'S6'] },
 });
 const firstWithNewAcceptors = (slot) => all(hasNewAcceptors(slot), not(hasNewAcceptors(slot - 1)));
 /** The election took four messages. */
@@ -98,7 +98,7 @@ const PREDICTIONS = {
       'Every server': all(decisionTo('S1'), decisionTo('S3')),
     },
   ],
-  '13-pmmc-window': [
+  '13-reconfiguration-window': [
     {
       'Slot 2': firstWithNewAcceptors(2),
       'Slot 3': firstWithNewAcceptors(3),

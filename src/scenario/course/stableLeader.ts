@@ -92,8 +92,8 @@ export const STABLE_LEADER: CoursePart = {
         'course/13-roles',
         'course/13-two-leaders',
         'course/13-pmmc-lab',
-        'course/13-pmmc-no-window',
-        'course/13-pmmc-window',
+        'course/13-reconfiguration',
+        'course/13-reconfiguration-window',
         'course/13-pmmc-exercise',
       ],
       formerly: [
