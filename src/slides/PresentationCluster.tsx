@@ -40,6 +40,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
   const current = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const traced = useSession(({ trace }) => trace.messages);
+  const caption = useSession(({ lesson }) => lesson.text);
   // The log has a row for what is chosen.
   const isBesideLog = useSession(({ lesson }) =>
     getSlideDiagrams(lesson.show, getSlides(scenario), scenario).includes('log'),
@@ -64,6 +65,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
         density: 'presentation',
         preferences: { ...preferences, observer: preferences.observer && !isBesideLog },
         messages,
+        caption,
         // A quorum is outlined once its votes are cast.
         quorums: (snapshot === current && slideHighlight?.quorums) || [],
         getMessageName: (message) => getPresentationMessageName(snapshot, message),
@@ -87,6 +89,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
     seq,
     preferences,
     isBesideLog,
+    caption,
     slideHighlight,
     destination,
     transition,

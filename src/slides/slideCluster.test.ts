@@ -26,6 +26,7 @@ function showSlide(lesson: string | ReturnType<typeof load>, number: number) {
     density: 'presentation',
     preferences,
     messages: shown,
+    caption: position.text,
     quorums: highlight?.quorums ?? [],
     getMessageName: (message) => getPresentationMessageName(snapshot, message),
   });
@@ -107,7 +108,7 @@ test('a PMMC leader holds its scout and commander, each with a tally, until they
   expect(showSlide('course/13-roles', 3).card(1)).toBe('proposed X');
 });
 
-test('a slide draws a client only if it has a message or the captions name it', () => {
+test('a slide draws a client only if it has a message or the caption names it', () => {
   const getShown = (steps: object[]) => {
     const cluster = { protocol: 'basic', peers: 3, clerks: 2 };
     const decoded = decodeScenario(
@@ -119,7 +120,7 @@ test('a slide draws a client only if it has a message or the captions name it', 
     );
   };
   expect(getShown([{ say: 'Three servers.' }])).toEqual([]);
-  expect(getShown([{ say: 'Three servers.' }, { say: 'C2 waits.' }])).toEqual(['C2']);
+  expect(getShown([{ say: 'C2 waits.' }])).toEqual(['C2']);
   expect(
     getShown([{ call: { clerk: 'C1', op: 'put', key: 'k', value: 'v' } }, { say: 'A request.' }]),
   ).toEqual(['C1']);

@@ -46,6 +46,8 @@ export interface ClusterModelOptions {
   /** The most important first. */
   readonly messages: readonly DrawnMessage[];
   readonly quorums?: readonly (readonly Address[])[];
+  /** A slide draws a client only if this names it, or along with one of its messages. */
+  readonly caption?: string | null;
   getMessageName(message: DrawnMessage): string;
   isMinor?(message: DrawnMessage): boolean;
 }
@@ -113,16 +115,9 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   };
 }
 
-/** Whether one of its messages is drawn, or a caption above this run's cluster names it. */
-function isClientInvolved(client: Address, { scenario, messages }: ClusterModelOptions): boolean {
-  const name = new RegExp(`\\b${formatAddress(client)}\\b`);
-  return (
-    messages.some(({ from, to }) => from === client || to === client) ||
-    getSlides(scenario).some(
-      ({ text, show }) => (show?.includes('cluster') ?? true) && name.test(text),
-    )
-  );
-}
+const isClientInvolved = (client: Address, { caption, messages }: ClusterModelOptions): boolean =>
+  messages.some(({ from, to }) => from === client || to === client) ||
+  (caption ?? '').split(/\W/).includes(formatAddress(client));
 
 /** "Two values in slot 2: A and B." Null for any other violation, and for long values. */
 function nameConflictingValues(

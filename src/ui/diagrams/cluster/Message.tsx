@@ -1,7 +1,14 @@
 import type { ButtonHTMLAttributes, DOMAttributes, ReactNode } from 'react';
 import type { Point } from '../../../lib/geometry';
 import { MessageIcon } from '../../MessageIcon';
-import { boxesOverlap, distance, getDirection, getPointOnPath, toSvgPath } from './geometry';
+import {
+  boxesOverlap,
+  type CenteredBox,
+  distance,
+  getDirection,
+  getPointOnPath,
+  toSvgPath,
+} from './geometry';
 import { getPointStyle, Line } from './Line';
 import type { PlacedMessage } from './placeMessages';
 import { ARROWHEAD_LENGTH } from './routeArrow';
@@ -121,21 +128,25 @@ export function MessageLabel(props: MessageLabelProps) {
 const FADE = 0.3;
 const TRAVEL_STEP = 0.02;
 
+/** The label's box when it has moved along its arrow to `t`. */
+function getLabelAt({ path, label, rest }: PlacedMessage, t: number): CenteredBox {
+  const [from, to] = [getPointOnPath(path, rest), getPointOnPath(path, t)];
+  return { ...label, x: label.x + to.x - from.x, y: label.y + to.y - from.y };
+}
+
 /** How far along its arrow, towards the end 0 or 1, a label gets before it touches a card. */
-function getTravelLimit({ path, label, rest, ends }: PlacedMessage, end: number): number {
-  const step = Math.sign(end - rest) * TRAVEL_STEP;
+function getTravelLimit(placed: PlacedMessage, end: number): number {
+  const step = (end === 1 ? 1 : -1) * TRAVEL_STEP;
   const isFree = (t: number) =>
-    t > 0 &&
-    t < 1 &&
-    !ends.some((box) => boxesOverlap({ ...label, ...getPointOnPath(path, t) }, box));
-  let limit = rest;
+    t > 0 && t < 1 && !placed.ends.some((box) => boxesOverlap(getLabelAt(placed, t), box));
+  let limit = placed.rest;
   while (isFree(limit + step)) limit += step;
   return limit;
 }
 
 /** Moves a message's dot or label along its arrow, without rendering. A label stays off the cards. */
 export function moveMessage(element: Element, placed: PlacedMessage, to: number) {
-  const { path, rest } = placed;
+  const { path, label, rest } = placed;
   if (!(element instanceof HTMLElement)) {
     const { x, y } = getPointOnPath(path, to);
     element.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
@@ -144,9 +155,8 @@ export function moveMessage(element: Element, placed: PlacedMessage, to: number)
   } else {
     const end = to > rest ? 1 : 0;
     const share = (to - rest) / (end - rest);
-    const from = getPointOnPath(path, rest);
-    const { x, y } = getPointOnPath(path, rest + share * (getTravelLimit(placed, end) - rest));
-    element.style.translate = `${x - from.x}em ${y - from.y}em`;
+    const { x, y } = getLabelAt(placed, rest + share * (getTravelLimit(placed, end) - rest));
+    element.style.translate = `${x - label.x}em ${y - label.y}em`;
     element.style.opacity = String(Math.min(1, (1 - share) / FADE));
   }
 }

@@ -70,7 +70,7 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   const violation = model.violation && placeViolation(model.violation.detail, obstacles);
   if (violation) labels.push(violation.box);
 
-  const messages = placeMessages(model.messages, boxes, obstacles, !isSlide);
+  const messages = placeMessages(model.messages, boxes, obstacles, isSlide);
 
   function addNote(kind: PlacedNote['kind'], line: TextLine, candidates: readonly Point[]): void {
     const box = findFreeBox(candidates, getLabelSize([line]), obstacles);

@@ -3,6 +3,8 @@ import type { CenteredBox } from './geometry';
 import type { MessageModel } from './model';
 import {
   getDirectRoute,
+  getLabelledLane,
+  getRouteBelowLabel,
   getStraightRoute,
   type Obstacles,
   type Route,
@@ -39,9 +41,9 @@ export function placeMessages(
   messages: readonly MessageModel[],
   boxes: ReadonlyMap<number, CenteredBox>,
   drawing: Drawing,
-  simplifiesCrowd: boolean,
+  isSlide: boolean,
 ): PlacedMessage[] {
-  const isCrowded = simplifiesCrowd && messages.filter(({ isMinor }) => !isMinor).length > CROWD;
+  const isCrowded = !isSlide && messages.filter(({ isMinor }) => !isMinor).length > CROWD;
   const maxDetour = isCrowded ? MAX_DETOUR_IN_CROWD : Number.POSITIVE_INFINITY;
   const drawn = messages.flatMap((message) => {
     const [from, to] = [boxes.get(message.from), boxes.get(message.to)];
@@ -56,7 +58,10 @@ export function placeMessages(
     if (message.isMinor || isRepeat(message) || failedLabels === MAX_FAILED_LABELS) continue;
     for (const visibleLines of new Set([isCrowded ? 1 : message.lines.length, 1])) {
       const size = getLabelSize(message.lines.slice(0, visibleLines));
-      const route = routeArrow(from, to, size, drawing, maxDetour);
+      const route =
+        getLabelledLane(from, to, size, drawing) ??
+        (isSlide ? getRouteBelowLabel(from, to, size, drawing) : null) ??
+        routeArrow(from, to, size, drawing, maxDetour);
       if (!route) continue;
       labelled.set(message, { ...route, message, visibleLines, isRepeat: false, ends: [from, to] });
       labelledGroups.add(message.group);

@@ -13,7 +13,7 @@ import {
 } from './geometry';
 import { getLanes, type Lane } from './lanes';
 
-/** An arrow from sender to receiver that runs through its own label. */
+/** An arrow from sender to receiver and its label, which is on it or just above it. */
 export interface Route {
   readonly path: readonly Point[];
   readonly label: CenteredBox;
@@ -77,8 +77,6 @@ export function routeArrow(
   obstacles: Obstacles,
   maxDetour: number,
 ): Route | null {
-  const straight = getLabelledLane(from, to, size, obstacles);
-  if (straight) return straight;
   const { nodes, labels, paths, bounds } = obstacles;
   let best: Route | null = null;
   let bestCost = Number.POSITIVE_INFINITY;
@@ -108,7 +106,7 @@ export function routeArrow(
 }
 
 /** A straight arrow with the label on it that touches nothing else; null if there is none. */
-function getLabelledLane(
+export function getLabelledLane(
   from: CenteredBox,
   to: CenteredBox,
   size: Size,
@@ -131,6 +129,27 @@ function getLabelledLane(
         return { path, label, rest };
     }
   return null;
+}
+
+/** For two cards side by side and too close for a label: a straight arrow just below the label. */
+export function getRouteBelowLabel(
+  from: CenteredBox,
+  to: CenteredBox,
+  size: Size,
+  { nodes, labels, paths, bounds }: Obstacles,
+): Route | null {
+  if (from === to || Math.abs(from.y - to.y) > 0.01) return null;
+  const [start, end] = [getEdgePoint(from, to), getEdgePoint(to, from, 0.15)];
+  const top = from.y - from.height / 2;
+  const path = [start, end].map(({ x }) => ({ x, y: top + ARROWHEAD_LENGTH * 0.7 }));
+  const label = fitBox({ x: (start.x + end.x) / 2, y: top - size.height / 2 - 0.05 }, size, bounds);
+  const space = { ...label, y: label.y + 0.5, height: label.height + 1 };
+  const others = [...nodes, ...labels].filter((box) => box !== from && box !== to);
+  const isFree =
+    label.y < top - size.height / 2 &&
+    !others.some((box) => boxesOverlap(label, box, LABEL_GAP) || pathCrossesBox(path, box)) &&
+    !paths.some((other) => pathCrossesBox(other, space));
+  return isFree ? { path, label, rest: 0.5 } : null;
 }
 
 /** The lanes of a link that have no oncoming arrow, and pass behind no other node or any of `labels`. */
