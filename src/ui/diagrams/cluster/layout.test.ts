@@ -126,6 +126,25 @@ test('the chosen value names its slot, and stays in its place whatever is in fli
   expect(draw(busy, more).scene.notes).toEqual([note]);
 });
 
+test('the chosen value keeps its place when a second one joins it', () => {
+  const one = [{ text: '★' }, { text: 'banana' }, { text: 'is chosen' }];
+  for (const size of [SLIDE, PHONE]) {
+    const layout = layoutNodes(size, { servers: 3, clients: 0, cardLines: 3 }, 'presentation');
+    const [before, after] = [one, [...one, { text: 'and' }, { text: 'cherry' }]].map((chosen) => {
+      const box = layoutScene({ ...draw([]).model, chosen }, layout, true).notes[0]
+        ?.box as CenteredBox;
+      expect(findOverlaps([...layout.servers, box])).toEqual([]);
+      return [box.x, box.y - box.height / 2].map((length) => length.toFixed(2));
+    });
+    expect(after).toEqual(before);
+  }
+});
+
+test('five servers keep their text size in the short area above an exercise on a phone', () => {
+  const counts = { servers: 5, clients: 0, cardLines: 3 };
+  expect(layoutNodes({ width: 25, height: 16 }, counts, 'presentation').zoom).toBe(1);
+});
+
 test('five servers with four broadcasts in flight have a label for each, and straight arrows', () => {
   const ids = [1, 2, 3, 4, 5];
   const messages = [1, 2, 4, 5]

@@ -17,8 +17,7 @@ const PADDING = 0.6;
 const TITLE_HEIGHT = 1.9;
 const MIN_CARD_GAP = 0.5;
 const MAX_CARD_GAP = 1.6;
-/** For a card with a single row. */
-const SHORT_CARD_WIDTH = 9;
+const MIN_CARD_WIDTH = 7.5;
 
 interface Spacing {
   /** In columns: the widths of cards without and with boxes, and the least gap between columns. */
@@ -106,12 +105,12 @@ function arrangeColumns(
   spacing: Spacing,
 ): Arrangement {
   const widths = groups.map(({ hasBoxes, cardLines, title }) => {
-    const plain = cardLines > 1 ? spacing.plain : Math.min(spacing.plain, SHORT_CARD_WIDTH);
+    const plain = cardLines > 1 ? spacing.plain : Math.max(MIN_CARD_WIDTH, spacing.plain * 0.8);
     return Math.max(hasBoxes ? spacing.boxed : plain, getTitleSize(title).width) + 2 * PADDING;
   });
   const gap = (bounds.width - sum(widths)) / (groups.length - 1);
   // Most messages run between the last two columns.
-  const shift = groups.length > 2 ? gap * 0.16 : 0;
+  const shift = groups.length > 2 ? clamp(SPACINGS[0].columnGap - gap, gap * 0.16, gap * 0.55) : 0;
   const xs = getCenters(widths, 0, gap).map((x, i) => (i === groups.length - 2 ? x - shift : x));
   const panels = groups.map(({ title, members, cardLines }, i): Panel => {
     const [x, width] = [xs[i] as number, widths[i] as number];

@@ -19,6 +19,7 @@ import { type CardShape, createCardShape } from './textLayout';
 const MARGIN = 0.85;
 /** The shortest link that can show an arrow. */
 const MIN_LINK_LENGTH = 1.6;
+const MIN_CARD_GAP = 0.5;
 /** Text grows only while the links stay this long. */
 const COMFORTABLE_LINK_LENGTH = 3;
 /** The share of the area that cards may cover. The sandbox needs more of it for messages. */
@@ -74,6 +75,12 @@ function layoutRing(size: Size, counts: NodeCounts, density: Density): NodeLayou
     const layout = layouts.find((one) => hasRoom(one, gap));
     if (layout) return layout;
   }
+  // Text on a slide must stay readable, even if that leaves only bent arrows.
+  const tight = [8.3, smallest.width].map((width) =>
+    arrange(size, counts, createCardShape(width, 1), 1),
+  );
+  const readable = density === 'presentation' && tight.find((one) => hasRoom(one, MIN_CARD_GAP));
+  if (readable) return readable;
   for (let scale = 1; ; scale *= 0.93) {
     const layout = arrange(size, counts, smallest, scale);
     if (hasRoom(layout) || scale < MIN_ZOOM) return layout;
@@ -113,7 +120,9 @@ function placeOnRing(count: number, area: CenteredBox, card: CardShape): readonl
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   const angles = Array.from({ length: count }, (_, i) => start - (i * 2 * Math.PI) / count);
   const xs = normalize(angles.map(Math.cos));
-  const ys = normalize(angles.map(Math.sin));
+  // Where three cards do not fit side by side, five servers form three evenly spaced rows.
+  const hasRows = count === 5 && area.width < 3 * width + 2 * MIN_LINK_LENGTH;
+  const ys = normalize(angles.map(Math.sin)).map((y) => (hasRows ? Math.round(y) : y));
   const reach = Math.max(0, area.width - width) / 2;
   // In a narrow area, servers that face each other across the middle move apart.
   const minOffset = Math.min(reach, (width + 2 * MIN_LINK_LENGTH) / 2);

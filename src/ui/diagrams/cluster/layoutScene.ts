@@ -1,12 +1,8 @@
-import type { Point, Size } from '../../../lib/geometry';
+import type { Point } from '../../../lib/geometry';
 import {
-  boxesOverlap,
   type CenteredBox,
-  distance,
-  fitBox,
   getConvexHull,
   interpolate,
-  isInHull,
   pathCrossesBox,
   toSvgPath,
 } from './geometry';
@@ -15,19 +11,21 @@ import type { ClusterModel, ServerModel, TextLine } from './model';
 import type { ClientBox, NodeLayout } from './nodeLayout';
 import { getPartitionLine } from './partitionLine';
 import { type PlacedMessage, placeMessages } from './placeMessages';
-import type { Obstacles } from './routeArrow';
-import { countLines, getLabelSize, getTextWidth, LINE_HEIGHT } from './textLayout';
+import {
+  findFreeBox,
+  getPointsAlong,
+  getPointsAmong,
+  type PlacedBanner,
+  type PlacedNote,
+  placeChosen,
+  placeViolation,
+} from './placeNotes';
+import { getLabelSize } from './textLayout';
 
 export interface PlacedLink {
   readonly ends: readonly [number, number];
   readonly path: readonly [Point, Point];
   readonly isCut: boolean;
-}
-
-export interface PlacedNote {
-  readonly kind: 'cut' | 'quorum' | 'chosen';
-  readonly lines: readonly TextLine[];
-  readonly box: CenteredBox;
 }
 
 export interface Scene {
@@ -39,11 +37,9 @@ export interface Scene {
   /** Sorted by id, so that elements keep their order and their focus. */
   readonly messages: readonly PlacedMessage[];
   readonly notes: readonly PlacedNote[];
-  readonly violation: { readonly box: CenteredBox; readonly detail: string | null } | null;
+  readonly violation: PlacedBanner | null;
 }
 
-/** Fits the title on one line. */
-const MIN_BANNER_WIDTH = 11;
 const MAX_CUT_LABELS = 8;
 /** More idle links than these only clutter a slide. */
 const MAX_IDLE_LINKS = 4;
@@ -119,10 +115,13 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
     const [from, to] = forward ? [a, b] : [b, a];
     if (forward !== backward || (forward && cuts.size <= 2 * MAX_CUT_LABELS)) {
       const text = forward === backward ? '× cut' : `× cut ${from.name} to ${to.name}`;
-      addNote('cut', [{ text, kind: 'strong' }], getPointsAlong(path));
+      const beside = [0, -BESIDE_LINE, BESIDE_LINE].flatMap((dy) =>
+        getPointsAlong(path).map(({ x, y }) => ({ x, y: y + dy })),
+      );
+      addNote('cut', [{ text, kind: 'strong' }], beside);
     }
     const link: PlacedLink = { ends: [a.id, b.id], path, isCut: forward || backward };
-    return link.isCut || drawn.includes(pair) ? [link] : [];
+    return (link.isCut && (!isSlide || isIdle(pair))) || drawn.includes(pair) ? [link] : [];
   });
 
   const quorums = model.quorums.map(({ servers, label }) => {
@@ -140,47 +139,6 @@ export const getVisibleClients = (model: ClusterModel, layout: NodeLayout): read
     model.clients.slice(first, last + 1).some(({ isHidden }) => !isHidden),
   );
 
-/** Among the servers, clear of the links between them. Its place depends on nothing that is in flight. */
-function placeChosen(
-  { chosen, slotLabel, groups }: ClusterModel,
-  layout: NodeLayout,
-): PlacedNote | null {
-  if (!chosen) return null;
-  const { bounds, servers, clients } = layout;
-  const links = servers.flatMap((a, i) =>
-    servers.slice(i + 1).map((b) => getLinkLine(a, b, bounds)),
-  );
-  const labels = layout.groups.map(({ titleBox }) => titleBox);
-  const free = { bounds, nodes: [...servers, ...clients], labels, paths: [] };
-  const slot: TextLine[] = slotLabel ? [[{ text: `in ${slotLabel}` }]] : [];
-  const shapes = [
-    [[...chosen, ...slot.flat()]],
-    [chosen, ...slot],
-    [chosen.slice(0, -1), chosen.slice(-1), ...slot],
-  ];
-  const tryAt = (points: readonly Point[], paths: Obstacles['paths']): PlacedNote | null => {
-    for (const lines of shapes) {
-      const box = findFreeBox(points, getLabelSize(lines), { ...free, paths });
-      if (box) return { kind: 'chosen', lines, box };
-    }
-    return null;
-  };
-  // Below the first server of a ring, or below the last server before the acceptors.
-  const above = servers[groups.at(-2)?.members.at(-1) ?? 0] as CenteredBox;
-  // In a larger ring, the middle is lower down.
-  const top =
-    ((groups.length === 0 && servers.length > 4 ? servers[1] : undefined) ?? above).y +
-    above.height / 2;
-  const below = Array.from({ length: 32 }, (_, i) => ({
-    x: above.x,
-    y: top + 1.4 + i / 4,
-  }));
-  const corner =
-    groups.length > 0 ? { x: 0.7 * bounds.width, y: bounds.height } : { x: bounds.width, y: 0 };
-  const grid = getPointsAround(bounds, corner);
-  return tryAt(below, links) ?? tryAt(grid, links) ?? tryAt(grid, []);
-}
-
 function getNodeBoxes(model: ClusterModel, layout: NodeLayout): ReadonlyMap<number, CenteredBox> {
   return new Map<number, CenteredBox>([
     ...model.servers.map(({ id }, i) => [id, layout.servers[i] as CenteredBox] as const),
@@ -188,68 +146,6 @@ function getNodeBoxes(model: ClusterModel, layout: NodeLayout): ReadonlyMap<numb
       model.clients.slice(box.first, box.last + 1).map(({ id }) => [id, box] as const),
     ),
   ]);
-}
-
-const getPointsAlong = ([start, end]: readonly [Point, Point]): Point[] =>
-  [0.5, 0.38, 0.62, 0.26, 0.74].map((t) => interpolate(start, end, t));
-
-/** Points around the boxes' centre: those within their hull first, then the nearest first. */
-function getPointsAmong(boxes: readonly CenteredBox[]): readonly Point[] {
-  const hull = getConvexHull(boxes);
-  const getMean = (axis: 'x' | 'y') =>
-    boxes.reduce((sum, box) => sum + box[axis], 0) / boxes.length;
-  const center = { x: getMean('x'), y: getMean('y') };
-  const getCost = (point: Point) => distance(point, center) + (isInHull(hull, point) ? 0 : 100);
-  return Array.from({ length: 27 * 21 }, (_, i) => ({
-    x: center.x + (i % 27) - 13,
-    y: center.y + (Math.floor(i / 27) - 10) * 0.6,
-  })).sort((a, b) => getCost(a) - getCost(b));
-}
-
-/** A grid over the diagram, nearest to `origin` first. */
-function getPointsAround({ width, height }: Size, origin: Point): readonly Point[] {
-  const points = Array.from({ length: 13 * 13 }, (_, i) => ({
-    x: ((i % 13) * width) / 12,
-    y: (Math.floor(i / 13) * height) / 12,
-  }));
-  return points.sort((a, b) => distance(a, origin) - distance(b, origin));
-}
-
-function findFreeBox(
-  candidates: readonly Point[],
-  size: Size,
-  obstacles: Obstacles,
-): CenteredBox | null {
-  const { bounds, nodes, labels, paths } = obstacles;
-  for (const center of candidates) {
-    const box = fitBox(center, size, bounds);
-    const overlaps = (other: CenteredBox) => boxesOverlap(box, other, 0.2);
-    if (nodes.some(overlaps) || labels.some(overlaps)) continue;
-    if (!paths.some((path) => pathCrossesBox(path, box))) return box;
-  }
-  return null;
-}
-
-/** The banner stays near the top left corner. It drops its detail if space is short, never its title. */
-function placeViolation(detail: string, obstacles: Obstacles): Scene['violation'] {
-  const { bounds } = obstacles;
-  const points = getPointsAround(bounds, { x: 0, y: 0 });
-  const words = detail.split(' ').map(getTextWidth);
-  for (const width of [22, 18, 15, 12.5, MIN_BANNER_WIDTH]) {
-    const height = (countLines(words, width - 1.2) + 1) * LINE_HEIGHT + 0.9;
-    const candidates = points.slice(0, width === MIN_BANNER_WIDTH ? 32 : 3);
-    const box = findFreeBox(candidates, { width, height }, obstacles);
-    if (box) return { box, detail };
-  }
-  const [wide, narrow] = [
-    { width: MIN_BANNER_WIDTH, height: 2.2 },
-    { width: 6, height: 3.6 },
-  ];
-  const box =
-    findFreeBox(points.slice(0, 12), wide, obstacles) ??
-    findFreeBox(points, narrow, obstacles) ??
-    fitBox({ x: 0, y: 0 }, wide, bounds);
-  return { box, detail: null };
 }
 
 /** The members' convex hull or, if that would touch another server, their boxes joined by lines. */

@@ -56,6 +56,17 @@ export function countLines(widths: readonly number[], available: number): number
   return lines;
 }
 
+/** Breaks a line between its parts, wherever it gets wider than `available`. */
+export function wrapLine(line: TextLine, available: number): readonly TextLine[] {
+  const lines: TextLine[] = [];
+  for (const part of line) {
+    const joined = [...(lines.at(-1) ?? []), part];
+    if (lines.length > 0 && getLineWidth(joined) <= available) lines[lines.length - 1] = joined;
+    else lines.push([part]);
+  }
+  return lines;
+}
+
 export interface CardShape extends Size {
   /** The lines below the heading. */
   readonly lines: number;
@@ -113,8 +124,9 @@ export function fitCardContent(
   ];
   const countHeadingLines = (texts: readonly string[]) =>
     countLines(getHeadingWidths(texts), available);
-  // The heading leaves at least one line for a row.
-  const fits = (texts: readonly string[]) => countHeadingLines(texts) <= card.lines;
+  // The heading leaves at least one line for a row, and takes none from a box.
+  const maxLines = server.rows.some(({ box }) => box) ? 1 : card.lines;
+  const fits = (texts: readonly string[]) => countHeadingLines(texts) <= maxLines;
   const tags = fits(server.tags) ? server.tags : server.tags.slice(0, 1).map(withoutComma);
   const slot = slotLabel !== null && fits([...tags, slotLabel]) ? slotLabel : null;
   let linesLeft = card.lines + 1 - countHeadingLines(slot === null ? tags : [...tags, slot]);
