@@ -1,19 +1,42 @@
 import type { MachineSettings } from './roleMachine';
 
-/** A line of pseudocode and the ids of the rules that execute it. */
-export interface PseudocodeLine {
-  readonly text: string;
-  readonly indent: number;
-  readonly rules: readonly string[];
+interface LineOptions {
   /** Set if the line applies only under this policy. */
   readonly policy?: MachineSettings['preemption'];
+  /** Slides leave out details, and show garbage collection only in lessons about it. */
+  readonly topic?: 'detail' | 'garbageCollection';
+  /** What the line says instead while a bug is enabled, by bug id; null if the bug skips it. */
+  readonly bugs?: Readonly<Record<string, string | null>>;
 }
 
-export interface RolePseudocode {
+/** A line of pseudocode and the ids of the rules that execute it. */
+export interface PseudocodeLine<Rule extends string = string> extends LineOptions {
+  readonly text: string;
+  readonly indent: number;
+  readonly rules: readonly Rule[];
+  /** The text is that of an enabled bug. */
+  readonly isChanged?: boolean;
+}
+
+export interface RolePseudocode<Rule extends string = string> {
   readonly role: string;
-  readonly lines: readonly PseudocodeLine[];
-  /** What the variables mean. */
+  /** A slide shows the roles of one page together: the first on the left, the rest on the right. */
+  readonly page: string;
+  readonly lines: readonly PseudocodeLine<Rule>[];
+  /** The names that the labs and papers use instead. */
   readonly legend?: string;
+}
+
+export const DETAIL: LineOptions = { topic: 'detail' };
+export const GARBAGE_COLLECTION: LineOptions = { topic: 'garbageCollection' };
+
+export function line<const Rule extends string>(
+  indent: number,
+  text: string,
+  rules: readonly Rule[],
+  options: LineOptions = {},
+): PseudocodeLine<Rule> {
+  return { text, indent, rules, ...options };
 }
 
 /** The lines executed by any of these rules, compared by identity. */
@@ -22,4 +45,21 @@ export function getExecutedLines(
   rules: readonly string[],
 ): ReadonlySet<PseudocodeLine> {
   return new Set(lines.filter((candidate) => candidate.rules.some((rule) => rules.includes(rule))));
+}
+
+/** The lines as servers with these bugs run them. */
+export function getLinesWithBugs(
+  lines: readonly PseudocodeLine[],
+  bugs: readonly string[],
+): readonly PseudocodeLine[] {
+  return lines.flatMap((original) => {
+    const text = bugs.map((id) => original.bugs?.[id]).find((one) => one !== undefined);
+    if (text === undefined) return original;
+    return text === null ? [] : { ...original, text, isChanged: true };
+  });
+}
+
+/** False if one of the bugs changes no line, so that the code is not what the servers run. */
+export function showsAllBugs(roles: readonly RolePseudocode[], bugs: readonly string[]): boolean {
+  return bugs.every((id) => roles.some(({ lines }) => lines.some((one) => one.bugs?.[id])));
 }

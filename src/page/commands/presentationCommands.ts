@@ -99,7 +99,7 @@ const COMMANDS = [
   },
   {
     id: 'pseudocode',
-    hint: 'Show the pseudo-code and statechart for this slide',
+    hint: 'Show the pseudo-code for this slide',
     keys: 'p',
     perform: (_, { ui }) => ui.setState({ sheet: 'pseudocode' }),
   },

@@ -1,110 +1,197 @@
 import type { KvRuleFacts } from '../../paxos/kv/ruleFacts';
-import type { PseudocodeLine, RolePseudocode } from '../../paxos/pseudocode';
+import { DETAIL, GARBAGE_COLLECTION, line, type RolePseudocode } from '../../paxos/pseudocode';
 import type { BasicRuleId } from './ruleDescriptions';
 
-const ROUND: readonly BasicRuleId[] = ['proposer.start', 'proposer.retry'];
-const PHASE_2: readonly BasicRuleId[] = ['proposer.adoptHighest', 'proposer.proposeOwn'];
-const PREPARE: readonly BasicRuleId[] = ['acceptor.promise', 'acceptor.rejectPrepare'];
-const ACCEPT: readonly BasicRuleId[] = ['acceptor.accept', 'acceptor.rejectAccept'];
-const RESEND_DECISION: readonly BasicRuleId[] = ['proposer.tellAgain', 'proposer.noteAnswer'];
-const DONES: readonly BasicRuleId[] = ['library.done', 'library.hearDone', 'library.hearAllDone'];
-const DECIDED: readonly BasicRuleId[] = ['learner.learn', 'learner.hearAgain'];
-const REQUEST: readonly RuleId[] = ['replica.propose', 'replica.pending', 'replica.duplicate'];
-const APPLY: readonly RuleId[] = ['replica.apply', 'replica.skipRepeated'];
-const POLL: readonly RuleId[] = [
-  ...APPLY,
-  'replica.poll',
-  'replica.proposeAgain',
-  'replica.fillHole',
-];
+const ROUND = ['proposer.start', 'proposer.retry'] as const;
+const PHASE_2 = ['proposer.adoptHighest', 'proposer.proposeOwn'] as const;
+const PREPARE = ['acceptor.promise', 'acceptor.rejectPrepare'] as const;
+const ACCEPT = ['acceptor.accept', 'acceptor.rejectAccept'] as const;
+const HEAR_DONE = ['library.hearDone', 'library.hearAllDone'] as const;
+const START = ['proposer.start', 'library.startForgotten', 'library.startDecided'] as const;
+const APPLY = ['replica.apply', 'replica.skipRepeated'] as const;
 
-type RuleId = BasicRuleId | keyof KvRuleFacts;
-
-function line(indent: number, text: string, ...rules: readonly RuleId[]): PseudocodeLine {
-  return { text, indent, rules };
-}
-
-/** The lecture's pseudocode, using this project's message names and the lab's n_p, n_a and v_a. */
-export const BASIC_PSEUDOCODE: readonly RolePseudocode[] = [
+/** Basic Paxos and the MIT lab's key/value server, in the words of the course. */
+export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRuleFacts>[] = [
   {
     role: 'proposer',
-    legend:
-      'n is a ballot. A promise reports the ballot n_a and the value v_a that its sender last accepted. n_p is the highest ballot that it promised.',
+    page: 'Paxos',
     lines: [
-      line(0, 'propose(v): while not decided', ...ROUND, 'proposer.keepDriving', 'proposer.stop'),
-      line(1, 'choose n, higher than any n seen', ...ROUND),
-      line(1, 'send prepare(n) to all, itself too', ...ROUND),
-      line(1, 'if promise(n, n_a, v_a) from a majority:', 'proposer.countPromise', ...PHASE_2),
-      line(2, 'if any v_a: v′ = v_a of the highest n_a', 'proposer.adoptHighest'),
-      line(2, 'else: v′ = v', 'proposer.proposeOwn'),
-      line(2, 'send accept(n, v′) to all, itself too', ...PHASE_2),
-      line(1, 'if accepted(n) from a majority:', 'proposer.countVote', 'proposer.decide'),
-      line(2, 'send decided(v′) to all', 'proposer.decide', ...RESEND_DECISION),
-      line(1, 'on reject(n, n_p): remember n_p', 'proposer.noteRejection', 'proposer.loseRound'),
-      line(1, 'no majority left: wait for the time-out', 'proposer.loseRound'),
-      line(1, 'on time-out: go round again', 'proposer.retry'),
-      line(1, 'ignore answers to another n, or twice', 'proposer.ignoreReply'),
+      line(0, 'to propose my own value:', ROUND),
+      line(
+        1,
+        'if already proposing or decided: stop',
+        ['proposer.keepDriving', 'proposer.stop'],
+        DETAIL,
+      ),
+      line(1, 'pick a higher ballot that only I use', ROUND, {
+        bugs: {
+          'same-ballots': 'pick a higher ballot that others use too',
+          'decides-alone': null,
+          'skip-phase-1': 'pick a ballot, and skip phase 1',
+        },
+      }),
+      line(1, 'send prepare(ballot) to all', ROUND, {
+        bugs: { 'skip-phase-1': null, 'decides-alone': null },
+      }),
+      line(1, 'wait for promises from a majority', ['proposer.countPromise', ...PHASE_2], {
+        bugs: {
+          'small-quorum': 'wait for promises from a majority − 1',
+          'skip-phase-1': null,
+          'decides-alone': null,
+        },
+      }),
+      line(1, 'if any promise reports a vote:', PHASE_2, {
+        bugs: {
+          'keep-own-value': null,
+          'skip-phase-1': 'if I have voted before:',
+          'decides-alone': null,
+        },
+      }),
+      line(2, 'adopt the one with the highest ballot', ['proposer.adoptHighest'], {
+        bugs: {
+          'lowest-ballot-wins': 'adopt the one with the lowest ballot',
+          'keep-own-value': null,
+          'skip-phase-1': 'adopt the value that I voted for',
+          'decides-alone': null,
+        },
+      }),
+      line(1, 'else: keep my own value', ['proposer.proposeOwn'], {
+        bugs: {
+          'keep-own-value': 'keep my own value, whatever is reported',
+          'decides-alone': null,
+        },
+      }),
+      line(1, 'send accept(ballot, value) to all', PHASE_2, { bugs: { 'decides-alone': null } }),
+      line(
+        1,
+        'wait for a majority to accept this ballot',
+        ['proposer.countVote', 'proposer.decide'],
+        {
+          bugs: {
+            'small-quorum': 'wait for a majority − 1 to accept',
+            'same-value-is-chosen': 'wait for a majority, over all ballots',
+            'decides-alone': 'ask nobody else',
+          },
+        },
+      ),
+      line(1, 'decide, and send decided(value) to all', [
+        'proposer.decide',
+        'proposer.tellAgain',
+        'proposer.noteAnswer',
+      ]),
+      line(
+        0,
+        'if either phase is rejected or times out:',
+        ['proposer.noteRejection', 'proposer.loseRound', 'proposer.retry'],
+        { bugs: { 'decides-alone': null } },
+      ),
+      line(1, 'back off for a random time, then retry', ['proposer.loseRound', 'proposer.retry'], {
+        bugs: { 'no-back-off': 'retry after a fixed, short time', 'decides-alone': null },
+      }),
+      line(0, 'ignore late and duplicate replies', ['proposer.ignoreReply'], DETAIL),
     ],
   },
   {
     role: 'acceptor',
-    legend:
-      'n is a ballot. n_p is the highest ballot promised. n_a and v_a are the ballot and the value last accepted.',
+    page: 'Paxos',
+    legend: 'The MIT lab writes n for the ballot, n_p for promised, and (n_a, v_a) for accepted.',
     lines: [
-      line(0, 'on prepare(n):', ...PREPARE),
-      line(1, 'if n > n_p:', ...PREPARE),
-      line(2, 'n_p = n', 'acceptor.promise'),
-      line(2, 'reply promise(n, n_a, v_a)', 'acceptor.promise'),
-      line(1, 'else: reply reject(n, n_p)', 'acceptor.rejectPrepare'),
-      line(0, 'on accept(n, v):', ...ACCEPT),
-      line(1, 'if n ≥ n_p:', ...ACCEPT),
-      line(2, 'n_p = n, n_a = n, v_a = v', 'acceptor.accept'),
-      line(2, 'reply accepted(n)', 'acceptor.accept'),
-      line(1, 'else: reply reject(n, n_p)', 'acceptor.rejectAccept'),
+      line(0, 'on prepare(ballot):', PREPARE),
+      line(1, 'if ballot > promised:', PREPARE, {
+        bugs: { 'same-ballots': 'if ballot ≥ promised:' },
+      }),
+      line(2, 'promised = ballot', ['acceptor.promise']),
+      line(2, 'write promised to disk', ['acceptor.promise'], {
+        bugs: { 'amnesia-np': 'keep promised only in memory' },
+      }),
+      line(2, 'reply promise(ballot, accepted)', ['acceptor.promise'], {
+        bugs: { 'one-register': 'report my vote under this new ballot' },
+      }),
+      line(1, 'else: reply reject(ballot, promised)', ['acceptor.rejectPrepare']),
+      line(0, 'on accept(ballot, value):', ACCEPT),
+      line(1, 'if ballot ≥ promised:', ACCEPT, {
+        bugs: { 'no-promise-check': 'whatever I have promised:' },
+      }),
+      line(2, 'promised = ballot', ['acceptor.accept'], {
+        bugs: {
+          'accept-keeps-np': 'leave promised as it is',
+          'no-promise-check': 'promised = ballot, if that is higher',
+        },
+      }),
+      line(2, 'accepted = (ballot, value)', ['acceptor.accept']),
+      line(2, 'write both to disk', ['acceptor.accept'], {
+        bugs: {
+          'amnesia-vote': 'write only promised to disk',
+          'amnesia-np': 'write only accepted to disk',
+        },
+      }),
+      line(2, 'reply accepted(ballot)', ['acceptor.accept']),
+      line(1, 'else: reply reject(ballot, promised)', ['acceptor.rejectAccept'], {
+        bugs: { 'no-promise-check': null },
+      }),
     ],
   },
   {
     role: 'learner',
+    page: 'Paxos',
     lines: [
-      line(0, 'on decided(v):', ...DECIDED),
-      line(1, 'if nothing is decided yet: decided = v', ...DECIDED),
+      line(0, 'on decided(value): decide it, if undecided', ['learner.learn', 'learner.hearAgain']),
     ],
   },
   {
     role: 'library',
+    page: 'Garbage collection',
     lines: [
+      line(0, 'on Start(instance): propose, unless decided', START, DETAIL),
+      line(0, 'on Done(instance):', ['library.done'], GARBAGE_COLLECTION),
+      line(1, 'raise my Done to that instance', ['library.done'], GARBAGE_COLLECTION),
+      line(1, 'add it to every message that I send', ['library.done'], GARBAGE_COLLECTION),
+      line(0, 'on any message:', HEAR_DONE, GARBAGE_COLLECTION),
+      line(1, 'remember its sender’s Done', HEAR_DONE, GARBAGE_COLLECTION),
+      line(0, 'whenever a Done value rises:', ['library.forget'], GARBAGE_COLLECTION),
+      line(1, 'Min = lowest Done of all servers + 1', ['library.forget'], {
+        ...GARBAGE_COLLECTION,
+        bugs: { 'forget-at-own-Done': 'Min = my own Done + 1' },
+      }),
+      line(1, 'forget every instance below Min', ['library.forget'], GARBAGE_COLLECTION),
       line(
         0,
-        'Start(seq, v): if seq ≥ Min, propose(v)',
-        'proposer.start',
-        'library.startForgotten',
-        'library.startDecided',
+        'below Min: ignore Start, reject requests',
+        ['library.startForgotten', 'library.ignoreForgotten'],
+        GARBAGE_COLLECTION,
       ),
-      line(0, 'Done(seq): done[me] = max(done[me], seq)', 'library.done'),
-      line(0, 'every message: update done[sender]', 'library.hearDone', 'library.hearAllDone'),
-      line(0, 'Min = 1 + the least of done', ...DONES, 'library.forget'),
-      line(0, 'forget every instance below Min', 'library.forget'),
-      line(0, 'below Min: reject requests, keep nothing', 'library.ignoreForgotten'),
     ],
   },
   {
     role: 'replica',
-    legend: 'op is a Put, Append or Get. seq is the first instance that is not applied yet.',
+    page: 'Key/value server',
     lines: [
-      line(0, 'on request(op):', ...REQUEST),
-      line(1, 'if applied before: resend the reply', 'replica.duplicate'),
-      line(1, 'else if pending: keep waiting', 'replica.pending'),
-      line(1, 'else: Start(next free instance, op)', 'replica.propose'),
-      line(0, 'on hearing of a new instance: poll', 'replica.heard'),
-      line(0, 'on poll:', ...POLL),
-      line(1, 'while Status(seq) is decided(op):', ...APPLY, 'replica.poll'),
-      line(2, 'if op is a duplicate: skip it', 'replica.skipRepeated'),
-      line(2, 'else: apply op to the store', 'replica.apply'),
-      line(2, 'reply if op is pending here', ...APPLY),
-      line(2, 'Done(seq); seq += 1', ...APPLY),
-      line(1, 'if my op lost its instance: Start again', 'replica.proposeAgain'),
-      line(1, 'if a hole stays open: Start(hole, no-op)', 'replica.fillHole'),
-      line(1, 'if still waiting: poll again later', 'replica.poll'),
+      line(0, 'on a client’s request:', [
+        'replica.propose',
+        'replica.pending',
+        'replica.duplicate',
+      ]),
+      line(1, 'if applied before: resend the reply', ['replica.duplicate'], {
+        bugs: { 'append-twice': null, 'local-read': 'if a Get, or applied before: reply at once' },
+      }),
+      line(1, 'if I am proposing it already: wait', ['replica.pending']),
+      line(1, 'else: propose it in the next free instance', ['replica.propose']),
+      line(0, 'if another operation wins that instance:', ['replica.proposeAgain']),
+      line(1, 'propose mine in the next free one', ['replica.proposeAgain']),
+      line(0, 'poll Status while an instance is open', ['replica.heard', 'replica.poll'], DETAIL),
+      line(0, 'while the next instance is decided:', APPLY, {
+        bugs: { 'apply-over-holes': 'for each decided instance, skipping holes:' },
+      }),
+      line(1, 'if its operation is a duplicate: skip it', ['replica.skipRepeated'], {
+        bugs: { 'append-twice': null },
+      }),
+      line(1, 'else: apply it to the store', ['replica.apply'], {
+        bugs: { 'append-twice': 'apply it, even if it is a duplicate' },
+      }),
+      line(1, 'reply, if the client asked me', APPLY),
+      line(1, 'call Done(instance)', APPLY, GARBAGE_COLLECTION),
+      line(0, 'if a hole stays open:', ['replica.fillHole']),
+      line(1, 'propose a no-op in that instance', ['replica.fillHole']),
     ],
   },
 ];

@@ -1,123 +1,122 @@
 import type { KvRuleFacts } from '../../paxos/kv/ruleFacts';
-import type { PseudocodeLine, RolePseudocode } from '../../paxos/pseudocode';
+import { DETAIL, GARBAGE_COLLECTION, line, type RolePseudocode } from '../../paxos/pseudocode';
 import type { MultiRuleId } from './ruleDescriptions';
 
-const RUN: readonly MultiRuleId[] = ['leader.elect', 'leader.askAgain'];
-const TAKE_OVER: readonly MultiRuleId[] = ['leader.lead', 'leader.adopt', 'leader.fillGap'];
-const REQUEST: readonly MultiRuleId[] = [
-  'leader.propose',
-  'leader.proposeNothing',
-  'leader.dropRequest',
-];
-const P1A: readonly MultiRuleId[] = [
-  'acceptor.adopt',
-  'acceptor.promiseAgain',
-  'acceptor.refuseP1A',
-];
-const ANSWERED: readonly MultiRuleId[] = ['acceptor.vote', 'acceptor.refuseP2A'];
-const EXECUTION: readonly MultiRuleId[] = ['learner.execute', 'learner.hole'];
-const APPLY: readonly RuleId[] = ['service.apply', 'service.skipRepeated'];
+const PRE_VOTE = { ...DETAIL, policy: 'pre-vote' } as const;
+const REQUEST = ['leader.propose', 'leader.proposeNothing', 'leader.dropRequest'] as const;
+const VOTE = ['leader.countVote', 'leader.decide'] as const;
+const PROMISE = ['acceptor.adopt', 'acceptor.promiseAgain'] as const;
+const ACCEPT = ['acceptor.vote', 'acceptor.refuseP2A'] as const;
+const APPLY = ['service.apply', 'service.skipRepeated'] as const;
 
-const MESSAGE_NAMES = 'P1A is prepare, P1B promise, P2A accept and P2B accepted.';
+const MESSAGE_NAMES = 'The lab calls prepare P1A, its reply P1B, accept P2A and its reply P2B.';
 
-type RuleId = MultiRuleId | keyof KvRuleFacts;
-
-function line(indent: number, text: string, ...rules: readonly RuleId[]): PseudocodeLine {
-  return { text, indent, rules };
-}
-
-/**
- * Multi-Paxos with a stable leader, as described by the CS 505 slides and DSLabs and as simulated
- * here. `ballot` is the leader's own ballot or the acceptor's adopted one; b is the ballot in a
- * message.
- */
-export const MULTI_PSEUDOCODE: readonly RolePseudocode[] = [
+/** Multi-Paxos with a stable leader, as in the CS 505 slides and DSLabs, in the words of the course. */
+export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRuleFacts>[] = [
   {
     role: 'leader',
-    legend: `${MESSAGE_NAMES} seen is the highest ballot seen, and c a command.`,
+    page: 'Multi-Paxos',
+    legend: MESSAGE_NAMES,
     lines: [
-      line(0, 'on any message with a ballot > seen:', 'leader.follow', 'leader.stepDown'),
-      line(1, 'seen = it; its owner leads or runs', 'leader.follow', 'leader.stepDown'),
-      line(1, 'active = false, give up my ballot', 'leader.stepDown'),
-      line(0, 'on heartbeat check, silent once: wait', 'leader.miss'),
-      ...[
-        line(0, 'silent twice: ask all for a pre-vote', 'leader.askFirst'),
-        line(1, 'run if a majority hears no leader', 'leader.countUnled'),
-        line(0, 'on pre-vote: say whether I hear a leader', 'leader.answerFirst'),
-        line(0, 'no majority answers me: give up my ballot', 'leader.noQuorum'),
-      ].map((one): PseudocodeLine => ({ ...one, policy: 'pre-vote' })),
-      line(0, 'silent twice, or retrying: run for leader', ...RUN),
-      line(1, 'ballot = my next one > seen', 'leader.elect'),
-      line(1, 'send P1A(ballot) to all', ...RUN),
-      line(0, 'on P1B(ballot, accepted): note it', 'leader.countPromise', 'leader.lead'),
-      line(1, 'if I lack a cleared slot: do not lead', 'leader.leaveLead'),
-      line(1, 'from a majority: active = true', 'leader.lead'),
-      line(1, 'propose each slot’s highest-ballot value', 'leader.adopt'),
-      line(1, 'propose no-op in each hole below', 'leader.fillGap'),
-      line(1, 'by P2A(ballot, slot, value) to all', ...TAKE_OVER),
-      line(0, 'on a request for c:', ...REQUEST),
-      line(1, 'not active: drop it', 'leader.dropRequest'),
-      line(1, 'pending or in the log: do nothing', 'leader.proposeNothing'),
-      line(1, 'P2A(ballot, next free slot, c) to all', 'leader.propose'),
-      line(0, 'on P2B(ballot, slot, yes): count it', 'leader.countVote', 'leader.decide'),
-      line(1, 'from a majority: c is decided', 'leader.decide'),
-      line(
-        0,
-        'on an answer to another b, no, or twice:',
-        'leader.ignorePromise',
-        'leader.ignoreVote',
-      ),
-      line(1, 'do not count it', 'leader.ignorePromise', 'leader.ignoreVote'),
-      line(0, 'an acceptor missed my P1A: resend it', 'leader.sendP1A'),
-      line(0, 'each heartbeat: tell all decidedUpTo,', 'leader.beat'),
-      line(1, 'and cleared = least applied of all', 'leader.beat', 'leader.noteExecuted'),
-      line(1, 'P2A again where no majority answers', 'leader.resend'),
-      line(0, 'on heartbeat reply(applied): note it', 'leader.noteExecuted', 'leader.teach'),
-      line(1, 'it lacks decisions: send them', 'leader.teach'),
+      line(0, 'if two checks in a row find no heartbeat:', ['leader.miss', 'leader.elect']),
+      line(1, 'ask all for a pre-vote', ['leader.askFirst'], PRE_VOTE),
+      line(1, 'go on if a majority hears no leader', ['leader.countUnled'], PRE_VOTE),
+      line(1, 'send prepare(a higher ballot) to all', ['leader.elect', 'leader.askAgain']),
+      line(1, 'wait for promises from a majority', ['leader.countPromise', 'leader.lead']),
+      line(1, 'ignore late and duplicate promises', ['leader.ignorePromise'], DETAIL),
+      line(1, 'if I lack a forgotten slot: give up', ['leader.leaveLead'], DETAIL),
+      line(1, 'per slot, adopt the highest-ballot vote', ['leader.adopt'], {
+        bugs: { 'ignore-P1B': 'ignore the votes that they report' },
+      }),
+      line(1, 'fill each gap with a no-op', ['leader.fillGap'], {
+        bugs: { 'ignore-P1B': 'fill each undecided slot with a no-op' },
+      }),
+      line(1, 'lead, and send accept for those slots', [
+        'leader.lead',
+        'leader.adopt',
+        'leader.fillGap',
+      ]),
+      line(0, 'on a command: drop it, unless I lead', REQUEST),
+      line(1, 'if new, send accept for the next free slot', [
+        'leader.propose',
+        'leader.proposeNothing',
+      ]),
+      line(0, 'on a reply to an accept:', [...VOTE, 'leader.ignoreVote']),
+      line(1, 'count it only if it accepts my ballot', [...VOTE, 'leader.ignoreVote'], {
+        bugs: {
+          'late-rejections': 'count it if it carries my ballot',
+          'old-votes-count': 'count it if it accepts any ballot',
+        },
+      }),
+      line(1, 'with votes from a majority: decide', ['leader.decide']),
+      line(0, 'on a higher ballot: step down and follow', ['leader.follow', 'leader.stepDown']),
+      line(0, 'while I lead, at every heartbeat:', ['leader.beat']),
+      line(1, 'tell all which slots are decided', ['leader.beat']),
+      line(1, 'resend whatever a server lacks', [
+        'leader.teach',
+        'leader.resend',
+        'leader.sendP1A',
+      ]),
+      line(1, 'tell all what every server has applied', ['leader.beat', 'leader.noteExecuted'], {
+        ...GARBAGE_COLLECTION,
+        bugs: { 'clear-at-majority': 'tell all what a majority has applied' },
+      }),
+      line(0, 'on pre-vote: say whether I hear a leader', ['leader.answerFirst'], PRE_VOTE),
+      line(0, 'if no majority answers me: step down', ['leader.noQuorum'], PRE_VOTE),
     ],
   },
   {
     role: 'acceptor',
-    legend: `${MESSAGE_NAMES} ballot is the highest ballot promised, and b the one in the message.`,
+    page: 'Multi-Paxos',
+    legend: MESSAGE_NAMES,
     lines: [
-      line(0, 'on P1A(b):', ...P1A),
-      line(1, 'if b > ballot: ballot = b', ...P1A),
-      line(1, 'if b = ballot:', ...P1A),
-      line(2, 'reply P1B(b, accepted)', 'acceptor.adopt', 'acceptor.promiseAgain'),
-      line(1, 'else: reply P1B(b, no: ballot)', 'acceptor.refuseP1A'),
-      line(0, 'on P2A(b, slot, v):', ...ANSWERED, 'acceptor.ignoreCleared'),
-      line(1, 'if slot ≤ cleared: ignore it', 'acceptor.ignoreCleared'),
-      line(1, 'if b = ballot:', ...ANSWERED),
-      line(2, 'accepted[slot] = (v, b)', 'acceptor.vote'),
-      line(2, 'reply P2B(b, slot, yes)', 'acceptor.vote'),
-      line(1, 'else: reply P2B(b, slot, no: ballot)', 'acceptor.refuseP2A'),
+      line(0, 'on prepare(ballot):', [...PROMISE, 'acceptor.refuseP1A']),
+      line(1, 'if ballot ≥ promised:', [...PROMISE, 'acceptor.refuseP1A']),
+      line(2, 'promised = ballot, for all slots', PROMISE),
+      line(2, 'reply promise(ballot, all my votes)', PROMISE),
+      line(1, 'else: reply reject(ballot, promised)', ['acceptor.refuseP1A']),
+      line(0, 'on accept(ballot, slot, value):', [...ACCEPT, 'acceptor.ignoreCleared']),
+      line(1, 'if the slot is forgotten: ignore it', ['acceptor.ignoreCleared'], DETAIL),
+      line(1, 'if ballot = promised:', ACCEPT, {
+        bugs: { 'lower-ballot-accepted': 'whatever I have promised:' },
+      }),
+      line(2, 'accepted[slot] = (ballot, value)', ['acceptor.vote']),
+      line(2, 'reply accepted(ballot, slot)', ['acceptor.vote'], {
+        bugs: { 'late-rejections': 'reply P2B(promised, slot)' },
+      }),
+      line(1, 'else: reply reject(ballot, slot, promised)', ['acceptor.refuseP2A'], {
+        bugs: {
+          'late-rejections': 'else: reply P2B(promised, slot)',
+          'lower-ballot-accepted': null,
+        },
+      }),
     ],
   },
   {
     role: 'learner',
+    page: 'Multi-Paxos',
     lines: [
-      line(0, 'on “slot is decided: v”,', 'learner.decide'),
-      line(0, 'or “all up to slot”, if accepted in that b:', 'learner.decide'),
-      line(1, 'log[slot] = v', 'learner.decide'),
-      line(0, 'while log[applied + 1] is known:', ...EXECUTION),
-      line(1, 'apply it; applied += 1', 'learner.execute'),
-      line(0, 'nothing after a hole is applied', 'learner.hole'),
-      line(0, 'on heartbeat: reply applied', 'learner.report'),
-      line(1, 'cleared > applied: I lack a snapshot', 'learner.lost'),
-      line(0, 'on cleared: drop all slots up to it', 'log.clear'),
+      line(0, 'on learning a decision: put it in the log', ['learner.decide']),
+      line(0, 'apply decided slots in order, up to a hole', ['learner.execute', 'learner.hole']),
+      line(0, 'on heartbeat: reply how far I have applied', ['learner.report']),
+      line(1, 'if I lack a forgotten slot: I am stuck', ['learner.lost'], DETAIL),
+      line(0, 'forget the slots that every server applied', ['log.clear'], {
+        ...GARBAGE_COLLECTION,
+        bugs: { 'clear-at-majority': 'forget the slots that a majority applied' },
+      }),
     ],
   },
   {
     role: 'service',
-    legend: 'op is a Put, Append or Get. Only the leader answers requests.',
+    page: 'Key/value server',
     lines: [
-      line(0, 'on request(op), if I lead:', 'service.take', 'service.duplicate'),
-      line(1, 'if applied before: resend the reply', 'service.duplicate'),
-      line(1, 'else: mark op as pending; propose it', 'service.take'),
-      line(0, 'for each decided op, in slot order:', ...APPLY),
-      line(1, 'if op is a duplicate: skip it', 'service.skipRepeated'),
-      line(1, 'else: apply op to the store', 'service.apply'),
-      line(1, 'reply if op is pending here', ...APPLY),
+      line(0, 'on a client’s request, if I lead:', ['service.take', 'service.duplicate']),
+      line(1, 'if applied before: resend the reply', ['service.duplicate']),
+      line(1, 'else: propose it as a command', ['service.take']),
+      line(0, 'for each decided command, in slot order:', APPLY),
+      line(1, 'if it is a duplicate: skip it', ['service.skipRepeated']),
+      line(1, 'else: apply it to the store', ['service.apply']),
+      line(1, 'reply, if I took the request', APPLY),
     ],
   },
 ];

@@ -1,151 +1,144 @@
 import type { KvRuleFacts } from '../../paxos/kv/ruleFacts';
-import type { PseudocodeLine, RolePseudocode } from '../../paxos/pseudocode';
+import { DETAIL, line, type RolePseudocode } from '../../paxos/pseudocode';
 import type { PmmcRuleId } from './ruleDescriptions';
 
-type RuleId = PmmcRuleId | keyof KvRuleFacts;
+const WAIT = { ...DETAIL, policy: 'wait' } as const;
+const PERFORM = ['replica.perform', 'replica.reconfigure'] as const;
+const PROPOSAL = ['leader.note', 'leader.answerDecided', 'leader.passOverCleared'] as const;
+const PREEMPTED = ['leader.preempted', 'leader.noteHigher'] as const;
+const PREPARE = ['acceptor.followBallot', 'acceptor.followStill', 'acceptor.refuseBallot'] as const;
+const ACCEPT = ['acceptor.acceptPvalue', 'acceptor.refusePvalue'] as const;
+const CLEARED = ['acceptor.passOverCleared', 'acceptor.refuseCleared'] as const;
+const HOLD = ['lease.hold', 'lease.prolong'] as const;
+const APPLY = ['service.apply', 'service.skipRepeated'] as const;
 
-function line(indent: number, text: string, ...rules: readonly RuleId[]): PseudocodeLine {
-  return { text, indent, rules };
-}
+const MESSAGE_NAMES = 'The paper calls prepare p1a, its reply p1b, accept p2a and its reply p2b.';
 
-const PROPOSE: readonly PmmcRuleId[] = ['replica.proposeSlot', 'replica.windowFull'];
-const PERFORM: readonly PmmcRuleId[] = [
-  'replica.perform',
-  'replica.reconfigure',
-  'replica.putBack',
-];
-const P1A: readonly PmmcRuleId[] = [
-  'acceptor.followBallot',
-  'acceptor.followStill',
-  'acceptor.refuseBallot',
-];
-const P2A: readonly PmmcRuleId[] = ['acceptor.acceptPvalue', 'acceptor.refusePvalue'];
-const CLEARED: readonly PmmcRuleId[] = ['acceptor.passOverCleared', 'acceptor.refuseCleared'];
-const ON_PROPOSE: readonly PmmcRuleId[] = [
-  'leader.note',
-  'leader.answerDecided',
-  'leader.passOverCleared',
-];
-
-/** Figures 1, 4, 6 and 7 of Paxos Made Moderately Complex, extended to cope with lost messages. */
-export const PMMC_PSEUDOCODE: readonly RolePseudocode[] = [
+/**
+ * Figures 1, 4, 6 and 7 of Paxos Made Moderately Complex in the words of the course, extended to
+ * cope with lost messages.
+ */
+export const PMMC_PSEUDOCODE: readonly RolePseudocode<PmmcRuleId | keyof KvRuleFacts>[] = [
   {
     role: 'replica',
-    legend:
-      'c is a command. slot_in is the next slot to propose in, and slot_out the next to perform.',
+    page: 'Replica',
+    legend: 'slot_in is the next slot to propose in, and slot_out the next to apply.',
     lines: [
-      line(0, 'on request(c):', 'replica.request', 'replica.ignoreRequest', 'replica.leaveRequest'),
-      line(1, 'requests += c, if it is new', 'replica.request', 'replica.ignoreRequest'),
-      line(1, 'a read, under a lease: answer it', 'replica.readLocally'),
-      line(0, 'while slot_in < slot_out + WINDOW:', ...PROPOSE),
-      line(1, 'propose(slot_in, next request)', 'replica.proposeSlot'),
-      line(1, 'to the leaders of slot_in; slot_in += 1', 'replica.proposeSlot'),
-      line(0, 'on decision(slot, c): note it', 'replica.learn', 'replica.ignoreDecision'),
-      line(0, 'while slot_out is decided:', ...PERFORM, 'replica.hole'),
-      line(1, 'my proposal lost there: requests += it', 'replica.putBack'),
-      line(1, 'perform c; slot_out += 1', 'replica.perform', 'replica.reconfigure'),
-      line(1, 'c names members: they decide from', 'replica.reconfigure'),
-      line(2, 'slot + WINDOW on', 'replica.reconfigure'),
-      line(0, 'slot_out is stuck: propose again', 'replica.askAgain'),
-      line(0, 'periodically: tell all slot_out', 'replica.report'),
-      line(1, 'another is stuck: send it decisions', 'replica.teach'),
+      line(0, 'on a new command: queue it', [
+        'replica.request',
+        'replica.ignoreRequest',
+        'replica.leaveRequest',
+      ]),
+      line(1, 'a read, under a lease: answer it', ['replica.readLocally'], DETAIL),
+      line(0, 'while slot_in < slot_out + WINDOW:', ['replica.proposeSlot', 'replica.windowFull']),
+      line(1, 'take a command from the queue', ['replica.proposeSlot']),
+      line(1, 'propose it for slot_in to the leaders', ['replica.proposeSlot']),
+      line(1, 'slot_in += 1', ['replica.proposeSlot']),
+      line(0, 'on a decision: put it in the log', ['replica.learn', 'replica.ignoreDecision']),
+      line(0, 'while slot_out is decided:', [...PERFORM, 'replica.putBack', 'replica.hole']),
+      line(1, 'if my command lost it: queue it again', ['replica.putBack']),
+      line(1, 'if it is a reconfiguration:', PERFORM),
+      line(2, 'it takes effect WINDOW slots later', ['replica.reconfigure'], {
+        bugs: { 'no-window': 'it takes effect in the next slot' },
+      }),
+      line(1, 'apply it; slot_out += 1', PERFORM),
+      line(0, 'if slot_out is stuck: propose again', ['replica.askAgain'], DETAIL),
+      line(0, 'periodically: tell all slot_out', ['replica.report'], DETAIL),
+      line(1, 'if another is stuck: send it decisions', ['replica.teach'], DETAIL),
     ],
   },
   {
     role: 'leader',
+    page: 'Leader and acceptor',
     lines: [
-      line(0, 'to begin: spawn Scout(ballot)', 'leader.sendScouts'),
-      line(0, 'on propose(slot, c):', ...ON_PROPOSE),
-      line(1, 'cleared: ignore it', 'leader.passOverCleared'),
-      line(1, 'decided: answer decision(slot)', 'leader.answerDecided'),
-      line(1, 'proposals[slot] = c, if it has none', 'leader.note'),
-      line(1, 'active: spawn Commander(ballot, slot, c)', 'leader.note'),
-      line(0, 'on adopted(ballot, pvalues):', 'leader.active', 'leader.respect'),
-      line(1, 'adopted already: ignore it', 'leader.ignoreAdopted'),
-      line(1, 'the highest pvalue of a slot', 'leader.respect'),
-      line(2, 'replaces my proposal', 'leader.respect'),
-      line(1, 'spawn a Commander for each; active', 'leader.active'),
-      line(0, 'on preempted(b), b > ballot:', 'leader.preempted', 'leader.noteHigher'),
-      line(1, 'passive; ballot = (b.round + 1, me)', 'leader.preempted', 'leader.noteHigher'),
-      ...[
-        line(1, 'ping the owner of b', 'leader.ping', 'leader.hearPong'),
-        line(1, 'while it answers: stay passive', 'leader.hearPong'),
-      ].map((one): PseudocodeLine => ({ ...one, policy: 'wait' })),
-      line(0, 'on ping: answer', 'leader.pong'),
+      line(0, 'to lead: start a scout for my ballot', ['leader.sendScouts']),
+      line(0, 'on a replica’s proposal for a slot:', PROPOSAL),
+      line(1, 'if the slot is forgotten: ignore it', ['leader.passOverCleared'], DETAIL),
+      line(1, 'if it is decided: send the decision', ['leader.answerDecided'], DETAIL),
+      line(1, 'if it is the first for that slot:', ['leader.note']),
+      line(2, 'keep it; if I lead, start a commander', ['leader.note']),
+      line(0, 'when my scout succeeds:', ['leader.active', 'leader.respect']),
+      line(1, 'if it is a duplicate: ignore it', ['leader.ignoreAdopted'], DETAIL),
+      line(1, 'per slot, adopt the highest-ballot vote', ['leader.respect']),
+      line(1, 'lead; start a commander per proposal', ['leader.active']),
+      line(0, 'when I am preempted:', PREEMPTED),
+      line(1, 'stop leading; pick a higher ballot', PREEMPTED),
+      line(1, 'ping the leader that preempted me', ['leader.ping', 'leader.hearPong'], WAIT),
+      line(1, 'wait as long as it answers', ['leader.hearPong'], WAIT),
+      line(0, 'on ping: answer', ['leader.pong'], DETAIL),
     ],
   },
   {
     role: 'scout',
-    legend:
-      'p1a is prepare and p1b promise. b is the scout’s ballot. A pvalue is a ballot, a slot and a command.',
+    page: 'Scout and commander',
+    legend: MESSAGE_NAMES,
     lines: [
-      line(0, 'p1a(b) to all acceptors', 'scout.begin', 'scout.askAgain'),
-      line(0, 'on p1b(b’, pvalues):', 'scout.count', 'scout.adopted', 'scout.preempted'),
-      line(1, 'b’ = b: note them', 'scout.count', 'scout.adopted'),
-      line(2, 'from a majority: adopted(b, all); exit', 'scout.adopted'),
-      line(1, 'b’ > b: preempted(b’); exit', 'scout.preempted'),
-      line(0, 'its configuration has ended: exit', 'scout.stop'),
-      line(0, 'after that: nobody listens', 'scout.late'),
+      line(0, 'send prepare(ballot) to all acceptors', ['scout.begin', 'scout.askAgain']),
+      line(0, 'wait for promises from a majority', ['scout.count', 'scout.adopted']),
+      line(0, 'give their votes to the leader; exit', ['scout.adopted']),
+      line(0, 'on a reply with a higher ballot:', ['scout.preempted']),
+      line(1, 'tell the leader it is preempted; exit', ['scout.preempted']),
+      line(0, 'if the configuration has ended: exit', ['scout.stop'], DETAIL),
+      line(0, 'later replies reach nobody', ['scout.late'], DETAIL),
     ],
   },
   {
     role: 'commander',
-    legend: 'p2a is accept and p2b accepted. b is the commander’s ballot, and c its command.',
+    page: 'Scout and commander',
+    legend: MESSAGE_NAMES,
     lines: [
-      line(0, 'p2a(b, slot, c) to all acceptors', 'commander.begin', 'commander.askAgain'),
-      line(
-        0,
-        'on p2b(b’):',
-        'commander.count',
-        'commander.decide',
-        'commander.preempted',
-        'commander.sendP1A',
-      ),
-      line(1, 'b’ = b: count it', 'commander.count', 'commander.decide'),
-      line(2, 'from a majority: decision(slot, c)', 'commander.decide'),
-      line(2, 'to all replicas; exit', 'commander.decide'),
-      line(1, 'b’ > b: preempted(b’); exit', 'commander.preempted'),
-      line(1, 'b’ < b: it missed p1a(b), send it', 'commander.sendP1A'),
-      line(0, 'the slot is already decided: exit', 'commander.stop'),
-      line(0, 'after that: nobody listens', 'commander.late'),
+      line(0, 'send accept(ballot, slot, command) to all', [
+        'commander.begin',
+        'commander.askAgain',
+      ]),
+      line(0, 'wait for a majority to accept this ballot', ['commander.count', 'commander.decide']),
+      line(0, 'send the decision to all replicas; exit', ['commander.decide']),
+      line(0, 'on a reply with a higher ballot:', ['commander.preempted']),
+      line(1, 'tell the leader it is preempted; exit', ['commander.preempted']),
+      line(0, 'on a lower one: resend the prepare', ['commander.sendP1A'], DETAIL),
+      line(0, 'if the slot is already decided: exit', ['commander.stop'], DETAIL),
+      line(0, 'later replies reach nobody', ['commander.late'], DETAIL),
     ],
   },
   {
     role: 'acceptor',
-    legend:
-      'p1a is prepare, p1b promise, p2a accept and p2b accepted. ballot is the highest ballot promised.',
+    page: 'Leader and acceptor',
+    legend: MESSAGE_NAMES,
     lines: [
-      line(0, 'on p1a(b):', ...P1A),
-      line(1, 'if b > ballot: ballot = b', ...P1A),
-      line(1, 'reply p1b(ballot, accepted)', ...P1A),
-      line(0, 'on p2a(b, slot, c):', ...P2A, ...CLEARED),
-      line(1, 'slot is cleared: do not accept', ...CLEARED),
-      line(1, 'if b = ballot: accepted += (b, slot, c)', ...P2A),
-      line(1, 'reply p2b(ballot)', ...P2A),
-      line(0, 'f + 1 replicas applied it: clear it', 'acceptor.clearLog'),
+      line(0, 'on prepare(ballot):', PREPARE),
+      line(1, 'if ballot > promised:', PREPARE),
+      line(2, 'promised = ballot, for all slots', ['acceptor.followBallot']),
+      line(1, 'reply with promised and all my votes', PREPARE),
+      line(0, 'on accept(ballot, slot, command):', [...ACCEPT, ...CLEARED]),
+      line(1, 'if the slot is forgotten: do not accept', CLEARED, DETAIL),
+      line(1, 'if ballot = promised:', ACCEPT),
+      line(2, 'add (ballot, slot, command) to my votes', ['acceptor.acceptPvalue']),
+      line(1, 'reply with promised', ACCEPT),
+      line(0, 'forget slots that f + 1 replicas applied', ['acceptor.clearLog'], DETAIL),
     ],
   },
   {
     role: 'lease',
+    page: 'Lease',
     lines: [
-      line(0, 'replica: ask all acceptors', 'lease.ask', 'lease.count'),
-      line(1, 'a majority grants it: I hold it', 'lease.hold', 'lease.prolong'),
-      line(1, 'for its length since I asked', 'lease.hold', 'lease.prolong', 'lease.lapse'),
-      line(1, 'an answer after that: lease too short', 'lease.tooShort'),
-      line(1, 'new configuration: wait one lease', 'lease.move'),
-      line(0, 'acceptor: if no other one holds it,', 'lease.grant', 'lease.refuse'),
-      line(1, 'grant it for its length from now', 'lease.grant', 'lease.expire'),
+      line(0, 'replica: ask all acceptors', ['lease.ask', 'lease.count'], DETAIL),
+      line(1, 'a majority grants it: I hold it', HOLD, DETAIL),
+      line(1, 'for its length since I asked', [...HOLD, 'lease.lapse'], DETAIL),
+      line(1, 'an answer after that: lease too short', ['lease.tooShort'], DETAIL),
+      line(1, 'new configuration: wait one lease', ['lease.move'], DETAIL),
+      line(0, 'acceptor: if no other one holds it,', ['lease.grant', 'lease.refuse'], DETAIL),
+      line(1, 'grant it for its length from now', ['lease.grant', 'lease.expire'], DETAIL),
     ],
   },
   {
     role: 'service',
-    legend: 'op is a Put, Append or Get. The replica proposes new requests.',
+    page: 'Key/value server',
     lines: [
-      line(0, 'on request(op), if applied before:', 'service.duplicate'),
-      line(1, 'resend the reply', 'service.duplicate'),
-      line(0, 'for each decided op, in slot order:', 'service.apply', 'service.skipRepeated'),
-      line(1, 'if op is a duplicate: skip it', 'service.skipRepeated'),
-      line(1, 'else: apply op to the store; reply', 'service.apply'),
+      line(0, 'on a client’s request, if applied before:', ['service.duplicate']),
+      line(1, 'resend the reply', ['service.duplicate']),
+      line(0, 'for each decided command, in slot order:', APPLY),
+      line(1, 'if it is a duplicate: skip it', ['service.skipRepeated']),
+      line(1, 'else: apply it to the store, and reply', ['service.apply']),
     ],
   },
 ];

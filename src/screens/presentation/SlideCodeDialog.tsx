@@ -1,30 +1,33 @@
-import { useState } from 'react';
+import { type ReactElement, useEffect, useId, useRef, useState } from 'react';
 import { RichText } from '../../page/components/RichText';
 import { useActions, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { RoleCode } from '../../panels/inspector/roles/RoleCode';
+import { CodeListing } from '../../panels/inspector/roles/CodeListing';
+import { useChartText } from '../../panels/inspector/roles/useChartText';
+import { capitalize } from '../../paxos/protocolLabels';
 import { inspectServer } from '../../session/queries/inspector';
 import { type Address, formatAddress } from '../../sim/address';
 import { useSlideDisplay } from '../../slides/useSlideDisplay';
 import { Dialog } from '../../ui/Dialog';
+import { getTabPanelProps, TabBar } from '../../ui/TabBar';
 import { useWindowKeys } from '../../ui/useWindowKeys';
-import { findCodePosition } from './slideCode';
+import { type CodePage, findLatestStep, getSlideCode } from './slideCode';
 import './slideCodeDialog.css';
 
-/** The pseudo-code and statechart of the server that the slide is about. */
-export function SlideCodeDialog({ onClose }: { onClose(): void }) {
+/** The lesson's pseudo-code, with the latest step of the server that the slide is about. */
+export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement {
   const record = useActions('record');
   const { next, back } = useActions('lessonPlayer');
+  const scenario = useSession((state) => state.scenario);
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
   const lesson = useSession((state) => state.lesson);
-  const peers = useSession(({ scenario }) => scenario.cluster.peers);
   const terms = useProtocolTerms();
+  const prefix = useId();
   const { spotlight, seq } = useSlideDisplay();
-  // A choice of server lasts for one slide.
-  const [picked, setPicked] = useState<{ server: Address; at: typeof lesson } | null>(null);
-  // A choice of role lasts until other lines are marked.
-  const [role, setRole] = useState<{ name: string; at: string } | null>(null);
+  // A choice of server or page lasts for one slide.
+  const [choice, setChoice] = useState<{ at: typeof lesson; server?: Address; page?: string }>();
+  const picked = choice?.at === lesson ? choice : undefined;
   // A modal dialog gets all keys, so it passes on the clicker's.
   useWindowKeys((event) => {
     if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
@@ -32,54 +35,92 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }) {
     (event.key === 'PageDown' ? next : back)();
   });
 
-  const servers = Array.from({ length: peers }, (_, i) => i + 1);
-  const highlighted = servers.filter((server) => spotlight?.servers.has(server));
-  const subjects = highlighted.length > 0 ? highlighted : servers;
-  const { roleSlot } = inspectServer(snapshot, { server: 1, seq }, terms);
-  const position = findCodePosition(
-    picked?.at === lesson ? [picked.server] : subjects,
-    roleSlot,
-    { eventIndex, snapshot },
-    record,
-  );
-  const { server } = position.scope;
-  const name = formatAddress(server);
-  const shownAt = `${server} ${position.eventIndex}`;
+  const caption = lesson.leftAtSlide === null ? (lesson.question?.question ?? lesson.text) : null;
+  const { pages, hidesBug } = getSlideCode(scenario, snapshot);
+  const all = snapshot.world.nodes.map(({ address }) => address);
+  const search = {
+    seq: inspectServer(snapshot, { server: 1, seq }, terms).roleSlot,
+    includesHeartbeats: /heartbeat/i.test(caption ?? ''),
+  };
+  const find = (servers: readonly Address[]) =>
+    findLatestStep(pages, { ...search, servers }, eventIndex, record);
+  const step = picked?.server
+    ? find([picked.server])
+    : (find([...(spotlight?.servers ?? [])]) ?? find(all));
+  const server = picked?.server ?? step?.server;
+  const page = pages.find(({ title }) => title === (picked?.page ?? step?.page)) ?? pages[0];
   return (
-    <Dialog
-      title="Pseudo-code and statechart"
-      className="pseudocode-dialog slide-code"
-      onClose={onClose}
-    >
-      {lesson.leftAtSlide === null && (
-        <p className="slide-code-caption">
-          <RichText text={lesson.question?.question ?? lesson.text ?? ''} />
-        </p>
-      )}
-      <div className="pseudocode-dialog-bar">
-        {servers.map((one) => (
-          <button
-            key={one}
-            type="button"
-            className="button"
-            aria-pressed={one === server}
-            onClick={() => setPicked({ server: one, at: lesson })}
-          >
-            {formatAddress(one)}
-          </button>
-        ))}
-        <p role="status">
-          {position.eventIndex > 0
-            ? `Latest step: ${record.narrationAt(position.eventIndex)?.headline}`
-            : `${name} has not run any of this code yet${roleSlot === null ? '' : ` in ${terms.position} ${roleSlot}`}.`}
-        </p>
+    <Dialog title="Pseudo-code" className="slide-code" onClose={onClose}>
+      <p className="slide-code-caption">
+        <RichText text={caption ?? ''} />
+      </p>
+      <div className="slide-code-bar">
+        {page && pages.length > 1 && (
+          <TabBar
+            name="Parts of the code"
+            prefix={prefix}
+            tabs={pages.map(({ title }) => ({ id: title, label: title }))}
+            open={page.title}
+            onOpen={(title) => setChoice({ ...picked, at: lesson, page: title })}
+          />
+        )}
+        {hidesBug ? (
+          <p>This is the correct protocol. This run departs from it, so no step is marked.</p>
+        ) : (
+          <div className="slide-code-servers">
+            <p role="status">{step ? 'Marked: the latest step of' : 'No step yet'}</p>
+            {all.map((one) => (
+              <button
+                key={one}
+                type="button"
+                className="button"
+                aria-pressed={one === server}
+                onClick={() => setChoice({ at: lesson, server: one })}
+              >
+                {formatAddress(one)}
+              </button>
+            ))}
+          </div>
+        )}
       </div>
-      <RoleCode
-        subject={{ server, seq }}
-        eventIndex={position.eventIndex}
-        picked={role?.at === shownAt ? role.name : null}
-        onPick={(picked) => setRole({ name: picked, at: shownAt })}
-      />
+      {page && (
+        <div
+          className="slide-code-page"
+          {...(pages.length > 1 && getTabPanelProps(prefix, page.title))}
+        >
+          <PageContent page={page} rules={(!hidesBug && step?.rules) || []} />
+        </div>
+      )}
     </Dialog>
+  );
+}
+
+interface PageContentProps {
+  readonly page: CodePage;
+  readonly rules: readonly string[];
+}
+
+function PageContent({ page: { title, roles }, rules }: PageContentProps): ReactElement {
+  const text = useChartText();
+  const legend = roles.find((role) => role.legend)?.legend;
+  const columns = useRef<HTMLDivElement>(null);
+  const marked = `${title} ${rules}`;
+  // On a phone the roles are stacked, and may not all fit.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever other lines are marked
+  useEffect(() => {
+    columns.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'center' });
+  }, [marked]);
+  return (
+    <>
+      <div ref={columns} className="slide-code-columns">
+        {roles.map((group) => (
+          <section key={group.role}>
+            {roles.length > 1 && <h3>{capitalize(group.role)}</h3>}
+            <CodeListing group={group} rules={rules} changeLabel="idea" />
+          </section>
+        ))}
+      </div>
+      {legend && <p className="slide-code-legend">{text(legend)}</p>}
+    </>
   );
 }

@@ -1,39 +1,85 @@
 import { getInspector } from '../../cluster/inspectors';
-import { getExecutedLines } from '../../paxos/pseudocode';
+import {
+  getExecutedLines,
+  getLinesWithBugs,
+  type RolePseudocode,
+  showsAllBugs,
+} from '../../paxos/pseudocode';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import type { RoleScope } from '../../session/indexes/branchRecords';
+import { getLessonTopics } from '../../session/lessonTopics';
 import { getFiredRules } from '../../session/queries/inspector';
 import type { CurrentBranchReader } from '../../session/session';
 import type { Address } from '../../sim/address';
 
-/** A server's roles, and the last event in which they executed pseudo-code; 0 if there is none. */
-export interface CodePosition {
-  readonly scope: RoleScope;
-  readonly eventIndex: number;
+/** The roles that are shown together. */
+export interface CodePage {
+  readonly title: string;
+  readonly roles: readonly RolePseudocode[];
 }
 
-const POLLING: readonly string[] = ['replica.heard', 'replica.poll'];
+export interface SlideCode {
+  readonly pages: readonly CodePage[];
+  /** An enabled bug changes no line, so the code is not what the servers run. */
+  readonly hidesBug: boolean;
+}
 
-/**
- * Of these servers, the one that most recently executed a line of pseudo-code, or else the first.
- * Routine heartbeats and polls do not count, since they would hide what a slide is about.
- * @param seq the instance, for protocols whose roles are per instance
- */
-export function findCodePosition(
-  servers: readonly Address[],
-  seq: number | null,
-  cursor: { readonly eventIndex: number; readonly snapshot: Snapshot },
+/** The pseudo-code that a lesson teaches, with the lines that its enabled bugs change. */
+export function getSlideCode(scenario: Scenario, { protocol, world }: Snapshot): SlideCode {
+  const { pseudocode, statecharts } = getInspector(protocol);
+  const bugs = world.broken ?? [];
+  const { garbageCollection } = getLessonTopics(scenario);
+  const roles = pseudocode
+    .filter(({ role }) => statecharts.hasRole(role, scenario.cluster))
+    .filter(({ role }) => role !== 'acceptor' || !isBeforePaxos(scenario))
+    .map((group) => {
+      const taught = group.lines.filter(
+        ({ topic }) => !topic || (topic === 'garbageCollection' && garbageCollection),
+      );
+      return { ...group, lines: getLinesWithBugs(taught, bugs) };
+    })
+    .filter(({ lines }) => lines.length > 0);
+  const pages = [...new Set(roles.map(({ page }) => page))].map((title) => ({
+    title,
+    roles: roles.filter(({ page }) => page === title),
+  }));
+  return { pages, hidesBug: !showsAllBugs(roles, bugs) };
+}
+
+/** An event in which a server executed some of a slide's code. */
+export interface CodeStep {
+  readonly eventIndex: number;
+  readonly server: Address;
+  readonly rules: readonly string[];
+  /** The title of the page to open for it. */
+  readonly page: string;
+}
+
+interface StepSearch {
+  readonly servers: readonly Address[];
+  /** The instance, for protocols whose roles are per instance. */
+  readonly seq: number | null;
+  /** Routine heartbeats otherwise do not count, since they would hide what a slide is about. */
+  readonly includesHeartbeats: boolean;
+}
+
+/** The latest step of any of the servers, up to `cursor`; null if they have taken none. */
+export function findLatestStep(
+  pages: readonly CodePage[],
+  { servers, seq, includesHeartbeats }: StepSearch,
+  cursor: number,
   record: CurrentBranchReader,
-): CodePosition {
-  const lines = getInspector(cursor.snapshot.protocol).pseudocode.flatMap((role) => role.lines);
-  for (let eventIndex = cursor.eventIndex; eventIndex > 0; eventIndex--) {
+): CodeStep | null {
+  for (let eventIndex = cursor; eventIndex > 0; eventIndex--) {
     const server = servers.find((one) => one === record.recordAt(eventIndex)?.node);
-    if (server === undefined || record.isRoutineAt(eventIndex)) continue;
-    const scope = { server, seq };
-    const rules = getFiredRules(scope, eventIndex, record).filter(
-      (rule) => !POLLING.includes(rule),
+    if (server === undefined || (!includesHeartbeats && record.isRoutineAt(eventIndex))) continue;
+    const rules = getFiredRules({ server, seq }, eventIndex, record);
+    // Later pages build on earlier ones, so they are the more likely topic.
+    const page = pages.findLast(({ roles }) =>
+      roles.some(({ lines }) => getExecutedLines(lines, rules).size > 0),
     );
-    if (getExecutedLines(lines, rules).size > 0) return { scope, eventIndex };
+    if (page) return { eventIndex, server, rules, page: page.title };
   }
-  return { scope: { server: servers[0] ?? 1, seq }, eventIndex: 0 };
+  return null;
 }

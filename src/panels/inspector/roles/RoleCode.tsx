@@ -1,5 +1,7 @@
 import { type ReactElement, useState } from 'react';
+import { getInspector } from '../../../cluster/inspectors';
 import { useSession } from '../../../page/hooks/useSession';
+import { showsAllBugs } from '../../../paxos/pseudocode';
 import type { RoleView } from '../../../session/queries/roleViews';
 import { Pseudocode } from './Pseudocode';
 import { type RoleChoice, RoleTabs } from './RoleTabs';
@@ -9,12 +11,15 @@ import './roleCode.css';
 
 /** The content of a dialog with the class `pseudocode-dialog`: each role's chart beside its pseudo-code. */
 export function RoleCode(choice: RoleChoice): ReactElement {
-  const hasBug = useSession(({ snapshot }) => (snapshot.world.broken ?? []).length > 0);
+  const hidesBug = useSession(
+    ({ snapshot }) =>
+      !showsAllBugs(getInspector(snapshot.protocol).pseudocode, snapshot.world.broken ?? []),
+  );
   return (
     <>
-      {hasBug && (
+      {hidesBug && (
         <p className="pseudocode-dialog-bug">
-          This run has a bug enabled, but the code shows the correct protocol.
+          This run has a bug enabled that the code does not show.
         </p>
       )}
       <RoleTabs {...choice}>
