@@ -54,11 +54,18 @@ export const STABLE_LEADER: CoursePart = {
     },
     {
       title: 'Late rejections',
-      summary: 'How can a leader mistake a rejection for a vote, and what must a reply contain?',
+      summary: 'What must a reply contain, if it may arrive long after its request?',
       scenarios: [
-        'course/11-late-rejections',
-        'course/11-late-rejections-fix',
+        'course/11-short-replies',
+        'course/11-replies-name-requests',
         'course/11-late-rejections-exercise',
+      ],
+      formerly: [
+        [
+          'course/11-late-rejections',
+          'course/11-late-rejections-fix',
+          'course/11-late-rejections-exercise',
+        ],
       ],
       recap: [
         'A server can lead twice, while messages from its first ballot are still in flight.',
