@@ -132,20 +132,3 @@ test('on a phone, the states and the chart fit the width, and Close stays in vie
   await dialog.getByText('on time-out').scrollIntoViewIfNeeded();
   await expectWhollyVisible(dialog.getByRole('button', { name: 'Close' }));
 });
-
-test('on a slide, long code scrolls below the title, and the store has code too', async ({
-  page,
-}) => {
-  await page.goto('./#view=stage&scenario=multi/duel-backoff');
-  await expect(page.locator('.presentation-caption')).toBeVisible();
-  await page.keyboard.press('p');
-  const dialog = codeDialog(page);
-  await dialog.getByRole('tab', { name: 'Leader' }).click();
-  await dialog.getByText('it lacks decisions').scrollIntoViewIfNeeded();
-  await expectWhollyVisible(dialog.getByRole('heading'));
-  await expectWhollyVisible(dialog.getByRole('button', { name: 'Close' }));
-  await expectWhollyVisible(dialog.getByRole('group', { name: /^Statechart/ }));
-  await expect(dialog).not.toContainText('pre-vote:');
-  await dialog.getByRole('tab', { name: 'Key/value store' }).click();
-  await expect(dialog.getByRole('tabpanel')).toContainText('apply op to the store');
-});

@@ -31,7 +31,7 @@ describe('the inspector', () => {
     await act(() => stepTimes(session, 2));
     expect(page.querySelector('h3')?.textContent).toContain('S2 · instance 0');
     expect(page.querySelector('[role="tab"][aria-selected="true"]')?.textContent).toBe('Acceptor');
-    expect(texts(page, '[aria-current="step"]')).toContain('n_p = n');
+    expect(texts(page, '[aria-current="step"]')).toContain('promised = ballot');
     expect(texts(page, '.state-row [aria-current]')).toEqual(['promised']);
     expect(texts(page, '.state-row-transition')).toEqual(['prepare / promise']);
     await act(() => stepTimes(session, 1));
@@ -144,14 +144,14 @@ describe('the inspector of Multi-Paxos', () => {
     await act(() => stepTimes(session, STEP_S3_LEADS));
     expect(texts(page, tabs)).toEqual(['Leader', 'Acceptor', 'Learner']);
     expect(open(page)).toBe('Leader');
-    expect(texts(page, '[aria-current="step"]')).toContain('propose no-op in each hole below');
+    expect(texts(page, '[aria-current="step"]')).toContain('fill each gap with a no-op');
     expect(texts(page, '.state-row [aria-current]')).toEqual(['leading']);
     expect(texts(page, '.state-row-transition')).toEqual([
       'promise [completes a majority of promises]',
     ]);
     await act(() => stepTimes(session, 1));
     expect(open(page)).toBe('Acceptor');
-    expect(texts(page, '[aria-current="step"]')).toContain('accepted[slot] = (v, b)');
+    expect(texts(page, '[aria-current="step"]')).toContain('accepted[slot] = (ballot, value)');
     expect(texts(page, '.state-row [aria-current]')).toEqual(['bound']);
   });
 
@@ -237,6 +237,8 @@ describe('the inspector of Multi-Paxos', () => {
     await act(() => session.select({ kind: 'event', depth: STEP_SLOT_2_DECIDED }));
     expect(page.querySelector('.headline')?.textContent).toContain('S3 now knows that 2 of 3');
     expect(texts(page, 'section section h4')).toEqual(['Leader', 'Learner']);
-    expect(texts(page, '[aria-current="step"]')).toContain('nothing after a hole is applied');
+    expect(texts(page, '[aria-current="step"]')).toContain(
+      'apply decided slots in order, up to a hole',
+    );
   });
 });

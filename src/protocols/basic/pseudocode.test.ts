@@ -31,27 +31,27 @@ describe('the pseudocode', () => {
 describe('the lines that ran', () => {
   test('of a promise', () => {
     expect(textsRun('acceptor.promise')).toEqual([
-      'on prepare(n):',
-      'if n > n_p:',
-      'n_p = n',
-      'reply promise(n, n_a, v_a)',
+      'on prepare(ballot):',
+      'if ballot > promised:',
+      'promised = ballot',
+      'write promised to disk',
+      'reply promise(ballot, accepted)',
     ]);
   });
 
   test('of a rejection: the comparison, and the other branch', () => {
     expect(textsRun('acceptor.rejectAccept')).toEqual([
-      'on accept(n, v):',
-      'if n ≥ n_p:',
-      'else: reply reject(n, n_p)',
+      'on accept(ballot, value):',
+      'if ballot ≥ promised:',
+      'else: reply reject(ballot, promised)',
     ]);
   });
 
   test('of several rules of one step, over all roles', () => {
     expect(textsRun('proposer.decide', 'learner.learn')).toEqual([
-      'if accepted(n) from a majority:',
-      'send decided(v′) to all',
-      'on decided(v):',
-      'if nothing is decided yet: decided = v',
+      'wait for a majority to accept this ballot',
+      'decide, and send decided(value) to all',
+      'on decided(value): decide it, if undecided',
     ]);
   });
 

@@ -35,31 +35,30 @@ describe('the pseudocode of Multi-Paxos', () => {
 describe('the lines that ran', () => {
   test('of a P2A that is not accepted: the comparison, and the other branch', () => {
     expect(textsRun('acceptor.refuseP2A')).toEqual([
-      'on P2A(b, slot, v):',
-      'if b = ballot:',
-      'else: reply P2B(b, slot, no: ballot)',
+      'on accept(ballot, slot, value):',
+      'if ballot = promised:',
+      'else: reply reject(ballot, slot, promised)',
     ]);
   });
 
   test('of a takeover: the majority, the vote taken over, the gap', () => {
     expect(textsRun('leader.lead', 'leader.adopt', 'leader.fillGap')).toEqual([
-      'on P1B(ballot, accepted): note it',
-      'from a majority: active = true',
-      'propose each slot’s highest-ballot value',
-      'propose no-op in each hole below',
-      'by P2A(ballot, slot, value) to all',
+      'wait for promises from a majority',
+      'per slot, adopt the highest-ballot vote',
+      'fill each gap with a no-op',
+      'lead, and send accept for those slots',
     ]);
   });
 
   test('of a decision over all roles', () => {
     expect(textsRun('leader.decide', 'learner.decide', 'learner.hole')).toEqual([
-      'on P2B(ballot, slot, yes): count it',
-      'from a majority: c is decided',
-      'on “slot is decided: v”,',
-      'or “all up to slot”, if accepted in that b:',
-      'log[slot] = v',
-      'while log[applied + 1] is known:',
-      'nothing after a hole is applied',
+      'on a reply to an accept:',
+      'count it only if it accepts my ballot',
+      'with votes from a majority: decide',
+      'on learning a decision: put it in the log',
+      'a leader’s “up to” decides only my votes',
+      'in that leader’s ballot',
+      'apply decided slots in order, up to a hole',
     ]);
   });
 });

@@ -90,6 +90,7 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
           'lower-ballot-accepted': null,
         },
       }),
+      line(0, 'write any change to disk before replying', ['acceptor.adopt', 'acceptor.vote']),
     ],
   },
   {
@@ -97,6 +98,8 @@ export const MULTI_PSEUDOCODE: readonly RolePseudocode<MultiRuleId | keyof KvRul
     page: 'Multi-Paxos',
     lines: [
       line(0, 'on learning a decision: put it in the log', ['learner.decide']),
+      line(1, 'a leader’s “up to” decides only my votes', ['learner.decide'], DETAIL),
+      line(2, 'in that leader’s ballot', ['learner.decide'], DETAIL),
       line(0, 'apply decided slots in order, up to a hole', ['learner.execute', 'learner.hole']),
       line(0, 'on heartbeat: reply how far I have applied', ['learner.report']),
       line(1, 'if I lack a forgotten slot: I am stuck', ['learner.lost'], DETAIL),

@@ -12,6 +12,12 @@ const sent = (kind, from, is) => ({ sent: { kind, from, is } });
 const chosen = (slot) => ({ chosen: { slot } });
 const all = (...conditions) => ({ all: conditions });
 const not = (condition) => ({ not: condition });
+const promised = (peer, ballot) => ({ promised: { peer, ballot } });
+const AFTER_BOTH_REPLIES = {
+  'It decides X': slot('S1', 1, 'chosen', 'X'),
+  'It waits for a third vote': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'X')),
+  'It steps down': { leader: null },
+};
 const hasNewAcceptors = (slot) => ({
   configuration: { peer: 'S1', slot, acceptors: ['S4', 'S5', 'S6'] },
 });
@@ -63,25 +69,15 @@ const PREDICTIONS = {
       'Ignores it as a duplicate': slot('S1', 3, 'empty'),
     },
   ],
-  '11-late-rejections': [
+  '11-short-replies': [
     {
-      'Accepts X, since S1 is its leader': slot('S2', 1, 'accepted'),
-      'Accepts X, since the value is the same': slot('S2', 1, 'accepted'),
-      'Rejects it': all(slot('S2', 1, 'empty'), sent('p2b', 'S2', 1)),
+      'Accepts, answers 1.S1': slot('S3', 1, 'accepted'),
+      'Rejects, answers 1.S1': all(slot('S3', 1, 'empty'), promised('S3', '1.S1')),
+      'Rejects, answers 2.S1': all(slot('S3', 1, 'empty'), promised('S3', '2.S1')),
     },
-    {
-      'It decides X': slot('S1', 1, 'chosen', 'X'),
-      'It steps down': { leader: null },
-      'It ignores the reply': slot('S1', 1, 'accepted'),
-    },
+    AFTER_BOTH_REPLIES,
   ],
-  '11-late-rejections-fix': [
-    {
-      'It counts a second vote': slot('S1', 1, 'chosen'),
-      'It ignores the reply': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'X')),
-      'It steps down, as it was rejected': { leader: null },
-    },
-  ],
+  '11-replies-name-requests': [AFTER_BOTH_REPLIES],
   '12-leader-garbage-collection': [
     { 0: applied('S3', 0), 1: applied('S3', 1), 3: applied('S3', 3) },
   ],
