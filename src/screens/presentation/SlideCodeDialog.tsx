@@ -68,7 +68,7 @@ export function SlideCodeDialog({ onClose }: { onClose(): void }): ReactElement 
           <p>This is the correct protocol. This run departs from it, so no step is marked.</p>
         ) : (
           <div className="slide-code-servers">
-            <p role="status">{step ? 'Marked: the latest step of' : 'No step yet'}</p>
+            <p role="status">{step ? 'Latest step of' : 'No step yet'}</p>
             {all.map((one) => (
               <button
                 key={one}

@@ -29,7 +29,12 @@ export interface SlideCode {
 export function getSlideCode(scenario: Scenario, { protocol, world }: Snapshot): SlideCode {
   const { pseudocode, statecharts } = getInspector(protocol);
   const bugs = world.broken ?? [];
-  const { garbageCollection } = getLessonTopics(scenario);
+  const garbageCollection =
+    getLessonTopics(scenario).garbageCollection ||
+    getLinesWithBugs(
+      pseudocode.flatMap(({ lines }) => lines),
+      bugs,
+    ).some(({ topic, isChanged }) => isChanged && topic === 'garbageCollection');
   const roles = pseudocode
     .filter(({ role }) => statecharts.hasRole(role, scenario.cluster))
     .filter(({ role }) => role !== 'acceptor' || !isBeforePaxos(scenario))
