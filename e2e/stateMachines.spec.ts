@@ -129,6 +129,6 @@ test('on a phone, the states and the chart fit the width, and Close stays in vie
   await panel.getByRole('button', { name: 'Proposer' }).click();
   const dialog = codeDialog(page);
   await expectWhollyVisible(dialog.getByRole('group', { name: /^Statechart/ }));
-  await dialog.getByText('on time-out').scrollIntoViewIfNeeded();
+  await dialog.getByText('ignore late and duplicate replies').scrollIntoViewIfNeeded();
   await expectWhollyVisible(dialog.getByRole('button', { name: 'Close' }));
 });
