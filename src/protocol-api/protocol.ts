@@ -167,6 +167,8 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
   isProposing(state: S, slot?: number): boolean;
   /** The server's latest campaign ballot and whether it leads; null if it never campaigned. */
   getCampaign(state: S): { readonly ballot: Ballot; readonly leads: boolean } | null;
+  /** What the server waits for with this timer; null if it only paces routine work. */
+  getWaitKind(state: S, timer: string): WaitKind | null;
   /** The value the server has issued for the slot, as proposer or leader. */
   getProposal(
     state: S,
@@ -230,3 +232,9 @@ export interface MembershipConfiguration {
 }
 
 type Request = Pick<KvOperation, 'clerk' | 'id'>;
+
+/**
+ * What happens when a timer runs out: a new `round` begins, a request is sent again (`resend`), a
+ * `backoff` ends, or the server makes a periodic `check` that the leader is alive.
+ */
+export type WaitKind = 'round' | 'resend' | 'backoff' | 'check';

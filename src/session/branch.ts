@@ -118,9 +118,15 @@ export function createBranch(run: Run): Branch {
   function push(id: SnapshotId): void {
     const at = path.length;
     path.push(id);
-    log.append(at, history.eventOf(id) as ClusterEvent, history.recordOf(id) as ClusterOutcome);
+    const after = history.stateAt(id);
+    log.append(
+      at,
+      history.eventOf(id) as ClusterEvent,
+      history.recordOf(id) as ClusterOutcome,
+      after.world,
+    );
     trace = log.snapshot();
-    trackSlides(at, history.stateAt(id));
+    trackSlides(at, after);
     if (deviations.has(id)) departures.push(at);
   }
 
@@ -172,7 +178,7 @@ export function createBranch(run: Run): Branch {
         const all = createRunTraceBuilder(run);
         for (const [i, id] of ids.entries()) {
           const [event, record] = [history.eventOf(id), history.recordOf(id)];
-          if (event && record) all.append(i, event, record);
+          if (event && record) all.append(i, event, record, history.stateAt(id).world);
         }
         return all.snapshot();
       },

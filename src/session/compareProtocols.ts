@@ -138,7 +138,7 @@ export function startVariantRun(
     const before = world;
     const { world: after, outcome } = kernel.step(before, event);
     eventIndex++;
-    log.append(eventIndex, event, outcome);
+    log.append(eventIndex, event, outcome, after);
     facts = recordFacts(facts, { before, event, outcome, after });
     world = after;
   }

@@ -13,10 +13,12 @@ const MAX_MESSAGES = 36;
 /** If fewer were sent since the previous slide, earlier ones are added as context. */
 const MIN_MESSAGES = 10;
 const ROUTINE_TOPIC = /\b(heartbeat|ping|retr(y|ies|ied)\b|retransmi|resend|acknowledg)/i;
+const TIMER_TOPIC = /\b(timer|time(s|d)? ?out|back(s|ed)? ?off)/i;
 
 /**
  * The events since the previous slide, after some context if there is room. Heartbeats and retries
- * appear if the slide points at them or its caption mentions them.
+ * appear if the slide points at them or its caption mentions them. If it mentions timers, those of
+ * the servers that it points at are drawn.
  * @param highlight null if the slide points at nothing
  */
 export function buildSlideTimeline(
@@ -49,6 +51,9 @@ export function buildSlideTimeline(
     pinned: highlighted ?? [],
     topics: getLessonTopics(source.scenario),
     isOmitted,
+    ...(TIMER_TOPIC.test(caption)
+      ? highlight?.servers.size && { waitsOf: highlight.servers }
+      : { waitsOf: new Set() }),
   });
   // Earlier violations lead up to the last one, and their labels would crowd it. Harm outweighs a
   // rule that is broken after it.

@@ -34,6 +34,7 @@ import type {
 import { createLabel, getMessageLabel, type LabelContext } from './labelParts';
 import { describeStateChanges } from './stateChanges';
 import { describeNetworkChange, getSpans } from './timelineSpans';
+import { getWaits } from './timelineWaits';
 import {
   type EventWindow,
   getVisibleEvents,
@@ -56,6 +57,8 @@ interface TimelineOptions extends EventWindow {
   /** Messages to draw whatever the filter says. */
   readonly pinned?: Iterable<number>;
   readonly topics?: LabelContext['topics'];
+  /** Draws every wait of these servers and clients, instead of the waits that matter. */
+  readonly waitsOf?: ReadonlySet<Address>;
   /** Leaves out messages that would only distract. */
   isOmitted?(message: TracedMessage): boolean;
 }
@@ -132,7 +135,17 @@ export function buildTimelineModel(
     world: (records.snapshotAt(Math.max(0, firstStep - 1)) ?? snapshot).world,
   };
   const described = steps.length <= MAX_DESCRIBED_STEPS ? steps : [];
-  const notes = getNotes(described, arrows, marks, records, context, filter.slot, getMoment);
+  const waits = getWaits(
+    source,
+    { firstStep, lastStep, slot: filter.slot, messages, waitsOf: options.waitsOf },
+    getMoment,
+  ).filter(({ lane }) => laneOf(lane) === lane);
+  // A bar that runs out already says why the server acts.
+  const expiries = new Set(
+    waits.flatMap(({ status, to }) => (status === 'expired' ? to.step : [])),
+  );
+  const noted = marks.filter((mark) => !expiries.has(mark.eventIndex) || mark.kind === 'lead');
+  const notes = getNotes(described, arrows, noted, records, context, filter.slot, getMoment);
   const networkSteps = trace.networkChanges.filter(isInWindow).slice(-MAX_NETWORK_CHANGES);
   const networkChanges = networkSteps.map((step) => ({
     at: getMoment(step),
@@ -163,6 +176,7 @@ export function buildTimelineModel(
     arrows,
     notes: notes.filter(({ lane }) => laneOf(lane) === lane),
     spans: getSpans(start, marks, networkChanges, getMoment),
+    waits,
     markers,
     firstStep,
     isBrief: topics === undefined,

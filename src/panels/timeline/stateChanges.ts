@@ -51,8 +51,6 @@ export function describeStateChanges(
   const is = getServerDataAt(after.world, server);
   if (!was || !is) return [];
   const { terms } = context;
-  // A slide also spells out what the sender of a message did itself.
-  const isBrief = context.topics === undefined;
   const observed = { event, outcome, before: before.world, after: after.world };
   const changes = getTouchedSlots(observed, server)
     .filter((slot) => onlySlot === null || slot === onlySlot)
@@ -67,7 +65,7 @@ export function describeStateChanges(
     const part = getValuePart(value, context);
     const isRequested =
       received?.category === 'request' && received.label.some(({ text }) => text === part.text);
-    return [isBrief && isRequested ? [] : createLabel(['proposes', part, where(slot)])];
+    return [isRequested ? [] : createLabel(['proposes', part, where(slot)])];
   });
 
   const decided = changes.flatMap(({ slot, old, now }) =>
@@ -126,15 +124,18 @@ export function describeStateChanges(
 
   return [
     ...proposed.slice(0, 1).filter((label) => label.length > 0),
-    ...(promised && accepted.length === 0 && proposed.length === 0 && !sent.includes('promise')
+    ...(promised &&
+    accepted.length === 0 &&
+    proposed.length === 0 &&
+    !sent.includes('promise') &&
+    !sent.includes('prepare')
       ? [createLabel([terms.promised, formatBallot(promised)])]
       : []),
-    ...((received?.category === 'accept' && sent.includes('accepted')) ||
-    (isBrief && sent.includes('accept'))
+    ...((received?.category === 'accept' && sent.includes('accepted')) || sent.includes('accept')
       ? []
       : listSlots(`${terms.accepted} ${formatBallot(accepted[0]?.ballot ?? null)}`, accepted)),
     ...chosen.slice(0, 2),
-    ...(received?.category === 'decided' || (isBrief && sent.includes('decided'))
+    ...(received?.category === 'decided' || sent.includes('decided')
       ? []
       : listSlots(terms.decided, decided, 'decided')),
     ...holes,

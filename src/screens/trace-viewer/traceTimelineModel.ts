@@ -143,6 +143,7 @@ export function buildTraceTimeline(
       spans: [],
       markers: [...markers.values()],
       firstStep: first - 0.25,
+      labelsSteps: true,
       currentStep: Math.min(selectedStep, ...cited),
       footnote: footnotes.filter(Boolean).join(' · '),
     },

@@ -14,6 +14,7 @@ import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import { type DeliveryResult, getSentEnvelopes, type LossReason } from '../../sim/events';
 import type { Micros } from '../../sim/time';
+import { createWaitTracer, type TracedWait } from './waitTrace';
 
 /**
  * The history of one message on the current branch. Ids are 1-based indexes: message 1 is
@@ -66,6 +67,7 @@ export interface RunTrace {
   readonly version: number;
   readonly messages: readonly TracedMessage[];
   readonly marks: readonly TraceMark[];
+  readonly waits: readonly TracedWait[];
   readonly rules: readonly BugToggle[];
   /** The indexes of the events that cut or heal the network. */
   readonly networkChanges: readonly number[];
@@ -99,8 +101,15 @@ export function createRunTraceBuilder(run: Pick<Run, 'initial' | 'getInitialMess
   let rules: BugToggle[] = broken ? [{ eventIndex: 0, at: 0, broken }] : [];
   let networkChanges: number[] = [];
   let version = 0;
+  const timers = createWaitTracer(run.initial.world);
 
-  function append(eventIndex: number, event: ClusterEvent, outcome: ClusterOutcome): void {
+  function append(
+    eventIndex: number,
+    event: ClusterEvent,
+    outcome: ClusterOutcome,
+    after: ClusterWorld,
+  ): void {
+    timers.append(eventIndex, event, outcome, after);
     const sent = getSentEnvelopes(outcome);
     for (const { wire: envelope, fate } of outcome.posted) {
       const message = tracedAs(envelope, eventIndex, fate, fate === 'underWay' ? null : event.at);
@@ -128,11 +137,19 @@ export function createRunTraceBuilder(run: Pick<Run, 'initial' | 'getInitialMess
       .map((message) => reopen(message, eventIndex));
     marks = marks.filter((mark) => mark.eventIndex <= eventIndex);
     rules = rules.filter((change) => change.eventIndex <= eventIndex);
+    timers.truncate(eventIndex);
     networkChanges = networkChanges.filter((index) => index <= eventIndex);
     version++;
   }
 
-  const snapshot = (): RunTrace => ({ version, messages, marks, rules, networkChanges });
+  const snapshot = (): RunTrace => ({
+    version,
+    messages,
+    marks,
+    waits: timers.getWaits(),
+    rules,
+    networkChanges,
+  });
   return { append, cutBack: truncate, snapshot };
 }
 

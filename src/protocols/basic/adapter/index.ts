@@ -21,6 +21,7 @@ import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { BASIC_KV_BUGS, createBasicKvServer } from '../kv/bugs';
 import { POLL_TIMER } from '../kv/replicaActions';
 import { BASIC_MESSAGE_KINDS } from '../messages';
+import { RETRY_TIMER } from '../proposerActions';
 import { BASIC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
 import { getInstance } from './getInstance';
 import { BASIC_HEADLINE_PRIORITY } from './headlinePriority';
@@ -113,6 +114,7 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
     return working;
   },
   getCampaign: () => null,
+  getWaitKind: (_, timer) => (timer.startsWith(RETRY_TIMER) ? 'round' : null),
   getProposal({ instances }, seq) {
     const { ballot = null, value = null } = getAt(instances, seq)?.proposer.context ?? {};
     return value === null ? null : { ballot, value };

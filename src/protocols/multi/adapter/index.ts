@@ -28,6 +28,7 @@ import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
 import { createMultiKvServer } from '../kv/server';
 import { MULTI_MESSAGE_KINDS } from '../messages';
 import { MULTI_RULE_DESCRIPTIONS } from '../ruleDescriptions';
+import { BACKOFF_TIMER, HEARTBEAT_CHECK_TIMER } from '../settings';
 import type { MultiRecords } from '../slots';
 import { getChangedProposalSlots, getChangedSlots } from './getChangedSlots';
 import { MULTI_HEADLINE_PRIORITY } from './headlinePriority';
@@ -123,6 +124,10 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
     const { decided, cleared } = state.learner.context;
     const isAsked = getAt(state.leader.context.proposals, slot) !== undefined;
     return isAsked && slot > cleared && getAt(decided, slot) === undefined;
+  },
+  getWaitKind({ leader }, timer) {
+    if (timer === BACKOFF_TIMER) return 'backoff';
+    return timer === HEARTBEAT_CHECK_TIMER && leader.value === 'following' ? 'check' : null;
   },
   getCampaign(state) {
     const { ballot } = state.leader.context;

@@ -25,6 +25,7 @@ import { PMMC_INVARIANTS } from '../invariants';
 import { createPmmcKvServer } from '../kv/server';
 import { PMMC_MESSAGE_KINDS } from '../messages';
 import { PMMC_RULE_DESCRIPTIONS } from '../ruleDescriptions';
+import { BACKOFF_TIMER, PING_TIMER, RETRY_TIMER } from '../settings';
 import { getChangedProposalSlots, getTouchedSlots } from './changedSlots';
 import { PMMC_HEADLINE_PRIORITY } from './headlinePriority';
 import { getPmmcAcceptorsAt, getPmmcConfigurations } from './membership';
@@ -145,6 +146,11 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
       return leader?.value === 'active' || scouts.length + commanders.length > 0;
     const isCommanded = commanders.some(({ context }) => context.slot === slot);
     return isCommanded || getAt(replica?.context.proposals ?? NONE, slot) !== undefined;
+  },
+  getWaitKind({ leader }, timer) {
+    if (timer === RETRY_TIMER) return 'resend';
+    if (timer === BACKOFF_TIMER) return 'backoff';
+    return timer === PING_TIMER && leader?.value === 'waiting' ? 'check' : null;
   },
   getCampaign: ({ leader }) =>
     leader && { ballot: leader.context.ballot, leads: leader.value === 'active' },

@@ -11,7 +11,11 @@ interface LanesProps {
   readonly px: ToPixels;
 }
 
-/** Everything behind the messages: lanes, spans, markers and the axis. */
+const WAIT_HEIGHT = 0.6;
+/** Separates one wait from the next. */
+const WAIT_INSET = 0.08;
+
+/** Everything behind the messages: lanes, spans, waits, markers and the axis. */
 export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
   const { model, lanes, ticks, xOf } = layout;
   const line = (lane: number, from: number, to: number) =>
@@ -34,6 +38,19 @@ export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
           </g>
         );
       })}
+      {model.waits?.map(({ lane, from, to, status }, i) => (
+        <rect
+          // biome-ignore lint/suspicious/noArrayIndexKey: waits have no identity
+          key={i}
+          className="timeline-wait"
+          data-status={status}
+          x={px(xOf(from.step) + WAIT_INSET)}
+          y={px(lanes.yOf(lane) - WAIT_HEIGHT / 2)}
+          width={px(Math.max(0, xOf(to.step) - xOf(from.step) - 2 * WAIT_INSET))}
+          height={px(WAIT_HEIGHT)}
+          rx={px(WAIT_HEIGHT / 2)}
+        />
+      ))}
       {model.lanes.map(({ id, name }) => (
         <text
           key={id}

@@ -13,6 +13,7 @@ import {
   type TimelineMarker,
   type TimelineModel,
   type TimelineNote,
+  type TimelineWait,
   type Tone,
 } from './model';
 
@@ -21,13 +22,14 @@ export type StepScale = (step: number) => number;
 /** A piece of text that needs a place in the diagram. */
 export interface LabelRequest {
   readonly key: string;
-  readonly kind: 'arrow' | 'drop' | 'note' | 'marker';
+  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker';
   /** The last step that its position depends on. */
   readonly step: number;
   readonly rows: readonly Label[];
   readonly tone: Tone;
   readonly arrow?: TimelineArrow;
   readonly note?: TimelineNote;
+  readonly wait?: TimelineWait;
   /** Possible positions, best first. */
   getCandidates(xOf: StepScale): readonly Box[];
 }
@@ -59,6 +61,7 @@ export function getLabelRequests(
   const shorten = (label: Label) => shortened?.get(label) ?? label;
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
+    ...(model.waits ?? []).map((wait) => getWaitRequest(wait, lanes)),
     ...notes.map((note) => getNoteRequest({ ...note, lines: note.lines.map(shorten) }, lanes)),
     ...labelled.map((arrow) => getArrowRequest(arrow, shorten(arrow.label), lanes)),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
@@ -138,10 +141,49 @@ function getNoteRequest(note: TimelineNote, lanes: LaneLayout): LabelRequest {
   };
 }
 
+const WAIT_TONES: Readonly<Record<TimelineWait['status'], Tone>> = {
+  running: 'strong',
+  cancelled: 'plain',
+  expired: 'fault',
+};
+
+function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
+  const { lane, from, to, status, label } = wait;
+  const row = [{ text: label }];
+  const width = getLabelWidth(row);
+  const y = lanes.yOf(lane);
+  const sides = [y - NOTE_OFFSET - LINE_HEIGHT, y + NOTE_OFFSET];
+  if (y > lanes.bottom * 0.6) sides.reverse();
+  return {
+    key: `wait ${lane} ${from.step} ${to.step}`,
+    kind: 'wait',
+    step: to.step,
+    rows: [row],
+    tone: WAIT_TONES[status],
+    wait,
+    getCandidates(xOf) {
+      const [left, right] = [xOf(from.step), xOf(to.step) - width];
+      // A label that is wider than its bar would seem to describe what is next to it.
+      if (right < left - 1) return [];
+      return sides.flatMap((top) =>
+        [0.5, 1, 0].map((share) => ({
+          x: left + share * (right - left),
+          y: top,
+          width,
+          height: LINE_HEIGHT,
+        })),
+      );
+    },
+  };
+}
+
 const joinLines = (lines: readonly Label[]): Label =>
   lines.flatMap((line, i) => (i === 0 ? line : [{ text: '·' }, ...line]));
 
-/** A broadcast, or the identical replies to it, needs its label only once. So does a cause of loss. */
+/**
+ * A broadcast, or the identical replies to it, needs its label only once. So do a series of equal
+ * heartbeats and a cause of loss.
+ */
 function selectLabelledArrows({ arrows, isBrief }: TimelineModel) {
   const seen = new Set<string>();
   const isFirst = (group: string) => !seen.has(group) && Boolean(seen.add(group));
@@ -152,7 +194,8 @@ function selectLabelledArrows({ arrows, isBrief }: TimelineModel) {
   return {
     labelled: ordered.filter(({ from, to, sent, label, category }) => {
       const text = label.map((part) => part.text).join(' ');
-      const isReply = category === 'promise' || category === 'accepted';
+      if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
+      const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
       return isFirst(isReply ? `${text} to ${to}` : `${text} from ${from} at ${sent.step}`);
     }),
     dropped: ordered.filter(

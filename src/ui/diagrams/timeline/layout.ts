@@ -6,7 +6,7 @@ import type { Label, Moment, TimelineModel, TimelineNote } from './model';
 import {
   type PlacedArrow,
   type PlacedLabel,
-  packSteps,
+  packWithWaitsInProportion,
   placeArrow,
   placeLabels,
 } from './placement';
@@ -55,7 +55,8 @@ const MIN_FILL = 0.65;
 const MAX_REFILL_TRIES = 3;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const whole = given.isBrief && options.spacing === 'even' ? moveCursorToFootnote(given) : given;
+  const whole =
+    !given.labelsSteps && options.spacing === 'even' ? moveCursorToFootnote(given) : given;
   const lanes = layoutLanes(whole.lanes, options.height);
   const isPacked =
     options.spacing === 'even' &&
@@ -90,7 +91,7 @@ function fitEvenly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptio
     const model = cutBefore(whole, firstStep);
     const steps = getMoments(model).map(({ step }) => step);
     const requests = getLabelRequests(model, lanes, whole.isBrief && options.zoom >= 1);
-    const packing = packSteps(steps, model.arrows, requests, lanes);
+    const packing = packWithWaitsInProportion(steps, model, requests, lanes);
     const getWidthFrom = (step: number, x: number) =>
       (packing.end - x) * (step < topicStep ? CONTEXT_SLACK : 1) + packing.overhang;
     const later = steps.filter((step, i) => i > 0 && step > firstStep && step <= currentStep);
@@ -157,6 +158,7 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
     ...model,
     firstStep,
     spans,
+    waits: model.waits?.filter(({ to }) => to.step > firstStep) ?? [],
     arrows: model.arrows.filter(({ end }) => end.step >= firstStep),
     notes: [...reminders, ...model.notes.filter(({ at }) => at.step >= firstStep)],
     markers: model.markers.filter(({ at }) => at.step >= firstStep),
@@ -191,7 +193,8 @@ const getEdge = (firstStep: number): Moment => ({
   label: '',
 });
 
-const getAllMoments = ({ arrows, notes, markers, spans }: TimelineModel): Moment[] => [
+const getAllMoments = ({ arrows, notes, markers, spans, waits = [] }: TimelineModel): Moment[] => [
+  ...waits.flatMap(({ from, to }) => [from, to]),
   ...arrows.flatMap(({ sent, end }) => [sent, end]),
   ...spans.flatMap(({ from, to }) => (to ? [from, to] : [from])),
   ...notes.map(({ at }) => at),
@@ -229,7 +232,7 @@ function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
 function getStepTicks(model: TimelineModel, xOf: StepScale): Tick[] {
   const beginsEarlier = model.arrows.some(({ sent }) => sent.step < model.firstStep);
   const ticks: Tick[] = beginsEarlier ? [{ x: 0.3, text: 'earlier' }] : [];
-  if (model.isBrief) return ticks;
+  if (!model.labelsSteps) return ticks;
   for (const { step, time, label = formatTime(time) } of getMoments(model)) {
     const last = ticks.at(-1);
     const x = xOf(step);

@@ -6,6 +6,7 @@ export interface TimelineModel {
   readonly arrows: readonly TimelineArrow[];
   readonly notes: readonly TimelineNote[];
   readonly spans: readonly TimelineSpan[];
+  readonly waits?: readonly TimelineWait[];
   readonly markers: readonly TimelineMarker[];
   /** Earlier steps are outside the diagram. Arrows and spans may still begin there. */
   readonly firstStep: number;
@@ -13,10 +14,9 @@ export interface TimelineModel {
   readonly currentStep: number;
   /** Steps before this one are context, shown only if there is room to spare. */
   readonly topicStep?: number;
-  /**
-   * For a running cluster, where the gist matters most: a slot is named only where it changes, and
-   * the axis shows times only if it is to scale.
-   */
+  /** Labels the steps on an axis that is not to scale, so that they can be found in a log. */
+  readonly labelsSteps?: boolean;
+  /** For a running cluster, where the gist matters most: a slot is named only where it changes. */
   readonly isBrief?: boolean;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
@@ -94,6 +94,17 @@ export interface TimelineSpan {
   readonly to: Moment | null;
   /** Shown if the span began before the visible part. */
   readonly label: string;
+}
+
+/** A timer, drawn as a bar on the lane from when it is set until it ends or is due. */
+export interface TimelineWait {
+  readonly lane: number;
+  readonly from: Moment;
+  readonly to: Moment;
+  readonly status: 'running' | 'cancelled' | 'expired';
+  readonly label: string;
+  /** Its length, if the label states it. A longer wait then gets a longer bar. */
+  readonly ms?: number;
 }
 
 /** A line across all lanes. */

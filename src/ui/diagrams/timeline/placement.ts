@@ -9,7 +9,7 @@ import {
   segmentCrossesBox,
 } from './geometry';
 import { hasInlineNotes, type LabelRequest, type StepScale } from './labels';
-import type { TimelineArrow } from './model';
+import type { TimelineArrow, TimelineModel, TimelineWait } from './model';
 
 export interface PlacedArrow extends Segment {
   readonly arrow: TimelineArrow;
@@ -106,12 +106,41 @@ export interface Packing {
   readonly overhang: number;
 }
 
+/** How much wider than a shorter wait a longer one has to be, at most. */
+const MAX_WAIT_RATIO = 2;
+
+/** Packs the steps, and again if a wait would look shorter than one that takes less time. */
+export function packWithWaitsInProportion(
+  steps: readonly number[],
+  { arrows, waits = [], firstStep }: TimelineModel,
+  requests: readonly LabelRequest[],
+  lanes: LaneLayout,
+): Packing {
+  const packing = packSteps(steps, arrows, requests, lanes, new Map());
+  const xOf = (step: number) => packing.xs.get(step) ?? 0;
+  const measured = waits.flatMap((wait) =>
+    wait.ms && wait.from.step >= firstStep
+      ? { wait, ms: wait.ms, width: xOf(wait.to.step) - xOf(wait.from.step) }
+      : [],
+  );
+  const minWidths = new Map<TimelineWait, number>();
+  for (const { wait, ms, width } of measured) {
+    const shorter = measured.filter((other) => other.wait.lane === wait.lane && other.ms < ms);
+    const needed = Math.max(
+      ...shorter.map((other) => other.width * Math.min(MAX_WAIT_RATIO, ms / other.ms)),
+    );
+    if (needed > width) minWidths.set(wait, needed);
+  }
+  return minWidths.size > 0 ? packSteps(steps, arrows, requests, lanes, minWidths) : packing;
+}
+
 /** Puts each step as far left as its labels allow. Anything before the first step is at 0. */
-export function packSteps(
+function packSteps(
   steps: readonly number[],
   arrows: readonly TimelineArrow[],
   requests: readonly LabelRequest[],
   lanes: LaneLayout,
+  minWidths: ReadonlyMap<TimelineWait, number>,
 ): Packing {
   const xs = new Map<number, number>();
   const xOf = (step: number) => xs.get(step) ?? 0;
@@ -134,6 +163,12 @@ export function packSteps(
       x + MIN_STEP_GAP,
       ...touched.map((lane) => laneEnds.get(lane) ?? 0),
       ...ending.map(({ sent }) => xOf(sent.step) + MIN_ARROW_WIDTH),
+      ...due.map(({ wait, rows: [row = []] }) =>
+        wait
+          ? xOf(wait.from.step) +
+            Math.max(getLabelWidth(row) + MIN_STEP_GAP, minWidths.get(wait) ?? 0)
+          : 0,
+      ),
       ...due.map(({ kind, arrow, rows }) =>
         kind === 'arrow' && arrow
           ? xOf(arrow.sent.step) + MIN_SHARE_OF_LABEL * Math.max(...rows.map(getLabelWidth))

@@ -1,0 +1,124 @@
+import { isMessageAboutSlot } from '../../cluster/messages';
+import { describeMessage, getPresenter } from '../../cluster/presenters';
+import { binarySearchFirst } from '../../lib/binarySearch';
+import type { WaitKind } from '../../protocol-api/protocol';
+import type { TracedMessage } from '../../session/indexes/runTrace';
+import type { TracedWait, WaitEnding } from '../../session/indexes/waitTrace';
+import type { Address } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
+import type { Moment, TimelineWait } from '../../ui/diagrams/timeline/model';
+import type { TimelineSource } from './buildTimelineModel';
+
+interface WaitWindow {
+  readonly firstStep: number;
+  readonly lastStep: number;
+  readonly slot: number | null;
+  /** The messages that are drawn. */
+  readonly messages: readonly TracedMessage[];
+  /** Draws every wait of these servers and clients, and no others. */
+  readonly waitsOf?: ReadonlySet<Address> | undefined;
+}
+
+const MAX_SCANNED_WAITS = 400;
+/** After the steps of the messages in flight. */
+const RUNNING_STEP_OFFSET = 2;
+
+/**
+ * The timers to draw as bars. By default these are the waits that matter: one that ran out and
+ * caused a drawn message, the missed check before it, and a running one after a failure.
+ */
+export function getWaits(
+  { trace, eventIndex, snapshot }: TimelineSource,
+  { firstStep, lastStep, slot, messages, waitsOf }: WaitWindow,
+  getMoment: (step: number) => Moment,
+): TimelineWait[] {
+  const { events } = getPresenter(snapshot.protocol);
+  const getSlot = ({ node, timer, dueAt }: TracedWait) =>
+    events.getEventSlot?.({ type: 'fire', node, timer, at: dueAt }) ?? null;
+  const count = binarySearchFirst(
+    trace.waits.length,
+    (i) => (trace.waits[i]?.setEventIndex ?? 0) > lastStep,
+  );
+  const recent = trace.waits
+    .slice(Math.max(0, count - MAX_SCANNED_WAITS), count)
+    .map((wait) =>
+      (wait.endEventIndex ?? 0) > lastStep ? { ...wait, endEventIndex: null, ending: null } : wait,
+    );
+  const getKey = ({ node, timer }: TracedWait, step: number | null) => `${node} ${timer} ${step}`;
+  const byEnd = new Map(recent.map((wait) => [getKey(wait, wait.endEventIndex), wait]));
+  const byStart = new Map(recent.map((wait) => [getKey(wait, wait.setEventIndex), wait]));
+  const sendingSteps = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
+  const rejections = messages.filter(
+    ({ message, fate }) => fate === 'received' && describeMessage(message).category === 'reject',
+  );
+
+  /** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
+  function getKind(wait: TracedWait): WaitKind {
+    const isRejected = ({ to, endEventIndex, message }: TracedMessage) =>
+      to === wait.node &&
+      (endEventIndex ?? 0) > wait.setEventIndex &&
+      (endEventIndex ?? 0) <= (wait.endEventIndex ?? lastStep) &&
+      isMessageAboutSlot(message, getSlot(wait) ?? 0);
+    const isCancelled = wait.ending === 'restarted' || wait.ending === 'stopped';
+    return wait.kind === 'round' && !isCancelled && rejections.some(isRejected)
+      ? 'backoff'
+      : wait.kind;
+  }
+
+  const hasEffect = (wait: TracedWait | undefined) =>
+    wait?.ending === 'expired' && sendingSteps.has(wait.endEventIndex ?? -1);
+  function matters(wait: TracedWait): boolean {
+    if (wait.ending === 'missed') {
+      const next = byStart.get(getKey(wait, wait.endEventIndex));
+      return next?.ending === null || hasEffect(next);
+    }
+    if (wait.ending) return hasEffect(wait);
+    const previous = byEnd.get(getKey(wait, wait.setEventIndex));
+    return getKind(wait) === 'backoff' || previous?.ending === 'missed' || hasEffect(previous);
+  }
+
+  const drawn = recent.filter(
+    (wait) =>
+      (wait.ending ? (wait.endEventIndex ?? 0) > firstStep : lastStep === eventIndex) &&
+      (slot === null || (getSlot(wait) ?? slot) === slot) &&
+      (waitsOf ? waitsOf.has(wait.node) : matters(wait)),
+  );
+  const deadlines = drawn.flatMap(({ ending, dueAt }) => (ending ? [] : dueAt));
+  return drawn.map((wait): TimelineWait => {
+    const { node, setEventIndex, endEventIndex, setAt, dueAt, ending } = wait;
+    const kind = getKind(wait);
+    const status = ending ? STATUSES[ending] : 'running';
+    const ms = Math.round(microsToMs(dueAt - setAt));
+    const rank = deadlines.filter((other) => other < dueAt).length;
+    const deadline = {
+      step: eventIndex + RUNNING_STEP_OFFSET + rank,
+      time: microsToMs(Math.max(dueAt, snapshot.world.now)),
+    };
+    const hasLength = kind !== 'check' && status !== 'cancelled';
+    return {
+      lane: node,
+      from: getMoment(setEventIndex),
+      to: endEventIndex === null ? deadline : getMoment(endEventIndex),
+      status,
+      label: describeWait(kind, ending, ms),
+      ...(hasLength && { ms }),
+    };
+  });
+}
+
+const STATUSES: Readonly<Record<WaitEnding, TimelineWait['status']>> = {
+  expired: 'expired',
+  missed: 'expired',
+  heard: 'cancelled',
+  restarted: 'cancelled',
+  stopped: 'cancelled',
+};
+
+function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): string {
+  if (ending === 'restarted' || ending === 'stopped') return `timer ${ending}`;
+  if (ending === 'heard') return 'leader heard';
+  if (ending === 'missed') return 'first miss';
+  if (kind === 'check') return ending ? 'second miss' : 'timer running';
+  if (kind === 'backoff') return `${ending ? 'backed' : 'backs'} off for ${ms} ms`;
+  return ending ? `timed out: ${ms} ms` : `waits up to ${ms} ms`;
+}
