@@ -7,7 +7,7 @@ import type { SlideHighlight } from '../session/queries/slideHighlight';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
-import { buildSlideTimeline } from './slideTimeline';
+import { buildSlideTimeline, hasNewsAfter } from './slideTimeline';
 
 /** The slide's sequence diagram. A click on an arrow drops that message, even a past one. */
 export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideHighlight | null }) {
@@ -19,13 +19,17 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
   const { isAtSlideStart, leftAtEvent, slide } = lesson;
   const previousSlide = isAtSlideStart || leftAtEvent !== null ? slide - 1 : slide;
   // A what-if may have rewound to before the previous slide.
-  const previousSlideEvent =
-    session.record.getSlideEventIndex(previousSlide) ??
-    (previousSlide < 0 ? -1 : (leftAtEvent ?? 0) - 1);
+  const getSlideEvent = (index: number) =>
+    session.record.getSlideEventIndex(index) ?? (index < 0 ? -1 : (leftAtEvent ?? 0) - 1);
+  // A slide that only comments on the one before keeps its window.
+  let earlierSlide = previousSlide;
+  while (earlierSlide >= 0 && !hasNewsAfter(source, getSlideEvent(earlierSlide))) earlierSlide--;
+  const previousSlideEvent = getSlideEvent(earlierSlide);
+  const isBesideLog = lesson.show?.some((name) => name === 'log' || name === 'key/value') ?? false;
   const highlighted = spotlight?.messages ?? null;
   const model = useMemo(
-    () => buildSlideTimeline(source, previousSlideEvent, lesson.text ?? '', spotlight),
-    [source, previousSlideEvent, lesson.text, spotlight],
+    () => buildSlideTimeline(source, previousSlideEvent, lesson.text ?? '', spotlight, isBesideLog),
+    [source, previousSlideEvent, lesson.text, spotlight, isBesideLog],
   );
   return (
     <section aria-label="Timeline" data-region="Timeline">

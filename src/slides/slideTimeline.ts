@@ -1,5 +1,5 @@
 import { isMessageAboutSlot } from '../cluster/messages';
-import { getPresenter } from '../cluster/presenters';
+import { describeMessage, getPresenter } from '../cluster/presenters';
 import { buildTimelineModel, type TimelineSource } from '../panels/timeline/buildTimelineModel';
 import { findStepAfterMessages } from '../panels/timeline/visibleEvents';
 import { isClerk } from '../protocol-api/clerkCalls';
@@ -26,6 +26,7 @@ export function buildSlideTimeline(
   previousSlideEvent: number,
   caption: string,
   highlight: SlideHighlight | null,
+  isBesideLog = false,
 ): TimelineModel {
   const { trace, eventIndex } = source;
   const highlighted = highlight?.messages ?? null;
@@ -33,10 +34,12 @@ export function buildSlideTimeline(
   const slot = findOnlyInstance(source, topicStep, highlight?.seq ?? null);
   const filter = { slot, showsRoutine: ROUTINE_TOPIC.test(caption), showsPolls: false };
   const contextStep = findStepAfterMessages(trace, filter, eventIndex + 1, -MIN_MESSAGES) ?? 0;
+  const topics = getLessonTopics(source.scenario);
   const showsOnlyClients = isOnlyAboutClients(source, topicStep);
   /** Where a slide points at something, other messages in flight are its future, not its topic. */
   function isOmitted(message: TracedMessage): boolean {
     if (highlighted === null || highlighted.has(message.id)) return false;
+    if (!topics.garbageCollection && isHeartbeatReply(message)) return true;
     if (showsOnlyClients && !isClientMessage(message)) return true;
     return (
       getMessageFateAt(message, eventIndex) === 'underWay' &&
@@ -49,8 +52,10 @@ export function buildSlideTimeline(
     lastStep: eventIndex,
     messageCount: MAX_MESSAGES,
     pinned: highlighted ?? [],
-    topics: getLessonTopics(source.scenario),
+    topics,
     isOmitted,
+    isBesideLog,
+    ...(!/heartbeat/i.test(caption) && { omittedMark: 'missedHeartbeat' }),
     ...(TIMER_TOPIC.test(caption)
       ? highlight?.servers.size && { waitsOf: highlight.servers }
       : { waitsOf: new Set() }),
@@ -63,8 +68,22 @@ export function buildSlideTimeline(
   const markers = model.markers.filter(
     (one) => one.kind !== 'bug' && (one === shown || !violations.includes(one)),
   );
-  return { ...model, markers, topicStep };
+  const lanes = model.lanes.filter(
+    ({ id, isClient }) =>
+      !isClient || model.arrows.some(({ from, to }) => from === id || to === id),
+  );
+  return { ...model, lanes, markers, topicStep };
 }
+
+/** Whether anything but the passing of time has happened since an event. */
+export function hasNewsAfter({ records, eventIndex }: TimelineSource, step: number): boolean {
+  for (let at = step + 1; at <= eventIndex; at++)
+    if (records.eventAt(at)?.type !== 'wait') return true;
+  return false;
+}
+
+const isHeartbeatReply = ({ message }: TracedMessage): boolean =>
+  describeMessage(message).category === 'heartbeat-reply';
 
 const isClientMessage = ({ from, to }: TracedMessage): boolean => isClerk(from) || isClerk(to);
 

@@ -1,6 +1,6 @@
 import { group } from 'd3-array';
 import { getMainViolationPerStep } from '../../check/mainViolation';
-import { describeMessage, getPayloadFields } from '../../cluster/presenters';
+import { describeMessage, getPayloadFields, withMessageAsRead } from '../../cluster/presenters';
 import { formatBallot } from '../../paxos/ballot';
 import { renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
@@ -59,6 +59,10 @@ interface TimelineOptions extends EventWindow {
   readonly topics?: LabelContext['topics'];
   /** Draws every wait of these servers and clients, instead of the waits that matter. */
   readonly waitsOf?: ReadonlySet<Address>;
+  /** Leaves out the notes on what a log beside the timeline shows. */
+  readonly isBesideLog?: boolean;
+  /** Leaves out the notes of this kind. */
+  readonly omittedMark?: TraceMark['kind'];
   /** Leaves out messages that would only distract. */
   isOmitted?(message: TracedMessage): boolean;
 }
@@ -114,8 +118,12 @@ export function buildTimelineModel(
   const sharesLane = clients.length > MAX_CLIENT_LANES;
   const laneOf = (address: Address) =>
     sharesLane && isClerk(address) ? SHARED_CLIENT_LANE : address;
+  /** Messages of which the receiver reads less than the sender meant. */
+  const reduced = new Set<number>();
   const arrows = messages.map((message): TimelineArrow => {
-    const arrow = createArrow(message, source, context);
+    const read = withMessageAsRead(message, snapshot.world);
+    if (read !== message) reduced.add(message.id);
+    const arrow = createArrow(read, source, context);
     const client = sharesLane ? [message.from, message.to].find(isClerk) : undefined;
     const label = client ? [{ text: `${formatAddress(client)}:` }, ...arrow.label] : arrow.label;
     return { ...arrow, label, from: laneOf(message.from), to: laneOf(message.to) };
@@ -134,18 +142,22 @@ export function buildTimelineModel(
     at: { ...getMoment(firstStep), step: firstStep - 1 },
     world: (records.snapshotAt(Math.max(0, firstStep - 1)) ?? snapshot).world,
   };
-  const described = steps.length <= MAX_DESCRIBED_STEPS ? steps : [];
+  const described = steps.length <= MAX_DESCRIBED_STEPS && !options.isBesideLog ? steps : [];
   const waits = getWaits(
     source,
-    { firstStep, lastStep, slot: filter.slot, messages, waitsOf: options.waitsOf },
+    { firstStep, lastStep, slot: filter.slot, arrows, waitsOf: options.waitsOf },
     getMoment,
   ).filter(({ lane }) => laneOf(lane) === lane);
   // A bar that runs out already says why the server acts.
   const expiries = new Set(
     waits.flatMap(({ status, to }) => (status === 'expired' ? to.step : [])),
   );
-  const noted = marks.filter((mark) => !expiries.has(mark.eventIndex) || mark.kind === 'lead');
-  const notes = getNotes(described, arrows, noted, records, context, filter.slot, getMoment);
+  const noted = marks.filter(
+    ({ kind, eventIndex: step }) =>
+      kind !== options.omittedMark && (kind === 'lead' || !expiries.has(step)),
+  );
+  const explicit = arrows.filter(({ id }) => !reduced.has(id));
+  const notes = getNotes(described, explicit, noted, records, context, filter.slot, getMoment);
   const networkSteps = trace.networkChanges.filter(isInWindow).slice(-MAX_NETWORK_CHANGES);
   const networkChanges = networkSteps.map((step) => ({
     at: getMoment(step),

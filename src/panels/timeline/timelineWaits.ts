@@ -2,24 +2,24 @@ import { isMessageAboutSlot } from '../../cluster/messages';
 import { describeMessage, getPresenter } from '../../cluster/presenters';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { WaitKind } from '../../protocol-api/protocol';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import type { TracedWait, WaitEnding } from '../../session/indexes/waitTrace';
 import type { Address } from '../../sim/address';
-import { microsToMs } from '../../sim/time';
-import type { Moment, TimelineWait } from '../../ui/diagrams/timeline/model';
+import { type Micros, microsToMs } from '../../sim/time';
+import type { Moment, TimelineArrow, TimelineWait } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
 
 interface WaitWindow {
   readonly firstStep: number;
   readonly lastStep: number;
   readonly slot: number | null;
-  /** The messages that are drawn. */
-  readonly messages: readonly TracedMessage[];
+  readonly arrows: readonly TimelineArrow[];
   /** Draws every wait of these servers and clients, and no others. */
   readonly waitsOf?: ReadonlySet<Address> | undefined;
 }
 
-const MAX_SCANNED_WAITS = 400;
+/** Bounds the searches through waits and messages. */
+const MAX_SCANNED = 400;
 /** After the steps of the messages in flight. */
 const RUNNING_STEP_OFFSET = 2;
 
@@ -29,7 +29,7 @@ const RUNNING_STEP_OFFSET = 2;
  */
 export function getWaits(
   { trace, eventIndex, snapshot }: TimelineSource,
-  { firstStep, lastStep, slot, messages, waitsOf }: WaitWindow,
+  { firstStep, lastStep, slot, arrows, waitsOf }: WaitWindow,
   getMoment: (step: number) => Moment,
 ): TimelineWait[] {
   const { events } = getPresenter(snapshot.protocol);
@@ -40,29 +40,28 @@ export function getWaits(
     (i) => (trace.waits[i]?.setEventIndex ?? 0) > lastStep,
   );
   const recent = trace.waits
-    .slice(Math.max(0, count - MAX_SCANNED_WAITS), count)
+    .slice(Math.max(0, count - MAX_SCANNED), count)
     .map((wait) =>
       (wait.endEventIndex ?? 0) > lastStep ? { ...wait, endEventIndex: null, ending: null } : wait,
     );
   const getKey = ({ node, timer }: TracedWait, step: number | null) => `${node} ${timer} ${step}`;
   const byEnd = new Map(recent.map((wait) => [getKey(wait, wait.endEventIndex), wait]));
   const byStart = new Map(recent.map((wait) => [getKey(wait, wait.setEventIndex), wait]));
-  const sendingSteps = new Set(messages.map(({ sentEventIndex }) => sentEventIndex));
-  const rejections = messages.filter(
-    ({ message, fate }) => fate === 'received' && describeMessage(message).category === 'reject',
-  );
+  const sendingSteps = new Set(arrows.map(({ sent }) => sent.step));
 
   /** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
   function getKind(wait: TracedWait): WaitKind {
-    const isRejected = ({ to, endEventIndex, message }: TracedMessage) =>
-      to === wait.node &&
-      (endEventIndex ?? 0) > wait.setEventIndex &&
-      (endEventIndex ?? 0) <= (wait.endEventIndex ?? lastStep) &&
-      isMessageAboutSlot(message, getSlot(wait) ?? 0);
-    const isCancelled = wait.ending === 'restarted' || wait.ending === 'stopped';
-    return wait.kind === 'round' && !isCancelled && rejections.some(isRejected)
-      ? 'backoff'
-      : wait.kind;
+    if (wait.kind !== 'round' || (wait.ending && wait.ending !== 'expired')) return wait.kind;
+    const first = binarySearchFirst(
+      trace.messages.length,
+      (i) => (trace.messages[i]?.sentEventIndex ?? 0) >= wait.setEventIndex,
+    );
+    const isRejection = (one: TracedMessage) =>
+      one.to === wait.node &&
+      getMessageFateAt(one, wait.endEventIndex ?? lastStep) === 'received' &&
+      describeMessage(one.message).category === 'reject' &&
+      isMessageAboutSlot(one.message, getSlot(wait) ?? 0);
+    return trace.messages.slice(first, first + MAX_SCANNED).some(isRejection) ? 'backoff' : 'round';
   }
 
   const hasEffect = (wait: TracedWait | undefined) =>
@@ -84,21 +83,28 @@ export function getWaits(
       (waitsOf ? waitsOf.has(wait.node) : matters(wait)),
   );
   const deadlines = drawn.flatMap(({ ending, dueAt }) => (ending ? [] : dueAt));
+  /** A running timer ends before the first message in flight that will come too late for it. */
+  function getDeadline(dueAt: Micros): Moment {
+    const time = microsToMs(Math.max(dueAt, snapshot.world.now));
+    const inFlight = arrows.filter(({ status }) => status === 'pending').map(({ end }) => end);
+    const late = inFlight.findIndex((end) => end.time > time);
+    const [before = eventIndex + 1, after] = [inFlight[late - 1]?.step, inFlight[late]?.step];
+    const rank = deadlines.filter((other) => other < dueAt).length;
+    const step =
+      after === undefined ? eventIndex + RUNNING_STEP_OFFSET + rank : (before + after) / 2;
+    return { step, time };
+  }
+
   return drawn.map((wait): TimelineWait => {
     const { node, setEventIndex, endEventIndex, setAt, dueAt, ending } = wait;
     const kind = getKind(wait);
     const status = ending ? STATUSES[ending] : 'running';
     const ms = Math.round(microsToMs(dueAt - setAt));
-    const rank = deadlines.filter((other) => other < dueAt).length;
-    const deadline = {
-      step: eventIndex + RUNNING_STEP_OFFSET + rank,
-      time: microsToMs(Math.max(dueAt, snapshot.world.now)),
-    };
     const hasLength = kind !== 'check' && status !== 'cancelled';
     return {
       lane: node,
       from: getMoment(setEventIndex),
-      to: endEventIndex === null ? deadline : getMoment(endEventIndex),
+      to: endEventIndex === null ? getDeadline(dueAt) : getMoment(endEventIndex),
       status,
       label: describeWait(kind, ending, ms),
       ...(hasLength && { ms }),

@@ -28,8 +28,8 @@ const decisionTo = (to) => ({ sent: { kind: 'decision', to, atLeast: 1 } });
 
 /** For each question of a scenario, what each option predicts for the next slide. */
 const PREDICTIONS = {
-  '09-stable-leader-election': [{ 2: afterElection(2), 4: afterElection(4), 8: afterElection(8) }],
-  '09-stable-leader-heartbeats': [
+  '09-leader': [
+    { 2: afterElection(2), 4: afterElection(4), 8: afterElection(8) },
     {
       'A prepare with ballot 1.S3': all(sent('p1a', 'S3', 2), {
         promised: { peer: 'S2', ballot: '1.S3' },
@@ -38,7 +38,7 @@ const PREDICTIONS = {
       'An accept with ballot 1.S3': sent('p1a', 'S3', 0),
     },
   ],
-  '09-stable-leader-step-down': [
+  '09-two-leaders': [
     {
       'It resends its accept': not(sent('p2a', 'S1', 2)),
       'It starts an election at once': not(sent('p1a', 'S1', 2)),

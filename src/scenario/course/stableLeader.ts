@@ -1,4 +1,16 @@
-import type { CoursePart } from './types';
+import type { CoursePart, SlideText } from './types';
+
+const LAB_NAMES: SlideText = {
+  heading: 'The same ideas in the lab’s words',
+  text: [
+    '- Prepare is **P1A**, and the reply to it is **P1B**.',
+    '- Accept is **P2A**, and the reply to it is **P2B**.',
+    '- An instance is a **slot**, numbered from 1. An operation is a **command**.',
+    '- A server reports a slot as **CHOSEN** once it has decided it. A value can be chosen before any server knows.',
+  ].join('\n'),
+  notes:
+    'These are the names in DSLabs lab 3. The course keeps saying chosen for a majority of votes in one ballot, and decided for what one server knows.',
+};
 
 export const STABLE_LEADER: CoursePart = {
   title: 'A stable leader',
@@ -9,14 +21,24 @@ export const STABLE_LEADER: CoursePart = {
       title: 'A stable leader skips phase 1',
       summary: 'Why does Multi-Paxos elect a leader, and what happens when the leader fails?',
       scenarios: [
-        'course/09-stable-leader',
-        'course/09-stable-leader-election',
-        'course/09-stable-leader-heartbeats',
+        'course/09-cost',
+        'course/09-leader',
         'course/09-stable-leader-clients',
-        'course/09-stable-leader-split-brain',
-        'course/09-stable-leader-step-down',
+        'course/09-two-leaders',
         'course/09-stable-leader-exercise',
       ],
+      formerly: [
+        [
+          'course/09-stable-leader',
+          'course/09-stable-leader-election',
+          'course/09-stable-leader-heartbeats',
+          'course/09-stable-leader-clients',
+          'course/09-stable-leader-split-brain',
+          'course/09-stable-leader-step-down',
+          'course/09-stable-leader-exercise',
+        ],
+      ],
+      textAfter: { 'course/09-stable-leader-exercise': LAB_NAMES },
       recap: [
         'A leader runs phase 1 once for all slots, so a command takes one round trip and proposers stop competing.',
         'A slot is a position in the log. A ballot is one server’s attempt to lead, and covers many slots.',

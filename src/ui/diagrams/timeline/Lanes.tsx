@@ -1,6 +1,7 @@
 import { getTextWidth } from './geometry';
 import { BASELINE, type ToPixels } from './LabelText';
 import type { TimelineLayout } from './layout';
+import type { TimelineWait } from './model';
 import { getCrossPoints } from './paths';
 
 interface LanesProps {
@@ -14,6 +15,20 @@ interface LanesProps {
 const WAIT_HEIGHT = 0.6;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
+
+/** A running wait that has no room to look longer than a shorter one leaves the diagram instead. */
+function getBarWidth(
+  wait: TimelineWait,
+  { model, xOf }: TimelineLayout,
+  plotWidth: number,
+): number {
+  const getWidth = ({ from, to }: TimelineWait) => xOf(to.step) - xOf(from.step);
+  const outgrows = (other: TimelineWait) =>
+    other.lane === wait.lane &&
+    (other.ms ?? Infinity) < (wait.ms ?? 0) &&
+    getWidth(other) > getWidth(wait);
+  return wait.status === 'running' && model.waits?.some(outgrows) ? plotWidth : getWidth(wait);
+}
 
 /** Everything behind the messages: lanes, spans, waits, markers and the axis. */
 export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
@@ -38,15 +53,15 @@ export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
           </g>
         );
       })}
-      {model.waits?.map(({ lane, from, to, status }, i) => (
+      {model.waits?.map((wait, i) => (
         <rect
           // biome-ignore lint/suspicious/noArrayIndexKey: waits have no identity
           key={i}
           className="timeline-wait"
-          data-status={status}
-          x={px(xOf(from.step) + WAIT_INSET)}
-          y={px(lanes.yOf(lane) - WAIT_HEIGHT / 2)}
-          width={px(Math.max(0, xOf(to.step) - xOf(from.step) - 2 * WAIT_INSET))}
+          data-status={wait.status}
+          x={px(xOf(wait.from.step) + WAIT_INSET)}
+          y={px(lanes.yOf(wait.lane) - WAIT_HEIGHT / 2)}
+          width={px(Math.max(0, getBarWidth(wait, layout, width) - 2 * WAIT_INSET))}
           height={px(WAIT_HEIGHT)}
           rx={px(WAIT_HEIGHT / 2)}
         />

@@ -4,6 +4,7 @@ import {
   type MouseEvent,
   memo,
   type ReactNode,
+  useEffect,
   useMemo,
   useRef,
   useState,
@@ -13,7 +14,7 @@ import { useRecycledKeys } from '../../useRecycledKeys';
 import { getTextScale, getTextWidth } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
-import { layoutTimeline, type Spacing } from './layout';
+import { hasWindowMoved, layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
 import type { PlacedLabel } from './placement';
@@ -146,8 +147,14 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
 
   const { revealAfter } = props;
   const edge = revealAfter === undefined ? null : layout.getEdgeAfter(revealAfter);
+  const settled = useRef(layout);
+  useEffect(() => {
+    if (revealAfter === undefined) settled.current = layout;
+  }, [layout, revealAfter]);
+  const hasMoved =
+    revealAfter !== undefined && hasWindowMoved(settled.current, layout, revealAfter);
   const reveal = edge !== null && {
-    'data-revealing': true,
+    'data-revealing': hasMoved ? 'moved' : 'still',
     style: { '--reveal-from': px(edge), '--reveal-to': px(plotWidth + 2) } as CSSProperties,
   };
   /** Where the sweep uncovers a label, unless it is there from the start. */

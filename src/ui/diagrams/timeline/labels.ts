@@ -38,6 +38,7 @@ export interface LabelRequest {
 const MIN_GAP_FOR_SIDE_NOTES = 4;
 const MIN_GAP_FOR_WRAPPING = 5;
 const NOTE_OFFSET = 0.3;
+const WAIT_OFFSET = 0.36;
 
 export const hasInlineNotes = ({ gap }: LaneLayout): boolean => gap < MIN_GAP_FOR_SIDE_NOTES;
 
@@ -117,13 +118,15 @@ function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelReque
 function getNoteRequest(note: TimelineNote, lanes: LaneLayout): LabelRequest {
   const { lane, at, lines } = note;
   const isInline = hasInlineNotes(lanes);
-  const maxRows = lanes.gap < MIN_GAP_FOR_WRAPPING ? 1 : 2;
+  const y = lanes.yOf(lane);
+  // Outside the outer lanes there are no arrows to cover, but there may be room for only one row.
+  const isNearEdge = Math.min(y, lanes.bottom - y) < NOTE_OFFSET + 2 * LINE_HEIGHT;
+  const maxRows = lanes.gap < MIN_GAP_FOR_WRAPPING || isNearEdge ? 1 : 2;
   const rows = [...lines.slice(0, maxRows - 1), joinLines(lines.slice(maxRows - 1))].filter(
     (row) => row.length > 0,
   );
   const width = Math.max(...rows.map(getLabelWidth));
   const height = rows.length * LINE_HEIGHT;
-  const y = lanes.yOf(lane);
   const sides = [y - NOTE_OFFSET - height, y + NOTE_OFFSET];
   if (y > lanes.bottom * 0.6) sides.reverse();
   const offsets = isInline
@@ -152,7 +155,7 @@ function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
   const row = [{ text: label }];
   const width = getLabelWidth(row);
   const y = lanes.yOf(lane);
-  const sides = [y - NOTE_OFFSET - LINE_HEIGHT, y + NOTE_OFFSET];
+  const sides = [y - WAIT_OFFSET - LINE_HEIGHT, y + WAIT_OFFSET];
   if (y > lanes.bottom * 0.6) sides.reverse();
   return {
     key: `wait ${lane} ${from.step} ${to.step}`,

@@ -63,7 +63,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     options.zoom > 0 &&
     getMoments(whole).length <= MAX_LABELLED_STEPS;
   const { model, requests, reserved, xOf } = isPacked
-    ? fitEvenly(whole, lanes, options)
+    ? fitTopic(whole, lanes, options)
     : fitLinearly(whole, lanes, options);
   const moments = getMoments(model);
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
@@ -83,15 +83,38 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
 }
 
+/** Whether the steps up to `step` are not where they were. */
+export const hasWindowMoved = (
+  before: TimelineLayout,
+  now: TimelineLayout,
+  step: number,
+): boolean => Math.abs(before.getEdgeAfter(step) - now.getEdgeAfter(step)) > DOT_ROOM;
+
+/** A slide spreads its events to keep labels off arrows, unless that would cut off its topic. */
+function fitTopic(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions) {
+  const { topicStep } = whole;
+  if (topicStep === undefined) return fitEvenly(whole, lanes, options, false);
+  const spread = fitEvenly(whole, lanes, options, true);
+  const topicStart = getMoments(whole).find(({ step }) => step >= topicStep)?.step ?? topicStep;
+  if (spread.model.firstStep <= topicStart) return spread;
+  const tight = fitEvenly(whole, lanes, options, false);
+  return tight.model.firstStep < spread.model.firstStep ? tight : spread;
+}
+
 /** Cuts off the oldest steps until the rest fits with all its labels. */
-function fitEvenly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions) {
+function fitEvenly(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  options: LayoutOptions,
+  isThorough: boolean,
+) {
   const room = options.width / options.zoom;
   const { topicStep = Number.NEGATIVE_INFINITY, currentStep } = whole;
   function packFrom(firstStep: number) {
     const model = cutBefore(whole, firstStep);
     const steps = getMoments(model).map(({ step }) => step);
     const requests = getLabelRequests(model, lanes, whole.isBrief && options.zoom >= 1);
-    const packing = packWithWaitsInProportion(steps, model, requests, lanes);
+    const packing = packWithWaitsInProportion(steps, model, requests, lanes, isThorough);
     const getWidthFrom = (step: number, x: number) =>
       (packing.end - x) * (step < topicStep ? CONTEXT_SLACK : 1) + packing.overhang;
     const later = steps.filter((step, i) => i > 0 && step > firstStep && step <= currentStep);
@@ -115,6 +138,16 @@ function fitEvenly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptio
     if (wider.width > room) continue;
     fit = wider;
     skipped = skipped.slice(0, -count);
+  }
+  // Context is easier to read if it does not begin in the middle of a message.
+  const isMidMessage = (step: number) =>
+    fit.model.arrows.some(({ sent, end }) => sent.step < step && end.step > step);
+  if (isMidMessage(fit.model.firstStep)) {
+    const quietStep = fit.later.find(
+      (step, i) => (fit.later[i - 1] ?? fit.model.firstStep) < topicStep && !isMidMessage(step),
+    );
+    const later = quietStep === undefined ? null : packFrom(quietStep);
+    if (later && later.width <= room) fit = later;
   }
   const { model, requests, xs, labels, end, overhang } = fit;
   const factor = Math.min(
@@ -145,6 +178,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
 
 /** A span that began earlier gets a note at the left edge, which says what it is. */
 function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
+  const isContext = firstStep < (model.topicStep ?? 0);
   const spans = model.spans.filter(({ to }) => to === null || to.step >= firstStep);
   const earlier = spans.filter(({ from }) => from.step < firstStep);
   const reminders = model.lanes.flatMap(({ id }): TimelineNote[] => {
@@ -159,7 +193,9 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
     firstStep,
     spans,
     waits: model.waits?.filter(({ to }) => to.step > firstStep) ?? [],
-    arrows: model.arrows.filter(({ end }) => end.step >= firstStep),
+    arrows: model.arrows.filter(
+      ({ end }) => end.step > firstStep || (end.step === firstStep && !isContext),
+    ),
     notes: [...reminders, ...model.notes.filter(({ at }) => at.step >= firstStep)],
     markers: model.markers.filter(({ at }) => at.step >= firstStep),
   });

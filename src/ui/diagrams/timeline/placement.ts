@@ -89,6 +89,26 @@ function isDistinct(
   );
 }
 
+/** Moves the labels that new arrows cross or end under. Returns whether all found a clear place. */
+function moveLabelsOff(
+  added: readonly PlacedArrow[],
+  xOf: StepScale,
+  obstacles: Obstacles & { readonly labels: PlacedLabel[] },
+): boolean {
+  const { labels } = obstacles;
+  let isClear = true;
+  for (const [i, { request, box }] of labels.entries()) {
+    const isHit = (placed: PlacedArrow) =>
+      segmentCrossesBox(placed, box) &&
+      (getCrossingCost(request, placed.arrow) >= 1 || coversTip(box, placed));
+    if (!added.some(isHit)) continue;
+    const position = findPosition(request, xOf, { ...obstacles, labels: labels.toSpliced(i, 1) });
+    if (position && position.crossings < 1) labels[i] = position;
+    else isClear = false;
+  }
+  return isClear;
+}
+
 const MIN_STEP_GAP = 0.6;
 const MIN_GAP_ON_LANE = 1.3;
 const MIN_ARROW_WIDTH = 3;
@@ -96,6 +116,7 @@ const MIN_ARROW_WIDTH = 3;
 const MIN_SHARE_OF_LABEL = 0.6;
 /** A step moves right until its labels find room, and a little further to keep them off arrows. */
 const MAX_SHIFT_FOR_ARROWS = 3;
+const MAX_THOROUGH_SHIFT = 8;
 const SHIFTS = [1, 2, 3, 4.5, 6, 8, 11, 15, 22];
 
 export interface Packing {
@@ -107,16 +128,22 @@ export interface Packing {
 }
 
 /** How much wider than a shorter wait a longer one has to be, at most. */
-const MAX_WAIT_RATIO = 2;
+const MAX_WAIT_RATIO = 1.6;
 
-/** Packs the steps, and again if a wait would look shorter than one that takes less time. */
+/**
+ * Packs the steps, and again if a wait would look shorter than one that takes less time.
+ * @param isThorough spends more room and time on keeping later arrows off earlier labels
+ */
 export function packWithWaitsInProportion(
   steps: readonly number[],
   { arrows, waits = [], firstStep }: TimelineModel,
   requests: readonly LabelRequest[],
   lanes: LaneLayout,
+  isThorough: boolean,
 ): Packing {
-  const packing = packSteps(steps, arrows, requests, lanes, new Map());
+  const pack = (minWidths: ReadonlyMap<TimelineWait, number>) =>
+    packSteps(steps, arrows, requests, lanes, minWidths, isThorough);
+  const packing = pack(new Map());
   const xOf = (step: number) => packing.xs.get(step) ?? 0;
   const measured = waits.flatMap((wait) =>
     wait.ms && wait.from.step >= firstStep
@@ -131,7 +158,7 @@ export function packWithWaitsInProportion(
     );
     if (needed > width) minWidths.set(wait, needed);
   }
-  return minWidths.size > 0 ? packSteps(steps, arrows, requests, lanes, minWidths) : packing;
+  return minWidths.size > 0 ? pack(minWidths) : packing;
 }
 
 /** Puts each step as far left as its labels allow. Anything before the first step is at 0. */
@@ -141,10 +168,12 @@ function packSteps(
   requests: readonly LabelRequest[],
   lanes: LaneLayout,
   minWidths: ReadonlyMap<TimelineWait, number>,
+  isThorough: boolean,
 ): Packing {
+  const maxShift = isThorough ? MAX_THOROUGH_SHIFT : MAX_SHIFT_FOR_ARROWS;
   const xs = new Map<number, number>();
   const xOf = (step: number) => xs.get(step) ?? 0;
-  const labels: PlacedLabel[] = [];
+  let labels: readonly PlacedLabel[] = [];
   const placedArrows: PlacedArrow[] = [];
   const laneEnds = new Map<number, number>();
   let x = 0;
@@ -184,27 +213,32 @@ function packSteps(
         width: Infinity,
         height: lanes.bottom,
       };
-      let isClean = nearby
-        .slice(placedArrows.length)
-        .every((arrow) => isDistinct(arrow, placedArrows, labels));
+      const added = nearby.slice(placedArrows.length);
+      let isClean = !isThorough || moveLabelsOff(added, xOf, obstacles);
+      isClean &&= added.every((arrow) => isDistinct(arrow, placedArrows, obstacles.labels));
       for (const request of due) {
         const position = findPosition(request, xOf, obstacles);
         if (position) obstacles.labels.push(position);
         if (position && position.crossings >= 1) isClean = false;
       }
-      return { shift, isClean, added: obstacles.labels.slice(labels.length) };
+      return {
+        shift,
+        isClean,
+        all: obstacles.labels,
+        added: obstacles.labels.slice(labels.length),
+      };
     };
     let best = tryAt(0);
     for (const shift of SHIFTS) {
       const isComplete = best.added.length === due.length;
-      if (isComplete && (best.isClean || shift > best.shift + MAX_SHIFT_FOR_ARROWS)) break;
+      if (isComplete && (best.isClean || shift > best.shift + maxShift)) break;
       const next = tryAt(shift);
       const gain = next.added.length - best.added.length;
       if (gain > 0 || (gain === 0 && next.isClean && !best.isClean)) best = next;
     }
     x = leftmost + best.shift;
     xs.set(step, x);
-    labels.push(...best.added);
+    labels = best.all;
     placedArrows.push(...ending.map((arrow) => placeArrow(arrow, xOf, lanes)));
     for (const lane of touched) laneEnds.set(lane, x + MIN_GAP_ON_LANE);
     for (const { request, box } of best.added)
