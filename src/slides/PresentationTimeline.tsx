@@ -7,7 +7,8 @@ import type { SlideHighlight } from '../session/queries/slideHighlight';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
-import { buildSlideTimeline, hasNewsAfter } from './slideTimeline';
+import { createSlideSeries, findSlideRange } from './slideSeries';
+import { buildSlideTimeline } from './slideTimeline';
 
 /** The slide's sequence diagram. A click on an arrow drops that message, even a past one. */
 export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideHighlight | null }) {
@@ -19,12 +20,15 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
   const { isAtSlideStart, leftAtEvent, slide } = lesson;
   const previousSlide = isAtSlideStart || leftAtEvent !== null ? slide - 1 : slide;
   // A what-if may have rewound to before the previous slide.
-  const getSlideEvent = (index: number) =>
-    session.record.getSlideEventIndex(index) ?? (index < 0 ? -1 : (leftAtEvent ?? 0) - 1);
-  // A slide that only comments on the one before keeps its window.
-  let earlierSlide = previousSlide;
-  while (earlierSlide >= 0 && !hasNewsAfter(source, getSlideEvent(earlierSlide))) earlierSlide--;
-  const previousSlideEvent = getSlideEvent(earlierSlide);
+  const previousSlideEvent =
+    session.record.getSlideEventIndex(previousSlide) ??
+    (previousSlide < 0 ? -1 : (leftAtEvent ?? 0) - 1);
+  const { scenario, vocabulary } = source;
+  const [first, last] = useMemo(() => findSlideRange(scenario, slide), [scenario, slide]);
+  const series = useMemo(
+    () => createSlideSeries(scenario, [first, last], vocabulary) ?? undefined,
+    [scenario, first, last, vocabulary],
+  );
   const isBesideLog = lesson.show?.some((name) => name === 'log' || name === 'key/value') ?? false;
   const highlighted = spotlight?.messages ?? null;
   const model = useMemo(
@@ -35,6 +39,8 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
     <section aria-label="Timeline" data-region="Timeline">
       <Timeline
         model={model}
+        series={series}
+        indexInSeries={isAtSlideStart && leftAtEvent === null ? slide - first : undefined}
         density="presentation"
         name={`Space-time diagram of ${source.snapshot.world.nodes.length} servers`}
         {...(highlighted && { emphasized: highlighted })}

@@ -45,10 +45,11 @@ test.each([
   [
     'multi/late-rejections-wrong',
     7,
-    ['1.S4: promised 2.S4', 'rule broken S4 counted a false vote for 2.S4', 'cut off'],
+    ['P2B 2.S4', 'rule broken S4 counted a false vote for 2.S4', 'cut off'],
   ],
-  ['multi/hole-takeover', 9, ['no-op slot 1, B slot 2']],
+  ['multi/hole-takeover', 9, ['accept 1.S3 no-op slot 1', 'accept 1.S3 B slot 2']],
   ['course/09-stable-leader-heartbeats', 2, ['heartbeat 1.S1', 'no heartbeat']],
+  ['course/04-backoff', 2, ['backs off for', '★ banana is chosen']],
   ['course/09-stable-leader-clients', 1, ['not the leader: drops it']],
   ['course/12-leader-garbage-collection-three', 5, ['decided ≤ 4, cleared ≤ 3', 'applied ≤ 3']],
   ['pmmc/takeover', 5, ['accept 0.S2 x slot 2', 'accepted 0.S2 slot 2', 'accept 0.S2 y slot 3']],

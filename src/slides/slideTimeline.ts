@@ -75,13 +75,6 @@ export function buildSlideTimeline(
   return { ...model, lanes, markers, topicStep };
 }
 
-/** Whether anything but the passing of time has happened since an event. */
-export function hasNewsAfter({ records, eventIndex }: TimelineSource, step: number): boolean {
-  for (let at = step + 1; at <= eventIndex; at++)
-    if (records.eventAt(at)?.type !== 'wait') return true;
-  return false;
-}
-
 const isHeartbeatReply = ({ message }: TracedMessage): boolean =>
   describeMessage(message).category === 'heartbeat-reply';
 

@@ -6,7 +6,7 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
 
 /** The timeline of the whole run after each of its first events, with the snapshot there. */
-function* play(cluster: object, script: object[], events: number) {
+function* play(cluster: object, script: object[], events: number, waitsOf?: Set<number>) {
   const decoded = decodeScenario(
     JSON.stringify({ format: 'paxoscope/1', title: 'Test', cluster, script }),
   );
@@ -36,6 +36,7 @@ function* play(cluster: object, script: object[], events: number) {
         filter: { slot: null, showsRoutine: true, showsPolls: false },
         lastStep: eventIndex,
         messageCount: Infinity,
+        waitsOf,
       },
     );
     yield { model, snapshot };
@@ -95,5 +96,96 @@ test.each([
   expect(last?.model.notes.flatMap(({ lines }) => lines.flat())).toContainEqual({
     text: expected,
     tone: 'fault',
+  });
+});
+
+describe('waits', () => {
+  const fire = (peer: string, timer = 'heartbeatCheck') => ({ fire: { peer, timer } });
+  const deliver = (kind: string, from: string, to: string) => ({ deliver: { kind, from, to } });
+  const start = (peer: string) => ({ start: { peer, seq: 0, value: peer } });
+
+  function getWaits(settings: object, script: object[], waitsOf?: Set<number>) {
+    const cluster = { edition: 3, peers: 3, delivery: 'manual', ...settings };
+    const states = [...play(cluster, script, script.length, waitsOf)];
+    expect(states).toHaveLength(script.length + 1);
+    const waits = states.at(-1)?.model.waits ?? [];
+    const lines = waits.map(
+      ({ lane, status, label }) => `${lane} ${status}: ${label.replace(/\d+/, 'N')}`,
+    );
+    return { states, waits, lines };
+  }
+
+  test.each(['basic', 'multi', 'pmmc'])(
+    'a healthy %s cluster has none after it has started',
+    (protocol) => {
+      const cluster = { protocol, edition: 3, peers: 3, clerks: 1, network: { delay: [1, 2] } };
+      const { model } = [...play(cluster, [{ run: 600 }, PUT, { run: 1000 }], 250)].at(-1) ?? {};
+      expect(model?.arrows.some(({ category }) => category === 'reply')).toBe(true);
+      expect(model?.waits?.filter(({ to }) => to.time > 600)).toEqual([]);
+    },
+  );
+
+  test('a timeout lasts as long as its timer, and the next is longer', () => {
+    const { states, waits, lines } = getWaits({ protocol: 'basic' }, [
+      start('S1'),
+      fire('S1', 'retry 0'),
+    ]);
+    expect(lines).toEqual(['1 expired: timed out: N ms', '1 running: waits up to N ms']);
+    const lengths = states
+      .slice(1)
+      .map(({ snapshot: { world } }) => Math.round((world.timers[0].at - world.now) / 1000));
+    expect(waits.map(({ ms }) => ms)).toEqual(lengths);
+    expect(lengths[1]).toBeGreaterThan(lengths[0]);
+  });
+
+  test('a rejected proposer backs off, and a restarted timer is drawn only on request', () => {
+    const script = [
+      start('S1'),
+      deliver('prepare', 'S1', 'S2'),
+      deliver('promise', 'S2', 'S1'),
+      start('S3'),
+      deliver('prepare', 'S3', 'S2'),
+      deliver('accept', 'S1', 'S2'),
+      deliver('reject', 'S2', 'S1'),
+    ];
+    const backoff = '1 running: backs off for N ms';
+    expect(getWaits({ protocol: 'basic' }, script).lines).toEqual([backoff]);
+    expect(getWaits({ protocol: 'basic' }, script, new Set([1])).lines).toEqual([
+      '1 cancelled: timer restarted',
+      backoff,
+    ]);
+  });
+
+  test('a crash stops a timer', () => {
+    const { lines } = getWaits({ protocol: 'basic' }, [start('S1'), { kill: 'S1' }], new Set([1]));
+    expect(lines).toEqual(['1 cancelled: timer stopped']);
+  });
+
+  test('a follower checks for the leader until it campaigns', () => {
+    const script = [
+      fire('S1'),
+      fire('S1'),
+      deliver('p1a', 'S1', 'S3'),
+      fire('S3'),
+      fire('S3'),
+      fire('S3'),
+    ];
+    expect(getWaits({ protocol: 'multi' }, script, new Set([3])).lines).toEqual([
+      '3 cancelled: leader heard',
+      '3 expired: first miss',
+      '3 expired: second miss',
+    ]);
+  });
+
+  test('a preempted PMMC leader misses its crashed rival twice', () => {
+    const cluster = { protocol: 'pmmc', edition: 3, peers: 3, preemption: 'wait' };
+    const script = [{ run: 50 }, { kill: 'S3' }, { run: 1000 }];
+    const labels = [...play(cluster, script, 120)].at(-1)?.model.waits?.map(({ label }) => label);
+    expect(labels).toEqual(expect.arrayContaining(['first miss', 'second miss']));
+  });
+
+  test('a client times out', () => {
+    const { lines } = getWaits({ protocol: 'basic', clerks: 1 }, [PUT, fire('C1', 'clerkRetry')]);
+    expect(lines[0]).toMatch(/expired: timed out/);
   });
 });

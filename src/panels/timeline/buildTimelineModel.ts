@@ -191,7 +191,7 @@ export function buildTimelineModel(
     waits,
     markers,
     firstStep,
-    isBrief: topics === undefined,
+    isBrief: topics === undefined || options.isBesideLog === true,
     currentStep: steps.at(-1) ?? lastStep,
     footnote: visible.isSampled ? 'only a sample of the messages' : hiddenNote,
   };

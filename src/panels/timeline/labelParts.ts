@@ -110,6 +110,9 @@ function getContentLabel(message: ClusterMessage, context: LabelContext): Label 
       `${head}:`,
       upTo.map(([state, slot]) => `${terms[state]} ≤ ${slot}`).join(', '),
     ]);
+  const [firstSlot = 0, lastSlot = 0] = [reports[0]?.slot, reports.at(-1)?.slot];
+  if (reports.length > MAX_VALUES && lastSlot - firstSlot + 1 === reports.length)
+    return createLabel([`${head}:`, terms.accepted, getSlotPart(firstSlot, lastSlot, context)]);
   if (reports.length > 0) {
     const reported = reports
       .slice(-MAX_VALUES)

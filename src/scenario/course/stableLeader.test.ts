@@ -32,7 +32,7 @@ const PREDICTIONS = {
     { 2: afterElection(2), 4: afterElection(4), 8: afterElection(8) },
     {
       'A prepare with ballot 1.S3': all(sent('p1a', 'S3', 2), {
-        promised: { peer: 'S2', ballot: '1.S3' },
+        promised: { peer: 'S3', ballot: '1.S3' },
       }),
       'An accept with ballot 1.S1': sent('p1a', 'S3', 0),
       'An accept with ballot 1.S3': sent('p1a', 'S3', 0),

@@ -18,11 +18,15 @@ import { hasWindowMoved, layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
 import type { PlacedLabel } from './placement';
+import { layoutSeries, type TimelineSeries } from './series';
 import '../../badges.css';
 import './timeline.css';
 
 interface TimelineProps {
   readonly model: TimelineModel;
+  /** The views of which `model` is one. They then share their layout where they can. */
+  readonly series?: TimelineSeries | undefined;
+  readonly indexInSeries?: number | undefined;
   readonly density: 'presentation' | 'compact';
   /** The accessible name and description. */
   readonly name: string;
@@ -78,17 +82,23 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const nameWidth =
     NAME_SCALE * Math.max(...model.lanes.map(({ name }) => getTextWidth(name))) + 0.8;
   const plotWidth = Math.max(4, width / fontSize - nameWidth - 0.3);
+  const options = useMemo(
+    () => ({
+      width: plotWidth,
+      height: height / fontSize,
+      maxStretch: density === 'presentation' ? 3.6 : 2.4,
+      spacing,
+      zoom,
+      timeRange,
+    }),
+    [plotWidth, height, fontSize, density, spacing, zoom, timeRange],
+  );
+  const { series, indexInSeries = -1 } = props;
+  const layouts = useMemo(() => series && layoutSeries(series, options), [series, options]);
+  const planned = layouts?.[indexInSeries];
   const layout = useMemo(
-    () =>
-      layoutTimeline(model, {
-        width: plotWidth,
-        height: height / fontSize,
-        maxStretch: density === 'presentation' ? 3.6 : 2.4,
-        spacing,
-        zoom,
-        timeRange,
-      }),
-    [model, plotWidth, height, fontSize, density, spacing, zoom, timeRange],
+    () => planned ?? layoutTimeline(model, options),
+    [planned, model, options],
   );
   const px = createToPixels(fontSize);
 
@@ -151,16 +161,18 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   useEffect(() => {
     if (revealAfter === undefined) settled.current = layout;
   }, [layout, revealAfter]);
-  const hasMoved =
-    revealAfter !== undefined && hasWindowMoved(settled.current, layout, revealAfter);
+  const hasMoved = revealAfter !== undefined && hasWindowMoved(settled.current, layout);
   const reveal = edge !== null && {
     'data-revealing': hasMoved ? 'moved' : 'still',
     style: { '--reveal-from': px(edge), '--reveal-to': px(plotWidth + 2) } as CSSProperties,
   };
+  const wasInFlight = ({ id }: TimelineArrow) =>
+    settled.current.arrows.some(({ arrow }) => arrow.id === id && arrow.status === 'pending');
   /** Where the sweep uncovers a label, unless it is there from the start. */
   function getRevealStyle({ request, box }: PlacedLabel): CSSProperties | undefined {
     if (edge === null) return undefined;
-    const isOld = (request.arrow?.sent.step ?? request.step) <= (revealAfter ?? 0) && box.x <= edge;
+    const start = request.arrow?.sent.step ?? request.step;
+    const isOld = start <= (revealAfter ?? 0) && (box.x <= edge || !hasMoved);
     return isOld ? undefined : ({ '--reveal-at': px(Math.max(edge, box.x)) } as CSSProperties);
   }
 
@@ -185,6 +197,18 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       >
         <g transform={`translate(${px(nameWidth)})`} {...reveal}>
           <Lanes layout={layout} width={plotWidth} nameWidth={nameWidth} px={px} />
+          {/* What was in flight stays dotted until the sweep has filled it in. */}
+          {edge !== null &&
+            layout.arrows
+              .filter(({ arrow }) => wasInFlight(arrow))
+              .map((placed) => (
+                <polyline
+                  key={placed.arrow.id}
+                  className="timeline-line timeline-trail"
+                  data-tone={getArrowTone(placed.arrow)}
+                  points={getArrowPoints(placed, layout.lanes, px).line}
+                />
+              ))}
           {layout.arrows.map((placed, i) => {
             const { arrow } = placed;
             const { line, tip } = getArrowPoints(placed, layout.lanes, px);

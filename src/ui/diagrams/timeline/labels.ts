@@ -246,7 +246,7 @@ function getDropRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest {
 
 const MAX_UNWRAPPED_WIDTH = 11;
 /** How far a label stays from both ends of its arrow. */
-const END_CLEARANCE = 0.85;
+const END_CLEARANCE = 1;
 
 /** Breaks a long label after its colon, as in "promise 1.S3: accepted 1.S1 apple". */
 function wrapLabel(label: Label, lanes: LaneLayout): Label[] {

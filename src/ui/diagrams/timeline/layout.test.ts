@@ -62,6 +62,16 @@ test('a broadcast has one label', () => {
   expect([layout.arrows.length, layout.labels.length]).toEqual([2, 1]);
 });
 
+test('a series of equal heartbeats has one label, and so have their replies', () => {
+  const model = createModel([0, 20, 40, 60]);
+  const arrows = model.arrows.map((arrow): TimelineArrow => {
+    const category = arrow.from === 0 ? 'heartbeat' : 'heartbeat-reply';
+    return { ...arrow, category, label: [{ text: category }] };
+  });
+  const layout = layoutTimeline({ ...model, arrows }, OPTIONS);
+  expect([layout.arrows.length, layout.labels.length]).toEqual([4, 2]);
+});
+
 test('a single slot is named once in the footnote, several on every arrow', () => {
   const single = layoutTimeline(createModel([0, 20]), OPTIONS).model;
   expect([single.footnote, single.arrows[0]?.label.length]).toEqual(['slot 1', 1]);
@@ -70,4 +80,15 @@ test('a single slot is named once in the footnote, several on every arrow', () =
     OPTIONS,
   ).model;
   expect([several.footnote, several.arrows[0]?.label.length]).toEqual([undefined, 2]);
+});
+
+test('a longer wait gets a longer bar, even if more happens during the shorter one', () => {
+  const model = createModel([0, 20]);
+  const at = (step: number) => ({ step, time: 0 });
+  const waits: TimelineModel['waits'] = [
+    { lane: 0, from: at(0), to: at(4), status: 'expired', label: 'first', ms: 50 },
+    { lane: 0, from: at(4), to: at(5), status: 'running', label: 'second', ms: 70 },
+  ];
+  const { xOf } = layoutTimeline({ ...model, waits }, OPTIONS);
+  expect((xOf(5) - xOf(4)) / (xOf(4) - xOf(0))).toBeCloseTo(70 / 50);
 });

@@ -1,7 +1,7 @@
 import { bisectLeft } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { getTextWidth, type LaneLayout, layoutLanes } from './geometry';
-import { getLabelRequests, type StepScale } from './labels';
+import { getLabelRequests, type LabelRequest, type StepScale } from './labels';
 import type { Label, Moment, TimelineModel, TimelineNote } from './model';
 import {
   type PlacedArrow,
@@ -37,6 +37,8 @@ export interface TimelineLayout {
   readonly xOf: StepScale;
   /** Where the steps up to this one end. */
   getEdgeAfter(step: number): number;
+  /** The first step in view that is not before this one. */
+  getFirstStepFrom(step: number): number;
   /** The last step at or left of `x`. */
   findStepAt(x: number): number | null;
 }
@@ -55,8 +57,7 @@ const MIN_FILL = 0.65;
 const MAX_REFILL_TRIES = 3;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const whole =
-    !given.labelsSteps && options.spacing === 'even' ? moveCursorToFootnote(given) : given;
+  const whole = options.spacing === 'even' ? moveCursorToFootnote(given) : given;
   const lanes = layoutLanes(whole.lanes, options.height);
   const isPacked =
     options.spacing === 'even' &&
@@ -65,6 +66,62 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { model, requests, reserved, xOf } = isPacked
     ? fitTopic(whole, lanes, options)
     : fitLinearly(whole, lanes, options);
+  return createLayout(model, lanes, xOf, requests, reserved, options);
+}
+
+/** How far right of its start an arrow or wait ends if the frame does not have it. */
+const UNFRAMED_WIDTH = 9;
+
+/**
+ * Lays out an earlier view of a run where a later one, `frame`, has the same events. What is still
+ * in flight or running ends where it will end there. Null if the frame has no room for the view.
+ */
+export function layoutInFrame(
+  given: TimelineModel,
+  frame: TimelineLayout,
+  options: LayoutOptions,
+): TimelineLayout | null {
+  const model = cutBefore(moveCursorToFootnote(given), frame.model.firstStep);
+  if (model.lanes.length !== frame.model.lanes.length) return null;
+  const xs = new Map(getMoments(frame.model).map(({ step }) => [step, frame.xOf(step)]));
+  const xOf: StepScale = (step) => xs.get(step) ?? 0;
+  function setEnd(from: Moment, to: Moment, later: Moment | undefined): void {
+    const fallback = Math.max(
+      xOf(from.step) + UNFRAMED_WIDTH,
+      frame.getEdgeAfter(model.currentStep),
+    );
+    xs.set(to.step, later ? frame.xOf(later.step) : Math.min(options.width - DOT_ROOM, fallback));
+  }
+  for (const { id, status, sent, end } of model.arrows)
+    if (status === 'pending')
+      setEnd(sent, end, frame.model.arrows.find((one) => one.id === id)?.end);
+  for (const { lane, status, from, to } of model.waits ?? []) {
+    const later = frame.model.waits?.find(
+      (one) => one.lane === lane && one.from.step === from.step,
+    );
+    if (status === 'running') setEnd(from, to, later?.to);
+  }
+  if (getMoments(model).some(({ step }) => !xs.has(step))) return null;
+
+  const requests = getLabelRequests(model, frame.lanes, model.isBrief);
+  const kept = requests.flatMap((request) => {
+    const later = frame.labels.find((label) => label.request.key === request.key);
+    const box = later && request.getCandidates(xOf)[later.candidate];
+    return later && box && box.width <= later.box.width ? { ...later, request } : [];
+  });
+  const others = requests.filter((request) => !kept.some((label) => label.request === request));
+  const layout = createLayout(model, frame.lanes, xOf, others, kept, options);
+  return layout.labels.length === requests.length ? layout : null;
+}
+
+function createLayout(
+  model: TimelineModel,
+  lanes: LaneLayout,
+  xOf: StepScale,
+  requests: readonly LabelRequest[],
+  reserved: readonly PlacedLabel[],
+  options: LayoutOptions,
+): TimelineLayout {
   const moments = getMoments(model);
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
   const area = { arrows, width: options.width + 0.01, height: lanes.bottom };
@@ -79,16 +136,18 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
       const last = moments.findLast((moment) => moment.step <= step);
       return last ? xOf(last.step) + DOT_ROOM : 0;
     },
+    getFirstStepFrom: (first) => moments.find(({ step }) => step >= first)?.step ?? first,
     findStepAt: (x) => moments.findLast(({ step }) => xOf(step) <= x)?.step ?? null,
   };
 }
 
-/** Whether the steps up to `step` are not where they were. */
-export const hasWindowMoved = (
-  before: TimelineLayout,
-  now: TimelineLayout,
-  step: number,
-): boolean => Math.abs(before.getEdgeAfter(step) - now.getEdgeAfter(step)) > DOT_ROOM;
+/** Whether the messages of one layout are elsewhere, or gone, in the next. */
+export const hasWindowMoved = (before: TimelineLayout, now: TimelineLayout): boolean =>
+  before.model.firstStep !== now.model.firstStep ||
+  before.arrows.some(
+    ({ arrow, x1 }) =>
+      Math.abs((now.arrows.find((one) => one.arrow.id === arrow.id)?.x1 ?? x1) - x1) > DOT_ROOM,
+  );
 
 /** A slide spreads its events to keep labels off arrows, unless that would cut off its topic. */
 function fitTopic(whole: TimelineModel, lanes: LaneLayout, options: LayoutOptions) {
@@ -178,6 +237,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
 
 /** A span that began earlier gets a note at the left edge, which says what it is. */
 function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
+  // Context does not begin with the tail of a message, unless that is the request behind it all.
   const isContext = firstStep < (model.topicStep ?? 0);
   const spans = model.spans.filter(({ to }) => to === null || to.step >= firstStep);
   const earlier = spans.filter(({ from }) => from.step < firstStep);
@@ -192,9 +252,14 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
     ...model,
     firstStep,
     spans,
-    waits: model.waits?.filter(({ to }) => to.step > firstStep) ?? [],
+    waits:
+      model.waits?.filter(
+        ({ from, to }) =>
+          to.step > firstStep && (from.step >= firstStep || to.step >= (model.topicStep ?? 0)),
+      ) ?? [],
     arrows: model.arrows.filter(
-      ({ end }) => end.step > firstStep || (end.step === firstStep && !isContext),
+      ({ end, category }) =>
+        end.step > firstStep || (end.step === firstStep && (!isContext || category === 'request')),
     ),
     notes: [...reminders, ...model.notes.filter(({ at }) => at.step >= firstStep)],
     markers: model.markers.filter(({ at }) => at.step >= firstStep),
@@ -203,7 +268,7 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
 
 function moveCursorToFootnote(model: TimelineModel): TimelineModel {
   const markers = model.markers.filter(({ kind }) => kind !== 'cursor');
-  if (markers.length === model.markers.length) return model;
+  if (model.labelsSteps || markers.length === model.markers.length) return model;
   const footnote = ['dotted: in flight', model.footnote].filter(Boolean).join(' · ');
   return { ...model, markers, footnote };
 }

@@ -16,7 +16,7 @@ export interface TimelineModel {
   readonly topicStep?: number;
   /** Labels the steps on an axis that is not to scale, so that they can be found in a log. */
   readonly labelsSteps?: boolean;
-  /** For a running cluster, where the gist matters most: a slot is named only where it changes. */
+  /** For a running cluster or beside a log, where the gist is enough: a slot is named only where it changes. */
   readonly isBrief?: boolean;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;

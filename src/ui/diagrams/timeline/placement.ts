@@ -64,7 +64,7 @@ function findPosition(request: LabelRequest, xOf: StepScale, obstacles: Obstacle
 }
 
 const coversTip = (box: Box, { x2, y2 }: Segment): boolean =>
-  boxesOverlap(box, { x: x2 - 0.2, y: y2 - 0.4, width: 0.3, height: 0.8 });
+  boxesOverlap(box, { x: x2 - 0.2, y: y2 - 0.7, width: 0.3, height: 1.4 });
 
 /** Covering another arrow of the same broadcast is nearly harmless: the label fits it too. */
 function getCrossingCost({ arrow: own }: LabelRequest, other: TimelineArrow): number {

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
+import { COURSE_LESSONS } from '../scenario/course/course';
+import { getSlides } from '../session/slides';
+import { boxesOverlap } from '../ui/diagrams/timeline/geometry';
+import { hasWindowMoved } from '../ui/diagrams/timeline/layout';
+import { layoutSeries } from '../ui/diagrams/timeline/series';
+import { createSlideSeries, findSlideRange } from './slideSeries';
+
+/** The plot of a 1280 x 720 slide, in em. */
+const SLIDE = { width: 57, height: 21, spacing: 'even', zoom: 1, maxStretch: 3.6 } as const;
+
+const load = (id: string) => getBundledScenarios('.').load(`${id}.json`);
+
+/** The layouts of the run's first timeline and of those that directly follow it. */
+function layOut(id: string) {
+  const scenario = load(id);
+  const slide = getSlides(scenario).findIndex(({ show }) => show?.includes('timeline'));
+  const series =
+    slide >= 0 && createSlideSeries(scenario, findSlideRange(scenario, slide), 'papers');
+  return series ? { series, layouts: layoutSeries(series, SLIDE) } : null;
+}
+
+const runs = COURSE_LESSONS.flatMap(({ scenarios }) => scenarios).flatMap((id) => {
+  const laidOut = layOut(id);
+  return laidOut ? { id, ...laidOut } : [];
+});
+
+test('the duel moves its window only when it is full', () => {
+  const layouts = layOut('course/04-dueling-proposers-livelock')?.layouts ?? [];
+  const moves = layouts.slice(1).map((layout, i) => hasWindowMoved(layouts[i], layout));
+  expect(moves).toEqual([false, true, false, true, false]);
+});
+
+test('a message in flight already ends where it will arrive', () => {
+  const [, , question, answer] = layOut('course/04-dueling-proposers-livelock')?.layouts ?? [];
+  const pending = question.arrows.filter(({ arrow }) => arrow.status === 'pending');
+  const later = answer.arrows.filter(({ arrow }) =>
+    pending.some((one) => one.arrow.id === arrow.id),
+  );
+  expect(later.map(({ arrow }) => arrow.status)).toContain('delivered');
+  expect(later.map(({ x2 }) => x2)).toEqual(pending.map(({ x2 }) => x2));
+});
+
+test.each(runs)('$id: an answer keeps the window of its question', ({ series, layouts }) => {
+  const moved = layouts.flatMap((layout, i) =>
+    i > 0 && series.isPaired(i) && hasWindowMoved(layouts[i - 1], layout) ? i : [],
+  );
+  expect(moved).toEqual([]);
+});
+
+test.each(runs)('$id: no labels overlap, and no times are printed on the axis', ({ layouts }) => {
+  for (const { labels, ticks } of layouts) {
+    expect(ticks.filter(({ text }) => /\d/.test(text))).toEqual([]);
+    for (const [i, { box }] of labels.entries())
+      expect(labels.slice(0, i).filter((other) => boxesOverlap(box, other.box))).toEqual([]);
+  }
+});

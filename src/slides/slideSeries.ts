@@ -1,0 +1,57 @@
+import type { VocabularyName } from '../paxos/vocabulary';
+import type { Scenario } from '../scenario/format';
+import { createRun } from '../scenario/run';
+import { createBranch } from '../session/branch';
+import { resolveSlideHighlight } from '../session/queries/slideHighlight';
+import { getQuestionsBetween } from '../session/questions';
+import { getSlides } from '../session/slides';
+import type { TimelineSeries } from '../ui/diagrams/timeline/series';
+import { getSlideDiagrams } from './slideLayout';
+import { buildSlideTimeline } from './slideTimeline';
+
+/** Longer runs and series are not laid out in advance, which would delay their first slide. */
+const MAX_EVENTS = 200;
+const MAX_SLIDES = 12;
+
+/** The first and last of the consecutive slides that have this one's diagrams. */
+export function findSlideRange(scenario: Scenario, slide: number): [first: number, last: number] {
+  const slides = getSlides(scenario);
+  const layouts = slides.map(({ show }) => getSlideDiagrams(show, slides, scenario).join());
+  const differs = (layout: string) => layout !== layouts[slide];
+  const next = layouts.findIndex((layout, i) => i > slide && differs(layout));
+  const first = layouts.findLastIndex((layout, i) => i < slide && differs(layout)) + 1;
+  return [first, (next < 0 ? slides.length : next) - 1];
+}
+
+/** Runs the script ahead to get the timelines of these slides. Null if that is not worthwhile. */
+export function createSlideSeries(
+  scenario: Scenario,
+  [firstSlide, lastSlide]: readonly [number, number],
+  vocabulary: VocabularyName,
+): TimelineSeries | null {
+  const length = lastSlide - firstSlide + 1;
+  if (length < 2 || length > MAX_SLIDES) return null;
+  const branch = createBranch(createRun(scenario));
+  while (branch.slideEventIndexes.length <= lastSlide)
+    if (branch.length >= MAX_EVENTS || !branch.forward()) return null;
+  const { slides, questions, trace, slideEventIndexes } = branch;
+  const getEventIndex = (index: number) => slideEventIndexes[firstSlide + index] ?? -1;
+  const getStep = (index: number) => slides[firstSlide + index]?.step ?? -1;
+  return {
+    length,
+    getModel(index, first) {
+      const { text = '', point = null, show } = slides[firstSlide + index] ?? {};
+      const eventIndex = getEventIndex(index);
+      const snapshot = branch.snapshotAt(eventIndex) ?? branch.snapshot;
+      return buildSlideTimeline(
+        { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
+        getEventIndex(first - 1),
+        text,
+        resolveSlideHighlight(snapshot, point),
+        getSlideDiagrams(show, slides, scenario).includes('log'),
+      );
+    },
+    isPaired: (index) =>
+      getQuestionsBetween(questions, getStep(index - 1), getStep(index)).length > 0,
+  };
+}
