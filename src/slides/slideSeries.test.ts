@@ -7,8 +7,9 @@ import { hasWindowMoved } from '../ui/diagrams/timeline/layout';
 import { layoutSeries } from '../ui/diagrams/timeline/series';
 import { createSlideSeries, findSlideRange } from './slideSeries';
 
-/** The plot of a 1280 x 720 slide, in em. */
-const SLIDE = { width: 57, height: 21, spacing: 'even', zoom: 1, maxStretch: 3.6 } as const;
+/** The plot of a 1280 x 720 slide, in em, and its width beside a log. */
+const WIDTH_BESIDE_LOG = 36;
+const SLIDE = { width: 59.7, height: 22.5, spacing: 'even', zoom: 1, maxStretch: 3.6 } as const;
 
 const load = (id: string) => getBundledScenarios('.').load(`${id}.json`);
 
@@ -18,7 +19,8 @@ function layOut(id: string) {
   const slide = getSlides(scenario).findIndex(({ show }) => show?.includes('timeline'));
   const series =
     slide >= 0 && createSlideSeries(scenario, findSlideRange(scenario, slide), 'papers');
-  return series ? { series, layouts: layoutSeries(series, SLIDE) } : null;
+  const width = getSlides(scenario)[slide]?.show?.includes('log') ? WIDTH_BESIDE_LOG : SLIDE.width;
+  return series ? { series, layouts: layoutSeries(series, { ...SLIDE, width }) } : null;
 }
 
 const runs = COURSE_LESSONS.flatMap(({ scenarios }) => scenarios).flatMap((id) => {

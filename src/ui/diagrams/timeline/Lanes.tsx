@@ -9,6 +9,8 @@ interface LanesProps {
   /** The widths of the plot and of the names left of it, in em. */
   readonly width: number;
   readonly nameWidth: number;
+  /** Later steps are being uncovered. */
+  readonly revealAfter: number | undefined;
   readonly px: ToPixels;
 }
 
@@ -31,7 +33,7 @@ function getBarWidth(
 }
 
 /** Everything behind the messages: lanes, spans, waits, markers and the axis. */
-export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
+export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesProps) {
   const { model, lanes, ticks, xOf } = layout;
   const line = (lane: number, from: number, to: number) =>
     `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
@@ -59,6 +61,7 @@ export function Lanes({ layout, width, nameWidth, px }: LanesProps) {
           key={i}
           className="timeline-wait"
           data-status={wait.status}
+          data-earlier={wait.from.step <= revealAfter || undefined}
           x={px(xOf(wait.from.step) + WAIT_INSET)}
           y={px(lanes.yOf(wait.lane) - WAIT_HEIGHT / 2)}
           width={px(Math.max(0, getBarWidth(wait, layout, width) - 2 * WAIT_INSET))}

@@ -171,7 +171,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   /** Where the sweep uncovers a label, unless it is there from the start. */
   function getRevealStyle({ request, box }: PlacedLabel): CSSProperties | undefined {
     if (edge === null) return undefined;
-    const start = request.arrow?.sent.step ?? request.step;
+    const start =
+      request.arrow?.sent.step ??
+      (request.wait?.status === 'running' ? request.wait.from.step : request.step);
     const isOld = start <= (revealAfter ?? 0) && (box.x <= edge || !hasMoved);
     return isOld ? undefined : ({ '--reveal-at': px(Math.max(edge, box.x)) } as CSSProperties);
   }
@@ -196,7 +198,13 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         onFocus={({ target }) => setFocusedId(findArrowId(target) ?? focusedId)}
       >
         <g transform={`translate(${px(nameWidth)})`} {...reveal}>
-          <Lanes layout={layout} width={plotWidth} nameWidth={nameWidth} px={px} />
+          <Lanes
+            layout={layout}
+            width={plotWidth}
+            nameWidth={nameWidth}
+            revealAfter={revealAfter}
+            px={px}
+          />
           {/* What was in flight stays dotted until the sweep has filled it in. */}
           {edge !== null &&
             layout.arrows
@@ -206,6 +214,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                   key={placed.arrow.id}
                   className="timeline-line timeline-trail"
                   data-tone={getArrowTone(placed.arrow)}
+                  data-emphasized={emphasized?.has(placed.arrow.id) || undefined}
                   points={getArrowPoints(placed, layout.lanes, px).line}
                 />
               ))}
