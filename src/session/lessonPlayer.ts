@@ -24,7 +24,7 @@ import { createWhatIfController, type WhatIfController } from './whatIf';
 
 /** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
 export interface LessonPlayer
-  extends Pick<WhatIfController, 'perform' | 'dropMessage' | 'describeActions'>,
+  extends Pick<WhatIfController, 'perform' | 'dropMessage' | 'describeActions' | 'ending'>,
     Pick<PlaylistCursor, 'playlist' | 'followDecks'>,
     Pick<TransitionPlayer, 'transition'> {
   next(): void;
@@ -187,5 +187,6 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       whatIf.dropMessage(id);
     },
     describeActions: whatIf.describeActions,
+    ending: whatIf.ending,
   };
 }

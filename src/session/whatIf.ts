@@ -1,13 +1,22 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { getMessageSlots, isPaxosMessage } from '../cluster/messages';
+import {
+  getFirstRetainedSlot,
+  getLastDecidedSlot,
+  getServerDataAt,
+  getSlotState,
+} from '../cluster/serverQueries';
 import { type PhraseOrString, renderPhrase } from '../paxos/phrase';
-import type { ClusterCall, ClusterEvent, ClusterOutcome } from '../protocol-api/world';
+import type { ClusterCall, ClusterEvent, ClusterOutcome, ServerData } from '../protocol-api/world';
+import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import type { Run, Snapshot } from '../scenario/run';
 import type { UntimedEvent } from '../sim/events';
 import { getManualEventTime } from '../sim/manualEventTime';
-import { getNode } from '../sim/world';
+import { findEnvelope, getNode } from '../sim/world';
 import { findDueCall, getPendingLessonCalls, type LessonCalls } from './lessonCalls';
 import { describeChosenDelivery, describeWhatIfEvent } from './narration/describeWhatIf';
 import { isHeartbeat } from './narration/messageLabels';
-import { describeOutcome } from './narration/progress';
+import { describeDecisions, describeOutcome } from './narration/progress';
 import { isRoutineHeartbeat } from './queries/heartbeats';
 import type { SessionCore } from './sessionCore';
 import { findFirstUserAction, type LessonStop } from './slides';
@@ -21,11 +30,13 @@ export interface WhatIfController {
   perform(untimedEvent: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean;
   /** Drops a message. If it has already arrived, first rewinds to just before it did. */
   dropMessage(id: number): void;
+  /** The last point at which `stepForward` found that nothing more happens, and what came of the run. */
+  readonly ending: StoreApi<{ readonly at: Snapshot; readonly outcome: PhraseOrString } | null>;
   /** Whether `stepForward` has found that nothing more happens after the cursor. */
   hasEnded(): boolean;
   /**
    * Advances to the next visible event. Of the script, only proposals and client calls still happen. When nothing new
-   * happens, reports the outcome and returns false.
+   * happens, sets `ending` and returns false.
    */
   stepForward(): boolean;
   /**
@@ -50,7 +61,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     readonly departure: number;
     readonly stop: LessonStop;
   } | null = null;
-  let endedAt: Snapshot | null = null;
+  const ending: WhatIfController['ending'] = createStore(() => null);
 
   /** The slide or question at which the lesson was left or, outside a what-if, the current one. */
   function getOrigin(): LessonStop {
@@ -123,9 +134,12 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
       return true;
     }
     branch().seek(from);
-    endedAt = branch().snapshot;
+    const { snapshot: at, run } = branch();
     const pending = calls.pending.map((call) => call.step);
-    core.showToast(describeOutcome(branch().snapshot, pending));
+    const outcome = isBeforePaxos(run.scenario)
+      ? describeDecisions(at)
+      : describeOutcome(at, pending);
+    ending.setState({ at, outcome });
     return false;
   }
 
@@ -152,7 +166,10 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   }
 
   function hasEffectAt(eventIndex: number): boolean {
-    const { eventAt, recordAt } = branch();
+    const { eventAt, recordAt, snapshotAt } = branch();
+    const [before, after] = [snapshotAt(eventIndex - 1), snapshotAt(eventIndex)];
+    if (before && after && isLeftover(eventAt(eventIndex) as ClusterEvent, before, after))
+      return false;
     return isVisibleEvent(
       eventAt(eventIndex) as ClusterEvent,
       recordAt(eventIndex) as ClusterOutcome,
@@ -230,7 +247,8 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   return {
     perform,
     dropMessage,
-    hasEnded: () => endedAt === branch().snapshot,
+    ending,
+    hasEnded: () => ending.getState()?.at === branch().snapshot,
     stepForward,
     stepBack,
     returnToLesson,
@@ -257,6 +275,30 @@ function manualEvent(
   untimedEvent: UntimedEvent<ClusterCall>,
 ): ClusterEvent {
   return { ...untimedEvent, at: getManualEventTime(world, untimedEvent) } as ClusterEvent;
+}
+
+/**
+ * A late message between two servers that have both decided its slot. Lessons leave many of these
+ * in flight and undrawn.
+ */
+function isLeftover(event: ClusterEvent, before: Snapshot, after: Snapshot): boolean {
+  const envelope = event.type === 'deliver' ? findEnvelope(before.world, event.wire) : undefined;
+  if (!envelope || !isPaxosMessage(envelope.message)) return false;
+  if (after.violations.length > before.violations.length) return false;
+  const { from, to, message } = envelope;
+  const [sender, receiver] = [from, to].map((server) => getServerDataAt(before.world, server));
+  const received = getServerDataAt(after.world, to);
+  const slots = getMessageSlots(message);
+  if (!sender || !receiver || !received || !slots || slots[0] !== slots.at(-1)) return false;
+  const hasDecided = (server: ServerData): boolean =>
+    slots[0] < getFirstRetainedSlot(server) ||
+    (getSlotState(server, slots[0])?.decided ?? null) !== null;
+  return (
+    hasDecided(sender) &&
+    hasDecided(receiver) &&
+    getFirstRetainedSlot(received) === getFirstRetainedSlot(receiver) &&
+    getLastDecidedSlot(received) === getLastDecidedSlot(receiver)
+  );
 }
 
 /** A timer or a ping is visible only if it makes its server send something other than a heartbeat. */

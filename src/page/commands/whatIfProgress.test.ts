@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
+import { renderPhrase } from '../../paxos/phrase';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lessonPlayer.testkit';
+import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
 import { describeProgressObstacle } from '../../session/narration/progress';
 import { getMessageClickAction, getServerClickAction } from '../../slides/clickActions';
 
@@ -20,7 +22,11 @@ function whatIfIn({ session, state }) {
       for (let i = 0; i < 200; i++) {
         const { eventIndex } = state();
         session.lessonPlayer.next();
-        if (state().eventIndex === eventIndex) return state().toast.text;
+        if (state().eventIndex === eventIndex)
+          return renderPhrase(
+            session.lessonPlayer.ending.getState().outcome,
+            state().preferences.words,
+          );
       }
       throw new Error('the what-if does not end');
     },
@@ -194,4 +200,32 @@ test('a dropped message leaves the deck, which the speaker window shows, at its 
   }
   expect(left).not.toEqual([]);
   expect(shown).toEqual(left);
+});
+
+test('a what-if skips late messages about instances that both servers have decided', async () => {
+  const { session, state, click, next } = await lesson('course/07-at-most-once', 3);
+  const late = state().snapshot.world.wires.filter(({ message }) => message.kind === 'prepare');
+  expect(late.length).toBeGreaterThan(0);
+  click(1);
+  for (let i = 0; i < 10; i++) {
+    next(1);
+    expect(late.map(({ id }) => id)).not.toContain(session.record.eventAt(state().eventIndex).wire);
+  }
+});
+
+test('servers that decide alone are narrated without the words of Paxos', async () => {
+  const { session, state, click, next, finish } = await lesson('course/01-one-seat-sold-twice');
+  const { recordAt, snapshotAt } = session.record;
+  click(2);
+  const sentences = [1, 2].map(() => {
+    next(1);
+    const { eventIndex, snapshot } = state();
+    return describeLoneDecision(recordAt(eventIndex), snapshotAt(eventIndex - 1), snapshot);
+  });
+  expect(sentences).toEqual([
+    'S1 decides Ann at once, and tells the others.',
+    'S3 hears from S1, and decides Ann.',
+  ]);
+  click(1);
+  expect(finish()).toMatch(/decided\.$/);
 });

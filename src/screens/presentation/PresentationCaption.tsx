@@ -1,12 +1,14 @@
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
 import { TextWithTerms } from '../../dialogs/help/TextWithTerms';
 import { isRightToLeft } from '../../lib/textDirection';
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useActions, useSession } from '../../page/hooks/useSession';
+import { renderPhrase } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import { describeProgressObstacle } from '../../session/narration/progress';
-import { simplifyForPresentation } from '../../session/queries/presentationViews';
+import { useEventNarration } from './useEventNarration';
 
 /**
  * The slide's text, the current question or, after the user deviates from the lesson, the what-if.
@@ -46,14 +48,15 @@ function getLengthClass({ length }: string): 'short' | 'long' | 'very-long' {
 /** With more, the latest action would be cut off. */
 const MAX_WHAT_IF_ACTIONS = 2;
 
-/** What the user changed, what now blocks progress, and the last event. */
+/** What the user changed, what now blocks progress, and the last event or the outcome. */
 function WhatIfCaption() {
-  const { describeActions } = useActions('lessonPlayer');
+  const { describeActions, ending } = useActions('lessonPlayer');
   const snapshot = useSession((state) => state.snapshot);
-  const headline = useSession(({ narration, scenario }) =>
-    // The narration would speak of ballots and majorities, which these servers do not use.
-    isBeforePaxos(scenario) ? '' : (narration?.headline ?? ''),
-  );
+  const narration = useEventNarration();
+  const words = useSession(({ preferences }) => preferences.words);
+  const outcome = useStore(ending, (end) => (end?.at === snapshot ? end.outcome : null));
+  // Servers that decide alone need no majority.
+  const needsMajority = useSession(({ scenario }) => !isBeforePaxos(scenario));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `whatIfs` reads the branch up to the current snapshot
   const done = useMemo(
     () => describeActions().slice(-MAX_WHAT_IF_ACTIONS),
@@ -62,8 +65,10 @@ function WhatIfCaption() {
   return (
     <p className="presentation-caption presentation-what-if" role="status" aria-live="polite">
       <strong>What if</strong> {done.length > 0 ? formatList(done) : 'the run goes differently'}?{' '}
-      {describeProgressObstacle(snapshot)}{' '}
-      <span className="what-if-narration">{simplifyForPresentation(snapshot, headline)}</span>
+      {needsMajority && outcome === null && describeProgressObstacle(snapshot)}{' '}
+      <span className="what-if-narration">
+        {outcome === null ? narration : renderPhrase(outcome, words)}
+      </span>
     </p>
   );
 }

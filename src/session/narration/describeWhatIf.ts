@@ -1,4 +1,4 @@
-import { describeMessage } from '../../cluster/presenters';
+import { describeMessage, withMessageAsRead } from '../../cluster/presenters';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -59,5 +59,8 @@ export const describeChosenDelivery = (id: number, { world }: Snapshot): string 
 function messageIn(world: Snapshot['world'], id: number): string {
   const envelope = findEnvelope(world, id);
   if (!envelope) return 'a message';
-  return `the ${describeMessage(envelope.message).name} from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}`;
+  const { name } = describeMessage(withMessageAsRead(envelope, world).message);
+  // "Accepted" and "decided" are not nouns.
+  const noun = name.endsWith('ed') ? `“${name}” message` : name;
+  return `the ${noun} from ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}`;
 }

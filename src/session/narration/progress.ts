@@ -33,7 +33,7 @@ export function describeProgressObstacle(snapshot: Snapshot): string | null {
 export function describeOutcome(snapshot: Snapshot, pending: readonly Step[]): PhraseOrString {
   const reason =
     describeProgressObstacle(snapshot) ?? unfinished(snapshot) ?? notProposed(snapshot, pending);
-  return phrase`${decidedSoFar(snapshot)} ${reason ?? 'Nothing is left to do.'}`;
+  return phrase`${describeDecisions(snapshot)} ${reason ?? 'Nothing is left to do.'}`;
 }
 
 const isUp = (world: ClusterWorld, node: Address): boolean => getNode(world, node).status === 'up';
@@ -109,7 +109,7 @@ function slotsOf({ facts }: Snapshot): readonly SlotFacts[] {
   return slots;
 }
 
-function decidedSoFar(snapshot: Snapshot): PhraseOrString {
+export function describeDecisions(snapshot: Snapshot): PhraseOrString {
   const decided = slotsOf(snapshot).filter(({ learned }) => learned.length > 0);
   const [only] = decided;
   if (!only) return phrase`Nothing is decided.`;

@@ -4,7 +4,7 @@ import { RichText } from '../../../page/components/RichText';
 import { useActions, useSession } from '../../../page/hooks/useSession';
 import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
 import type { Attempt } from '../../../session/exercisePlayer';
-import { simplifyForPresentation } from '../../../session/queries/presentationViews';
+import { useEventNarration } from '../useEventNarration';
 import { ActionList } from './ActionList';
 import { type ActionGroup, isStuck } from './availableActions';
 import { ExerciseButton } from './ExerciseButton';
@@ -31,9 +31,8 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
   // The click is drawn first, because the search can take a moment.
   const drawn = useDeferredValue(attempt);
   const deadEnd = useMemo(() => (drawn.hasBegun ? getDeadEnd() : null), [drawn, getDeadEnd]);
-  const narration = useSession((state) => state.narration);
-  const happened = [...new Set([narration?.headline, narration?.chosen])].filter(Boolean).join(' ');
-  // The student's very first task has no score, and nothing yet to explain in the words of Paxos.
+  const narration = useEventNarration();
+  // The student's very first task has no score.
   const isWarmUp = isBeforePaxos(exercise.run.scenario);
   const { allow, par, hints = [], solution, explore } = exercise.challenge;
   const isManual = snapshot.world.delivery === 'manual';
@@ -82,11 +81,7 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
       </div>
       {offersHints && hintsShown > 0 && <Hints hints={hints.slice(0, hintsShown)} />}
       <p className="exercise-narration" role="status" aria-label="Last event">
-        {hasBegun &&
-          !hasReachedGoal &&
-          !isWarmUp &&
-          !deadEnd &&
-          simplifyForPresentation(snapshot, happened)}
+        {hasBegun && !hasReachedGoal && !deadEnd && narration}
       </p>
       {!isWarmUp && (
         <footer>

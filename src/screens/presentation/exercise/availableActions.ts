@@ -1,5 +1,5 @@
 import { formatMessageSlots, getMessageCategory } from '../../../cluster/messages';
-import { describeMessage } from '../../../cluster/presenters';
+import { describeMessage, withMessageAsRead } from '../../../cluster/presenters';
 import { formatShortValue } from '../../../paxos/ruleText';
 import { getLogEntryLabel } from '../../../paxos/valueLabels';
 import type { ClusterMessage } from '../../../protocol-api/world';
@@ -70,6 +70,7 @@ function getMessageRows(snapshot: Snapshot): ActionRow[] {
   const { world } = snapshot;
   return [...world.wires, ...world.held]
     .sort((a, b) => a.id - b.id)
+    .map((envelope) => withMessageAsRead(envelope, world))
     .map(({ id, from, to, message }) => {
       const { status } = getNode(world, to);
       const action = (verb: 'deliver' | 'drop' | 'duplicate' | 'hold' | 'release', label: string) =>
