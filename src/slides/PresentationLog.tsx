@@ -99,8 +99,8 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
 
 /** How much of the slide the log takes beside another diagram, if more than the default. */
 function getShare(scenario: Scenario): 'most' | 'half' | undefined {
-  const { slots, garbageCollection, duplicates, window, parts } = getLessonTopics(scenario);
+  const { slots, garbageCollection, duplicates, window } = getLessonTopics(scenario);
   if (garbageCollection && scenario.cluster.peers <= 3 && slots.some((slot) => slot > 3))
     return 'most';
-  return garbageCollection || duplicates || window || parts.has('promise') ? 'half' : undefined;
+  return garbageCollection || duplicates || window ? 'half' : undefined;
 }

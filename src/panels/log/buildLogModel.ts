@@ -1,12 +1,14 @@
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import { majoritySize } from '../../paxos/quorum';
+import { encodeReconfiguration } from '../../paxos/reconfiguration';
+import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { LogRowView } from '../../paxos/viewModels';
 import type { ClusterWorld } from '../../protocol-api/world';
 import type { Scenario } from '../../scenario/format';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { getPartitionGroups } from '../../session/queries/partitionGroups';
-import { type Address, formatAddress } from '../../sim/address';
+import { type Address, formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import type { LogGridModel, LogRow } from '../../ui/diagrams/log/model';
 import { buildLogColumn } from './logColumns';
@@ -44,6 +46,7 @@ export function buildLogModel(source: LogSource): LogGridModel {
     },
     valueLength: getLongestValueLength(scenario) + BALLOT_LENGTH,
     boundaryLabel: showsGarbageCollection ? getBoundaryLabel(source, rows) : null,
+    boundaryRow: rows.findLastIndex(({ markers }) => markers.some(({ of }) => of === 'firstKept')),
     notes: getLogNotes(source, rows),
     footerLines: showsGarbageCollection ? 2 : 1,
   };
@@ -100,8 +103,12 @@ function getLongestValueLength(scenario: Scenario): number {
     valueLengths.get(scenario) ??
     scenario.script.reduce((longest, { verb, arg }) => {
       if (verb === 'start' || verb === 'propose') return Math.max(longest, arg.value.length + 1);
-      // It is too long to leave room for a ballot as well.
-      if (verb === 'reconfigure') return Math.max(longest, 'use S1,S2,S3'.length - BALLOT_LENGTH);
+      if (verb === 'reconfigure') {
+        const acceptors = arg.peers.flatMap((name) => parseAddress(name) ?? []);
+        // It is too long to leave room for a ballot as well.
+        const { text } = getLogEntryLabel(encodeReconfiguration({ acceptors }));
+        return Math.max(longest, text.length - BALLOT_LENGTH);
+      }
       if (verb !== 'call' || arg.op === 'get') return longest;
       return Math.max(longest, arg.key.length + arg.op.length / 3 + (arg.value?.length ?? 0));
     }, 'no-op'.length);

@@ -143,6 +143,7 @@ function createWindowField({ snapshot, labels }: LogSource): FieldReader {
         entries: [],
         band: {
           text: `${name}’s window: ${slots}`,
+          brief: 'window',
           columns: [first - labels.first, last - labels.first],
         },
       };

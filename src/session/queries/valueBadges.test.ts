@@ -25,5 +25,9 @@ test('a reconfiguration looks the same in every run, and unlike a client’s com
   const lesson = getBundledScenarios('course').load('13-pmmc-window.json');
   const badge = getValueBadge(lesson, 'reconfigure(S3 S4 S6, leaders S1)');
   expect(badge).toEqual({ text: 'use S3,S4,S6 led by S1', styleIndex: null });
+  expect(getValueBadge(lesson, 'reconfigure(S4 S5 S6)')).toEqual({
+    text: 'use S4–S6',
+    styleIndex: null,
+  });
   expect(getValueBadge(lesson, badge.text)).toEqual(badge);
 });

@@ -26,7 +26,7 @@ export function formatValueLabel(value: Value): string {
 }
 
 /** Captions have only the label, not the command. */
-const RECONFIGURATION_LABEL = /^use S\d(,S\d)*( led by S\d(,S\d)*)?$/;
+const RECONFIGURATION_LABEL = /^use S\d([,–]S\d)*( led by S\d([,–]S\d)*)?$/;
 
 const stylesByScenario = new WeakMap<Scenario, ReadonlyMap<string, number>>();
 

@@ -207,12 +207,10 @@ function Footer({ context: { model, columns, start, scale }, isShort }: FooterPr
   const { rows, notes } = model;
   const label =
     model.footerLines === 0 || (isShort && notes.length > 0) ? null : model.boundaryLabel;
-  const boundary = rows
-    .map((_, row) => findBoundary(columns, row))
-    .findLast((column) => column >= 0);
+  const boundary = findBoundary(columns, model.boundaryRow ?? rows.length - 1);
   return (
     <div className="log-footer">
-      {label && boundary !== undefined && (
+      {label && boundary >= 0 && (
         <div className="log-boundary-label">
           <i style={{ flexBasis: scale.getEdge(start + boundary) }} />
           <b>{label}</b>

@@ -18,6 +18,8 @@ export interface LogGridModel {
   readonly valueLength: number;
   /** Labels the garbage collection boundary, in the footer or, if there is none, above the line. */
   readonly boundaryLabel: string | null;
+  /** The index of the row in which the boundary ends, and under which the footer has its label. */
+  readonly boundaryRow?: number;
   readonly notes: readonly LogNote[];
   /** The lines reserved for the label and the notes, so that rows stay put when they change. */
   readonly footerLines: number;
@@ -66,7 +68,7 @@ export interface LogFieldValue {
 
 export interface LogBandValue {
   readonly text: string;
-  /** Replaces the text where the band is only a line. */
+  /** Replaces the text where the band is short or only a line. */
   readonly brief?: string;
   /** The first and last column that it brackets. Without them, it covers all. */
   readonly columns?: readonly [number, number];
