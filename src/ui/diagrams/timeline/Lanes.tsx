@@ -38,7 +38,9 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
   const line = (lane: number, from: number, to: number) =>
     `M${px(from)} ${px(lanes.yOf(lane))}H${px(to)}`;
   const axisY = px(lanes.bottom + 0.7 + BASELINE);
-  const caption = [model.footnote, 'time →'].filter(Boolean).join('  ·  ');
+  const fullCaption = [model.footnote, 'time →'].filter(Boolean).join(' · ');
+  const caption =
+    getTextWidth(fullCaption) < width + nameWidth ? fullCaption : (model.footnote ?? '');
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
     <>

@@ -2,7 +2,7 @@ import { bisectLeft } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { getTextWidth, type LaneLayout, layoutLanes } from './geometry';
 import { getLabelRequests, type LabelRequest, type StepScale } from './labels';
-import type { Label, Moment, TimelineModel, TimelineNote } from './model';
+import type { Label, Moment, TimelineModel, TimelineNote, TimelineWait } from './model';
 import {
   type PlacedArrow,
   type PlacedLabel,
@@ -239,6 +239,10 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
 function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
   // Context does not begin with the tail of a message, unless that is the request behind it all.
   const isContext = firstStep < (model.topicStep ?? 0);
+  const isInView = ({ from, to, status }: TimelineWait) =>
+    to.step >= (model.topicStep ?? 0)
+      ? to.step > firstStep || (to.step === firstStep && status === 'expired')
+      : from.step >= firstStep;
   const spans = model.spans.filter(({ to }) => to === null || to.step >= firstStep);
   const earlier = spans.filter(({ from }) => from.step < firstStep);
   const reminders = model.lanes.flatMap(({ id }): TimelineNote[] => {
@@ -252,11 +256,7 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
     ...model,
     firstStep,
     spans,
-    waits:
-      model.waits?.filter(
-        ({ from, to }) =>
-          to.step > firstStep && (from.step >= firstStep || to.step >= (model.topicStep ?? 0)),
-      ) ?? [],
+    waits: model.waits?.filter(isInView) ?? [],
     arrows: model.arrows.filter(
       ({ end, category }) =>
         end.step > firstStep || (end.step === firstStep && (!isContext || category === 'request')),
