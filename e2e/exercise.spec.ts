@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
+import { COURSE_LESSONS } from '../src/scenario/course/course';
 import { CHECKOUT_DIR } from './installedPackage';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
@@ -118,6 +119,22 @@ test('Explore answers whether Paxos can disagree, after an attempt', async ({ pa
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('the first controls of every exercise are in view, and its text is readable', async ({
+    page,
+  }) => {
+    test.slow();
+    const ids = COURSE_LESSONS.flatMap(({ scenarios }) => scenarios);
+    for (const id of ids.filter((one) => one.includes('-exercise'))) {
+      await page.goto('about:blank');
+      await open(page, id);
+      const controls = await panel(page).getByRole('listitem').all();
+      expect(controls.length, id).toBeGreaterThan(0);
+      for (const control of controls) await expect(control, id).toBeInViewport({ ratio: 0.95 });
+      const size = await panel(page).evaluate((element) => getComputedStyle(element).fontSize);
+      expect(Number.parseFloat(size), id).toBeGreaterThanOrEqual(14);
+    }
+  });
 
   test('an exercise is solved by touch, and axe finds nothing', async ({ page }) => {
     test.slow();

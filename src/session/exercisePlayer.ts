@@ -9,13 +9,11 @@ import {
   settle,
 } from '../scenario/exercise/attempt';
 import { createExercise, type Exercise, playSteps } from '../scenario/exercise/exercise';
-import { type DeadEnd, findDeadEnd } from '../scenario/exercise/findDeadEnd';
 import type { Snapshot } from '../scenario/run';
 import type { UntimedClusterEvent } from '../scenario/sharing/deviations';
 import type { SnapshotId } from '../sim/history';
 import { getManualEventTime } from '../sim/manualEventTime';
 import type { Branch } from './branch';
-import { getProtocolLabels } from './narration/protocolLabels';
 import type { SessionCore } from './sessionCore';
 import { createWhatIfController } from './whatIf';
 
@@ -39,8 +37,6 @@ export interface ExercisePlayer {
   readonly ui: StoreApi<ExerciseUiState>;
   /** Null unless the lesson has reached its exercise. The same object until the cursor moves. */
   getAttempt(): Attempt | null;
-  /** Why the attempt can no longer be won; null unless that is certain. May take a search. */
-  getDeadEnd(): DeadEnd | null;
   /** Goes to the start of the exercise, from the lesson or from an attempt. */
   startOver(): void;
   act(event: UntimedClusterEvent): void;
@@ -48,8 +44,8 @@ export interface ExercisePlayer {
   advance(): void;
   /** Takes back the last action or visible event. */
   undo(): void;
-  /** Takes back everything since the attempt came to a dead end, and the step that led there. */
-  undoDeadEnd(): void;
+  /** Takes back all but the attempt's first events. */
+  undoTo(eventCount: number): void;
   showHint(): void;
   /** Starts over, ready to step through the solution. */
   showSolution(): void;
@@ -116,18 +112,6 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
     return eventIndex >= start && followedScript ? judge(current) : null;
   }
 
-  function getDeadEnd(): DeadEnd | null {
-    const attempt = getAttempt();
-    if (!attempt || attempt.hasReachedGoal || attempt.forbidden !== null) return null;
-    const { setup, start } = attempt.exercise;
-    return findDeadEnd(
-      attempt.exercise,
-      branch().eventIndex - setup.length,
-      (count) => branch().snapshotAt(setup.length + count) as Snapshot,
-      getProtocolLabels(start.protocol).position,
-    );
-  }
-
   /** Stays on the last slide, even if others begin at the same event. */
   const move = (change: () => void) =>
     core.moveCursor(change, { slide: branch().slides.length - 1 });
@@ -189,7 +173,6 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
   return {
     ui,
     getAttempt,
-    getDeadEnd,
     startOver,
     act(event) {
       const at = getManualEventTime(branch().snapshot.world, event);
@@ -197,10 +180,9 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
     },
     advance: () => playOwn(thenScheduled([])),
     undo,
-    undoDeadEnd() {
-      const [deadEnd, attempt] = [getDeadEnd(), getAttempt()];
-      if (!deadEnd || !attempt) return;
-      while (branch().eventIndex > attempt.exercise.setup.length + deadEnd.goodEvents) undo();
+    undoTo(eventCount) {
+      const start = getAttempt()?.exercise.setup.length ?? Number.POSITIVE_INFINITY;
+      while (branch().eventIndex > start + eventCount) undo();
     },
     showHint: () => ui.setState(({ hintsShown }) => ({ hintsShown: hintsShown + 1 })),
     showSolution() {

@@ -134,11 +134,10 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
       return true;
     }
     branch().seek(from);
-    const { snapshot: at, run } = branch();
+    // After a long search, the branch may have rebuilt the snapshot that is shown.
+    const { snapshot: at, scenario } = store.getState();
     const pending = calls.pending.map((call) => call.step);
-    const outcome = isBeforePaxos(run.scenario)
-      ? describeDecisions(at)
-      : describeOutcome(at, pending);
+    const outcome = isBeforePaxos(scenario) ? describeDecisions(at) : describeOutcome(at, pending);
     ending.setState({ at, outcome });
     return false;
   }
@@ -248,7 +247,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     perform,
     dropMessage,
     ending,
-    hasEnded: () => ending.getState()?.at === branch().snapshot,
+    hasEnded: () => ending.getState()?.at === store.getState().snapshot,
     stepForward,
     stepBack,
     returnToLesson,

@@ -22,11 +22,10 @@ function whatIfIn({ session, state }) {
       for (let i = 0; i < 200; i++) {
         const { eventIndex } = state();
         session.lessonPlayer.next();
-        if (state().eventIndex === eventIndex)
-          return renderPhrase(
-            session.lessonPlayer.ending.getState().outcome,
-            state().preferences.words,
-          );
+        if (state().eventIndex !== eventIndex) continue;
+        const { at, outcome } = session.lessonPlayer.ending.getState();
+        expect(at).toBe(state().snapshot);
+        return renderPhrase(outcome, state().preferences.words);
       }
       throw new Error('the what-if does not end');
     },

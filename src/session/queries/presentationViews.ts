@@ -1,5 +1,6 @@
 import { formatMessageSlots } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
+import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { ClusterMessage } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
@@ -27,6 +28,7 @@ const REQUEST_NAMES: Readonly<Record<string, string>> = { '1A': 'prepare', '2A':
 export function simplifyForPresentation(snapshot: Snapshot, text: string): string {
   const simplified = text
     .replace(/\bP([12][AB])\b/gi, (_, kind) => REQUEST_NAMES[kind.toUpperCase()] ?? 'answer')
+    .replace(/\breconfigure\([^()]*\)/g, (command) => `“${getLogEntryLabel(command).text}”`)
     .replace(/calls Start\((\d+), (.*?)\)(?=[,.:])/, 'proposes $2 in instance $1')
     .replace(
       /(?:sends nothing for|ignores) Start\((\d+), (.*?)\):/,

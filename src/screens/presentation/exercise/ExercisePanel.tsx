@@ -1,4 +1,4 @@
-import { type ReactNode, useDeferredValue, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { RichText } from '../../../page/components/RichText';
 import { useActions, useSession } from '../../../page/hooks/useSession';
@@ -12,6 +12,7 @@ import { ExerciseVerdict } from './ExerciseVerdict';
 import { ExploreQuestion } from './ExploreQuestion';
 import { HomeworkDialog } from './HomeworkDialog';
 import { LeavePrompt } from './LeavePrompt';
+import { useDeadEnd } from './useDeadEnd';
 import { useKeepFocus } from './useKeepFocus';
 
 interface ExercisePanelProps {
@@ -21,16 +22,14 @@ interface ExercisePanelProps {
 }
 
 export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelProps) {
-  const { ui, undo, startOver, showHint, showSolution, getDeadEnd } = useActions('exercise');
+  const { ui, undo, startOver, showHint, showSolution } = useActions('exercise');
   const { mode, hintsShown, idleAt } = useStore(ui);
   const snapshot = useSession((state) => state.snapshot);
   const [isHomeworkOpen, setHomeworkOpen] = useState(false);
   const body = useRef<HTMLDivElement>(null);
   useKeepFocus(body);
   const { actions, hasBegun, hasReachedGoal, exercise } = attempt;
-  // The click is drawn first, because the search can take a moment.
-  const drawn = useDeferredValue(attempt);
-  const deadEnd = useMemo(() => (drawn.hasBegun ? getDeadEnd() : null), [drawn, getDeadEnd]);
+  const deadEnd = useDeadEnd(attempt);
   const narration = useEventNarration();
   // The student's very first task has no score.
   const isWarmUp = isBeforePaxos(exercise.run.scenario);
@@ -40,6 +39,11 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
   const hasHintsLeft = hintsShown < hints.length;
   const isPlaying = mode === 'attempt' && !hasReachedGoal;
   const offersHints = isPlaying && !deadEnd;
+  const showsHints = offersHints && hintsShown > 0;
+  const isLost = deadEnd !== null;
+  useEffect(() => {
+    if (isLost) body.current?.scrollTo(0, 0);
+  }, [isLost]);
   return (
     <section className="exercise-panel" aria-label="Exercise">
       <header>
@@ -79,8 +83,12 @@ export function ExercisePanel({ attempt, groups, diagramSwitch }: ExercisePanelP
         {explore && !hasReachedGoal && <ExploreQuestion attempt={attempt} />}
         {isPlaying && <ActionList groups={groups} allow={allow} canAdvance={!isManual} />}
       </div>
-      {offersHints && hintsShown > 0 && <Hints hints={hints.slice(0, hintsShown)} />}
-      <p className="exercise-narration" role="status" aria-label="Last event">
+      {showsHints && <Hints hints={hints.slice(0, hintsShown)} />}
+      <p
+        className={showsHints ? 'visually-hidden' : 'exercise-narration'}
+        role="status"
+        aria-label="Last event"
+      >
         {hasBegun && !hasReachedGoal && !deadEnd && narration}
       </p>
       {!isWarmUp && (

@@ -19,8 +19,8 @@ interface ExerciseVerdictProps {
 /** Renders nothing while the attempt is open and below par. */
 export function ExerciseVerdict(props: ExerciseVerdictProps) {
   const { attempt, deadEnd, isWarmUp, isIdle, isSolution } = props;
-  const { narrationAt } = useActions('record');
-  const { startOver, undoDeadEnd } = useActions('exercise');
+  const { narrationAt, snapshotAt } = useActions('record');
+  const { startOver, undoTo } = useActions('exercise');
   const { actions, hasReachedGoal, forbidden, exercise } = attempt;
   const { par, after, explore } = exercise.challenge;
   if (hasReachedGoal && forbidden === null)
@@ -42,15 +42,19 @@ export function ExerciseVerdict(props: ExerciseVerdictProps) {
     );
   if (deadEnd) {
     const { goodEvents, hasCause, reason } = deadEnd;
-    const cause = hasCause ? undefined : narrationAt(exercise.setup.length + goodEvents + 1);
+    const at = exercise.setup.length + goodEvents + 1;
+    const [known = 0, broken = 0] = [at - 1, at].map((i) => snapshotAt(i)?.violations.length);
+    // A broken rule takes the headline and the first details, but is often the task and not the mistake.
+    const { headline, details = [] } = narrationAt(at) ?? {};
+    const cause = broken > known ? details[broken - known]?.text : headline;
     return (
       <div className="exercise-verdict" data-solved="false">
         <h3>Dead end</h3>
         <p>
-          {cause && `${simplifyForPresentation(exercise.start, cause.headline)} `}
+          {!hasCause && cause && `${simplifyForPresentation(exercise.start, cause)} `}
           <b>{reason}</b>
         </p>
-        <ExerciseButton onClick={undoDeadEnd}>Undo to before that</ExerciseButton>
+        <ExerciseButton onClick={() => undoTo(goodEvents)}>Undo to before that</ExerciseButton>
       </div>
     );
   }

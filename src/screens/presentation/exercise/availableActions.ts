@@ -50,7 +50,7 @@ export function getActionGroups(snapshot: Snapshot, challenge: Challenge): Actio
   const groups = [
     { title: 'Servers', rows: getServerRows(snapshot) },
     { title: 'Timers', rows: getTimerRows(snapshot, challenge) },
-    { title: 'Messages in flight', rows: getMessageRows(snapshot) },
+    { title: 'Messages in flight', rows: getMessageRows(snapshot, allow) },
   ];
   const allowed = (row: ActionRow): ActionRow[] => {
     const actions = row.actions.filter(({ verb }) => allow.includes(verb));
@@ -66,9 +66,11 @@ export const getServerRowKey = (server: Address): string => `server ${server}`;
 
 const when = <T>(condition: boolean, item: T): T[] => (condition ? [item] : []);
 
-function getMessageRows(snapshot: Snapshot): ActionRow[] {
+/** Leaves out messages to a server that has crashed for good. */
+function getMessageRows(snapshot: Snapshot, allow: readonly ActionVerb[]): ActionRow[] {
   const { world } = snapshot;
   return [...world.wires, ...world.held]
+    .filter(({ to }) => allow.includes('restart') || getNode(world, to).status !== 'crashed')
     .sort((a, b) => a.id - b.id)
     .map((envelope) => withMessageAsRead(envelope, world))
     .map(({ id, from, to, message }) => {
@@ -129,8 +131,6 @@ const STATUS_ACTIONS = [
   ['resume', 'Resume', 'resume'],
 ] as const;
 
-const STATUS_LABELS = { up: '', crashed: 'crashed', paused: 'suspended' } as const;
-
 function getServerRows({ world }: Snapshot): ActionRow[] {
   const servers = world.nodes.map(({ address: node, status }): ActionRow => {
     const others = world.nodes.map(({ address }) => address).filter((other) => other !== node);
@@ -140,7 +140,7 @@ function getServerRows({ world }: Snapshot): ActionRow[] {
     return {
       key: getServerRowKey(node),
       name: formatAddress(node),
-      detail: STATUS_LABELS[status],
+      detail: '',
       actions: [
         ...possible.map(([verb, label, type]) => ({ verb, label, event: { type, node } })),
         ...when<ExerciseAction>(

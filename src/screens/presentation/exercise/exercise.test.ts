@@ -169,7 +169,6 @@ test.each(getBundledExercises().filter(([, { challenge }]) => challenge?.solutio
       expect(rows.flatMap(({ actions }) => actions.map((action) => action.event))).toContainEqual(
         event,
       );
-      expect(exercise.getDeadEnd()).toBeNull();
       exercise.act(event);
     }
     expect(attempt()).toMatchObject({ actions: par, hasReachedGoal: true, forbidden: null });
