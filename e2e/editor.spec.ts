@@ -168,6 +168,7 @@ test('a question and speaker notes survive saving and reopening', async ({ page 
   await field('Option 2').fill('Promise');
   await page.getByRole('radio', { name: 'Option 2 is correct' }).check();
   await field(/^Reason/).fill('It has seen no higher ballot.');
+  await field('Why option 1 is wrong').fill('It has promised nothing.');
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
   await page.getByRole('dialog').getByRole('button', { name: 'Done' }).click();
   const [download] = await Promise.all([
@@ -186,4 +187,52 @@ test('a question and speaker notes survive saving and reopening', async ({ page 
   await expectSlide(page, FIRST, /^S1/);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.presentation-caption')).toContainText('What will S2 do?');
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(speaker.getByRole('region', { name: 'Question' })).toContainText(
+    /Reject\s*It has promised nothing.*Promise\s*It has seen no higher ballot/,
+  );
+});
+
+test('each slide chooses its diagrams, and a run with clients can hide the log', async ({
+  page,
+}) => {
+  const writing = new Writing(page);
+  const diagrams = page.getByRole('combobox', { name: 'Show', exact: true });
+  const shown = page.locator('.slide-diagrams');
+  await page.goto('./#view=sandbox');
+  await writing.button('Put').first().click();
+  await writing.choose('More', 'Write a lesson');
+  await expect(writing.button('Play')).toBeVisible();
+  await diagrams.selectOption('Cluster');
+  await writing.words.fill(FIRST);
+  await writing.step(3);
+  await diagrams.selectOption('Timeline');
+  await writing.words.fill(SECOND);
+  await expect(shown).toHaveAttribute('data-diagrams', 'timeline');
+  await writing.sessionKept();
+  await page.reload();
+  await writing.button('Present lesson').click();
+  await expect(page.locator('.presentation-caption')).toHaveText(FIRST);
+  await expect(shown).toHaveAttribute('data-diagrams', 'cluster');
+  await page.keyboard.press('PageDown');
+  await expect(shown).toHaveAttribute('data-diagrams', 'timeline');
+});
+
+test('Search opens the editor, whose steps skip polls, and closing it leaves Details off', async ({
+  page,
+}) => {
+  const writing = new Writing(page);
+  await page.goto('./#view=home');
+  await writing.button('Search').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Write a lesson' }).click();
+  await expect(writing.words).toBeVisible();
+  await writing.button('Put').click();
+  const steps = 12;
+  for (let i = 0; i < steps; i++) {
+    await (i % 2 ? writing.words.press('PageDown') : writing.button('Step').click());
+    await expect(page.locator('.narration')).not.toContainText('polls Status');
+  }
+  expect(Number(await writing.position.inputValue())).toBeGreaterThan(steps);
+  await writing.button('Close the editor').click();
+  await expect(writing.button('Details')).toHaveAttribute('aria-pressed', 'false');
 });

@@ -32,14 +32,18 @@ export function lessonRecording(
   draft: LessonDraft | null,
 ): ReturnType<typeof startSessionRecording> {
   const { speed, scenario } = session.store.getState();
-  const { title, summary } = getDraftForBranch(draft, session.record.getCaptionedBranch());
+  const {
+    title,
+    summary,
+    log = scenario.playback?.log,
+  } = getDraftForBranch(draft, session.record.getCaptionedBranch());
   return startSessionRecording(
     session,
     draft,
     {
       title: title?.trim() || scenario.title,
       ...(summary !== null && { summary: summary.trim() }),
-      playback: { speed, step: 'beats' },
+      playback: { speed, step: 'beats', ...(log !== undefined && { log }) },
     },
     findExercisePath(session, draft) ?? undefined,
   );

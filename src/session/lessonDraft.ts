@@ -17,6 +17,8 @@ export interface LessonDraft {
   /** Null keeps the scenario's own. */
   readonly title: string | null;
   readonly summary: string | null;
+  /** Whether the log is beside the cluster. Without it, the scenario decides. */
+  readonly log?: boolean;
   /** A slide without text, highlights or notes is deleted. */
   readonly notes: readonly Edit<DraftSlide>[];
   /** A question without options is deleted. */
@@ -46,9 +48,14 @@ export const getDraftForBranch = (
   draft?.run === run ? draft : { run, title: null, summary: null, notes: [], questions: [] };
 
 export function hasDraftEdits(draft: LessonDraft | null, branch: CaptionedBranch): boolean {
-  const { title, summary, notes, questions } = getDraftForBranch(draft, branch);
+  const { title, summary, log, notes, questions } = getDraftForBranch(draft, branch);
   const edits = [...notes, ...questions];
-  return title !== null || summary !== null || edits.some((edit) => isOnBranch(edit, branch));
+  return (
+    title !== null ||
+    summary !== null ||
+    log !== undefined ||
+    edits.some((edit) => isOnBranch(edit, branch))
+  );
 }
 
 /** The script's slides on the current branch, with the user's edits applied. */

@@ -58,6 +58,7 @@ export function lessonShowsLog(
   slides: readonly Pick<Slide, 'show'>[],
   scenario: Scenario,
 ): boolean {
+  if (scenario.playback?.log !== undefined) return scenario.playback.log;
   if (lessonNeedsLog(scenario)) return true;
   const shown = slides.flatMap(({ show }) => show ?? []);
   return shown.length > 0

@@ -36,7 +36,7 @@ export function useLessonDraft() {
   const slide = slideAt(lesson, eventIndex, selected);
   /** The most recently deleted slide, which can be restored. */
   const [deleted, setDeleted] = useSlideOfRun(branch.run);
-  const { title, summary } = getDraftForBranch(draft, branch);
+  const { title, summary, log } = getDraftForBranch(draft, branch);
   const questions = getQuestionsOfSlide(draft, branch, slide);
   const writeQuestion = (changed: DraftQuestion) =>
     store.setState(setDraftQuestion(store.getState(), branch, changed), true);
@@ -67,15 +67,10 @@ export function useLessonDraft() {
       store.setState(setDraftSlide(store.getState(), branch, removed), true);
       goTo(removed);
     },
-    /** The log is shown on all slides of a lesson or on none. */
-    showLog(isShown: boolean) {
-      for (const one of lesson) {
-        const others = (one.show ?? ['cluster']).filter((panel) => panel !== 'log');
-        const show = isShown ? [...others, 'log' as const] : others;
-        store.setState(setDraftSlide(store.getState(), branch, { ...one, show }), true);
-      }
-    },
-    add: () => setSelected(createEmptySlide(lesson, eventIndex)),
+    log,
+    showLog: (isShown: boolean) =>
+      store.setState({ ...getDraftForBranch(store.getState(), branch), log: isShown }, true),
+    add: () => setSelected(withShowOf(slide, createEmptySlide(lesson, eventIndex))),
     /** Moves a slide one position earlier or later, and the cursor with it. */
     move(moved: DraftSlide, direction: -1 | 1) {
       const result = moveDraftSlide(store.getState(), branch, moved, direction);
@@ -104,7 +99,10 @@ function useSlideOfRun(run: Run) {
   return [saved?.run === run ? saved.slide : null, set] as const;
 }
 
-/** The selected slide, else the first slide at this event, else an empty one. */
+/**
+ * The selected slide, else the first slide at this event, else an empty one with the diagrams of
+ * the slide before it.
+ */
 function slideAt(
   lesson: readonly DraftSlide[],
   eventIndex: number,
@@ -112,13 +110,15 @@ function slideAt(
 ): DraftSlide {
   if (selected?.eventIndex === eventIndex)
     return (
-      lesson.find((one) => isSameSlidePosition(one, selected)) ?? {
-        eventIndex,
-        order: selected.order,
-        text: '',
-      }
+      lesson.find((one) => isSameSlidePosition(one, selected)) ??
+      withShowOf(selected, { eventIndex, order: selected.order, text: '' })
     );
+  const previous = lesson.findLast((one) => one.eventIndex < eventIndex) ?? selected;
   return (
-    lesson.find((one) => one.eventIndex === eventIndex) ?? createEmptySlide(lesson, eventIndex)
+    lesson.find((one) => one.eventIndex === eventIndex) ??
+    withShowOf(previous, createEmptySlide(lesson, eventIndex))
   );
 }
+
+const withShowOf = (other: DraftSlide | null, slide: DraftSlide): DraftSlide =>
+  other?.show ? { ...slide, show: other.show } : slide;

@@ -22,6 +22,12 @@ const playback = v.pipe(
         v.description('What the arrow keys and a clicker step by: slides, or events (default).'),
       ),
     ),
+    log: optional(
+      v.pipe(
+        v.boolean('expected true or false'),
+        v.description('Whether the log is beside the cluster. By default, the slides decide.'),
+      ),
+    ),
   }),
   v.description('How the page plays it.'),
 );

@@ -1,19 +1,14 @@
 import { ArrowDown, ArrowUp, Plus, Trash2 } from 'lucide-react';
-import { type KeyboardEvent, useMemo, useState } from 'react';
+import { type KeyboardEvent, useState } from 'react';
 import { getCaptionSizeClass } from '../../page/captionSizing';
 import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
+import { KeyValuePanel } from '../../panels/key-value/KeyValuePanel';
 import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
-import { lessonNeedsLog } from '../../session/lessonTopics';
 import { hasQuorumHighlight, toggleQuorumHighlight } from '../../session/queries/editHighlights';
-import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
-import { lessonShowsLog } from '../../session/slides';
-import { ClickActionsContext } from '../../slides/clickActionsContext';
-import { PresentationCluster } from '../../slides/PresentationCluster';
-import { PresentationLog } from '../../slides/PresentationLog';
 import { SlideExtrasEditor } from './SlideExtrasEditor';
-import { useHighlightToggles } from './useHighlightToggles';
+import { DiagramSelect, SlidePreview } from './SlidePreview';
 
 /**
  * Edits the slide at the cursor in place: its text is typed where it will appear, and clicking an
@@ -22,6 +17,7 @@ import { useHighlightToggles } from './useHighlightToggles';
 export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
   const { slide, write } = draft;
   const { playback, store } = usePageSession();
+  const hasClients = useSession(({ scenario }) => scenario.cluster.clerks > 0);
   // An empty run starts in action mode, because there is nothing to highlight yet.
   const [isActing, setActing] = useState(() => {
     const { length, scenario } = store.getState();
@@ -48,6 +44,7 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
         data-length={getCaptionSizeClass([slide.text])}
         value={slide.text}
         onChange={({ target }) => write({ ...slide, text: target.value })}
+        onFocus={() => store.getState().playing && playback.pause()}
         onKeyDown={onKeyDown}
         title="**Double asterisks** make text bold. PageDown goes to the next event."
       />
@@ -71,32 +68,19 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
             Act on cluster
           </button>
         </div>
-        <LogSwitch draft={draft} />
+        <DiagramSelect draft={draft} onChange={() => setActing(false)} />
         <SlideTools draft={draft} />
       </div>
-      {isActing ? <ClusterPanel /> : <SlidePreview draft={draft} />}
+      {isActing ? (
+        <div className="editor-panels">
+          <ClusterPanel />
+          {hasClients && <KeyValuePanel />}
+        </div>
+      ) : (
+        <SlidePreview draft={draft} />
+      )}
       <SlideExtrasEditor draft={draft} />
     </div>
-  );
-}
-
-function LogSwitch({
-  draft: { lesson, showLog },
-}: {
-  readonly draft: ReturnType<typeof useLessonDraft>;
-}) {
-  const scenario = useSession((state) => state.scenario);
-  const isShown = lessonShowsLog(lesson, scenario);
-  return (
-    <label className="editor-log">
-      <input
-        type="checkbox"
-        checked={isShown}
-        disabled={lesson.length === 0 || lessonNeedsLog(scenario)}
-        onChange={() => showLog(!isShown)}
-      />
-      Show log
-    </label>
   );
 }
 
@@ -168,26 +152,5 @@ function SlideTools({ draft }: { readonly draft: ReturnType<typeof useLessonDraf
         <Trash2 size={16} aria-hidden="true" />
       </button>
     </div>
-  );
-}
-
-function SlidePreview({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
-  const { slide, lesson } = draft;
-  const snapshot = useSession((state) => state.snapshot);
-  const scenario = useSession((state) => state.scenario);
-  const focus = useSession((state) => state.focus);
-  const slideHighlight = useMemo(
-    () => resolveSlideHighlight(snapshot, slide.point ?? null),
-    [snapshot, slide.point],
-  );
-  const hasLog = lessonShowsLog(lesson, scenario);
-  const seq = slideHighlight?.seq ?? focus;
-  return (
-    <ClickActionsContext value={useHighlightToggles(draft)}>
-      <div className="slide-body editor-diagrams" data-log={hasLog}>
-        <PresentationCluster spotlight={slideHighlight} seq={seq} />
-        {hasLog && <PresentationLog seq={seq} spotlight={slideHighlight} />}
-      </div>
-    </ClickActionsContext>
   );
 }

@@ -1,0 +1,106 @@
+import { type ReactElement, useMemo } from 'react';
+import { createStore } from 'zustand/vanilla';
+import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
+import { SessionProvider, usePageSession, useSession } from '../../page/hooks/useSession';
+import type { PageSession } from '../../page/pageSession';
+import { comparePositions } from '../../session/lessonDraft';
+import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
+import { ClickActionsContext } from '../../slides/clickActionsContext';
+import { SlideDiagrams } from '../../slides/SlideDiagrams';
+import { getSlideDiagrams, type SlideDiagram } from '../../slides/slideLayout';
+import { useMediaQuery } from '../../ui/useMediaQuery';
+import { useHighlightToggles } from './useHighlightToggles';
+
+type Draft = ReturnType<typeof useLessonDraft>;
+
+/** The slide's diagrams as they will be presented. A click highlights an item. */
+export function SlidePreview({ draft }: { readonly draft: Draft }): ReactElement {
+  const { point } = draft.slide;
+  const snapshot = useSession((state) => state.snapshot);
+  const focus = useSession((state) => state.focus);
+  const spotlight = useMemo(
+    () => resolveSlideHighlight(snapshot, point ?? null),
+    [snapshot, point],
+  );
+  const diagrams = useDiagrams(draft);
+  const isTall = useMediaQuery('(max-width: 700px)');
+  const [page, atSlide] = [usePageSession(), useSessionAtSlide(draft)];
+  return (
+    <ClickActionsContext value={useHighlightToggles(draft)}>
+      <SessionProvider value={diagrams.includes('timeline') ? atSlide : page}>
+        <div className="slide-body">
+          <SlideDiagrams {...{ diagrams, spotlight, isTall }} seq={spotlight?.seq ?? focus} />
+        </div>
+      </SessionProvider>
+    </ClickActionsContext>
+  );
+}
+
+/** A timeline begins at the previous slide, which the page's session knows only from the script. */
+function useSessionAtSlide({ lesson: slides, slide }: Draft): PageSession {
+  const session = usePageSession();
+  const state = useSession((all) => all);
+  const index = slides.filter((one) => comparePositions(one, slide) < 0).length;
+  return useMemo(() => {
+    const position = { slide: index, text: slide.text, isAtSlideStart: true, leftAtEvent: null };
+    return {
+      ...session,
+      store: createStore(() => ({ ...state, lesson: { ...state.lesson, ...position } })),
+      record: { ...session.record, getSlideEventIndex: (at: number) => slides[at]?.eventIndex },
+    };
+  }, [session, state, slides, index, slide.text]);
+}
+
+function useDiagrams({ lesson, slide, log }: Draft): readonly SlideDiagram[] {
+  const scenario = useSession((state) => state.scenario);
+  const edited = useMemo(
+    () => (log === undefined ? scenario : { ...scenario, playback: { speed: 1, log } }),
+    [scenario, log],
+  );
+  return getSlideDiagrams(slide.show, [...lesson, slide], edited);
+}
+
+const LAYOUTS: readonly { readonly label: string; readonly show: readonly SlideDiagram[] }[] = [
+  { label: 'Cluster', show: ['cluster'] },
+  { label: 'Cluster and log', show: ['cluster', 'log'] },
+  { label: 'Timeline', show: ['timeline'] },
+  { label: 'Timeline and log', show: ['timeline', 'log'] },
+  { label: 'Log', show: ['log'] },
+  { label: 'Cluster and timeline', show: ['cluster', 'timeline'] },
+  { label: 'All three', show: ['cluster', 'timeline', 'log'] },
+];
+
+interface DiagramSelectProps {
+  readonly draft: Draft;
+  onChange(): void;
+}
+
+export function DiagramSelect({ draft, onChange }: DiagramSelectProps): ReactElement {
+  const shown = useDiagrams(draft);
+
+  function choose(show: readonly SlideDiagram[] = shown): void {
+    if (show.includes('cluster') && !show.includes('timeline')) draft.showLog(show.includes('log'));
+    draft.write({ ...draft.slide, show });
+    onChange();
+  }
+
+  return (
+    <label
+      className="editor-diagrams"
+      title="The log is beside the cluster on all slides or on none, so that the servers hold still."
+    >
+      Show
+      <select
+        className="select"
+        value={shown.join()}
+        onChange={({ target }) => choose(LAYOUTS[target.selectedIndex]?.show)}
+      >
+        {LAYOUTS.map(({ label, show }) => (
+          <option key={label} value={show.join()}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
