@@ -5,7 +5,7 @@ import { useActions, usePageSession } from '../page/hooks/useSession';
 import type { PageView } from '../page/layout';
 import { DownloadError, loadCode } from '../page/loadCode';
 
-// Each screen is a separate download. Everything that a screen can open is bundled with it.
+// Each screen is a separate download. Everything that it needs to save a run is bundled with it.
 const LOADERS = {
   home: async () => (await import('../screens/home/Home')).Home,
   presentation: async () => (await import('../screens/presentation/Presentation')).Presentation,

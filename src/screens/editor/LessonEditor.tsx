@@ -19,13 +19,14 @@ export function LessonEditor() {
   );
 }
 
-/** A caption belongs to one event, so the run pauses and the keys step by events while editing. */
+/** A caption belongs to one event, so the run never plays by itself and the keys step by events. */
 function useStepByEvents(): void {
   const { store, lesson, playback } = usePageSession();
   const scenario = useSession((state) => state.scenario);
+  const isAutoplaying = useSession((state) => state.autoplay !== null);
   useEffect(() => {
-    if (store.getState().autoplay || store.getState().playing) playback.pause();
-  }, [store, playback]);
+    if (isAutoplaying) playback.pause();
+  }, [playback, isAutoplaying]);
   useEffect(() => {
     const { stepping } = store.getState().lesson;
     lesson.setSteppingMode('events');
