@@ -218,6 +218,15 @@ test('each slide chooses its diagrams, and a run with clients can hide the log',
   await expect(shown).toHaveAttribute('data-diagrams', 'timeline');
 });
 
+test('the sandbox stays if the editor cannot be downloaded', async ({ page }) => {
+  const writing = new Writing(page);
+  await page.route(/EditorLayout.*\.js$/, (route) => route.abort());
+  await page.goto('./#view=sandbox');
+  await writing.choose('More', 'Write a lesson');
+  await expect(page.getByText('Part of Paxoscope could not be downloaded')).toBeVisible();
+  await expect(writing.button('Details')).toBeVisible();
+});
+
 test('Search opens the editor, whose steps skip polls, and closing it leaves Details off', async ({
   page,
 }) => {
@@ -234,5 +243,5 @@ test('Search opens the editor, whose steps skip polls, and closing it leaves Det
   }
   expect(Number(await writing.position.inputValue())).toBeGreaterThan(steps);
   await writing.button('Close the editor').click();
-  await expect(writing.button('Details')).toHaveAttribute('aria-pressed', 'false');
+  await expect(writing.button('Details')).toHaveAttribute('aria-expanded', 'false');
 });

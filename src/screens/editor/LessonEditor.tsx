@@ -1,58 +1,22 @@
-import { useEffect, useRef } from 'react';
-import { findExercisePath } from '../../page/draftLesson';
-import { useLessonDraft } from '../../page/hooks/useLessonDraft';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
-import type { Scenario } from '../../scenario/format';
-import { LessonOutline } from './LessonOutline';
-import { SlideEditor } from './SlideEditor';
-import './lessonEditor.css';
+import { type ReactNode, useEffect, useState } from 'react';
+import { usePageSession } from '../../page/hooks/useSession';
+import { loadCode } from '../../page/loadCode';
 
-export function LessonEditor() {
-  const draft = useLessonDraft();
-  useStepByEvents();
-  useLoadAllSlides();
-  return (
-    <section className="editor" aria-label="Lesson">
-      <SlideEditor draft={draft} />
-      <LessonOutline draft={draft} />
-    </section>
-  );
-}
+let loaded: typeof import('./EditorLayout') | undefined;
 
-/** A caption belongs to one event, so the run never plays by itself and the keys step by events. */
-function useStepByEvents(): void {
-  const { store, lesson, playback } = usePageSession();
-  const scenario = useSession((state) => state.scenario);
-  const isAutoplaying = useSession((state) => state.autoplay !== null);
+/** Downloads the editor when it is first opened. If that fails, the previous view returns. */
+export function LessonEditor(): ReactNode {
+  const { undoViewChange, reportError } = usePageSession();
+  const [code, setCode] = useState(loaded);
   useEffect(() => {
-    if (isAutoplaying) playback.pause();
-  }, [playback, isAutoplaying]);
-  useEffect(() => {
-    const { stepping } = store.getState().lesson;
-    lesson.setSteppingMode('events');
-    return () => {
-      if (store.getState().scenario === scenario) lesson.setSteppingMode(stepping);
-    };
-  }, [store, lesson, scenario]);
-}
-
-/**
- * Plays the script to its end once and restores the cursor, so that all its slides are listed from
- * the start.
- */
-function useLoadAllSlides(): void {
-  const { store, record, playback } = usePageSession();
-  const scenario = useSession((state) => state.scenario);
-  const isBusy = useSession((state) => state.work !== null);
-  const played = useRef<Scenario>(null);
-  useEffect(() => {
-    if (isBusy || played.current === scenario) return;
-    played.current = scenario;
-    const { eventIndex, lesson } = store.getState();
-    const hasAllSlides = record.getCaptionedBranch().slides.length === lesson.slides;
-    // An exercise is saved only with its whole script, which may go on after the last slide.
-    const lacksExercise = scenario.challenge && !findExercisePath({ record }, null);
-    if ((!hasAllSlides || lacksExercise) && lesson.leftAtSlide === null)
-      playback.goToEnd(() => playback.seek(eventIndex));
-  }, [store, record, playback, scenario, isBusy]);
+    if (code) return;
+    loadCode(() => import('./EditorLayout')).then(
+      (module) => {
+        loaded = module;
+        setCode(module);
+      },
+      (error) => undoViewChange().then(() => reportError(error)),
+    );
+  }, [code, undoViewChange, reportError]);
+  return code && <code.EditorLayout />;
 }
