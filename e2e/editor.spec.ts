@@ -218,6 +218,23 @@ test('each slide chooses its diagrams, and a run with clients can hide the log',
   await expect(shown).toHaveAttribute('data-diagrams', 'timeline');
 });
 
+test('the Present menu edits the slides on screen, and it and the course start a lesson', async ({
+  page,
+}) => {
+  const writing = new Writing(page);
+  await page.goto('./#view=stage&scenario=introduction');
+  await writing.choose('Present', 'Edit these slides');
+  await expect(writing.slides).toHaveCount(8);
+  await writing.button('Close the editor').click();
+  await expect(page.getByRole('list', { name: 'Slide 1 of 8' })).toBeVisible();
+  await writing.choose('Present', 'Write a lesson');
+  await expect(writing.button('Put')).toBeVisible();
+  await expect(writing.slides).toHaveCount(0);
+  await page.getByRole('link', { name: 'Course' }).click();
+  await writing.button('Write a lesson').click();
+  await expect(writing.words).toBeVisible();
+});
+
 test('the sandbox stays if the editor cannot be downloaded', async ({ page }) => {
   const writing = new Writing(page);
   await page.route(/EditorLayout.*\.js$/, (route) => route.abort());

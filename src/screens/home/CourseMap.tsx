@@ -16,6 +16,7 @@ import { onPlainClick } from '../../ui/onPlainClick';
 /** The parts of the course, each with its lessons and its playlist. */
 export function CourseMap(): ReactElement {
   const { catalogue, openPlaylist } = useActions('scenarios');
+  const { showEditor } = useActions('screens');
   const entries = getCourseSections(catalogue).flatMap((section) => section.entries);
   const [, showProgress] = useReducer((resets: number) => resets + 1, 0);
   const parts = COURSE_PARTS.map((part) => (
@@ -48,6 +49,9 @@ export function CourseMap(): ReactElement {
       {parts}
       <p className="course-progress muted">
         Your progress is saved on this device. <ResetProgressButton onReset={showProgress} />
+        <button type="button" className="button button-link" onClick={() => void showEditor()}>
+          Write a lesson
+        </button>
       </p>
     </>
   );

@@ -9,6 +9,7 @@ import {
 } from '../../page/commands/presentationCommands';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { openEditor } from '../../page/layout';
 import { getQuestionsToAsk } from '../../session/questions';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { FullPageLink } from './embed/FullPageLink';
@@ -71,6 +72,8 @@ export function PresentationTools({
             {item('overview', 'Overview', 'T')}
             {item('speaker', 'Speaker window', 'S')}
             {item('hand-out', 'Handout', 'Ctrl+P')}
+            <MenuItem label="Edit these slides" onSelect={() => openEditor(session.layout)} />
+            <MenuItem label="Write a lesson" onSelect={() => void session.screens.showEditor()} />
             {document.fullscreenEnabled && (
               <MenuItem label="Full screen" onSelect={toggleFullScreen} />
             )}
