@@ -246,6 +246,8 @@ export interface ScenarioPlayback {
   readonly speed: number;
   /** Whether the arrow keys move by slides (`say` steps) or by single events, the default. */
   readonly step?: 'beats' | 'events';
+  /** Whether the log is beside the cluster. By default, the slides decide. */
+  readonly log?: boolean;
 }
 
 /** Verbs that do not change the world. */
