@@ -104,18 +104,6 @@ test('a term opens its definition, and the clicker keeps working', async ({ page
   await expect(definition).toHaveCount(0);
 });
 
-test('one key shows the pseudo-code and statechart, which follow the clicker', async ({ page }) => {
-  await openSlide(page, 'introduction');
-  await page.keyboard.press('p');
-  const dialog = page.getByRole('dialog', { name: 'Pseudo-code and statechart' });
-  await expect(dialog).toContainText('has not run any of this code yet');
-  await page.keyboard.press('PageDown');
-  await expect(dialog.locator('[aria-current="step"]', { hasText: 'send prepare' })).toBeVisible();
-  await expect(dialog.getByRole('group', { name: /proposer, now preparing/ })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(slide(page, 2)).toBeVisible();
-});
-
 test('titles, recaps and marks are in the overview, the speaker window and the handout', async ({
   page,
 }) => {

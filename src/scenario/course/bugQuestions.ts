@@ -20,7 +20,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'holes-never-filled': 'holes were never filled',
   'ignore-P1B': 'a new leader ignored reported values',
   'keep-own-value': 'the proposer kept its own value',
-  'late-rejections': 'a reply carried only the promised ballot',
+  'late-rejections': 'a reply did not say yes or no',
   'local-read': 'a server answered a Get from its own store',
   'lower-ballot-accepted': 'an acceptor accepted any ballot',
   'lowest-ballot-wins': 'the lowest ballot won',
