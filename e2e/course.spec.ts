@@ -33,9 +33,9 @@ test('a first visit starts lesson 1, whose recap leads to lesson 2 and counts as
     .getByRole('button', { name: /^Deliver/ })
     .first()
     .click();
-  await expect(scope.panel('Exercise')).toContainText('Actions: 1');
+  await expect(scope.panel('Exercise').getByRole('button', { name: /^Deliver/ })).toHaveCount(1);
   await expect(page.getByRole('main')).not.toContainText(
-    /promised|accepted|majority|1\.S1|Rule broken/,
+    /promised|accepted|majority|1\.S1|Rule broken|Actions|Homework/,
   );
   await page.keyboard.press('End');
   await expect(heading(page, 'Recap')).toBeVisible();
