@@ -11,7 +11,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, trace: 'off' });
 const LESSONS: readonly (readonly [id: string, about: RegExp, beat: number, last: RegExp])[] = [
   ['hole-takeover', /^accept .*S1 to S2, slot 1: drop it/, 3, /^And A\?/],
   ['late-rejections', /^promise .*S1 to S5: drop it/, 3, /what is chosen stays/],
-  ['late-rejections-wrong', /^reject .*S2 to S4.*: drop it/, 6, /the end of agreement/],
+  ['late-rejections-wrong', /^P2B 2\.S4, S2 to S4.*: drop it/, 6, /the end of agreement/],
   ['duel-retry', /^prepare .*S3 to S2: drop it/, 2, /a livelock/],
   ['duel-wait', /^prepare .*S3 to S2: drop it/, 2, /no election since/],
   ['duel-backoff', /^prepare .*S3 to S2: drop it/, 2, /costs less/],

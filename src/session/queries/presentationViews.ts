@@ -1,5 +1,5 @@
 import { formatMessageSlots } from '../../cluster/messages';
-import { describeMessage } from '../../cluster/presenters';
+import { describeMessage, withMessageAsRead } from '../../cluster/presenters';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { ClusterMessage } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
@@ -15,8 +15,9 @@ export const hasSingleInstance = ({ protocol, facts }: Snapshot): boolean =>
 /** The accessible name, matching the visible label: "accept 1.S1, S1 to S3, slot 2". */
 export function getPresentationMessageName(
   snapshot: Snapshot,
-  { from, to, message }: Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>,
+  envelope: Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>,
 ): string {
+  const { from, to, message } = withMessageAsRead(envelope, snapshot.world);
   const name = [describeMessage(message).name, getMessageTag(message)].filter(Boolean).join(' ');
   const place = hasSingleInstance(snapshot) ? null : formatMessageSlots(message);
   return `${name}, ${formatAddress(from)} to ${formatAddress(to)}${place ? `, ${place}` : ''}`;
