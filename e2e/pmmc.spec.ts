@@ -113,7 +113,9 @@ test('adding a server by reconfiguration moves the window past the first slot in
 test('the presentation shows roles beside the servers', async ({ page }) => {
   await page.goto('./#scenario=pmmc/roles&view=stage');
   const cluster = page.getByRole('region', { name: 'Cluster', exact: true });
-  await expect(cluster.getByRole('group', { name: 'S5, up' })).toContainText('acceptor');
+  await expect(cluster.getByRole('group', { name: 'S5, up' })).toHaveAccessibleDescription(
+    'Acceptors',
+  );
   await page.keyboard.press('r');
   await expect(apart(page, 'S1')).toBeVisible();
   await expect(apart(page, 'S1')).toContainText('none on this server');
@@ -131,14 +133,14 @@ test('the bug list opens in a page that has loaded no other protocol', async ({ 
 });
 
 for (const [lesson, slide, server, cardText] of [
-  ['roles', 1, 'S2, up', /^S2leader.*scout0\.S2/],
-  ['same-slot', 1, 'S2, up', /^S2replica/],
+  ['roles', 1, 'S2, up', /^S2passivescout,all slotsballot0\.S2/],
+  ['same-slot', 1, 'S2, up', /^S2slot 2proposedy/],
   ['reconfiguration', 1, 'S5, up', /spare/],
   ['duel-backoff', 3, 'S1, up', /pauses/],
   ['lease', 3, 'S1, up', /has the lease/],
   ['lease', 4, 'S1, up', /replica,acceptor/],
   // Crashing does not make it look like an acceptor.
-  ['duel-pings', 3, 'S2, crashed', /^S2crashedreplica,leaderslot \d✓decided/],
+  ['duel-pings', 3, 'S2, crashed', /^S2crashed✓decided/],
 ] as const) {
   test(`${lesson}, slide ${slide}: the card of ${server} shows what is told of it`, async ({
     page,
@@ -149,12 +151,31 @@ for (const [lesson, slide, server, cardText] of [
   });
 }
 
-test('on a phone no role is cut off its card', async ({ page }) => {
+test('on a phone no role is cut off', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#scenario=pmmc/reconfiguration&view=stage');
-  await expect(page.getByRole('group', { name: 'S2, up' }).getByText('acceptor')).toBeInViewport({
+  await expect(page.getByText('Acceptors', { exact: true })).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByRole('group', { name: 'S5, up' }).getByText('spare')).toBeInViewport({
     ratio: 0.99,
   });
+});
+
+test('dragging the leader in the middle column cuts it off, and dragging it again reconnects it', async ({
+  page,
+}) => {
+  await page.goto('./#scenario=pmmc/roles&view=sandbox');
+  const leader = page
+    .getByRole('region', { name: 'Cluster' })
+    .getByRole('button', { name: 'S2, up', exact: true });
+  for (const partitions of [1, 0]) {
+    await leader.hover();
+    const box = await leader.boundingBox();
+    if (!box) throw new Error('S2 is nowhere');
+    await page.mouse.down();
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2 + 60, { steps: 6 });
+    await page.mouse.up();
+    await expect(page.getByText(/^Partition: /)).toHaveCount(partitions);
+  }
 });
 
 test('a request made at an acceptor goes to a replica', { tag: '@fast' }, async ({ page }) => {

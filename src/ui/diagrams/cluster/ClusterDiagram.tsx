@@ -139,6 +139,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
               server={server}
               slotLabel={model.slotLabel}
               showsSlot={density === 'presentation'}
+              groupTitle={groups.find(({ members }) => members.includes(i))?.title}
               box={box}
               isHighlighted={highlight?.servers.has(server.id) ?? false}
               buttonProps={getButtonProps?.(target)}

@@ -10,6 +10,8 @@ interface ServerCardProps {
   readonly slotLabel: string | null;
   /** Otherwise only the tooltip names the slot. */
   readonly showsSlot: boolean;
+  /** The title of its column or row, if it has one. */
+  readonly groupTitle: string | undefined;
   readonly box: CardBox;
   readonly isHighlighted: boolean;
   /** Makes the card a button. */
@@ -29,11 +31,15 @@ export function ServerCard(props: ServerCardProps) {
     box,
   );
   const Element = buttonProps ? 'button' : 'div';
-  const heading = [...server.tags, props.slotLabel ?? ''].filter(Boolean).map((text) => ({ text }));
+  const heading = [props.groupTitle ?? '', ...server.tags, props.slotLabel ?? '']
+    .filter(Boolean)
+    .map((text) => ({ text }));
   return (
     <div className="cluster-node" data-menu={`server:${server.id}`} style={getBoxStyle(box)}>
       <Element
-        {...(buttonProps ? { type: 'button', ...buttonProps } : { role: 'group' })}
+        {...(buttonProps
+          ? { type: 'button', ...buttonProps }
+          : { role: 'group', 'aria-description': props.groupTitle })}
         className="cluster-server"
         aria-label={server.accessibleName}
         // A small card omits rows, so the tooltip has them all.

@@ -208,6 +208,36 @@ describe('servers in groups', () => {
       }
   });
 
+  test('are joined by arrows that touch both cards, however little room the label has', () => {
+    for (const width of [40, 48, 56, 65]) {
+      const { groups, layout } = arrange({ width, height: 24 }, 1, 3);
+      const links = [
+        [1, 5],
+        [5, 1],
+        [1, 2],
+        [3, 1],
+      ] as const;
+      for (const link of links) {
+        const model = {
+          ...draw([]).model,
+          servers: [1, 2, 3, 4, 5].map(server),
+          clients: [],
+          groups,
+          messages: [message(link, 0)],
+        };
+        const { path } = layoutScene(model, layout, true).messages[0] as PlacedMessage;
+        for (const [i, end] of [path[0], path.at(-1)].entries())
+          expect(
+            containsPoint(
+              layout.servers[(link[i] as number) - 1] as CenteredBox,
+              end as Point,
+              0.4,
+            ),
+          ).toBe(true);
+      }
+    }
+  });
+
   test('form columns on a slide and rows on a phone, with text of full size', () => {
     const [slide, phone] = [arrange(SLIDE, 2, 3).layout, arrange(PHONE, 2, 3).layout];
     expect(new Set(slide.groups.map(({ x }) => x)).size).toBe(3);

@@ -110,7 +110,7 @@ function arrangeColumns(
   });
   const gap = (bounds.width - sum(widths)) / (groups.length - 1);
   // Most messages run between the last two columns.
-  const shift = groups.length > 2 ? clamp(SPACINGS[0].columnGap - gap, gap * 0.16, gap * 0.55) : 0;
+  const shift = groups.length > 2 ? clamp(SPACINGS[0].columnGap - gap, gap * 0.13, gap * 0.55) : 0;
   const xs = getCenters(widths, 0, gap).map((x, i) => (i === groups.length - 2 ? x - shift : x));
   const panels = groups.map(({ title, members, cardLines }, i): Panel => {
     const [x, width] = [xs[i] as number, widths[i] as number];

@@ -39,7 +39,7 @@ const LOOP_RADIUS = 2;
 const CROSSING_COST = 5;
 const BEHIND_NODE_COST = 14;
 /** An arrow should show this much of itself beside its label. */
-const MIN_VISIBLE_LENGTH = 3;
+const MIN_VISIBLE_LENGTH = 2.4;
 /** Bounds the work in a crowded diagram. */
 const MAX_ROUTES_COMPARED = 20;
 
@@ -131,14 +131,14 @@ export function getLabelledLane(
   return null;
 }
 
-/** For two cards side by side and too close for a label: a straight arrow just below the label. */
+/** For two equal cards side by side and too close for a label: a straight arrow just below the label. */
 export function getRouteBelowLabel(
   from: CenteredBox,
   to: CenteredBox,
   size: Size,
   { nodes, labels, paths, bounds }: Obstacles,
 ): Route | null {
-  if (from === to || Math.abs(from.y - to.y) > 0.01) return null;
+  if (from === to || from.height !== to.height || Math.abs(from.y - to.y) > 0.01) return null;
   const [start, end] = [getEdgePoint(from, to), getEdgePoint(to, from, 0.15)];
   const top = from.y - from.height / 2;
   const path = [start, end].map(({ x }) => ({ x, y: top + ARROWHEAD_LENGTH * 0.7 }));
