@@ -20,6 +20,8 @@ export interface DrawnMessage extends SentMessage {
 }
 
 const MAX_LISTED_VALUES = 3;
+/** On a slide, a longer value gets its own line, so that the label fits between two cards. */
+const MAX_INLINE_VALUE_LENGTH = 10;
 
 /** The messages in flight or held, oldest first. */
 export function getPendingMessages({ world }: Snapshot): readonly DrawnMessage[] {
@@ -60,14 +62,16 @@ export function getMessageLines(
   const { name, category, values, reports, higherBallot, slots, coversAllSlots, upTo, done } =
     describeMessage(message);
   const tag = getMessageTag(message);
-  const [only] = values.length === 1 ? values : [];
+  const only = values.length === 1 ? values.map(({ value }) => formatValue(value)) : [];
+  const isLong = isVerbose && only.some(({ text }) => text.length > MAX_INLINE_VALUE_LENGTH);
   const slotPart = (one: SlotValue) => term(`${terms.position} ${one.slot}:`);
   const lines: TextLine[] = [
     [
       strong(name === 'decided' ? terms.decided : name),
       ...(tag && name !== 'decided' ? [strong(tag)] : []),
-      ...(only ? [formatValue(only.value)] : []),
+      ...(isLong ? [] : only),
     ],
+    ...(isLong ? [only] : []),
   ];
   if (message.kind === 'request') lines.push([formatValue(encodeOperation(message.operation))]);
   if (message.kind === 'reply' && message.result)
