@@ -2,9 +2,10 @@ import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import { createRun } from '../scenario/run';
 import { createBranch } from '../session/branch';
-import { resolveSlideHighlight } from '../session/queries/slideHighlight';
+import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
 import { getQuestionsBetween } from '../session/questions';
 import { getSlides } from '../session/slides';
+import { findEnvelope } from '../sim/world';
 import type { TimelineSeries } from '../ui/diagrams/timeline/series';
 import { getSlideDiagrams } from './slideLayout';
 import { buildSlideTimeline } from './slideTimeline';
@@ -37,21 +38,35 @@ export function createSlideSeries(
   const { slides, questions, trace, slideEventIndexes } = branch;
   const getEventIndex = (index: number) => slideEventIndexes[firstSlide + index] ?? -1;
   const getStep = (index: number) => slides[firstSlide + index]?.step ?? -1;
+  const getSnapshot = (index: number) => branch.snapshotAt(getEventIndex(index)) ?? branch.snapshot;
+  const isPaired = (index: number) =>
+    getQuestionsBetween(questions, getStep(index - 1), getStep(index)).length > 0;
+  const getOwnHighlight = (index: number) =>
+    resolveSlideHighlight(getSnapshot(index), slides[firstSlide + index]?.point ?? null);
+
+  /** An answer still draws the messages of its question that have not arrived. */
+  function getHighlight(index: number): SlideHighlight | null {
+    const own = getOwnHighlight(index);
+    if (!own || !isPaired(index)) return own;
+    const asked = [...(getOwnHighlight(index - 1)?.messages ?? [])];
+    const inFlight = asked.filter((id) => findEnvelope(getSnapshot(index).world, id));
+    return { ...own, messages: new Set([...own.messages, ...inFlight]) };
+  }
+
   return {
     length,
     getModel(index, first) {
-      const { text = '', point = null, show } = slides[firstSlide + index] ?? {};
+      const { text = '', show } = slides[firstSlide + index] ?? {};
       const eventIndex = getEventIndex(index);
-      const snapshot = branch.snapshotAt(eventIndex) ?? branch.snapshot;
+      const snapshot = getSnapshot(index);
       return buildSlideTimeline(
         { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
         getEventIndex(first - 1),
         text,
-        resolveSlideHighlight(snapshot, point),
+        getHighlight(index),
         getSlideDiagrams(show, slides, scenario).includes('log'),
       );
     },
-    isPaired: (index) =>
-      getQuestionsBetween(questions, getStep(index - 1), getStep(index)).length > 0,
+    isPaired,
   };
 }

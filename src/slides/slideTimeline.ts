@@ -40,6 +40,7 @@ export function buildSlideTimeline(
   function isOmitted(message: TracedMessage): boolean {
     if (highlighted === null || highlighted.has(message.id)) return false;
     if (!topics.garbageCollection && isHeartbeatReply(message)) return true;
+    if (isSentToCrashedServer(message, source)) return true;
     if (showsOnlyClients && !isClientMessage(message)) return true;
     return (
       getMessageFateAt(message, eventIndex) === 'underWay' &&
@@ -73,6 +74,20 @@ export function buildSlideTimeline(
       !isClient || model.arrows.some(({ from, to }) => from === id || to === id),
   );
   return { ...model, lanes, markers, topicStep };
+}
+
+/** The receiver's lane already says that such a message is lost. */
+function isSentToCrashedServer(
+  message: TracedMessage,
+  { trace, eventIndex }: TimelineSource,
+): boolean {
+  const last = trace.marks.findLast(
+    ({ server, kind, eventIndex: step }) =>
+      server === message.to &&
+      step < message.sentEventIndex &&
+      (kind === 'crash' || kind === 'restart'),
+  );
+  return last?.kind === 'crash' && getMessageFateAt(message, eventIndex) !== 'received';
 }
 
 const isHeartbeatReply = ({ message }: TracedMessage): boolean =>

@@ -12,6 +12,8 @@ export interface TimelineSeries {
 
 /** The share of the width that a view must fill, if it leaves the rest for later views. */
 const MIN_FILL = 0.4;
+/** To share a window with its answer, a question gives up all but this many of its messages. */
+const MIN_PAIRED_ARROWS = 2;
 
 /**
  * The layout of each view. As many views as fit share the window and scale of the last of them,
@@ -23,15 +25,16 @@ export function layoutSeries(series: TimelineSeries, options: LayoutOptions): Ti
     const opening = series.getModel(first, first);
     const alone = layoutTimeline(opening, options);
     const needed = Math.max(alone.model.firstStep, alone.getFirstStepFrom(opening.topicStep ?? 0));
+    const essential = alone.arrows.at(-MIN_PAIRED_ARROWS)?.arrow.sent.step ?? needed;
     const models = [opening];
     let group = [alone];
     for (let last = first + 1; last < end; last++) {
       const model = series.getModel(last, first);
       const frame = layoutTimeline(model, options);
-      if (frame.model.firstStep > needed) break;
+      const isPair = last === first + 1 && series.isPaired(last);
+      if (frame.model.firstStep > (isPair ? Math.max(needed, essential) : needed)) break;
       const earlier = models.flatMap((one) => layoutInFrame(one, frame, options) ?? []);
       const fill = (earlier[0]?.getEdgeAfter(Infinity) ?? 0) / options.width;
-      const isPair = last === first + 1 && series.isPaired(last);
       if (earlier.length < models.length || (fill < MIN_FILL && !isPair)) break;
       models.push(model);
       group = [...earlier, frame];
