@@ -277,6 +277,8 @@ test('a tally without a line of its own moves to the heading', () => {
   const fitted = (width: number, lines: number) =>
     fitCardContent({ ...server(1), rows }, null, createCardShape(width, lines)).tally?.parts;
   expect([fitted(13.4, 2), fitted(13.4, 1), fitted(9, 1)]).toEqual([undefined, parts, [parts[0]]]);
+  const narrow = fitCardContent({ ...server(1), rows }, null, createCardShape(9, 2));
+  expect(narrow.rows[1]?.parts).toEqual([parts[1]]);
 });
 
 test('a small card keeps the value and drops the rest', () => {

@@ -70,7 +70,10 @@ function findChosenRoom(groups: ClusterModel['groups'], layout: NodeLayout): Cen
   const inGroup = groups.at(-2)?.members.at(-1);
   const { x } = servers[inGroup ?? 0] as CenteredBox;
   const { y, height } = servers[inGroup ?? (servers.length > 4 ? 1 : 0)] as CenteredBox;
-  const below = Array.from({ length: 16 }, (_, i) => ({ x, y: y + height / 2 + 1.4 + i / 4 }));
+  const below = Array.from({ length: servers.length > 4 ? 32 : 16 }, (_, i) => ({
+    x,
+    y: y + height / 2 + 1.4 + i / 4,
+  }));
   const corner =
     groups.length > 0 ? { x: 0.7 * bounds.width, y: bounds.height } : { x: bounds.width, y: 0 };
   const grid = getPointsAround(bounds, corner);

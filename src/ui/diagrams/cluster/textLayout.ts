@@ -142,6 +142,10 @@ export function fitCardContent(
     if (cost <= linesLeft) {
       kept.set(row, countRowLines(row.parts, width) === lines ? row : { ...row, parts: required });
       linesLeft -= cost;
+    } else if (isTally(row) && countRowLines(required.slice(1), width) <= linesLeft) {
+      // On a narrow card, the words fit on a line without their dots.
+      kept.set(row, { ...row, parts: required.slice(1) });
+      linesLeft -= countRowLines(required.slice(1), width);
     } else if (kept.size === 0) {
       // The most important row is shortened rather than left out.
       const parts = getShortForms(required).find(
@@ -154,7 +158,7 @@ export function fitCardContent(
     }
   }
   const rows = server.rows.flatMap((row) => kept.get(row) ?? []);
-  const omitted = rows.some(isTally) ? undefined : server.rows.find(isTally);
+  const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
   const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
   const parts = [2, 1]
     .map((count) => omitted?.parts.slice(0, count) ?? [])
