@@ -31,7 +31,8 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|TabBar|useIsOnScreen|ScreenDialogs|LinkSection|icons[\\/]play)\.(tsx?|m?js)$/,
+              test: /(ValueChip|TabBar|useIsOnScreen|ScreenDialogs|LinkSection|LessonPicture|useDownload|SearchScope|icons[\\/].*)\.(tsx?|m?js)$/,
+              minShareCount: 2,
             },
           ],
         },

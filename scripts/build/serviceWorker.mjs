@@ -5,8 +5,8 @@ import { build } from 'vite';
 import { createOfflineMarker } from '../../bin/offlineMarker.mjs';
 import { LICENSES, listFiles } from './pageFiles.mjs';
 
-/** These hold hundreds of small JSON files, so the service worker downloads each as one archive. */
-const ARCHIVED_FOLDERS = ['scenarios', 'released'];
+/** These hold many small text files, so the service worker downloads each as one archive. */
+const ARCHIVED_FOLDERS = ['scenarios', 'released', 'playlists', 'foreign'];
 
 /**
  * Adds the service worker to the built page, with the list of files to keep for offline use.

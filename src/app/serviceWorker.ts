@@ -106,9 +106,11 @@ async function unpackArchive(archiveUrl: string): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
   const archive = await precache.matchPrecache(archiveUrl);
   const texts: Record<string, string> = await archive?.json();
-  const headers = { 'Content-Type': 'application/json' };
   await Promise.all(
-    Object.entries(texts).map(([url, text]) => cache.put(url, new Response(text, { headers }))),
+    Object.entries(texts).map(([url, text]) => {
+      const type = url.endsWith('.json') ? 'application/json' : 'text/plain; charset=utf-8';
+      return cache.put(url, new Response(text, { headers: { 'Content-Type': type } }));
+    }),
   );
 }
 

@@ -1,5 +1,6 @@
-import type { ComponentType } from 'react';
-import { ExploreTab } from '../explore/ExploreTab';
+import type { ComponentType, ReactNode } from 'react';
+import { useDownload } from '../../page/hooks/useDownload';
+import { useActions } from '../../page/hooks/useSession';
 import { BugList } from './bugs/BugList';
 import { CallHistoryTab } from './history/CallHistoryTab';
 import { PropertyList } from './PropertyList';
@@ -17,5 +18,14 @@ export const SAFETY_TABS: readonly [SafetyTab, ...SafetyTab[]] = [
   { id: 'properties', name: 'Properties', View: PropertyList, Label: SafetyTabLabel },
   { id: 'history', name: 'History', View: CallHistoryTab },
   { id: 'bugs', name: 'Bugs', View: BugList },
-  { id: 'explore', name: 'Explore', View: ExploreTab },
+  { id: 'explore', name: 'Explore', View: DownloadedExploreTab },
 ];
+
+const loadExploreTab = () => import('../explore/ExploreTab');
+
+/** Downloaded when it is first opened, like the worker that it needs. */
+function DownloadedExploreTab(): ReactNode {
+  const safety = useActions('safety');
+  const code = useDownload(loadExploreTab, () => safety.setState({ tab: 'properties' }));
+  return code && <code.ExploreTab />;
+}

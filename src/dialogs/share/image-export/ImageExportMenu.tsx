@@ -1,5 +1,6 @@
 import { Image } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
+import { useDownload } from '../../../page/hooks/useDownload';
 import { useActions } from '../../../page/hooks/useSession';
 import { getProtocol } from '../../../session/narration/protocolLabels';
 import type { SessionState } from '../../../session/state';
@@ -7,7 +8,7 @@ import { formatMs } from '../../../ui/formatMs';
 import type { ExportablePanel } from './captureImage';
 import { downloadElementImage, downloadPanelImage, type ImageFormat } from './downloadImage';
 import type { ImageCaptions } from './imageLayout';
-import { OffscreenSlide } from './OffscreenSlide';
+import type { OffscreenSlideProps } from './OffscreenSlide';
 import './imageExport.css';
 
 /**
@@ -93,14 +94,29 @@ export function ImageExportMenu() {
           'The presentation and cluster are exported at slide size. The timeline and log include only what is in view.'}
       </p>
       {slide && (
-        <OffscreenSlide
+        <DownloadedSlide
           what={slide[0]}
           hasCaption={hasCaption}
           onReady={(sheet) => void onDrawn(sheet)}
+          onFailure={() => {
+            setSlide(null);
+            setStatus('It cannot be drawn without a connection.');
+          }}
         />
       )}
     </fieldset>
   );
+}
+
+const loadSlide = () => import('./OffscreenSlide');
+
+/** The sandbox has no other use for the presentation's diagrams, so they are downloaded here. */
+function DownloadedSlide({
+  onFailure,
+  ...props
+}: OffscreenSlideProps & { onFailure(): void }): ReactNode {
+  const code = useDownload(loadSlide, onFailure);
+  return code && <code.OffscreenSlide {...props} />;
 }
 
 function ExportButton({

@@ -8,7 +8,7 @@ import { SlideDiagrams } from '../../../slides/SlideDiagrams';
 import { getSlideDiagrams } from '../../../slides/slideLayout';
 import '../../../slides/presentation.css';
 
-interface OffscreenSlideProps {
+export interface OffscreenSlideProps {
   /** Everything the lesson shows, or only the servers and messages. */
   readonly what: 'Presentation' | 'Cluster';
   readonly hasCaption: boolean;
