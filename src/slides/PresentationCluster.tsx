@@ -41,7 +41,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
   const eventIndex = useSession((state) => state.eventIndex);
   const traced = useSession(({ trace }) => trace.messages);
   const caption = useSession(({ lesson }) => lesson.text);
-  // The log has a row for what is chosen.
+  // The log shows what is chosen, the slots and the clients.
   const isBesideLog = useSession(({ lesson }) =>
     getSlideDiagrams(lesson.show, getSlides(scenario), scenario).includes('log'),
   );
@@ -65,7 +65,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
         density: 'presentation',
         preferences: { ...preferences, observer: preferences.observer && !isBesideLog },
         messages,
-        caption,
+        caption: isBesideLog ? null : caption,
         // A quorum is outlined once its votes are cast.
         quorums: (snapshot === current && slideHighlight?.quorums) || [],
         getMessageName: (message) => getPresentationMessageName(snapshot, message),

@@ -28,7 +28,7 @@ function drawReplies(id: string, slide: number, density: 'presentation' | 'compa
 }
 
 test.each([
-  ['presentation', 'P2B 2.S1; slot 1'],
+  ['presentation', 'P2B 2.S1'],
   ['compact', 'P2B 2.S1'],
 ] as const)(
   'with late rejections counted, a %s cluster draws both replies alike',
@@ -42,8 +42,8 @@ test.each([
 
 test('without the bug, each reply names the request that it answers', () => {
   expect(drawReplies('11-replies-name-requests', 0, 'presentation')).toEqual([
-    [3, 'reject', 'reject 1.S1; has promised 2.S1; slot 1'],
-    [4, 'accepted', 'accepted 2.S1; slot 1'],
+    [3, 'reject', 'reject 1.S1; has promised 2.S1'],
+    [4, 'accepted', 'accepted 2.S1'],
   ]);
 });
 

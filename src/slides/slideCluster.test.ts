@@ -52,7 +52,7 @@ test('a promise shows the ballot that it reports, and a tally says how many are 
 
 test('a server that has voted for a rival shows no tally of its own older ballot', () => {
   const { card } = showSlide('course/02-two-phases', 3);
-  expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana; 1.S1 is preempted');
+  expect(card(1)).toBe('promised 1.S2; accepted 1.S2 banana');
   expect(card(2)).toContain('●○ has 1, needs 2 votes');
 });
 
@@ -78,10 +78,32 @@ test('a lesson about garbage collection shows the Done value on a message', () =
 });
 
 test('a rejection shows the higher ballot, unless the server reads only the bare reply', () => {
-  expect(showSlide('course/13-two-leaders', 1).label(4, 2)).toBe(
-    'reject 0.S2; has promised 0.S3; slot 1',
+  expect(showSlide('course/13-two-leaders', 1).label(4, 2)).toBe('reject 0.S2; has promised 0.S3');
+  expect(showSlide('multi/late-rejections-wrong', 6).label(2, 4)).toBe('P2B 2.S4');
+});
+
+test('a run with one slot names it only on a reply whose caption mentions it', () => {
+  const lesson = 'course/11-short-replies';
+  const { model, label } = showSlide(lesson, 1);
+  expect([model.slotLabel, label(1, 3), label(4, 1)]).toEqual([
+    null,
+    'accept 1.S1 X',
+    'P2B 1.S1; slot 1',
+  ]);
+  expect(showSlide(lesson, 6).label(4, 1)).toBe('P2B 2.S1');
+});
+
+test('a majority that has not voted is not said to have chosen', () => {
+  const labels = showSlide('course/02-two-phases-majority', 2).model.quorums.map(({ label }) =>
+    toPlainText([label]),
   );
-  expect(showSlide('multi/late-rejections-wrong', 6).label(2, 4)).toBe('P2B 2.S4; slot 1');
+  expect(labels.sort()).toEqual(['majority: S1, S2, S3', '★ banana is chosen by S3, S4, S5']);
+});
+
+test('the banner lists two values in the order of their proposals', () => {
+  expect(showSlide('course/11-short-replies', 9).model.violation?.detail).toBe(
+    'Two values: X and Y.',
+  );
 });
 
 test('a heartbeat and its reply show the slots that they report', () => {
@@ -128,8 +150,10 @@ test('a slide draws a client only if it has a message or the caption names it', 
 
 test('the introduction ends safely, with two majorities that overlap', () => {
   const { model } = showSlide('introduction', 8);
-  expect(model.quorums.map(({ label }) => label)).toEqual(['majority: S1, S2', 'majority: S2, S3']);
-  expect(toPlainText([model.chosen ?? []])).toBe('★ apple is chosen');
+  expect(toPlainText(model.quorums.map(({ label }) => label))).toBe(
+    '★ apple is chosen by S1, S2; majority: S2, S3',
+  );
+  expect(model.chosen).toBeNull();
   expect(model.violation).toBeNull();
 });
 

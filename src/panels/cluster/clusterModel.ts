@@ -7,12 +7,13 @@ import { capitalize } from '../../paxos/protocolLabels';
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
 import type { MessageCategory, ServerView } from '../../paxos/viewModels';
+import type { Vote } from '../../paxos/vote';
 import type { Violation } from '../../protocol-api/properties/property';
 import { getProtocol } from '../../protocols/registry';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { getHighlightedSlots, getLessonTopics } from '../../session/lessonTopics';
+import { getLessonTopics } from '../../session/lessonTopics';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { summarizeViolation } from '../../session/narration/violationSummaries';
 import type { Preferences } from '../../session/preferences';
@@ -25,7 +26,6 @@ import type {
   ClusterModel,
   Density,
   MessageModel,
-  QuorumModel,
   TextLine,
 } from '../../ui/diagrams/cluster/model';
 import { BOX_LINES } from '../../ui/diagrams/cluster/textLayout';
@@ -46,7 +46,7 @@ export interface ClusterModelOptions {
   /** The most important first. */
   readonly messages: readonly DrawnMessage[];
   readonly quorums?: readonly (readonly Address[])[];
-  /** A slide draws a client only if this names it, or along with one of its messages. */
+  /** A slide also draws an idle client, or the slot of a run that has only one, if this mentions it. */
   readonly caption?: string | null;
   getMessageName(message: DrawnMessage): string;
   isMinor?(message: DrawnMessage): boolean;
@@ -62,9 +62,14 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
   const violations = snapshot.violations.filter(
     ({ kind }) => !showsOnlyDecisions || kind === 'outcome',
   );
+  const namesSlot =
+    !isPresentation || slot !== terms.first || hasSeveralSlots(scenario, snapshot, terms.first);
   const context: TextContext = {
+    namesSlot,
+    omitsPreemption:
+      isPresentation && !getSlides(scenario).some(({ text }) => /preempt/i.test(text)),
     showsOnlyDecisions,
-    showsOwnValue: isPresentation && !hasSeveralSlots(scenario, snapshot),
+    showsOwnValue: !namesSlot && !getProtocol(protocol).hasLeader,
     terms,
     slot,
     showsDone: isPresentation && getLessonTopics(scenario).garbageCollection,
@@ -72,7 +77,6 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     formatValue: (value) => ({ ...getValueBadge(scenario, value), kind: 'value' }),
   };
   const views = world.nodes.map(({ address }) => getServerView(snapshot, address, slot));
-  const namesSlot = !isPresentation || slot !== terms.first || hasSeveralSlots(scenario, snapshot);
   const violation = getMainViolation(violations);
   // A decision without a majority loses its tick, whichever broken rule the banner names.
   const marked = violations.filter(
@@ -80,6 +84,19 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
       one === violation || (violation?.kind === 'rule' && one.property === 'SD-learned-chosen'),
   );
   const groups = getRoleGroups(scenario);
+  const { chosen, ballots, asked } = getSlotFacts(snapshot.facts, slot);
+  // The label of the majority that chose a value names it.
+  const unnamed = new Set(preferences.observer ? chosen.map(({ value }) => value) : []);
+  const quorums = (options.quorums ?? []).map((servers) => {
+    const value = ballots.find(
+      (one) => unnamed.has(one.value) && servers.every((id) => one.acceptors.includes(id)),
+    )?.value;
+    const names = servers.map(formatAddress).join(', ');
+    if (!isMajority(servers, views)) return { servers, label: [strong(`quorum: ${names}`)] };
+    if (value === undefined) return { servers, label: [strong(`majority: ${names}`)] };
+    unnamed.delete(value);
+    return { servers, label: [...getChosenLine([value], context), strong(`by ${names}`)] };
+  });
   return {
     servers: views.map((view, i) =>
       getServerModel(
@@ -104,12 +121,12 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     cardLines: getPresenter(protocol).getRoles ? 4 + BOX_LINES : showsOnlyDecisions ? 1 : 3,
     groups,
     cuts: world.cuts,
-    quorums: (options.quorums ?? []).map((servers) => getQuorumModel(servers, views)),
-    chosen: preferences.observer ? getChosenLine(snapshot, context) : null,
+    quorums,
+    chosen: unnamed.size > 0 ? getChosenLine([...unnamed], context) : null,
     violation: violation && {
       kind: violation.kind,
       detail:
-        nameConflictingValues(violation, context, namesSlot) ??
+        nameConflictingValues(violation, asked, context) ??
         `${capitalize(renderPhrase(summarizeViolation(violation), preferences.words))}.`,
     },
   };
@@ -119,14 +136,17 @@ const isClientInvolved = (client: Address, { caption, messages }: ClusterModelOp
   messages.some(({ from, to }) => from === client || to === client) ||
   (caption ?? '').split(/\W/).includes(formatAddress(client));
 
-/** "Two values in slot 2: A and B." Null for any other violation, and for long values. */
+/** "Two values in slot 2: A and B.", in the order of their proposals. Null for any other violation, and for long values. */
 function nameConflictingValues(
   { property, because, proof }: Violation,
-  { terms, formatValue }: TextContext,
-  namesSlot: boolean,
+  asked: readonly Vote[],
+  { terms, namesSlot, formatValue }: TextContext,
 ): string | null {
   if (property !== 'SD-agreement') return null;
-  const [a = '', b = ''] = (because.values as readonly Value[]).map((one) => formatValue(one).text);
+  const getRank = (value: Value) => asked.findIndex((one) => one.value === value);
+  const [a = '', b = ''] = (because.values as readonly Value[])
+    .toSorted((x, y) => getRank(x) - getRank(y))
+    .map((one) => formatValue(one).text);
   if (a === b || a.length + b.length > MAX_NAMED_LENGTH) return null;
   return `Two values${namesSlot ? ` in ${terms.position} ${proof.position}` : ''}: ${a} and ${b}.`;
 }
@@ -139,7 +159,10 @@ function getMessageModel(
   const { id, from, to, state } = drawn;
   const isPresentation = options.density === 'presentation';
   const category = getMessageCategory(drawn.message);
-  const lines = getMessageLines(drawn, context, isPresentation);
+  // An accept stays in flight for several slides, so its label does not depend on the caption.
+  const namesSlot =
+    context.namesSlot || (category !== 'accept' && /\bslot/.test(options.caption ?? ''));
+  const lines = getMessageLines(drawn, { ...context, namesSlot }, isPresentation);
   // A slide has room to show that each server answers for itself.
   const isSharedReply = !isPresentation && REPLIES.includes(category);
   return {
@@ -166,28 +189,26 @@ function separateDuplicates(messages: readonly MessageModel[]): readonly Message
   });
 }
 
-/** False only for single-decree Paxos, where the word "instance" would be a distraction. */
-function hasSeveralSlots(scenario: Scenario, { protocol, world, facts }: Snapshot): boolean {
+/** Otherwise naming the slot tells nothing. Without a leader, clients are there to fill a log. */
+function hasSeveralSlots(
+  scenario: Scenario,
+  { protocol, world, facts }: Snapshot,
+  first: number,
+): boolean {
   return (
-    getProtocol(protocol).hasLeader ||
-    world.clerks.length > 0 ||
+    (world.clerks.length > 0 && !getProtocol(protocol).hasLeader) ||
     facts.instances.size > 1 ||
-    getHighlightedSlots(getSlides(scenario)).some((slot) => slot > 0)
+    getLessonTopics(scenario).slots.some((slot) => slot > first)
   );
 }
 
-function getQuorumModel(servers: readonly Address[], views: readonly ServerView[]): QuorumModel {
+function isMajority(servers: readonly Address[], views: readonly ServerView[]): boolean {
   const acceptors = views.filter(({ roles }) => roles.includes('acceptor'));
   const members = acceptors.filter(({ address }) => servers.includes(address));
-  const names = servers.map(formatAddress).join(', ');
-  const isMajority = members.length >= majoritySize(acceptors.length);
-  return { servers, label: `${isMajority ? 'majority' : 'quorum'}: ${names}` };
+  return members.length >= majoritySize(acceptors.length);
 }
 
-function getChosenLine({ facts }: Snapshot, context: TextContext): TextLine | null {
-  const { terms, slot, formatValue } = context;
-  const values = [...new Set(getSlotFacts(facts, slot).chosen.map(({ value }) => value))];
-  if (values.length === 0) return null;
+function getChosenLine(values: readonly Value[], { terms, formatValue }: TextContext): TextLine {
   return [
     strong('★'),
     ...values.flatMap((value, i) => [...(i > 0 ? [term('and')] : []), formatValue(value)]),

@@ -58,7 +58,7 @@ export function getMessageLines(
   context: TextContext,
   isVerbose: boolean,
 ): readonly TextLine[] {
-  const { terms, slot, formatValue } = context;
+  const { terms, slot, namesSlot, formatValue } = context;
   const { name, category, values, reports, higherBallot, slots, coversAllSlots, upTo, done } =
     describeMessage(message);
   const tag = getMessageTag(message);
@@ -83,7 +83,7 @@ export function getMessageLines(
     lines.push(...listValues(values, slot, (one) => [slotPart(one), formatValue(one.value)]));
   lines.push(
     ...listValues(reports, slot, (one) => [
-      coversAllSlots ? slotPart(one) : term(terms.accepted),
+      coversAllSlots && (namesSlot || one.slot !== slot) ? slotPart(one) : term(terms.accepted),
       ballotPart(one.ballot),
       formatValue(one.value),
     ]),
@@ -93,7 +93,9 @@ export function getMessageLines(
   if (context.showsDone && done !== undefined) lines.push([strong(`+ Done ${done}`)]);
   const place = values.length > 1 || coversAllSlots ? null : formatMessageSlots(message);
   const remarks = [
-    ...(place && slots && ((isVerbose && sharesBallotAcrossSlots(message)) || slots[0] !== slot)
+    ...(place &&
+    slots &&
+    ((isVerbose && namesSlot && sharesBallotAcrossSlots(message)) || slots[0] !== slot)
       ? [term(place)]
       : []),
     ...(state === 'in-flight' ? [] : [strong(`(${state})`)]),

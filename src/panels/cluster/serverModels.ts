@@ -13,6 +13,10 @@ export interface TextContext {
   readonly terms: ProtocolLabels;
   /** The instance or slot that the cards show. */
   readonly slot: number;
+  /** False on the slides of a run that has only that slot. */
+  readonly namesSlot?: boolean;
+  /** Whether a preempted proposer says nothing, because no caption explains the word. */
+  readonly omitsPreemption?: boolean;
   /** Whether messages show the Done value that they carry. */
   readonly showsDone?: boolean;
   /** Whether a crashed server says how to restart it. */
@@ -81,7 +85,7 @@ export function getServerModel(
         : [
             ...state,
             ...getProcessRows(view, context, isGrouped),
-            ...getActivityRows(view, isGrouped),
+            ...getActivityRows(view, context, isGrouped),
           ],
   };
 }
@@ -256,13 +260,18 @@ function getTallyRow({ phase, count, needed }: ReplyTally): CardRow {
   };
 }
 
-function getActivityRows(view: ServerView, isGrouped: boolean): readonly CardRow[] {
+function getActivityRows(
+  view: ServerView,
+  { omitsPreemption }: TextContext,
+  isGrouped: boolean,
+): readonly CardRow[] {
   const { address, status, gone, activity, leadership, promised, roles, scouts, commanders } = view;
   const remark = (...parts: TextPart[]) => [{ parts, priority: PRIORITY.remark }];
   if (status === 'crashed') return gone === 'lost' ? [] : remark(term('state on disk'));
   // Scouts and commanders have tallies of their own.
   if (typeof activity === 'object')
     return scouts.length + commanders.length > 0 ? [] : [getTallyRow(activity)];
+  if (omitsPreemption && activity.includes('preempted')) return [];
   if (activity)
     return [
       { parts: activity.split(/(?<=,) /).map((text) => ({ text })), priority: PRIORITY.activity },

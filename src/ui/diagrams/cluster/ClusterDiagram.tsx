@@ -169,10 +169,12 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             data-title-only={scene.violation.detail === null || undefined}
             style={getBoxStyle(scene.violation.box)}
           >
-            <b>
-              <TriangleAlert aria-hidden /> {VIOLATION_TITLES[model.violation.kind]}
-            </b>
-            {scene.violation.detail}
+            <div style={{ fontSize: `${scene.violation.scale}em` }}>
+              <b>
+                <TriangleAlert aria-hidden /> {VIOLATION_TITLES[model.violation.kind]}
+              </b>
+              {scene.violation.detail}
+            </div>
           </div>
         )}
       </div>

@@ -26,6 +26,12 @@ export const boxesOverlap = (a: CenteredBox, b: CenteredBox, gap = 0): boolean =
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + gap &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + gap;
 
+export const growBox = (box: CenteredBox, margin: number): CenteredBox => ({
+  ...box,
+  width: box.width + 2 * margin,
+  height: box.height + 2 * margin,
+});
+
 export const containsPoint = (box: CenteredBox, { x, y }: Point, margin = 0): boolean =>
   Math.abs(box.x - x) < box.width / 2 + margin && Math.abs(box.y - y) < box.height / 2 + margin;
 

@@ -12,6 +12,7 @@ import { layoutNodes } from './layoutNodes';
 import { layoutScene } from './layoutScene';
 import type { ClusterModel, MessageModel, ServerModel } from './model';
 import type { PlacedMessage } from './placeMessages';
+import type { PlacedBanner } from './placeNotes';
 import { createCardShape, fitCardContent } from './textLayout';
 
 const SANDBOX = { width: 39, height: 24 };
@@ -138,6 +139,32 @@ test('the chosen value keeps its place when a second one joins it', () => {
     });
     expect(after).toEqual(before);
   }
+});
+
+test('on a slide, the banner is smaller than a card, and clear of the cards and of a quorum', () => {
+  const violation = { kind: 'rule', detail: 'S1 proposed in 1.S1 with too few promises.' } as const;
+  for (const count of [3, 5])
+    for (const other of [2, count]) {
+      const layout = layoutNodes(
+        SLIDE,
+        { servers: count, clients: 0, cardLines: 3 },
+        'presentation',
+      );
+      const servers = layout.servers.map((_, i) => server(i + 1));
+      const quorums = [{ servers: [1, other], label: [{ text: 'quorum' }] }];
+      const model = { ...draw([]).model, servers, clients: [], quorums, violation };
+      const { box, detail } = layoutScene(model, layout, true).violation as PlacedBanner;
+      const [first, second] = [layout.servers[0], layout.servers[other - 1]] as [
+        CenteredBox,
+        CenteredBox,
+      ];
+      expect(layout.zoom).toBeGreaterThan(1.1);
+      expect(detail).toBe(violation.detail);
+      expect(box.width * box.height).toBeLessThan(0.7 * first.width * first.height);
+      expect(layout.servers.some((card) => boxesOverlap(card, box, 0.9))).toBe(false);
+      const hull = getConvexHull([first, second]);
+      expect(pathCrossesBox([...hull, ...hull], box)).toBe(false);
+    }
 });
 
 test('five servers keep their text size in the short area above an exercise on a phone', () => {

@@ -32,7 +32,7 @@ interface Spacing {
 
 /** The first has room for any card's text, and for a label on a straight arrow. */
 const SPACINGS: readonly [Spacing, ...Spacing[]] = [
-  { plain: 11.4, boxed: 14.4, columnGap: 10, rowCardWidth: 11.4, rowLines: [9], rowGap: 5 },
+  { plain: 11.4, boxed: 15.9, columnGap: 10, rowCardWidth: 11.4, rowLines: [9], rowGap: 5 },
   { plain: 11.4, boxed: 14.4, columnGap: 7, rowCardWidth: 7, rowLines: [9, 5, 4, 3.5], rowGap: 4 },
   { plain: 9, boxed: 12.4, columnGap: 3, rowCardWidth: 7, rowLines: [3.5, 3, 2.5], rowGap: 2.6 },
   { plain: 7.4, boxed: 9.6, columnGap: 2, rowCardWidth: 6, rowLines: [2.5, 2, 1], rowGap: 1.2 },

@@ -1,5 +1,5 @@
 import type { Size } from '../../../lib/geometry';
-import { boxesOverlap, type CenteredBox } from './geometry';
+import { boxesOverlap, type CenteredBox, clamp } from './geometry';
 import { layoutGroups } from './layoutGroups';
 import type { Density } from './model';
 import {
@@ -13,7 +13,7 @@ import {
   type NodeLayout,
   placeClientsInRow,
 } from './nodeLayout';
-import { type CardShape, createCardShape } from './textLayout';
+import { type CardShape, createCardShape, WIDE_CARD_WIDTH } from './textLayout';
 
 /** Leaves room for outlines. */
 const MARGIN = 0.85;
@@ -31,9 +31,11 @@ const ZOOMED_COVERAGE = 0.27;
 /** It also keeps this width beside two cards, for the label of a message between them. */
 const LABEL_ROOM: Readonly<Record<Density, number>> = { presentation: 13.5, compact: 10 };
 const CARD_WIDTH = 13.4;
-/** Has room to say what a tally counts. */
-const WIDE_CARD_WIDTH = 15.6;
-const MIN_WIDE_ZOOM = 1.2;
+/** For a card with a single row. */
+const SHORT_CARD_WIDTH = 10.4;
+const MIN_WIDE_ZOOM = 1.1;
+/** The text of a slide grows at least this much if it fits, and no larger than the caption. */
+const SLIDE_ZOOM = { min: 1.112, max: 1.5 };
 const MAX_ASPECT_RATIO = 3.4;
 
 export const layoutNodes = (size: Size, counts: NodeCounts, density: Density): NodeLayout =>
@@ -45,21 +47,26 @@ export const layoutNodes = (size: Size, counts: NodeCounts, density: Density): N
 function layoutRing(size: Size, counts: NodeCounts, density: Density): NodeLayout {
   const { servers, cardLines } = counts;
   const full = createCardShape(CARD_WIDTH, cardLines);
-  const wide = createCardShape(WIDE_CARD_WIDTH, cardLines);
+  const wide = createCardShape(cardLines > 1 ? WIDE_CARD_WIDTH : SHORT_CARD_WIDTH, cardLines);
   const smallest = createCardShape(7.6, 1);
   const coverage = (card: Size) =>
     (servers * card.width * card.height) / (size.width * size.height);
   const maxCoverage = Math.max(MAX_COVERAGE[density], servers <= 3 ? MAX_COVERAGE_OF_THREE : 0);
   const roomy = coverage(wide) * MIN_WIDE_ZOOM ** 2 <= ZOOMED_COVERAGE ? wide : full;
-  const maxZoom = Math.min(MAX_ZOOM, Math.sqrt(ZOOMED_COVERAGE / coverage(roomy)));
+  const isSlide = density === 'presentation';
+  const { min, max } = isSlide ? SLIDE_ZOOM : { min: 0, max: MAX_ZOOM };
+  const maxZoom = clamp(Math.sqrt(ZOOMED_COVERAGE / coverage(roomy)), min, max);
+  // Most messages among five servers cross the middle, so neighbours can stand close.
+  const [linkLength, abreast] = isSlide && servers === 5 ? [1, 3] : [COMFORTABLE_LINK_LENGTH, 2];
   for (let zoom = maxZoom; zoom > 1.05; zoom *= 0.95) {
     const layout = arrange(size, counts, roomy, zoom);
-    const fitsLabel = layout.bounds.width >= 2 * roomy.width + LABEL_ROOM[density];
-    if (fitsLabel && hasRoom(layout, COMFORTABLE_LINK_LENGTH)) return layout;
+    const fitsLabel = layout.bounds.width >= abreast * roomy.width + LABEL_ROOM[density];
+    if (fitsLabel && hasRoom(layout, linkLength)) return layout;
   }
   const cards = [
     full,
     createCardShape(CARD_WIDTH, 3),
+    ...(isSlide ? [createCardShape(11.4, 3)] : []),
     // Tall cards suit a phone, but more than three leave no room between them.
     ...(servers <= 3 ? [createCardShape(9, cardLines + 2)] : []),
     createCardShape(CARD_WIDTH, 2),
@@ -79,7 +86,7 @@ function layoutRing(size: Size, counts: NodeCounts, density: Density): NodeLayou
   const tight = [8.3, smallest.width].map((width) =>
     arrange(size, counts, createCardShape(width, 1), 1),
   );
-  const readable = density === 'presentation' && tight.find((one) => hasRoom(one, MIN_CARD_GAP));
+  const readable = isSlide && tight.find((one) => hasRoom(one, MIN_CARD_GAP));
   if (readable) return readable;
   for (let scale = 1; ; scale *= 0.93) {
     const layout = arrange(size, counts, smallest, scale);

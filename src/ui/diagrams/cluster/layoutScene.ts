@@ -1,8 +1,11 @@
 import type { Point } from '../../../lib/geometry';
 import {
   type CenteredBox,
+  distance,
   getConvexHull,
+  growBox,
   interpolate,
+  isInHull,
   pathCrossesBox,
   toSvgPath,
 } from './geometry';
@@ -20,7 +23,7 @@ import {
   placeChosen,
   placeViolation,
 } from './placeNotes';
-import { getLabelSize } from './textLayout';
+import { getLabelSize, wrapLine } from './textLayout';
 
 export interface PlacedLink {
   readonly ends: readonly [number, number];
@@ -45,6 +48,8 @@ const MAX_CUT_LABELS = 8;
 const MAX_IDLE_LINKS = 4;
 /** Between a line and the centre of its label. */
 const BESIDE_LINE = 1.7;
+/** How far a quorum's outline is from its members. */
+const QUORUM_MARGIN = 0.75;
 
 /**
  * Places everything that lies between the nodes, the most important first.
@@ -63,16 +68,28 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   const notes: PlacedNote[] = chosen ? [chosen] : [];
   if (chosen) labels.push(chosen.box);
 
-  const violation = model.violation && placeViolation(model.violation.detail, obstacles);
+  const members = model.quorums.map(({ servers }) => servers.flatMap((id) => boxes.get(id) ?? []));
+  const outlines = members.map((cards) =>
+    getOutline(cards.map((one) => growBox(one, QUORUM_MARGIN))),
+  );
+  const violation =
+    model.violation &&
+    placeViolation(
+      model.violation.detail,
+      { ...obstacles, paths: outlines },
+      layout.zoom,
+      isSlide ? bounds.width : 0,
+    );
   if (violation) labels.push(violation.box);
 
   const messages = placeMessages(model.messages, boxes, obstacles, isSlide);
 
-  function addNote(kind: PlacedNote['kind'], line: TextLine, candidates: readonly Point[]): void {
+  function addCutNote(text: string, candidates: readonly Point[]): void {
+    const line: TextLine = [{ text, kind: 'strong' }];
     const box = findFreeBox(candidates, getLabelSize([line]), obstacles);
     if (!box) return;
     labels.push(box);
-    notes.push({ kind, lines: [line], box });
+    notes.push({ kind: 'cut', lines: [line], box });
   }
 
   const cuts = new Set(model.cuts.map(({ from, to }) => `${from} ${to}`));
@@ -81,14 +98,14 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   const partition = isSlide && isRing ? getPartitionLine(model, layout.servers) : null;
   if (partition) {
     paths.push(partition);
-    const beside = [0.06, 0.94, 0.15, 0.85, 0.5].flatMap((t) => {
+    const beside = [0, 1, 0.15, 0.85, 0.5].flatMap((t) => {
       const { x, y } = interpolate(...partition, t);
       return [1, -1].flatMap((sign) => [
         { x, y: y + sign * BESIDE_LINE },
         { x: x + sign * 2.5 * BESIDE_LINE, y },
       ]);
     });
-    addNote('cut', [{ text: 'partition', kind: 'strong' }], beside);
+    addCutNote('partition', beside);
   }
 
   const pairs = (partition ? [] : model.servers).flatMap((a, i) =>
@@ -118,16 +135,29 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
       const beside = [0, -BESIDE_LINE, BESIDE_LINE].flatMap((dy) =>
         getPointsAlong(path).map(({ x, y }) => ({ x, y: y + dy })),
       );
-      addNote('cut', [{ text, kind: 'strong' }], beside);
+      addCutNote(text, beside);
     }
     const link: PlacedLink = { ends: [a.id, b.id], path, isCut: forward || backward };
     return (link.isCut && (!isSlide || isIdle(pair))) || drawn.includes(pair) ? [link] : [];
   });
 
-  const quorums = model.quorums.map(({ servers, label }) => {
-    const members = servers.flatMap((id) => boxes.get(id) ?? []);
-    addNote('quorum', [{ text: label, kind: 'strong' }], getPointsAmong(members));
-    return getQuorumPath(members, layout.servers);
+  const quorums = model.quorums.map(({ label }, i) => {
+    const cards = members[i] as CenteredBox[];
+    // In a narrow diagram the label wraps and, as a last resort, covers an arrow.
+    for (const [width, avoided] of [
+      [Math.max(9, bounds.width / 3), paths],
+      [9, paths],
+      [9, []],
+    ] as const) {
+      const lines = wrapLine(label, width);
+      const size = getLabelSize(lines);
+      const box = findFreeBox(getPointsAmong(cards, size), size, { ...obstacles, paths: avoided });
+      if (!box) continue;
+      labels.push(box);
+      notes.push({ kind: 'quorum', lines, box });
+      break;
+    }
+    return getQuorumPath(cards, layout.servers);
   });
 
   messages.sort((a, b) => a.message.id - b.message.id);
@@ -148,15 +178,31 @@ function getNodeBoxes(model: ClusterModel, layout: NodeLayout): ReadonlyMap<numb
   ]);
 }
 
-/** The members' convex hull or, if that would touch another server, their boxes joined by lines. */
+function getOutline(boxes: readonly CenteredBox[]): readonly Point[] {
+  const hull = getConvexHull(boxes);
+  return [...hull, ...hull.slice(0, 1)];
+}
+
+/**
+ * The members' convex hull, bent inwards around the corners of other servers. Where that does not
+ * clear them, the members' boxes joined by lines.
+ */
 function getQuorumPath(members: readonly CenteredBox[], servers: readonly CenteredBox[]): string {
   const hull = getConvexHull(members);
-  const outline = [...hull, ...hull.slice(0, 1)];
-  if (servers.every((server) => members.includes(server) || !pathCrossesBox(outline, server)))
-    return `${toSvgPath(hull)}Z`;
-  return members
-    .map(
-      (box, i) => `${toSvgPath(getConvexHull([box]))}Z${toSvgPath([members[i - 1] ?? box, box])}`,
-    )
+  const others = servers.filter((one) => !members.includes(one));
+  const bent = hull.flatMap((end, i) => {
+    const start = hull.at(i - 1) as Point;
+    const corners = others
+      .map((one) => growBox(one, 1.4 * QUORUM_MARGIN))
+      .filter((box) => pathCrossesBox([start, end], box))
+      .flatMap((box) => getConvexHull([box]).filter((corner) => isInHull(hull, corner)));
+    return [start, ...corners.sort((a, b) => distance(start, a) - distance(start, b)), end];
+  });
+  const isClear = !others.some((one) => pathCrossesBox(bent, one) || isInHull(hull, one));
+  return [
+    isClear ? bent : [...members, ...members.toReversed()],
+    ...members.map((one) => getOutline([one])),
+  ]
+    .map((path) => `${toSvgPath(path)}Z`)
     .join('');
 }

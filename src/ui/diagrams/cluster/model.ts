@@ -10,7 +10,7 @@ export interface TextPart {
   readonly kind?: 'term' | 'strong' | 'value' | 'dots';
   /** The badge style of a value; null for the no-op. */
   readonly styleIndex?: number | null;
-  /** Left out rather than given a line of its own. */
+  /** Shown only on a wide card. */
   readonly isOptional?: boolean;
 }
 
@@ -74,7 +74,7 @@ export interface MessageModel {
 
 export interface QuorumModel {
   readonly servers: readonly number[];
-  readonly label: string;
+  readonly label: TextLine;
 }
 
 /** Everything that the cluster diagram draws. */
@@ -92,7 +92,7 @@ export interface ClusterModel {
   /** One entry for each failed direction of a link. */
   readonly cuts: readonly { readonly from: number; readonly to: number }[];
   readonly quorums: readonly QuorumModel[];
-  /** What a majority has accepted in the cards' slot; null if nothing is chosen. */
+  /** What a majority has accepted in the cards' slot, unless a quorum's label says so. */
   readonly chosen: TextLine | null;
   /** The banner for a broken rule or a safety violation; null if there is neither. */
   readonly violation: { readonly kind: PropertyKind; readonly detail: string } | null;

@@ -2,9 +2,11 @@ import type { Point, Size } from '../../../lib/geometry';
 import {
   boxesOverlap,
   type CenteredBox,
+  clamp,
   distance,
   fitBox,
   getConvexHull,
+  growBox,
   interpolate,
   isInHull,
   pathCrossesBox,
@@ -24,10 +26,16 @@ export interface PlacedNote {
 export interface PlacedBanner {
   readonly box: CenteredBox;
   readonly detail: string | null;
+  /** The size of its text, relative to the diagram's. */
+  readonly scale: number;
 }
 
 /** Fits the banner's title on one line. */
-const MIN_BANNER_WIDTH = 11;
+const MIN_BANNER_WIDTH = 10;
+/** A longer detail takes two lines. */
+const MAX_BANNER_LINE = 17;
+/** Between the banner and a card, where there is room. */
+const BANNER_MARGIN = 1;
 /** The room to look for, whatever is chosen. A longer text wraps. */
 const CHOSEN_SIZES: readonly Size[] = [
   { width: 16, height: 1.85 },
@@ -83,17 +91,17 @@ function findChosenRoom(groups: ClusterModel['groups'], layout: NodeLayout): Cen
 export const getPointsAlong = ([start, end]: readonly [Point, Point]): Point[] =>
   [0.5, 0.38, 0.62, 0.26, 0.74].map((t) => interpolate(start, end, t));
 
-/** Points around the boxes' centre: those within their hull first, then the nearest first. */
-export function getPointsAmong(boxes: readonly CenteredBox[]): readonly Point[] {
+/** Centres for a label among the boxes: those that keep most of it within their hull first, then the nearest. */
+export function getPointsAmong(boxes: readonly CenteredBox[], size: Size): readonly Point[] {
   const hull = getConvexHull(boxes);
   const getMean = (axis: 'x' | 'y') =>
     boxes.reduce((sum, box) => sum + box[axis], 0) / boxes.length;
   const center = { x: getMean('x'), y: getMean('y') };
-  const getCost = (point: Point) => distance(point, center) + (isInHull(hull, point) ? 0 : 100);
-  return Array.from({ length: 27 * 21 }, (_, i) => ({
-    x: center.x + (i % 27) - 13,
-    y: center.y + (Math.floor(i / 27) - 10) * 0.6,
-  })).sort((a, b) => getCost(a) - getCost(b));
+  return Array.from({ length: 27 * 41 }, (_, i) => {
+    const point = { x: center.x + (i % 27) - 13, y: center.y + (Math.floor(i / 27) - 20) * 0.3 };
+    const outside = getConvexHull([{ ...point, ...size }]).filter((one) => !isInHull(hull, one));
+    return { ...point, cost: distance(point, center) + 10 * outside.length };
+  }).sort((a, b) => a.cost - b.cost);
 }
 
 /** A grid over the diagram, nearest to `origin` first. */
@@ -120,26 +128,47 @@ export function findFreeBox(
   return null;
 }
 
-/** The banner stays near the top left corner. It drops its detail if space is short, never its title. */
-export function placeViolation(detail: string, obstacles: Obstacles): PlacedBanner {
-  const { bounds } = obstacles;
-  const points = getPointsAround(bounds, { x: 0, y: 0 });
+/**
+ * The banner stands in a top corner if it can. It grows less than the cards do, and drops its detail
+ * if space is short, never its title.
+ * @param cornerX the side to try first
+ */
+export function placeViolation(
+  detail: string,
+  obstacles: Obstacles,
+  zoom: number,
+  cornerX: number,
+): PlacedBanner {
+  const { bounds, nodes } = obstacles;
+  const scale = clamp(1.02 / zoom, 0.8, 1);
+  const points = getPointsAround(bounds, { x: cornerX, y: 0 });
+  const corners = [cornerX, bounds.width - cornerX].map((x) => ({ x, y: 0 }));
   const words = detail.split(' ').map(getTextWidth);
-  for (const width of [22, 18, 15, 12.5, MIN_BANNER_WIDTH, 7.4]) {
-    if (words.some((word) => word > width - 1.2)) continue;
-    const titleLines = width < MIN_BANNER_WIDTH ? 2.2 : 1;
-    const height = (countLines(words, width - 1.2) + titleLines) * LINE_HEIGHT + 0.9;
-    const candidates = points.slice(0, width === MIN_BANNER_WIDTH ? 32 : 3);
-    const box = findFreeBox(candidates, { width, height }, obstacles);
-    if (box) return { box, detail };
-  }
-  const [wide, narrow] = [
-    { width: MIN_BANNER_WIDTH, height: 2.2 },
-    { width: 6, height: 3.6 },
-  ];
+  const length = getTextWidth(detail) + 0.1 * words.length + 1.2;
+  const snug = Math.max(MIN_BANNER_WIDTH, length > MAX_BANNER_LINE ? length / 2 + 2.5 : length);
+  const sizes = [snug, MIN_BANNER_WIDTH, 7.4]
+    .filter((width) => words.every((word) => word <= width - 1.2))
+    .map((width) => {
+      const lines = countLines(words, width - 1.2) + (width < MIN_BANNER_WIDTH ? 2 : 1);
+      return { width: width * scale, height: (lines * LINE_HEIGHT + 0.6) * scale };
+    });
+  const find = (candidates: readonly Point[], choices: readonly Size[], margin = 0) => {
+    const padded = nodes.map((node) => growBox(node, margin));
+    return choices.reduce<CenteredBox | null>(
+      (box, size) => box ?? findFreeBox(candidates, size, { ...obstacles, nodes: padded }),
+      null,
+    );
+  };
+  const full =
+    find(corners, sizes.slice(0, 2), BANNER_MARGIN) ??
+    find(corners, sizes) ??
+    find(points.slice(0, 32), sizes.slice(0, 2));
+  if (full) return { box: full, detail, scale };
+  const wide = { width: MIN_BANNER_WIDTH * scale, height: 2 * scale };
+  const narrow = { width: 6 * scale, height: 3.3 * scale };
   const box =
-    findFreeBox(points.slice(0, 12), wide, obstacles) ??
-    findFreeBox(points, narrow, obstacles) ??
-    fitBox({ x: 0, y: 0 }, wide, bounds);
-  return { box, detail: null };
+    find([...corners, ...points.slice(0, 12)], [wide]) ??
+    find(points, [narrow]) ??
+    fitBox({ x: cornerX, y: 0 }, wide, bounds);
+  return { box, detail: null, scale };
 }

@@ -165,9 +165,12 @@ function getOpenLanes(
     paths.some(
       (path) => distance(path[0] as Point, end) + distance(path.at(-1) as Point, start) < 0.5,
     );
-  return getLanes(from, to, bounds).filter(
+  const lanes = getLanes(from, to, bounds).filter(
     (lane) => !isOncoming(lane) && !others.some((box) => pathCrossesBox(lane, box)),
   );
+  // In a wide ring of five or more, a lane on the outside crosses the links between neighbours.
+  const cards = nodes.filter(({ width }) => width === from.width);
+  return cards.length > 4 && bounds.width > 4 * from.width ? lanes.toReversed() : lanes;
 }
 
 /**

@@ -13,6 +13,8 @@ const CARD_PADDING = 1.3;
 const BOX_PADDING = 0.8;
 export const BOX_LINES = 0.5;
 const DOT_WIDTH = 0.85;
+/** Has room to say what a tally counts, be it promises or votes. */
+export const WIDE_CARD_WIDTH = 15;
 /** The server's name, and the leader's crown. */
 const NAME_WIDTH = 1.6;
 const CROWN_WIDTH = 1.1;
@@ -140,7 +142,11 @@ export function fitCardContent(
     const lines = countRowLines(required, width);
     const cost = lines + (title === row ? BOX_LINES : 0);
     if (cost <= linesLeft) {
-      kept.set(row, countRowLines(row.parts, width) === lines ? row : { ...row, parts: required });
+      const isWide = width >= WIDE_CARD_WIDTH - CARD_PADDING;
+      kept.set(
+        row,
+        isWide && countRowLines(row.parts, width) === lines ? row : { ...row, parts: required },
+      );
       linesLeft -= cost;
     } else if (isTally(row) && countRowLines(required.slice(1), width) <= linesLeft) {
       // On a narrow card, the words fit on a line without their dots.
