@@ -30,10 +30,15 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
     [scenario, first, last, vocabulary],
   );
   const isBesideLog = lesson.show?.some((name) => name === 'log' || name === 'key/value') ?? false;
+  const isWhatIf = leftAtEvent !== null;
   const highlighted = spotlight?.messages ?? null;
   const model = useMemo(
-    () => buildSlideTimeline(source, previousSlideEvent, lesson.text ?? '', spotlight, isBesideLog),
-    [source, previousSlideEvent, lesson.text, spotlight, isBesideLog],
+    () =>
+      buildSlideTimeline(source, previousSlideEvent, lesson.text ?? '', spotlight, {
+        isBesideLog,
+        isWhatIf,
+      }),
+    [source, previousSlideEvent, lesson.text, spotlight, isBesideLog, isWhatIf],
   );
   return (
     <section aria-label="Timeline" data-region="Timeline">

@@ -44,13 +44,13 @@ test('a message in flight already ends where it will arrive', () => {
   expect(later.map(({ x2 }) => x2)).toEqual(pending.map(({ x2 }) => x2));
 });
 
-test('an answer keeps the window of its question, except where both cannot fit', () => {
+test('an answer keeps the window of its question', () => {
   const moved = runs.flatMap(({ id, series, layouts }) =>
     layouts.flatMap((layout, i) =>
       i > 0 && series.isPaired(i) && hasWindowMoved(layouts[i - 1], layout) ? `${id} ${i + 1}` : [],
     ),
   );
-  expect(moved).toEqual(['course/10-takeover-no-op 9']);
+  expect(moved).toEqual([]);
 });
 
 test.each(runs)('$id: no labels overlap, and no times are printed on the axis', ({ layouts }) => {

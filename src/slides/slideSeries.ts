@@ -64,7 +64,11 @@ export function createSlideSeries(
         getEventIndex(first - 1),
         text,
         getHighlight(index),
-        getSlideDiagrams(show, slides, scenario).includes('log'),
+        {
+          isBesideLog: getSlideDiagrams(show, slides, scenario).includes('log'),
+          // A slide on which nothing happens keeps the labels of the one before.
+          quietUntil: slideEventIndexes.findLast((step) => step < eventIndex) ?? -1,
+        },
       );
     },
     isPaired,

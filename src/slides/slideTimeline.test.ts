@@ -40,7 +40,7 @@ test.each([
     ],
   ],
   ['hole-and-no-op', 5, ['accept 2.S2 no-op', '★ no-op is chosen', 'hole filled']],
-  ['life-of-an-append', 5, ['request k+=x C1.1', 'applied inst. 0', 'reply']],
+  ['life-of-an-append', 5, ['request k+=x C1.1', 'applied instance 0', 'reply']],
   ['who-may-forget', 2, ['Min 3', '+ Done 2']],
   [
     'multi/late-rejections-wrong',

@@ -6,6 +6,7 @@ import { isClerk } from '../protocol-api/clerkCalls';
 import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrace';
 import { getLessonTopics } from '../session/lessonTopics';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
+import { getSlides } from '../session/slides';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 
 /** More than fit on a slide with their labels. */
@@ -13,12 +14,22 @@ const MAX_MESSAGES = 36;
 /** If fewer were sent since the previous slide, earlier ones are added as context. */
 const MIN_MESSAGES = 10;
 const ROUTINE_TOPIC = /\b(heartbeat|ping|retr(y|ies|ied)\b|retransmi|resend|acknowledg)/i;
-const TIMER_TOPIC = /\b(timer|time(s|d)? ?out|back(s|ed)? ?off)/i;
+const TIMER_TOPIC = /\b(timer|time(s|d)? ?out)/i;
+const BACKOFF_TOPIC = /\bback(s|ed)? ?off/i;
+const LOSS_TOPIC = /\b(drop|los[est]|miss(es|ed)|never|reach)/i;
+
+interface SlideTimelineOptions {
+  readonly isBesideLog?: boolean;
+  /** Beside a log, messages that ended by this event are quiet, unless the slide points at them. */
+  readonly quietUntil?: number;
+  /** The viewer has left the script, so a drop may be theirs. */
+  readonly isWhatIf?: boolean;
+}
 
 /**
  * The events since the previous slide, after some context if there is room. Heartbeats and retries
  * appear if the slide points at them or its caption mentions them. If it mentions timers, those of
- * the servers that it points at are drawn.
+ * the servers that it points at are drawn. Drops are drawn if the lesson mentions any.
  * @param highlight null if the slide points at nothing
  */
 export function buildSlideTimeline(
@@ -26,7 +37,7 @@ export function buildSlideTimeline(
   previousSlideEvent: number,
   caption: string,
   highlight: SlideHighlight | null,
-  isBesideLog = false,
+  { isBesideLog = false, quietUntil = -1, isWhatIf = false }: SlideTimelineOptions = {},
 ): TimelineModel {
   const { trace, eventIndex } = source;
   const highlighted = highlight?.messages ?? null;
@@ -36,11 +47,21 @@ export function buildSlideTimeline(
   const contextStep = findStepAfterMessages(trace, filter, eventIndex + 1, -MIN_MESSAGES) ?? 0;
   const topics = getLessonTopics(source.scenario);
   const showsOnlyClients = isOnlyAboutClients(source, topicStep);
+  const showsDrops =
+    isWhatIf || getSlides(source.scenario).some(({ text }) => LOSS_TOPIC.test(text));
+  /** Beside a log, or if the same broadcast reaches someone else, a drop is not the point. */
+  const isIncidentalDrop = (message: TracedMessage) =>
+    getMessageFateAt(message, eventIndex) === 'dropped' &&
+    (isBesideLog ||
+      trace.messages.some(
+        (other) => other.sentEventIndex === message.sentEventIndex && other.fate !== 'dropped',
+      ));
   /** Where a slide points at something, other messages in flight are its future, not its topic. */
   function isOmitted(message: TracedMessage): boolean {
     if (highlighted === null || highlighted.has(message.id)) return false;
     if (!topics.garbageCollection && isHeartbeatReply(message)) return true;
     if (isSentToCrashedServer(message, source)) return true;
+    if (!showsDrops && isIncidentalDrop(message)) return true;
     if (showsOnlyClients && !isClientMessage(message)) return true;
     return (
       getMessageFateAt(message, eventIndex) === 'underWay' &&
@@ -57,10 +78,23 @@ export function buildSlideTimeline(
     isOmitted,
     isBesideLog,
     ...(!/heartbeat/i.test(caption) && { omittedMark: 'missedHeartbeat' }),
-    ...(TIMER_TOPIC.test(caption)
-      ? highlight?.servers.size && { waitsOf: highlight.servers }
-      : { waitsOf: new Set() }),
+    namesSlots: topics.slots.length > 1 && /\binstance/i.test(caption),
+    showsWait: ({ node, ending }, kind, matters) =>
+      (TIMER_TOPIC.test(caption) || (kind === 'backoff' && BACKOFF_TOPIC.test(caption))) &&
+      ending !== 'restarted' &&
+      ending !== 'stopped' &&
+      (highlight?.servers.size ? highlight.servers.has(node) : matters),
   });
+  // The log says which slot a value is in.
+  const arrows = model.arrows.map((arrow) =>
+    !isBesideLog
+      ? arrow
+      : {
+          ...arrow,
+          isQuiet: arrow.end.step <= quietUntil && !highlighted?.has(arrow.id),
+          label: arrow.label.filter(({ slot }) => !slot || arrow.category === 'promise'),
+        },
+  );
   // Earlier violations lead up to the last one, and their labels would crowd it. Harm outweighs a
   // rule that is broken after it.
   const violations = model.markers.filter(({ kind }) => kind === 'violation' || kind === 'rule');
@@ -73,7 +107,7 @@ export function buildSlideTimeline(
     ({ id, isClient }) =>
       !isClient || model.arrows.some(({ from, to }) => from === id || to === id),
   );
-  return { ...model, lanes, markers, topicStep };
+  return { ...model, arrows, lanes, markers, topicStep };
 }
 
 /** The receiver's lane already says that such a message is lost. */

@@ -171,7 +171,7 @@ describe('waits', () => {
       fire('S3'),
     ];
     expect(getWaits({ protocol: 'multi' }, script, new Set([3])).lines).toEqual([
-      '3 cancelled: leader heard',
+      '3 cancelled: heartbeat heard',
       '3 expired: first miss',
       '3 expired: second miss',
     ]);

@@ -34,7 +34,7 @@ import type {
 import { createLabel, getMessageLabel, type LabelContext } from './labelParts';
 import { describeStateChanges } from './stateChanges';
 import { describeNetworkChange, getSpans } from './timelineSpans';
-import { getWaits } from './timelineWaits';
+import { getWaits, type WaitFilter } from './timelineWaits';
 import {
   type EventWindow,
   getVisibleEvents,
@@ -57,8 +57,9 @@ interface TimelineOptions extends EventWindow {
   /** Messages to draw whatever the filter says. */
   readonly pinned?: Iterable<number>;
   readonly topics?: LabelContext['topics'];
-  /** Draws every wait of these servers and clients, instead of the waits that matter. */
-  readonly waitsOf?: ReadonlySet<Address>;
+  readonly showsWait?: WaitFilter;
+  /** Names the instance even if the run has had only one so far. */
+  readonly namesSlots?: boolean;
   /** Leaves out the notes on what a log beside the timeline shows. */
   readonly isBesideLog?: boolean;
   /** Leaves out the notes of this kind. */
@@ -111,7 +112,7 @@ export function buildTimelineModel(
     .filter((one) => one.sentEventIndex <= lastStep && (one.endEventIndex ?? Infinity) >= firstStep)
     .filter((one) => !options.isOmitted?.(one))
     .sort((a, b) => a.id - b.id);
-  const namesSlots = getHighestSlot(snapshot) > 0 || (topics?.slots.length ?? 0) > 1;
+  const namesSlots = getHighestSlot(snapshot) > 0 || options.namesSlots === true;
   const context = { scenario, terms, topics, namesSlots };
 
   const clients = snapshot.world.clerks.map(({ address }) => address);
@@ -145,7 +146,7 @@ export function buildTimelineModel(
   const described = steps.length <= MAX_DESCRIBED_STEPS && !options.isBesideLog ? steps : [];
   const waits = getWaits(
     source,
-    { firstStep, lastStep, slot: filter.slot, arrows, waitsOf: options.waitsOf },
+    { firstStep, lastStep, slot: filter.slot, arrows, showsWait: options.showsWait },
     getMoment,
   ).filter(({ lane }) => laneOf(lane) === lane);
   // A bar that runs out already says why the server acts.

@@ -38,13 +38,17 @@ export function getSlotPart(
   last: number,
   context: Omit<LabelContext, 'scenario'>,
 ): LabelPart | '' {
-  const { shortPosition, position } = context.terms;
+  const { position } = context.terms;
   if (!context.namesSlots) return '';
+  if (first === last)
+    return { text: `${getSlotWord(context)} ${first}`, slot: `${position} ${first}` };
   const range = `${position}s ${first}–${last}`;
-  return first === last
-    ? { text: `${shortPosition} ${first}`, slot: `${position} ${first}` }
-    : { text: range, slot: range };
+  return { text: range, slot: range };
 }
+
+/** Lessons do not abbreviate "instance". */
+export const getSlotWord = ({ terms, topics }: Pick<LabelContext, 'terms' | 'topics'>): string =>
+  topics ? terms.position : terms.shortPosition;
 
 /** The slot of one value in a list, with a comma unless it is the last. */
 export function getListedSlotPart(
@@ -107,7 +111,7 @@ function getContentLabel(message: ClusterMessage, context: LabelContext): Label 
     return createLabel([`${head}:`, terms.promised, formatBallot(higherBallot), where]);
   if (upTo?.length)
     return createLabel([
-      `${head}:`,
+      `${context.topics?.garbageCollection ? name : head}:`,
       upTo.map(([state, slot]) => `${terms[state]} ≤ ${slot}`).join(', '),
     ]);
   const [firstSlot = 0, lastSlot = 0] = [reports[0]?.slot, reports.at(-1)?.slot];

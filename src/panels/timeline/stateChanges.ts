@@ -18,6 +18,7 @@ import {
   createLabel,
   getListedSlotPart,
   getSlotPart,
+  getSlotWord,
   getValuePart,
   type LabelContext,
 } from './labelParts';
@@ -115,9 +116,9 @@ export function describeStateChanges(
     if (first === slot) return [];
     const text =
       first === slot - 1
-        ? `hole in ${terms.shortPosition} ${first}`
+        ? `hole in ${getSlotWord(context)} ${first}`
         : slot - first > MAX_NAMED_HOLES
-          ? `holes before ${terms.shortPosition} ${slot}`
+          ? `holes before ${getSlotWord(context)} ${slot}`
           : `holes in ${terms.position}s ${first}–${slot - 1}`;
     return [createLabel([text], 'fault')];
   });
@@ -158,7 +159,7 @@ function describeProgress(
   const words = [
     ...advanced(
       'applied',
-      `${terms.applied} ${appliedCount > 1 ? 'up to ' : ''}${terms.shortPosition}`,
+      `${terms.applied} ${appliedCount > 1 ? 'up to ' : ''}${getSlotWord({ terms, topics })}`,
     ),
     ...(showsCollection ? advanced('done') : []),
     ...collected,

@@ -4,18 +4,19 @@ import { binarySearchFirst } from '../../lib/binarySearch';
 import type { WaitKind } from '../../protocol-api/protocol';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import type { TracedWait, WaitEnding } from '../../session/indexes/waitTrace';
-import type { Address } from '../../sim/address';
 import { type Micros, microsToMs } from '../../sim/time';
 import type { Moment, TimelineArrow, TimelineWait } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
+
+export type WaitFilter = (wait: TracedWait, kind: WaitKind, matters: boolean) => boolean;
 
 interface WaitWindow {
   readonly firstStep: number;
   readonly lastStep: number;
   readonly slot: number | null;
   readonly arrows: readonly TimelineArrow[];
-  /** Draws every wait of these servers and clients, and no others. */
-  readonly waitsOf?: ReadonlySet<Address> | undefined;
+  /** Selects the waits to draw, given whether each matters by default. */
+  readonly showsWait?: WaitFilter | undefined;
 }
 
 /** Bounds the searches through waits and messages. */
@@ -29,7 +30,7 @@ const RUNNING_STEP_OFFSET = 2;
  */
 export function getWaits(
   { trace, eventIndex, snapshot }: TimelineSource,
-  { firstStep, lastStep, slot, arrows, waitsOf }: WaitWindow,
+  { firstStep, lastStep, slot, arrows, showsWait }: WaitWindow,
   getMoment: (step: number) => Moment,
 ): TimelineWait[] {
   const { events } = getPresenter(snapshot.protocol);
@@ -50,8 +51,8 @@ export function getWaits(
   const sendingSteps = new Set(arrows.map(({ sent }) => sent.step));
 
   /** A proposer of basic Paxos backs off by waiting out the timeout of its rejected round. */
-  function getKind(wait: TracedWait): WaitKind {
-    if (wait.kind !== 'round' || (wait.ending && wait.ending !== 'expired')) return wait.kind;
+  function findRejection(wait: TracedWait): TracedMessage | undefined {
+    if (wait.kind !== 'round' || (wait.ending && wait.ending !== 'expired')) return undefined;
     const first = binarySearchFirst(
       trace.messages.length,
       (i) => (trace.messages[i]?.sentEventIndex ?? 0) >= wait.setEventIndex,
@@ -61,8 +62,9 @@ export function getWaits(
       getMessageFateAt(one, wait.endEventIndex ?? lastStep) === 'received' &&
       describeMessage(one.message).category === 'reject' &&
       isMessageAboutSlot(one.message, getSlot(wait) ?? 0);
-    return trace.messages.slice(first, first + MAX_SCANNED).some(isRejection) ? 'backoff' : 'round';
+    return trace.messages.slice(first, first + MAX_SCANNED).find(isRejection);
   }
+  const getKind = (wait: TracedWait): WaitKind => (findRejection(wait) ? 'backoff' : wait.kind);
 
   const hasEffect = (wait: TracedWait | undefined) =>
     wait?.ending === 'expired' && sendingSteps.has(wait.endEventIndex ?? -1);
@@ -80,7 +82,7 @@ export function getWaits(
     (wait) =>
       (wait.ending ? (wait.endEventIndex ?? 0) > firstStep : lastStep === eventIndex) &&
       (slot === null || (getSlot(wait) ?? slot) === slot) &&
-      (waitsOf ? waitsOf.has(wait.node) : matters(wait)),
+      (showsWait?.(wait, getKind(wait), matters(wait)) ?? matters(wait)),
   );
   const deadlines = drawn.flatMap(({ ending, dueAt }) => (ending ? [] : dueAt));
   /** A running timer ends before the first message in flight that will come too late for it. */
@@ -98,16 +100,18 @@ export function getWaits(
   return drawn.map((wait): TimelineWait => {
     const { node, setEventIndex, endEventIndex, setAt, dueAt, ending } = wait;
     const kind = getKind(wait);
+    const rejection = findRejection(wait);
     const status = ending ? STATUSES[ending] : 'running';
-    const ms = Math.round(microsToMs(dueAt - setAt));
+    const ms = Math.round(microsToMs(Math.max(0, dueAt - (rejection?.endedAt ?? setAt))));
     const hasLength = kind !== 'check' && status !== 'cancelled';
     return {
       lane: node,
-      from: getMoment(setEventIndex),
+      from: getMoment(rejection?.endEventIndex ?? setEventIndex),
       to: endEventIndex === null ? getDeadline(dueAt) : getMoment(endEventIndex),
       status,
       label: describeWait(kind, ending, ms),
       ...(hasLength && { ms }),
+      ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backoff ends' }),
     };
   });
 }
@@ -122,7 +126,7 @@ const STATUSES: Readonly<Record<WaitEnding, TimelineWait['status']>> = {
 
 function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): string {
   if (ending === 'restarted' || ending === 'stopped') return `timer ${ending}`;
-  if (ending === 'heard') return 'leader heard';
+  if (ending === 'heard') return 'heartbeat heard';
   if (ending === 'missed') return 'first miss';
   if (kind === 'check') return ending ? 'second miss' : 'timer running';
   if (kind === 'backoff') return `${ending ? 'backed' : 'backs'} off for ${ms} ms`;

@@ -71,6 +71,13 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           rx={px(WAIT_HEIGHT / 2)}
         />
       ))}
+      {/* Dashes show that a bar began earlier. */}
+      <path
+        className="timeline-break"
+        d={model.waits
+          ?.map(({ lane, from }) => (from.step < model.firstStep ? line(lane, 0.3, 2.3) : ''))
+          .join('')}
+      />
       {model.lanes.map(({ id, name }) => (
         <text
           key={id}

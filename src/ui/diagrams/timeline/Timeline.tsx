@@ -106,8 +106,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     layout.arrows.map(({ arrow }) => arrow.id),
     svgRef,
   );
+  const labels = layout.labels.filter(({ request }) => !request.arrow?.isQuiet);
   const labelKeys = useRecycledKeys(
-    layout.labels.map(({ request }) => request.key),
+    labels.map(({ request }) => request.key),
     svgRef,
   );
 
@@ -115,7 +116,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const clickableIds = layout.model.arrows.filter(isArrowClickable).map(({ id }) => id);
   const tabStopId = clickableIds.find((id) => id === focusedId) ?? clickableIds.at(-1);
   const labelledIds = new Set(
-    layout.labels.flatMap(({ request }) => (request.kind === 'arrow' ? request.arrow?.id : [])),
+    labels.flatMap(({ request }) => (request.kind === 'arrow' ? request.arrow?.id : [])),
   );
   /** An arrow is represented by its label if it has one, which is easier to hit than its line. */
   const getRole = (arrow: TimelineArrow) =>
@@ -226,6 +227,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 key={arrowKeys[i]}
                 className="timeline-arrow"
                 data-message={arrow.id}
+                data-quiet={arrow.isQuiet || undefined}
                 data-tone={getArrowTone(arrow)}
                 {...getArrowProps(arrow)}
                 {...(!labelledIds.has(arrow.id) && getRole(arrow))}
@@ -240,7 +242,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
               </g>
             );
           })}
-          {layout.labels.map((label, i) => {
+          {labels.map((label, i) => {
             const { kind, tone, step, arrow, rows } = label.request;
             return (
               <g

@@ -187,16 +187,19 @@ const joinLines = (lines: readonly Label[]): Label =>
  * A broadcast, or the identical replies to it, needs its label only once. So do a series of equal
  * heartbeats and a cause of loss.
  */
-function selectLabelledArrows({ arrows, isBrief }: TimelineModel) {
+function selectLabelledArrows({ arrows, isBrief, topicStep = 0 }: TimelineModel) {
   const seen = new Set<string>();
   const isFirst = (group: string) => !seen.has(group) && Boolean(seen.add(group));
   // Preferably the label goes on a message that reaches another server.
   const getRank = ({ from, to, status }: TimelineArrow) =>
     from === to ? 2 : Number(status === 'dropped');
-  const ordered = arrows.toSorted((a, b) => getRank(a) - getRank(b) || a.end.step - b.end.step);
+  // A quiet message in the topic keeps room for its label, which an earlier view of the window shows.
+  const ordered = arrows
+    .filter(({ isQuiet, end }) => !isQuiet || end.step >= topicStep)
+    .sort((a, b) => getRank(a) - getRank(b) || a.end.step - b.end.step);
   return {
-    labelled: ordered.filter(({ from, to, sent, label, category }) => {
-      const text = label.map((part) => part.text).join(' ');
+    labelled: ordered.filter(({ from, to, sent, label, category, isQuiet }) => {
+      const text = [Boolean(isQuiet), ...label.map((part) => part.text)].join(' ');
       if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
       const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
       return isFirst(isReply ? `${text} to ${to}` : `${text} from ${from} at ${sent.step}`);

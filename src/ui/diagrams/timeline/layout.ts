@@ -52,6 +52,7 @@ interface Tick {
 const MAX_LABELLED_STEPS = 250;
 /** Context is shown only if it leaves this much more room than the labels need. */
 const CONTEXT_SLACK = 1.05;
+const QUIET_CONTEXT_SLACK = 1.3;
 const DOT_ROOM = 0.5;
 const MIN_FILL = 0.65;
 const MAX_REFILL_TRIES = 3;
@@ -169,13 +170,14 @@ function fitEvenly(
 ) {
   const room = options.width / options.zoom;
   const { topicStep = Number.NEGATIVE_INFINITY, currentStep } = whole;
+  const slack = whole.arrows.some(({ isQuiet }) => isQuiet) ? QUIET_CONTEXT_SLACK : CONTEXT_SLACK;
   function packFrom(firstStep: number) {
     const model = cutBefore(whole, firstStep);
     const steps = getMoments(model).map(({ step }) => step);
     const requests = getLabelRequests(model, lanes, whole.isBrief && options.zoom >= 1);
     const packing = packWithWaitsInProportion(steps, model, requests, lanes, isThorough);
     const getWidthFrom = (step: number, x: number) =>
-      (packing.end - x) * (step < topicStep ? CONTEXT_SLACK : 1) + packing.overhang;
+      (packing.end - x) * (step < topicStep ? slack : 1) + packing.overhang;
     const later = steps.filter((step, i) => i > 0 && step > firstStep && step <= currentStep);
     const nextStep =
       later.find((step) => getWidthFrom(step, packing.xs.get(step) ?? 0) <= room) ?? later.at(-1);
@@ -256,7 +258,11 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
     ...model,
     firstStep,
     spans,
-    waits: model.waits?.filter(isInView) ?? [],
+    waits: (model.waits ?? [])
+      .filter(isInView)
+      .map((wait) =>
+        wait.from.step < firstStep ? { ...wait, label: wait.endLabel ?? wait.label } : wait,
+      ),
     arrows: model.arrows.filter(
       ({ end, category }) =>
         end.step > firstStep || (end.step === firstStep && (!isContext || category === 'request')),
@@ -277,7 +283,7 @@ function moveSingleSlotToFootnote(model: TimelineModel): TimelineModel {
   const { arrows, notes, footnote } = model;
   const labels = [...arrows.map(({ label }) => label), ...notes.flatMap(({ lines }) => lines)];
   const slots = new Set(labels.flat().flatMap(({ slot }) => slot ?? []));
-  if (slots.size !== 1) return model;
+  if (slots.size !== 1 || (model.isBrief && model.topicStep !== undefined)) return model;
   const shorten = (label: Label) => label.filter(({ slot }) => slot === undefined);
   return {
     ...model,
@@ -331,7 +337,10 @@ function getTimeTicks(model: TimelineModel, options: LayoutOptions): Tick[] {
 
 /** Labels the steps at which time has advanced, as far as there is room. */
 function getStepTicks(model: TimelineModel, xOf: StepScale): Tick[] {
-  const beginsEarlier = model.arrows.some(({ sent }) => sent.step < model.firstStep);
+  const beginsEarlier = [
+    ...model.arrows.map(({ sent }) => sent),
+    ...(model.waits ?? []).map(({ from }) => from),
+  ].some(({ step }) => step < model.firstStep);
   const ticks: Tick[] = beginsEarlier ? [{ x: 0.3, text: 'earlier' }] : [];
   if (!model.labelsSteps) return ticks;
   for (const { step, time, label = formatTime(time) } of getMoments(model)) {

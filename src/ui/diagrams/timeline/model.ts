@@ -73,6 +73,8 @@ export interface TimelineArrow {
   readonly label: Label;
   /** Why it was dropped. */
   readonly dropLabel?: string;
+  /** An earlier slide's message, drawn thin and without its labels. */
+  readonly isQuiet?: boolean;
   /** The accessible name. */
   readonly name: string;
   readonly tooltip?: string;
@@ -103,6 +105,8 @@ export interface TimelineWait {
   readonly to: Moment;
   readonly status: 'running' | 'cancelled' | 'expired';
   readonly label: string;
+  /** Replaces the label if the bar begins before the visible part. */
+  readonly endLabel?: string;
   /** Its length, if the label states it. A longer wait then gets a longer bar. */
   readonly ms?: number;
 }
