@@ -46,6 +46,7 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
         model={model}
         series={series}
         indexInSeries={isAtSlideStart && leftAtEvent === null ? slide - first : undefined}
+        mayEnlarge={first === last}
         density="presentation"
         name={`Space-time diagram of ${source.snapshot.world.nodes.length} servers`}
         {...(highlighted && { emphasized: highlighted })}

@@ -5,7 +5,6 @@ import { createBranch } from '../session/branch';
 import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
 import { getQuestionsBetween } from '../session/questions';
 import { getSlides } from '../session/slides';
-import { findEnvelope } from '../sim/world';
 import type { TimelineSeries } from '../ui/diagrams/timeline/series';
 import { getSlideDiagrams } from './slideLayout';
 import { buildSlideTimeline } from './slideTimeline';
@@ -44,13 +43,12 @@ export function createSlideSeries(
   const getOwnHighlight = (index: number) =>
     resolveSlideHighlight(getSnapshot(index), slides[firstSlide + index]?.point ?? null);
 
-  /** An answer still draws the messages of its question that have not arrived. */
+  /** An answer still draws the messages of its question. */
   function getHighlight(index: number): SlideHighlight | null {
     const own = getOwnHighlight(index);
     if (!own || !isPaired(index)) return own;
-    const asked = [...(getOwnHighlight(index - 1)?.messages ?? [])];
-    const inFlight = asked.filter((id) => findEnvelope(getSnapshot(index).world, id));
-    return { ...own, messages: new Set([...own.messages, ...inFlight]) };
+    const asked = getOwnHighlight(index - 1)?.messages ?? [];
+    return { ...own, messages: new Set([...own.messages, ...asked]) };
   }
 
   return {

@@ -7,7 +7,7 @@ import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrac
 import { getLessonTopics } from '../session/lessonTopics';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import { getSlides } from '../session/slides';
-import type { TimelineModel } from '../ui/diagrams/timeline/model';
+import { getLastNewStep, type TimelineModel } from '../ui/diagrams/timeline/model';
 
 /** More than fit on a slide with their labels. */
 const MAX_MESSAGES = 36;
@@ -16,7 +16,7 @@ const MIN_MESSAGES = 10;
 const ROUTINE_TOPIC = /\b(heartbeat|ping|retr(y|ies|ied)\b|retransmi|resend|acknowledg)/i;
 const TIMER_TOPIC = /\b(timer|time(s|d)? ?out)/i;
 const BACKOFF_TOPIC = /\bback(s|ed)? ?off/i;
-const LOSS_TOPIC = /\b(drop|los[est]|miss(es|ed)|never|reach)/i;
+const LOSS_TOPIC = /\b(drop|(?<!not )los[est]|miss(es|ed)|never|reach)/i;
 
 interface SlideTimelineOptions {
   readonly isBesideLog?: boolean;
@@ -91,7 +91,7 @@ export function buildSlideTimeline(
       ? arrow
       : {
           ...arrow,
-          isQuiet: arrow.end.step <= quietUntil && !highlighted?.has(arrow.id),
+          isQuiet: getLastNewStep(arrow) <= quietUntil && !highlighted?.has(arrow.id),
           label: arrow.label.filter(({ slot }) => !slot || arrow.category === 'promise'),
         },
   );

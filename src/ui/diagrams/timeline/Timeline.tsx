@@ -4,6 +4,7 @@ import {
   type MouseEvent,
   memo,
   type ReactNode,
+  useCallback,
   useEffect,
   useMemo,
   useRef,
@@ -14,7 +15,7 @@ import { useRecycledKeys } from '../../useRecycledKeys';
 import { getTextScale, getTextWidth } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
-import { hasWindowMoved, layoutTimeline, type Spacing } from './layout';
+import { findLargestTextSize, hasWindowMoved, layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
 import type { PlacedLabel } from './placement';
@@ -27,6 +28,8 @@ interface TimelineProps {
   /** The views of which `model` is one. They then share their layout where they can. */
   readonly series?: TimelineSeries | undefined;
   readonly indexInSeries?: number | undefined;
+  /** Turns free room into larger text. The lanes then depend on the model. */
+  readonly mayEnlarge?: boolean;
   readonly density: 'presentation' | 'compact';
   /** The accessible name and description. */
   readonly name: string;
@@ -78,21 +81,27 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     ? { ...measured, em: probe.width / PROBE_WIDTH_EM }
     : UNMEASURED;
   const box = { width: width / em, height: height / em };
-  const fontSize = em * getTextScale(box, model.lanes.length, MAX_TEXT_SCALE[density]);
+  const baseSize = em * getTextScale(box, model.lanes.length, MAX_TEXT_SCALE[density]);
   const nameWidth =
     NAME_SCALE * Math.max(...model.lanes.map(({ name }) => getTextWidth(name))) + 0.8;
-  const plotWidth = Math.max(4, width / fontSize - nameWidth - 0.3);
-  const options = useMemo(
-    () => ({
-      width: plotWidth,
-      height: height / fontSize,
+  const getOptions = useCallback(
+    (size: number) => ({
+      width: Math.max(4, width / size - nameWidth - 0.3),
+      height: height / size,
       maxStretch: density === 'presentation' ? 3.6 : 2.4,
       spacing,
       zoom,
       timeRange,
     }),
-    [plotWidth, height, fontSize, density, spacing, zoom, timeRange],
+    [width, height, nameWidth, density, spacing, zoom, timeRange],
   );
+  const { mayEnlarge } = props;
+  const fontSize = useMemo(
+    () => (mayEnlarge ? findLargestTextSize(model, baseSize, getOptions) : baseSize),
+    [mayEnlarge, model, baseSize, getOptions],
+  );
+  const options = useMemo(() => getOptions(fontSize), [getOptions, fontSize]);
+  const plotWidth = options.width;
   const { series, indexInSeries = -1 } = props;
   const layouts = useMemo(() => series && layoutSeries(series, options), [series, options]);
   const planned = layouts?.[indexInSeries];

@@ -8,6 +8,7 @@ import {
 } from './geometry';
 import {
   getArrowTone,
+  getLastNewStep,
   type Label,
   type TimelineArrow,
   type TimelineMarker,
@@ -195,7 +196,7 @@ function selectLabelledArrows({ arrows, isBrief, topicStep = 0 }: TimelineModel)
     from === to ? 2 : Number(status === 'dropped');
   // A quiet message in the topic keeps room for its label, which an earlier view of the window shows.
   const ordered = arrows
-    .filter(({ isQuiet, end }) => !isQuiet || end.step >= topicStep)
+    .filter((arrow) => !arrow.isQuiet || getLastNewStep(arrow) >= topicStep)
     .sort((a, b) => getRank(a) - getRank(b) || a.end.step - b.end.step);
   return {
     labelled: ordered.filter(({ from, to, sent, label, category, isQuiet }) => {

@@ -1,7 +1,7 @@
 import { bisectLeft } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { getTextWidth, type LaneLayout, layoutLanes } from './geometry';
-import { getLabelRequests, type LabelRequest, type StepScale } from './labels';
+import { getLabelRequests, hasInlineNotes, type LabelRequest, type StepScale } from './labels';
 import type { Label, Moment, TimelineModel, TimelineNote, TimelineWait } from './model';
 import {
   type PlacedArrow,
@@ -68,6 +68,26 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     ? fitTopic(whole, lanes, options)
     : fitLinearly(whole, lanes, options);
   return createLayout(model, lanes, xOf, requests, reserved, options);
+}
+
+const ENLARGEMENTS = [1.2, 1.1];
+
+/** The largest text size from `size` up at which nothing more is cut off or written on a lane. */
+export function findLargestTextSize(
+  model: TimelineModel,
+  size: number,
+  getOptions: (size: number) => LayoutOptions,
+): number {
+  const normal = layoutTimeline(model, getOptions(size));
+  const factor = ENLARGEMENTS.find((one) => {
+    const { arrows, labels, lanes } = layoutTimeline(model, getOptions(size * one));
+    return (
+      arrows.length >= normal.arrows.length &&
+      labels.length >= normal.labels.length &&
+      !hasInlineNotes(lanes)
+    );
+  });
+  return size * (factor ?? 1);
 }
 
 /** How far right of its start an arrow or wait ends if the frame does not have it. */

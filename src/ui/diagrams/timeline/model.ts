@@ -133,3 +133,7 @@ const CATEGORY_TONES: Partial<Record<MessageCategory, Tone>> = {
 
 export const getArrowTone = ({ category }: TimelineArrow): Tone =>
   CATEGORY_TONES[category] ?? 'plain';
+
+/** A message is news until it ends, but a heartbeat only when it is sent. */
+export const getLastNewStep = ({ category, sent, end }: TimelineArrow): number =>
+  (category === 'heartbeat' ? sent : end).step;

@@ -69,9 +69,11 @@ const coversTip = (box: Box, { x2, y2 }: Segment): boolean =>
 /** Covering another arrow of the same broadcast is nearly harmless: the label fits it too. */
 function getCrossingCost({ arrow: own }: LabelRequest, other: TimelineArrow): number {
   if (own === other) return 0;
-  return own?.category === other.category && (own.from === other.from || own.to === other.to)
-    ? 0.1
-    : 1;
+  const isSibling =
+    own?.category === other.category &&
+    (own.from === other.from || own.to === other.to) &&
+    own.label.every(({ text }, i) => text === other.label[i]?.text);
+  return isSibling ? 0.1 : 1;
 }
 
 /** An arrow neither ends under a label nor seems to pass through the tip of another arrow. */
