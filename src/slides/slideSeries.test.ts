@@ -60,3 +60,15 @@ test.each(runs)('$id: no labels overlap, and no times are printed on the axis', 
       expect(labels.slice(0, i).filter((other) => boxesOverlap(box, other.box))).toEqual([]);
   }
 });
+
+test('beside a log, the messages of earlier slides are quiet', () => {
+  const [, , third] = layOut('course/09-leader')?.layouts ?? [];
+  const loud = third.arrows.filter(({ arrow }) => !arrow.isQuiet).map(({ arrow }) => arrow.name);
+  expect(loud).toEqual(Array(4).fill(expect.stringContaining('slot 2')));
+  expect(third.arrows.length).toBeGreaterThan(loud.length);
+});
+
+test('a backoff that begins before the window does not state its length', () => {
+  const labels = layOut('course/04-backoff')?.layouts.map(({ model }) => model.waits?.[0]?.label);
+  expect(labels?.slice(1, 3)).toEqual(['backs off for 300 ms', 'backoff ends']);
+});

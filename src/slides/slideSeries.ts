@@ -43,11 +43,12 @@ export function createSlideSeries(
   const getOwnHighlight = (index: number) =>
     resolveSlideHighlight(getSnapshot(index), slides[firstSlide + index]?.point ?? null);
 
-  /** An answer still draws the messages of its question. */
+  /** An answer, or a slide on which nothing happens, keeps the messages of the slide before. */
   function getHighlight(index: number): SlideHighlight | null {
     const own = getOwnHighlight(index);
-    if (!own || !isPaired(index)) return own;
-    const asked = getOwnHighlight(index - 1)?.messages ?? [];
+    const isIdle = index > 0 && getEventIndex(index) === getEventIndex(index - 1);
+    if (!own || !(isIdle || isPaired(index))) return own;
+    const asked = (isIdle ? getHighlight : getOwnHighlight)(index - 1)?.messages ?? [];
     return { ...own, messages: new Set([...own.messages, ...asked]) };
   }
 

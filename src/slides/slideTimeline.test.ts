@@ -100,3 +100,15 @@ test('heartbeats that change nothing appear only if the caption mentions them', 
 test.each(['course/06-holes', 'course/10-takeover'])('%s does not mark its bug', (lesson) => {
   expect(JSON.stringify(layOut(lesson, 1))).not.toContain('bug on');
 });
+
+test('a dropped copy of a broadcast is drawn only if the lesson mentions a loss', () => {
+  const countDropped = (lesson: string, slide: number) =>
+    layOut(lesson, slide).arrows.filter(({ arrow }) => arrow.status === 'dropped').length;
+  expect(countDropped('course/02-two-phases-promise', 4)).toBe(0);
+  expect(countDropped('course/04-dueling-proposers', 1)).toBe(1);
+});
+
+test('a slide draws no timer that was restarted or stopped', () => {
+  const { waits } = layOut('course/04-dueling-proposers', 4).model;
+  expect(waits?.map(({ status }) => status)).toEqual(['expired']);
+});

@@ -36,7 +36,7 @@ function* play(cluster: object, script: object[], events: number, waitsOf?: Set<
         filter: { slot: null, showsRoutine: true, showsPolls: false },
         lastStep: eventIndex,
         messageCount: Infinity,
-        waitsOf,
+        ...(waitsOf && { showsWait: ({ node }) => waitsOf.has(node) }),
       },
     );
     yield { model, snapshot };
@@ -149,7 +149,12 @@ describe('waits', () => {
       deliver('reject', 'S2', 'S1'),
     ];
     const backoff = '1 running: backs off for N ms';
-    expect(getWaits({ protocol: 'basic' }, script).lines).toEqual([backoff]);
+    const { lines, waits, states } = getWaits({ protocol: 'basic' }, script);
+    expect(lines).toEqual([backoff]);
+    const { now, timers } = states[script.length].snapshot.world;
+    const dueAt = timers.find(({ node }) => node === 1)?.at ?? 0;
+    expect(waits[0].from.step).toBe(script.length);
+    expect(waits[0].ms).toBe(Math.round((dueAt - now) / 1000));
     expect(getWaits({ protocol: 'basic' }, script, new Set([1])).lines).toEqual([
       '1 cancelled: timer restarted',
       backoff,

@@ -70,20 +70,22 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   return createLayout(model, lanes, xOf, requests, reserved, options);
 }
 
-const ENLARGEMENTS = [1.2, 1.1];
+const ENLARGEMENTS = [1.2, 1.12, 1.06];
 
-/** The largest text size from `size` up at which nothing more is cut off or written on a lane. */
+/** The largest text size from `size` up at which nothing more is cut off or covered. */
 export function findLargestTextSize(
   model: TimelineModel,
   size: number,
   getOptions: (size: number) => LayoutOptions,
 ): number {
   const normal = layoutTimeline(model, getOptions(size));
+  const countClear = (labels: readonly PlacedLabel[]) =>
+    labels.filter(({ crossings }) => crossings < 1).length;
   const factor = ENLARGEMENTS.find((one) => {
     const { arrows, labels, lanes } = layoutTimeline(model, getOptions(size * one));
     return (
       arrows.length >= normal.arrows.length &&
-      labels.length >= normal.labels.length &&
+      countClear(labels) >= countClear(normal.labels) &&
       !hasInlineNotes(lanes)
     );
   });
@@ -178,7 +180,11 @@ function fitTopic(whole: TimelineModel, lanes: LaneLayout, options: LayoutOption
   const topicStart = getMoments(whole).find(({ step }) => step >= topicStep)?.step ?? topicStep;
   if (spread.model.firstStep <= topicStart) return spread;
   const tight = fitEvenly(whole, lanes, options, false);
-  return tight.model.firstStep < spread.model.firstStep ? tight : spread;
+  // A log beside the timeline already shows what the notes say.
+  const showsMore = whole.isBrief
+    ? tight.model.arrows.length > spread.model.arrows.length
+    : tight.model.firstStep < spread.model.firstStep;
+  return showsMore ? tight : spread;
 }
 
 /** Cuts off the oldest steps until the rest fits with all its labels. */

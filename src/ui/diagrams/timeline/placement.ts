@@ -20,6 +20,8 @@ export interface PlacedLabel {
   readonly box: Box;
   /** Which of the request's candidates `box` is. */
   readonly candidate: number;
+  /** The cost of the other arrows that it covers; below 1 if all are of its own broadcast. */
+  readonly crossings: number;
 }
 
 interface Obstacles {
@@ -40,7 +42,7 @@ export const placeArrow = (
 
 /** The free position that covers the fewest unrelated arrows; null if none is free. */
 function findPosition(request: LabelRequest, xOf: StepScale, obstacles: Obstacles) {
-  let best: (PlacedLabel & { crossings: number }) | null = null;
+  let best: PlacedLabel | null = null;
   const candidates = request.getCandidates(xOf);
   let [left, right] = [Infinity, -Infinity];
   for (const { x, width } of candidates) {
