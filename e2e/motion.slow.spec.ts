@@ -14,6 +14,7 @@ test.use({ contextOptions: { reducedMotion: 'no-preference' }, trace: 'off' });
  */
 const SCREENS = [
   { name: 'a projector', width: 1280, height: 720, diagram: 18, caption: 30, isPhone: false },
+  { name: 'a laptop', width: 1440, height: 900, diagram: 18, caption: 30, isPhone: false },
   { name: 'a phone', width: 390, height: 844, diagram: 14, caption: 16, isPhone: true },
 ];
 
@@ -36,7 +37,7 @@ const hasMoved = (a: Frame, b: Frame): boolean =>
   a.names.some(({ x, y }, i) => Math.hypot(x - (b.names[i]?.x ?? 0), y - (b.names[i]?.y ?? 0)) > 1);
 
 function findProblems(
-  { before, frames, after, omitted, logScrolls, cutsLogValue, text }: Step,
+  { before, frames, after, omitted, logScrolls, cutsLogValue, hidesSlot, text }: Step,
   isSameRun: boolean,
   screen: (typeof SCREENS)[number],
 ): string[] {
@@ -54,6 +55,7 @@ function findProblems(
     'a server moves although the layout stays': keepsLayout && hasMoved(before, after),
     'the log scrolls': logScrolls && !screen.isPhone,
     'the log cuts a value': cutsLogValue && !screen.isPhone,
+    'the log hides a slot': hidesSlot && !screen.isPhone,
     'it takes over two seconds': after.isMoving,
     [`the diagram has ${text.smallest}`]:
       (after.asks || !screen.isPhone) && text.diagram < screen.diagram,

@@ -25,6 +25,7 @@ export interface Step {
   readonly omitted: readonly string[];
   readonly logScrolls: boolean;
   readonly cutsLogValue: boolean;
+  readonly hidesSlot: boolean;
   /** Font sizes in px, the smallest text, and any caption, option or log row of a question that is out of view. */
   readonly text: {
     readonly caption: number;
@@ -121,11 +122,14 @@ export async function pressNext(): Promise<Step> {
   const cutsLogValue = all('.log-cell .value-chip').some(
     ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth,
   );
+  const hidesSlot = all('.log-grid').some(
+    (grid) => grid.querySelectorAll('[role=columnheader]').length < Number(grid.ariaColCount),
+  );
 
   const [more] = all('.presentation-more-messages');
   more?.click();
   await rendered();
   const drawn = after.messages.map(({ id }) => id);
   const omitted = look().messages.flatMap(({ id }) => (drawn.includes(id) ? [] : id));
-  return { before, frames, after, omitted, logScrolls, cutsLogValue, text };
+  return { before, frames, after, omitted, logScrolls, cutsLogValue, hidesSlot, text };
 }

@@ -27,6 +27,7 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
   const { snapshot, before } = useTransitionFrame();
   const scenario = useSession((state) => state.scenario);
   const isAsking = useSession((state) => Boolean(state.lesson.question));
+  const index = useSession((state) => state.lesson.slide);
   const labels = useProtocolTerms();
   const vocabulary = useSession(({ preferences }) => preferences.words);
   const { atCell } = useContext(ClickActionsContext);
@@ -34,7 +35,7 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
   const { log, earlier } = useMemo(() => {
     const targets = spotlight?.targets ?? [];
     const slide = { scenario, labels, vocabulary, slot: seq, targets, isPhone, isAlone, isAsking };
-    const build = (snapshot: Snapshot) => buildLessonLog({ ...slide, snapshot });
+    const build = (snapshot: Snapshot) => buildLessonLog({ ...slide, index, snapshot });
     const final = build(destination);
     if (!before && snapshot === destination) return { log: final, earlier: null };
     // On the way to a slide, the grid already has that slide's columns.
@@ -53,6 +54,7 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
     labels,
     vocabulary,
     seq,
+    index,
     spotlight,
     isPhone,
     isAlone,

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeScenario } from '../../scenario/format/decode';
 import { encodeScenario } from '../../scenario/format/encode';
 import { getSlideState } from '../../screens/presentation/lecture/thumbnailSessions';
+import { getHighlightedSlots } from '../../session/lessonTopics';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getSlides, lessonShowsLog } from '../../session/slides';
 import { buildLessonLog } from './buildLessonLog';
@@ -16,26 +17,35 @@ function decode(json: object) {
 }
 
 /** @param slide one-based; negative to count from the end */
-function logAt(lesson: string | object, slide: number, isAlone = false, isAsking = false) {
+function logAt(
+  lesson: string | object,
+  slide: number,
+  isAlone = false,
+  isAsking = false,
+  isPhone = false,
+) {
   const scenario = decode(typeof lesson === 'string' ? read(lesson) : lesson);
   const index = slide < 0 ? getSlides(scenario).length + slide : slide - 1;
   const { snapshot, lesson: position } = getSlideState(scenario, index);
   const labels = getProtocolLabels(snapshot.protocol);
   const targets = position.point ?? [];
-  const { model } = buildLessonLog({
+  const { model, maxColumns } = buildLessonLog({
     snapshot,
     scenario,
     labels,
-    slot: labels.first,
+    index,
+    slot: getHighlightedSlots([{ point: targets }]).at(-1) ?? labels.first,
     targets,
     isAlone,
     isAsking,
+    isPhone,
   });
   const values = (id: string) =>
     model.rows.map((row) => row.values[model.fields.findIndex((field) => field.id === id)]);
   const cells = (slot: number) => model.getColumn(slot - labels.first).cells;
   return {
     model,
+    maxColumns,
     values,
     cells,
     field: (id: string) =>
@@ -272,8 +282,58 @@ test('a lesson that points at parts gets no other fields or notes', () => {
 
 test('marks the servers that are cut off, and says whose first slot the label is under', () => {
   const lesson = 'course/12-leader-garbage-collection-five';
-  const { rows, boundaryLabel } = logAt(lesson, 1).model;
+  const { rows } = logAt(lesson, 1).model;
   expect(rows.map(({ detail }) => detail)).toEqual(['', 'cut off', '', 'cut off', '']);
-  expect(boundaryLabel).toBe('first slot kept');
   expect(logAt(lesson, -1).model.boundaryLabel).toBe('first slot kept by S2, S3, S4 and S5');
+});
+
+describe('what a later slide introduces', () => {
+  const listReserved = (lesson: string, slide: number) =>
+    logAt(lesson, slide, true).model.fields.flatMap(({ id, isReserved }) => (isReserved ? id : []));
+
+  test('a field keeps its room until a slide points at it', () => {
+    const lesson = 'course/08-garbage-collection-min';
+    expect([1, 2, 3].map((slide) => listReserved(lesson, slide))).toEqual([
+      ['min', 'heard'],
+      [],
+      [],
+    ]);
+  });
+
+  test('a store also appears once it is mentioned or holds something', () => {
+    expect(listReserved('course/06-holes-no-op', 6)).toEqual(['store']);
+    expect(listReserved('course/05-replicated-log-store', 1)).toEqual([]);
+    expect(listReserved('course/06-holes', 2)).toEqual([]);
+  });
+
+  test.each([
+    ['course/08-garbage-collection-min', 2],
+    ['course/12-leader-garbage-collection', 3],
+  ])('the boundary of %s appears on slide %i', (lesson, slide) => {
+    const hasBoundary = (at: number) =>
+      logAt(lesson, at, true)
+        .model.getColumn(0)
+        .cells.some(({ isBoundary }) => isBoundary);
+    expect([hasBoundary(slide - 1), hasBoundary(slide)]).toEqual([false, true]);
+  });
+});
+
+test.each([
+  ['course/12-leader-garbage-collection', 3],
+  ['course/12-leader-garbage-collection-three', 4],
+  ['course/14-neighbours-raft', 1],
+])('%s has only the %i columns that it uses', (lesson, count) => {
+  expect([1, -1].map((slide) => logAt(lesson, slide).maxColumns)).toEqual([count, count]);
+});
+
+test('names two chosen values, and on a phone their majorities', () => {
+  const lesson = 'course/13-reconfiguration';
+  expect(logAt(lesson, -1, true).notes).toEqual([
+    '⚠ Safety violated. Two values in slot 2: X and Y.',
+  ]);
+  expect(logAt(lesson, -1, true, false, true).notes).toEqual([
+    '⚠ Safety violated',
+    'X: majority of S3, S4, S5',
+    'Y: majority of S4, S5, S6',
+  ]);
 });

@@ -4,12 +4,19 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/property';
 import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
+import type { LogPartName } from '../../scenario/format/types';
 import type { Snapshot } from '../../scenario/run';
 import { getLessonTopics } from '../../session/lessonTopics';
-import { describeViolation } from '../../session/narration/violationSummaries';
+import {
+  describeViolation,
+  nameConflictingValues,
+} from '../../session/narration/violationSummaries';
+import { getLogProgress } from '../../session/queries/logMarkers';
+import { getValueBadge } from '../../session/queries/valueBadges';
+import { getSlides } from '../../session/slides';
 import { type Address, formatAddress } from '../../sim/address';
 import { clamp } from '../../ui/diagrams/log/layout';
-import type { LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
+import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
 import type { LogFieldId, LogHighlights } from './logSource';
 
@@ -23,6 +30,8 @@ interface Slide {
   readonly scenario: Scenario;
   readonly labels: ProtocolLabels;
   readonly vocabulary?: VocabularyName;
+  /** The slide's index in its scenario. */
+  readonly index: number;
   /** The slot that the slide is about. */
   readonly slot: number;
   readonly targets: readonly ScriptHighlightTarget[];
@@ -40,7 +49,10 @@ export interface LessonLog {
   readonly focusColumn: number;
 }
 
-/** The log with the state that a lesson discusses. Its shape is the same on every slide. */
+/**
+ * The log with the state that a lesson discusses. Its shape is the same on every slide:
+ * what a later slide introduces has its room from the start.
+ */
 export function buildLessonLog(slide: Slide): LessonLog {
   const { snapshot, scenario, labels, slot, targets, isPhone = false } = slide;
   const topics = getLessonTopics(scenario);
@@ -60,6 +72,17 @@ export function buildLessonLog(slide: Slide): LessonLog {
     promise: false,
     window,
   };
+  const slidesSoFar = getSlides(scenario).slice(0, slide.index + 1);
+  const isIntroduced = (id: string): boolean =>
+    !isSelective ||
+    slidesSoFar.some(
+      ({ text, point }) =>
+        point?.some((target) => 'part' in target && target.part === id) ||
+        (id === 'store' && /\bstores?\b/.test(text)),
+    );
+  const hasForgotten = snapshot.world.nodes.some(
+    ({ address }) => getLogProgress(snapshot, address).firstKept > labels.first,
+  );
   const model = buildLogModel({
     snapshot,
     scenario,
@@ -68,16 +91,20 @@ export function buildLessonLog(slide: Slide): LessonLog {
       (id) => isDiscussed[id] || (id !== 'window' && parts.has(id)),
     ),
     showsChosen: true,
-    showsGarbageCollection: garbageCollection,
+    showsGarbageCollection:
+      garbageCollection && (hasForgotten || isIntroduced('min') || isIntroduced('blocking')),
     showsMembers: topics.reconfiguration,
     showsRequestIds: duplicates || parts.has('duplicates'),
     showsCalls,
     highlights: getSlideHighlights(targets, slot),
   });
   const focusColumn = Math.max(0, slot - labels.first);
-  const named = Math.max(slots.at(-1) ?? labels.first, topics.firstKept) - labels.first + 1;
+  // The slot at Min has a column even while it is empty. Otherwise the boundary may end the grid.
+  const showsMin = !isSelective || parts.has('min');
+  const lastNamed = Math.max(slots.at(-1) ?? labels.first, topics.firstKept - (showsMin ? 0 : 1));
+  const named = lastNamed - labels.first + 1;
   const isKept = (column: number) => model.getColumn(column).cells.some((cell) => cell.isBoundary);
-  const used = model.columnCount + (isKept(model.columnCount) ? 1 : 0);
+  const used = model.columnCount + (showsMin && isKept(model.columnCount) ? 1 : 0);
   const notes = model.notes.filter(
     ({ kind, isEmphasized }) =>
       (kind !== 'gc' && kind !== 'hole') || (!slide.isAsking && (isEmphasized || !isSelective)),
@@ -86,22 +113,59 @@ export function buildLessonLog(slide: Slide): LessonLog {
     (!isSelective && !topics.reconfiguration) || parts.has('waiting') || parts.has('blocking');
   const reportsBugs = slide.isAlone && scenario.cluster.broken.length > 0;
   const violation = slide.isAlone ? getMainViolation(snapshot.violations) : null;
+  // A phone has no room for the labels of disputed majorities beside their cells.
+  const listsMajorities = isPhone && reportsBugs && topics.reconfiguration;
+  if (listsMajorities) notes.push(...describeMajorities(model.getColumn(focusColumn)));
+  // Beside another diagram, the Min field explains the boundary.
+  const labelsBoundary = garbageCollection && (slide.isAlone || !parts.has('min'));
+  const fields = model.fields.map((field, i) => ({
+    ...field,
+    isReserved:
+      field.kind !== 'band' &&
+      parts.has(field.id as LogPartName) &&
+      !isIntroduced(field.id) &&
+      // A store explains itself once it holds something.
+      (field.id !== 'store' || !model.rows.some(({ values }) => values[i]?.entries.length)),
+  }));
   return {
     model: {
       ...model,
+      fields,
       notes: violation ? [toLogNote(violation, slide), ...notes] : notes,
-      boundaryLabel: slide.isAsking ? null : model.boundaryLabel,
+      boundaryLabel: labelsBoundary && !slide.isAsking ? model.boundaryLabel : null,
       columnCount: Math.max(used, focusColumn + 1),
-      footerLines: [garbageCollection, hasNotes, showsCalls, reportsBugs].filter(Boolean).length,
+      footerLines: [labelsBoundary, hasNotes, showsCalls, reportsBugs, listsMajorities].filter(
+        Boolean,
+      ).length,
     },
-    maxColumns: clamp(Math.max(named, Math.min(used, UNNAMED_COLUMNS)), MIN_COLUMNS, MAX_COLUMNS),
+    maxColumns: clamp(
+      Math.max(named, Math.min(used, UNNAMED_COLUMNS)),
+      isSelective ? 1 : MIN_COLUMNS,
+      MAX_COLUMNS,
+    ),
     focusColumn,
   };
 }
 
-function toLogNote(violation: Violation, { vocabulary, isPhone }: Slide): LogNote {
+function describeMajorities({ cells }: LogColumn): LogNote[] {
+  const texts = cells.flatMap(({ value, majority }) =>
+    value && majority ? `${value.text}: ${majority}` : [],
+  );
+  return [...new Set(texts)].map((text) => ({ kind: 'info', text }));
+}
+
+function toLogNote(
+  violation: Violation,
+  { scenario, labels, vocabulary, isPhone }: Slide,
+): LogNote {
+  const title = VIOLATION_TITLES[violation.kind];
+  const values = nameConflictingValues(
+    violation,
+    (one) => getValueBadge(scenario, one),
+    labels.position,
+  );
   // On a phone, a second line would push the clients' results out of view.
-  const text = isPhone ? VIOLATION_TITLES[violation.kind] : describeViolation(violation);
+  const text = isPhone ? title : values ? `${title}. ${values}` : describeViolation(violation);
   return {
     kind: violation.kind === 'outcome' ? 'violation' : 'rule',
     text: `⚠ ${renderPhrase(text, vocabulary)}`,

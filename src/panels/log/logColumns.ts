@@ -80,7 +80,7 @@ function buildCell(
   const highlight = highlights?.cell?.(server, slot);
   const differs = highlight === 'difference';
   const isHole = state.hole && kind !== 'forgotten';
-  const label = isHole ? 'hole' : status;
+  const label = isHole && kind !== 'accepted' ? 'hole' : status;
   const name = formatLogCellLabel({ ...state, value: truncateLongValue(state.value) }, labels);
   return {
     kind,

@@ -1,5 +1,6 @@
 import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase, toPhrase } from '../../paxos/phrase';
+import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import { VIOLATION_TITLES, type Violation } from '../../protocol-api/properties/property';
 import { type Address, formatAddress } from '../../sim/address';
@@ -139,6 +140,23 @@ export function summarizeViolation(violation: Violation): PhraseOrString {
   const server = getNamedServer(violation);
   const who = server === null ? '' : formatAddress(server);
   return toPhrase(SUMMARIES[property]?.(who, because, violation) ?? property);
+}
+
+const MAX_NAMED_LENGTH = 32;
+
+/**
+ * "Two values in slot 2: A and B." Null for any other violation, and for long values.
+ * @param slotTerm null to leave out the slot
+ */
+export function nameConflictingValues(
+  { property, because, proof }: Violation,
+  formatValue: (value: Value) => { readonly text: string },
+  slotTerm: string | null,
+): string | null {
+  if (property !== 'SD-agreement') return null;
+  const [a = '', b = ''] = (because.values as readonly Value[]).map((one) => formatValue(one).text);
+  if (a === b || a.length + b.length > MAX_NAMED_LENGTH) return null;
+  return `Two values${slotTerm ? ` in ${slotTerm} ${proof.position}` : ''}: ${a} and ${b}.`;
 }
 
 /** "Rule broken: S2 accepted 1.S1 after promising 1.S3." */

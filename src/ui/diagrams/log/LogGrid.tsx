@@ -9,7 +9,7 @@ import {
 import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import { type RowContext, renderHeadRows, renderServerRow } from './LogRows';
-import { type LogLayout, layoutLogGrid } from './layout';
+import { countBands, type LogLayout, layoutLogGrid } from './layout';
 import type { LogDensity, LogGridModel, LogTarget } from './model';
 import { findBoundary } from './rowMarks';
 import { createSlotScale, type SlotScale } from './slotScale';
@@ -86,12 +86,20 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const context: RowContext = {
     model,
     columns,
+    // A slide has no spare column, so its boundary may follow the last one.
+    boundaryColumns:
+      density === 'presentation' ? [...columns, model.getColumn(start + visible)] : columns,
+    // A band covers the slots that are not in use yet, so they are drawn.
+    firstReserved:
+      density === 'presentation' && !model.rows.some(countBands)
+        ? model.columnCount - start
+        : visible,
     columnKeys,
     start,
     scale,
     firstField: total + 1,
     hasFieldsBelow: layout.hasFieldsBelow,
-    ballotPlace: layout.ballotPlace,
+    layout,
     renderNameOverlay: props.renderNameOverlay,
     renderBandOverlay: props.renderBandOverlay,
     getCellProps: actions ? focus.getCellProps : getStaticCellProps,
@@ -106,6 +114,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-density={density}
       data-auto-height={hasAutoHeight || undefined}
       data-single-line={layout.isSingleLine || undefined}
+      data-wide={layout.statusWidth > (layout.isSingleLine ? 11 : 18) || undefined}
       data-slim-bands={layout.hasSlimBands || undefined}
     >
       <i className="log-probe" ref={probe} />

@@ -3,7 +3,7 @@ import { memoByValue } from '../../memoByValue';
 import { ValueChip } from '../../ValueChip';
 import { LogBand } from './LogBand';
 import { LogCellView } from './LogCellView';
-import { countBands, hasFields, type LogLayout } from './layout';
+import { CHARACTER_WIDTH, countBands, hasFields, type LogLayout } from './layout';
 import type { LogCell, LogColumn, LogField, LogFieldValue, LogGridModel, LogRow } from './model';
 import { findBoundary, renderRowMarks } from './rowMarks';
 import type { SlotScale } from './slotScale';
@@ -15,13 +15,16 @@ export interface RowContext {
   /** The visible columns, and the index of the first. */
   readonly columns: readonly LogColumn[];
   readonly start: number;
+  readonly boundaryColumns: readonly LogColumn[];
+  /** From this one on, the visible columns only keep room for later slots. */
+  readonly firstReserved: number;
   readonly scale: SlotScale;
   /** The React key of each visible column. */
   readonly columnKeys: readonly number[];
   /** The grid column of the first field. */
   readonly firstField: number;
   readonly hasFieldsBelow: boolean;
-  readonly ballotPlace: LogLayout['ballotPlace'];
+  readonly layout: LogLayout;
   readonly getCellProps: GetCellProps;
   readonly renderNameOverlay: ((row: number) => ReactNode) | undefined;
   readonly renderBandOverlay: ((row: number, field: number) => ReactNode) | undefined;
@@ -51,6 +54,7 @@ export function renderHeadRows(context: RowContext): ReactNode {
             title={column.isChange ? column.accessibleName : undefined}
             data-seq={column.slot}
             data-focus={column.isFocused || undefined}
+            data-reserved={i >= context.firstReserved || undefined}
             data-change={column.isChange || undefined}
             data-lit={column.highlight}
             {...named(column.accessibleName, column.isSelected)}
@@ -67,6 +71,7 @@ export function renderHeadRows(context: RowContext): ReactNode {
             }
             title={field.description}
             data-kind={field.kind}
+            data-reserved={field.isReserved || undefined}
             {...named(field.accessibleName)}
             {...getCellProps(0, firstField + i, 'columnheader')}
           >
@@ -143,7 +148,9 @@ export function renderServerRow(
     scale,
     firstField,
     hasFieldsBelow,
-    ballotPlace,
+    boundaryColumns,
+    firstReserved,
+    layout,
     getCellProps,
     renderNameOverlay,
     renderBandOverlay,
@@ -167,6 +174,7 @@ export function renderServerRow(
       <FieldCell
         key={field.id}
         kind={field.kind}
+        isReserved={field.isReserved}
         heading={hasFieldsBelow ? field.shortHeading : null}
         {...getFieldProps(field, i)}
       />
@@ -212,7 +220,8 @@ export function renderServerRow(
         return (
           <LogCellView
             key={columnKeys[i]}
-            cell={placeBallot(cell, ballotPlace)}
+            cell={fitVote(cell, layout)}
+            isReserved={i >= firstReserved}
             row={row.id}
             slot={slot}
             gridProps={getCellProps(gridRow, start + i + 1)}
@@ -229,20 +238,29 @@ export function renderServerRow(
         fields
       )}
       {bands}
-      {renderRowMarks(columns, start, index, scale)}
+      {renderRowMarks(columns, boundaryColumns, start, index, scale)}
     </div>
   );
 }
 
-function placeBallot(cell: LogCell, place: LogLayout['ballotPlace']): LogCell {
-  if (place === 'value' || cell.kind !== 'accepted' || !cell.detail) return cell;
-  const status = place === 'status' ? `${cell.status} ${cell.detail}` : cell.status;
-  return { ...cell, detail: '', status };
+/** Fits the ballot of an accepted value, or the remark that its slot is a hole, into the cell. */
+function fitVote(cell: LogCell, { ballotPlace, statusWidth }: LogLayout): LogCell {
+  if (cell.kind !== 'accepted') return cell;
+  const detail = ballotPlace === 'value' ? cell.detail : '';
+  if (cell.isHole) {
+    const status = [`${cell.status}, still a hole`, `${cell.status}, hole`].find(
+      ({ length }) => (length - 1) * CHARACTER_WIDTH <= statusWidth,
+    );
+    return { ...cell, detail, status: status ?? 'voted, hole' };
+  }
+  const status = ballotPlace === 'status' ? `${cell.status} ${cell.detail}` : cell.status;
+  return { ...cell, detail, status };
 }
 
 interface FieldCellProps {
   readonly id: string;
   readonly kind: LogField['kind'];
+  readonly isReserved: boolean | undefined;
   readonly heading: string | null;
   readonly name: string;
   readonly value: LogFieldValue | null;
@@ -258,6 +276,7 @@ const FieldCell = memoByValue(function FieldCell(props: FieldCellProps) {
       title={name}
       data-server={row}
       data-field={id}
+      data-reserved={props.isReserved || undefined}
       data-kind={value ? kind : 'none'}
       data-lit={value?.highlight}
       {...named(name)}

@@ -9,6 +9,8 @@ export interface LogLayout {
   /** Of the fields beside the cells, with the gap before each. */
   readonly fieldsWidth: number;
   readonly cellHeight: number;
+  /** The room for a cell's status. */
+  readonly statusWidth: number;
   /** Above each server's row, in addition to the gap. */
   readonly rowMargin: number;
   readonly fieldsHeight: number;
@@ -51,10 +53,14 @@ const TWO_LINE_HEIGHT: Readonly<Record<LogDensity, number>> = { presentation: 2.
 const CELL_PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.55, compact: 0.25 };
 /** A slide gives up a cell's padding before it gives up a column. */
 const MIN_SQUEEZE = 0.95;
+/** Two-line cells at the smallest size give way to single lines that are this much larger. */
+const SINGLE_LINE_GAIN = 1.1;
+/** What a list of roles adds to a row when it wraps. */
+const WRAPPED_NAME_HEIGHT = 0.8;
 const MAX_ROW_MARGIN = 0.4;
 const MIN_USEFUL_COLUMNS = 4;
 const COMPACT_COLUMNS = 5;
-const CHARACTER_WIDTH = 0.53;
+export const CHARACTER_WIDTH = 0.53;
 /** Values are bold. */
 const VALUE_CHARACTER_WIDTH = 0.57;
 const BALLOT_WIDTH = 2.8;
@@ -92,10 +98,20 @@ export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogL
   // If nothing fits, lower rows at least leave less to scroll to.
   const rank = ({ visibleColumns, overflows, isSingleLine, hasSlimBands }: LogLayout) =>
     Math.min(visibleColumns, wanted) +
-    (!overflows && visibleColumns > 1 ? 2 * wanted : 0) +
+    (!overflows && visibleColumns >= Math.min(2, wanted) ? 2 * wanted : 0) +
     (overflows && isSingleLine ? 0.5 : 0) +
     (overflows && hasSlimBands ? wanted : 0);
-  return layouts.reduce((best, layout) => (rank(layout) > rank(best) ? layout : best));
+  const isLarger = (layout: LogLayout, best: LogLayout) =>
+    options.density === 'presentation' &&
+    best.scale === 1 &&
+    layout.scale >= SINGLE_LINE_GAIN &&
+    layout.hasFieldsBelow === best.hasFieldsBelow &&
+    layout.hasSlimBands === best.hasSlimBands;
+  return layouts.reduce((best, layout) =>
+    rank(layout) > rank(best) || (rank(layout) === rank(best) && isLarger(layout, best))
+      ? layout
+      : best,
+  );
 }
 
 function arrange(
@@ -114,10 +130,9 @@ function arrange(
   const bandsHeight = hasSlimBands ? 0 : sum(rows.map(countBands)) * BAND_HEIGHT;
   const longestName = Math.max(0, ...rows.map(({ name }) => name.length));
   // On a phone a list of roles wraps instead, which leaves room for another slot.
-  const hasLongDetail =
-    density === 'presentation' &&
-    width > PHONE_BOX &&
-    rows.some(({ detail }) => detail.includes(','));
+  const longDetails =
+    density === 'presentation' ? rows.filter(({ detail }) => detail.includes(',')).length : 0;
+  const hasLongDetail = longDetails > 0 && width > PHONE_BOX;
   const minNameWidth =
     (isSingleLine ? 6.6 : 4.9) +
     (hasLongDetail ? 2.8 : 0) +
@@ -163,6 +178,7 @@ function arrange(
     height / scale -
     headHeight -
     bandsHeight -
+    (hasLongDetail ? 0 : longDetails * WRAPPED_NAME_HEIGHT) -
     rows.length * (minCellHeight + GAP) -
     rowsWithFields * getFieldsHeight(scale) -
     getFooterHeight(scale);
@@ -183,9 +199,12 @@ function arrange(
     density === 'presentation' && Number.isFinite(height)
       ? Math.min(growth / 3, MAX_ROW_MARGIN)
       : 0;
+  const visibleColumns = clamp(fitting, 1, maxColumns ?? fitting);
   return {
     scale,
-    visibleColumns: clamp(fitting, 1, maxColumns ?? fitting),
+    visibleColumns,
+    statusWidth:
+      (width / scale - fixedWidth) / visibleColumns - GAP - (isSingleLine ? valueWidth : 0),
     nameWidth,
     fieldsWidth,
     cellHeight: minCellHeight + Math.min(growth - rowMargin, maxGrowth),

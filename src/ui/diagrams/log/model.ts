@@ -42,6 +42,8 @@ export interface LogField {
   readonly description: string;
   /** In em. */
   readonly width: number;
+  /** It keeps its room, but is not drawn yet. */
+  readonly isReserved?: boolean;
 }
 
 export interface LogRow {

@@ -9,15 +9,17 @@ export const findBoundary = (columns: readonly LogColumn[], row: number): number
 /**
  * What is drawn over one server's cells: its part of the garbage collection boundary, membership
  * changes and disputed majorities. The cells' accessible names and the notes say the same.
+ * @param boundaryColumns `columns`, and any further one that the boundary may precede
  * @param start the index of the first of `columns`
  */
 export function renderRowMarks(
   columns: readonly LogColumn[],
+  boundaryColumns: readonly LogColumn[],
   start: number,
   row: number,
   scale: SlotScale,
 ): ReactNode {
-  const [own, below] = [findBoundary(columns, row), findBoundary(columns, row + 1)];
+  const [own, below] = [findBoundary(boundaryColumns, row), findBoundary(boundaryColumns, row + 1)];
   const getSpan = (from: number, to: number) => scale.getSpan(start + from, start + to);
   const getLine = (column: number) => ({ left: scale.getEdge(start + column) });
   return (
