@@ -13,6 +13,8 @@ const chosen = (slot) => ({ chosen: { slot } });
 const all = (...conditions) => ({ all: conditions });
 const not = (condition) => ({ not: condition });
 const promised = (peer, ballot) => ({ promised: { peer, ballot } });
+const isLost = (number) =>
+  all(...['S1', 'S2'].map((peer) => ({ slot: { peer, slot: number, is: 'cleared' } })));
 const AFTER_BOTH_REPLIES = {
   'It decides X': slot('S1', 1, 'chosen', 'X'),
   'It waits for a third vote': all({ leader: 'S1' }, slot('S1', 1, 'accepted', 'X')),
@@ -79,7 +81,11 @@ const PREDICTIONS = {
   ],
   '11-replies-name-requests': [AFTER_BOTH_REPLIES],
   '12-leader-garbage-collection': [
-    { 0: applied('S3', 0), 1: applied('S3', 1), 3: applied('S3', 3) },
+    {
+      Neither: all(isLost(1), isLost(2)),
+      'Only X': all(isLost(1), not(isLost(2))),
+      Both: all(not(isLost(1)), not(isLost(2))),
+    },
   ],
   '12-leader-garbage-collection-three': [
     { None: firstKept(1), 'Slots 1 to 3': firstKept(4), 'Slots 1 to 4': firstKept(5) },
