@@ -1,5 +1,5 @@
 import type { Point, Size } from '../../../lib/geometry';
-import { type CenteredBox, distance, getDirection, getEdgePoint } from './geometry';
+import { type CenteredBox, clamp, distance, getDirection, getEdgePoint } from './geometry';
 
 /** A straight line from the edge of one node to the edge of another. */
 export type Lane = readonly [Point, Point];
@@ -7,6 +7,7 @@ export type Lane = readonly [Point, Point];
 /** A shorter line between two cards is mostly hidden by a label. */
 const SHORT_LINK = 13;
 const ARROW_GAP = 0.15;
+const CORNER_MARGIN = 0.6;
 /** Keeps the arrows of a link's two directions apart. */
 const LANE_OFFSET = 0.3;
 
@@ -38,6 +39,19 @@ function getOuterLine(from: CenteredBox, to: CenteredBox, bounds: Size, gap = 0)
   return getOffCenter(from) < getOffCenter(to)
     ? [side(from, 1, 0), end(to, -1, gap)]
     : [end(from, 1, 0), side(to, -1, gap)];
+}
+
+/** Between two cards that are partly above each other: a vertical line near the middle of the diagram. */
+export function getVerticalLane(from: CenteredBox, to: CenteredBox, bounds: Size): Lane | null {
+  const reach = from.width / 2 - CORNER_MARGIN;
+  const [min, max] = [Math.max(from.x, to.x) - reach, Math.min(from.x, to.x) + reach];
+  if (from.width !== to.width || min > max) return null;
+  const x = clamp(bounds.width / 2, min, max);
+  const sign = Math.sign(to.y - from.y);
+  return [
+    { x, y: from.y + (sign * from.height) / 2 },
+    { x, y: to.y - sign * (to.height / 2 + ARROW_GAP) },
+  ];
 }
 
 /** The line that stands for the link between two nodes. */

@@ -167,6 +167,22 @@ test('on a slide, the banner is smaller than a card, and clear of the cards and 
     }
 });
 
+test('on a phone, two replies pass between the middle servers of five, straight and apart', () => {
+  const layout = layoutNodes(PHONE, { servers: 5, clients: 0, cardLines: 3 }, 'presentation');
+  const model = {
+    ...draw([]).model,
+    servers: [1, 2, 3, 4, 5].map(server),
+    clients: [],
+    messages: [message([3, 1], 0), message([4, 1], 1)],
+  };
+  const [left, right] = layoutScene(model, layout, true).messages as [PlacedMessage, PlacedMessage];
+  expect([left.path.length, right.path.length]).toEqual([2, 2]);
+  expect(distance(left.path[1] as Point, right.path[1] as Point)).toBeGreaterThan(3);
+  expect(pathCrossesBox(left.path, right.label) || pathCrossesBox(right.path, left.label)).toBe(
+    false,
+  );
+});
+
 test('five servers keep their text size in the short area above an exercise on a phone', () => {
   const counts = { servers: 5, clients: 0, cardLines: 3 };
   expect(layoutNodes({ width: 25, height: 16 }, counts, 'presentation').zoom).toBe(1);

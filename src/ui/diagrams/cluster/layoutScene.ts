@@ -3,8 +3,8 @@ import {
   type CenteredBox,
   distance,
   getConvexHull,
+  getPointOnPath,
   growBox,
-  interpolate,
   isInHull,
   pathCrossesBox,
   toSvgPath,
@@ -34,7 +34,7 @@ export interface PlacedLink {
 export interface Scene {
   readonly links: readonly PlacedLink[];
   /** Drawn instead of the links. */
-  readonly partition: readonly [Point, Point] | null;
+  readonly partition: readonly Point[] | null;
   /** SVG paths. */
   readonly quorums: readonly string[];
   /** Sorted by id, so that elements keep their order and their focus. */
@@ -99,7 +99,7 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
   if (partition) {
     paths.push(partition);
     const beside = [0, 1, 0.15, 0.85, 0.5].flatMap((t) => {
-      const { x, y } = interpolate(...partition, t);
+      const { x, y } = getPointOnPath(partition, t);
       return [1, -1].flatMap((sign) => [
         { x, y: y + sign * BESIDE_LINE },
         { x: x + sign * 2.5 * BESIDE_LINE, y },
@@ -198,11 +198,10 @@ function getQuorumPath(members: readonly CenteredBox[], servers: readonly Center
       .flatMap((box) => getConvexHull([box]).filter((corner) => isInHull(hull, corner)));
     return [start, ...corners.sort((a, b) => distance(start, a) - distance(start, b)), end];
   });
+  const x = members.reduce((sum, one) => sum + one.x, 0) / members.length;
+  const branches = members.flatMap((one) => [{ x, y: one.y }, one, { x, y: one.y }]);
   const isClear = !others.some((one) => pathCrossesBox(bent, one) || isInHull(hull, one));
-  return [
-    isClear ? bent : [...members, ...members.toReversed()],
-    ...members.map((one) => getOutline([one])),
-  ]
+  return [isClear ? bent : branches, ...members.map((one) => getOutline([one]))]
     .map((path) => `${toSvgPath(path)}Z`)
     .join('');
 }

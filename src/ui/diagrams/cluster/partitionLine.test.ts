@@ -17,6 +17,13 @@ test('the line runs between the two sides of a partition', () => {
   expect(sides.map((side) => side === sides[0])).toEqual([true, true, false, false, false]);
 });
 
+test('in a narrow ring, the line steps between the two sides', () => {
+  const narrow = layoutNodes({ width: 25, height: 35 }, counts, 'presentation').servers;
+  const line = getPartitionLine({ servers, cuts: cutOff([1, 2]) }, narrow);
+  const isAbove = ({ x, y }) => y < (x < line[1].x ? line[0].y : line[3].y);
+  expect(narrow.map(isAbove)).toEqual([true, true, false, false, false]);
+});
+
 test.each([
   ['no cuts', []],
   ['one server cut off', cutOff([3])],

@@ -77,8 +77,10 @@ function findChosenRoom(groups: ClusterModel['groups'], layout: NodeLayout): Cen
   // Below the last server before the acceptors or, in a ring, in the middle below its upper servers.
   const inGroup = groups.at(-2)?.members.at(-1);
   const { x } = servers[inGroup ?? 0] as CenteredBox;
-  const { y, height } = servers[inGroup ?? (servers.length > 4 ? 1 : 0)] as CenteredBox;
-  const below = Array.from({ length: servers.length > 4 ? 32 : 16 }, (_, i) => ({
+  const { y, width, height } = servers[inGroup ?? (servers.length > 4 ? 1 : 0)] as CenteredBox;
+  // The middle of a narrow ring is needed for messages.
+  const steps = servers.length <= 4 ? 16 : bounds.width > 3 * width ? 32 : 0;
+  const below = Array.from({ length: steps }, (_, i) => ({
     x,
     y: y + height / 2 + 1.4 + i / 4,
   }));
@@ -97,8 +99,8 @@ export function getPointsAmong(boxes: readonly CenteredBox[], size: Size): reado
   const getMean = (axis: 'x' | 'y') =>
     boxes.reduce((sum, box) => sum + box[axis], 0) / boxes.length;
   const center = { x: getMean('x'), y: getMean('y') };
-  return Array.from({ length: 27 * 41 }, (_, i) => {
-    const point = { x: center.x + (i % 27) - 13, y: center.y + (Math.floor(i / 27) - 20) * 0.3 };
+  return Array.from({ length: 27 * 61 }, (_, i) => {
+    const point = { x: center.x + (i % 27) - 13, y: center.y + (Math.floor(i / 27) - 30) * 0.3 };
     const outside = getConvexHull([{ ...point, ...size }]).filter((one) => !isInHull(hull, one));
     return { ...point, cost: distance(point, center) + 10 * outside.length };
   }).sort((a, b) => a.cost - b.cost);

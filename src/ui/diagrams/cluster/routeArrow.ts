@@ -11,7 +11,7 @@ import {
   interpolate,
   pathCrossesBox,
 } from './geometry';
-import { getLanes, type Lane } from './lanes';
+import { getLanes, getVerticalLane, type Lane } from './lanes';
 
 /** An arrow from sender to receiver and its label, which is on it or just above it. */
 export interface Route {
@@ -117,10 +117,14 @@ export function getLabelledLane(
     for (const rest of LANE_POSITIONS) {
       const [start, end] = path;
       const center = interpolate(start, end, rest);
-      const label = fitBox(center, size, bounds);
+      // A wide label on a vertical lane keeps to its own half of the diagram.
+      const offset = start.x === end.x ? start.x - bounds.width / 2 : 0;
+      const aside =
+        Math.sign(Math.trunc(offset)) * Math.max(0, size.width / 2 - Math.abs(offset) - 1);
+      const label = fitBox({ ...center, x: center.x + aside }, size, bounds);
       const hidden = distance(getEdgePoint(label, start), getEdgePoint(label, end));
       if (
-        distance(center, label) < size.width / 4 &&
+        distance(center, label) < size.width / 4 + Math.abs(aside) &&
         distance(start, end) - hidden >= MIN_VISIBLE_LENGTH &&
         !containsPoint(label, end, ARROWHEAD_LENGTH) &&
         ![...nodes, ...labels].some((box) => boxesOverlap(label, box, LABEL_GAP)) &&
@@ -165,7 +169,13 @@ function getOpenLanes(
     paths.some(
       (path) => distance(path[0] as Point, end) + distance(path.at(-1) as Point, start) < 0.5,
     );
-  const lanes = getLanes(from, to, bounds).filter(
+  const direct = getLanes(from, to, bounds);
+  // In a narrow ring, the way across leads between two other cards.
+  const isBlocked = direct.every((lane) =>
+    nodes.some((box) => others.includes(box) && pathCrossesBox(lane, box)),
+  );
+  const vertical = isBlocked && getVerticalLane(from, to, bounds);
+  const lanes = (vertical ? [vertical] : direct).filter(
     (lane) => !isOncoming(lane) && !others.some((box) => pathCrossesBox(lane, box)),
   );
   // In a wide ring of five or more, a lane on the outside crosses the links between neighbours.
