@@ -5,7 +5,7 @@ import type { Envelope } from '../../sim/world';
 import { getPresentationMessageName, simplifyForPresentation } from './presentationViews';
 
 const snapshotOf = (protocol: Snapshot['protocol'], instances = 1) =>
-  ({ protocol, facts: { instances: { size: instances } } }) as unknown as Snapshot;
+  ({ protocol, world: {}, facts: { instances: { size: instances } } }) as unknown as Snapshot;
 
 const ballot = { round: 1, server: 1 };
 const envelope = (message: object) =>
