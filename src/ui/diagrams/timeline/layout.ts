@@ -290,8 +290,11 @@ function cutBefore(model: TimelineModel, firstStep: number): TimelineModel {
         wait.from.step < firstStep ? { ...wait, label: wait.endLabel ?? wait.label } : wait,
       ),
     arrows: model.arrows.filter(
-      ({ end, category }) =>
-        end.step > firstStep || (end.step === firstStep && (!isContext || category === 'request')),
+      ({ sent, end, category }) =>
+        (end.step > firstStep ||
+          (end.step === firstStep && (!isContext || category === 'request'))) &&
+        // The log shows the votes whose accepts are out of view.
+        !(isBesideLog(model) && category === 'accepted' && sent.step < firstStep),
     ),
     notes: [...reminders, ...model.notes.filter(({ at }) => at.step >= firstStep)],
     markers: model.markers.filter(({ at }) => at.step >= firstStep),
@@ -309,7 +312,7 @@ function moveSingleSlotToFootnote(model: TimelineModel): TimelineModel {
   const { arrows, notes, footnote } = model;
   const labels = [...arrows.map(({ label }) => label), ...notes.flatMap(({ lines }) => lines)];
   const slots = new Set(labels.flat().flatMap(({ slot }) => slot ?? []));
-  if (slots.size !== 1 || (model.isBrief && model.topicStep !== undefined)) return model;
+  if (slots.size !== 1 || isBesideLog(model)) return model;
   const shorten = (label: Label) => label.filter(({ slot }) => slot === undefined);
   return {
     ...model,
@@ -318,6 +321,9 @@ function moveSingleSlotToFootnote(model: TimelineModel): TimelineModel {
     footnote: [...slots, footnote].filter(Boolean).join(' · '),
   };
 }
+
+const isBesideLog = ({ isBrief, topicStep }: TimelineModel): boolean =>
+  isBrief === true && topicStep !== undefined;
 
 const EDGE_OFFSET = 0.01;
 const getEdge = (firstStep: number): Moment => ({
