@@ -60,6 +60,9 @@ export function getLabelRequests(
         ...notes.flatMap(({ at, lines }) => lines.map((label) => ({ step: at.step, label }))),
       ])
     : null;
+  // If a slide has no room for every label, those of its messages in flight come first.
+  if (model.topicStep !== undefined)
+    labelled.sort((a, b) => Number(b.status === 'pending') - Number(a.status === 'pending'));
   const shorten = (label: Label) => shortened?.get(label) ?? label;
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
