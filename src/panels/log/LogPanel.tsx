@@ -16,8 +16,8 @@ import { isTouch } from '../../ui/isTouch';
 import { MenuItem } from '../../ui/Menu';
 import { buildLogModel } from './buildLogModel';
 import { type ClickedHole, HoleOffer } from './HoleOffer';
-import { getUnawaitedHoleNotes, getWindowNotes } from './logNotes';
 import type { LogFieldId, LogHighlights } from './logSource';
+import { getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
 import './logPanel.css';
 
 const DEFAULT_FIELDS: readonly LogFieldId[] = [

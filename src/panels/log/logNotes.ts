@@ -1,12 +1,4 @@
-import { getPresenter } from '../../cluster/presenters';
-import {
-  getFirstRetainedSlot,
-  getKvState,
-  getSlotState,
-  getSlotStatus,
-  isHole,
-  isProposingInSlot,
-} from '../../cluster/serverQueries';
+import { getKvState, getSlotState } from '../../cluster/serverQueries';
 import { decodeOperation, encodeOperation } from '../../paxos/kv';
 import { formatList } from '../../paxos/ruleText';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
@@ -15,17 +7,16 @@ import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { LogPartName } from '../../scenario/format/types';
-import { getLogCell, getServerData } from '../../session/queries/logCells';
-import { getValueBadge } from '../../session/queries/valueBadges';
+import { getLogCell } from '../../session/queries/logCells';
 import { type Address, formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
 import { getProgressMarker, shorten } from './logFields';
 import type { LogSource } from './logSource';
 
-type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
+export type HoleSource = Pick<LogSource, 'snapshot' | 'scenario' | 'labels'>;
 
 /** More calls, holes or queued commands than this do not fit below the log. */
-const MAX_LISTED = 4;
+export const MAX_LISTED = 4;
 
 export function getLogNotes(source: LogSource, rows: readonly LogRowView[]): readonly LogNote[] {
   return [
@@ -76,7 +67,7 @@ const isPointedAt = ({ highlights }: LogSource, servers: readonly Address[], par
  * Without a leader, only a replica looks at the log, and from edition 2 only up to the last request.
  * Nothing fills a hole beyond that.
  */
-function mindsHoles({ snapshot, scenario }: HoleSource, server: Address): boolean {
+export function mindsHoles({ snapshot, scenario }: HoleSource, server: Address): boolean {
   const { hasLeader, getPendingRequests, getStoredSlots } = getProtocol(snapshot.protocol);
   const state = getServerState(snapshot.world, server);
   if (!state || hasLeader) return state !== null;
@@ -90,25 +81,6 @@ function mindsHoles({ snapshot, scenario }: HoleSource, server: Address): boolea
       requests.length > 0 ||
       getStoredSlots(state).some(holdsRequest))
   );
-}
-
-/** Points out the first hole that will stay until the user fills it. */
-export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
-  const { snapshot, labels } = source;
-  const running = snapshot.world.nodes.flatMap(({ address, state }) =>
-    state ? { address, state } : [],
-  );
-  if (running.some(({ address }) => mindsHoles(source, address))) return [];
-  const holes = running.flatMap(({ state }) => {
-    let slot = getFirstRetainedSlot(state);
-    while (getSlotStatus(state, slot).fate === 'decided') slot++;
-    return isHole(state, slot) ? slot : [];
-  });
-  if (holes.length === 0) return [];
-  const slot = Math.min(...holes);
-  if (running.some(({ state }) => isProposingInSlot(state, slot))) return [];
-  const text = `Nobody is waiting for the hole in ${labels.position} ${slot}. Click it to fill it with a no-op.`;
-  return [{ kind: 'hole', text }];
 }
 
 /** A replica waits for a hole if that is its next slot and it knows of a later decision. */
@@ -183,22 +155,6 @@ function describeKeptDecisions(
   if (servers.length === 0) return [];
   const text = `On ${formatServers(servers)}, only the acceptor has ${labels.forgotten} the earlier ${labels.position}s.`;
   return [{ kind: 'info', text }];
-}
-
-/** For a panel, where a window may be only an outline and its queue out of view. */
-export function getWindowNotes({ snapshot, scenario, labels }: HoleSource): readonly LogNote[] {
-  const { getQueuedValues } = getPresenter(snapshot.protocol).log;
-  if (!getQueuedValues) return [];
-  const queues = snapshot.world.nodes.flatMap(({ address: server, status }): LogNote[] => {
-    const data = status === 'crashed' ? null : getServerData(snapshot, server);
-    const queued = data ? getQueuedValues(data) : [];
-    if (queued.length === 0) return [];
-    const texts = queued.slice(0, MAX_LISTED).map((value) => getValueBadge(scenario, value).text);
-    if (queued.length > MAX_LISTED) texts.push(`${queued.length - MAX_LISTED} more`);
-    return [{ kind: 'info', text: `Queued at ${formatAddress(server)}: ${formatList(texts)}.` }];
-  });
-  const text = `▭ window: the ${labels.position}s in which a replica may propose`;
-  return [{ kind: 'window', text }, ...queues.slice(0, MAX_LISTED)];
 }
 
 function describeCalls({ snapshot: { world, facts } }: LogSource): readonly LogNote[] {

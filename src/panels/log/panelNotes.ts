@@ -1,0 +1,50 @@
+import { getPresenter } from '../../cluster/presenters';
+import {
+  getFirstRetainedSlot,
+  getSlotStatus,
+  isHole,
+  isProposingInSlot,
+} from '../../cluster/serverQueries';
+import { formatList } from '../../paxos/ruleText';
+import { getServerData } from '../../session/queries/logCells';
+import { getValueBadge } from '../../session/queries/valueBadges';
+import { formatAddress } from '../../sim/address';
+import type { LogNote } from '../../ui/diagrams/log/model';
+import { type HoleSource, MAX_LISTED, mindsHoles } from './logNotes';
+
+// Notes that only the sandbox's log has.
+
+/** Points out the first hole that will stay until the user fills it. */
+export function getUnawaitedHoleNotes(source: HoleSource): readonly LogNote[] {
+  const { snapshot, labels } = source;
+  const running = snapshot.world.nodes.flatMap(({ address, state }) =>
+    state ? { address, state } : [],
+  );
+  if (running.some(({ address }) => mindsHoles(source, address))) return [];
+  const holes = running.flatMap(({ state }) => {
+    let slot = getFirstRetainedSlot(state);
+    while (getSlotStatus(state, slot).fate === 'decided') slot++;
+    return isHole(state, slot) ? slot : [];
+  });
+  if (holes.length === 0) return [];
+  const slot = Math.min(...holes);
+  if (running.some(({ state }) => isProposingInSlot(state, slot))) return [];
+  const text = `Nobody is waiting for the hole in ${labels.position} ${slot}. Click it to fill it with a no-op.`;
+  return [{ kind: 'hole', text }];
+}
+
+/** For a panel, where a window may be only an outline and its queue out of view. */
+export function getWindowNotes({ snapshot, scenario, labels }: HoleSource): readonly LogNote[] {
+  const { getQueuedValues } = getPresenter(snapshot.protocol).log;
+  if (!getQueuedValues) return [];
+  const queues = snapshot.world.nodes.flatMap(({ address: server, status }): LogNote[] => {
+    const data = status === 'crashed' ? null : getServerData(snapshot, server);
+    const queued = data ? getQueuedValues(data) : [];
+    if (queued.length === 0) return [];
+    const texts = queued.slice(0, MAX_LISTED).map((value) => getValueBadge(scenario, value).text);
+    if (queued.length > MAX_LISTED) texts.push(`${queued.length - MAX_LISTED} more`);
+    return [{ kind: 'info', text: `Queued at ${formatAddress(server)}: ${formatList(texts)}.` }];
+  });
+  const text = `▭ window: the ${labels.position}s in which a replica may propose`;
+  return [{ kind: 'window', text }, ...queues.slice(0, MAX_LISTED)];
+}
