@@ -79,10 +79,8 @@ export function buildSlideTimeline(
     isBesideLog,
     ...(!/heartbeat/i.test(caption) && { omittedMark: 'missedHeartbeat' }),
     namesSlots: topics.slots.length > 1 && /\binstance/i.test(caption),
-    showsWait: ({ node, ending }, kind, matters) =>
+    showsWait: ({ node }, kind, matters) =>
       (TIMER_TOPIC.test(caption) || (kind === 'backoff' && BACKOFF_TOPIC.test(caption))) &&
-      ending !== 'restarted' &&
-      ending !== 'stopped' &&
       (highlight?.servers.size ? highlight.servers.has(node) : matters),
   });
   // The log says which slot a value is in.

@@ -138,7 +138,7 @@ describe('waits', () => {
     expect(lengths[1]).toBeGreaterThan(lengths[0]);
   });
 
-  test('a rejected proposer backs off, and a restarted timer is drawn only on request', () => {
+  test('a rejected proposer backs off, and a restarted timer is not drawn', () => {
     const script = [
       start('S1'),
       deliver('prepare', 'S1', 'S2'),
@@ -155,15 +155,12 @@ describe('waits', () => {
     const dueAt = timers.find(({ node }) => node === 1)?.at ?? 0;
     expect(waits[0].from.step).toBe(script.length);
     expect(waits[0].ms).toBe(Math.round((dueAt - now) / 1000));
-    expect(getWaits({ protocol: 'basic' }, script, new Set([1])).lines).toEqual([
-      '1 cancelled: timer restarted',
-      backoff,
-    ]);
+    expect(getWaits({ protocol: 'basic' }, script, new Set([1])).lines).toEqual([backoff]);
   });
 
-  test('a crash stops a timer', () => {
+  test('a timer that a crash stopped is not drawn', () => {
     const { lines } = getWaits({ protocol: 'basic' }, [start('S1'), { kill: 'S1' }], new Set([1]));
-    expect(lines).toEqual(['1 cancelled: timer stopped']);
+    expect(lines).toEqual([]);
   });
 
   test('a follower checks for the leader until it campaigns', () => {

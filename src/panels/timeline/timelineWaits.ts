@@ -80,6 +80,8 @@ export function getWaits(
 
   const drawn = recent.filter(
     (wait) =>
+      wait.ending !== 'restarted' &&
+      wait.ending !== 'stopped' &&
       (wait.ending ? (wait.endEventIndex ?? 0) > firstStep : lastStep === eventIndex) &&
       (slot === null || (getSlot(wait) ?? slot) === slot) &&
       (showsWait?.(wait, getKind(wait), matters(wait)) ?? matters(wait)),
@@ -101,31 +103,21 @@ export function getWaits(
     const { node, setEventIndex, endEventIndex, setAt, dueAt, ending } = wait;
     const kind = getKind(wait);
     const rejection = findRejection(wait);
-    const status = ending ? STATUSES[ending] : 'running';
+    const status = ending === 'heard' ? 'cancelled' : ending ? 'expired' : 'running';
     const ms = Math.round(microsToMs(Math.max(0, dueAt - (rejection?.endedAt ?? setAt))));
-    const hasLength = kind !== 'check' && status !== 'cancelled';
     return {
       lane: node,
       from: getMoment(rejection?.endEventIndex ?? setEventIndex),
       to: endEventIndex === null ? getDeadline(dueAt) : getMoment(endEventIndex),
       status,
       label: describeWait(kind, ending, ms),
-      ...(hasLength && { ms }),
+      ...(kind !== 'check' && { ms }),
       ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backoff ends' }),
     };
   });
 }
 
-const STATUSES: Readonly<Record<WaitEnding, TimelineWait['status']>> = {
-  expired: 'expired',
-  missed: 'expired',
-  heard: 'cancelled',
-  restarted: 'cancelled',
-  stopped: 'cancelled',
-};
-
 function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): string {
-  if (ending === 'restarted' || ending === 'stopped') return `timer ${ending}`;
   if (ending === 'heard') return 'heartbeat heard';
   if (ending === 'missed') return 'first miss';
   if (kind === 'check') return ending ? 'second miss' : 'timer running';

@@ -1,7 +1,6 @@
 import { getTextWidth } from './geometry';
 import { BASELINE, type ToPixels } from './LabelText';
 import type { TimelineLayout } from './layout';
-import type { TimelineWait } from './model';
 import { getCrossPoints } from './paths';
 
 interface LanesProps {
@@ -17,20 +16,6 @@ interface LanesProps {
 const WAIT_HEIGHT = 0.6;
 /** Separates one wait from the next. */
 const WAIT_INSET = 0.08;
-
-/** A running wait that has no room to look longer than a shorter one leaves the diagram instead. */
-function getBarWidth(
-  wait: TimelineWait,
-  { model, xOf }: TimelineLayout,
-  plotWidth: number,
-): number {
-  const getWidth = ({ from, to }: TimelineWait) => xOf(to.step) - xOf(from.step);
-  const outgrows = (other: TimelineWait) =>
-    other.lane === wait.lane &&
-    (other.ms ?? Infinity) < (wait.ms ?? 0) &&
-    getWidth(other) > getWidth(wait);
-  return wait.status === 'running' && model.waits?.some(outgrows) ? plotWidth : getWidth(wait);
-}
 
 /** Everything behind the messages: lanes, spans, waits, markers and the axis. */
 export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesProps) {
@@ -66,7 +51,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           data-earlier={wait.from.step <= revealAfter || undefined}
           x={px(xOf(wait.from.step) + WAIT_INSET)}
           y={px(lanes.yOf(wait.lane) - WAIT_HEIGHT / 2)}
-          width={px(Math.max(0, getBarWidth(wait, layout, width) - 2 * WAIT_INSET))}
+          width={px(Math.max(0, xOf(wait.to.step) - xOf(wait.from.step) - 2 * WAIT_INSET))}
           height={px(WAIT_HEIGHT)}
           rx={px(WAIT_HEIGHT / 2)}
         />
