@@ -100,7 +100,7 @@ test('a majority that has not voted is not said to have chosen', () => {
   expect(labels.sort()).toEqual(['majority: S1, S2, S3', '★ banana is chosen by S3, S4, S5']);
 });
 
-test('the banner lists two values in the order of their proposals', () => {
+test('the banner lists two values in alphabetical order, whichever was chosen', () => {
   expect(showSlide('course/11-short-replies', 9).model.violation?.detail).toBe(
     'Two values: X and Y.',
   );

@@ -7,15 +7,16 @@ import { capitalize } from '../../paxos/protocolLabels';
 import { majoritySize } from '../../paxos/quorum';
 import type { Value } from '../../paxos/value';
 import type { MessageCategory, ServerView } from '../../paxos/viewModels';
-import type { Vote } from '../../paxos/vote';
-import type { Violation } from '../../protocol-api/properties/property';
 import { getProtocol } from '../../protocols/registry';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { getLessonTopics } from '../../session/lessonTopics';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
-import { summarizeViolation } from '../../session/narration/violationSummaries';
+import {
+  nameConflictingValues,
+  summarizeViolation,
+} from '../../session/narration/violationSummaries';
 import type { Preferences } from '../../session/preferences';
 import { getServerView } from '../../session/queries/serverView';
 import { getValueBadge } from '../../session/queries/valueBadges';
@@ -34,8 +35,6 @@ import { getRoleGroups } from './roleGroups';
 import { getServerModel, strong, type TextContext, term } from './serverModels';
 
 const REPLIES: readonly MessageCategory[] = ['promise', 'accepted', 'ack', 'heartbeat-reply'];
-
-const MAX_NAMED_LENGTH = 32;
 
 export interface ClusterModelOptions {
   readonly scenario: Scenario;
@@ -84,7 +83,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
       one === violation || (violation?.kind === 'rule' && one.property === 'SD-learned-chosen'),
   );
   const groups = getRoleGroups(scenario);
-  const { chosen, ballots, asked } = getSlotFacts(snapshot.facts, slot);
+  const { chosen, ballots } = getSlotFacts(snapshot.facts, slot);
   // The label of the majority that chose a value names it.
   const unnamed = new Set(preferences.observer ? chosen.map(({ value }) => value) : []);
   const quorums = (options.quorums ?? []).map((servers) => {
@@ -126,7 +125,7 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
     violation: violation && {
       kind: violation.kind,
       detail:
-        nameConflictingValues(violation, asked, context) ??
+        nameConflictingValues(violation, context.formatValue, namesSlot ? terms.position : null) ??
         `${capitalize(renderPhrase(summarizeViolation(violation), preferences.words))}.`,
     },
   };
@@ -135,21 +134,6 @@ export function buildClusterModel(options: ClusterModelOptions): ClusterModel {
 const isClientInvolved = (client: Address, { caption, messages }: ClusterModelOptions): boolean =>
   messages.some(({ from, to }) => from === client || to === client) ||
   (caption ?? '').split(/\W/).includes(formatAddress(client));
-
-/** "Two values in slot 2: A and B.", in the order of their proposals. Null for any other violation, and for long values. */
-function nameConflictingValues(
-  { property, because, proof }: Violation,
-  asked: readonly Vote[],
-  { terms, namesSlot, formatValue }: TextContext,
-): string | null {
-  if (property !== 'SD-agreement') return null;
-  const getRank = (value: Value) => asked.findIndex((one) => one.value === value);
-  const [a = '', b = ''] = (because.values as readonly Value[])
-    .toSorted((x, y) => getRank(x) - getRank(y))
-    .map((one) => formatValue(one).text);
-  if (a === b || a.length + b.length > MAX_NAMED_LENGTH) return null;
-  return `Two values${namesSlot ? ` in ${terms.position} ${proof.position}` : ''}: ${a} and ${b}.`;
-}
 
 function getMessageModel(
   drawn: DrawnMessage,

@@ -154,7 +154,9 @@ export function nameConflictingValues(
   slotTerm: string | null,
 ): string | null {
   if (property !== 'SD-agreement') return null;
-  const [a = '', b = ''] = (because.values as readonly Value[]).map((one) => formatValue(one).text);
+  const [a = '', b = ''] = (because.values as readonly Value[])
+    .map((one) => formatValue(one).text)
+    .sort();
   if (a === b || a.length + b.length > MAX_NAMED_LENGTH) return null;
   return `Two values${slotTerm ? ` in ${slotTerm} ${proof.position}` : ''}: ${a} and ${b}.`;
 }
