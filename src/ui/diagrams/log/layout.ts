@@ -156,11 +156,12 @@ function arrange(
   const cellWidth =
     GAP + (isSingleLine ? lineWidth - (hidesBallot ? BALLOT_WIDTH : 0) : Math.max(valueWidth, 5.8));
 
-  // Below the cells, each field is preceded by its heading.
+  // Below the cells, each field is preceded by its heading. A slide must not underestimate this.
+  const numberWidth = density === 'presentation' ? 3.6 : 2.8;
   const inlineWidth = sum(
     fields.map(
       ({ kind, shortHeading, width }) =>
-        shortHeading.length / 2 + (kind === 'number' ? 2.8 : width * 0.85),
+        shortHeading.length / 2 + (kind === 'number' ? numberWidth : width * 0.85),
     ),
   );
   const getFieldsHeight = (scale: number) =>
