@@ -9,6 +9,7 @@ import { MAX_TEXT_LENGTH } from '../../scenario/format/limits';
 import { hasQuorumHighlight, toggleQuorumHighlight } from '../../session/queries/editHighlights';
 import { SlideExtrasEditor } from './SlideExtrasEditor';
 import { DiagramSelect, SlidePreview } from './SlidePreview';
+import '../../slides/presentation.css';
 
 /**
  * Edits the slide at the cursor in place: its text is typed where it will appear, and clicking an
