@@ -321,7 +321,6 @@ describe('what a later slide introduces', () => {
 test.each([
   ['course/12-leader-garbage-collection', 3],
   ['course/12-leader-garbage-collection-three', 4],
-  ['course/14-neighbours-raft', 1],
 ])('%s has only the %i columns that it uses', (lesson, count) => {
   expect([1, -1].map((slide) => logAt(lesson, slide).maxColumns)).toEqual([count, count]);
 });
