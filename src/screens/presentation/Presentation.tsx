@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
   INITIAL_PRESENTATION_UI,
@@ -6,10 +6,11 @@ import {
 } from '../../page/commands/presentationCommands';
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
+import { useDownload } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useActions, useSession } from '../../page/hooks/useSession';
-import { ServerRolesView } from '../../panels/inspector/ServerRolesView';
 import { getExpandedServer } from '../../session/expandRoles';
+import type { Address } from '../../sim/address';
 import { SlideDiagrams } from '../../slides/SlideDiagrams';
 import type { SlideDiagram } from '../../slides/slideLayout';
 import { useSlideDisplay } from '../../slides/useSlideDisplay';
@@ -54,7 +55,7 @@ export function Presentation() {
   usePresentationKeys(presentation);
   useClearHoverOnStep();
   const logReplacement =
-    expandedServer === null ? null : <ServerRolesView server={expandedServer} />;
+    expandedServer === null ? null : <DownloadedRolesView server={expandedServer} />;
   const diagramProps = { ...display, diagrams, isTall, logReplacement };
   return (
     <div className="presentation" data-log={diagrams.includes('log')}>
@@ -93,6 +94,15 @@ export function Presentation() {
       {!isEmbedded && <LectureTools presentation={presentation} speaker={speaker} />}
     </div>
   );
+}
+
+const loadRolesView = () => import('../../panels/inspector/ServerRolesView');
+
+/** No lesson needs it, so it is downloaded when a server is first expanded. */
+function DownloadedRolesView({ server }: { readonly server: Address }): ReactNode {
+  const unfold = useActions('unfold');
+  const code = useDownload(loadRolesView, () => unfold(null));
+  return code && <code.ServerRolesView server={server} />;
 }
 
 function getWhatIfHint(diagrams: readonly SlideDiagram[]): string {
