@@ -1,6 +1,7 @@
 import { easeCubicInOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import { useContext, useMemo, useState } from 'react';
+import { getSlotFacts } from '../check/recordFacts';
 import { useActions, useSession } from '../page/hooks/useSession';
 import { buildClusterModel } from '../panels/cluster/clusterModel';
 import { type DrawnMessage, getDroppedMessages } from '../panels/cluster/messageModels';
@@ -8,6 +9,7 @@ import type { Snapshot } from '../scenario/run';
 import { getMessageFateAt } from '../session/indexes/runTrace';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
 import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
+import { formatValueLabel } from '../session/queries/valueBadges';
 import { getSlides } from '../session/slides';
 import {
   getCurrentPhase,
@@ -19,6 +21,7 @@ import { ClusterDiagram } from '../ui/diagrams/cluster/ClusterDiagram';
 import type { ClusterTarget, MessageMotion } from '../ui/diagrams/cluster/model';
 import { ClickActionButton, ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
+import { revealsAnswer } from './revealsAnswer';
 import { getSlideDiagrams } from './slideLayout';
 import { type SlideEnd, selectMovingMessages, selectSlideMessages } from './slideMessages';
 import { useTransitionFrame } from './useTransition';
@@ -41,6 +44,11 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
   const eventIndex = useSession((state) => state.eventIndex);
   const traced = useSession(({ trace }) => trace.messages);
   const caption = useSession(({ lesson }) => lesson.text);
+  const hidesChosen = useSession(({ lesson, snapshot }) =>
+    getSlotFacts(snapshot.facts, seq).chosen.some(({ value }) =>
+      revealsAnswer(lesson.question, formatValueLabel(value)),
+    ),
+  );
   // The log shows what is chosen, the slots and the clients.
   const isBesideLog = useSession(({ lesson }) =>
     getSlideDiagrams(lesson.show, getSlides(scenario), scenario).includes('log'),
@@ -120,6 +128,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
       aria-label="Cluster"
       aria-busy={phase !== null || undefined}
       data-region="Cluster"
+      data-hides-chosen={hidesChosen || undefined}
     >
       <ClusterDiagram
         model={model}
