@@ -75,8 +75,9 @@ function Answered({
   const { options, answer: correct, because } = question;
   const explanation = getExplanation(question, chosen);
   const wrong = chosen === null || chosen === correct ? [] : [chosen];
-  // The explanation follows the option that it is about.
-  const shown = explanation === because ? [...wrong, correct] : [correct, ...wrong];
+  const isAboutMistake = explanation !== because;
+  // The explanation starts below the option that it is about.
+  const shown = isAboutMistake ? [...wrong, correct] : [correct, ...wrong];
   return (
     <section className="presentation-question" aria-label="Answer">
       <ol className="question-options">
@@ -93,6 +94,7 @@ function Answered({
         ))}
       </ol>
       <p className="question-explanation">
+        {isAboutMistake && <b>Why not: </b>}
         <RichText text={explanation} />
       </p>
     </section>

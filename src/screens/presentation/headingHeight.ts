@@ -6,8 +6,8 @@ import type { Slide } from '../../session/slides';
 const CAPTION_LINE = 1.21;
 const OPTION_ROW = 1.5;
 const ANSWER_LINE = 0.8;
-const ANSWER_MARGIN = 0.6;
-/** For an option's letter and border, in characters. */
+const ANSWER_MARGIN = 0.75;
+/** For an option's letter and border, or for the words before a reason, in characters. */
 const OPTION_PADDING = 8;
 
 /**
@@ -32,7 +32,7 @@ export function getHeadingHeight(
     const widths = options.map(({ length }) => length + OPTION_PADDING);
     const rows = countRows(widths, answer);
     const [longest = 0, second = 0] = widths.toSorted((a, b) => b - a);
-    const explanation = Math.max(because.length, ...reasons.map(({ length }) => length));
+    const explanation = Math.max(because.length, ...reasons.map(({ length }) => length + OPTION_PADDING));
     // An answer repeats the right option and the user's.
     const lines =
       countRows([longest + OPTION_PADDING, second], answer) + Math.ceil(explanation / answer);

@@ -32,7 +32,7 @@ test.each<[bug: string, expected: readonly string[]]>([
   [
     'accept-keeps-np',
     [
-      'Rule broken: S1 accepted 1.S3 while its promise was 1.S1.',
+      'Rule broken: S1 accepted 1.S3 but left its promise at 1.S1.',
       'Rule broken: S1’s value in 2.S1 is not the one chosen in 1.S3.',
       'Safety violated: there are two different values.',
     ],
@@ -86,7 +86,7 @@ test.each<[bug: string, expected: readonly string[]]>([
     'local-read',
     [
       'Rule broken: S3’s reply does not come from the log.',
-      'Safety violated: no order of calls explains C2’s result.',
+      'Safety violated: no order true to real time explains C2’s result.',
     ],
   ],
 ])('%s reports its broken rules, and any harm when it happens', (bug, expected) => {

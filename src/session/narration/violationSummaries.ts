@@ -24,7 +24,7 @@ const describeAcceptorState: Summarize = (who, { promised, before }, { proof }) 
   const [highest, held] = [votes[0] ?? null, votes.at(-1) ?? null];
   if (compareBallots(held, highest) >= 0)
     return promised
-      ? `${who} accepted ${ballotOf(held)} while its promise was ${ballotOf(promised)}`
+      ? `${who} accepted ${ballotOf(held)} but left its promise at ${ballotOf(promised)}`
       : `${who} accepted ${ballotOf(held)}, but holds no promise`;
   return held
     ? `${who} accepted ${ballotOf(held)} after ${ballotOf(highest)}`
@@ -123,7 +123,7 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
   'KV-done-applied': (who) => `${who} called Done before applying`,
   'KV-memory': (who) => `${who} still caches old replies`,
   'KV-linearizable': (_who, { clerk }) =>
-    `no order of calls explains ${formatAddress(clerk as Address)}’s result`,
+    `no order true to real time explains ${formatAddress(clerk as Address)}’s result`,
 };
 
 /** The server at fault, usually the one that took the step. Null if there is no single one. */
