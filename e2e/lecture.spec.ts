@@ -311,9 +311,9 @@ test('a lesson downloads the overview and the handout only after some input', as
   page.on('request', (request) => requested.push(request.url()));
   await openLesson(page);
   await page.waitForLoadState('networkidle');
-  expect(requested.join()).not.toContain('LectureDialogs');
+  expect(requested.join()).not.toContain('assets/lecture-');
   await page.keyboard.press('PageDown');
-  await expect.poll(() => requested.join()).toContain('LectureDialogs');
+  await expect.poll(() => requested.join()).toContain('assets/lecture-');
 });
 
 test('several slides or a whole lesson are moved and removed, with undo', async ({ page }) => {

@@ -35,9 +35,7 @@ import { createCheckerWorker, createExplorerWorker } from './workers';
 async function main(root: HTMLElement): Promise<void> {
   const pair = parseSpeakerPairId(location.hash);
   if (pair !== null) {
-    const { mountSpeakerWindow } = await import(
-      '../screens/presentation/lecture/speaker/mountSpeakerWindow'
-    );
+    const { mountSpeakerWindow } = await import('../screens/presentation/lecture');
     mountSpeakerWindow(root, pair, { ...DEFAULT_PREFERENCES, ...browserPreferenceStorage.load() });
     return;
   }

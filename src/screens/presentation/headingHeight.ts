@@ -32,7 +32,10 @@ export function getHeadingHeight(
     const widths = options.map(({ length }) => length + OPTION_PADDING);
     const rows = countRows(widths, answer);
     const [longest = 0, second = 0] = widths.toSorted((a, b) => b - a);
-    const explanation = Math.max(because.length, ...reasons.map(({ length }) => length + OPTION_PADDING));
+    const explanation = Math.max(
+      because.length,
+      ...reasons.map(({ length }) => length + OPTION_PADDING),
+    );
     // An answer repeats the right option and the user's.
     const lines =
       countRows([longest + OPTION_PADDING, second], answer) + Math.ceil(explanation / answer);

@@ -10,7 +10,7 @@ interface LectureToolsProps {
   readonly speaker: SpeakerWindowHandle | null;
 }
 
-const loadDialogs = () => loadCode(() => import('./LectureDialogs'));
+const loadDialogs = () => loadCode(() => import('./index'));
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'];
 
 /**
