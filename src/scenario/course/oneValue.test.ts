@@ -57,9 +57,9 @@ const OUTCOMES = {
   'course/02-two-phases': [(s) => (vote(s, 2) === 'cherry' ? 'Accepts' : 'Rejects')],
   'course/02-two-phases-promise': [(s) => (vote(s, 2) === 'apple' ? 'Accepts' : 'Rejects')],
   'course/02-two-phases-majority': [(s) => proposal(s, 1).value],
-  'course/03-highest-ballot-rule': [
+  'course/03-adopt-highest': [
     (s) => (isChosen(s) ? 'Yes' : 'No'),
-    (s) => proposal(s, 2).value,
+    (s) => proposal(s, 1).value,
     (s) => (SERVERS.some((address) => decision(s, address)) ? 'Only' : 'None'),
   ],
   'course/04-dueling-proposers': [(s) => (proposal(s, 1) ? 'Yes' : 'No')],

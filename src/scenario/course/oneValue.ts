@@ -53,7 +53,7 @@ export const ONE_VALUE: CoursePart = {
       summary: 'Which value must a proposer adopt, and when does a server know the outcome?',
       scenarios: [
         'course/03-highest-ballot',
-        'course/03-highest-ballot-rule',
+        'course/03-adopt-highest',
         'course/03-unique-ballots',
         'course/03-accept-raises-promise',
         'course/03-highest-ballot-exercise',
