@@ -8,7 +8,11 @@ import { type DrawnMessage, getDroppedMessages } from '../panels/cluster/message
 import type { Snapshot } from '../scenario/run';
 import { getMessageFateAt } from '../session/indexes/runTrace';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
-import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
+import {
+  emphasizeOverlap,
+  resolveSlideHighlight,
+  type SlideHighlight,
+} from '../session/queries/slideHighlight';
 import { formatValueLabel } from '../session/queries/valueBadges';
 import { getSlides } from '../session/slides';
 import {
@@ -65,6 +69,12 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
   const { omittedCount } = destination;
 
   const { model, changed } = useMemo(() => {
+    const moving = snapshot === current ? null : transition.getState();
+    const origin = moving && getOriginEnd(moving, snapshotAt(moving.from) ?? current);
+    // A quorum is outlined once its votes are cast, unless the slide before has it too.
+    const quorums = (slideHighlight?.quorums ?? []).filter(
+      (one) => !origin || origin.quorums.some((other) => `${other}` === `${one}`),
+    );
     const build = (snapshot: Snapshot, messages: readonly DrawnMessage[]) =>
       buildClusterModel({
         scenario,
@@ -74,14 +84,12 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
         preferences: { ...preferences, observer: preferences.observer && !isBesideLog },
         messages,
         caption: isBesideLog ? null : caption,
-        // A quorum is outlined once its votes are cast.
-        quorums: (snapshot === current && slideHighlight?.quorums) || [],
+        quorums,
         getMessageName: (message) => getPresentationMessageName(snapshot, message),
       });
-    const moving = snapshot === current ? null : transition.getState();
-    const origin = moving && getOriginEnd(moving, snapshotAt(moving.from) ?? current);
+    const isReceived = (id: number) => traced[id - 1]?.fate === 'received';
     const messages = origin
-      ? selectMovingMessages(snapshot, origin, destination)
+      ? selectMovingMessages(snapshot, origin, destination, isReceived)
       : destination.shown;
     const model = build(snapshot, messages);
     const earlier = before ? build(before, []).servers : model.servers;
@@ -102,6 +110,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
     destination,
     transition,
     snapshotAt,
+    traced,
   ]);
 
   const motion = useMemo(
@@ -133,7 +142,7 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
       <ClusterDiagram
         model={model}
         density="presentation"
-        highlight={slideHighlight}
+        highlight={slideHighlight && emphasizeOverlap(slideHighlight)}
         motion={motion}
         renderControls={(target) => (
           <>
@@ -155,9 +164,16 @@ export function PresentationCluster({ spotlight: slideHighlight, seq }: Presenta
   );
 }
 
-function getOriginEnd({ origin }: SlideTransition, snapshot: Snapshot): SlideEnd {
+function getOriginEnd(
+  { origin }: SlideTransition,
+  snapshot: Snapshot,
+): SlideEnd & Pick<SlideHighlight, 'quorums'> {
   const highlight = resolveSlideHighlight(snapshot, origin.isAtSlideStart ? origin.point : null);
-  return { ...selectSlideMessages(snapshot, [], highlight?.messages ?? null), snapshot };
+  return {
+    ...selectSlideMessages(snapshot, [], highlight?.messages ?? null),
+    snapshot,
+    quorums: highlight?.quorums ?? [],
+  };
 }
 
 function ClickActions({ target }: { readonly target: ClusterTarget }) {

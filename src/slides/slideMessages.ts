@@ -47,12 +47,14 @@ export interface SlideEnd extends SlideMessages {
 
 /**
  * The messages to draw on the way between two slides: the destination's own, those of the slide
- * before until they arrive, and those that come and go in between, unless the destination omits some.
+ * before until they arrive, and those that are sent and received in between, unless the destination
+ * omits some.
  */
 export function selectMovingMessages(
   frame: Snapshot,
   origin: SlideEnd,
   destination: SlideEnd,
+  isReceived: (id: number) => boolean,
 ): readonly DrawnMessage[] {
   const draws = ({ shown }: SlideEnd, id: number) => shown.some((one) => one.id === id);
   const drawn = getPendingMessages(frame).filter((message) => {
@@ -60,7 +62,9 @@ export function selectMovingMessages(
     if (findEnvelope(destination.snapshot.world, id) || draws(destination, id))
       return draws(destination, id);
     if (findEnvelope(origin.snapshot.world, id)) return draws(origin, id);
-    return destination.omittedCount === 0 && isNotable(destination.snapshot, message);
+    return (
+      destination.omittedCount === 0 && isReceived(id) && isNotable(destination.snapshot, message)
+    );
   });
   // The order decides which message of a broadcast has the label, so a message keeps its own.
   const order = [...origin.shown, ...destination.shown, ...drawn].map(({ id }) => id);

@@ -44,4 +44,13 @@ export function resolveSlideHighlight(
   return { servers, messages, seq, quorums, targets: point };
 }
 
+/** Of several quorums, keeps only the servers that all share or that are highlighted by name. */
+export function emphasizeOverlap(highlight: SlideHighlight): SlideHighlight {
+  const { servers, quorums, targets } = highlight;
+  const isKept = (id: Address) =>
+    quorums.every((one) => one.includes(id)) ||
+    targets.some((target) => 'server' in target && address(target.server) === id);
+  return { ...highlight, servers: new Set([...servers].filter(isKept)) };
+}
+
 const address = (name: string): Address => parseAddress(name) ?? 0;
