@@ -4,12 +4,12 @@ import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import { decodeScenario } from '../scenario/format';
 import { getSlideState } from '../screens/presentation/lecture/thumbnailSessions';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
-import { resolveSlideHighlight } from '../session/queries/slideHighlight';
+import { emphasizeOverlap, resolveSlideHighlight } from '../session/queries/slideHighlight';
 import { getSlides } from '../session/slides';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { layoutNodes } from '../ui/diagrams/cluster/layoutNodes';
 import { layoutScene } from '../ui/diagrams/cluster/layoutScene';
-import { selectSlideMessages } from './slideMessages';
+import { selectMovingMessages, selectSlideMessages } from './slideMessages';
 
 const load = (name: string) => getBundledScenarios('.').load(`${name}.json`);
 
@@ -98,6 +98,33 @@ test('a majority that has not voted is not said to have chosen', () => {
     toPlainText([label]),
   );
   expect(labels.sort()).toEqual(['majority: S1, S2, S3', '★ banana is chosen by S3, S4, S5']);
+});
+
+test('of two majorities, only the shared server is emphasized', () => {
+  const { highlight } = showSlide('course/02-two-phases-majority', 2);
+  expect(highlight && [...emphasizeOverlap(highlight).servers]).toEqual([3]);
+});
+
+test('between two slides, a message that neither draws shows only if it is received', () => {
+  const [origin, frame, destination] = [0, 1, 3].map(
+    (slide) => getSlideState(load('course/01-why-consensus-paxos'), slide).snapshot,
+  );
+  const toEnd = (snapshot) => ({ ...selectSlideMessages(snapshot, [], null), snapshot });
+  const moving = selectMovingMessages(frame, toEnd(origin), toEnd(destination), (id) => id === 1);
+  expect(frame.world.wires.map(({ id }) => id)).toEqual([1, 2]);
+  expect(moving.map(({ id }) => id)).toEqual([1]);
+});
+
+test('both arrows of a broadcast have a label where there is room', () => {
+  const { model } = showSlide('course/01-why-consensus-paxos', 2);
+  const counts = { servers: 3, clients: 0, cardLines: 3 };
+  const layout = layoutNodes({ width: 58, height: 21 }, counts, 'presentation');
+  const getLines = (isSlide: boolean) =>
+    layoutScene(model, layout, isSlide).messages.map(({ visibleLines }) => visibleLines);
+  expect([getLines(true), getLines(false)]).toEqual([
+    [1, 1],
+    [1, 0],
+  ]);
 });
 
 test('the banner lists two values in alphabetical order, whichever was chosen', () => {

@@ -90,10 +90,18 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
         ))}
         <svg viewBox={`0 0 ${bounds.width} ${bounds.height}`} aria-hidden="true">
           {/* The tints come last and are translucent, so that they show where quorums overlap. */}
-          {['edge', 'fill', 'tint'].flatMap((layer) =>
-            scene.quorums.map((path) => (
-              <path key={layer + path} className="cluster-quorum" data-layer={layer} d={path} />
-            )),
+          {[['edge', 'fill'], ['tint']].flatMap((layers) =>
+            scene.quorums.flatMap((path, i) =>
+              layers.map((layer) => (
+                <path
+                  key={layer + path}
+                  className="cluster-quorum"
+                  data-layer={layer}
+                  data-alternate={i % 2 === 1 || undefined}
+                  d={path}
+                />
+              )),
+            ),
           )}
           {scene.partition && <path className="cluster-partition" d={toSvgPath(scene.partition)} />}
           {scene.links.map(({ ends, path, isCut }) => (
@@ -116,11 +124,12 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
             <Line parts={[{ text: title, kind: 'strong' }]} />
           </div>
         ))}
-        {scene.notes.map(({ kind, lines, box }) => (
+        {scene.notes.map(({ kind, lines, box, isAlternate }) => (
           <div
             key={kind === 'chosen' ? kind : `${box.x} ${box.y}`}
             className="cluster-note"
             data-kind={kind}
+            data-alternate={isAlternate || undefined}
             style={getPointStyle(box)}
           >
             {lines.map((parts, i) => (

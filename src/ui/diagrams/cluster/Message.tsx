@@ -111,7 +111,7 @@ export function MessageLabel(props: MessageLabelProps) {
       >
         {visibleLines === 0 && !(isRepeat && hasDot) && (
           <svg viewBox="-8 -8 16 16" aria-hidden="true">
-            <MessageIcon sign={message.category} />
+            {isRepeat ? <circle r={4} /> : <MessageIcon sign={message.category} />}
           </svg>
         )}
         {message.lines.map((parts, i) => (

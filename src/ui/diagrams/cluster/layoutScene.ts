@@ -154,14 +154,19 @@ export function layoutScene(model: ClusterModel, layout: NodeLayout, isSlide = f
       const box = findFreeBox(getPointsAmong(cards, size), size, { ...obstacles, paths: avoided });
       if (!box) continue;
       labels.push(box);
-      notes.push({ kind: 'quorum', lines, box });
+      notes.push({ kind: 'quorum', lines, box, isAlternate: i % 2 === 1 });
       break;
     }
     return getQuorumPath(cards, layout.servers);
   });
 
   messages.sort((a, b) => a.message.id - b.message.id);
-  return { links, partition, quorums, messages, notes, violation };
+  // On a slide, an idle link gives way to outlines and labels.
+  const isClear = ({ path, isCut }: PlacedLink) =>
+    !isSlide ||
+    isCut ||
+    (quorums.length === 0 && !labels.some((box) => pathCrossesBox(path, growBox(box, 0.4))));
+  return { links: links.filter(isClear), partition, quorums, messages, notes, violation };
 }
 
 export const getVisibleClients = (model: ClusterModel, layout: NodeLayout): readonly ClientBox[] =>

@@ -35,8 +35,12 @@ const MAX_FAILED_LABELS = 6;
 /** Among more messages than this, a bent arrow is hard to follow, and a tall label hides others. */
 const CROWD = 10;
 const MAX_DETOUR_IN_CROWD = 4;
+const MAX_MESSAGES_ALL_LABELLED = 3;
 
-/** Labels the first message of each group, in order, then draws the others as straight arrows. */
+/**
+ * Labels the first message of each group, in order, then draws the others as straight arrows. A
+ * slide with few messages labels those too, where there is room.
+ */
 export function placeMessages(
   messages: readonly MessageModel[],
   boxes: ReadonlyMap<number, CenteredBox>,
@@ -75,9 +79,14 @@ export function placeMessages(
   return drawn.map(({ message, from, to }) => {
     const placed = labelled.get(message);
     if (placed) return placed;
+    const lane =
+      isSlide && drawn.length <= MAX_MESSAGES_ALL_LABELLED
+        ? getLabelledLane(from, to, getLabelSize(message.lines), drawing)
+        : null;
     const free = message.isMinor
       ? null
-      : (getStraightRoute(from, to, HANDLE, drawing, isCrowded) ??
+      : (lane ??
+        getStraightRoute(from, to, HANDLE, drawing, isCrowded) ??
         routeArrow(from, to, HANDLE, drawing, maxDetour));
     const route =
       free ?? getDirectRoute(from, to, HANDLE, 0.3 + (message.id % 5) / 10, drawing.bounds);
@@ -85,6 +94,7 @@ export function placeMessages(
       drawing.labels.push(route.label);
       drawing.paths.push(route.path);
     }
-    return { ...route, message, visibleLines: 0, isRepeat: isRepeat(message), ends: [from, to] };
+    const visibleLines = free && lane ? message.lines.length : 0;
+    return { ...route, message, visibleLines, isRepeat: isRepeat(message), ends: [from, to] };
   });
 }

@@ -21,6 +21,8 @@ export interface PlacedNote {
   readonly kind: 'cut' | 'quorum' | 'chosen';
   readonly lines: readonly TextLine[];
   readonly box: CenteredBox;
+  /** Takes the second colour, as its quorum's outline does. */
+  readonly isAlternate?: boolean;
 }
 
 export interface PlacedBanner {
