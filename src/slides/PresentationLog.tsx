@@ -8,10 +8,11 @@ import { getLessonTopics } from '../session/lessonTopics';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import { formatAddress } from '../sim/address';
 import { LogGrid } from '../ui/diagrams/log/LogGrid';
-import type { LogGridModel } from '../ui/diagrams/log/model';
+import { getCellText, type LogGridModel } from '../ui/diagrams/log/model';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { ClickActionButton, ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
+import { revealsAnswer } from './revealsAnswer';
 import { useTransitionFrame } from './useTransition';
 import './presentationLog.css';
 
@@ -26,7 +27,7 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
   const destination = useSession((state) => state.snapshot);
   const { snapshot, before } = useTransitionFrame();
   const scenario = useSession((state) => state.scenario);
-  const isAsking = useSession((state) => Boolean(state.lesson.question));
+  const question = useSession((state) => state.lesson.question);
   const index = useSession((state) => state.lesson.slide);
   const labels = useProtocolTerms();
   const vocabulary = useSession(({ preferences }) => preferences.words);
@@ -34,8 +35,11 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
   const isPhone = useMediaQuery('(max-width: 600px)');
   const { log, earlier } = useMemo(() => {
     const targets = spotlight?.targets ?? [];
+    const isAsking = Boolean(question);
+    const hidesChosen = (label: string) => revealsAnswer(question, label);
     const slide = { scenario, labels, vocabulary, slot: seq, targets, isPhone, isAlone, isAsking };
-    const build = (snapshot: Snapshot) => buildLessonLog({ ...slide, index, snapshot });
+    const build = (snapshot: Snapshot) =>
+      buildLessonLog({ ...slide, index, snapshot, hidesChosen });
     const final = build(destination);
     if (!before && snapshot === destination) return { log: final, earlier: null };
     // On the way to a slide, the grid already has that slide's columns.
@@ -58,13 +62,13 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
     spotlight,
     isPhone,
     isAlone,
-    isAsking,
+    question,
   ]);
   function renderAction(server: number, slot: number) {
     const action = atCell?.(server, slot);
     const column = slot - labels.first;
     const row = log.model.rows.findIndex(({ id }) => id === server);
-    const describe = (model: LogGridModel) => model.getColumn(column).cells[row]?.accessibleName;
+    const describe = (model: LogGridModel) => getCellText(model.getColumn(column).cells[row]);
     if (earlier && describe(earlier) !== describe(log.model)) return <i className="slide-glow" />;
     return (
       action && (
@@ -101,8 +105,9 @@ export function PresentationLog({ seq, spotlight, isAlone = false }: Presentatio
 
 /** How much of the slide the log takes beside another diagram, if more than the default. */
 function getShare(scenario: Scenario): 'most' | 'half' | undefined {
-  const { slots, garbageCollection, duplicates, window } = getLessonTopics(scenario);
+  const { slots, parts, garbageCollection, duplicates, window } = getLessonTopics(scenario);
   if (garbageCollection && scenario.cluster.peers <= 3 && slots.some((slot) => slot > 3))
     return 'most';
-  return garbageCollection || duplicates || window ? 'half' : undefined;
+  const isWide = parts.has('store') && slots.some((slot) => slot > 1);
+  return garbageCollection || duplicates || window || isWide ? 'half' : undefined;
 }

@@ -6,6 +6,7 @@ import { getSlideState } from '../../screens/presentation/lecture/thumbnailSessi
 import { getHighlightedSlots } from '../../session/lessonTopics';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getSlides, lessonShowsLog } from '../../session/slides';
+import { getCellText } from '../../ui/diagrams/log/model';
 import { buildLessonLog } from './buildLessonLog';
 
 const read = (id: string) => JSON.parse(readFileSync(`public/scenarios/${id}.json`, 'utf8'));
@@ -23,6 +24,7 @@ function logAt(
   isAlone = false,
   isAsking = false,
   isPhone = false,
+  hidesChosen?: (label: string) => boolean,
 ) {
   const scenario = decode(typeof lesson === 'string' ? read(lesson) : lesson);
   const index = slide < 0 ? getSlides(scenario).length + slide : slide - 1;
@@ -39,6 +41,7 @@ function logAt(
     isAlone,
     isAsking,
     isPhone,
+    hidesChosen,
   });
   const values = (id: string) =>
     model.rows.map((row) => row.values[model.fields.findIndex((field) => field.id === id)]);
@@ -283,7 +286,7 @@ test('a lesson that points at parts gets no other fields or notes', () => {
 test('marks the servers that are cut off, and says whose first slot the label is under', () => {
   const lesson = 'course/12-leader-garbage-collection-five';
   const { rows } = logAt(lesson, 1).model;
-  expect(rows.map(({ detail }) => detail)).toEqual(['', 'cut off', '', 'cut off', '']);
+  expect(rows.map(({ detail }) => detail)).toEqual(['leader', 'cut off', '', 'cut off', '']);
   expect(logAt(lesson, -1).model.boundaryLabel).toBe('first slot kept by S2, S3, S4 and S5');
 });
 
@@ -335,4 +338,27 @@ test('names two chosen values, and on a phone their majorities', () => {
     'X: majority of S3, S4, S5',
     'Y: majority of S4, S5, S6',
   ]);
+});
+
+test('the active leader is marked, but not one that has crashed or is still in an election', () => {
+  const leaders = (slide: number) =>
+    logAt('course/10-takeover-no-op', slide).model.rows.flatMap(({ name, isLeader }) =>
+      isLeader ? name : [],
+    );
+  expect([1, 2, 6, 7, 8].map(leaders)).toEqual([[], ['S3'], ['S3'], [], ['S1']]);
+});
+
+test('a crashed server’s cell looks the same after a value is chosen in its slot', () => {
+  const [before, after] = [1, 2].map((slide) => logAt('course/06-holes-no-op', slide).cells(1));
+  expect(after?.[0]?.accessibleName).not.toBe(before?.[0]?.accessibleName);
+  expect(getCellText(after?.[0])).toBe(getCellText(before?.[0]));
+  expect(getCellText(after?.[1])).not.toBe(getCellText(before?.[1]));
+});
+
+test('a chosen value that would answer the question is replaced by a question mark', () => {
+  const hides = (label: string) => label === 'k+=a';
+  const { model } = logAt('course/06-holes-recovery', 2, false, true, false, hides);
+  const chosen = [0, 1].map((column) => model.getColumn(column).chosen);
+  expect(chosen.map((one) => one?.values[0]?.text)).toEqual(['?', 'k+=b']);
+  expect(chosen[0]?.accessibleName).toBe('instance 0, hidden');
 });

@@ -18,7 +18,7 @@ import { type Address, formatAddress } from '../../sim/address';
 import { clamp } from '../../ui/diagrams/log/layout';
 import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
-import type { LogFieldId, LogHighlights } from './logSource';
+import type { LogFieldId, LogHighlights, LogSource } from './logSource';
 
 const MIN_COLUMNS = 2;
 /** So many are shown if they are in use, even where the lesson names fewer. */
@@ -41,6 +41,7 @@ interface Slide {
   readonly isAlone?: boolean;
   /** A question is open, which the explanations below the log could give away. */
   readonly isAsking?: boolean;
+  readonly hidesChosen?: LogSource['hidesChosen'];
 }
 
 export interface LessonLog {
@@ -91,6 +92,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
       (id) => isDiscussed[id] || (id !== 'window' && parts.has(id)),
     ),
     showsChosen: true,
+    hidesChosen: slide.hidesChosen,
+    showsLeader: true,
     showsGarbageCollection:
       garbageCollection && (hasForgotten || isIntroduced('min') || isIntroduced('blocking')),
     showsMembers: topics.reconfiguration,

@@ -1,3 +1,4 @@
+import { getPresenter } from '../../cluster/presenters';
 import { ALL_SERVER_ROLES } from '../../paxos/presenterHelpers';
 import { majoritySize } from '../../paxos/quorum';
 import { encodeReconfiguration } from '../../paxos/reconfiguration';
@@ -8,6 +9,7 @@ import type { Scenario } from '../../scenario/format';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { getPartitionGroups } from '../../session/queries/partitionGroups';
+import { getServerContext } from '../../session/queries/serverView';
 import { type Address, formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import type { LogGridModel, LogRow } from '../../ui/diagrams/log/model';
@@ -61,11 +63,19 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
     ...(findServer(snapshot.world, server)?.deaf ? ['deaf'] : []),
   ];
   const isCutOff = status === 'up' && isInMinority(snapshot.world, server);
+  const roleList = formatLogRoles(roles);
+  // Where roles are listed, "leader" is one of them, whether or not it is active.
+  const isLeader =
+    source.showsLeader === true &&
+    !roleList &&
+    getPresenter(snapshot.protocol).leader?.getLeaderView(getServerContext(snapshot, server))
+      .leadership?.active === true;
   return {
     id: server,
     name,
-    accessibleName: [name, ...conditions].join(', '),
-    detail: conditions.join(', ') || (isCutOff ? 'cut off' : formatLogRoles(roles)),
+    accessibleName: [name, ...conditions, ...(isLeader ? ['leader'] : [])].join(', '),
+    detail: conditions.join(', ') || (isCutOff ? 'cut off' : isLeader ? 'leader' : roleList),
+    isLeader,
     isCutOff,
     isDown: status === 'crashed',
     isSelected: highlights?.isSelected?.(server, null),

@@ -37,12 +37,18 @@ export function buildLogColumn(
 }
 
 function buildChosen(
-  { snapshot, scenario, labels, highlights }: LogSource,
+  { snapshot, scenario, labels, highlights, hidesChosen }: LogSource,
   slot: number,
 ): LogChosen {
   const choices = getSlotFacts(snapshot.facts, slot).chosen.filter(
     ({ value }, i, all) => all.findIndex((other) => other.value === value) === i,
   );
+  const values = choices.map(({ value }) => getValueBadge(scenario, value));
+  if (values.some(({ text }) => hidesChosen?.(text)))
+    return {
+      accessibleName: `${labels.position} ${slot}, hidden`,
+      values: [{ text: '?', styleIndex: null }],
+    };
   const descriptions = choices.map(
     ({ value, ballot, at }) =>
       `${labels.chosen} ${truncateLongValue(value)} at ${formatBallot(ballot)}, ${Math.round(microsToMs(at))} ms`,
@@ -51,7 +57,7 @@ function buildChosen(
   const description = descriptions.join('; ') || `nothing ${labels.chosen}`;
   return {
     accessibleName: `${labels.position} ${slot}, ${description}${highlight === 'difference' ? ', differs' : ''}`,
-    values: choices.map(({ value }) => getValueBadge(scenario, value)),
+    values,
     highlight,
   };
 }

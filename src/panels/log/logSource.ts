@@ -15,7 +15,10 @@ export interface LogSource {
   readonly labels: ProtocolLabels;
   /** Fields that the protocol or the cluster does not have are left out. */
   readonly fields: readonly LogFieldId[];
+  readonly showsLeader?: boolean;
   readonly showsChosen: boolean;
+  /** Whether to draw a question mark instead of the chosen value with this label. */
+  readonly hidesChosen?: ((label: string) => boolean) | undefined;
   readonly showsGarbageCollection: boolean;
   /** Names each slot's acceptors even before they have changed. */
   readonly showsMembers?: boolean;

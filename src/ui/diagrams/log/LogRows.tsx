@@ -1,3 +1,4 @@
+import { Crown } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { memoByValue } from '../../memoByValue';
 import { ValueChip } from '../../ValueChip';
@@ -211,7 +212,10 @@ export function renderServerRow(
         {...named(row.accessibleName, row.isSelected)}
         {...getCellProps(gridRow, 0, 'rowheader')}
       >
-        <b>{row.name}</b>
+        <b>
+          {row.name}
+          {row.isLeader && <Crown aria-hidden />}
+        </b>
         {row.detail && <span>{row.detail}</span>}
         {renderNameOverlay?.(row.id)}
       </div>
@@ -248,10 +252,9 @@ function fitVote(cell: LogCell, { ballotPlace, statusWidth }: LogLayout): LogCel
   if (cell.kind !== 'accepted') return cell;
   const detail = ballotPlace === 'value' ? cell.detail : '';
   if (cell.isHole) {
-    const status = [`${cell.status}, still a hole`, `${cell.status}, hole`].find(
-      ({ length }) => (length - 1) * CHARACTER_WIDTH <= statusWidth,
-    );
-    return { ...cell, detail, status: status ?? 'voted, hole' };
+    const status = `${cell.status}, hole`;
+    const fits = (status.length - 1) * CHARACTER_WIDTH <= statusWidth;
+    return { ...cell, detail, status: fits ? status : 'hole' };
   }
   const status = ballotPlace === 'status' ? `${cell.status} ${cell.detail}` : cell.status;
   return { ...cell, detail, status };

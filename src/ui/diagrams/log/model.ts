@@ -53,6 +53,7 @@ export interface LogRow {
   /** Its status or roles. */
   readonly detail: string;
   readonly isDown?: boolean;
+  readonly isLeader?: boolean;
   /** It is on a minority side of a partition. */
   readonly isCutOff?: boolean;
   readonly isSelected?: boolean | undefined;
@@ -135,6 +136,10 @@ export interface LogCell {
   readonly isSelected?: boolean | undefined;
   readonly highlight?: LogHighlight | undefined;
 }
+
+/** What a cell shows. Its accessible name says more, such as what is chosen in its slot. */
+export const getCellText = (cell: LogCell | undefined): string =>
+  [cell?.value?.text, cell?.detail, cell?.status, cell?.isHole].join();
 
 export interface LogNote {
   readonly kind: 'violation' | 'rule' | 'hole' | 'gc' | 'window' | 'info';
