@@ -105,7 +105,10 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
         bugs: { 'amnesia-np': 'keep promised only in memory' },
       }),
       line(2, 'reply promise(ballot, accepted)', ['acceptor.promise'], {
-        bugs: { 'one-register': 'report my vote under this new ballot' },
+        bugs: {
+          'one-register': 'report my vote under this new ballot',
+          'hides-vote': 'report no vote',
+        },
       }),
       line(1, 'else: reply reject(ballot, promised)', ['acceptor.rejectPrepare']),
       line(0, 'on accept(ballot, value):', ACCEPT),

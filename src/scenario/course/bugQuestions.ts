@@ -16,6 +16,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'filter-on-arrival-only': 'duplicates were filtered only on arrival',
   'forget-at-own-Done': 'a server forgot what it alone is done with',
   'gives-up': 'the proposer gave up after one round',
+  'hides-vote': 'an acceptor lied about its vote',
   'holes-left-open': 'a new leader left holes open',
   'holes-never-filled': 'holes were never filled',
   'ignore-P1B': 'a new leader ignored reported values',

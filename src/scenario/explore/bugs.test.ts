@@ -46,6 +46,7 @@ const LIBRARY: Readonly<Record<string, Hunt>> = {
   'no-promise-check': hunt('proposers'),
   'accept-keeps-np': hunt('proposers', RETRY),
   'one-register': hunt('proposers', RETRY),
+  'hides-vote': hunt('proposers'),
   'amnesia-np': hunt('proposers', CRASH),
   'amnesia-vote': hunt('proposers', CRASH),
   'keep-own-value': hunt('proposers'),

@@ -38,6 +38,14 @@ const oneRegister: BasicBug = {
   })),
 };
 
+const hidesVote: BasicBug = {
+  id: 'hides-vote',
+  alsoKnownAs: [],
+  title: 'The acceptor hides its vote',
+  breaks: 'SD-no-invention',
+  applyTo: overrideAcceptor(() => ({ voteReported: () => null })),
+};
+
 const promiseNeededToAccept: BasicBug = {
   id: 'promise-needed-to-accept',
   alsoKnownAs: ['BL-17'],
@@ -72,6 +80,7 @@ export const ACCEPTOR_BUGS: readonly BasicBug[] = [
   noPromiseCheck,
   acceptKeepsNp,
   oneRegister,
+  hidesVote,
   amnesiaNp,
   amnesiaVote,
   promiseNeededToAccept,

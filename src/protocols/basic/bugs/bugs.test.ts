@@ -98,6 +98,12 @@ const ROWS: readonly Row[] = [
     voteOf('3.S1:x'),
   ],
   [
+    'hides-vote',
+    ({ acceptor }) => acceptor.voteReported(holding('3.S1', '1.S1:x')),
+    voteOf('1.S1:x'),
+    null,
+  ],
+  [
     'promise-needed-to-accept',
     ({ acceptor }) => acceptor.mayAccept(holding('1.S1'), { ballot: ballot('2.S2') }),
     true,

@@ -16,6 +16,11 @@ export const BASIC_BUG_DESCRIPTIONS: BugDescriptions = {
       'An acceptor keeps a single ballot and reports its accepted value with n_p. A correct acceptor reports it with n_a, the ballot in which it accepted.',
     hint: 'Let an acceptor with an old accepted value make another promise before a proposer asks for that value.',
   },
+  'hides-vote': {
+    summary:
+      'An acceptor keeps its vote, but its promises report none. A correct acceptor reports n_a and v_a with every promise.',
+    hint: 'Get a value chosen by two servers, then let the third propose another.',
+  },
   'promise-needed-to-accept': {
     summary:
       'An acceptor accepts only the exact ballot it promised. A correct acceptor accepts any n ≥ n_p, even if it missed the prepare. Safe, but slower.',
