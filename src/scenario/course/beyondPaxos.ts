@@ -1,24 +1,20 @@
 import type { CoursePart, SlideText } from './types';
 
-const TWO_PHASE_COMMIT: SlideText = {
-  heading: 'Two-phase commit has a veto, but blocks',
-  text: `1. A coordinator asks every participant whether it can commit.
-2. It decides commit only if **all** vote yes, and then tells them.
-
-A participant that has voted yes may no longer decide by itself. If all have, and the coordinator crashes, they cannot tell what it decided. They hold their locks until it returns.`,
-  notes:
-    'The phases are not those of Paxos. These votes say whether a participant is willing, and all are needed. The decision is stored on one server, which is why one crash blocks it.',
-};
-
 const RAFT: SlideText = {
   heading: 'Raft takes over differently',
-  text: `Raft also has a leader and majorities. Its terms play the part of ballots.
+  text: `Both have a leader and majorities. Raft’s terms play the part of ballots.
 
-- **Who leads:** in Paxos, any server. In Raft, one whose log is at least as up to date as those of a majority.
-- **Old commands:** Paxos collects them from promises. A Raft leader already has every committed one.
-- **Holes:** Paxos fills them with no-ops. A Raft log has none, because followers append only in order.`,
+## Multi-Paxos
+- Any server can lead.
+- The new leader fetches old commands from promises.
+- It fills gaps with no-ops.
+
+## Raft
+- Only an up-to-date server can lead.
+- The new leader already has every committed command.
+- Its log has no gaps.`,
   notes:
-    'A Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
+    'Up to date means at least as up to date as each log of a majority. A Raft entry keeps its original term, so a majority holding an old entry does not yet commit it. It is committed along with a later entry of the leader’s own term (Ongaro and Ousterhout, 2014, section 5.4.2).',
 };
 
 const FLP: SlideText = {
@@ -32,25 +28,19 @@ const FLP: SlideText = {
     'Fischer, Lynch and Paterson, 1985. The result holds even if every message is eventually delivered. It says that such a run exists, not that it is likely: random timeouts make a long one rare.',
 };
 
-const SNAPSHOTS: SlideText = {
-  heading: 'Snapshots instead of waiting',
-  text: `The labs keep a slot until every server has applied it. Real systems do not wait:
-
-1. A server saves a **snapshot**: its store, its duplicate table and the last slot applied.
-2. It deletes its log up to that slot, and never votes in those slots again.
-3. A server that needs a deleted slot gets the snapshot instead, and continues from there. This is **state transfer**.`,
-  notes:
-    'Without the duplicate table, the receiver would apply a retried request twice. Raft calls the message InstallSnapshot (section 7 of its paper). See also Paxos Made Live, section 5.5.',
-};
-
 const BYZANTINE: SlideText = {
   heading: 'Tolerating servers that lie',
-  text: `- **Crashes:** to survive *f* of them, Paxos needs 2*f* + 1 servers. Two majorities share at least one.
-- **Lies:** to survive *f* liars, PBFT needs 3*f* + 1 servers and quorums of 2*f* + 1. Two quorums share *f* + 1 servers, so one of those is honest.
+  text: `## Paxos
+- To survive *f* **crashes**: 2*f* + 1 servers, and quorums of *f* + 1.
+- Two quorums may share only one server, and it could lie.
+- Servers believe the leader.
 
-Larger quorums alone are not enough, since the leader may lie too. PBFT authenticates messages, and adds a phase in which servers compare what the leader told them.`,
+## PBFT
+- To survive *f* **liars**: 3*f* + 1 servers, and quorums of 2*f* + 1.
+- Two quorums share at least *f* + 1 servers, so one of those is honest.
+- Servers compare what the leader told them.`,
   notes:
-    'For one liar, that is four servers and quorums of three. Castro and Liskov, Practical Byzantine Fault Tolerance, 1999. With unbounded delays, no algorithm can do with fewer servers.',
+    'For one liar, that is four servers and quorums of three. PBFT also authenticates messages. Castro and Liskov, Practical Byzantine Fault Tolerance, 1999. With unbounded delays, no algorithm can do with fewer servers.',
 };
 
 export const BEYOND_PAXOS: CoursePart = {
@@ -62,6 +52,7 @@ export const BEYOND_PAXOS: CoursePart = {
       summary: 'How does Paxos relate to two-phase commit and Raft, and where are its limits?',
       scenarios: [
         'course/14-neighbours',
+        'course/14-neighbours-blocking',
         'course/14-neighbours-commit',
         'course/14-neighbours-raft',
         'course/14-neighbours-flp',
@@ -70,10 +61,8 @@ export const BEYOND_PAXOS: CoursePart = {
         'course/14-neighbours-exercise',
       ],
       textAfter: {
-        'course/14-neighbours': TWO_PHASE_COMMIT,
         'course/14-neighbours-raft': RAFT,
         'course/14-neighbours-flp': FLP,
-        'course/14-neighbours-snapshots': SNAPSHOTS,
         'course/14-neighbours-byzantine': BYZANTINE,
       },
       recap: [
@@ -82,7 +71,7 @@ export const BEYOND_PAXOS: CoursePart = {
         'By FLP, slow messages can stall Paxos forever. A Byzantine server can even break its safety.',
         'State transfer sends a snapshot to a server that lags, so the others need not keep their logs for it.',
       ],
-      related: ['multi/duel-wait', 'multi/hole-slides', 'bugs/amnesia-vote'],
+      related: ['multi/duel-wait', 'multi/hole-slides', 'bugs/hides-vote'],
     },
   ],
 };
