@@ -42,9 +42,9 @@ const PREDICTIONS = {
   ],
   '09-two-leaders': [
     {
-      'It resends its accept': not(sent('p2a', 'S1', 2)),
-      'It starts an election at once': not(sent('p1a', 'S1', 2)),
-      'It follows S3': all({ leader: 'S3' }, sent('p1a', 'S1', 2)),
+      'Yes, by resending': { chosen: { slot: 1, value: 'X' } },
+      'Yes, with a higher ballot': { chosen: { slot: 1, value: 'X' } },
+      No: { chosen: { slot: 1, value: 'W' } },
     },
   ],
   '10-takeover': [
@@ -82,9 +82,9 @@ const PREDICTIONS = {
   '11-replies-name-requests': [AFTER_BOTH_REPLIES],
   '12-leader-garbage-collection': [
     {
-      Neither: all(isLost(1), isLost(2)),
-      'Only X': all(isLost(1), not(isLost(2))),
-      Both: all(not(isLost(1)), not(isLost(2))),
+      Nothing: all(isLost(1), isLost(2), applied('S3', 0)),
+      'Only Y': all(isLost(1), applied('S3', 3)),
+      'W, X and Y': all(not(isLost(1)), applied('S3', 3)),
     },
   ],
   '12-leader-garbage-collection-three': [
