@@ -54,7 +54,7 @@ export function createTransitionPlayer(
 
   function start(from: number, origin: LessonPosition): void {
     if (prefersReducedMotion() || branch().eventIndex <= from) return;
-    const phases = getPhases(branch(), from);
+    const phases = getPhases(branch(), from, store.getState().lesson.show?.includes('timeline'));
     const duration = Math.min(MAX_DURATION_MS, phases.length * PHASE_MS);
     let begun: number | null = null;
     function frame(now: number): void {
@@ -71,14 +71,23 @@ export function createTransitionPlayer(
   return { transition, start, finish };
 }
 
-/** Messages that are in flight together travel together, so a broadcast is one hop. */
-function getPhases(branch: Branch, start: number): readonly TransitionPhase[] {
+/**
+ * Messages that are in flight together travel together, so a broadcast is one hop.
+ * @param countsHeartbeats a timeline draws heartbeats, so their effects have to wait for them
+ */
+function getPhases(
+  branch: Branch,
+  start: number,
+  countsHeartbeats = false,
+): readonly TransitionPhase[] {
   const { eventIndex: end, eventAt, isRoutineAt, trace } = branch;
-  /** The event that sent the message which this one delivers or drops. Heartbeats do not count. */
+  /** The event that sent the message which this one delivers or drops. */
   function findSendOf(eventIndex: number): number | undefined {
     const event = eventAt(eventIndex);
     const traced = event && 'wire' in event ? trace.messages[event.wire - 1] : undefined;
-    return traced && !isHeartbeat(traced.message) ? traced.sentEventIndex : undefined;
+    return traced && (countsHeartbeats || !isHeartbeat(traced.message))
+      ? traced.sentEventIndex
+      : undefined;
   }
   const hops = [{ from: start, hasArrival: false }];
   for (let at = start + 1; at <= end; at++) {
@@ -99,6 +108,14 @@ function getPhases(branch: Branch, start: number): readonly TransitionPhase[] {
     return hasArrival ? [{ kind: 'arriving', from, to }, leaving] : [leaving];
   });
 }
+
+/** The progress at which the effects of each hop show, and the hop's last event. */
+export const getArrivals = (
+  phases: readonly TransitionPhase[],
+): [progress: number, step: number][] =>
+  phases.flatMap(({ kind, to }, i) =>
+    i > 0 && kind === 'leaving' ? [[i / phases.length, to]] : [],
+  );
 
 /** The same object throughout a phase. Null at rest. */
 export const getCurrentPhase = (transition: SlideTransition | null): TransitionPhase | null =>

@@ -4,6 +4,7 @@ import { usePageSession, useSession } from '../page/hooks/useSession';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
+import { getArrivals } from '../session/slideTransition';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
@@ -16,7 +17,7 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
   const { atMessage, atPastMessage } = useContext(ClickActionsContext);
   const source = useTimelineSource();
   const lesson = useSession((state) => state.lesson);
-  const revealAfter = useStore(session.lessonPlayer.transition, (transition) => transition?.from);
+  const phases = useStore(session.lessonPlayer.transition, (transition) => transition?.phases);
   const { isAtSlideStart, leftAtEvent, slide } = lesson;
   const previousSlide = isAtSlideStart || leftAtEvent !== null ? slide - 1 : slide;
   // A what-if may have rewound to before the previous slide.
@@ -50,7 +51,8 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
         density="presentation"
         name={`Space-time diagram of ${source.snapshot.world.nodes.length} servers`}
         {...(highlighted && { emphasized: highlighted })}
-        revealAfter={revealAfter}
+        revealAfter={phases?.[0]?.from}
+        revealStops={phases && getArrivals(phases)}
         renderLaneControls={(lane) =>
           !isClerk(lane) && <ServerClickAction server={lane} place="timeline" />
         }

@@ -1,3 +1,4 @@
+import { pairs } from 'd3-array';
 import {
   type CSSProperties,
   type KeyboardEvent,
@@ -23,6 +24,8 @@ import { layoutSeries, type TimelineSeries } from './series';
 import '../../badges.css';
 import './timeline.css';
 
+type RevealStop = readonly [progress: number, position: number];
+
 interface TimelineProps {
   readonly model: TimelineModel;
   /** The views of which `model` is one. They then share their layout where they can. */
@@ -42,6 +45,8 @@ interface TimelineProps {
   readonly emphasized?: ReadonlySet<number>;
   /** Later steps are uncovered from left to right, as the CSS variable `--progress` goes to 1. */
   readonly revealAfter?: number | undefined;
+  /** The steps that must be uncovered by then, to keep pace with another diagram. */
+  readonly revealStops?: readonly RevealStop[] | undefined;
   /** Controls that are laid over a lane's name. */
   renderLaneControls?(lane: number): ReactNode;
   /** Defaults to all arrows if there is an `onArrowClick`. */
@@ -59,6 +64,16 @@ const UNMEASURED = { width: 1184, height: 446, em: 17 };
 const PROBE_WIDTH_EM = 10;
 const NAME_SCALE = 1.15;
 const MAX_TEXT_SCALE = { presentation: 1.25, compact: 1.6 };
+
+/** A CSS expression that passes through the stops as `--progress` goes from 0 to 1. */
+function getSweep(stops: readonly RevealStop[]): string {
+  const terms = pairs(
+    stops,
+    ([start, from], [end, to]) =>
+      `${to - from} * clamp(0, (var(--progress, 1) - ${start}) / ${end - start}, 1)`,
+  );
+  return `calc(${stops[0]?.[1]} + ${terms.join(' + ')})`;
+}
 
 function findData(target: EventTarget | null, name: 'arrow' | 'step'): number | null {
   const element = target instanceof Element ? target.closest(`[data-${name}]`) : null;
@@ -165,7 +180,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     event.stopPropagation();
   }
 
-  const { revealAfter } = props;
+  const { revealAfter, revealStops = [] } = props;
   const edge = revealAfter === undefined ? null : layout.getEdgeAfter(revealAfter);
   const settled = useRef(layout);
   useEffect(() => {
@@ -174,7 +189,13 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const hasMoved = revealAfter !== undefined && hasWindowMoved(settled.current, layout);
   const reveal = edge !== null && {
     'data-revealing': hasMoved ? 'moved' : 'still',
-    style: { '--reveal-from': px(edge), '--reveal-to': px(plotWidth + 2) } as CSSProperties,
+    style: {
+      '--revealed': getSweep([
+        [0, px(edge)],
+        ...revealStops.map(([at, step]): RevealStop => [at, px(layout.getEdgeAfter(step))]),
+        [1, px(plotWidth + 2)],
+      ]),
+    } as CSSProperties,
   };
   const wasInFlight = ({ id }: TimelineArrow) =>
     settled.current.arrows.some(({ arrow }) => arrow.id === id && arrow.status === 'pending');
@@ -185,7 +206,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       request.arrow?.sent.step ??
       (request.wait?.status === 'running' ? request.wait.from.step : request.step);
     const isOld = start <= (revealAfter ?? 0) && (box.x <= edge || !hasMoved);
-    return isOld ? undefined : ({ '--reveal-at': px(Math.max(edge, box.x)) } as CSSProperties);
+    // A label can begin far to the left of its arrow.
+    const x = request.arrow ? Math.min(box.x + box.width / 2, layout.xOf(request.step)) : box.x;
+    return isOld ? undefined : ({ '--reveal-at': px(Math.max(edge, x)) } as CSSProperties);
   }
 
   return (
