@@ -72,3 +72,21 @@ test('a backoff that begins before the window does not state its length', () => 
   const labels = layOut('course/04-backoff')?.layouts.map(({ model }) => model.waits?.[0]?.label);
   expect(labels?.slice(1, 3)).toEqual(['backs off for 300 ms', 'backoff ends']);
 });
+
+test.each([
+  ['course/04-dueling-proposers-livelock', 3, 'promise 1.S3'],
+  ['course/04-backoff', 3, '★ banana is chosen'],
+  ['course/09-leader', 3, 'accept 1.S1 X decided ≤ 1'],
+  ['course/10-takeover-no-op', 2, 'accept 1.S3 no-op slot 1'],
+  ['course/12-leader-garbage-collection-three', 2, 'S2 replies: applied ≤ 4'],
+])('%s, timeline %i has “%s”, and no label covers another arrow', (id, slide, text) => {
+  const labels = layOut(id)?.layouts[slide - 1].labels ?? [];
+  const texts = labels.map(({ request }) =>
+    request.rows
+      .flat()
+      .map((part) => part.text)
+      .join(' '),
+  );
+  expect(texts).toContain(text);
+  expect(labels.filter(({ crossings }) => crossings >= 1)).toEqual([]);
+});

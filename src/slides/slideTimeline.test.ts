@@ -108,7 +108,7 @@ test('a dropped copy of a broadcast is drawn only if the lesson mentions a loss'
   expect(countDropped('course/04-dueling-proposers', 1)).toBe(1);
 });
 
-test('a slide draws no timer that was restarted or stopped', () => {
+test('of the timers that did not run out, a slide draws only the one after a timeout', () => {
   const { waits } = layOut('course/04-dueling-proposers', 4).model;
-  expect(waits?.map(({ status }) => status)).toEqual(['expired']);
+  expect(waits?.map(({ label }) => label)).toEqual(['timed out: 63 ms', 'in time: under 141 ms']);
 });

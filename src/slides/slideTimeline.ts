@@ -13,6 +13,8 @@ import { getLastNewStep, type TimelineModel } from '../ui/diagrams/timeline/mode
 const MAX_MESSAGES = 36;
 /** If fewer were sent since the previous slide, earlier ones are added as context. */
 const MIN_MESSAGES = 10;
+/** The messages from before the previous slide that are kept if there is room. */
+const MIN_CONTEXT = 4;
 const ROUTINE_TOPIC = /\b(heartbeat|ping|retr(y|ies|ied)\b|retransmi|resend|acknowledg)/i;
 const TIMER_TOPIC = /\b(timer|time(s|d)? ?out)/i;
 const BACKOFF_TOPIC = /\bback(s|ed)? ?off/i;
@@ -44,7 +46,10 @@ export function buildSlideTimeline(
   const topicStep = previousSlideEvent + 1;
   const slot = findOnlyInstance(source, topicStep, highlight?.seq ?? null);
   const filter = { slot, showsRoutine: ROUTINE_TOPIC.test(caption), showsPolls: false };
-  const contextStep = findStepAfterMessages(trace, filter, eventIndex + 1, -MIN_MESSAGES) ?? 0;
+  const contextStep = Math.min(
+    findStepAfterMessages(trace, filter, eventIndex + 1, -MIN_MESSAGES) ?? 0,
+    findStepAfterMessages(trace, filter, topicStep, -MIN_CONTEXT) ?? 0,
+  );
   const topics = getLessonTopics(source.scenario);
   const showsOnlyClients = isOnlyAboutClients(source, topicStep);
   const showsDrops =
@@ -83,16 +88,21 @@ export function buildSlideTimeline(
       (TIMER_TOPIC.test(caption) || (kind === 'backoff' && BACKOFF_TOPIC.test(caption))) &&
       (highlight?.servers.size ? highlight.servers.has(node) : matters),
   });
-  // The log says which slot a value is in.
-  const arrows = model.arrows.map((arrow) =>
-    !isBesideLog
-      ? arrow
-      : {
-          ...arrow,
-          isQuiet: getLastNewStep(arrow) <= quietUntil && !highlighted?.has(arrow.id),
-          label: arrow.label.filter(({ slot }) => !slot || arrow.category === 'promise'),
-        },
-  );
+  const arrows = model.arrows.map((arrow) => {
+    if (!isBesideLog) return arrow;
+    const { id, category } = arrow;
+    const isPointedAt = highlighted?.has(id);
+    const isQuiet = getLastNewStep(arrow) <= quietUntil && !isPointedAt;
+    // Otherwise the log says which slot a value is in.
+    const namesSlot = category === 'promise' || (category === 'accept' && isPointedAt);
+    const label = arrow.label.filter(({ slot }) => !slot || namesSlot);
+    // What an accept piggybacks is drawn only if the caption quotes it.
+    const message = trace.messages[id - 1]?.message ?? {};
+    const text = 'decidedUpTo' in message && `decided ≤ ${message.decidedUpTo}`;
+    if (text && category === 'accept' && caption.includes(text))
+      label.push({ text, isOwnRow: true });
+    return { ...arrow, isQuiet, label };
+  });
   // Earlier violations lead up to the last one, and their labels would crowd it. Harm outweighs a
   // rule that is broken after it.
   const violations = model.markers.filter(({ kind }) => kind === 'violation' || kind === 'rule');

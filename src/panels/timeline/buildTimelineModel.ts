@@ -228,7 +228,7 @@ function createArrow(
     end,
     status: fate === 'underWay' ? 'pending' : drop ? 'dropped' : 'delivered',
     category,
-    label: getMessageLabel(message, context),
+    label: getMessageLabel(message, context, from),
     ...(drop && { dropLabel: fate === 'crashed' ? `${formatAddress(to)} is down` : drop }),
     name,
     tooltip: [

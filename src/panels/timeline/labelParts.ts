@@ -9,6 +9,7 @@ import type { ClusterMessage } from '../../protocol-api/world';
 import type { Scenario } from '../../scenario/format';
 import type { LessonTopics } from '../../session/lessonTopics';
 import { getValueBadge } from '../../session/queries/valueBadges';
+import { type Address, formatAddress } from '../../sim/address';
 import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
 
 export interface LabelContext {
@@ -78,9 +79,16 @@ export function createLabel(
 }
 
 /** The message's content, then its request id or piggybacked Done if the lesson is about those. */
-export function getMessageLabel(message: ClusterMessage, context: LabelContext): Label {
+export function getMessageLabel(
+  message: ClusterMessage,
+  context: LabelContext,
+  from: Address,
+): Label {
+  const { done, category, upTo } = describeMessage(message);
+  // These replies run side by side, and it matters who says what.
+  if (context.topics?.garbageCollection && category === 'heartbeat-reply' && upTo?.[0])
+    return [{ text: `${formatAddress(from)} replies: ${context.terms.applied} ≤ ${upTo[0][1]}` }];
   const label = getContentLabel(message, context);
-  const { done } = describeMessage(message);
   if (context.topics?.garbageCollection && done !== undefined)
     return [...label, { text: `+ Done ${done}` }];
   if (context.topics?.duplicates && !isPaxosMessage(message) && message.kind === 'request')

@@ -68,19 +68,21 @@ export function getWaits(
 
   const hasEffect = (wait: TracedWait | undefined) =>
     wait?.ending === 'expired' && sendingSteps.has(wait.endEventIndex ?? -1);
+  const getPrevious = (wait: TracedWait) => byEnd.get(getKey(wait, wait.setEventIndex));
   function matters(wait: TracedWait): boolean {
     if (wait.ending === 'missed') {
       const next = byStart.get(getKey(wait, wait.endEventIndex));
       return next?.ending === null || hasEffect(next);
     }
     if (wait.ending) return hasEffect(wait);
-    const previous = byEnd.get(getKey(wait, wait.setEventIndex));
+    const previous = getPrevious(wait);
     return getKind(wait) === 'backoff' || previous?.ending === 'missed' || hasEffect(previous);
   }
 
   const drawn = recent.filter(
     (wait) =>
-      wait.ending !== 'restarted' &&
+      // A round that ends in time is worth drawing only beside the one that did not.
+      (wait.ending !== 'restarted' || (wait.kind === 'round' && hasEffect(getPrevious(wait)))) &&
       wait.ending !== 'stopped' &&
       (wait.ending ? (wait.endEventIndex ?? 0) > firstStep : lastStep === eventIndex) &&
       (slot === null || (getSlot(wait) ?? slot) === slot) &&
@@ -103,7 +105,11 @@ export function getWaits(
     const { node, setEventIndex, endEventIndex, setAt, dueAt, ending } = wait;
     const kind = getKind(wait);
     const rejection = findRejection(wait);
-    const status = ending === 'heard' ? 'cancelled' : ending ? 'expired' : 'running';
+    const status = !ending
+      ? 'running'
+      : ending === 'heard' || ending === 'restarted'
+        ? 'cancelled'
+        : 'expired';
     const ms = Math.round(microsToMs(Math.max(0, dueAt - (rejection?.endedAt ?? setAt))));
     return {
       lane: node,
@@ -111,7 +117,7 @@ export function getWaits(
       to: endEventIndex === null ? getDeadline(dueAt) : getMoment(endEventIndex),
       status,
       label: describeWait(kind, ending, ms),
-      ...(kind !== 'check' && { ms }),
+      ...(kind !== 'check' && status !== 'cancelled' && { ms }),
       ...(kind === 'backoff' && ending === 'expired' && { endLabel: 'backoff ends' }),
     };
   });
@@ -119,6 +125,7 @@ export function getWaits(
 
 function describeWait(kind: WaitKind, ending: WaitEnding | null, ms: number): string {
   if (ending === 'heard') return 'heartbeat heard';
+  if (ending === 'restarted') return `in time: under ${ms} ms`;
   if (ending === 'missed') return 'first miss';
   if (kind === 'check') return ending ? 'second miss' : 'timer running';
   if (kind === 'backoff') return `${ending ? 'backed' : 'backs'} off for ${ms} ms`;

@@ -257,6 +257,7 @@ const END_CLEARANCE = 1;
 
 /** Breaks a long label after its colon, as in "promise 1.S3: accepted 1.S1 apple". */
 function wrapLabel(label: Label, lanes: LaneLayout): Label[] {
+  if (label.at(-1)?.isOwnRow) return [label.slice(0, -1), label.slice(-1)];
   const [first, ...rest] = label;
   const colon = first?.look === undefined ? (first?.text.indexOf(': ') ?? -1) : -1;
   const fits = getLabelWidth(label) <= MAX_UNWRAPPED_WIDTH;

@@ -147,7 +147,8 @@ function createLayout(
 ): TimelineLayout {
   const moments = getMoments(model);
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
-  const area = { arrows, width: options.width + 0.01, height: lanes.bottom };
+  const markerXs = model.markers.map(({ at }) => xOf(at.step));
+  const area = { arrows, markerXs, width: options.width + 0.01, height: lanes.bottom };
   return {
     model,
     lanes,

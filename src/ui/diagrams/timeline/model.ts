@@ -51,6 +51,8 @@ export type Tone =
 
 /** Text, or a value's badge if it has a `look`. */
 export interface LabelPart {
+  /** The last part of an arrow's label may have a row to itself. */
+  readonly isOwnRow?: boolean;
   readonly text: string;
   readonly tone?: Tone;
   readonly look?: number | 'none';

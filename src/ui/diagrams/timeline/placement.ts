@@ -27,6 +27,8 @@ export interface PlacedLabel {
 interface Obstacles {
   readonly labels: readonly PlacedLabel[];
   readonly arrows: readonly PlacedArrow[];
+  /** Where the vertical lines of markers are. */
+  readonly markerXs?: readonly number[];
   readonly width: number;
   readonly height: number;
 }
@@ -56,7 +58,9 @@ function findPosition(request: LabelRequest, xOf: StepScale, obstacles: Obstacle
     if (box.y < 0 || box.y + box.height > obstacles.height) continue;
     if (labels.some((other) => boxesOverlap(box, other.box))) continue;
     if (request.kind === 'arrow' && arrows.some((one) => coversTip(box, one))) continue;
-    let crossings = 0;
+    const coversMarker =
+      request.arrow && obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
+    let crossings = coversMarker ? 0.5 : 0;
     for (const placed of arrows)
       if (segmentCrossesBox(placed, box)) crossings += getCrossingCost(request, placed.arrow);
     if (!best || crossings < best.crossings) best = { request, box, candidate, crossings };
@@ -118,6 +122,9 @@ const MIN_GAP_ON_LANE = 1.3;
 const MIN_ARROW_WIDTH = 3;
 /** An arrow is at least this share of its label's width, so that the label stays near it. */
 const MIN_SHARE_OF_LABEL = 0.6;
+/** A promise with a report would otherwise cover the accept that it leads to. */
+const getMinShare = ({ category }: TimelineArrow, isTall: boolean): number =>
+  isTall && category === 'promise' ? 1 : MIN_SHARE_OF_LABEL;
 /** A step moves right until its labels find room, and a little further to keep them off arrows. */
 const MAX_SHIFT_FOR_ARROWS = 3;
 const MAX_THOROUGH_SHIFT = 8;
@@ -204,7 +211,8 @@ function packSteps(
       ),
       ...due.map(({ kind, arrow, rows }) =>
         kind === 'arrow' && arrow
-          ? xOf(arrow.sent.step) + MIN_SHARE_OF_LABEL * Math.max(...rows.map(getLabelWidth))
+          ? xOf(arrow.sent.step) +
+            getMinShare(arrow, rows.length > 1 && isThorough) * Math.max(...rows.map(getLabelWidth))
           : 0,
       ),
     );
