@@ -8,6 +8,7 @@ import { getArrivals } from '../session/slideTransition';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { ServerClickAction } from './ClickActionButton';
 import { ClickActionsContext } from './clickActionsContext';
+import { revealsAnswer } from './revealsAnswer';
 import { createSlideSeries, findSlideRange } from './slideSeries';
 import { buildSlideTimeline } from './slideTimeline';
 
@@ -53,6 +54,9 @@ export function PresentationTimeline({ spotlight }: { readonly spotlight: SlideH
         {...(highlighted && { emphasized: highlighted })}
         revealAfter={phases?.[0]?.from}
         revealStops={phases && getArrivals(phases)}
+        isLabelHidden={([first, value]) =>
+          first?.text === '★' && revealsAnswer(lesson.question, value?.text ?? '')
+        }
         renderLaneControls={(lane) =>
           !isClerk(lane) && <ServerClickAction server={lane} place="timeline" />
         }

@@ -17,7 +17,7 @@ import { getTextScale, getTextWidth } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
 import { Lanes } from './Lanes';
 import { findLargestTextSize, hasWindowMoved, layoutTimeline, type Spacing } from './layout';
-import { getArrowTone, type TimelineArrow, type TimelineModel } from './model';
+import { getArrowTone, type Label, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
 import type { PlacedLabel } from './placement';
 import { layoutSeries, type TimelineSeries } from './series';
@@ -47,6 +47,8 @@ interface TimelineProps {
   readonly revealAfter?: number | undefined;
   /** The steps that must be uncovered by then, to keep pace with another diagram. */
   readonly revealStops?: readonly RevealStop[] | undefined;
+  /** Such a label keeps its room. */
+  isLabelHidden?(row: Label): boolean;
   /** Controls that are laid over a lane's name. */
   renderLaneControls?(lane: number): ReactNode;
   /** Defaults to all arrows if there is an `onArrowClick`. */
@@ -130,7 +132,10 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     layout.arrows.map(({ arrow }) => arrow.id),
     svgRef,
   );
-  const labels = layout.labels.filter(({ request }) => !request.arrow?.isQuiet);
+  const labels = layout.labels.filter(
+    ({ request }) =>
+      !request.arrow?.isQuiet && !request.rows.some((row) => props.isLabelHidden?.(row)),
+  );
   const labelKeys = useRecycledKeys(
     labels.map(({ request }) => request.key),
     svgRef,
