@@ -69,7 +69,7 @@ for (const [id, slides] of LESSONS) {
       for (const target of hasCluster ? [] : point)
         await expect(highlightedInLog(page, target), text).toBeInViewport({ ratio: 1 });
       for (const target of hasCluster ? point : [])
-        for (const pointed of pointedIn(page, target))
+        for (const pointed of pointedIn(page, keepSharedServers(target, point)))
           await expect
             .soft(
               async () => expect((await faultsOf(pointed)).filter(counts)).toEqual([]),
@@ -86,6 +86,12 @@ for (const [id, slides] of LESSONS) {
     }
     expect(pictures.size, 'each slide has a picture of its own').toBe(slides.length);
   });
+}
+
+/** Of several quorums, only the servers that all of them share are highlighted. */
+function keepSharedServers(target: Pointed, point: readonly Pointed[]): Pointed {
+  const isShared = (name: string) => point.every(({ quorum }) => quorum?.includes(name) ?? true);
+  return target.quorum ? { quorum: target.quorum.filter(isShared) } : target;
 }
 
 /** Waits for the title, because the shared page still shows the previous story. */
@@ -114,7 +120,7 @@ const MESSAGE_NAME_PATTERNS: Readonly<Record<string, string>> = {
   p1a: 'prepare',
   p1b: '(promise|reject)',
   p2a: 'accept',
-  p2b: '(accepted|reject)',
+  p2b: '(accepted|reject|P2B)',
   decision: 'decided',
   'heartbeat-reply': 'heartbeat reply',
   'pre-vote-reply': 'pre-vote (denied|granted)',
