@@ -94,7 +94,11 @@ function Answered({
         ))}
       </ol>
       <p className="question-explanation">
-        {isAboutMistake && <b>Why not: </b>}
+        {isAboutMistake && (
+          <b>
+            <X aria-hidden="true" /> Why not:{' '}
+          </b>
+        )}
         <RichText text={explanation} />
       </p>
     </section>
