@@ -9,6 +9,7 @@ import { getSlides } from '../session/slides';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { layoutNodes } from '../ui/diagrams/cluster/layoutNodes';
 import { layoutScene } from '../ui/diagrams/cluster/layoutScene';
+import { fitCardContent } from '../ui/diagrams/cluster/textLayout';
 import { selectMovingMessages, selectSlideMessages } from './slideMessages';
 
 const load = (name: string) => getBundledScenarios('.').load(`${name}.json`);
@@ -257,4 +258,15 @@ test('the opening shows only decisions, and a proposer in phase 1 names its own 
   const getTags = (slide: number) =>
     showSlide('course/01-why-consensus-paxos', slide).model.servers[2]?.tags;
   expect([getTags(9), getTags(10)]).toEqual([['wants Bob'], []]);
+});
+
+test.each([
+  ['course/02-two-phases-partition', 1, '●●○ has 2, needs 3'],
+  ['course/14-neighbours-blocking', 1, 'decided commit'],
+])('on a projector, slide 1 of %s has room at S%i for “%s”', (lesson, server, text) => {
+  const { model } = showSlide(lesson, 1);
+  const counts = { servers: model.servers.length, clients: 0, cardLines: model.cardLines };
+  const { servers } = layoutNodes({ width: 65, height: 24 }, counts, 'presentation');
+  const { rows } = fitCardContent(model.servers[server - 1], null, servers[server - 1]);
+  expect(toPlainText(rows.map(({ parts }) => parts))).toContain(text);
 });

@@ -249,10 +249,12 @@ function getProcessRows(
 /** "●○ has 1, needs 2", in the colour of its phase. */
 function getTallyRow({ phase, count, needed }: ReplyTally): CardRow {
   const noun = `${phase === 1 ? 'promise' : 'vote'}${needed === 1 ? '' : 's'}`;
-  const dots: TextPart = { text: '●'.repeat(count).padEnd(needed, '○'), kind: 'dots' };
   return {
-    parts: [dots, term(`has ${count}, needs ${needed}`), { text: noun, isOptional: true }],
-    briefParts: [dots, term(`${count} of ${needed} ${noun}`)],
+    parts: [
+      { text: '●'.repeat(count).padEnd(needed, '○'), kind: 'dots' },
+      term(`has ${count}, needs ${needed}`),
+      { text: noun, isOptional: true },
+    ],
     priority: PRIORITY.activity,
     tone: `phase-${phase}`,
   };

@@ -32,7 +32,7 @@ const ZOOMED_COVERAGE = 0.27;
 const LABEL_ROOM: Readonly<Record<Density, number>> = { presentation: 13.5, compact: 10 };
 const CARD_WIDTH = 13.4;
 /** For a card with a single row. */
-const SHORT_CARD_WIDTH = 10.4;
+const SHORT_CARD_WIDTH = 11.6;
 const MIN_WIDE_ZOOM = 1.1;
 /** The text of a slide grows at least this much if it fits, and no larger than the caption. */
 const SLIDE_ZOOM = { min: 1.112, max: 1.5 };

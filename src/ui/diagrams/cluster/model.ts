@@ -18,8 +18,6 @@ export type TextLine = readonly TextPart[];
 
 export interface CardRow {
   readonly parts: TextLine;
-  /** Says the same, optional parts included, on a card that is not wide. */
-  readonly briefParts?: TextLine;
   /** A card that is too small for all rows keeps those with the highest priority. */
   readonly priority: number;
   readonly tone?: 'decided' | 'violation' | 'phase-1' | 'phase-2' | 'ended';
