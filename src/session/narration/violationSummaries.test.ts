@@ -32,7 +32,7 @@ test.each<[bug: string, expected: readonly string[]]>([
   [
     'accept-keeps-np',
     [
-      'Rule broken: S1 accepted 1.S3 but left its promise at 1.S1.',
+      'Rule broken: S1 accepted 1.S3, but left its promise at 1.S1.',
       'Rule broken: S1’s value in 2.S1 is not the one chosen in 1.S3.',
       'Safety violated: there are two different values.',
     ],

@@ -24,7 +24,7 @@ const describeAcceptorState: Summarize = (who, { promised, before }, { proof }) 
   const [highest, held] = [votes[0] ?? null, votes.at(-1) ?? null];
   if (compareBallots(held, highest) >= 0)
     return promised
-      ? `${who} accepted ${ballotOf(held)} but left its promise at ${ballotOf(promised)}`
+      ? `${who} accepted ${ballotOf(held)}, but left its promise at ${ballotOf(promised)}`
       : `${who} accepted ${ballotOf(held)}, but holds no promise`;
   return held
     ? `${who} accepted ${ballotOf(held)} after ${ballotOf(highest)}`
