@@ -6,7 +6,44 @@ import type { KvMessage } from './messages';
 
 export type ClerkState = RoleState<ClerkContext>;
 
-const setup = setupRole({
+/** The lab's clerk: one outstanding call, retried at each server in turn until it is answered. */
+const CLERK = {
+  id: 'clerk',
+  initial: 'idle',
+  states: {
+    idle: {
+      on: {
+        CALL: { target: 'waiting', actions: 'ask the first server' },
+        REPLY: { actions: 'ignore a late reply' },
+      },
+    },
+    thinking: {
+      on: {
+        CALL: { actions: 'queue the call' },
+        TIMEOUT: { target: 'waiting', actions: 'make the next call' },
+        REPLY: { actions: 'ignore a late reply' },
+      },
+    },
+    waiting: {
+      on: {
+        CALL: { actions: 'queue the call' },
+        TIMEOUT: { actions: 'ask the next server' },
+        REPLY: [
+          {
+            guard: 'the client thinks first',
+            target: 'thinking',
+            actions: 'return the answer and think',
+          },
+          { guard: 'another call waits', actions: 'return the answer and call again' },
+          { guard: 'answers the outstanding call', target: 'idle', actions: 'return the answer' },
+          { actions: 'ignore a late reply' },
+        ],
+      },
+    },
+  },
+} as const;
+
+export const clerkRole = setupRole({
   types: {} as { context: ClerkContext; events: ClerkEvent; messages: KvMessage },
   guards: {
     'answers the outstanding call': rules.isReplyToCall,
@@ -25,43 +62,4 @@ const setup = setupRole({
     'make the next call': rules.callNext,
     'ignore a late reply': rules.ignoreReply,
   },
-});
-
-/** The lab's clerk: one outstanding call, retried at each server in turn until it is answered. */
-export const clerkRole = setup
-  .define({
-    id: 'clerk',
-    initial: 'idle',
-    states: {
-      idle: {
-        on: {
-          CALL: { target: 'waiting', actions: 'ask the first server' },
-          REPLY: { actions: 'ignore a late reply' },
-        },
-      },
-      thinking: {
-        on: {
-          CALL: { actions: 'queue the call' },
-          TIMEOUT: { target: 'waiting', actions: 'make the next call' },
-          REPLY: { actions: 'ignore a late reply' },
-        },
-      },
-      waiting: {
-        on: {
-          CALL: { actions: 'queue the call' },
-          TIMEOUT: { actions: 'ask the next server' },
-          REPLY: [
-            {
-              guard: 'the client thinks first',
-              target: 'thinking',
-              actions: 'return the answer and think',
-            },
-            { guard: 'another call waits', actions: 'return the answer and call again' },
-            { guard: 'answers the outstanding call', target: 'idle', actions: 'return the answer' },
-            { actions: 'ignore a late reply' },
-          ],
-        },
-      },
-    },
-  })
-  .createRole();
+}).createRole(CLERK);

@@ -20,6 +20,16 @@ export interface DecidedEvent {
 
 export type LearnerState = RoleState<LearnerContext>;
 
+/** The learner of one instance. */
+const LEARNER = {
+  id: 'learner',
+  initial: 'unaware',
+  states: {
+    unaware: { on: { DECIDED: { target: 'decided', actions: 'learn' } } },
+    decided: { on: { DECIDED: { actions: 'ignore the repeat' } } },
+  },
+} as const;
+
 type Update = Partial<LearnerContext> & Outbox<BasicRoleMessage>;
 
 function learn(_learner: LearnerContext, { from, ballot, value }: DecidedEvent): Update {
@@ -31,25 +41,13 @@ function hearAgain(state: LearnerContext, { from, ballot }: DecidedEvent): Updat
   return { outbox: [explainRule('learner.hearAgain', { from, ballot, value: state.value })] };
 }
 
-const setup = setupRole({
+export const learnerRole = setupRole({
   types: {} as { context: LearnerContext; events: DecidedEvent; messages: BasicRoleMessage },
   actions: {
-    learn: learn,
-    'hear again': hearAgain,
+    learn,
+    'ignore the repeat': hearAgain,
   },
-});
-
-/** The learner of one instance. */
-export const learnerRole = setup
-  .define({
-    id: 'learner',
-    initial: 'unaware',
-    states: {
-      unaware: { on: { DECIDED: { target: 'decided', actions: 'learn' } } },
-      decided: { on: { DECIDED: { actions: 'hear again' } } },
-    },
-  })
-  .createRole();
+}).createRole(LEARNER);
 export const learnerMachine = learnerRole.machine;
 
 export const INITIAL_LEARNER: LearnerState = learnerRole.initial({ value: null });

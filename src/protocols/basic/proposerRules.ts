@@ -149,7 +149,7 @@ export const PROPOSER_RULES: ProposerRules = {
 
   nextBallot,
 
-  /** The vote with the highest ballot among the promises. */
+  /** The highest vote: only its value can have been chosen in a lower ballot (see proposer.ts). */
   voteToAdopt: (promises) =>
     promises.reduce<Vote | null>(
       (best, { vote }) =>

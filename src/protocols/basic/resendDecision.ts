@@ -5,7 +5,13 @@ import type { Address } from '../../sim/address';
 import type { Outbox } from '../../sim/stepper';
 import type { BasicRoleMessage } from './messages';
 import { RETRY_TIMER } from './proposerActions';
-import type { Announcement, AnsweredEvent, ProposerContext, ProposerRules } from './proposerRules';
+import type {
+  Announcement,
+  AnsweredEvent,
+  ProposerContext,
+  ProposerRules,
+  RetryEvent,
+} from './proposerRules';
 import { explainRule } from './ruleFacts';
 
 /**
@@ -27,7 +33,11 @@ export function getUnackedServers({
 /**
  * Resends only to servers that have not acknowledged. A server whose ack was lost sends it again.
  */
-export function resendDecision(rules: ProposerRules, proposer: ProposerContext): Update {
+export function resendDecision(
+  proposer: ProposerContext,
+  _event: RetryEvent,
+  rules: ProposerRules,
+): Update {
   const { answered, attempt: before } = proposer.announcement as Announcement;
   const [ballot, value] = [proposer.ballot as Ballot, proposer.value as Value];
   const attempt = before + 1;
