@@ -65,9 +65,9 @@ test('late rejections: the counterexample opens as a branch, and its link restor
   await elsewhere.close();
 });
 
-test('nothing is proved before any message is sent, and one click leads to where the bug shows', {
-  tag: '@fast',
-}, async ({ page }) => {
+test('nothing is proved before any message is sent, and one click leads to where the bug shows', async ({
+  page,
+}) => {
   const lab = new BugLab(page);
   const { scope } = lab;
   await scope.openPaused('two-proposals');

@@ -4,7 +4,7 @@ import { unpackLinkJson } from '../src/scenario/sharing/link/codec';
 import { Paxoscope } from './paxoscope';
 import { expect } from './test';
 
-const executablePath = findFirefox();
+const { path: executablePath, reason } = findFirefox();
 
 /** `page` is Chromium's. The channel drives an ordinary Firefox over WebDriver BiDi. */
 const test = base.extend<{ firefoxPage: Page }>({
@@ -24,7 +24,7 @@ const test = base.extend<{ firefoxPage: Page }>({
   },
 });
 
-test.skip(executablePath === undefined, 'Firefox is not installed');
+test.skip(executablePath === undefined, reason);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function readCaptions(page: Page): Promise<unknown[]> {

@@ -9,9 +9,9 @@ const chosen = (page: Page) => sheet(page).getByRole('option', { selected: true 
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-test('typing searches, arrows move, Enter opens: a lesson in the presentation, a test in the sandbox', {
-  tag: '@fast',
-}, async ({ page }) => {
+test('typing searches, arrows move, Enter opens: a lesson in the presentation, a test in the sandbox', async ({
+  page,
+}) => {
   const scope = new Paxoscope(page);
   await page.goto('./#scenario=introduction&view=stage');
   const title = scope.button('Start here: how three servers agree');

@@ -35,9 +35,7 @@ test('on the first slide, a click on S3 followed by Next ends with apple decided
   }
 });
 
-test('two crashes leave no majority, until a server comes back', { tag: '@fast' }, async ({
-  page,
-}) => {
+test('two crashes leave no majority, until a server comes back', async ({ page }) => {
   await page.goto('./#view=stage&scenario=introduction');
   await crash(page, 'S2');
   await crash(page, 'S3');

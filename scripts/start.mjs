@@ -2,11 +2,12 @@
 import { join } from 'node:path';
 import { sendFile } from '../bin/fileServer.mjs';
 import { askedPort, servePage } from '../bin/servePage.mjs';
-import { buildPage, buildSingleFile, SINGLE_FILE } from './build/build.mjs';
+import { buildPage, buildSingleFile, PAGE_FOLDER, SINGLE_FILE } from './build/build.mjs';
 
 const port = askedPort();
 console.log('Building Paxoscope …');
-const folder = await buildPage('start');
+// scripts/test.mjs builds the page while the unit tests run.
+const folder = process.env.E2E_PAGE_IS_BUILT ? PAGE_FOLDER : await buildPage('start');
 
 /** @type {Promise<void> | undefined} */
 let singleFileBuild;

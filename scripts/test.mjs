@@ -74,7 +74,8 @@ const browser = isInteractive()
   ? { succeeded: await runNode(FIND_BROWSER), output: '' }
   : captureNode(FIND_BROWSER);
 
-// The static checks run beside the unit tests, because neither keeps every core busy by itself.
+// The build and the static checks run beside the unit tests, because none keeps every core busy.
+const build = captureNode(['scripts/test/buildPage.mjs']);
 const checks = staticChecks(tier.checks);
 const results = [];
 for (const run of tier.vitest) results.push(await unitTests(run));
@@ -118,10 +119,12 @@ function browserTests(filter) {
   const report = freshReport('playwright');
   const args = [toolScript('@playwright/test', 'playwright'), 'test', ...filter];
   return step('End-to-end tests', async () => {
-    const { succeeded, output } = await browser;
-    process.stdout.write(output);
-    if (!succeeded) return tally({ failed: 1 });
-    const env = { E2E_PORT: process.env.E2E_PORT ?? String(await freePort()) };
+    for (const { succeeded, output } of [await browser, await build]) {
+      process.stdout.write(output);
+      if (!succeeded) return tally({ failed: 1 });
+    }
+    const port = process.env.E2E_PORT ?? String(await freePort());
+    const env = { E2E_PORT: port, E2E_PAGE_IS_BUILT: 'true' };
     return playwrightTally(report, await runNode(args, env));
   });
 }

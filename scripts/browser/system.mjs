@@ -1,4 +1,5 @@
 // Finds browsers that are already installed.
+import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -58,14 +59,33 @@ function placesToLook() {
   return COMMANDS.flatMap((command) => combine([...onPath(), '/usr/bin', '/snap/bin'], [command]));
 }
 
-/** @returns {string | undefined} */
-export function findFirefox() {
-  return [
-    ...combine(onPath(), ['firefox-esr', 'firefox']),
+/** Playwright sends commands that an older Firefox does not know. */
+const MIN_FIREFOX_VERSION = 143;
+
+/**
+ * The first Firefox that Playwright can drive, or else why there is none.
+ * @param {string[]} [installed]
+ * @param {(path: string) => string} [readVersion]
+ * @returns {{ path?: string, reason?: string }}
+ */
+export function findFirefox(installed = listFirefoxes(), readVersion = printVersion) {
+  const versions = installed.map((path) => Number(/\d+/.exec(readVersion(path))?.[0]));
+  const path = installed[versions.findIndex((version) => version >= MIN_FIREFOX_VERSION)];
+  if (path) return { path };
+  const found = versions.map((version) => version || 'an unknown version').join(', ') || 'none';
+  return { reason: `Playwright needs Firefox ${MIN_FIREFOX_VERSION} or newer; found ${found}` };
+}
+
+/** @returns {string[]} */
+const listFirefoxes = () =>
+  [
+    ...combine(onPath(), ['firefox', 'firefox-esr']),
     '/Applications/Firefox.app/Contents/MacOS/firefox',
     join(process.env.PROGRAMFILES ?? '', 'Mozilla Firefox', 'firefox.exe'),
-  ].find(existsSync);
-}
+  ].filter(existsSync);
+
+/** @param {string} path */
+const printVersion = (path) => spawnSync(path, ['--version'], { encoding: 'utf8' }).stdout ?? '';
 
 /**
  * @param {string} command

@@ -5,6 +5,7 @@ import { giveUp } from '../../bin/giveUp.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
+export const PAGE_FOLDER = join(root, 'dist');
 export const SINGLE_FILE = 'paxoscope.html';
 
 /**
@@ -14,7 +15,7 @@ export const SINGLE_FILE = 'paxoscope.html';
 export async function buildPage(mode = 'production') {
   const { build } = await vite();
   await build({ root, mode, logLevel: 'warn' });
-  return join(root, 'dist');
+  return PAGE_FOLDER;
 }
 
 /**

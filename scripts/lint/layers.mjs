@@ -17,6 +17,7 @@ const LAYERS = [
   ['cli'],
   ['session'],
   ['ui'],
+  ['diagram-models'],
   ['page'],
   [
     'panels',
@@ -75,7 +76,7 @@ function higherLayers(folder, alsoForbidden = []) {
   const group = [
     ...climbingInto(FOLDERS.filter((other) => isBelow(folder, other))),
     ...(isBelow('cli', folder) ? climbingInto(['cli']) : []),
-    ...(isBelow(folder, 'ui') ? ['react', 'react-dom/**'] : []),
+    ...(isBelow(folder, 'ui') || folder === 'diagram-models' ? ['react', 'react-dom/**'] : []),
     ...alsoForbidden,
   ];
   return { group, message: HIGHER_LAYER };

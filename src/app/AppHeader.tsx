@@ -2,7 +2,7 @@ import { CircleHelp, type LucideIcon, Search, Share2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { useSessionPart } from '../page/hooks/useSession';
-import { createHash } from '../page/urlOptions';
+import { createHash } from '../page/url/urlOptions';
 import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
 import './appHeader.css';

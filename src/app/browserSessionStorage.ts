@@ -1,7 +1,7 @@
 import { randomId } from '../page/browser';
-import type { BrowserHistory, HistoryEntry } from '../page/navigation';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
-import { getOwnUrl } from '../page/pageUrl';
+import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
+import { getOwnUrl } from '../page/url/pageUrl';
 import type { SavedPlaylist } from '../session/playlist/playlistPlayer';
 
 /**

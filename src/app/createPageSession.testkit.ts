@@ -1,8 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
-import { fetchBundledPlaylist, loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import type { PageOptions, PageSession } from '../page/pageSession';
-import { parseUrlOptions } from '../page/urlHash';
+import {
+  fetchBundledPlaylist,
+  loadBundledScenario,
+  loadCatalogue,
+} from '../page/scenarios/loadScenario';
+import { parseUrlOptions } from '../page/url/urlHash';
 import { createFakeExplorer } from '../panels/explore/fakeExplorer.testkit';
 import { directChecker } from '../screens/trace-viewer/directChecker.testkit';
 import { createPageSession } from './createPageSession';

@@ -1,6 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { isJsonEqual } from '../lib/json';
-import { notifySessionRestored, startAutosave } from '../page/autosave';
 import { trackLessonProgress } from '../page/course/courseProgress';
 import { createLessonDecks } from '../page/course/lessonDecks';
 import {
@@ -9,10 +8,10 @@ import {
   openPlaylistText,
   restorePlaylist,
 } from '../page/course/playlists';
-import { createDrafts } from '../page/drafts';
+import { createDrafts } from '../page/drafts/drafts';
+import { presentDraft } from '../page/drafts/recordDraft';
+import { rescueDrafts } from '../page/drafts/rescueDrafts';
 import { reportFailure } from '../page/failureReporter';
-import { applyPreferences, followLink, startPresentation } from '../page/followLink';
-import { FIRST_LESSON_ID, getInitialView, isFirstVisit, type VisitInfo } from '../page/initialView';
 import {
   createLayoutStore,
   type LayoutStorage,
@@ -22,31 +21,37 @@ import {
   syncLayoutWithLesson,
 } from '../page/layout';
 import { loadCode } from '../page/loadCode';
-import { createNavigation } from '../page/navigation';
-import { showLatestDraft } from '../page/pageLocation';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
+import { createSafetyPanelStore, type SafetyPanelStore } from '../page/safetyPanelStore';
+import { notifySessionRestored, startAutosave } from '../page/saving/autosave';
+import { keepSandboxRuns } from '../page/saving/sandboxRuns';
 import {
   applyProtocolVariant,
   getVariantFromUrl,
   notifyIfSubstituted,
-} from '../page/protocolVariant';
-import { presentDraft } from '../page/recordDraft';
-import { rescueDrafts } from '../page/rescueDrafts';
-import { createRunLinks } from '../page/runLinks';
-import { createSafetyPanelStore, type SafetyPanelStore } from '../page/safetyPanelStore';
-import { keepSandboxRuns } from '../page/sandboxRuns';
-import { createScenarioOpener, withSeed } from '../page/scenarioOpener';
+} from '../page/scenarios/protocolVariant';
+import { createScenarioOpener, withSeed } from '../page/scenarios/scenarioOpener';
+import { withScenarioSuggestion } from '../page/scenarios/suggestScenario';
 import { createScreenActions } from '../page/screenActions';
-import { withScenarioSuggestion } from '../page/suggestScenario';
 import type { CheckProgress } from '../page/trace/traceState';
-import type { UrlOptions } from '../page/urlHash';
-import { hasContentOption, opensNewSandbox, showsRun } from '../page/urlOptions';
+import { applyPreferences, followLink, startPresentation } from '../page/url/followLink';
+import {
+  FIRST_LESSON_ID,
+  getInitialView,
+  isFirstVisit,
+  type VisitInfo,
+} from '../page/url/initialView';
+import { createNavigation } from '../page/url/navigation';
+import { showLatestDraft } from '../page/url/pageLocation';
+import { createRunLinks } from '../page/url/runLinks';
+import type { UrlOptions } from '../page/url/urlHash';
+import { hasContentOption, opensNewSandbox, showsRun } from '../page/url/urlOptions';
 import { findLesson } from '../scenario/course/course';
 import type { ClusterSettings } from '../scenario/format';
-import type { LessonDraft } from '../session/lessonDraft';
-import { createSandboxScenario } from '../session/newRun';
+import type { LessonDraft } from '../session/drafts/lessonDraft';
 import type { ActivePlaylist } from '../session/playlist/playlistPlayer';
 import { isRunSlide } from '../session/playlist/playlistSlides';
+import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';
 
 export const DEFAULT_SCENARIO_ID = 'opening';

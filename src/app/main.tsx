@@ -9,19 +9,23 @@ import {
   isBrowserMemoryTight,
   startBrowserTimer,
 } from '../page/browser';
-import { browserDrafts } from '../page/browserDrafts';
-import { fetchText, getHostedBuildId } from '../page/bundledFiles';
-import { getFullPageHash, hasEmbedOption, wantsOfflineCopy } from '../page/embedOptions';
+import { browserDrafts } from '../page/drafts/browserDrafts';
 import { loadCode } from '../page/loadCode';
-import { fetchBundledPlaylist, loadBundledScenario, loadCatalogue } from '../page/loadScenario';
 import { startOfflineUse } from '../page/offline/startOfflineUse';
+import { fetchText, getHostedBuildId } from '../page/scenarios/bundledFiles';
+import {
+  fetchBundledPlaylist,
+  loadBundledScenario,
+  loadCatalogue,
+} from '../page/scenarios/loadScenario';
 import { createWorkerChecker } from '../page/trace/workerChecker';
+import { getFullPageHash, hasEmbedOption, wantsOfflineCopy } from '../page/url/embedOptions';
 import {
   hasWatchOption,
   parseSpeakerPairId,
   parseUrlOptions,
   type UrlOptions,
-} from '../page/urlHash';
+} from '../page/url/urlHash';
 import { createWorkerExplorer } from '../page/workerExplorer';
 import { createPairedExplorer } from '../panels/explore/pairedExplorer';
 import type { Explorer } from '../scenario/explore/types';

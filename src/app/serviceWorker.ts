@@ -2,7 +2,7 @@
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { OFFLINE_MARKER } from '../../bin/offlineMarker.mjs';
-import { isLocalUrl } from '../page/pageUrl';
+import { isLocalUrl } from '../page/url/pageUrl';
 
 /** Defined by scripts/build/serviceWorker.mjs. */
 declare const BUILD: {

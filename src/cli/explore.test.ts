@@ -82,7 +82,9 @@ describe('npm run explore', () => {
     expect(lines[0]).toMatch(/what is wrong made no difference: no proof$/);
   });
 
-  test('gives a counterexample that is a scenario, and shows the violation', async () => {
+  test('gives a counterexample that is a scenario, and shows the violation', {
+    tags: ['slow'],
+  }, async () => {
     const { status, lines } = await explore(file('right'), file('wrong'), '--json', '--depth', '6');
     const result = lines.map((line) => JSON.parse(line));
     expect(result.map(({ verdict }) => verdict)).toEqual(['bounded', 'violation']);

@@ -7,13 +7,23 @@ import { runCli, runCliJson } from './runCli.testkit';
 
 const earlier = (name: string): string => `fixtures/releases/db9fe73e/commands/${name}`;
 const later = (name: string): string => `fixtures/releases/53b30a10/commands/${name}`;
+const from1e9776b0 = (name: string): string => `fixtures/releases/1e9776b0/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
     .split('\n')
     .map((line) => JSON.parse(line));
 
-const SENTENCES = ['message', 'summary', 'text', 'rule', 'checkSummary', 'readSummary'];
+const SENTENCES = [
+  'message',
+  'summary',
+  'text',
+  'rule',
+  'checkSummary',
+  'readSummary',
+  'cause',
+  'exception',
+];
 
 /** The recorded commands ran in their own folder. Windows may write either separator. */
 const matchPath = (name: string) =>
@@ -68,6 +78,16 @@ test('grade writes the same rows for a Gradescope export', async () => {
   expectCsv(read(out), read(later('gradescope.expected.csv')));
 });
 
+test('grade writes the same ids for a Gradescope export', async () => {
+  const [out, zip] = [getTemporaryPath('grades.csv'), from1e9776b0('gradescope-ids.zip')];
+  expect((await gradeExport(zip, out)).status).toBe(1);
+  expectCsv(read(out), read(from1e9776b0('gradescope-ids.expected.csv')));
+  expect(await runCliJson('grade', later('homework-link.txt'), zip)).toMatchObject({
+    status: 1,
+    lines: toExpected(readJsonLines(from1e9776b0('gradescope-ids.expected.jsonl'))),
+  });
+});
+
 test('grade writes the same rows for a Canvas export', async () => {
   const out = getTemporaryPath('grades.jsonl');
   expect((await gradeExport(later('canvas.zip'), out)).status).toBe(1);
@@ -92,6 +112,17 @@ test.each([
   ['check', later('roles-unnamed'), ROLES, 1],
   ['check', later('vote-ballot'), [later('vote-ballot.jsonl')], 1],
   ['scenario', later('slide-keys'), [later('slide-keys.json')], 0],
+  ...[
+    ['check', 'round-0-without-majority', 'jsonl', 1],
+    ['check', 'vote-overwrites-decision', 'jsonl', 0],
+    ['check', 'owner-field-first', 'jsonl', 0],
+    ['scenario', 'sync-logs', 'json', 0],
+  ].map(([command, name, extension, status]) => [
+    command,
+    from1e9776b0(name),
+    [from1e9776b0(`${name}.${extension}`)],
+    status,
+  ]),
 ])('%s gives the same result for %s', async (command, name, args, status) => {
   expect(await runCliJson(command, ...args)).toMatchObject({
     status,
@@ -100,7 +131,11 @@ test.each([
 });
 
 // A table that was refused may come to be read.
-const TABLES = [earlier('reachable.expected.jsonl'), later('reachable-3.expected.jsonl')]
+const TABLES = [
+  earlier('reachable.expected.jsonl'),
+  later('reachable-3.expected.jsonl'),
+  from1e9776b0('reachable-4.expected.jsonl'),
+]
   .flatMap(readJsonLines)
   .filter(({ verdict }) => verdict !== 'invalid');
 

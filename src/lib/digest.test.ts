@@ -6,7 +6,7 @@ const digestOf = (...texts: readonly string[]) =>
   digestToHex(texts.reduce(updateDigest, EMPTY_DIGEST));
 
 describe('a digest', () => {
-  test('is sixteen hexadecimal digits, the same every time', () => {
+  test('is sixteen hexadecimal digits, the same every time', { tags: ['slow'] }, () => {
     fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' })), (texts) => {
         expect(digestOf(...texts)).toMatch(/^[0-9a-f]{16}$/);

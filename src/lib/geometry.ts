@@ -32,3 +32,7 @@ export const getBoxAround = ({ x, y }: Point, { width, height }: Size): Box => (
   width,
   height,
 });
+
+/** `min` wins if the bounds cross. */
+export const clamp = (value: number, min: number, max: number): number =>
+  Math.max(min, Math.min(max, value));

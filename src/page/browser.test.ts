@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
 import { browserPreferenceStorage, panelSizeStorage } from './browser';
-import { fetchText } from './bundledFiles';
+import { fetchText } from './scenarios/bundledFiles';
 
 function kept(preferences: unknown) {
   localStorage.setItem('paxoscope.preferences', JSON.stringify(preferences));

@@ -1,6 +1,6 @@
-import { createDraftStorage } from './draftStorage';
-import type { DraftEnvironment } from './drafts';
-import type { BrowserHistory, HistoryEntry } from './navigation';
+import { createDraftStorage } from './drafts/draftStorage';
+import type { DraftEnvironment } from './drafts/drafts';
+import type { BrowserHistory, HistoryEntry } from './url/navigation';
 
 let counter = 0;
 

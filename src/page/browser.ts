@@ -1,10 +1,10 @@
-import type { FrameScheduler } from '../session/clock';
+import type { FrameScheduler } from '../session/playback/clock';
+import type { MemoryCheck } from '../session/playback/runLimits';
 import {
   isValidPreferenceEntry,
   type PreferenceStorage,
   RETIRED_PREFERENCES,
 } from '../session/preferences';
-import type { MemoryCheck } from '../session/runLimits';
 import { type LayoutStorage, PAGE_VIEWS, parseSavedLayout } from './layout';
 import type { StartTimer } from './workerExplorer';
 

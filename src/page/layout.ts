@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Session } from '../session/session';
 import type { SessionState } from '../session/state';
-import type { PracticeLink } from './practiceLink';
+import type { PracticeLink } from './url/practiceLink';
 
 export const PANEL_NAMES = [
   'Cluster',

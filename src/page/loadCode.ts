@@ -1,4 +1,4 @@
-import { isPageReachable } from './bundledFiles';
+import { isPageReachable } from './scenarios/bundledFiles';
 
 /** Some of the page's own code could not be fetched. */
 export class DownloadError extends Error {

@@ -3,20 +3,20 @@ import type { PreemptionPolicy } from '../paxos/preemption';
 import type { ProtocolName } from '../protocol-api/settings';
 import type { Explorer } from '../scenario/explore/types';
 import type { EncodedLink } from '../scenario/sharing/link/codec';
-import type { LessonDraft } from '../session/lessonDraft';
+import type { LessonDraft } from '../session/drafts/lessonDraft';
 import type { PlaylistStore, SavedPlaylist } from '../session/playlist/playlistPlayer';
 import type { Session } from '../session/session';
 import type { SessionOptions } from '../session/sessionCore';
 import type { CoursePlace } from './course/coursePlace';
-import type { DraftEnvironment, Drafts } from './drafts';
+import type { DraftEnvironment, Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
-import type { CatalogueEntry, ScenarioLoadResult } from './loadScenario';
-import type { BrowserHistory } from './navigation';
 import type { SafetyPanelStore } from './safetyPanelStore';
+import type { CatalogueEntry, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
 import type { CheckProgress, ImportedContent } from './trace/traceState';
 import type { TraceChecker } from './trace/workerChecker';
-import type { UrlOptions } from './urlHash';
+import type { BrowserHistory } from './url/navigation';
+import type { UrlOptions } from './url/urlHash';
 
 export interface PageOptions extends SessionOptions {
   readonly link: UrlOptions;

@@ -4,8 +4,8 @@ import { createPageSession } from '../app/createPageSession';
 import { createFakeExplorer } from '../panels/explore/fakeExplorer.testkit';
 import { fakeDrafts, fakeHistory } from './browser.testkit';
 import { SessionProvider } from './hooks/useSession';
-import { loadScenarioFromText } from './loadScenario';
 import type { PageSession } from './pageSession';
+import { loadScenarioFromText } from './scenarios/loadScenario';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 

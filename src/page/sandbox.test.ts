@@ -6,7 +6,7 @@ import { submitClerkCall } from '../panels/key-value/clerkCalls';
 import { getActiveLeaders } from '../session/queries/leaderView';
 import { getPageCommand } from './commands/pageCommands';
 import { setDetailsOpen, showPanel } from './layout';
-import { parseUrlOptions } from './urlHash';
+import { parseUrlOptions } from './url/urlHash';
 
 const FRAME_MS = 50;
 

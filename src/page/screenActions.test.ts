@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../app/createPageSession.testkit';
-import { createSandboxScenario } from '../session/newRun';
+import { createSandboxScenario } from '../session/sandbox/newRun';
 import { fakeHistory } from './browser.testkit';
-import { FIRST_LESSON_ID } from './initialView';
-import { parseUrlOptions } from './urlHash';
+import { FIRST_LESSON_ID } from './url/initialView';
+import { parseUrlOptions } from './url/urlHash';
 
 function createStorage() {
   const saved = { session: null, sandbox: null, writes: 0 };

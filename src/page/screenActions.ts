@@ -4,10 +4,10 @@ import type { Scenario } from '../scenario/format';
 import type { RunPath } from '../scenario/sharing/replay';
 import { trackWayBack, type WayBack } from './course/wayBack';
 import { openEditor, type PageView } from './layout';
-import type { Navigation } from './navigation';
-import type { PageStores } from './pageLocation';
-import type { PracticeLink } from './practiceLink';
-import { isSandboxView, type SandboxRuns } from './sandboxRuns';
+import { isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
+import type { Navigation } from './url/navigation';
+import type { PageStores } from './url/pageLocation';
+import type { PracticeLink } from './url/practiceLink';
 
 export type HomePart = 'top' | 'course';
 

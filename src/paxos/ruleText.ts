@@ -101,9 +101,9 @@ export function formatPossessive(from: Address | null, me: string): string {
 }
 
 /** "S1", "S1 and S3", "S1, S2 and S3". */
-export function formatList(items: readonly string[]): string {
+export function formatList(items: readonly string[], conjunction = 'and'): string {
   const last = items.at(-1) ?? 'nobody';
-  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} and ${last}`;
+  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }
 
 export function formatValue(value: Value | null): string {

@@ -1,12 +1,10 @@
 import { joinPhrases, type Phrase, type PhraseOrString, phrase } from '../paxos/phrase';
+import { formatList } from '../paxos/ruleText';
 import { formatAddress } from '../sim/address';
 import type { Frame } from './machines';
 import { type BallotFormat, getHighestVote, type TableVote, type VoteTable } from './table';
 
 export const formatAcceptor = (acceptor: number): string => formatAddress(acceptor + 1);
-
-export const formatList = (items: readonly string[], conjunction = 'and'): string =>
-  [items.slice(0, -1).join(', '), items.at(-1)].filter(Boolean).join(` ${conjunction} `);
 
 export const formatAcceptors = (acceptors: readonly number[]): string =>
   formatList(acceptors.map(formatAcceptor));
@@ -51,7 +49,7 @@ function describeFrame(
   const reports = granted.flatMap(({ from, vote }) =>
     vote ? [`${formatVote(vote, formatBallot)} (${formatAcceptor(from)})`] : [],
   );
-  const reported = formatList(reports) || 'no vote';
+  const reported = reports.length > 0 ? formatList(reports) : 'no vote';
   const heard = step.copies
     ? `${conjugate(step.to, 'promise')}, and a late copy of the old promise from ${formatAcceptors(step.copies)} counts too. They report ${reported}.`
     : `${conjugate(senders, 'promise')}, reporting ${reported}.`;

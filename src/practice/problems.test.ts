@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findLessonPractice } from '../page/practiceLink';
+import { findLessonPractice } from '../page/url/practiceLink';
 import { CHANGES } from './changes';
 import { markNextProblem } from './nextProblems';
 import { findProblem, getFirstProblemId, PROBLEM_KINDS } from './problems';

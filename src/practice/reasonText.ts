@@ -1,4 +1,5 @@
-import { formatAcceptor, formatList } from './narration';
+import { formatList } from '../paxos/ruleText';
+import { formatAcceptor } from './narration';
 import type { Attempt, CastVote, Conflict, Obstacle, Reason } from './reasons';
 import { type BallotFormat, getBallots, getValues, getVotes, type VoteTable } from './table';
 

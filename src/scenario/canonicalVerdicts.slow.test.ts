@@ -12,7 +12,7 @@ import { MULTI_BUGS } from '../protocols/multi';
 import { MULTI_KV_BUGS } from '../protocols/multi/kv/bugs';
 import { getProtocolOf } from '../protocols/registry';
 import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
-import { createUniqueCall } from './randomClerks.testkit';
+import { createUniqueCall } from './random/randomClerks.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -21,7 +21,7 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from './randomRun.testkit';
+} from './random/randomRun.testkit';
 import { createRun, type Snapshot } from './run';
 
 // In random runs with and without bugs, every step is checked again using only what the explorer

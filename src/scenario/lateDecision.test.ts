@@ -17,7 +17,7 @@ import {
   COMMON_USER_VERBS,
   getUserAction,
   type StepResult,
-} from './randomRun.testkit';
+} from './random/randomRun.testkit';
 import { createRun, type Snapshot } from './run';
 import { runToVerdict } from './verdict';
 

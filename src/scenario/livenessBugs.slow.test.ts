@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterWorld } from '../protocol-api/world';
 import { getAvailableBugs } from './bugCatalogue';
 import { atCurrentTime, done, scenario, start, type UntimedClusterEvent } from './cluster.testkit';
-import { createUniqueCall } from './randomClerks.testkit';
+import { createUniqueCall } from './random/randomClerks.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -13,7 +13,7 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from './randomRun.testkit';
+} from './random/randomRun.testkit';
 import { createRun, type Snapshot } from './run';
 
 // Bugs documented as only slowing or stalling a cluster must violate no property in random runs, with

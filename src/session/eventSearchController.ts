@@ -1,6 +1,4 @@
 import type { VocabularyName } from '../paxos/vocabulary';
-import { startTimeBudget } from './chunkedWork';
-import type { FrameScheduler } from './clock';
 import {
   createEventSearcher,
   type EventMatches,
@@ -8,6 +6,8 @@ import {
   parseEventQuery,
   type SearchableBranch,
 } from './indexes/eventSearch';
+import { startTimeBudget } from './playback/chunkedWork';
+import type { FrameScheduler } from './playback/clock';
 
 export interface EventSearchState {
   /** The query as typed. */

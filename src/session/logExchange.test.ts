@@ -5,7 +5,7 @@ import { multiPresenter } from '../protocols/multi/presenter';
 import { decodeScenario } from '../scenario/format';
 import { encodeScenario } from '../scenario/format/encode';
 import { getMessageLabel } from './narration/messageLabel';
-import { createNewRun, createSandboxScenario } from './newRun';
+import { createNewRun, createSandboxScenario } from './sandbox/newRun';
 
 test.each([
   ['multi', 'gossip', 'expected "heartbeats" or "logs"'],

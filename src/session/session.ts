@@ -4,23 +4,23 @@ import type { Scenario } from '../scenario/format';
 import type { Run } from '../scenario/run';
 import { type ReplayEnd, type RunPath, replayRunPath } from '../scenario/sharing/replay';
 import type { Address } from '../sim/address';
-import type { Branch, BranchReader } from './branch';
-import { runInFrameChunks } from './chunkedWork';
-import type { VirtualClock } from './clock';
-import { createExercisePlayer, type ExercisePlayer } from './exercisePlayer';
+import type { Branch, BranchReader } from './branches/branch';
+import type { CaptionedBranch } from './drafts/lessonDraft';
 import { findAdjacentMatch } from './indexes/eventSearch';
-import type { CaptionedBranch } from './lessonDraft';
-import { createLessonNavigation, type LessonNavigation } from './lessonNavigation';
-import { createLessonPlayer, type LessonPlayer } from './lessonPlayer';
+import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
+import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
+import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
 import type { EventNarration } from './narration/narrator';
-import { createPlayback, type PlaybackControls } from './playback';
+import { runInFrameChunks } from './playback/chunkedWork';
+import type { VirtualClock } from './playback/clock';
+import { createPlayback, type PlaybackControls } from './playback/playback';
+import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
 import type { Preferences } from './preferences';
 import { getFocusedSlot } from './queries/focusedSlot';
 import { isSameTarget, type SelectionTarget } from './queries/selectionTarget';
-import { createRenderScheduler, type RenderScheduler } from './renderScheduler';
+import { createUserActions, type UserActions } from './sandbox/userActions';
 import { createSessionCore, type SessionCore, type SessionOptions } from './sessionCore';
 import type { OpenDialog, Problem, SessionState } from './state';
-import { createUserActions, type UserActions } from './userActions';
 
 /** An open run: its state, and the actions for navigating and changing it. */
 export interface Session {

@@ -6,24 +6,24 @@ import type { VocabularyName } from '../paxos/vocabulary';
 import { VIOLATION_TITLES } from '../protocol-api/properties/property';
 import type { Scenario } from '../scenario/format';
 import { createRun, type Snapshot } from '../scenario/run';
-import { type Branch, createBranch } from './branch';
-import { createBranchManager } from './branchManager';
-import { createVirtualClock, type FrameScheduler } from './clock';
+import { type Branch, createBranch } from './branches/branch';
+import { createBranchManager } from './branches/branchManager';
 import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
-import { describeScriptRemark } from './narration/describeScriptRemark';
-import { type EventNarration, narrateSummary } from './narration/narrator';
-import { summarizeViolation } from './narration/violationSummaries';
-import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
-import { getFocusedSlot } from './queries/focusedSlot';
-import { getPropertyStatement } from './queries/safety';
-import type { SelectionTarget } from './queries/selectionTarget';
-import type { MemoryCheck } from './runLimits';
 import {
   getDefaultSteppingMode,
   getLessonPosition,
   type LessonPosition,
   type RequestedStop,
-} from './slides';
+} from './lesson/slides';
+import { describeScriptRemark } from './narration/describeScriptRemark';
+import { type EventNarration, narrateSummary } from './narration/narrator';
+import { summarizeViolation } from './narration/violationSummaries';
+import { createVirtualClock, type FrameScheduler } from './playback/clock';
+import type { MemoryCheck } from './playback/runLimits';
+import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
+import { getFocusedSlot } from './queries/focusedSlot';
+import { getPropertyStatement } from './queries/safety';
+import type { SelectionTarget } from './queries/selectionTarget';
 import type { CaptionTopic, Problem, SessionState } from './state';
 
 export interface SessionOptions {

@@ -2,16 +2,16 @@ import type { PropertyKind } from '../protocol-api/properties/property';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
 import type { Address } from '../sim/address';
-import type { BranchView } from './branchManager';
-import type { WorkProgress } from './chunkedWork';
+import type { BranchView } from './branches/branchManager';
 import type { EventSearchState } from './eventSearchController';
 import type { RunTrace } from './indexes/runTrace';
+import type { LessonPosition } from './lesson/slides';
 import type { Milestone } from './narration/milestones';
 import type { EventNarration } from './narration/narrator';
+import type { WorkProgress } from './playback/chunkedWork';
+import type { Breakpoint, RunGoal } from './playback/stopConditions';
 import type { Preferences } from './preferences';
 import type { SelectionTarget } from './queries/selectionTarget';
-import type { LessonPosition } from './slides';
-import type { Breakpoint, RunGoal } from './stopConditions';
 
 /** `undo` is true if the toast reports an action that can be undone. */
 export interface Toast {

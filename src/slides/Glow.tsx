@@ -1,6 +1,6 @@
 import { easeQuadIn } from 'd3-ease';
 import type { ReactElement } from 'react';
-import { getPhaseProgress, type SlideTransition } from '../session/slideTransition';
+import { getPhaseProgress, type SlideTransition } from '../session/lesson/slideTransition';
 import { useTransitionStyle } from './useTransition';
 
 function fadeOut(element: HTMLElement, now: SlideTransition | null): void {

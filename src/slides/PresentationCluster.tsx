@@ -1,12 +1,19 @@
 import { easeCubicInOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import { useContext, useMemo, useState } from 'react';
+import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
+import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
-import { buildClusterModel } from '../panels/cluster/clusterModel';
-import type { DrawnMessage } from '../panels/cluster/messageModels';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
 import { getMessageFateAt } from '../session/indexes/runTrace';
+import { resolveSlideOptions } from '../session/lesson/slideOptions';
+import { isOwnRun } from '../session/lesson/slides';
+import {
+  getCurrentPhase,
+  getPhaseProgress,
+  type SlideTransition,
+} from '../session/lesson/slideTransition';
 import { findOutcomeEvent } from '../session/narration/outcome';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
 import {
@@ -14,13 +21,6 @@ import {
   resolveSlideHighlight,
   type SlideHighlight,
 } from '../session/queries/slideHighlight';
-import { resolveSlideOptions } from '../session/slideOptions';
-import { isOwnRun } from '../session/slides';
-import {
-  getCurrentPhase,
-  getPhaseProgress,
-  type SlideTransition,
-} from '../session/slideTransition';
 import { findEnvelope } from '../sim/world';
 import { ClusterDiagram } from '../ui/diagrams/cluster/ClusterDiagram';
 import type { ClusterTarget, MessageMotion } from '../ui/diagrams/cluster/model';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { usePageSession, useSession } from '../page/hooks/useSession';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
 import { isClerk } from '../protocol-api/clerkCalls';
-import { getArrivals } from '../session/slideTransition';
+import { getArrivals } from '../session/lesson/slideTransition';
 import type { SharedRows } from '../ui/diagrams/rowScale';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';

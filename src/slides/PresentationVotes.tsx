@@ -1,9 +1,9 @@
 import { type ReactNode, useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { buildSlotVotesModel } from '../page/slotVotesModel';
+import { showsChosen } from '../session/lesson/slideOptions';
 import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getSlotVotes } from '../session/queries/slotVotes';
-import { showsChosen } from '../session/slideOptions';
 import { VotesDiagram } from '../ui/diagrams/votes/VotesDiagram';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useTransitionFrame } from './useTransition';

@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
-import { resolveSlideOptions, type SlideOptions } from '../session/slideOptions';
-import type { SlideTransition } from '../session/slideTransition';
+import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
+import type { SlideTransition } from '../session/lesson/slideTransition';
 import { measureLog } from '../ui/diagrams/log/layout';
 import { TimelineWithLog } from '../ui/diagrams/TimelineWithLog';
 import { PresentationCluster } from './PresentationCluster';

@@ -5,7 +5,7 @@ import { usePhraseFormatter } from '../page/hooks/useVocabulary';
 import { toPhrase } from '../paxos/phrase';
 import { findBug } from '../scenario/bugCatalogue';
 import { getBugQuestion } from '../scenario/course/bugQuestions';
-import type { SlideOptions } from '../session/slideOptions';
+import type { SlideOptions } from '../session/lesson/slideOptions';
 import './slideMarks.css';
 
 /** Says that a slide starts another run. */

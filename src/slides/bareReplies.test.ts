@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { buildClusterModel } from '../panels/cluster/clusterModel';
-import { getPendingMessages } from '../panels/cluster/messageModels';
+import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
+import { getPendingMessages } from '../diagram-models/cluster/messageModels';
 import { getBundledScenarios } from '../scenario/bundledScenarios.testkit';
 import {
   createThumbnailSession,
   getSlideState,
 } from '../screens/presentation/lecture/thumbnailSessions';
+import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
-import { resolveSlideOptions } from '../session/slideOptions';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { getText } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';

@@ -1,14 +1,13 @@
 import { describeMessage } from '../cluster/presenters';
-import type { TimelineSource } from '../panels/timeline/buildTimelineModel';
-import { isRoutine } from '../panels/timeline/visibleEvents';
+import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
+import type { Emphasis } from '../diagram-models/timeline/timelineStyle';
+import { isRoutine } from '../diagram-models/timeline/visibleEvents';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { MessagePattern } from '../scenario/format';
 import { matchesMessage } from '../scenario/stepEvents';
 import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrace';
+import type { SlideOptions } from '../session/lesson/slideOptions';
 import { getMessageSlot } from '../session/narration/messageTitles';
-import type { SlideOptions } from '../session/slideOptions';
-
-export type Emphasis = 'strong' | 'pale' | 'absent';
 
 export interface TimelineSlide extends TimelineSource {
   readonly options: SlideOptions;

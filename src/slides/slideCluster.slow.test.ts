@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { buildClusterModel } from '../panels/cluster/clusterModel';
+import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
 import { LESSON_IDS, loadBundled } from '../scenario/catalogue.testkit';
 import { decodeScenario, type Scenario } from '../scenario/format';
 import { createThumbnailSession } from '../screens/presentation/lecture/thumbnailSessions';
+import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
+import { getSlides } from '../session/lesson/slides';
 import { DEFAULT_PREFERENCES } from '../session/preferences';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
 import { emphasizeOverlap, resolveSlideHighlight } from '../session/queries/slideHighlight';
-import { resolveSlideOptions, type SlideOptions } from '../session/slideOptions';
-import { getSlides } from '../session/slides';
 import { toPlainText } from '../ui/diagrams/cluster/Line';
 import { layoutNodes } from '../ui/diagrams/cluster/layoutNodes';
 import { layoutScene } from '../ui/diagrams/cluster/layoutScene';

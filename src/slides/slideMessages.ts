@@ -1,11 +1,11 @@
 import { groups, sort } from 'd3-array';
 import { getMessageCategory } from '../cluster/messages';
-import { type DrawnMessage, getPendingMessages } from '../panels/cluster/messageModels';
+import { type DrawnMessage, getPendingMessages } from '../diagram-models/cluster/messageModels';
 import type { Snapshot } from '../scenario/run';
 import { matchesMessage } from '../scenario/stepEvents';
 import type { RunTrace, TracedMessage } from '../session/indexes/runTrace';
+import type { SlideOptions } from '../session/lesson/slideOptions';
 import { isHeartbeat } from '../session/narration/messageTitles';
-import type { SlideOptions } from '../session/slideOptions';
 import type { Address } from '../sim/address';
 import { findEnvelope, findServer } from '../sim/world';
 
@@ -73,7 +73,7 @@ function selectFaintMessages(
       (one) =>
         one.from !== one.to &&
         (options.showsDropped || one.fate === 'received') &&
-        (options.showsHeartbeats || !isRoutine(one)),
+        (options.showsHeartbeats || !isHeartbeatOrAck(one)),
     )
     .sort((a, b) => (b.endEventIndex ?? 0) - (a.endEventIndex ?? 0));
   const latest = groups(candidates, getLink)
@@ -86,7 +86,7 @@ function selectFaintMessages(
   return faint.map((one) => ({ ...toEndedMessage(one), isFaint: true }));
 }
 
-const isRoutine = ({ message }: TracedMessage): boolean =>
+const isHeartbeatOrAck = ({ message }: TracedMessage): boolean =>
   isHeartbeat(message) || getMessageCategory(message) === 'ack';
 
 const isReply = (reply: TracedMessage, { from, endEventIndex }: TracedMessage): boolean =>

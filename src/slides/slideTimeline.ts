@@ -1,19 +1,25 @@
-import { buildTimelineModel, type TimelineSource } from '../panels/timeline/buildTimelineModel';
-import type { NoteKind } from '../panels/timeline/stateChanges';
-import { findStepAfterMessages, isRoutine } from '../panels/timeline/visibleEvents';
+import {
+  buildTimelineModel,
+  type TimelineSource,
+} from '../diagram-models/timeline/buildTimelineModel';
+import type { Emphasis, NoteKind, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
+import { findStepAfterMessages, isRoutine } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { TracedMessage } from '../session/indexes/runTrace';
+import type { SlideOptions } from '../session/lesson/slideOptions';
+import { showsChosen } from '../session/lesson/slideOptions';
+import { getProtocolLabels } from '../session/narration/protocolLabels';
+import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
-import type { SlideOptions } from '../session/slideOptions';
 import type { SessionState } from '../session/state';
-import { omitParts } from '../ui/diagrams/timeline/labelRequests';
-import type { TimelineArrow, TimelineModel, TimelineNote } from '../ui/diagrams/timeline/model';
-import { type Emphasis, getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
+import type { TimelineModel, TimelineNote } from '../ui/diagrams/timeline/model';
+import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 
 /** More than fit on a slide, even without labels. */
 const MAX_MESSAGES = 60;
 const MAX_PAST_MESSAGES = 24;
+const MAX_OLD_IN_FLIGHT = 12;
 
 /** The log shows each server's state in a slot. */
 const NOTES_BESIDE_LOG: readonly NoteKind[] = [
@@ -106,49 +112,64 @@ export function buildSlideTimeline(
     if (isCause && isRoutine(message)) causes.push(message.id);
   }
 
-  const model = buildTimelineModel(source, {
+  return buildTimelineModel(source, {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
     firstStep: findFirstStep(slide, drawn),
     lastStep: eventIndex,
     messageCount: MAX_MESSAGES,
     pinned: [...pointed, ...causes],
     focusStep,
-    slide: options,
-    isOmitted: ({ id }) => !drawn.has(id),
-    // The past keeps its note of what was chosen.
-    isPale: (one) => drawn.get(one.id) === 'pale' && isInStep(one, focusStep, eventIndex),
-    ...(options.diagrams.includes('log') && { noteKinds: NOTES_BESIDE_LOG }),
+    style: getStyle(slide),
+    getEmphasis: ({ id }) =>
+      pointed.has(id) && drawn.has(id) ? 'pointed' : (drawn.get(id) ?? 'absent'),
+    showsNote: (note) => !isAboutPaleMessages(note, slide, drawn),
     showsWait({ node, ending }, kind, matters) {
       if (options.timers === 'all')
         return highlight?.servers.size && !isClerk(node) ? highlight.servers.has(node) : matters;
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   });
-  const arrows = model.arrows.map(
-    (arrow): TimelineArrow => ({
-      ...shortenDrop(arrow, focusStep),
-      lines: isAboutPiggyback(arrow, options) ? omitParts(arrow.lines, 'slot') : arrow.lines,
-      focus: pointed.has(arrow.id)
-        ? 'pointed'
-        : drawn.get(arrow.id) === 'pale'
-          ? 'past'
-          : undefined,
-    }),
-  );
-  const lanes = model.lanes.filter(
-    ({ id }) => !isIdleClient(id, slide) || arrows.some(({ from, to }) => from === id || to === id),
-  );
-  const hasLane = ({ lane }: { lane: number }): boolean => lanes.some(({ id }) => id === lane);
+}
+
+function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
+  const { options, snapshot } = slide;
+  const { point, timers, introducedParts, showsPiggyback, namesSlots } = options;
+  const isBesideLog = options.diagrams.includes('log');
+  const { first } = getProtocolLabels(snapshot.protocol);
+  const hasSlots = options.outline.slotCount > 1 || getHighestSlot(snapshot) > first;
+  const piggyback = point && !namesSlots ? 'replaces slot' : 'shown';
+  const stores = point?.flatMap((one) => ('part' in one && one.part === 'store' ? one.server : []));
+  const pointedChoices = point?.flatMap((one) => ('chosen' in one ? one.chosen : []));
   return {
-    ...model,
-    arrows,
-    lanes,
-    notes: model.notes.filter((note) => hasLane(note) && !isAboutPaleMessages(note, slide, drawn)),
-    spans: model.spans.filter(hasLane),
-    waits: (model.waits ?? []).filter(hasLane),
+    maxInFlight: MAX_OLD_IN_FLIGHT,
+    idleClients: snapshot.world.clerks
+      .map(({ address }) => address)
+      .filter((id) => isIdleClient(id, slide)),
+    shortensDrops: true,
     // The banner reports violations, and the badge names bugs.
-    markers: model.markers.filter(({ kind }) => kind === 'network'),
-    footnote: '',
+    markers: 'network',
+    hasFootnote: false,
+    slotNaming: namesSlots ? 'always' : hasSlots ? 'once' : 'never',
+    abbreviatesSlots: false,
+    labels: showsPiggyback ? 'normal' : 'full if pinned',
+    piggyback: showsPiggyback ? piggyback : 'hidden',
+    showsRequestIds: options.showsRequestIds,
+    timers: timers === 'fired' ? 'brief' : timers === 'all' ? 'all strong' : 'normal',
+    isBesideLog,
+    ...(isBesideLog && { noteKinds: NOTES_BESIDE_LOG }),
+    notesQuietEvents: true,
+    notesEveryPreemption: true,
+    notesMissedHeartbeats: timers !== 'none',
+    hiddenSlots: [...options.hiddenMessages, ...options.paleMessages].flatMap(({ seq, ...rest }) =>
+      seq !== undefined && Object.keys(rest).length === 0 ? seq : [],
+    ),
+    chosenSlots:
+      isBesideLog && pointedChoices
+        ? pointedChoices.filter((slot) => showsChosen(options, slot))
+        : options.chosenSlots,
+    notesDone: introducedParts.includes('done') || introducedParts.includes('heard'),
+    notesMin: introducedParts.includes('min'),
+    applyingServer: stores?.length === 1 ? (stores[0] ?? null) : null,
   };
 }
 
@@ -182,16 +203,8 @@ function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis
   return focusStep === 0 ? roundStart : Math.min(roundStart, stepStart);
 }
 
-/** What rides along concerns other slots, so the message's own would only confuse. */
-const isAboutPiggyback = ({ lines }: TimelineArrow, options: SlideOptions): boolean =>
-  options.showsPiggyback &&
-  !options.namesSlots &&
-  options.point !== null &&
-  lines.at(-1)?.at(-1)?.kind === 'data';
-
 /** The client sends nothing in the whole run, or the slide hides all requests and replies. */
-function isIdleClient(id: number, { snapshot, options, sent }: TimelineSlide): boolean {
-  if (!snapshot.world.clerks.some(({ address }) => address === id)) return false;
+function isIdleClient(id: number, { options, sent }: TimelineSlide): boolean {
   const hidesCalls = ['request', 'reply'].every((hidden) =>
     options.hiddenMessages.some(({ kind, from, to }) => kind === hidden && !from && !to),
   );
@@ -209,15 +222,4 @@ function isAboutPaleMessages(
   if (importance !== 'normal' || !options.diagrams.includes('log')) return false;
   const messages = sent.filter((one) => isInStep(one, at.step, at.step));
   return messages.length > 0 && messages.every(({ id }) => drawn.get(id) !== 'strong');
-}
-
-/**
- * No server can tell when a message was lost, so its cross comes as early as it can, instead of
- * leaving a long line across what happened since.
- */
-function shortenDrop(arrow: TimelineArrow, focusStep: number): TimelineArrow {
-  const { id, status, sent, end } = arrow;
-  if (status !== 'dropped') return arrow;
-  const earliest = end.step >= focusStep ? Math.max(sent.step, focusStep) : sent.step;
-  return { ...arrow, end: { ...end, step: earliest + (1 - 1 / (id + 1)) / 2 } };
 }

@@ -5,10 +5,10 @@ import { truncatePath } from '../scenario/exercise/homework';
 import type { Snapshot } from '../scenario/run';
 import { recordAsScenario } from '../scenario/sharing/record/recordAsScenario';
 import { runGeneratorToEnd } from '../scenario/sharing/replay';
-import { type EditedLesson, resolveDraftOptions } from '../session/draftDrawing';
-import { type DraftStop, isSameSlidePosition } from '../session/lessonDraft';
+import { type EditedLesson, resolveDraftOptions } from '../session/drafts/draftDrawing';
+import { type DraftStop, isSameSlidePosition } from '../session/drafts/lessonDraft';
+import { getRunOutline, type RunOutline } from '../session/lesson/runOutline';
 import { resolveSlideHighlight } from '../session/queries/slideHighlight';
-import { getRunOutline, type RunOutline } from '../session/runOutline';
 import type { SlideDisplay } from './useSlideDisplay';
 
 /** A slide or question as it will be drawn, with the edits that are not in the script yet. */

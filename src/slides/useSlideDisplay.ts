@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import type { Snapshot } from '../scenario/run';
 import type { TracedMessage } from '../session/indexes/runTrace';
+import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { isHeartbeat } from '../session/narration/messageTitles';
 import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
-import { resolveSlideOptions, type SlideOptions } from '../session/slideOptions';
 
 /** The settings for drawing the current slide's diagrams. */
 export interface SlideDisplay {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
+import { buildLessonLog, type LessonLog } from '../diagram-models/log/buildLessonLog';
 import { useSession } from '../page/hooks/useSession';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
-import { buildLessonLog, type LessonLog } from '../panels/log/buildLessonLog';
 import type { Snapshot } from '../scenario/run';
 import type { LogGridModel } from '../ui/diagrams/log/model';
 import type { SlideDisplay } from './useSlideDisplay';

@@ -8,7 +8,7 @@ import {
   getCurrentPhase,
   type SlideTransition,
   type TransitionPhase,
-} from '../session/slideTransition';
+} from '../session/lesson/slideTransition';
 
 /** What the cluster and the log draw at this point of a transition. */
 export interface TransitionFrame {

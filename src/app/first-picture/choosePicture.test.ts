@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseUrlOptions } from '../../page/urlHash';
+import { parseUrlOptions } from '../../page/url/urlHash';
 import { openTestPage } from '../createPageSession.testkit';
 import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture';
 

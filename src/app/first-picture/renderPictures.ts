@@ -1,9 +1,13 @@
 // Runs at build time, in a simulated DOM.
 import { startBrowserTimer } from '../../page/browser';
-import { browserDrafts } from '../../page/browserDrafts';
-import { type FetchText, loadBundledScenario, loadCatalogue } from '../../page/loadScenario';
+import { browserDrafts } from '../../page/drafts/browserDrafts';
+import {
+  type FetchText,
+  loadBundledScenario,
+  loadCatalogue,
+} from '../../page/scenarios/loadScenario';
 import { createWorkerChecker } from '../../page/trace/workerChecker';
-import { parseUrlOptions } from '../../page/urlHash';
+import { parseUrlOptions } from '../../page/url/urlHash';
 import { createWorkerExplorer } from '../../page/workerExplorer';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { fixedHistory } from '../../screens/presentation/embed/isolation';

@@ -1,7 +1,7 @@
 // A small script of its own, which runs while the page's script is still downloading.
 import { browserPreferenceStorage } from '../../page/browser';
-import { getFileUrl } from '../../page/bundledFiles';
 import { readProgressText } from '../../page/course/courseProgress';
+import { getFileUrl } from '../../page/scenarios/bundledFiles';
 import { browserSessionStorage } from '../browserSessionStorage';
 import { getPictureLink, getStartTheme, type StoredState } from './choosePicture';
 import { keepPlaceIn } from './takeOver';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { getLinkHash } from '../../page/pageUrl';
+import { getLinkHash } from '../../page/url/pageUrl';
 import './notices.css';
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
-import { isPageReachable } from '../../page/bundledFiles';
 import { SaveRunButton } from '../../page/components/SaveRunButton';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { showViolationProof } from '../../page/safetyPanelStore';
+import { isPageReachable } from '../../page/scenarios/bundledFiles';
 import { findViolation } from '../../session/queries/safety';
 import type { Problem as Trouble } from '../../session/state';
 import './notices.css';

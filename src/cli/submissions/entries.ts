@@ -42,7 +42,7 @@ export const byName = (a: NamedEntry, b: NamedEntry): number =>
 /** Whether folders leave out this file. */
 export type IsSkipped = (path: string) => boolean;
 
-export function getDiskEntry(path: string, isSkipped: IsSkipped): Entry {
+export function getFileSystemEntry(path: string, isSkipped: IsSkipped): Entry {
   const name = basename(path);
   if (getKind(path) !== 'folder') return { path, name, depth: 0, read: () => readFile(path) };
   const list = (): Entry[] =>
@@ -50,7 +50,7 @@ export function getDiskEntry(path: string, isSkipped: IsSkipped): Entry {
       .filter((child) => !isClutter(child))
       .map((child) => join(path, child))
       .filter((child) => getKind(child) !== 'pipe or device' && !isSkipped(child))
-      .map((child) => getDiskEntry(child, isSkipped))
+      .map((child) => getFileSystemEntry(child, isSkipped))
       .sort(byName);
   return { path, name, list };
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { SubmissionPart } from '../../scenario/exercise/grade';
-import { type Entry, getDiskEntry, type IsSkipped } from './entries';
+import { type Entry, getFileSystemEntry, type IsSkipped } from './entries';
 import { stripHtml } from './html';
 import { type Content, openEntry } from './openEntry';
 import { groupByStudent, groupMoodleFolders, isFromMoodle } from './students';
@@ -40,7 +40,7 @@ export async function* findSubmissions(
   note: Note,
 ): AsyncGenerator<Submission> {
   const entries = args.map((argument): Entry => {
-    if (!isLink(argument)) return getDiskEntry(argument, isSkipped);
+    if (!isLink(argument)) return getFileSystemEntry(argument, isSkipped);
     return { path: argument, name: '', depth: 0, read: () => Buffer.from(argument) };
   });
   const isClass = args.length > 1 && isWholeFolder(args, isSkipped);
@@ -60,7 +60,7 @@ function isWholeFolder(paths: readonly string[], isSkipped: IsSkipped): boolean 
   const named = new Set(paths.map((path) => resolve(path)));
   const [parent, other] = new Set([...named].map((path) => dirname(path)));
   if (parent === undefined || other !== undefined) return false;
-  const folder = getDiskEntry(parent, isSkipped);
+  const folder = getFileSystemEntry(parent, isSkipped);
   try {
     return 'list' in folder && folder.list().every(({ path }) => named.has(path));
   } catch {

@@ -6,7 +6,7 @@ import {
   type ComparedVariant,
   type ComparisonResult,
   usesVariant,
-} from '../../session/compareProtocols';
+} from '../../session/sandbox/compareProtocols';
 import { formatDuration } from './formatCounters';
 
 const TOPICS = ['Roles', 'Threads', 'Reconfiguration', 'An election begins'];

@@ -1,6 +1,6 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import { COMPARED_VARIANTS, usesVariant } from '../../session/compareProtocols';
+import { COMPARED_VARIANTS, usesVariant } from '../../session/sandbox/compareProtocols';
 import { formatMs } from '../../ui/formatMs';
 import { createBarScale } from './barScale';
 import { getComparisonColumns } from './comparisonColumns';

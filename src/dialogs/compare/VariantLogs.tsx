@@ -1,11 +1,11 @@
 import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { getValueBadge } from '../../session/queries/valueBadges';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,
   type ComparisonResult,
-} from '../../session/compareProtocols';
-import { getValueBadge } from '../../session/queries/valueBadges';
+} from '../../session/sandbox/compareProtocols';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import type { LogCell, LogGridModel } from '../../ui/diagrams/log/model';
 import { getTextWidth } from '../../ui/diagrams/textWidth';

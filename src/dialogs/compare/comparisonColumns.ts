@@ -1,7 +1,7 @@
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import { formatThousands } from '../../paxos/ruleText';
-import type { ComparisonResult } from '../../session/compareProtocols';
 import { messagesPerCommand } from '../../session/indexes/counters';
+import type { ComparisonResult } from '../../session/sandbox/compareProtocols';
 import { formatDuration, formatOneDecimal } from './formatCounters';
 
 /** One metric of the comparison. All but the last are costs, so a shorter bar is better. */

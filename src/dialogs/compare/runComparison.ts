@@ -1,6 +1,6 @@
 import type { PageSession } from '../../page/pageSession';
-import { startTimeBudget } from '../../session/chunkedWork';
-import type { FrameScheduler } from '../../session/clock';
+import { startTimeBudget } from '../../session/playback/chunkedWork';
+import type { FrameScheduler } from '../../session/playback/clock';
 import {
   COMPARED_VARIANTS,
   type ComparedVariant,
@@ -9,7 +9,7 @@ import {
   getRunStatistics,
   startVariantRun,
   usesVariant,
-} from '../../session/compareProtocols';
+} from '../../session/sandbox/compareProtocols';
 
 const EVENTS_PER_TIME_CHECK = 20;
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import type { ComparedVariant, ComparisonResult } from '../../session/compareProtocols';
+import type { ComparedVariant, ComparisonResult } from '../../session/sandbox/compareProtocols';
 import { compareProtocolVariants } from './runComparison';
 
 /**

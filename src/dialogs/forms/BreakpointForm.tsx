@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { toPhrase } from '../../paxos/phrase';
-import { type Breakpoint, getBreakpointKinds } from '../../session/stopConditions';
+import { type Breakpoint, getBreakpointKinds } from '../../session/playback/stopConditions';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { parseInstanceNumber } from './serverCalls';

@@ -4,8 +4,8 @@ import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { PreemptionPolicy } from '../../paxos/preemption';
 import type { ClusterSettings, ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../session/narration/protocolLabels';
-import { getNewRunOptions, openNewRun, SERVER_COUNTS } from '../../session/newRun';
-import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/switchProtocol';
+import { getNewRunOptions, openNewRun, SERVER_COUNTS } from '../../session/sandbox/newRun';
+import { getPreemptionOptions, PROTOCOL_OPTIONS } from '../../session/sandbox/switchProtocol';
 import { ActionFormDialog } from './ActionFormDialog';
 
 const CLIENT_COUNTS = [0, 1, 2, 3];

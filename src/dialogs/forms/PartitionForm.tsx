@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { submitPartition, suggestPartitionSides } from '../../session/partitionActions';
+import { submitPartition, suggestPartitionSides } from '../../session/sandbox/partitionActions';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 

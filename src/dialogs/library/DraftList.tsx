@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { DownloadDraftButton } from '../../page/components/DownloadDraftButton';
-import type { StoredDraft } from '../../page/draftStorage';
+import type { StoredDraft } from '../../page/drafts/draftStorage';
 
 interface DraftListProps {
   readonly drafts: readonly StoredDraft[];

@@ -11,7 +11,7 @@ import { parseQuery } from '../../page/course/searchQuery';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
 import type { LibraryMode } from '../../page/layout';
-import type { CatalogueEntry } from '../../page/loadScenario';
+import type { CatalogueEntry } from '../../page/scenarios/loadScenario';
 import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
 import { Dialog } from '../../ui/Dialog';
 import { useMediaQuery } from '../../ui/useMediaQuery';

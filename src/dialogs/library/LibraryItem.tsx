@@ -1,6 +1,6 @@
 import { formatScenarioLength } from '../../page/course/catalogueSections';
 import { type CourseProgress, getLessonProgress } from '../../page/course/courseProgress';
-import type { CatalogueEntry } from '../../page/loadScenario';
+import type { CatalogueEntry } from '../../page/scenarios/loadScenario';
 import { findLesson } from '../../scenario/course/course';
 
 interface LibraryItemProps {

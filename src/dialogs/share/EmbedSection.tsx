@@ -1,8 +1,8 @@
 import { Copy } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { parseSlideRange } from '../../page/embedOptions';
 import { usePageSession } from '../../page/hooks/useSession';
-import { getOwnUrl, getPageUrl, isLocalUrl } from '../../page/pageUrl';
+import { parseSlideRange } from '../../page/url/embedOptions';
+import { getOwnUrl, getPageUrl, isLocalUrl } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
 import { createEmbedSnippet, type EmbedChoice, getEmbedChoices } from './embedSnippet';
 

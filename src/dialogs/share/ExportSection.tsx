@@ -2,7 +2,7 @@ import { Download } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { EXPORT_FORMATS } from '../../export/formats';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { createExportFileName, exportSession } from '../../page/sessionExport';
+import { createExportFileName, exportSession } from '../../page/saving/sessionExport';
 import { formatThousands } from '../../paxos/ruleText';
 import { downloadFile } from '../../ui/downloadFile';
 

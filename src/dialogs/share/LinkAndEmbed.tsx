@@ -1,5 +1,5 @@
-import { getPageUrl } from '../../page/pageUrl';
-import { createRunHash } from '../../page/urlHash';
+import { getPageUrl } from '../../page/url/pageUrl';
+import { createRunHash } from '../../page/url/urlHash';
 import { EmbedSection } from './EmbedSection';
 import { LinkSection } from './LinkSection';
 import { useLinkView, useShareLink } from './useShareLink';

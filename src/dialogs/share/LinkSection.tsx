@@ -2,7 +2,7 @@ import { Check, Copy, QrCode as QrSign } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { useCommand } from '../../page/hooks/useCommand';
-import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/pageUrl';
+import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
 import { encodeQrCode } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';

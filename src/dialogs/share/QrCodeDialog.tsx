@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { normalizeKeyPress, withoutShift } from '../../page/commands/command';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { FILE_LINK_NOTE, getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/pageUrl';
-import { createRunHash } from '../../page/urlHash';
-import { createHash } from '../../page/urlOptions';
+import { FILE_LINK_NOTE, getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
+import { createRunHash } from '../../page/url/urlHash';
+import { createHash } from '../../page/url/urlOptions';
 import { Dialog } from '../../ui/Dialog';
 import { useWindowKeys } from '../../ui/useWindowKeys';
 import { encodeQrCode } from './encodeQrCode';

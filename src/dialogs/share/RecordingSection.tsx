@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { downloadRecording } from '../../page/saveRecording';
+import { downloadRecording } from '../../page/saving/saveRecording';
 
 /** Saves the run, including the user's actions, as a scenario file that replays it. */
 export function RecordingSection() {

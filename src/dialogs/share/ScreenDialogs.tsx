@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { getPageUrl } from '../../page/pageUrl';
+import { getPageUrl } from '../../page/url/pageUrl';
 import { Dialog } from '../../ui/Dialog';
 import { HelpFrame } from '../help/HelpFrame';
 import { LinkSection } from './LinkSection';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { callPropose } from '../../dialogs/forms/serverCalls';
 import { decodeScenario } from '../../scenario/format';
-import { playToEnd } from '../../session/branch.testkit';
+import { playToEnd } from '../../session/branches/branch.testkit';
 import { getActiveLeaders } from '../../session/queries/leaderView';
 import { createTestSession } from '../../session/session.testkit';
 import { SERVER_COMMANDS } from './clusterCommands';

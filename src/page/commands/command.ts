@@ -1,6 +1,6 @@
 import type { Snapshot } from '../../scenario/run';
+import type { SteppingMode } from '../../session/lesson/slides';
 import type { Session } from '../../session/session';
-import type { SteppingMode } from '../../session/slides';
 
 /**
  * A user action. Buttons, menus, tooltips, shortcuts and help are all generated from lists of

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../../scenario/cluster.testkit';
-import { playToEnd } from '../../session/branch.testkit';
+import { playToEnd } from '../../session/branches/branch.testkit';
+import type { SteppingMode } from '../../session/lesson/slides';
 import type { Session } from '../../session/session';
 import { createTestSession } from '../../session/session.testkit';
-import type { SteppingMode } from '../../session/slides';
 import { createLayoutStore, setMaximizedPanel } from '../layout';
 import {
   MESSAGE_COMMANDS,

@@ -1,5 +1,5 @@
+import type { SteppingMode } from '../../session/lesson/slides';
 import type { Preferences } from '../../session/preferences';
-import type { SteppingMode } from '../../session/slides';
 import { type Command, getCommandKeys, isCharacterKey } from './command';
 
 export type LabelledCommand = Pick<Command<never>, 'label' | 'keys'>;

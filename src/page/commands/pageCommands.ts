@@ -1,5 +1,9 @@
-import { canExpandRoles, getDefaultServer, getExpandedServer } from '../../session/expandRoles';
 import { getProtocol } from '../../session/narration/protocolLabels';
+import {
+  canExpandRoles,
+  getDefaultServer,
+  getExpandedServer,
+} from '../../session/sandbox/expandRoles';
 import type { SessionState } from '../../session/state';
 import { type LayoutStore, openEditor, type PanelName, setMaximizedPanel } from '../layout';
 import type { Command } from './command';

@@ -4,7 +4,7 @@ import {
   getDefaultServer,
   getExpandedServer,
   toggleExpandedServer,
-} from '../../session/expandRoles';
+} from '../../session/sandbox/expandRoles';
 import type { Session } from '../../session/session';
 import type { LayoutStore } from '../layout';
 import { isCharacterKey, normalizeKeyPress } from './command';

@@ -1,6 +1,6 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { downloadFile } from '../../ui/downloadFile';
-import { fetchText } from '../bundledFiles';
+import { fetchText } from '../scenarios/bundledFiles';
 
 interface BundledFileLinkProps {
   readonly path: string;

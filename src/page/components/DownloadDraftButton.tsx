@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
 import { downloadFile } from '../../ui/downloadFile';
-import type { StoredDraft } from '../draftStorage';
-import { createExportFileName } from '../sessionExport';
+import type { StoredDraft } from '../drafts/draftStorage';
+import { createExportFileName } from '../saving/sessionExport';
 
 /** Saves a draft as a scenario file. */
 export function DownloadDraftButton({ draft: { title, text } }: { readonly draft: StoredDraft }) {

@@ -1,4 +1,4 @@
-import { FILE_LINK_NOTE, isOpenedFromFile } from '../pageUrl';
+import { FILE_LINK_NOTE, isOpenedFromFile } from '../url/pageUrl';
 
 /** Goes with every shared link, and explains one that was made in a page opened from a file. */
 export function FileLinkNote() {

@@ -1,6 +1,6 @@
 import { type ReactElement, useMemo } from 'react';
 import { findHoldUp } from '../../session/narration/holdUp';
-import { applyRemedy } from '../../session/remedies';
+import { applyRemedy } from '../../session/sandbox/remedies';
 import { usePageSession, useSession } from '../hooks/useSession';
 import './holdUpLine.css';
 

@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
 import { usePageSession } from '../hooks/useSession';
-import { downloadRecording } from '../saveRecording';
+import { downloadRecording } from '../saving/saveRecording';
 
 /** Lets the user download the run after an error. */
 export function SaveRunButton() {

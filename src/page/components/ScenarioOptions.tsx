@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { getScenarioGroups } from '../course/catalogueSections';
-import type { CatalogueEntry } from '../loadScenario';
+import type { CatalogueEntry } from '../scenarios/loadScenario';
 
 /** Grouped `<option>` elements for a scenario `<select>`. */
 export function ScenarioOptions({ catalogue }: { readonly catalogue: readonly CatalogueEntry[] }) {

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
-import type { RenderPace } from '../../session/renderScheduler';
+import type { RenderPace } from '../../session/playback/renderScheduler';
 import { ThrottledSessionContext, useSessionPart } from '../hooks/useSession';
 
 /** False inside a part of the page that is scrolled out of view. */

@@ -111,6 +111,8 @@ describe('search', () => {
   });
 
   test('leaves out unlisted scenarios', () => {
+    expect(search('pmmc')).toContain('pmmc/lease');
+    expect([...UNLISTED_IDS].filter((id) => id.startsWith('pmmc/'))).not.toEqual([]);
     expect(search('pmmc').filter((id) => UNLISTED_IDS.has(id))).toEqual([]);
   });
 });

@@ -8,8 +8,8 @@ import {
 } from '../../scenario/course/course';
 import { listTerms } from '../../scenario/course/findTerms';
 import { UNLISTED_IDS } from '../../scenario/course/unlisted';
-import type { StoredDraft } from '../draftStorage';
-import type { CatalogueEntry } from '../loadScenario';
+import type { StoredDraft } from '../drafts/draftStorage';
+import type { CatalogueEntry } from '../scenarios/loadScenario';
 import { parseQuery, type SearchEntry, scoreEntry, splitWords } from './searchQuery';
 
 /** A search for a category's name lists its sections. */

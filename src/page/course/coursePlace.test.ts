@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS } from '../../scenario/course/course';
-import { parseUrlOptions } from '../urlHash';
+import { parseUrlOptions } from '../url/urlHash';
 import { getCourseSections } from './catalogueSections';
 import { estimateLessonMinutes, formatHours } from './courseLength';
 import { findPlaceToContinue } from './coursePlace';

@@ -4,7 +4,7 @@ import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { getFigureStep } from '../../session/playlist/playlistPlayer';
 import { fakeHistory } from '../browser.testkit';
-import { parseUrlOptions } from '../urlHash';
+import { parseUrlOptions } from '../url/urlHash';
 import { getLessonProgress, readProgressText, resetProgress } from './courseProgress';
 import { openPlaylistText, serializePlaylist } from './playlists';
 

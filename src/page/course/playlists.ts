@@ -11,6 +11,7 @@ import {
 import { findScenarioError } from '../../scenario/run';
 import { digestScenario } from '../../scenario/sharing/digests';
 import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
+import { getDefaultSteppingMode } from '../../session/lesson/slides';
 import type {
   ActivePlaylist,
   LoadedPlaylist,
@@ -24,10 +25,9 @@ import {
   isRunSlide,
   type LoadedSlide,
 } from '../../session/playlist/playlistSlides';
-import { getDefaultSteppingMode } from '../../session/slides';
 import type { Problem } from '../../session/state';
-import type { ScenarioLoadResult } from '../loadScenario';
 import type { PageSession } from '../pageSession';
+import type { ScenarioLoadResult } from '../scenarios/loadScenario';
 import { createDeck } from './lessonDecks';
 import { toTextSlide } from './playlistFigures';
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { COURSE_LESSONS } from '../../scenario/course/course';
-import { loadCatalogue } from '../loadScenario';
+import { loadCatalogue } from '../scenarios/loadScenario';
 import { getRelatedLinkText } from './relatedLinks';
 
 const catalogue = await loadCatalogue((path) => readFile(`public/${path}`, 'utf8'));

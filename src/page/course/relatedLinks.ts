@@ -1,5 +1,5 @@
 import { getBugQuestion } from '../../scenario/course/bugQuestions';
-import type { CatalogueEntry } from '../loadScenario';
+import type { CatalogueEntry } from '../scenarios/loadScenario';
 
 /** As in "T-K05 Holes in the log" and "D10 Message count". */
 const TEST_CODE = /^(?:T-[A-Z]|D)\d+ /;

@@ -1,7 +1,7 @@
 import { findLesson } from '../../scenario/course/course';
 import { findTerms, listTerms } from '../../scenario/course/findTerms';
 import type { GlossaryEntry } from '../../scenario/course/glossary';
-import type { CatalogueEntry } from '../loadScenario';
+import type { CatalogueEntry } from '../scenarios/loadScenario';
 
 export interface SearchEntry extends CatalogueEntry {
   /** A lesson's text slides and recap. */

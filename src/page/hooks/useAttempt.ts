@@ -1,4 +1,4 @@
-import type { Attempt } from '../../session/exercisePlayer';
+import type { Attempt } from '../../session/lesson/exercisePlayer';
 import { useDeckSlide } from './useDeckSlide';
 import { useSession, useSessionPart } from './useSession';
 

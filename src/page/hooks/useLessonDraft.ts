@@ -11,7 +11,7 @@ import {
   removeDraftSlide,
   setDraftQuestion,
   setDraftSlide,
-} from '../../session/editDraft';
+} from '../../session/drafts/editDraft';
 import {
   comparePositions,
   type DraftQuestion,
@@ -23,7 +23,7 @@ import {
   hasDraftEdits,
   isDraftQuestion,
   isSameSlidePosition,
-} from '../../session/lessonDraft';
+} from '../../session/drafts/lessonDraft';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { removeStaleHighlights } from '../../session/queries/editHighlights';
 import { getHighestSlot } from '../../session/queries/logCells';

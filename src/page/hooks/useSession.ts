@@ -1,7 +1,7 @@
 import { createContext, useContext, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { VirtualClock } from '../../session/clock';
-import type { RenderSource } from '../../session/renderScheduler';
+import type { VirtualClock } from '../../session/playback/clock';
+import type { SessionToRender } from '../../session/playback/renderScheduler';
 import type { SessionState } from '../../session/state';
 import type { Micros } from '../../sim/time';
 import type { PageSession } from '../pageSession';
@@ -11,7 +11,7 @@ const SessionContext = createContext<PageSession | null>(null);
 export const SessionProvider = SessionContext.Provider;
 
 /** The throttled view of the session that this subtree renders; null for the live session. */
-export const ThrottledSessionContext = createContext<RenderSource | null>(null);
+export const ThrottledSessionContext = createContext<SessionToRender | null>(null);
 
 /** The whole session, for components that pass it on to commands. */
 export function usePageSession(): PageSession {
@@ -25,7 +25,7 @@ export function useSessionPart<K extends keyof PageSession>(kind: K): PageSessio
   return usePageSession()[kind];
 }
 
-function useRenderedSession(): RenderSource {
+function useRenderedSession(): SessionToRender {
   const session = usePageSession();
   return useContext(ThrottledSessionContext) ?? session;
 }

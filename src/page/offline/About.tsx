@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { version } from '../../../package.json';
-import { isSingleFile } from '../bundledFiles';
 import { BundledFileLink } from '../components/BundledFileLink';
+import { isSingleFile } from '../scenarios/bundledFiles';
 import { offlineStore } from './offlineStore';
 import './offline.css';
 

@@ -1,6 +1,6 @@
 import { Panel } from '../../page/components/Panel';
 import { useSession } from '../../page/hooks/useSession';
-import { getExpandedServer } from '../../session/expandRoles';
+import { getExpandedServer } from '../../session/sandbox/expandRoles';
 import { ServerRolesView } from '../inspector/ServerRolesView';
 import { ClusterCanvas } from './ClusterCanvas';
 import { ClusterContextMenu } from './ClusterContextMenu';

@@ -1,5 +1,11 @@
 import { useMemo } from 'react';
 import { getSlotFacts } from '../../check/recordFacts';
+import { buildClusterModel } from '../../diagram-models/cluster/clusterModel';
+import {
+  type DrawnMessage,
+  getDroppedMessages,
+  getPendingMessages,
+} from '../../diagram-models/cluster/messageModels';
 import { useRenderClock, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { decodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
@@ -9,8 +15,6 @@ import { getLogProgress } from '../../session/queries/logMarkers';
 import { getServerRoles } from '../../session/queries/serverRoles';
 import type { SessionState } from '../../session/state';
 import type { ClusterModel, MessageMotion } from '../../ui/diagrams/cluster/model';
-import { buildClusterModel } from './clusterModel';
-import { type DrawnMessage, getDroppedMessages, getPendingMessages } from './messageModels';
 import { createProgressAtTime } from './messageProgress';
 
 /** @param isBrief whether messages that no longer matter recede, as in the sandbox without Details */

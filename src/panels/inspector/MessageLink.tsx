@@ -2,7 +2,7 @@ import { getMessageCategory } from '../../cluster/messages';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import {
-  formatMessageSlots,
+  formatDistinguishingSlots,
   getMessageAccessibleName,
   getMessageTitle,
 } from '../../session/narration/messageTitles';
@@ -13,7 +13,7 @@ import { SelectionLink } from './SelectionLink';
 /** A link that selects a message. Shows its icon, title, sender, receiver and slot. */
 export function MessageLink({ message }: { message: TracedMessage }) {
   const text = usePhraseFormatter();
-  const slots = formatMessageSlots(message.message);
+  const slots = formatDistinguishingSlots(message.message);
   return (
     <SelectionLink target={{ kind: 'message', id: message.id }}>
       <InlineMessageIcon sign={getMessageCategory(message.message)} />

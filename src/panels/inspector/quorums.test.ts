@@ -3,7 +3,7 @@ import { renderPhrase } from '../../paxos/phrase';
 import type { QuorumMember } from '../../protocols/protocolInspector';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { type Branch, createBranch } from '../../session/branch';
+import { type Branch, createBranch } from '../../session/branches/branch';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import {
   CATCH_UP_SCRIPT,

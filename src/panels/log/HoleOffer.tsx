@@ -2,7 +2,7 @@ import { Popover } from 'radix-ui';
 import { type ReactElement, useEffect, useId, useMemo } from 'react';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
-import { fillHole, type Hole, planHoleFill } from '../../session/holeFilling';
+import { fillHole, type Hole, planHoleFill } from '../../session/sandbox/holeFilling';
 import '../../ui/menu.css';
 import './holeOffer.css';
 

@@ -1,6 +1,8 @@
 import { type ReactNode, type SyntheticEvent, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { getPresenter } from '../../cluster/presenters';
+import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import type { LogFieldId, LogHighlights } from '../../diagram-models/log/logSource';
 import { SELECT_COMMAND, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
@@ -13,14 +15,12 @@ import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
 import { formatAddress } from '../../sim/address';
-import { getTargetAt, LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
+import { getLogTargetOfElement, LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import { restoreFocus } from '../../ui/focusTracking';
 import { isTouch } from '../../ui/isTouch';
 import { MenuItem } from '../../ui/Menu';
-import { buildLogModel } from './buildLogModel';
 import { type ClickedHole, HoleOffer } from './HoleOffer';
-import type { LogFieldId, LogHighlights } from './logSource';
 import { getEmptyStoreNotes, getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
 import { type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
@@ -169,7 +169,7 @@ function LogMenus({ children }: { readonly children: ReactNode }) {
   const [server, setServer] = useState(1);
   const [hole, setHole] = useState<ClickedHole | null>(null);
   function offerNoOp({ target }: SyntheticEvent): void {
-    const { row = null, slot = null } = getTargetAt(target) ?? {};
+    const { row = null, slot = null } = getLogTargetOfElement(target) ?? {};
     const cell = (target as Element).closest<HTMLElement>('[role=gridcell]');
     if (
       row !== null &&
@@ -180,7 +180,7 @@ function LogMenus({ children }: { readonly children: ReactNode }) {
       setHole({ server: row, slot, cell });
   }
   function prepare(event: SyntheticEvent): void {
-    const row = getTargetAt(event.target)?.row ?? null;
+    const row = getLogTargetOfElement(event.target)?.row ?? null;
     if (row !== null) setServer(row);
     // Elsewhere, neither a right click nor a long press opens the menu.
     else if (event.type === 'contextmenu' || isTouch(event)) event.preventDefault();

@@ -6,6 +6,8 @@ import {
   isHole,
   isProposingInSlot,
 } from '../../cluster/serverQueries';
+import { type HoleSource, MAX_LISTED, mindsHoles } from '../../diagram-models/log/logNotes';
+import type { LogSource } from '../../diagram-models/log/logSource';
 import { formatList } from '../../paxos/ruleText';
 import type { Snapshot } from '../../scenario/run';
 import { getServerData } from '../../session/queries/logCells';
@@ -13,8 +15,6 @@ import { getLogProgress } from '../../session/queries/logMarkers';
 import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import type { LogNote } from '../../ui/diagrams/log/model';
-import { type HoleSource, MAX_LISTED, mindsHoles } from './logNotes';
-import type { LogSource } from './logSource';
 
 // Notes that only the sandbox's log has.
 

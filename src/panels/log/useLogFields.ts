@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import type { LogFieldId } from '../../diagram-models/log/logSource';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import type { SessionState } from '../../session/state';
-import type { LogFieldId } from './logSource';
 
 const BASIC_FIELDS: readonly LogFieldId[] = ['min', 'done', 'applied', 'store'];
 const DETAILED_FIELDS: readonly LogFieldId[] = [

@@ -7,6 +7,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { getMainViolation } from '../../check/mainViolation';
+import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
@@ -17,7 +18,6 @@ import { showViolationProof } from '../../page/safetyPanelStore';
 import { findArrowId, findStep, Timeline } from '../../ui/diagrams/timeline/Timeline';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
-import { buildFocusedTimeline } from './focusedTimeline';
 import { TimelineToolbar } from './TimelineToolbar';
 import { getTimelineMenu, isTimelineMenuEmpty, type TimelineMenuSubject } from './timelineMenu';
 import { useTimelineSource } from './useTimelineSource';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import type { TimelineSource } from './buildTimelineModel';
 
 /** The session's current branch, up to the cursor. */
 export function useTimelineSource(): TimelineSource {

@@ -1,7 +1,10 @@
 import { useMemo, useState } from 'react';
+import {
+  findStepAfterMessages,
+  type TimelineFilter,
+} from '../../diagram-models/timeline/visibleEvents';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { Spacing } from '../../ui/diagrams/timeline/layout';
-import { findStepAfterMessages, type TimelineFilter } from './visibleEvents';
 
 interface ViewState {
   readonly spacing: Spacing;

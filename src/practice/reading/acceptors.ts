@@ -1,4 +1,5 @@
-import { formatAcceptor, formatAcceptors, formatList } from '../narration';
+import { formatList } from '../../paxos/ruleText';
+import { formatAcceptor, formatAcceptors } from '../narration';
 import { range, TABLE_SIZES } from '../table';
 import type { Entry } from './entry';
 

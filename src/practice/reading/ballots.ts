@@ -1,4 +1,4 @@
-import { formatList } from '../narration';
+import { formatList } from '../../paxos/ruleText';
 import type { BallotFormat } from '../table';
 
 /** `3`, or with a server `3.1`, `3.S1` or `3.A`. */

@@ -1,4 +1,5 @@
-import { formatAcceptor, formatAcceptors, formatList } from '../narration';
+import { formatList } from '../../paxos/ruleText';
+import { formatAcceptor, formatAcceptors } from '../narration';
 import { type BallotFormat, getValues, range, TABLE_SIZES, type VoteTable } from '../table';
 import { type EntryProblem, placeEntries } from './acceptors';
 import { formatWrittenBallot, isSameNotation, numberBallots } from './ballots';

@@ -34,9 +34,10 @@ describe('the only server that cannot hear the leader', () => {
 
   test('a majority that is waiting for the first time still counts as having a leader', () => {
     const cluster = miss(five(), 5, 3);
+    expect(cluster.said).toContain('S2: pre-vote 1.S5 #1');
     for (const server of [2, 3, 4]) cluster.check(server);
     cluster.run();
-    expect(cluster.roles[4]).toBe('following');
+    expect([cluster.roles[4], ballots(cluster)]).toEqual(['following', FIRST]);
   });
 });
 
@@ -51,7 +52,8 @@ describe('when the leader is gone', () => {
 
   test('two of five are not enough', () => {
     const cluster = miss(five(), 2, 2);
-    miss(cluster, 4, 3).run(onlyBetween(2, 3, 4, 5));
+    expect(miss(cluster, 4, 3).said).toContain('S2: pre-vote 1.S4 #1');
+    cluster.run(onlyBetween(2, 3, 4, 5));
     expect(cluster.roles[3]).toBe('following');
   });
 

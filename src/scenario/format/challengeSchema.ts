@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { condition } from './conditionSchema';
 import { MAX_DECOYS, MAX_HINTS, MAX_OFFERED_TIMERS, MAX_SOLUTION_STEPS } from './limits';
-import { name, object, optional, process, prose, wholeNumber } from './primitiveSchemas';
+import { name, object, optional, process, proseSchema, wholeNumber } from './primitiveSchemas';
 import { described, SCRIPT_VERBS } from './stepSchemas';
 import { type ActionVerb, PASSIVE_VERBS } from './types';
 
@@ -19,7 +19,7 @@ const allow = v.pipe(
 );
 
 const hints = v.pipe(
-  v.array(prose, 'expected a list of texts'),
+  v.array(proseSchema, 'expected a list of texts'),
   v.maxLength(MAX_HINTS, `expected at most ${MAX_HINTS} hints`),
 );
 
@@ -64,7 +64,7 @@ export function createChallengeSchema<const S extends v.GenericSchema>(step: S) 
       decoys: optional(
         described(decoys, 'Plausible wrong attempts, which must not reach the goal.'),
       ),
-      after: optional(described(prose, 'What was learned, shown with the verdict.')),
+      after: optional(described(proseSchema, 'What was learned, shown with the verdict.')),
       explore: optional(
         described(
           v.boolean('expected true or false'),

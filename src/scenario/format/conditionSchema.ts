@@ -119,7 +119,7 @@ const sent = v.pipe(
   }),
   v.check((test) => a.hasNumberBound(test), a.MISSING_BOUND_MESSAGE),
   v.description(
-    'Messages sent since the script began, lost or not; a peer’s calls to itself do not count.',
+    'Messages sent since the script began, lost or not; a peer’s calls to itself do not count. Neither do PMMC’s first prepares, which the servers send as they start, before the script.',
   ),
 );
 

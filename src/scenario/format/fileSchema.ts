@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { createChallengeSchema } from './challengeSchema';
 import { cluster } from './clusterSchema';
 import { MAX_SCRIPT_STEPS } from './limits';
-import { object, optional, prose, title } from './primitiveSchemas';
+import { object, optional, proseSchema, title } from './primitiveSchemas';
 
 export const SCENARIO_FORMAT = 'paxoscope/1';
 
@@ -41,7 +41,7 @@ const playback = v.pipe(
 export function createScenarioFileSchema<const S extends v.GenericSchema>(step: S) {
   return object({
     $schema: optional(
-      v.pipe(prose, v.description('Where an editor finds the schema of this format.')),
+      v.pipe(proseSchema, v.description('Where an editor finds the schema of this format.')),
     ),
     format: v.pipe(
       v.literal(SCENARIO_FORMAT, `expected "${SCENARIO_FORMAT}"`),
@@ -49,7 +49,7 @@ export function createScenarioFileSchema<const S extends v.GenericSchema>(step: 
     ),
     title: v.pipe(title, v.description('The name shown in lists.')),
     summary: optional(
-      v.pipe(prose, v.description('One paragraph: what it shows and what to watch.')),
+      v.pipe(proseSchema, v.description('One paragraph: what it shows and what to watch.')),
     ),
     cluster,
     playback: optional(playback),

@@ -48,7 +48,7 @@ const {
   value,
   numberTest,
   name,
-  prose,
+  proseSchema,
   key,
   ballot,
 } = atoms;
@@ -65,7 +65,7 @@ const atomDefinitions = {
   value,
   numberTest,
   name,
-  prose,
+  prose: proseSchema,
   key,
   ballot,
   kind,

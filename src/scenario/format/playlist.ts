@@ -4,7 +4,15 @@ import { parseScenario } from './decode';
 import { scenarioToJson } from './encode';
 import { MAX_SCRIPT_STEPS } from './limits';
 import { describeJsonValue, ParseError, parseWithSchema } from './parseError';
-import { isObject, object, optional, prose, text, title, wholeNumber } from './primitiveSchemas';
+import {
+  isObject,
+  object,
+  optional,
+  proseSchema,
+  text,
+  title,
+  wholeNumber,
+} from './primitiveSchemas';
 import { parseUntrustedJson } from './safeJson';
 import type { Scenario } from './types';
 
@@ -45,12 +53,12 @@ export const inlineScenarioSchema = v.record(v.string(), v.unknown());
 
 const notes = optional(
   v.pipe(
-    prose,
+    proseSchema,
     v.description('Speaker notes. An entry with several slides has them on its first.'),
   ),
 );
 const markdown = v.pipe(
-  prose,
+  proseSchema,
   v.description('Paragraphs and lists ("- " or "1. "), with **bold**, *emphasis* and `code`.'),
 );
 
@@ -102,7 +110,7 @@ const textEntrySchema = object({
 
 const createFileSchema = <S extends v.GenericSchema>(entry: S) =>
   object({
-    $schema: optional(v.pipe(prose, v.description('Where an editor finds the schema.'))),
+    $schema: optional(v.pipe(proseSchema, v.description('Where an editor finds the schema.'))),
     format: v.pipe(
       v.literal(PLAYLIST_FORMAT, `expected "${PLAYLIST_FORMAT}"`),
       v.description('This version of the format.'),

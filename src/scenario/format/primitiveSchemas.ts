@@ -118,7 +118,11 @@ export const ordinal = v.pipe(
 );
 
 export const title = text(1, MAX_TITLE_LENGTH, `a title of 1 to ${MAX_TITLE_LENGTH} characters`);
-export const prose = text(0, MAX_TEXT_LENGTH, `a text of at most ${MAX_TEXT_LENGTH} characters`);
+export const proseSchema = text(
+  0,
+  MAX_TEXT_LENGTH,
+  `a text of at most ${MAX_TEXT_LENGTH} characters`,
+);
 export const name = text(1, MAX_NAME_LENGTH, `a name of 1 to ${MAX_NAME_LENGTH} characters`);
 export const key = v.pipe(
   text(0, MAX_TEXT_LENGTH, `a key of at most ${MAX_TEXT_LENGTH} characters`),

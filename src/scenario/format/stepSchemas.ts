@@ -225,7 +225,7 @@ export const stepArgSchemas = {
     ),
     'Let that much virtual time pass, or that many events happen.',
   ),
-  note: described(a.prose, 'A comment for authors; nothing happens.'),
+  note: described(a.proseSchema, 'A comment for authors; nothing happens.'),
   until: described(
     object({
       when: condition,
@@ -238,9 +238,9 @@ export const stepArgSchemas = {
   say: described(
     v.union(
       [
-        a.prose,
+        a.proseSchema,
         object({
-          text: a.prose,
+          text: a.proseSchema,
           show: optional(
             described(
               panels,
@@ -251,7 +251,7 @@ export const stepArgSchemas = {
           expect: optional(
             described(condition, 'What the caption claims. It must hold at this slide.'),
           ),
-          notes: optional(described(a.prose, 'Speaker notes.')),
+          notes: optional(described(a.proseSchema, 'Speaker notes.')),
         }),
       ],
       'expected a text, or {"text": …, "show": [panels], "point": [items], "draw": [names], "hide": [names], "expect": condition, "notes": …}',
@@ -260,9 +260,9 @@ export const stepArgSchemas = {
   ),
   ask: described(
     object({
-      question: described(a.prose, 'What will happen next?'),
+      question: described(a.proseSchema, 'What will happen next?'),
       options: v.pipe(
-        v.array(a.prose, 'expected a list of texts'),
+        v.array(a.proseSchema, 'expected a list of texts'),
         v.minLength(2, 'expected at least two options'),
         v.maxLength(MAX_QUESTION_OPTIONS, 'expected at most nine options'),
       ),
@@ -273,10 +273,10 @@ export const stepArgSchemas = {
         ),
         'The right option: its text, or its index from 0.',
       ),
-      because: described(a.prose, 'Why it is right.'),
+      because: described(a.proseSchema, 'Why it is right.'),
       reasons: optional(
         described(
-          v.array(a.prose, 'expected a list of texts'),
+          v.array(a.proseSchema, 'expected a list of texts'),
           'One text per option: why it is wrong, or "". Shown instead of "because" to whoever picks that wrong option.',
         ),
       ),

@@ -6,7 +6,7 @@ import type { ClusterEvent } from '../../protocol-api/world';
 import { getManualEventTime } from '../../sim/manualEventTime';
 import { scenario } from '../cluster.testkit';
 import type { Scenario } from '../format';
-import { createUniqueCall } from '../randomClerks.testkit';
+import { createUniqueCall } from '../random/randomClerks.testkit';
 import {
   arbitraryNetwork,
   arbitraryTurn,
@@ -15,7 +15,7 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from '../randomRun.testkit';
+} from '../random/randomRun.testkit';
 import { createRun, type Run, type Snapshot } from '../run';
 import { digestStep } from '../verdict';
 import { type Deviation, findDeviation, type UntimedClusterEvent } from './deviations';

@@ -4,8 +4,8 @@ import { useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { capitalize } from '../../paxos/protocolLabels';
 import { getProtocol } from '../../protocols/registry';
-import type { DraftStop } from '../../session/lessonDraft';
-import { LOG_PARTS, type LogPart } from '../../session/slideOptions';
+import type { DraftStop } from '../../session/drafts/lessonDraft';
+import { LOG_PARTS, type LogPart } from '../../session/lesson/slideOptions';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 import { Menu, MenuHeading, MenuItem } from '../../ui/Menu';
 import {

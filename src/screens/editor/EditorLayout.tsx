@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { findExercisePath } from '../../page/drafts/recordDraft';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { findExercisePath } from '../../page/recordDraft';
 import type { Scenario } from '../../scenario/format';
 import { LessonOutline } from './LessonOutline';
 import { SlideEditor } from './SlideEditor';

@@ -3,11 +3,11 @@ import { type ReactElement, type ReactNode, useEffect, useRef, useState } from '
 import { useStore } from 'zustand';
 import { CommandButton } from '../../page/components/CommandButton';
 import { RichText } from '../../page/components/RichText';
+import { findExercisePath } from '../../page/drafts/recordDraft';
 import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
-import { findExercisePath } from '../../page/recordDraft';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../scenario/format/limits';
-import { isSameSlidePosition } from '../../session/lessonDraft';
+import { isSameSlidePosition } from '../../session/drafts/lessonDraft';
 import { copyLessonLink, downloadLesson } from './shareLesson';
 
 interface LessonOutlineProps {

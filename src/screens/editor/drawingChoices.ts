@@ -5,9 +5,9 @@ import {
   getStopKeys,
   resolveDraftOptions,
   withStopKeys,
-} from '../../session/draftDrawing';
-import type { DraftStop } from '../../session/lessonDraft';
-import { getNamedParts, type LogPart, type SlideOptions } from '../../session/slideOptions';
+} from '../../session/drafts/draftDrawing';
+import type { DraftStop } from '../../session/drafts/lessonDraft';
+import { getNamedParts, type LogPart, type SlideOptions } from '../../session/lesson/slideOptions';
 
 /** Something that an author can switch on and off, and the keys that do so. */
 export interface DrawingChoice {

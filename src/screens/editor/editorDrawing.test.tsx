@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { expect, onTestFinished, test } from 'vitest';
 import { OffscreenSlide } from '../../dialogs/share/image-export/OffscreenSlide';
+import { encodeDraftLessonLink, recordDraftAsLesson } from '../../page/drafts/recordDraft';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
-import { encodeDraftLessonLink, recordDraftAsLesson } from '../../page/recordDraft';
 import { renderWithSession, stepTimes } from '../../page/renderPage.testkit';
-import { selectionTargetSchema } from '../../page/sessionLink';
+import { selectionTargetSchema } from '../../page/url/sessionLink';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { decodeRunLink } from '../../scenario/sharing/link/codec';
 import { resolveLinkScenario } from '../../scenario/sharing/link/sharedRun';
-import type { DraftQuestion } from '../../session/lessonDraft';
-import { resolveSlideOptions } from '../../session/slideOptions';
+import type { DraftQuestion } from '../../session/drafts/lessonDraft';
+import { resolveSlideOptions } from '../../session/lesson/slideOptions';
 import { type DraftDisplay, useDraftDisplay } from '../../slides/useDraftDisplay';
 
 const start = (seq: number): object => ({ start: { peer: 'S1', seq, value: 'x' } });

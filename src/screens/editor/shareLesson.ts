@@ -1,9 +1,9 @@
+import { encodeDraftLessonLink, recordDraftAsLesson } from '../../page/drafts/recordDraft';
 import type { PageSession } from '../../page/pageSession';
-import { describeCopiedLink, getPageUrl } from '../../page/pageUrl';
-import { encodeDraftLessonLink, recordDraftAsLesson } from '../../page/recordDraft';
-import { downloadScenario } from '../../page/saveRecording';
-import { createRunHash } from '../../page/urlHash';
-import { getDraftSlides } from '../../session/lessonDraft';
+import { downloadScenario } from '../../page/saving/saveRecording';
+import { describeCopiedLink, getPageUrl } from '../../page/url/pageUrl';
+import { createRunHash } from '../../page/url/urlHash';
+import { getDraftSlides } from '../../session/drafts/lessonDraft';
 import { copyText } from '../../ui/copyText';
 
 /** Returns a status message. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useSession } from '../../page/hooks/useSession';
-import { getStopKeys, withStopKeys } from '../../session/draftDrawing';
-import type { DraftStop } from '../../session/lessonDraft';
+import { getStopKeys, withStopKeys } from '../../session/drafts/draftDrawing';
+import type { DraftStop } from '../../session/drafts/lessonDraft';
 import {
   type HighlightableTarget,
   isTargetHighlighted,

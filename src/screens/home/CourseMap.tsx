@@ -11,7 +11,7 @@ import {
 import { getLessonProgress } from '../../page/course/courseProgress';
 import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { createHash } from '../../page/urlOptions';
+import { createHash } from '../../page/url/urlOptions';
 import {
   COURSE_LESSONS,
   COURSE_PARTS,

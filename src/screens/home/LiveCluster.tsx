@@ -1,12 +1,12 @@
 import { Pause, Play } from 'lucide-react';
 import { type ReactElement, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
+import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { SessionProvider, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PageSession } from '../../page/pageSession';
 import { useClusterModel, useMessageMotion } from '../../panels/cluster/useClusterModel';
-import { buildLogModel } from '../../panels/log/buildLogModel';
-import { buildFocusedTimeline } from '../../panels/timeline/focusedTimeline';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';

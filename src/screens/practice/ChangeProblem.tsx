@@ -1,9 +1,9 @@
 import { type ReactElement, useMemo, useState } from 'react';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { phrase, toPhrase } from '../../paxos/phrase';
+import { formatList } from '../../paxos/ruleText';
 import { playChange } from '../../practice/changeRun';
 import type { Change } from '../../practice/changes';
-import { formatList } from '../../practice/narration';
 import { HistoryPlayer, usePlayback } from './HistoryPlayer';
 import { Choices, ProblemLayout, Verdict } from './ProblemLayout';
 import { Votes } from './Votes';

@@ -1,12 +1,12 @@
 import type { ReactElement } from 'react';
-import { createPracticeHash, linkToProblem, PRACTICE_TITLES } from '../../page/practiceLink';
+import { createPracticeHash, linkToProblem, PRACTICE_TITLES } from '../../page/url/practiceLink';
 import { CHANGES } from '../../practice/changes';
 import { getChangeId } from '../../practice/problems';
 import { onPlainClick } from '../../ui/onPlainClick';
-import { type ChangeResult, getChangesByResult, type Progress } from './progress';
+import { type FirstAnswerResult, getChangesByResult, type Progress } from './progress';
 import './changeResults.css';
 
-const GROUPS: readonly (readonly [ChangeResult, string])[] = [
+const GROUPS: readonly (readonly [FirstAnswerResult, string])[] = [
   ['missed', 'Missed'],
   ['unanswered', 'Not answered'],
   ['unrecorded', 'Answered before misses were recorded'],

@@ -5,8 +5,8 @@ import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
 import { keyedHash } from '../../lib/random';
 import { randomId } from '../../page/browser';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { getPageUrl } from '../../page/pageUrl';
-import { createPracticeHash, linkToProblem, PRACTICE_TITLES } from '../../page/practiceLink';
+import { getPageUrl } from '../../page/url/pageUrl';
+import { createPracticeHash, linkToProblem, PRACTICE_TITLES } from '../../page/url/practiceLink';
 import { CHANGES } from '../../practice/changes';
 import {
   END_OF_CHANGES,

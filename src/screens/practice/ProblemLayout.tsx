@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { createHash } from '../../page/urlOptions';
+import { createHash } from '../../page/url/urlOptions';
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import { onPlainClick } from '../../ui/onPlainClick';
 

@@ -65,19 +65,19 @@ export const resetScore = (kind: ProblemKind): Progress =>
     changes: kind === 'change' ? {} : changes,
   }));
 
-export type ChangeResult = 'right' | 'missed' | 'unanswered' | 'unrecorded';
+export type FirstAnswerResult = 'right' | 'missed' | 'unanswered' | 'unrecorded';
 
 /** A change answered in an earlier release is `unrecorded`, unless the score shows it was right. */
-export function getChangesByResult(progress: Progress): Record<ChangeResult, Change[]> {
+export function getChangesByResult(progress: Progress): Record<FirstAnswerResult, Change[]> {
   const { scores, answered, changes } = progress;
   const { right = 0, total = 0 } = scores.change ?? {};
   const knownMisses = Object.values(changes).filter((isRight) => !isRight).length;
-  function getResult(id: string): ChangeResult {
+  function getResult(id: string): FirstAnswerResult {
     if (id in changes) return changes[id] ? 'right' : 'missed';
     if (!answered.includes(id)) return 'unanswered';
     return total - right > knownMisses ? 'unrecorded' : 'right';
   }
-  const groups: Record<ChangeResult, Change[]> = {
+  const groups: Record<FirstAnswerResult, Change[]> = {
     right: [],
     missed: [],
     unanswered: [],

@@ -10,9 +10,9 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import { isOwnRun } from '../../session/lesson/slides';
 import { getCaption } from '../../session/narration/caption';
 import { describeProgressObstacle } from '../../session/narration/obstacles';
-import { isOwnRun } from '../../session/slides';
 import { useEventNarration } from './useEventNarration';
 
 /**

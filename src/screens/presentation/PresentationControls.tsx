@@ -7,8 +7,8 @@ import {
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import type { SlideOptions } from '../../session/slideOptions';
-import { isOwnRun } from '../../session/slides';
+import type { SlideOptions } from '../../session/lesson/slideOptions';
+import { isOwnRun } from '../../session/lesson/slides';
 import { GoToSlideForm } from './GoToSlideForm';
 import { PresentationNext } from './PresentationNext';
 import { PresentationNote } from './PresentationNote';

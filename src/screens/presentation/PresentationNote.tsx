@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
-import type { SlideDiagram, SlideOptions } from '../../session/slideOptions';
+import type { SlideDiagram, SlideOptions } from '../../session/lesson/slideOptions';
 import { NewRunMark } from '../../slides/SlideMarks';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 

@@ -4,11 +4,11 @@ import { useStore } from 'zustand';
 import { RichText } from '../../page/components/RichText';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import {
+  explainAnswer,
   getAnsweredQuestionsAtSlide,
-  getExplanation,
   type QuizAnswer,
   type QuizQuestion,
-} from '../../session/questions';
+} from '../../session/lesson/questions';
 import './presentationQuestion.css';
 
 /**
@@ -80,7 +80,7 @@ function Answered({
   readonly answer: QuizAnswer;
 }) {
   const { options, answer: correct, because } = question;
-  const explanation = getExplanation(question, chosen);
+  const explanation = explainAnswer(question, chosen);
   const wrong = chosen === null || chosen === correct ? [] : [chosen];
   const isAboutMistake = explanation !== because;
   // The explanation starts below the option that it is about.

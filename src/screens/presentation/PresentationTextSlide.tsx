@@ -1,7 +1,7 @@
 import { getRelatedLinkText } from '../../page/course/relatedLinks';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { findLessonPractice } from '../../page/practiceLink';
+import { findLessonPractice } from '../../page/url/practiceLink';
 import { findLesson, type NumberedLesson } from '../../scenario/course/course';
 import type { TextSlide } from '../../session/playlist/playlistSlides';
 import { LessonPicture } from '../../ui/LessonPicture';

@@ -10,7 +10,7 @@ import {
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { openEditor } from '../../page/layout';
-import { getQuestionsToAsk } from '../../session/questions';
+import { getQuestionsToAsk } from '../../session/lesson/questions';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { FullPageLink } from './embed/FullPageLink';
 

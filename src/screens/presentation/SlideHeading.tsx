@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useSession } from '../../page/hooks/useSession';
-import { getQuestionsToAsk } from '../../session/questions';
-import { getSlides } from '../../session/slides';
+import { getQuestionsToAsk } from '../../session/lesson/questions';
+import { getSlides } from '../../session/lesson/slides';
 import { getHeadingHeight } from './headingHeight';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationQuestion } from './PresentationQuestion';

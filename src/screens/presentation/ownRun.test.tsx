@@ -11,7 +11,7 @@ import {
   playExperiment,
 } from '../../session/experiments/experiments';
 import { getCaption } from '../../session/narration/caption';
-import { createSandboxScenario } from '../../session/newRun';
+import { createSandboxScenario } from '../../session/sandbox/newRun';
 import { useSlideOptions } from '../../slides/useSlideDisplay';
 import { PresentationCaption } from './PresentationCaption';
 import { PresentationControls } from './PresentationControls';

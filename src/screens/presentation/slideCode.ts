@@ -11,10 +11,10 @@ import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { getFiredRules } from '../../session/indexes/branchRecords';
+import { type LogPart, resolveSlideOptions } from '../../session/lesson/slideOptions';
+import type { LessonPosition } from '../../session/lesson/slides';
+import { findLastChange } from '../../session/playback/visibleChanges';
 import type { CurrentBranchReader } from '../../session/session';
-import { type LogPart, resolveSlideOptions } from '../../session/slideOptions';
-import type { LessonPosition } from '../../session/slides';
-import { findLastChange } from '../../session/visibleChanges';
 import type { Address } from '../../sim/address';
 
 /** The roles that are shown together. */

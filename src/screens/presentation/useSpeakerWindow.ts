@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { getOwnUrl } from '../../page/pageUrl';
-import { createSpeakerHash } from '../../page/urlHash';
+import { getOwnUrl } from '../../page/url/pageUrl';
+import { createSpeakerHash } from '../../page/url/urlHash';
 import type { SpeakerWindowHandle } from './lecture/speaker/useSpeakerSync';
 
 /** Stores the id shared with the speaker window, so that it survives a reload. */

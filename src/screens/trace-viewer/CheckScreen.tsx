@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
 import { useSessionPart } from '../../page/hooks/useSession';
-import { createHash } from '../../page/urlOptions';
+import { createHash } from '../../page/url/urlOptions';
 import { CheckStartPage } from './CheckStartPage';
 import { ImportedView } from './ImportedView';
 

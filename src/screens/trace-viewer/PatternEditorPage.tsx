@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { usePageSession } from '../../page/hooks/useSession';
-import { getPageUrl } from '../../page/pageUrl';
 import { createPatternsHash } from '../../page/trace/savedPatterns';
 import type { UnrecognizedLog } from '../../page/trace/traceState';
+import { getPageUrl } from '../../page/url/pageUrl';
 import { LINE_RULE_PRESETS } from '../../trace-import/lines/lineRulePresets';
 import { parseLineRules } from '../../trace-import/lines/lineRules';
 import { findClosestPreset } from '../../trace-import/lines/previewPatterns';

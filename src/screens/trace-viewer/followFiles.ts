@@ -1,4 +1,4 @@
-import { readDocument } from '../../page/readDocument';
+import { readDocument } from '../../page/scenarios/readDocument';
 import { loadFilePatterns } from '../../page/trace/savedPatterns';
 import type { AwaitedFiles, ImportedContent } from '../../page/trace/traceState';
 import { MAX_TRACE_BYTES, TOO_MANY_BYTES } from '../../trace-import/input/limits';

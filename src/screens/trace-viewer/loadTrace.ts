@@ -1,5 +1,5 @@
 import type { PageSession } from '../../page/pageSession';
-import { readDocument } from '../../page/readDocument';
+import { readDocument } from '../../page/scenarios/readDocument';
 import { type OpenedHistory, openHistory } from '../../page/trace/openHistory';
 import {
   getLinkPatterns,

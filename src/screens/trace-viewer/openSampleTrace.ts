@@ -1,5 +1,5 @@
-import { fetchText } from '../../page/bundledFiles';
 import type { PageSession } from '../../page/pageSession';
+import { fetchText } from '../../page/scenarios/bundledFiles';
 
 /** Opens a sample trace in which an acceptor breaks a promise. */
 export async function openSampleTrace({ scenarios, notices }: PageSession): Promise<void> {

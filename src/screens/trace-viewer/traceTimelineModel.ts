@@ -1,4 +1,4 @@
-import { createLabel, getSlotPart } from '../../panels/timeline/labelParts';
+import { createLabel, getSlotPart } from '../../diagram-models/timeline/labelParts';
 import { renderPhrase } from '../../paxos/phrase';
 import type { MessageCategory } from '../../paxos/viewModels';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';

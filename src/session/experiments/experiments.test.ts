@@ -6,11 +6,11 @@ import { getBugLessonId } from '../../scenario/bugLesson';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { encodeScenario } from '../../scenario/format/encode';
 import { runToVerdict } from '../../scenario/verdict';
+import { getSlides } from '../lesson/slides';
 import { getCaption } from '../narration/caption';
-import { createSandboxScenario } from '../newRun';
 import { getLogCell } from '../queries/logCells';
+import { createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';
-import { getSlides } from '../slides';
 import { createExperimentScenario, getExperiments, playExperiment } from './experiments';
 import { getFeaturedBugs } from './featuredBugs';
 

@@ -1,7 +1,7 @@
 import type { ProtocolName } from '../../protocol-api/settings';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings, Scenario } from '../../scenario/format';
-import { createNewRun, createSandboxScenario, SANDBOX_SPEED } from '../newRun';
+import { createNewRun, createSandboxScenario, SANDBOX_SPEED } from '../sandbox/newRun';
 import type { Session } from '../session';
 import {
   withBlockableGarbageCollection,

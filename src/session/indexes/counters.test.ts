@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenario/format';
 import { MESSAGE_KINDS } from '../../scenario/format/messageKinds';
 import { createRun } from '../../scenario/run';
 import { runToVerdict } from '../../scenario/verdict';
-import { type Branch, createBranch } from '../branch';
+import { type Branch, createBranch } from '../branches/branch';
 import {
   createCounterReader,
   getCountersAt,
@@ -84,6 +84,19 @@ describe.each(SHIPPED)('%s/%s', (folder, file) => {
     expect(messages).toBe(all - heartbeats - count('request') - count('reply'));
   });
 });
+
+test.each(['course/13-roles', 'pmmc/lease'])(
+  'in %s, a script does not count the prepares that servers send as they start',
+  (id) => {
+    const source = getBundledScenarios('.').load(`${id}.json`);
+    const atStart = countersOf(branchOf(source)).byKind.get('p1a');
+    const all = countersOf(playedToEnd(source)).byKind.get('p1a');
+    const getVerdict = (is) => runToVerdict(expecting(source, [{ kinds: ['p1a'], is }]));
+    expect(atStart).toBeGreaterThan(0);
+    expect(getVerdict(all - atStart).message).toBeUndefined();
+    expect(getVerdict(all).verdict).toBe('fail');
+  },
+);
 
 describe('counters', () => {
   const multi = { protocol: 'multi', network: { delay: [5, 15] } };

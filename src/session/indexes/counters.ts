@@ -18,8 +18,8 @@ export interface RunCounters {
   readonly messages: number;
   readonly heartbeats: number;
   /**
-   * All messages sent, counted as by a script's `sent` condition. Kinds are in order of first
-   * appearance.
+   * All messages sent, by kind in order of first appearance. A script's `sent` condition counts
+   * the same, except for what servers send as they start: PMMC's first prepares.
    */
   readonly byKind: ReadonlyMap<MessageKind, number>;
   /**

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Branch } from '../branch';
-import { playToEnd } from '../branch.testkit';
+import type { Branch } from '../branches/branch';
+import { playToEnd } from '../branches/branch.testkit';
 import {
   createEventSearcher,
   type EventQuery,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { OperationKind } from '../../paxos/kv';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
-import { playToEnd } from '../branch.testkit';
+import { playToEnd } from '../branches/branch.testkit';
 import { getLinearizabilityView } from '../queries/linearizabilityView';
 import { LOCAL_READ_CLUSTER, STALE_READ_SCRIPT } from '../queries/safety.testkit';
 import { createKeyHistoryChecker } from './keyHistories';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playToEnd } from '../branch.testkit';
+import { playToEnd } from '../branches/branch.testkit';
 import { getCountersAt } from './counters';
 
 const ROLES = { protocol: 'pmmc', delivery: 'auto', network: { delay: [5, 5] }, seed: 3 };

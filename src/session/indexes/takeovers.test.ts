@@ -3,7 +3,7 @@ import type { TraceMarkKind } from '../../paxos/presenter';
 import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
 import { scenario } from '../../scenario/cluster.testkit';
 import { createRun } from '../../scenario/run';
-import { type Branch, createBranch } from '../branch';
+import { type Branch, createBranch } from '../branches/branch';
 import { getCountersAt } from './counters';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });

@@ -3,8 +3,8 @@ import { phrase } from '../../paxos/phrase';
 import type { ProtocolName } from '../../protocol-api/settings';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { CLERK_ADDRESS_BASE } from '../../sim/address';
-import { createNewRun, createSandboxScenario } from '../newRun';
 import { getActiveLeaders } from '../queries/leaderView';
+import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
 import { createTestSession } from '../session.testkit';
 import { getCaption } from './caption';
 

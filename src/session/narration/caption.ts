@@ -1,11 +1,11 @@
 import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
-import { describeCluster } from '../newRun';
+import { findLastChange } from '../playback/visibleChanges';
 import { getFollowedProposer } from '../queries/followedProposer';
+import { describeCluster } from '../sandbox/newRun';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
-import { findLastChange } from '../visibleChanges';
 import { describeMilestone } from './milestones';
 import { describeRace, findOutcomeEvent } from './outcome';
 import { getLeaders } from './requestOutlook';

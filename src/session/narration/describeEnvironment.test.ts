@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { createBranch } from '../branch';
+import { createBranch } from '../branches/branch';
 import { LATE_REJECTION_SCRIPT, TAKEOVER_SCRIPT } from '../indexes/takeoverScripts.testkit';
 import { narrateSummary } from './narrator';
 

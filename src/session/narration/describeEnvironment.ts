@@ -24,7 +24,7 @@ import { type Envelope, findEnvelope, findServer, type NetworkConditions } from 
 import { describeBugChange } from './bugLabels';
 import { describeLostDecision } from './lostDecision';
 import {
-  formatMessageSlots,
+  formatDistinguishingSlots,
   getMessageSlot,
   getMessageTag,
   getMessageTitle,
@@ -98,7 +98,7 @@ function describeTimer({ node, timer }: EventOf<'fire'>, world: ClusterWorld): s
 
 /** Why a message was dropped on sending; null if it is in flight. */
 export function describeMessageLoss({ wire: envelope, fate }: Posted): PhraseOrString | null {
-  const slots = formatMessageSlots(envelope.message);
+  const slots = formatDistinguishingSlots(envelope.message);
   const message = phrase`${getMessageTitle(envelope.message)}${slots ? phrase` of ${slots}` : ''} to ${formatAddress(envelope.to)}`;
   switch (fate) {
     case 'lost':

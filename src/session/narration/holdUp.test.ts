@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import { testSeeds } from '../../scenario/seeds.testkit';
 import { parseAddress } from '../../sim/address';
-import { createNewRun, createSandboxScenario } from '../newRun';
-import { applyRemedy } from '../remedies';
+import { createNewRun, createSandboxScenario } from '../sandbox/newRun';
+import { applyRemedy } from '../sandbox/remedies';
 import { createTestSession } from '../session.testkit';
 import { findHoldUp } from './holdUp';
 

@@ -12,7 +12,7 @@ import {
   createRestartRemedy,
   HEAL_REMEDY,
   type Remedy,
-} from '../remedies';
+} from '../sandbox/remedies';
 import { formatServerList } from './describeEnvironment';
 import {
   canCall,

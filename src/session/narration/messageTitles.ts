@@ -1,8 +1,8 @@
 import {
+  formatMessageSlots,
   getMessageSlots,
   getRejectionLabel,
   isPaxosMessage,
-  formatMessageSlots as placeOf,
 } from '../../cluster/messages';
 import { ALL_PRESENTERS, describeMessage } from '../../cluster/presenters';
 import { formatBallot } from '../../paxos/ballot';
@@ -42,14 +42,14 @@ export const sharesBallotAcrossSlots = (message: ClusterMessage): boolean =>
   isPaxosMessage(message) && getProtocolOf(message).hasLeader;
 
 /** "slot 3" or "slots 3 to 5", where the ballot alone does not identify the message; otherwise null. */
-export function formatMessageSlots(message: ClusterMessage): string | null {
-  return sharesBallotAcrossSlots(message) ? placeOf(message) : null;
+export function formatDistinguishingSlots(message: ClusterMessage): string | null {
+  return sharesBallotAcrossSlots(message) ? formatMessageSlots(message) : null;
 }
 
 type AddressedMessage = Pick<Envelope<ClusterMessage>, 'from' | 'to' | 'message'>;
 
 function formatRoute({ from, to, message }: AddressedMessage): string {
-  const place = placeOf(message);
+  const place = formatMessageSlots(message);
   return `${formatAddress(from)} to ${formatAddress(to)}${place ? `, ${place}` : ''}`;
 }
 

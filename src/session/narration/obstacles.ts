@@ -10,7 +10,7 @@ import { isLinkCut } from '../../sim/links';
 import { getNode } from '../../sim/world';
 import { getPartitionGroups } from '../queries/partitionGroups';
 import { getServerRoles } from '../queries/serverRoles';
-import { createRestartRemedy, HEAL_REMEDY, type Remedy } from '../remedies';
+import { createRestartRemedy, HEAL_REMEDY, type Remedy } from '../sandbox/remedies';
 import { formatServerList } from './describeEnvironment';
 
 /** A present condition that stands in the way of progress. */

@@ -5,8 +5,8 @@ import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
+import { getMark, isCollection } from '../playback/visibleChanges';
 import type { CurrentBranchReader } from '../session';
-import { getMark, isCollection } from '../visibleChanges';
 
 const MAX_EVENTS_BACK = 1000;
 

@@ -8,7 +8,7 @@ import type { Run, Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import { type Micros, msToMicros } from '../../sim/time';
 import { getHighestSlot } from '../queries/logCells';
-import type { Remedy } from '../remedies';
+import type { Remedy } from '../sandbox/remedies';
 import { findClusterObstacle } from './obstacles';
 
 /** A client's call without a reply, or a slot that is proposed in but decided nowhere. */

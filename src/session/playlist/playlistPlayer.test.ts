@@ -6,7 +6,7 @@ import {
   serializePlaylist,
 } from '../../page/course/playlists';
 import type { PageOptions } from '../../page/pageSession';
-import { parseUrlOptions } from '../../page/urlHash';
+import { parseUrlOptions } from '../../page/url/urlHash';
 import { scenario } from '../../scenario/cluster.testkit';
 import { encodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
 import { isSlidePending } from './playlistPlayer';

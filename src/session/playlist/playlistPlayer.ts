@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../scenario/format';
-import type { PlaylistSituation } from '../lessonMoves';
+import type { PlaylistSituation } from '../lesson/lessonMoves';
 import type { SessionState } from '../state';
 import { countFigureSteps, getRunSlideAt, isRunSlide, type LoadedSlide } from './playlistSlides';
 

@@ -1,7 +1,7 @@
 import type { NumberedLesson } from '../../scenario/course/course';
 import type { FigureName } from '../../scenario/course/types';
 import type { Scenario } from '../../scenario/format';
-import { getSlides } from '../slides';
+import { getSlides } from '../lesson/slides';
 
 /** A slide of a scenario that has been loaded. */
 export interface RunSlide {

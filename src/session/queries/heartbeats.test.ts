@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playToEnd } from '../branch.testkit';
+import { playToEnd } from '../branches/branch.testkit';
 import { isRoutineHeartbeat } from './heartbeats';
 
 const check = (peer: string) => ({ fire: { peer, timer: 'heartbeatCheck' } });

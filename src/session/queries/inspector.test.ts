@@ -3,7 +3,7 @@ import { getMessageEvidence } from '../../panels/inspector/quorums';
 import { renderPhrase } from '../../paxos/phrase';
 import { decodeScenario, type Scenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { type Branch, createBranch } from '../branch';
+import { type Branch, createBranch } from '../branches/branch';
 import {
   STEP_SLOT_1_DECIDED,
   STEP_SLOT_2_DECIDED,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatBallot } from '../../paxos/ballot';
-import { playToEnd } from '../branch.testkit';
+import { playToEnd } from '../branches/branch.testkit';
 import { getActiveLeaders, getLeaderView } from './leaderView';
 import { getSlotView } from './leaderView.testkit';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Branch } from '../branch';
-import { playToEnd } from '../branch.testkit';
+import type { Branch } from '../branches/branch';
+import { playToEnd } from '../branches/branch.testkit';
 import { TAKEOVER_SCRIPT } from '../indexes/takeoverScripts.testkit';
 import { getProtocolLabels } from '../narration/protocolLabels';
 import { formatLogCellLabel, getLogCell } from './logCells';

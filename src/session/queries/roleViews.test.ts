@@ -6,7 +6,7 @@ import { getExecutedLines } from '../../paxos/pseudocode';
 import { getServerState } from '../../protocol-api/world';
 import { decodeScenario } from '../../scenario/format';
 import { createRun, type Snapshot } from '../../scenario/run';
-import { type Branch, createBranch } from '../branch';
+import { type Branch, createBranch } from '../branches/branch';
 import { getRuleRole } from '../indexes/branchRecords';
 import { getRoleViews, type RoleView } from './roleViews';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { renderPhrase } from '../../paxos/phrase';
-import { playToEnd } from '../branch.testkit';
+import { playToEnd } from '../branches/branch.testkit';
 import { createTestSession } from '../session.testkit';
 import { getHighlight } from './highlight';
 import { findViolation, getSafetyView } from './safety';

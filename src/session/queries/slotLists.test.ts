@@ -11,7 +11,7 @@ import { formatShortEntry } from '../../paxos/valueLabels';
 import { getSlotLists } from '../../protocols/multi/presenter/leader';
 import { decodeScenario } from '../../scenario/format';
 import { createRun } from '../../scenario/run';
-import { createBranch } from '../branch';
+import { createBranch } from '../branches/branch';
 import {
   LATE_REJECTION_SCRIPT,
   STEP_S3_LEADS,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { toRecordedRun } from '../../export/runs.testkit';
 import { testCases } from '../../lib/cases.testkit';
 import { renderPhrase as written } from '../../paxos/phrase';
-import { arbitraryNetwork } from '../../scenario/randomRun.testkit';
+import { arbitraryNetwork } from '../../scenario/random/randomRun.testkit';
 import {
   arbitraryDelayedTurns,
   playInteractiveRun,

@@ -332,11 +332,14 @@ test('a file of the maximum size is parsed and checked', { tags: ['slow'] }, () 
 describe('the samples', () => {
   const [right = '', wrong = ''] = samples;
 
-  test('are short enough to read', () => {
+  test('are short enough to read, and every line of a server is read as an event', () => {
     for (const text of samples) {
-      const count = text.trimEnd().split('\n').length;
-      expect(count).toBeGreaterThanOrEqual(40);
-      expect(count).toBeLessThanOrEqual(120);
+      const lines = text.trimEnd().split('\n');
+      expect(lines.length).toBeLessThanOrEqual(120);
+      const { steps } = expectSingleTrace(parseLogText(text));
+      expect(steps.map(({ line }) => line)).toEqual(
+        lines.flatMap((line, index) => (line.includes('"peer"') ? index + 1 : [])),
+      );
     }
   });
 

@@ -22,3 +22,13 @@ export const getTextWidth = memoize((text) => {
 
 /** The width in em of a text in the monospace font. */
 export const getMonospaceWidth = (text: string): number => text.length * 0.61;
+
+/** How many lines items of these widths take when they wrap, with a gap between neighbours. */
+export function countLines(widths: readonly number[], available: number, gap: number): number {
+  let [lines, used] = [0, Number.POSITIVE_INFINITY];
+  for (const width of widths) {
+    if (used + gap + width <= available) used += gap + width;
+    else [lines, used] = [lines + 1, width];
+  }
+  return lines;
+}

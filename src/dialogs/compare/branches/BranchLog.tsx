@@ -1,6 +1,6 @@
+import { buildLogModel } from '../../../diagram-models/log/buildLogModel';
 import { useSession } from '../../../page/hooks/useSession';
 import { useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { buildLogModel } from '../../../panels/log/buildLogModel';
 import { LogGrid } from '../../../ui/diagrams/log/LogGrid';
 import type { LogGridModel, LogHighlight } from '../../../ui/diagrams/log/model';
 import type { ComparisonSide } from './BranchComparison';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
+import { buildTimelineModel } from '../../../diagram-models/timeline/buildTimelineModel';
 import { useSession } from '../../../page/hooks/useSession';
-import { buildTimelineModel } from '../../../panels/timeline/buildTimelineModel';
 import type { TracedMessage } from '../../../session/indexes/runTrace';
 import { microsToMs } from '../../../sim/time';
 import type { TimelineMarker } from '../../../ui/diagrams/timeline/model';

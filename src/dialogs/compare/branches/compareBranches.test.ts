@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../../../scenario/cluster.testkit';
-import type { BranchReader } from '../../../session/branch';
-import { playToEnd } from '../../../session/branch.testkit';
+import type { BranchReader } from '../../../session/branches/branch';
+import { playToEnd } from '../../../session/branches/branch.testkit';
 import { TAKEOVER_SCRIPT } from '../../../session/indexes/takeoverScripts.testkit';
 import { createTestSession } from '../../../session/session.testkit';
 import {

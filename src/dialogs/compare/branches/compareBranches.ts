@@ -4,14 +4,14 @@ import type { Value } from '../../../paxos/value';
 import type { LogCellState } from '../../../paxos/viewModels';
 import type { ClusterEvent } from '../../../protocol-api/world';
 import type { Snapshot } from '../../../scenario/run';
-import type { BranchReader } from '../../../session/branch';
-import { getClientWaitStats } from '../../../session/compareProtocols';
+import type { BranchReader } from '../../../session/branches/branch';
 import type { BranchRecords } from '../../../session/indexes/branchRecords';
 import { getCountersAt } from '../../../session/indexes/counters';
 import type { RunTrace, TracedMessage } from '../../../session/indexes/runTrace';
 import { getProtocolLabels } from '../../../session/narration/protocolLabels';
 import { getReplicaViews } from '../../../session/queries/keyValue';
 import { formatLogCellLabel, getHighestSlot, getLogCell } from '../../../session/queries/logCells';
+import { getClientWaitStats } from '../../../session/sandbox/compareProtocols';
 import type { Address } from '../../../sim/address';
 import type { Micros } from '../../../sim/time';
 

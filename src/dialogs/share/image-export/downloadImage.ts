@@ -1,4 +1,4 @@
-import { createExportFileName } from '../../../page/sessionExport';
+import { createExportFileName } from '../../../page/saving/sessionExport';
 import { downloadFile } from '../../../ui/downloadFile';
 import { captureElement, capturePanel, type ExportablePanel, type SvgImage } from './captureImage';
 import type { ImageCaptions } from './imageLayout';

@@ -1,6 +1,6 @@
 import { SAFETY_PROPERTIES } from '../../../check/properties/all';
 import { propertyHasName } from '../../../check/properties/lookup';
-import type { CatalogueEntry } from '../../../page/loadScenario';
+import type { CatalogueEntry } from '../../../page/scenarios/loadScenario';
 import type { BugDescription } from '../../../paxos/bug';
 import { translateVocabulary } from '../../../paxos/translateVocabulary';
 import type { VocabularyName } from '../../../paxos/vocabulary';

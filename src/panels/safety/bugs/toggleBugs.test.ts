@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CatalogueEntry } from '../../../page/loadScenario';
+import type { CatalogueEntry } from '../../../page/scenarios/loadScenario';
 import { renderPhrase } from '../../../paxos/phrase';
 import { scenario } from '../../../scenario/cluster.testkit';
 import { describeBugChange, getBugTitles } from '../../../session/narration/bugLabels';

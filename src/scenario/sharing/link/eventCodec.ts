@@ -66,13 +66,13 @@ const networkConditions = objectCodec([
 const call = objectCodec([
   ['op', schemaCodec(v.picklist(['get', 'put', 'append'], 'expected "get", "put" or "append"'))],
   ['key', schemaCodec(a.key)],
-  ['value', schemaCodec(a.prose)],
+  ['value', schemaCodec(a.proseSchema)],
   ['servers', schemaCodec(oneOrMore)],
   ['pauseMs', schemaCodec(a.wholeNumber(0, MAX_TIME_MS, 'milliseconds')), 'optional'],
 ]);
 
 const seq: CodecField = ['seq', schemaCodec(a.instanceNumber)];
-const value: CodecField = ['value', schemaCodec(a.prose)];
+const value: CodecField = ['value', schemaCodec(a.proseSchema)];
 
 const request = unionCodec({
   start: [seq, value],

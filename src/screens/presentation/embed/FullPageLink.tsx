@@ -1,5 +1,5 @@
 import { ExternalLink } from 'lucide-react';
-import { getFullPageHash } from '../../../page/embedOptions';
+import { getFullPageHash } from '../../../page/url/embedOptions';
 
 /** Opens the embedded lesson or sandbox in a tab of its own. */
 export function FullPageLink() {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../../app/createPageSession.testkit';
 import { createEmbedSnippet, getEmbedChoices } from '../../../dialogs/share/embedSnippet';
-import { getFullPageHash, getSlidesOption } from '../../../page/embedOptions';
+import { getFullPageHash, getSlidesOption } from '../../../page/url/embedOptions';
 import { COURSE_LESSONS } from '../../../scenario/course/course';
 import { isRunSlide } from '../../../session/playlist/playlistSlides';
 import { createDeckNavigation } from './deckNavigation';

@@ -1,5 +1,5 @@
 import { randomId } from '../../../page/browser';
-import type { BrowserHistory } from '../../../page/navigation';
+import type { BrowserHistory } from '../../../page/url/navigation';
 
 /**
  * Gives this window storage that lasts until it is reloaded. Frames share both kinds of storage

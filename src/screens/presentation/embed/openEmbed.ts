@@ -1,6 +1,6 @@
 import { enterNamedDeck, getCurrentPlaylist, startPlaylist } from '../../../page/course/playlists';
-import { parseSlideRange } from '../../../page/embedOptions';
 import type { PageSession } from '../../../page/pageSession';
+import { parseSlideRange } from '../../../page/url/embedOptions';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import { isRunSlide } from '../../../session/playlist/playlistSlides';
 import type { Problem } from '../../../session/state';

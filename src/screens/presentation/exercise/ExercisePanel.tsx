@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { RichText } from '../../../page/components/RichText';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { isBeforePaxos } from '../../../scenario/course/isBeforePaxos';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { useEventNarration } from '../useEventNarration';
 import { ActionList } from './ActionList';
 import { type ActionGroup, isStuck } from './availableActions';

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { type ClickActions, ClickActionsContext } from '../../../slides/clickActionsContext';
 import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
 import { SlideFigure } from '../../../slides/SlideFigure';

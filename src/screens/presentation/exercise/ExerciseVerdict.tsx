@@ -2,7 +2,7 @@ import { RichText } from '../../../page/components/RichText';
 import { useSessionPart } from '../../../page/hooks/useSession';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
 import type { DeadEnd } from '../../../scenario/exercise/findDeadEnd';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { simplifyForPresentation } from '../../../session/queries/presentationViews';
 import { ExerciseButton } from './ExerciseButton';
 

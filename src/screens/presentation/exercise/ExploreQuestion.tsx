@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { useSessionPart } from '../../../page/hooks/useSession';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { ExerciseButton } from './ExerciseButton';
 import { ExploreAnswer } from './ExploreAnswer';
 

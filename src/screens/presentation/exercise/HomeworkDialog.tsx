@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { FileLinkNote } from '../../../page/components/FileLinkNote';
 import { usePageSession } from '../../../page/hooks/useSession';
-import { getPageUrl } from '../../../page/pageUrl';
-import { downloadScenario } from '../../../page/saveRecording';
-import { createRunHash } from '../../../page/urlHash';
+import { downloadScenario } from '../../../page/saving/saveRecording';
+import { getPageUrl } from '../../../page/url/pageUrl';
+import { createRunHash } from '../../../page/url/urlHash';
 import { isSolved } from '../../../scenario/exercise/attempt';
 import {
   encodeHomeworkLink,
@@ -13,7 +13,7 @@ import {
 import type { Scenario } from '../../../scenario/format';
 import type { EncodedLink } from '../../../scenario/sharing/link/codec';
 import type { RunPath } from '../../../scenario/sharing/replay';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { copyText } from '../../../ui/copyText';
 import { Dialog } from '../../../ui/Dialog';
 import '../../../dialogs/share/share.css';

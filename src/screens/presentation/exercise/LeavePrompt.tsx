@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useEmbeddedIn } from '../../../page/hooks/useEmbeddedIn';
 import { useSessionPart } from '../../../page/hooks/useSession';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { hasFollowingSlide } from '../../../session/playlist/playlistPlayer';
 import { ExerciseButton } from './ExerciseButton';
 

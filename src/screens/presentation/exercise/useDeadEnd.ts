@@ -2,7 +2,7 @@ import { useDeferredValue, useMemo } from 'react';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { type DeadEnd, findDeadEnd } from '../../../scenario/exercise/findDeadEnd';
 import type { Snapshot } from '../../../scenario/run';
-import type { Attempt } from '../../../session/exercisePlayer';
+import type { Attempt } from '../../../session/lesson/exercisePlayer';
 import { getProtocolLabels } from '../../../session/narration/protocolLabels';
 
 /** Why the attempt can no longer be won. The click is drawn first, because a search can take a moment. */

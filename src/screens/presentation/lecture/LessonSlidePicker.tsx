@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { getCourseSections, getScenarioGroups } from '../../../page/course/catalogueSections';
 import { loadLessonSlides } from '../../../page/course/playlists';
 import { usePageSession } from '../../../page/hooks/useSession';
-import { FIRST_LESSON_ID } from '../../../page/initialView';
+import { FIRST_LESSON_ID } from '../../../page/url/initialView';
 import { findLesson } from '../../../scenario/course/course';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '../../../session/playlist/playlistSlides';

@@ -1,8 +1,12 @@
 import type { Challenge } from '../../../scenario/format/types';
+import {
+  getQuestions,
+  getQuestionsBetween,
+  type QuizQuestion,
+} from '../../../session/lesson/questions';
+import { getSlides } from '../../../session/lesson/slides';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '../../../session/playlist/playlistSlides';
-import { getQuestions, getQuestionsBetween, type QuizQuestion } from '../../../session/questions';
-import { getSlides } from '../../../session/slides';
 
 /** The questions after a slide, provided that the playlist continues with the same lesson. */
 export function getQuestionsAfterSlide(

@@ -9,7 +9,7 @@ import { LogPanel } from '../../../panels/log/LogPanel';
 import { SafetyPanel } from '../../../panels/safety/SafetyPanel';
 import { StateMachinesPanel } from '../../../panels/state-machines/StateMachinesPanel';
 import { TimelinePanel } from '../../../panels/timeline/TimelinePanel';
-import type { RenderPace } from '../../../session/renderScheduler';
+import type { RenderPace } from '../../../session/playback/renderScheduler';
 
 const throttled = (pace: RenderPace, View: ComponentType) => () => (
   <ThrottledRender pace={pace}>

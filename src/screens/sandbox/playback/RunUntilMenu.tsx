@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { usePhraseFormatter, useProtocolTerms } from '../../../page/hooks/useVocabulary';
-import { formatBreakpoint, STOP_CONDITIONS } from '../../../session/stopConditions';
+import { formatBreakpoint, STOP_CONDITIONS } from '../../../session/playback/stopConditions';
 import { Menu, MenuHeading, MenuItem } from '../../../ui/Menu';
 
 /**

@@ -12,7 +12,10 @@ import {
   type UntimedClusterEvent,
 } from '../../../scenario/cluster.testkit';
 import type { Scenario } from '../../../scenario/format';
-import { arbitraryClerkPlan, createUniqueCall } from '../../../scenario/randomClerks.testkit';
+import {
+  arbitraryClerkPlan,
+  createUniqueCall,
+} from '../../../scenario/random/randomClerks.testkit';
 import {
   COMMON_USER_VERBS,
   fireTimerAction,
@@ -20,7 +23,7 @@ import {
   pickItem,
   type RandomTurn,
   repeatVerb,
-} from '../../../scenario/randomRun.testkit';
+} from '../../../scenario/random/randomRun.testkit';
 import { createRun, type Snapshot } from '../../../scenario/run';
 import {
   LATE_DUPLICATE_SCENARIO,

@@ -1,8 +1,9 @@
 import { TriangleAlert } from 'lucide-react';
 import { type ButtonHTMLAttributes, type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { clamp } from '../../../lib/geometry';
 import { VIOLATION_TITLES } from '../../../protocol-api/properties/property';
 import { useElementSize } from '../../useElementSize';
-import { clamp, toSvgPath } from './geometry';
+import { toSvgPath } from './geometry';
 import { getBoxStyle, getPointStyle, Line } from './Line';
 import { layoutNodes } from './layoutNodes';
 import { getVisibleClients, layoutScene } from './layoutScene';

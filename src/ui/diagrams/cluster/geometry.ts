@@ -1,4 +1,5 @@
 import type { Point, Size } from '../../../lib/geometry';
+import { clamp } from '../../../lib/geometry';
 
 // All lengths in the cluster diagram are in em.
 
@@ -12,9 +13,6 @@ export const interpolate = (a: Point, b: Point, t: number): Point => ({
   x: a.x + (b.x - a.x) * t,
   y: a.y + (b.y - a.y) * t,
 });
-
-export const clamp = (value: number, min: number, max: number): number =>
-  Math.max(min, Math.min(max, value));
 
 /** The unit vector from `a` to `b`. */
 export function getDirection(a: Point, b: Point): Point {

@@ -1,5 +1,6 @@
 import type { Point, Size } from '../../../lib/geometry';
-import { type CenteredBox, clamp, distance, getDirection, getEdgePoint } from './geometry';
+import { clamp } from '../../../lib/geometry';
+import { type CenteredBox, distance, getDirection, getEdgePoint } from './geometry';
 
 /** A straight line from the edge of one node to the edge of another. */
 export type Lane = readonly [Point, Point];

@@ -1,6 +1,7 @@
 import type { Size } from '../../../lib/geometry';
+import { clamp } from '../../../lib/geometry';
 import { getTextWidth } from '../textWidth';
-import { type CenteredBox, clamp } from './geometry';
+import type { CenteredBox } from './geometry';
 import type { ServerGroup } from './model';
 import {
   type CardBox,

@@ -1,5 +1,6 @@
 import type { Size } from '../../../lib/geometry';
-import { type CenteredBox, centeredBoxesOverlap, clamp } from './geometry';
+import { clamp } from '../../../lib/geometry';
+import { type CenteredBox, centeredBoxesOverlap } from './geometry';
 import { layoutGroups } from './layoutGroups';
 import type { Density } from './model';
 import {

@@ -1,12 +1,12 @@
 import { mean } from 'd3-array';
 import type { Point, Size } from '../../../lib/geometry';
+import { clamp } from '../../../lib/geometry';
 import { isJsonEqual } from '../../../lib/json';
 import { memoize } from '../../../lib/memoize';
-import { getTextWidth } from '../textWidth';
+import { countLines, getTextWidth } from '../textWidth';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
-  clamp,
   distance,
   fitBox,
   growBox,
@@ -15,7 +15,7 @@ import {
 } from './geometry';
 import type { QuorumModel, TextLine } from './model';
 import type { Obstacles } from './routeArrow';
-import { countLines, getLabelSize, LINE_HEIGHT, wrapLine } from './textLayout';
+import { getLabelSize, LINE_HEIGHT, PART_GAP, wrapLine } from './textLayout';
 
 export interface PlacedNote {
   readonly kind: 'cut' | 'quorum' | 'chosen';
@@ -151,7 +151,7 @@ export function placeViolation(detail: string, obstacles: Obstacles, zoom: numbe
   const sizes = [snug, MIN_BANNER_WIDTH, 7.4]
     .filter((width) => words.every((word) => word <= width - 1.2))
     .map((width) => {
-      const lines = countLines(words, width - 1.2) + (width < MIN_BANNER_WIDTH ? 2 : 1);
+      const lines = countLines(words, width - 1.2, PART_GAP) + (width < MIN_BANNER_WIDTH ? 2 : 1);
       return { width: width * scale, height: (lines * LINE_HEIGHT + 0.6) * scale };
     });
   const find = (candidates: readonly Point[], choices: readonly Size[], margin = 0) => {

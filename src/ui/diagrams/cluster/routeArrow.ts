@@ -1,8 +1,8 @@
 import type { Point, Size } from '../../../lib/geometry';
+import { clamp } from '../../../lib/geometry';
 import {
   type CenteredBox,
   centeredBoxesOverlap,
-  clamp,
   containsPoint,
   distance,
   fitBox,

@@ -1,12 +1,12 @@
 import type { Size } from '../../../lib/geometry';
-import { getTextWidth } from '../textWidth';
+import { countLines, getTextWidth } from '../textWidth';
 import type { CardRow, ServerModel, TextLine, TextPart } from './model';
 
 // Text is estimated instead of measured, so that the layout is a pure function of the model. The
 // lengths match clusterDiagram.css.
 
 export const LINE_HEIGHT = 1.35;
-const PART_GAP = 0.35;
+export const PART_GAP = 0.35;
 const BADGE_PADDING = 0.7;
 const MAX_BADGE_WIDTH = 8;
 const CARD_PADDING = 1.3;
@@ -34,17 +34,6 @@ export const getLabelSize = (lines: readonly TextLine[]): Size => ({
   width: Math.max(...lines.map(getLineWidth)) + 1.2,
   height: lines.length * LINE_HEIGHT + 0.5,
 });
-
-/** How many lines items of these widths take when they wrap. */
-export function countLines(widths: readonly number[], available: number): number {
-  let lines = 1;
-  let used = 0;
-  for (const width of widths) {
-    if (used > 0 && used + width > available) [lines, used] = [lines + 1, 0];
-    used += width + PART_GAP;
-  }
-  return lines;
-}
 
 /** Breaks a line between its parts, wherever it gets wider than `available`. */
 export function wrapLine(line: TextLine, available: number): readonly TextLine[] {
@@ -91,7 +80,7 @@ const isTally = ({ parts }: CardRow): boolean => parts[0]?.kind === 'dots';
 const countRowLines = (parts: TextLine, available: number): number =>
   parts.some((part) => part.kind !== 'value' && getPartWidth(part) > available)
     ? Number.POSITIVE_INFINITY
-    : countLines(parts.map(getPartWidth), available);
+    : countLines(parts.map(getPartWidth), available, PART_GAP);
 
 /** From the longest to the shortest. */
 function getShortForms(parts: TextLine): readonly TextLine[] {
@@ -115,7 +104,7 @@ export function fitCardContent(
     ...texts.map((text) => getPartWidth({ text })),
   ];
   const countHeadingLines = (texts: readonly string[]) =>
-    countLines(getHeadingWidths(texts), available);
+    countLines(getHeadingWidths(texts), available, PART_GAP);
   // The heading leaves at least one line for a row, and takes none from a box.
   const maxLines = server.rows.some(({ box }) => box) ? 1 : card.lines;
   const fits = (texts: readonly string[]) => countHeadingLines(texts) <= maxLines;
@@ -157,7 +146,8 @@ export function fitCardContent(
   const omitted = [...kept.keys()].some(isTally) ? undefined : server.rows.find(isTally);
   const heading = getHeadingWidths(slot === null ? tags : [...tags, slot]);
   const fitsHeading = (...widths: number[]) =>
-    countLines([...heading, ...widths], available) === countLines(heading, available);
+    countLines([...heading, ...widths], available, PART_GAP) ===
+    countLines(heading, available, PART_GAP);
   const parts = [2, 1]
     .map((count) => omitted?.parts.slice(0, count) ?? [])
     .find((one) => fitsHeading(getLineWidth(one)));

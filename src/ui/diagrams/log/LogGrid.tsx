@@ -205,7 +205,7 @@ function getSheetStyle(layout: LogLayout, scale: SlotScale, top?: number): CSSPr
 
 function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGridFocus>) {
   function select({ target }: MouseEvent | KeyboardEvent): void {
-    const logTarget = getTargetAt(target);
+    const logTarget = getLogTargetOfElement(target);
     if (logTarget) actions.onSelect(logTarget);
   }
   return {
@@ -213,14 +213,15 @@ function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGr
     onKeyDown(event: KeyboardEvent): void {
       if (event.altKey) return;
       if (event.key === 'Enter') select(event);
-      else if (!focus.move(event) && !actions.onKeyDown(getTargetAt(event.target), event)) return;
+      else if (!focus.move(event) && !actions.onKeyDown(getLogTargetOfElement(event.target), event))
+        return;
       event.preventDefault();
     },
-    onPointerOver: ({ target }: MouseEvent) => actions.onHover(getTargetAt(target)),
+    onPointerOver: ({ target }: MouseEvent) => actions.onHover(getLogTargetOfElement(target)),
     onPointerLeave: () => actions.onHover(null),
     onFocus(event: FocusEvent<HTMLElement>): void {
       focus.onFocus(event);
-      actions.onHover(getTargetAt(event.target));
+      actions.onHover(getLogTargetOfElement(event.target));
     },
     onBlur(): void {
       focus.onBlur();
@@ -230,7 +231,7 @@ function getGridHandlers(actions: LogGridActions, focus: ReturnType<typeof useGr
 }
 
 /** The server and slot that an event happened on. */
-export function getTargetAt(target: EventTarget): LogTarget | null {
+export function getLogTargetOfElement(target: EventTarget): LogTarget | null {
   const element =
     target instanceof Element ? target.closest<HTMLElement>('[data-server],[data-seq]') : null;
   if (!element) return null;

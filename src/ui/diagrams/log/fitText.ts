@@ -1,5 +1,5 @@
-import { getTextWidth } from '../textWidth';
-import { countLines, type LogLayout } from './layout';
+import { countLines, getTextWidth } from '../textWidth';
+import { type LogLayout, SPACE } from './layout';
 import type { LogCell, LogFieldEntry } from './model';
 
 /** With its padding. */
@@ -48,6 +48,6 @@ export function fitEntries(
     count < entries.length ? [...entries.slice(0, count), { text: '…' }] : entries;
   const getWidths = (count: number) => take(count).map(({ text }) => getTextWidth(text));
   let count = entries.length;
-  while (count > 1 && countLines(getWidths(count), width) > lines) count--;
+  while (count > 1 && countLines(getWidths(count), width, SPACE) > lines) count--;
   return take(count);
 }

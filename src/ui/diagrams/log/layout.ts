@@ -1,5 +1,6 @@
 import { max, sum } from 'd3-array';
-import { getTextWidth } from '../textWidth';
+import { clamp } from '../../../lib/geometry';
+import { countLines, getTextWidth } from '../textWidth';
 import type { LogDensity, LogField, LogGridModel } from './model';
 
 /** Lengths are in em. */
@@ -234,7 +235,7 @@ function arrange(
   const footerWidth = (width + gridWidth) / 2 - padding;
 
   const below = hasFieldsBelow
-    ? 2 * CARD_PADDING + LINE * countLines(fields.map(getInlineWidth), gridWidth)
+    ? 2 * CARD_PADDING + LINE * countLines(fields.map(getInlineWidth), gridWidth, SPACE)
     : 0;
   const wraps = model.footerLines > 0 && model.hasLongNotes && footerWidth < NOTE_WIDTH;
   const fullFooter = (model.footerLines + (wraps ? 1 : 0)) * LINE;
@@ -317,16 +318,6 @@ function getNameWidth(model: LogGridModel, isSingleLine: boolean, isPhone: boole
 const getInlineWidth = ({ shortHeading, inlineWidth }: LogField): number =>
   getTextWidth(shortHeading) + GAP + inlineWidth;
 
-/** How many lines of a given width these items take. */
-export function countLines(items: readonly number[], width: number): number {
-  let [lines, used] = [0, Number.POSITIVE_INFINITY];
-  for (const item of items) {
-    if (used + SPACE + item <= width) used += SPACE + item;
-    else [lines, used] = [lines + 1, item];
-  }
-  return lines;
-}
-
 /** The first visible column: the last ones are shown, unless that would hide `focus`. */
 export function getDefaultStart(total: number, visible: number, focus: number | null): number {
   const last = Math.max(0, total - visible);
@@ -342,7 +333,3 @@ export function getStartShowing(columns: readonly number[], visible: number): nu
       shown.push(column);
   return Math.min(...shown);
 }
-
-/** `min` wins if the bounds cross. */
-export const clamp = (value: number, min: number, max: number): number =>
-  Math.max(min, Math.min(max, value));

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'react';
-import { clamp, getDefaultStart, getStartShowing } from './layout';
+import { clamp } from '../../../lib/geometry';
+import { getDefaultStart, getStartShowing } from './layout';
 
 /** Browsers limit the width of an element. */
 const MAX_SCROLL_WIDTH = 8_000_000;

@@ -1,6 +1,6 @@
 import { type FocusEvent, type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
+import { clamp } from '../../../lib/geometry';
 import { type GridPosition, moveInGrid } from './gridNavigation';
-import { clamp } from './layout';
 
 /** Column 0 holds the row headers. The slots follow, then the fields. */
 interface GridShape {

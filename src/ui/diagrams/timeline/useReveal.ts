@@ -1,5 +1,6 @@
 import { pairs, sum } from 'd3-array';
 import { type CSSProperties, type RefCallback, useEffect, useRef } from 'react';
+import { clamp } from '../../../lib/geometry';
 import type { ToPixels } from './LabelText';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
@@ -116,9 +117,6 @@ export function useReveal(
 const isSameLabel = (a: LabelRequest, b: LabelRequest): boolean =>
   getText(a.rows) === getText(b.rows) &&
   (a.key === b.key || (a.note !== undefined && a.note.lane === b.note?.lane));
-
-const clamp = (value: number, min: number, max: number): number =>
-  Math.max(min, Math.min(max, value));
 
 /** The position of the edge, which passes through the stops as `progress` goes from 0 to 1. */
 function getEdge(stops: Sweep, progress: number): number {

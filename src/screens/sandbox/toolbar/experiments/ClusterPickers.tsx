@@ -4,8 +4,8 @@ import type { PageSession } from '../../../../page/pageSession';
 import type { PreemptionPolicy } from '../../../../paxos/preemption';
 import { pluralize } from '../../../../paxos/ruleText';
 import type { ProtocolName } from '../../../../protocol-api/settings';
-import { openNewRun, SERVER_COUNTS } from '../../../../session/newRun';
-import { canRunWithProtocol, PROTOCOL_OPTIONS } from '../../../../session/switchProtocol';
+import { openNewRun, SERVER_COUNTS } from '../../../../session/sandbox/newRun';
+import { canRunWithProtocol, PROTOCOL_OPTIONS } from '../../../../session/sandbox/switchProtocol';
 
 /** Chooses the number of servers and the protocol. */
 export function ClusterPickers(): ReactElement {

@@ -1,0 +1,158 @@
+import { clamp } from '../../lib/geometry';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
+import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
+import { getLogProgress } from '../../session/queries/logMarkers';
+import { type Address, formatAddress } from '../../sim/address';
+import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
+import { buildLogModel } from './buildLogModel';
+import type { LogFieldId, LogHighlights } from './logSource';
+
+const MIN_COLUMNS = 2;
+/** An exercise or a what-if goes beyond the script, and gets up to this many as it uses them. */
+const UNPLANNED_COLUMNS = 3;
+const MAX_COLUMNS = 7;
+/** Beside a timeline, a log with more slots than this moves on past the forgotten ones. */
+const WINDOW_COLUMNS = 4;
+
+interface Slide {
+  readonly snapshot: Snapshot;
+  readonly scenario: Scenario;
+  readonly labels: ProtocolLabels;
+  readonly options: SlideOptions;
+  /** The slot that the slide is about. */
+  readonly slot: number;
+  readonly targets: readonly ScriptHighlightTarget[];
+  /** A question is open, which the explanations below the log could give away. */
+  readonly isAsking: boolean;
+}
+
+export interface LessonLog {
+  readonly model: LogGridModel;
+  /** The slots to keep room for. */
+  readonly columnCount: number;
+  readonly focusColumn: number;
+}
+
+/** A cause comes before its result: Done, what has been heard of it, and then Min. */
+const FIELD_ORDER: readonly LogFieldId[] = [
+  'promise',
+  'window',
+  'store',
+  'duplicates',
+  'max',
+  'applied',
+  'done',
+  'heard',
+  'min',
+];
+
+/**
+ * The log on a slide. Its shape follows from `logParts` and the run's outline, so it is the same on
+ * every slide of a run. A part is drawn once it is among the `introducedParts`.
+ */
+export function buildLessonLog(slide: Slide): LessonLog {
+  const { snapshot, scenario, labels, options, slot, targets, isAsking } = slide;
+  const { logParts, introducedParts, outline } = options;
+  const isIntroduced = (part: string): boolean => introducedParts.some((one) => one === part);
+  const hasForgotten = snapshot.world.nodes.some(
+    ({ address }) => getLogProgress(snapshot, address).firstKept > labels.first,
+  );
+  const hasBoundary =
+    outline.collectsGarbage || logParts.includes('min') || logParts.includes('blocking');
+  const hasTimeline = options.diagrams.includes('timeline');
+  // A timeline shows the calls on the clients' lanes.
+  const showsCalls = scenario.cluster.clerks > 0 && !hasTimeline;
+  const model = buildLogModel({
+    snapshot,
+    scenario,
+    labels,
+    fields: FIELD_ORDER.filter((id) => logParts.includes(id)),
+    stores: outline.stores,
+    showsChosen: true,
+    hidesChosen: (one) => !showsChosen(options, one),
+    showsLeader: true,
+    showsGarbageCollection:
+      hasBoundary && (hasForgotten || isIntroduced('min') || isIntroduced('blocking')),
+    showsMembers: outline.reconfigures,
+    showsRequestIds: options.showsRequestIds,
+    showsCalls,
+    highlights: getSlideHighlights(targets, slot),
+  });
+
+  const focusColumn = Math.max(0, slot - labels.first);
+  const windowEnds = model.rows.map(({ window }) => (window ? window[1] + 1 : 0));
+  const used = Math.max(model.columnCount, focusColumn + 1, ...windowEnds);
+  const planned = Math.max(
+    hasTimeline
+      ? clamp(WINDOW_COLUMNS, outline.slotCount - outline.forgottenCount, outline.slotCount)
+      : outline.slotCount,
+    outline.membershipReach,
+    logParts.includes('window') ? outline.windowReach : 0,
+    scenario.challenge && !hasTimeline ? UNPLANNED_COLUMNS : Math.min(used, UNPLANNED_COLUMNS),
+  );
+
+  const isNoteShown = ({ kind }: LogNote): boolean =>
+    kind === 'info' || (!isAsking && isIntroduced(kind === 'hole' ? 'waiting' : 'blocking'));
+  const hasLongNotes =
+    (logParts.includes('waiting') && outline.hasHoles) || logParts.includes('blocking');
+  // A store explains itself once it holds something.
+  const isDrawn = (id: string, i: number): boolean =>
+    isIntroduced(id) ||
+    (id === 'store' && model.rows.some(({ values }) => values[i]?.entries.length));
+  return {
+    model: {
+      ...model,
+      fields: model.fields.map((field, i) => ({ ...field, isReserved: !isDrawn(field.id, i) })),
+      // The lanes above it say enough about each server, and a phone needs the width for slots.
+      ...(hasTimeline &&
+        scenario.challenge === undefined && {
+          rows: model.rows.map((row) => ({ ...row, detail: '', isLeader: false })),
+          hasBareNames: true,
+        }),
+      columnCount: used,
+      boundaryLabel:
+        isAsking && model.boundaryLabel
+          ? { ...model.boundaryLabel, text: model.boundaryLabel.brief }
+          : model.boundaryLabel,
+      notes: [
+        ...model.notes.filter(isNoteShown),
+        ...describeMajorities(model.getColumn(focusColumn)),
+      ],
+      footerLines: Number(hasBoundary || hasLongNotes || outline.reconfigures) + Number(showsCalls),
+      hasLongNotes,
+    },
+    columnCount: clamp(
+      planned,
+      hasTimeline && !hasBoundary && !scenario.challenge ? 1 : MIN_COLUMNS,
+      MAX_COLUMNS,
+    ),
+    focusColumn,
+  };
+}
+
+function describeMajorities({ cells }: LogColumn): readonly LogNote[] {
+  const notes = cells.flatMap(({ value, majority }): LogNote[] =>
+    value && majority ? [{ kind: 'info', value, text: majority }] : [],
+  );
+  return [...new Map(notes.map((note) => [note.text, note])).values()];
+}
+
+function getSlideHighlights(
+  targets: readonly ScriptHighlightTarget[],
+  focusedSlot: number,
+): LogHighlights {
+  const ofServer = (server: Address) =>
+    targets.flatMap((target) =>
+      'server' in target && target.server === formatAddress(server) ? [target] : [],
+    );
+  const mark = (isPointedAt: boolean): LogHighlight | undefined =>
+    isPointedAt ? 'selection' : undefined;
+  return {
+    focusedSlot,
+    cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
+    part: (server, name) => mark(ofServer(server).some(({ part }) => part === name)),
+    chosen: (slot) => mark(targets.some((target) => 'chosen' in target && target.chosen === slot)),
+  };
+}

@@ -1,0 +1,296 @@
+import { range } from 'd3-array';
+import { withMessageAsRead } from '../../cluster/presenters';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import type { Scenario } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
+import type { BranchRecords } from '../../session/indexes/branchRecords';
+import type { RunTrace, TracedMessage } from '../../session/indexes/runTrace';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getHighestSlot } from '../../session/queries/logCells';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
+import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
+import type {
+  Moment,
+  TimelineArrow,
+  TimelineMarker,
+  TimelineModel,
+  TimelineNote,
+  TimelineWait,
+} from '../../ui/diagrams/timeline/model';
+import { getFocusLabel } from './focusLabels';
+import type { LabelContext } from './labelParts';
+import { getSafetyMarkers, labelFirstViolations } from './safetyMarkers';
+import { createArrow, shortenDrop } from './timelineArrows';
+import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
+import { describeNetworkChange, getSpans } from './timelineSpans';
+import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
+import { findHoleWait, getWaits, type WaitFilter } from './timelineWaits';
+import {
+  type EventWindow,
+  getVisibleEvents,
+  matchesFilter,
+  type TimelineFilter,
+} from './visibleEvents';
+
+/** One branch of a run, up to a cursor. */
+export interface TimelineSource {
+  readonly scenario: Scenario;
+  readonly trace: RunTrace;
+  readonly records: BranchRecords;
+  readonly eventIndex: number;
+  readonly snapshot: Snapshot;
+  readonly vocabulary: VocabularyName;
+}
+
+interface TimelineOptions extends EventWindow {
+  readonly filter: TimelineFilter;
+  /** Messages to draw whatever the filter says. */
+  readonly pinned?: Iterable<number>;
+  /** Notes and timers before this event are past. Without it, none is. */
+  readonly focusStep?: number;
+  readonly style?: Partial<TimelineStyle>;
+  /** By default every message is strong. */
+  getEmphasis?(message: TracedMessage): Emphasis;
+  readonly showsWait?: WaitFilter;
+  showsNote?(note: TimelineNote): boolean;
+}
+
+/** What the parts of one timeline are built from. */
+interface Timeline extends TimelineSource, LabelContext, ReturnType<typeof getVisibleEvents> {
+  readonly options: TimelineOptions;
+  readonly pinned: ReadonlySet<number>;
+  readonly focusStep: number;
+  readonly drawn: readonly TracedMessage[];
+  getEmphasis(message: TracedMessage): Emphasis;
+  getMoment(step: number): Moment;
+  getLane(address: Address): Address;
+  isInWindow(step: number): boolean;
+}
+
+const MAX_NETWORK_CHANGES = 30;
+/** Further clients share one lane. */
+const MAX_CLIENT_LANES = 3;
+const SHARED_CLIENT_LANE = CLERK_ADDRESS_BASE;
+
+const FOCUS = { pointed: 'pointed', strong: undefined, pale: 'past', absent: undefined } as const;
+
+export function buildTimelineModel(
+  source: TimelineSource,
+  options: TimelineOptions,
+): TimelineModel {
+  const timeline = selectContent(source, options);
+  const { style, firstStep, focusStep, drawn, getEmphasis, isSampled } = timeline;
+  const strong = drawn.filter((one) => getEmphasis(one) !== 'pale');
+  const hole = style.namesHoles ? findHoleWait(source, strong) : null;
+  const arrows = drawn.map((message) => buildArrow(timeline, message, strong, hole !== null));
+  const lanes = getLanes(timeline, arrows);
+  const hasLane = ({ lane }: { lane: Address }): boolean => lanes.some(({ id }) => id === lane);
+  const waits = buildWaits(timeline, arrows).filter(hasLane);
+  const notes = buildNotes(timeline, arrows, waits);
+  const steps = [...getArrowSteps(arrows), ...notes.map(({ at }) => at.step)];
+  const hiddenNote = timeline.hasHidden ? 'some messages hidden' : '';
+  return {
+    lanes,
+    arrows: style.shortensDrops ? arrows.map((arrow) => shortenDrop(arrow, focusStep)) : arrows,
+    notes: notes.filter(
+      (note) =>
+        hasLane(note) && note.at.step !== hole?.to.step && (options.showsNote?.(note) ?? true),
+    ),
+    spans: buildSpans(timeline).filter(hasLane),
+    waits: hole ? [...waits.filter(({ to }) => to.step !== hole.to.step), hole] : waits,
+    markers: buildMarkers(timeline, arrows),
+    firstStep,
+    ...(options.focusStep !== undefined && { focusStep }),
+    slotNaming: style.slotNaming === 'always' ? 'always' : 'once',
+    currentStep: Math.min(
+      options.lastStep,
+      Math.max(firstStep, ...steps.filter(timeline.isInWindow)),
+    ),
+    footnote: !style.hasFootnote ? '' : isSampled ? 'only a sample of the messages' : hiddenNote,
+  };
+}
+
+function selectContent(source: TimelineSource, options: TimelineOptions): Timeline {
+  const { trace, records, eventIndex, snapshot, vocabulary } = source;
+  const { filter, lastStep, focusStep = -Infinity, getEmphasis = () => 'strong' } = options;
+  const style = { ...DEFAULT_STYLE, ...options.style };
+  const pinned = new Set(options.pinned);
+  const visible = getVisibleEvents(trace, records.eventAt, filter, options);
+  const inFlight = lastStep === eventIndex ? snapshot.world.wires.slice(-style.maxInFlight) : [];
+  const lookUp = (id: number): TracedMessage | [] => trace.messages[id - 1] ?? [];
+  const candidates = new Set([
+    ...visible.messages,
+    ...inFlight.flatMap(({ id }) => lookUp(id)).filter((one) => matchesFilter(one, filter)),
+    ...[...pinned].flatMap(lookUp),
+  ]);
+  const sharesLane = snapshot.world.clerks.length > MAX_CLIENT_LANES;
+  return {
+    ...source,
+    ...visible,
+    options,
+    style,
+    pinned,
+    focusStep,
+    terms: getProtocolLabels(snapshot.protocol, vocabulary),
+    namesSlots:
+      style.slotNaming === 'auto' ? getHighestSlot(snapshot) > 0 : style.slotNaming !== 'never',
+    drawn: [...candidates]
+      .filter((one) => one.sentEventIndex <= lastStep && getEmphasis(one) !== 'absent')
+      .filter((one) => (one.endEventIndex ?? Infinity) >= visible.firstStep)
+      .sort((a, b) => a.id - b.id),
+    getEmphasis,
+    getMoment: (step) => ({ step, time: microsToMs(records.eventAt(step)?.at ?? 0) }),
+    getLane: (address) => (sharesLane && isClerk(address) ? SHARED_CLIENT_LANE : address),
+    isInWindow: (step) => step >= visible.firstStep && step <= lastStep,
+  };
+}
+
+/** @param isSlotNamed something else names the slot of the strong messages */
+function buildArrow(
+  timeline: Timeline,
+  message: TracedMessage,
+  strong: readonly TracedMessage[],
+  isSlotNamed: boolean,
+): TimelineArrow {
+  const { snapshot, style, pinned, getLane } = timeline;
+  const isVerbose = style.labels === 'full if pinned' && pinned.has(message.id);
+  const arrow = createArrow(withMessageAsRead(message, snapshot.world), timeline, isVerbose);
+  const focus = FOCUS[timeline.getEmphasis(message)];
+  const isShort =
+    style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
+  const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
+  const [heading = [], ...rest] = isShort && isSlotNamed ? omitParts(label, 'slot') : label;
+  const client = [message.from, message.to].find((one) => getLane(one) !== one);
+  const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
+  return { ...arrow, lines, focus, from: getLane(message.from), to: getLane(message.to) };
+}
+
+const getArrowSteps = (arrows: readonly TimelineArrow[]): number[] =>
+  arrows.flatMap(({ sent, end }) => [sent.step, end.step]);
+
+function getLanes(
+  { snapshot, style, getLane }: Timeline,
+  arrows: readonly TimelineArrow[],
+): TimelineModel['lanes'] {
+  const { clerks, nodes } = snapshot.world;
+  return [...new Set([...clerks, ...nodes].map(({ address }) => getLane(address)))]
+    .filter(
+      (id) =>
+        !style.idleClients.includes(id) || arrows.some(({ from, to }) => from === id || to === id),
+    )
+    .map((id) => ({ id, name: id === SHARED_CLIENT_LANE ? 'Clients' : formatAddress(id) }));
+}
+
+function buildWaits(timeline: Timeline, arrows: readonly TimelineArrow[]): TimelineWait[] {
+  const { firstStep, focusStep, style, options } = timeline;
+  const { lastStep, filter, showsWait } = options;
+  const isBrief = style.timers === 'brief';
+  const window = { firstStep, lastStep, slot: filter.slot, arrows, showsWait, isBrief };
+  return getWaits(timeline, window, timeline.getMoment).map((wait) => ({
+    ...wait,
+    isPast: wait.to.step < focusStep && style.timers !== 'all strong',
+  }));
+}
+
+function buildNotes(
+  timeline: Timeline,
+  arrows: readonly TimelineArrow[],
+  waits: readonly TimelineWait[],
+): TimelineNote[] {
+  const { records, snapshot, options, style, focusStep, drawn, marks, pinned } = timeline;
+  const { lastStep, filter } = options;
+  const quiet = style.notesQuietEvents
+    ? range(Math.max(focusStep, lastStep - MAX_DESCRIBED_STEPS / 2), lastStep + 1)
+    : [];
+  const steps = [
+    ...new Set([...getArrowSteps(arrows), ...marks.map((mark) => mark.eventIndex), ...quiet]),
+  ]
+    .filter((step) => Number.isInteger(step) && timeline.isInWindow(step))
+    .sort((a, b) => a - b);
+  // A note would seem to have no cause if its message is left out or unlabelled.
+  const causes = drawn.filter(
+    (one) =>
+      pinned.has(one.id) ||
+      timeline.getEmphasis(one) !== 'pale' ||
+      (style.notesPast && (one.endEventIndex ?? 0) < focusStep),
+  );
+  function hasCause(step: number): boolean {
+    const event = records.eventAt(step);
+    return event?.type !== 'deliver' || causes.some(({ id }) => id === event.wire);
+  }
+  // A bar that runs out already says why the server acts.
+  const expiries = new Set(
+    waits.flatMap(({ status, to }) => (status === 'expired' ? to.step : [])),
+  );
+  const isProposerInFocus = (server: Address): boolean =>
+    arrows.some(
+      ({ from, category, focus }) =>
+        from === server && focus !== 'past' && ['prepare', 'accept'].includes(category),
+    );
+  // Of some messages the receiver reads less than the sender meant.
+  const reduced = drawn.filter((one) => withMessageAsRead(one, snapshot.world) !== one);
+  const source = {
+    records,
+    steps: steps.length <= MAX_DESCRIBED_STEPS ? steps.filter(hasCause) : [],
+    arrows: arrows.filter(({ id }) => !reduced.some((one) => one.id === id)),
+    marks: marks.filter(
+      ({ kind, server, eventIndex: step }) =>
+        (kind === 'lead' || !expiries.has(step)) &&
+        (kind !== 'stepDown' || style.notesEveryPreemption || isProposerInFocus(server)) &&
+        (kind !== 'missedHeartbeat' || style.notesMissedHeartbeats),
+    ),
+    slot: filter.slot,
+    focusStep,
+  };
+  return getNotes(source, timeline, timeline.getMoment);
+}
+
+const getNetworkSteps = ({ trace, isInWindow }: Timeline): number[] =>
+  trace.networkChanges.filter(isInWindow).slice(-MAX_NETWORK_CHANGES);
+
+function buildSpans(timeline: Timeline): TimelineModel['spans'] {
+  const { records, snapshot, firstStep, getMoment } = timeline;
+  const getWorld = (step: number) => (records.snapshotAt(Math.max(0, step)) ?? snapshot).world;
+  const clientSteps = [...timeline.messages]
+    .flatMap(({ from, to, sentEventIndex, endEventIndex }) =>
+      isClerk(from) ? sentEventIndex : isClerk(to) ? (endEventIndex ?? []) : [],
+    )
+    .filter(timeline.isInWindow);
+  const showsCalls = !timeline.isSampled && clientSteps.length <= MAX_DESCRIBED_STEPS;
+  const changes = [...getNetworkSteps(timeline), ...(showsCalls ? clientSteps : [])]
+    .sort((a, b) => a - b)
+    .map((step) => ({ at: getMoment(step), world: getWorld(step) }));
+  const start = {
+    at: { ...getMoment(firstStep), step: firstStep - 1 },
+    world: getWorld(firstStep - 1),
+  };
+  return getSpans(start, timeline.marks, changes, getMoment).filter(
+    ({ kind }) => showsCalls || kind !== 'calling',
+  );
+}
+
+function buildMarkers(
+  timeline: Timeline,
+  arrows: readonly TimelineArrow[],
+): readonly TimelineMarker[] {
+  const { records, snapshot, eventIndex, style, getMoment } = timeline;
+  const network = getNetworkSteps(timeline).map((step) => ({
+    kind: 'network' as const,
+    at: getMoment(step),
+    label: describeNetworkChange(records.eventAt(step)),
+  }));
+  if (style.markers === 'network') return network;
+  const safety = getSafetyMarkers(timeline, getMoment).filter(({ at }) =>
+    timeline.isInWindow(at.step),
+  );
+  const at = { step: eventIndex + 0.75, time: microsToMs(snapshot.world.now), label: '' };
+  return [
+    ...(style.markers === 'all' ? safety : labelFirstViolations(safety)),
+    ...network,
+    ...(arrows.some(({ status }) => status === 'pending')
+      ? [{ kind: 'cursor' as const, at, label: 'in flight' }]
+      : []),
+  ];
+}

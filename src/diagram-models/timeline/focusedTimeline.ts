@@ -1,0 +1,124 @@
+import type { ScriptHighlightTarget } from '../../scenario/format';
+import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
+import type { TimelineModel } from '../../ui/diagrams/timeline/model';
+import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
+import { type Focus, findFocus } from './findFocus';
+import { getAccepts } from './focusLabels';
+import { prefer } from './rounds';
+import type { NoteKind, TimelineStyle } from './timelineStyle';
+import { countMessages, getMessageEndedAt, type TimelineFilter } from './visibleEvents';
+
+export interface FocusedTimelineOptions {
+  readonly filter: TimelineFilter;
+  /** The last event in view. Defaults to the cursor. */
+  readonly lastStep?: number;
+  readonly zoom?: number;
+  /** Earlier messages fill the view up to this number. */
+  readonly minMessages?: number;
+  /** Messages to draw whatever the filter says. */
+  readonly pinned?: Iterable<number>;
+  /** What the script's current slide points at, and the event at which it does. */
+  readonly slide?: { readonly point: readonly ScriptHighlightTarget[]; readonly at: number } | null;
+  /** Labels the message of the event at the cursor, whether it mattered or not. */
+  readonly isStepping?: boolean;
+}
+
+/** A request that takes more messages than this loses its beginning. */
+const MAX_MESSAGES_PER_SERVER = 14;
+
+/** The log beside the timeline shows the rest. */
+const NOTE_KINDS: readonly NoteKind[] = ['status', 'decision', 'chosen'];
+
+const STYLE: Partial<TimelineStyle> = {
+  markers: 'first violation',
+  labels: 'by round',
+  timers: 'brief',
+  namesHoles: true,
+  isBesideLog: true,
+  notesPast: false,
+};
+
+/** The timeline of the sandbox and Home: what mattered is labelled, and the rest is pale. */
+export function buildFocusedTimeline(
+  source: TimelineSource,
+  options: FocusedTimelineOptions,
+): TimelineModel {
+  const { trace, records, snapshot, eventIndex, scenario } = source;
+  const { filter, lastStep = eventIndex, zoom = 1, minMessages = 1, pinned = [] } = options;
+  const seen = {
+    ...source,
+    eventIndex: lastStep,
+    snapshot: records.snapshotAt(lastStep) ?? snapshot,
+  };
+  const focus = applySlide(seen, findFocus(seen, filter.slot), options);
+  const strong = [...focus.messages].flatMap((id) => trace.messages[id - 1] ?? []);
+  const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
+  const sends = strong.map(({ sentEventIndex }) => sentEventIndex);
+  const focusStep = Math.min(...sends, stepped?.sentEventIndex ?? lastStep);
+  // The wait before a timeout is part of what the timeout starts.
+  const isTimeout = records.eventAt(focusStep)?.type === 'fire';
+  const firstStep = Math.min(focus.firstStep, isTimeout ? focusStep - 1 : focusStep);
+  const span = countMessages(trace, filter, firstStep, lastStep);
+  const limit = MAX_MESSAGES_PER_SERVER * snapshot.world.nodes.length;
+  const hasNoClients = scenario.script.length > 0 && snapshot.facts.calls.length === 0;
+  return buildTimelineModel(source, {
+    filter,
+    lastStep,
+    ...(zoom === 1 && span >= minMessages && span <= limit
+      ? { firstStep, messageCount: 2 * limit }
+      : { messageCount: Math.ceil(Math.max(minMessages, Math.min(span, limit)) / zoom) }),
+    pinned: [...pinned, ...focus.messages, ...(stepped ? [stepped.id] : [])],
+    focusStep,
+    getEmphasis({ id }) {
+      if (id === stepped?.id) return 'pointed';
+      if (!focus.messages.has(id)) return 'pale';
+      // The lines that mark a violation must not displace the labels of its evidence.
+      return options.slide && snapshot.violations.length > 0 ? 'pointed' : 'strong';
+    },
+    style: {
+      ...STYLE,
+      unabridged: stepped?.id ?? null,
+      idleClients: hasNoClients ? snapshot.world.clerks.map(({ address }) => address) : [],
+      noteKinds: [
+        ...NOTE_KINDS,
+        ...(getAccepts(strong).length > 0 ? [] : ['proposal' as const]),
+        ...(filter.showsPolls ? ['progress' as const] : []),
+      ],
+    },
+    showsWait({ setEventIndex, endEventIndex }, kind, matters) {
+      if (endEventIndex === null)
+        return matters && (kind === 'backoff' || setEventIndex >= Math.max(...sends));
+      return matters && sends.includes(endEventIndex);
+    },
+  });
+}
+
+/** The messages that a slide points at replace the focus, up to the slide's own event. */
+function applySlide(
+  { trace, records, eventIndex }: TimelineSource,
+  focus: Focus,
+  { slide, filter }: FocusedTimelineOptions,
+): Focus {
+  if (!slide || slide.at > eventIndex || filter.slot !== null) return focus;
+  const snapshot = records.snapshotAt(slide.at);
+  const ids = snapshot && resolveSlideHighlight(snapshot, slide.point, trace.messages)?.messages;
+  if (!ids?.size) return focus;
+  const lookUp = (id: number): TracedMessage | [] => trace.messages[id - 1] ?? [];
+  const messages = [
+    ...prefer([...ids].flatMap(lookUp), (one) => getMessageFateAt(one, eventIndex) !== 'crashed'),
+    ...[...focus.messages].flatMap(lookUp).filter((one) => one.sentEventIndex > slide.at),
+  ];
+  return {
+    messages: new Set(messages.map(({ id }) => id)),
+    firstStep: Math.min(focus.firstStep, ...messages.map((one) => one.sentEventIndex)),
+  };
+}
+
+/** The message that the event at the cursor delivered or dropped, or else one that it sent. */
+function findSteppedMessage(source: TimelineSource): TracedMessage | undefined {
+  const { trace, records, eventIndex, snapshot } = source;
+  const latest = trace.messages[snapshot.world.sent - 1];
+  const sent = latest?.sentEventIndex === eventIndex ? latest : undefined;
+  return getMessageEndedAt(trace, records.eventAt, eventIndex) ?? sent;
+}

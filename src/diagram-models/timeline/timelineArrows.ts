@@ -1,0 +1,93 @@
+import { describeMessage, getPayloadFields } from '../../cluster/presenters';
+import { renderPhrase } from '../../paxos/phrase';
+import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import { getMessageLabel } from '../../session/narration/messageLabel';
+import {
+  getMessageAccessibleName,
+  getMessageTitleWithRoute,
+} from '../../session/narration/messageTitles';
+import { formatAddress } from '../../sim/address';
+import { microsToMs } from '../../sim/time';
+import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
+import type { Label, TimelineArrow } from '../../ui/diagrams/timeline/model';
+import type { TimelineSource } from './buildTimelineModel';
+import { formatSlots, getValuePart, type LabelContext } from './labelParts';
+
+const FATES: Readonly<Record<TracedMessage['fate'], { name: string; drop?: string }>> = {
+  underWay: { name: '' },
+  received: { name: ', received' },
+  dropped: { name: ', dropped', drop: 'dropped' },
+  lost: { name: ', lost', drop: 'dropped' },
+  cut: { name: ', lost at a cut link', drop: 'link cut' },
+  deaf: { name: ', lost: the receiver is deaf', drop: 'deaf' },
+  crashed: { name: ', lost: the receiver was down', drop: 'receiver down' },
+};
+
+export function createArrow(
+  traced: TracedMessage,
+  context: TimelineSource & LabelContext,
+  isVerbose: boolean,
+): TimelineArrow {
+  const { eventIndex, snapshot, vocabulary } = context;
+  const { id, from, to, message, sentEventIndex, endEventIndex } = traced;
+  const fate = getMessageFateAt(traced, eventIndex) ?? 'underWay';
+  const { category, slots } = describeMessage(message);
+  const name = renderPhrase(getMessageAccessibleName(traced), vocabulary) + FATES[fate].name;
+  const fields = getPayloadFields(message, context.terms, slots?.[0] ?? 0);
+  const sent = { step: sentEventIndex, time: microsToMs(traced.sentAt) };
+  const due = microsToMs(Math.max(traced.dueAt, fate === 'underWay' ? snapshot.world.now : 0));
+  // Messages in flight, and those lost as they are sent, end at no event. They get steps of their
+  // own, in the order of their ids.
+  const fraction = 1 - 1 / (id + 1);
+  const end =
+    fate === 'underWay'
+      ? { step: eventIndex + 1 + fraction, time: due, label: '' }
+      : endEventIndex === null || endEventIndex === sentEventIndex
+        ? { step: sentEventIndex + fraction / 2, time: due, label: '' }
+        : { step: endEventIndex, time: microsToMs(traced.endedAt ?? 0) };
+  const { drop } = FATES[fate];
+  const { piggyback, showsRequestIds } = context.style;
+  const [heading = [], ...rest] = getMessageLabel(message, {
+    terms: context.terms,
+    formatValue: (value) => getValuePart(value, context),
+    formatSlots: (first, last) => formatSlots(first, last, context),
+    isVerbose,
+    showsPiggyback: piggyback !== 'hidden',
+    showsRequestIds,
+  });
+  // These replies run side by side, and it matters who says what.
+  const isReport = category === 'heartbeat-reply' && rest.length > 0;
+  const lines: Label[] = [
+    isReport ? [{ text: `${formatAddress(from)} replies` }] : heading,
+    ...rest,
+  ];
+  const isAboutPiggyback = piggyback === 'replaces slot' && lines.at(-1)?.at(-1)?.kind === 'data';
+  return {
+    id,
+    from,
+    to,
+    sent,
+    end,
+    status: fate === 'underWay' ? 'pending' : drop ? 'dropped' : 'delivered',
+    category,
+    lines: isAboutPiggyback ? omitParts(lines, 'slot') : lines,
+    ...(drop && { dropLabel: fate === 'crashed' ? `${formatAddress(to)} is down` : drop }),
+    name,
+    tooltip: [
+      renderPhrase(getMessageTitleWithRoute(traced), vocabulary) + FATES[fate].name,
+      ...fields.map((field) => field.join(': ')),
+      ...(fate === 'underWay' ? ['Click to drop it.'] : []),
+    ].join('\n'),
+  };
+}
+
+/**
+ * No server can tell when a message was lost, so its cross comes as early as it can, instead of
+ * leaving a long line across what happened since.
+ */
+export function shortenDrop(arrow: TimelineArrow, focusStep: number): TimelineArrow {
+  const { id, status, sent, end } = arrow;
+  if (status !== 'dropped') return arrow;
+  const earliest = end.step >= focusStep ? Math.max(sent.step, focusStep) : sent.step;
+  return { ...arrow, end: { ...end, step: earliest + (1 - 1 / (id + 1)) / 2 } };
+}

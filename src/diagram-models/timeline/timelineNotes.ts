@@ -1,0 +1,118 @@
+import { group } from 'd3-array';
+import { formatBallot } from '../../paxos/ballot';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import type { BranchRecords } from '../../session/indexes/branchRecords';
+import type { TraceMark } from '../../session/indexes/runTrace';
+import type { Address } from '../../sim/address';
+import type {
+  Importance,
+  Label,
+  Moment,
+  TimelineArrow,
+  TimelineNote,
+} from '../../ui/diagrams/timeline/model';
+import { createLabel, type LabelContext } from './labelParts';
+import { describeStateChanges, type NoteLine } from './stateChanges';
+import type { NoteKind } from './timelineStyle';
+
+export interface NoteSource {
+  readonly records: BranchRecords;
+  /** The events whose changes are described. */
+  readonly steps: readonly number[];
+  readonly arrows: readonly TimelineArrow[];
+  readonly marks: readonly TraceMark[];
+  /** Leaves out changes to other slots. */
+  readonly slot: number | null;
+  readonly focusStep: number;
+}
+
+/** Describing an event's changes may replay it, so it is done only for this many. */
+export const MAX_DESCRIBED_STEPS = 200;
+
+const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
+  status: 'essential',
+  decision: 'essential',
+  chosen: 'normal',
+  proposal: 'normal',
+  progress: 'minor',
+  slot: 'minor',
+};
+
+/** What happened at the servers. Of the past, only crashes, leaders and chosen values are noted. */
+export function getNotes(
+  { records, steps, arrows, marks, slot, focusStep }: NoteSource,
+  context: LabelContext,
+  getMoment: (step: number) => Moment,
+): TimelineNote[] {
+  const notes = new Map<string, TimelineNote>();
+  const explicitLabels = new Map<Label, Label>();
+  function add(lane: Address, step: number, all: readonly NoteLine[], isCrash = false): void {
+    const isPast = step < focusStep;
+    const shown = all.filter(
+      ({ kind, past }) => context.style.noteKinds.includes(kind) && (!isPast || past),
+    );
+    if (shown.length === 0) return;
+    for (const { label, explicit } of shown) if (explicit) explicitLabels.set(label, explicit);
+    const key = `${lane} ${step}`;
+    const earlier = notes.get(key);
+    const lines = shown.map(({ label, past }) => (isPast && past) || label);
+    const ranks = [earlier?.importance, ...shown.map(({ kind }) => IMPORTANCE[kind])];
+    const importance = (['essential', 'normal'] as const).find((one) => ranks.includes(one));
+    notes.set(key, {
+      lane,
+      at: getMoment(step),
+      lines: [...(earlier?.lines ?? []), ...lines],
+      isCrash,
+      importance: importance ?? 'minor',
+    });
+  }
+  for (const mark of marks.slice(-MAX_DESCRIBED_STEPS))
+    add(mark.server, mark.eventIndex, describeMark(mark), mark.kind === 'crash');
+  const sentByStep = group(arrows, ({ sent }) => sent.step);
+  const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
+  for (const step of steps) {
+    const before = records.snapshotAt(step - 1);
+    const after = records.snapshotAt(step);
+    const [event, outcome] = [records.eventAt(step), records.recordAt(step)];
+    const server = outcome?.node ?? null;
+    if (!before || !after || !event || !outcome || server === null || isClerk(server)) continue;
+    if (event.type === 'restart' || event.type === 'crash') continue;
+    const sent = sentByStep.get(step)?.map(({ category }) => category) ?? [];
+    const received = endedByStep.get(step);
+    const serverStep = { server, event, outcome, before, after, sent, received };
+    add(server, step, describeStateChanges(serverStep, context, slot));
+  }
+  const brief = [...notes.values()].sort((a, b) => a.at.step - b.at.step);
+  if (explicitLabels.size === 0) return brief;
+  const explicit = brief.map((note) => ({
+    ...note,
+    lines: note.lines.map((line) => explicitLabels.get(line) ?? line),
+  }));
+  const strong = arrows.filter(({ focus }) => focus !== 'past');
+  return countValues([...strong, ...explicit]) > 1 ? explicit : brief;
+}
+
+const countValues = (items: readonly (TimelineArrow | TimelineNote)[]): number =>
+  new Set(
+    items
+      .flatMap(({ lines }) => lines.flat())
+      .flatMap(({ kind, text }) => (kind === 'value' ? text : [])),
+  ).size;
+
+/** The marks that are not evident from a change of state. */
+function describeMark({ kind, ballot }: TraceMark): readonly NoteLine[] {
+  const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
+  const lines: Partial<Record<TraceMark['kind'], NoteLine>> = {
+    crash: status(createLabel(['crashed'], 'fault')),
+    restart: status(createLabel(['restarted'], 'strong')),
+    pause: status(createLabel(['paused'], 'fault')),
+    resume: status(createLabel(['resumed'], 'strong')),
+    lead: status(createLabel(['leader', formatBallot(ballot ?? null)], 'strong')),
+    stepDown: { kind: 'decision', label: createLabel(['preempted'], 'fault') },
+    missedHeartbeat: { kind: 'decision', label: createLabel(['no heartbeat'], 'fault') },
+    droppedRequest: { kind: 'decision', label: createLabel(['not the leader: drops it']) },
+    retry: { kind: 'proposal', label: createLabel(['tries again']) },
+    poll: { kind: 'progress', label: createLabel(['polls Status']) },
+  };
+  return lines[kind] ? [lines[kind]] : [];
+}

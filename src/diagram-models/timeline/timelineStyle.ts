@@ -1,0 +1,86 @@
+import type { Address } from '../../sim/address';
+
+/** A pointed message is strong, and its label outranks all others. A pale one has no label. */
+export type Emphasis = 'pointed' | 'strong' | 'pale' | 'absent';
+
+/**
+ * A server's `status` changes, it makes a `decision` that no message shows, its state in a `slot`
+ * changes, or it makes `progress` in applying or forgetting its log.
+ */
+export type NoteKind = 'status' | 'decision' | 'proposal' | 'chosen' | 'slot' | 'progress';
+
+/** How much a timeline says about the messages that it draws. */
+export interface TimelineStyle {
+  /** Of messages in flight from before the window, so many are drawn. */
+  readonly maxInFlight: number;
+  /** These clients get a lane only if they have a message. */
+  readonly idleClients: readonly Address[];
+  /** Draws the cross of a lost message as early as it can have been lost. */
+  readonly shortensDrops: boolean;
+  /** `first violation` explains only that one. `network` leaves out violations and bugs. */
+  readonly markers: 'all' | 'first violation' | 'network';
+  /** Says when messages are left out. */
+  readonly hasFootnote: boolean;
+
+  /** `auto` names slots once the run has gone beyond slot 0. */
+  readonly slotNaming: 'auto' | 'never' | 'once' | 'always';
+  readonly abbreviatesSlots: boolean;
+  /** `by round` names a round's ballot and value once. `full if pinned` adds all fields to those. */
+  readonly labels: 'normal' | 'by round' | 'full if pinned';
+  /** The id of a message that keeps its normal label in spite of `by round`. */
+  readonly unabridged: number | null;
+  /** What rides along on a message. It can replace the message's slot, which it does not concern. */
+  readonly piggyback: 'hidden' | 'shown' | 'replaces slot';
+  readonly showsRequestIds: boolean;
+
+  /** `brief` leaves out how long a timer ran. `all strong` keeps those of the past strong. */
+  readonly timers: 'normal' | 'brief' | 'all strong';
+  /** Names the wait before a round that fills a hole. */
+  readonly namesHoles: boolean;
+
+  /** Notes leave to the log what it shows. */
+  readonly isBesideLog: boolean;
+  readonly noteKinds: readonly NoteKind[];
+  /** Whether messages from before the focus cause notes although they are pale. */
+  readonly notesPast: boolean;
+  /** Also notes what the focus changed without a message. */
+  readonly notesQuietEvents: boolean;
+  /** Notes a preemption even if the preempted round is pale. */
+  readonly notesEveryPreemption: boolean;
+  readonly notesMissedHeartbeats: boolean;
+  /** Slots that get no notes. */
+  readonly hiddenSlots: readonly number[];
+  /** Slots that get a star. */
+  readonly chosenSlots: 'all' | readonly number[];
+  readonly notesDone: boolean;
+  readonly notesMin: boolean;
+  /** Beside the log, only this server notes what it applies. */
+  readonly applyingServer: string | null;
+}
+
+export const DEFAULT_STYLE: TimelineStyle = {
+  maxInFlight: 100,
+  idleClients: [],
+  shortensDrops: false,
+  markers: 'all',
+  hasFootnote: true,
+  slotNaming: 'auto',
+  abbreviatesSlots: true,
+  labels: 'normal',
+  unabridged: null,
+  piggyback: 'hidden',
+  showsRequestIds: false,
+  timers: 'normal',
+  namesHoles: false,
+  isBesideLog: false,
+  noteKinds: ['status', 'decision', 'proposal', 'chosen', 'slot', 'progress'],
+  notesPast: true,
+  notesQuietEvents: false,
+  notesEveryPreemption: false,
+  notesMissedHeartbeats: true,
+  hiddenSlots: [],
+  chosenSlots: 'all',
+  notesDone: true,
+  notesMin: true,
+  applyingServer: null,
+};

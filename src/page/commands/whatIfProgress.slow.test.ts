@@ -1,0 +1,241 @@
+import { describe, expect, test } from 'vitest';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { renderPhrase } from '../../paxos/phrase';
+import { digestSnapshot } from '../../scenario/sharing/digests';
+import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
+import { describeProgressObstacle } from '../../session/narration/obstacles';
+import { getMessageClickAction, getServerClickAction } from '../../slides/clickActions';
+
+function whatIfIn({ session, state }) {
+  return {
+    session,
+    state,
+    click(...servers) {
+      for (const server of servers) getServerClickAction(state().snapshot, server).perform(session);
+    },
+    next(times) {
+      for (let i = 0; i < times; i++) session.lessonPlayer.next();
+    },
+    /** Presses Next until nothing new happens, and returns the reported outcome. */
+    finish() {
+      for (let i = 0; i < 200; i++) {
+        const { eventIndex } = state();
+        session.lessonPlayer.next();
+        if (state().eventIndex !== eventIndex) continue;
+        const { at, outcome } = session.lessonPlayer.ending.getState();
+        expect(at).toBe(state().snapshot);
+        return renderPhrase(outcome, state().preferences.words);
+      }
+      throw new Error('the what-if does not end');
+    },
+    calls: () => session.record.externalEvents().filter(({ type }) => type === 'call'),
+  };
+}
+
+const open = async (address) =>
+  whatIfIn(await openTestPage(address, { prefersReducedMotion: () => true }));
+
+async function lesson(id, slide = 1) {
+  const page = await open(`scenario=${id}`);
+  page.session.lessonPlayer.goToSlide(slide - 1);
+  return page;
+}
+
+const start = (peer, value) => ({ start: { peer, seq: 0, value } });
+
+describe('a what-if ends with its outcome', () => {
+  test('and the next press returns to the slide on which it began', async () => {
+    const page = await lesson('introduction', 2);
+    const before = page.state();
+    page.click(3);
+    page.finish();
+    expect(page.state().lesson.leftAtSlide).toBe(1);
+    page.next(1);
+    expect(page.state().lesson).toEqual(before.lesson);
+    expect(digestSnapshot(page.state().snapshot)).toBe(digestSnapshot(before.snapshot));
+  });
+
+  test.each([
+    ['introduction', 1, [3], '“apple” is decided. S3 is down, so it cannot propose “banana”.'],
+    ['introduction', 1, [2], '“apple” is decided. Nothing is left to do.'],
+    ['introduction', 1, [1], '“banana” is decided. S1 is down, so it cannot propose “apple”.'],
+    ['introduction', 4, [1], '“apple” is decided. Nothing is left to do.'],
+    ['introduction', 1, [2, 3], 'Nothing is decided. No majority: only 1 of 3 servers is up.'],
+    ['introduction', 1, [1, 2, 3], 'Nothing is decided. No majority: all servers are down.'],
+    ['life-of-an-append', 1, [1], '2 instances are decided. Nothing is left to do.'],
+    ['who-may-forget', 1, [1], 'Nothing is decided. C1 only calls S1, which is down.'],
+    ['multi/stable-leader', 1, [1], '5 slots are decided. Nothing is left to do.'],
+    ['multi/hole-takeover', 1, [1], '3 slots are decided. Nothing is left to do.'],
+    ['pmmc/decided-twice', 1, [1], '3 slots are decided. Nothing is left to do.'],
+    ['pmmc/duel-pings', 1, [3], '2 slots are decided. Nothing is left to do.'],
+    ['pmmc/roles', 1, [1], 'Nothing is decided. Every replica is down.'],
+    ['pmmc/same-slot', 1, [1], '“c” is decided. Every server that can lead is down.'],
+    [
+      'pmmc/reconfiguration',
+      1,
+      [3, 4],
+      'Nothing is decided. No majority: only 1 of 3 acceptors is up.',
+    ],
+  ])('%s, slide %i, crash %j', async (id, slide, servers, outcome) => {
+    const page = await lesson(id, slide);
+    page.click(...servers);
+    expect(page.finish()).toBe(outcome);
+    expect(page.session.lessonPlayer.describeActions()).toEqual(
+      servers.map((one) => `S${one} crashes`),
+    );
+    expect(page.state().snapshot.violations).toEqual([]);
+  });
+
+  test('a dropped message delays the decision, and the scripted crash does not happen', async () => {
+    const page = await lesson('introduction', 3);
+    const { snapshot } = page.state();
+    getMessageClickAction(snapshot, snapshot.world.wires[0].id).perform(page.session);
+    expect(page.finish()).toBe('“apple” is decided. Nothing is left to do.');
+    expect(page.state().snapshot.world.nodes.map(({ status }) => status)).toEqual([
+      'up',
+      'up',
+      'up',
+    ]);
+  });
+
+  test.each([
+    [[], 'No majority accepted “x”'],
+    [
+      [{ deliver: { kind: 'prepare', to: 'S2' } }, { deliver: { kind: 'promise' } }],
+      'A majority accepted “x”, but no server knows that',
+    ],
+  ])('the only proposer crashes after %j', (steps, reached) => {
+    const script = [start('S1', 'x'), ...steps, { say: 'A' }];
+    const page = whatIfIn(createLessonFixture(script, { delivery: 'manual' }));
+    page.session.lessonPlayer.goToSlide(0);
+    page.click(1);
+    expect(page.finish()).toBe(`Nothing is decided. ${reached}: S1, the only proposer, is down.`);
+  });
+
+  test.each([
+    [5, 'S1 is cut off from a majority.'],
+    [3, 'No server can reach a majority: S2 is down, and the network is partitioned.'],
+  ])('a partition of %i servers stays as it was', (peers, reason) => {
+    const others = ['S2', 'S3', 'S4', 'S5'].slice(0, peers - 1);
+    const script = [{ partition: [['S1'], others] }, { say: 'A' }, start('S1', 'x')];
+    const page = whatIfIn(createLessonFixture(script, { peers }));
+    page.session.lessonPlayer.goToSlide(0);
+    page.click(2);
+    expect(page.finish()).toBe(`Nothing is decided. ${reason}`);
+  });
+
+  test('an election is held with manual, instant delivery', () => {
+    const script = [{ say: 'A' }, { propose: { peer: 'S1', value: 'x' } }];
+    const page = whatIfIn(createLessonFixture(script, { protocol: 'multi', delivery: 'manual' }));
+    page.click(1);
+    expect(page.finish()).toBe('“x” is decided. Nothing is left to do.');
+  });
+});
+
+describe('the calls of the lesson', () => {
+  test('wait for a crashed server to come back', async () => {
+    const page = await lesson('lost-decision');
+    page.click(1);
+    expect(page.finish()).toBe('Nothing is decided. S1 is down, so it cannot propose “apple”.');
+    page.click(1);
+    expect(page.finish()).toBe('2 instances are decided. Nothing is left to do.');
+  });
+
+  test('do not repeat a call whose answer the lesson is waiting for', () => {
+    const call = (value) => ({ call: { clerk: 'C1', op: 'append', key: 'k', value, wait: 5000 } });
+    const page = whatIfIn(createLessonFixture([{ say: 'A' }, call('x'), call('y')], { clerks: 1 }));
+    page.session.playback.step();
+    page.click(3);
+    page.finish();
+    expect(page.calls().map(({ request }) => request.call.value)).toEqual(['x', 'y']);
+  });
+
+  test('are retried by their client with manual delivery', () => {
+    const script = [{ say: 'A' }, { call: { clerk: 'C1', op: 'put', key: 'k', value: 'x' } }];
+    const page = whatIfIn(
+      createLessonFixture(script, { protocol: 'multi', clerks: 1, delivery: 'manual' }),
+    );
+    page.click(2);
+    expect(page.finish()).toBe('“k=x C1” is decided. Nothing is left to do.');
+  });
+
+  test('resume when a majority is back', async () => {
+    const page = await lesson('multi/stable-leader');
+    page.click(2, 3);
+    page.next(10);
+    expect(describeProgressObstacle(page.state().snapshot)).toBe(
+      'No majority: only 1 of 3 servers is up.',
+    );
+    page.click(2);
+    expect(describeProgressObstacle(page.state().snapshot)).toBeNull();
+    expect(page.finish()).toBe('5 slots are decided. Nothing is left to do.');
+  });
+
+  test.each(['introduction', 'life-of-an-append', 'multi/stable-leader', 'pmmc/reconfiguration'])(
+    'replay from a link, and continue from there: %s',
+    async (id) => {
+      const page = await lesson(id);
+      page.click(3);
+      while (page.calls().length === 0) page.next(1);
+      page.next(3);
+      const link = await page.session.sharing.share();
+      const copy = await open(`run=${link.text}`);
+      const seen = ({ state }) => [
+        state().eventIndex,
+        state().problem,
+        digestSnapshot(state().snapshot),
+      ];
+      expect(seen(copy)).toEqual(seen(page));
+      expect(copy.finish()).toBe(page.finish());
+      expect(seen(copy)).toEqual(seen(page));
+    },
+  );
+});
+
+test('a dropped message leaves the deck, which the speaker window shows, at its slide', async () => {
+  const { session, state, next } = await lesson('course/01-why-consensus');
+  const left: number[] = [];
+  const shown: number[] = [];
+  for (const at of session.order.getState().slides.keys()) {
+    session.lessonPlayer.goToSlide(at);
+    const { snapshot } = state();
+    const [wire] = snapshot.world.wires;
+    if (!wire || state().scenario.challenge) continue;
+    getMessageClickAction(snapshot, wire.id).perform(session);
+    shown.push(session.order.getState().at);
+    next(2);
+    shown.push(session.order.getState().at);
+    left.push(at, at);
+  }
+  expect(left).not.toEqual([]);
+  expect(shown).toEqual(left);
+});
+
+test('a what-if skips late messages about instances that both servers have decided', async () => {
+  const { session, state, click, next } = await lesson('course/07-at-most-once', 3);
+  const late = state().snapshot.world.wires.filter(({ message }) => message.kind === 'prepare');
+  expect(late.length).toBeGreaterThan(0);
+  click(1);
+  for (let i = 0; i < 10; i++) {
+    next(1);
+    expect(late.map(({ id }) => id)).not.toContain(session.record.eventAt(state().eventIndex).wire);
+  }
+});
+
+test('servers that decide alone are narrated without the words of Paxos', async () => {
+  const { session, state, click, next, finish } = await lesson('course/01-one-seat', 2);
+  const { recordAt, snapshotAt } = session.record;
+  click(2);
+  const sentences = [1, 2].map(() => {
+    next(1);
+    const { eventIndex, snapshot } = state();
+    return describeLoneDecision(recordAt(eventIndex), snapshotAt(eventIndex - 1), snapshot);
+  });
+  expect(sentences).toEqual([
+    'S1 decides Ann at once, and tells the others.',
+    'S3 hears from S1, and decides Ann.',
+  ]);
+  click(1);
+  expect(finish()).toMatch(/decided\.$/);
+});

@@ -1,0 +1,348 @@
+// @vitest-environment happy-dom
+import { beforeEach, describe, expect, test } from 'vitest';
+import items1e9776b0 from '../../../fixtures/releases/1e9776b0/items.json';
+import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
+import items from '../../../fixtures/releases/2e93b16/items.json';
+import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.json';
+import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
+import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
+import places from '../../../fixtures/releases/lesson-links.json';
+import { browserSessionStorage } from '../../app/browserSessionStorage';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { runCliJson } from '../../cli/runCli.testkit';
+import { findProblem } from '../../practice/problems';
+import { formatTable } from '../../practice/table';
+import { findLesson } from '../../scenario/course/course';
+import { createExercise } from '../../scenario/exercise/exercise';
+import { gradeSubmission } from '../../scenario/exercise/grade';
+import { createRun } from '../../scenario/run';
+import { digestSnapshot } from '../../scenario/sharing/digests';
+import { loadProgress } from '../../screens/practice/progress';
+import { openEmbed } from '../../screens/presentation/embed/openEmbed';
+import { getActionGroups } from '../../screens/presentation/exercise/availableActions';
+import { getDraftSlides } from '../../session/drafts/lessonDraft';
+import { resolveSlideOptions } from '../../session/lesson/slideOptions';
+import { browserLayoutStorage, browserPreferenceStorage } from '../browser';
+import { fakeDrafts } from '../browser.testkit';
+import { findPlaceToContinue } from '../course/coursePlace';
+import { getLessonProgress } from '../course/courseProgress';
+import { loadScenarioFromText } from '../scenarios/loadScenario';
+import { getFullPageHash, getSlidesOption } from '../url/embedOptions';
+
+type Page = Awaited<ReturnType<typeof openTestPage>>;
+
+const STILL = { prefersReducedMotion: () => true };
+
+const openLink = (link: string): Promise<Page> => openTestPage(link.split('#')[1] ?? '', STILL);
+
+function describePosition({ state }: Page): string {
+  expect(state().problem).toBeNull();
+  return `event ${state().eventIndex}, ${digestSnapshot(state().snapshot)}`;
+}
+
+const describeSlides = (page: Page): string[] | undefined =>
+  page.session.order.getState()?.slides.map((_, index) => {
+    page.session.lessonPlayer.goToSlide(index);
+    return describePosition(page);
+  });
+
+const listFigures = (slides): string[] =>
+  slides.flatMap(({ figure }, index) => (figure ? `${index + 1} ${figure}` : []));
+
+/** A lesson's title may change, so its number stands for it. */
+function expectPlace({ session, state }: Page, { lesson, shows }): void {
+  expect([state().problem, state().toast]).toEqual([null, null]);
+  expect(session.layout.getState().view).toBe('stage');
+  const deck = session.order.getState();
+  expect(findLesson(deck?.lesson)?.number).toBe(lesson);
+  expect(`Slide ${deck.at + 1} of ${deck.slides.length}`).toBe(shows.split(', ').at(-1));
+}
+
+test.each(places)('a link from $madeBy opens $shows', async (place) => {
+  expectPlace(await openLink(place.hash), place);
+});
+
+test.each(attempts)(
+  'an attempt from when $id offered every timer can be finished, also after it is saved again',
+  async ({ id, run, remaining }) => {
+    const share = async ({ session }: Page) =>
+      `#view=stage&run=${(await session.sharing.share()).text}`;
+    const page = await openLink(await share(await openLink(`#view=stage&run=${run}`)));
+    const { session, state } = page;
+    expect(state().problem).toBeNull();
+    expect(findLesson(session.order.getState()?.lesson).scenarios).toContain(id);
+    const { challenge } = session.exercise.getAttempt().exercise;
+    expect(challenge.timers).toBeUndefined();
+    for (const event of remaining) {
+      const rows = getActionGroups(state().snapshot, challenge).flatMap((group) => group.rows);
+      expect(rows.flatMap((row) => row.actions).map((one) => one.event)).toContainEqual(event);
+      session.exercise.act(event);
+    }
+    expect(session.exercise.getAttempt()).toMatchObject({ hasReachedGoal: true, forbidden: null });
+
+    const fresh = await openLink(await share(await openLink(`#view=stage&scenario=${id}`)));
+    const current = createExercise(createRun(fresh.state().scenario));
+    expect(current.challenge.timers).toBeDefined();
+    expect((await gradeSubmission(current, await share(page))).verdict).toBe('solved');
+  },
+);
+
+describe('homework', () => {
+  test('its link opens the exercise without the solution', async () => {
+    const page = await openLink(items.homeworkLink);
+    expect(describePosition(page)).toBe(items.digests.homework);
+    const attempt = page.session.exercise.getAttempt();
+    expect(attempt).toMatchObject({ actions: 0, hasReachedGoal: false });
+    expect(attempt?.exercise.challenge).toMatchObject({ par: 4, hints: { length: 3 } });
+    expect(attempt?.exercise.challenge.solution).toBeUndefined();
+  });
+
+  test("an attempt's link opens solved", async () => {
+    const page = await openLink(items.attemptLink);
+    expect(describePosition(page)).toBe(items.digests.attempt);
+    expect(page.session.exercise.getAttempt()).toMatchObject({ actions: 4, hasReachedGoal: true });
+  });
+
+  test('submissions keep their grades', async () => {
+    const loaded = loadScenarioFromText(JSON.stringify(items.exercise));
+    const exercise = 'scenario' in loaded && createExercise(createRun(loaded.scenario));
+    if (!exercise) throw new Error('the exercise does not open');
+    const solved = { verdict: 'solved', actions: 4, par: 4 };
+    expect(await gradeSubmission(exercise, JSON.stringify(items.attempt))).toEqual(solved);
+    expect(await gradeSubmission(exercise, items.attemptLink)).toEqual(solved);
+    expect((await gradeSubmission(exercise, items.homeworkLink)).verdict).toBe('not solved');
+  });
+});
+
+describe('homework with timers', () => {
+  test('its link offers one timer, and the same five actions solve it', async () => {
+    const page = await openLink(laterItems.homeworkLink);
+    const { session, state } = page;
+    expect(describePosition(page)).toBe(laterItems.digests.homework);
+    const { actions, exercise } = session.exercise.getAttempt();
+    expect([actions, exercise.challenge.par]).toEqual([0, 5]);
+    const getActions = () =>
+      getActionGroups(state().snapshot, exercise.challenge)
+        .flatMap(({ rows }) => rows)
+        .flatMap(({ name, actions }) => actions.map((action) => ({ ...action, name })));
+    const timers = getActions().filter(({ verb }) => verb === 'fire');
+    expect(timers).toMatchObject([{ name: 'S1 retries with a higher ballot' }]);
+    session.exercise.act(timers[0].event);
+    for (const message of [
+      'prepare S1 → S2',
+      'accept S3 → S2',
+      'promise S2 → S1',
+      'accept S1 → S2',
+    ])
+      session.exercise.act(
+        getActions().findLast(({ verb, name }) => verb === 'deliver' && name === message).event,
+      );
+    expect(session.exercise.getAttempt()).toMatchObject({ actions: 5, hasReachedGoal: true });
+  });
+
+  test("an attempt's link opens solved", async () => {
+    const page = await openLink(laterItems.attemptLink);
+    expect(describePosition(page)).toBe(laterItems.digests.attempt);
+    expect(page.session.exercise.getAttempt()).toMatchObject({ actions: 5, hasReachedGoal: true });
+  });
+});
+
+describe('a Practice link', () => {
+  const { tables, situations, changes, ownTables } = laterItems.practice;
+  const readLink = async (hash: string) =>
+    (await openLink(hash)).session.layout.getState().practice;
+  const openProblem = async (hash: string) => findProblem((await readLink(hash)).problem);
+
+  test.each(tables)('$hash keeps its table', async ({ hash, table }) => {
+    expect(formatTable((await openProblem(hash)).table)).toBe(table);
+  });
+
+  test.each([...situations, ...items53b30a10.practice])(
+    '$hash keeps its situation',
+    async ({ hash, situation }) => {
+      expect(await openProblem(hash)).toMatchObject({ situation });
+    },
+  );
+
+  test.each(changes)('$hash keeps its answer', async ({ hash, isSafe }) => {
+    expect((await openProblem(hash)).change.run === undefined).toBe(isSafe);
+  });
+
+  test.each(ownTables)('$hash is read as $table', async ({ hash, table }) => {
+    const { lines } = await runCliJson('reachable', (await readLink(hash)).table, table);
+    expect(lines[0].verdict).not.toBe('invalid');
+    expect({ ...lines[0], table }).toEqual(lines[1]);
+  });
+});
+
+describe('a playlist with text slides', () => {
+  function expectPlaylist(page: Page): void {
+    expect(describeSlides(page)).toEqual(items.digests.playlist);
+    const playlist = page.session.order.getState();
+    expect(playlist?.title).toBe('Week 5: holes');
+    expect(playlist?.slides.slice(19)).toMatchObject([
+      { kind: 'title', heading: 'Before the lab', text: 'Café hours: Tuesday' },
+      { kind: 'text', heading: 'Checklist', notes: 'Mention the deadline.' },
+    ]);
+  }
+
+  test('opens from its file', async () => {
+    const page = await openLink('#view=stage');
+    await page.session.scenarios.openText(JSON.stringify(items.playlist));
+    expectPlaylist(page);
+  });
+
+  test('opens from its link', async () => expectPlaylist(await openLink(items.playlistLink)));
+});
+
+describe('a playlist that does not name its figures', () => {
+  const { playlist, playlistLink, figuresPlaylist, figures, digests } = items53b30a10;
+
+  test('opens from its link, at the same points and with its figures', async () => {
+    const page = await openLink(playlistLink);
+    expect(listFigures(page.session.order.getState().slides)).toEqual(figures.playlist);
+    expect(describeSlides(page)).toEqual(digests.playlist);
+  });
+
+  test.each([
+    ['two lessons', playlist, figures.playlist],
+    ['every figure', figuresPlaylist, figures.figuresPlaylist],
+  ])('opens from a file with %s, and names them when it is saved', async (_, file, expected) => {
+    const { session } = await openLink('#view=stage');
+    await session.scenarios.openText(JSON.stringify(file));
+    const opened = session.order.getState();
+    expect(listFigures(opened.slides)).toEqual(expected);
+    expect(listFigures(JSON.parse(opened.file).beats)).toEqual(expected);
+  });
+});
+
+describe('a playlist that names its figures', () => {
+  const { playlist, playlistLink, figures, digests } = items1e9776b0;
+
+  test.each(['link', 'file'])('opens from its %s', async (source) => {
+    const page = await openLink(source === 'link' ? playlistLink : '#view=stage');
+    if (source === 'file') await page.session.scenarios.openText(JSON.stringify(playlist));
+    expect(figures).toHaveLength(13);
+    expect(listFigures(page.session.order.getState().slides)).toEqual(figures);
+    expect(describeSlides(page)).toEqual(digests);
+  });
+});
+
+test.each(items1e9776b0.lessonLinks)('a link from 1e9776b0 opens $shows', async (place) => {
+  const page = await openLink(place.hash);
+  expect(describePosition(page)).toBe(place.position);
+  if (place.lesson) expectPlace(page, place);
+});
+
+test('the drawing keys of a slide keep their meaning', () => {
+  const { scenario } = loadScenarioFromText(JSON.stringify(slideKeys));
+  expect([0, 1, 2, 3, 4].map((slide) => resolveSlideOptions(scenario, { slide }))).toMatchObject([
+    { diagrams: ['timeline'], showsDropped: true, namesSlots: true },
+    { showsDropped: false, hiddenMessages: { length: 1 } },
+    { diagrams: ['votes'], chosenSlots: 'all' },
+    { diagrams: ['votes'], chosenSlots: [] },
+    { diagrams: ['timeline', 'log'], introducedParts: ['done', 'min'], showsPast: false },
+  ]);
+});
+
+test('an embed shows the same slides', async () => {
+  const page = await openLink(getFullPageHash(items.embed));
+  await openEmbed(page.session, getSlidesOption(items.embed));
+  expect(describeSlides(page)).toEqual(items.digests.embed);
+});
+
+describe('local storage', () => {
+  beforeEach(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
+
+  function openWithStorage(address: string, stored: object = items.localStorage): Promise<Page> {
+    for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
+    return openTestPage(address, {
+      storage: browserPreferenceStorage,
+      layoutStorage: browserLayoutStorage,
+      drafts: fakeDrafts(localStorage),
+      lastSession: {
+        ...browserSessionStorage,
+        save() {},
+        onIdle() {},
+        onPageHide() {},
+      },
+    });
+  }
+
+  test('restores the session, the preferences and the progress', async () => {
+    const page = await openWithStorage('');
+    expect(describePosition(page)).toBe(items.digests.session);
+    expect(page.state().preferences).toMatchObject({ theme: 'dark', heartbeats: 'faded' });
+    const progress = ['course/01-why-consensus', 'course/06-holes'].map((id) => {
+      const lesson = findLesson(id);
+      return lesson && getLessonProgress(lesson);
+    });
+    expect(progress).toEqual([
+      { started: true, finished: false, solved: false },
+      { started: true, finished: true, solved: true },
+    ]);
+  });
+
+  test.each(places)('from $madeBy returns to $shows', async (place) => {
+    expectPlace(await openWithStorage('', place.localStorage), place);
+  });
+
+  test('from 1e9776b0 returns to its slide of lesson 8', async () => {
+    const page = await openWithStorage('', items1e9776b0.localStorage);
+    expectPlace(page, { lesson: 8, shows: 'Slide 12 of 18' });
+  });
+
+  test('keeps the slide to continue from, the answers in Practice and the sandbox', async () => {
+    const { localStorage: stored, digests } = items53b30a10;
+    const page = await openWithStorage('view=home', stored);
+    expect(getLessonProgress(findLesson('course/01-first-customer')).finished).toBe(true);
+    expect(loadProgress()).toMatchObject(JSON.parse(stored['paxoscope.practice']));
+    await page.session.scenarios.openLesson(findPlaceToContinue());
+    expect(describePosition(page)).toBe(digests.place);
+    expect(page.session.order.getState().at).toBe(6);
+    await page.session.screens.showSandbox();
+    expect(describePosition(page)).toBe(digests.sandbox);
+  });
+
+  test('opens the draft', async () => {
+    const page = await openWithStorage('draft=1xt075s15857ld&view=write');
+    const { draft, record, playback } = page.session;
+    expect(getDraftSlides(draft.getState(), record.getCaptionedBranch())).toMatchObject([
+      { text: 'C1 asks S1 to store **x**.', notes: 'Ask who leads.' },
+      { text: 'A majority answers.' },
+    ]);
+    playback.goToEnd();
+    expect(describePosition(page)).toBe(items.digests.draft);
+  });
+
+  test('restores the progress in rewritten lessons, and in Practice', async () => {
+    await openWithStorage('view=home', laterItems.localStorage);
+    const ids = ['01-one-seat', '04-backoff', '09-cost', '14-neighbours'];
+    expect(ids.map((id) => getLessonProgress(findLesson(`course/${id}`)))).toEqual([
+      { started: true, finished: false, solved: false },
+      { started: false, finished: false, solved: true },
+      { started: true, finished: true, solved: false },
+      { started: true, finished: false, solved: false },
+    ]);
+    expect(loadProgress()).toMatchObject(JSON.parse(laterItems.localStorage['paxoscope.practice']));
+  });
+
+  test("returns to the sandbox's own run", async () => {
+    const page = await openWithStorage('view=home', laterItems.localStorage);
+    await page.session.screens.showSandbox();
+    expect(describePosition(page)).toBe(laterItems.digests.sandbox);
+  });
+
+  test('opens a draft that was made from a lesson', async () => {
+    const page = await openWithStorage('draft=vqkem81au7u9w&view=write', laterItems.localStorage);
+    const { draft, record, playback } = page.session;
+    const slides = getDraftSlides(draft.getState(), record.getCaptionedBranch());
+    expect(slides).toHaveLength(8);
+    expect(slides[0]).toMatchObject({ text: 'Three servers, **one** value.' });
+    playback.goToEnd();
+    expect(describePosition(page)).toBe(laterItems.digests.draft);
+  });
+});

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
+import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
+import earlier from '../../../fixtures/releases/links.json';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { digestScenario, digestSnapshot } from '../../scenario/sharing/digests';
+import { microsToMs } from '../../sim/time';
+
+const released = [...earlier, ...from53b30a10, ...from1e9776b0];
+
+const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
+const SESSIONS = released.flatMap(({ session, ...kept }) =>
+  session ? [{ ...kept, session }] : [],
+);
+const RECORDINGS = released.flatMap(({ recording, ...kept }) =>
+  recording ? [{ ...kept, recording }] : [],
+);
+
+function expectAt({ state }, { about: _about, scenarioDigest, ...recorded }) {
+  const { eventIndex, snapshot, scenario, scenarioId, problem } = state();
+  expect(problem).toBeNull();
+  expect({
+    event: eventIndex,
+    ms: Math.floor(microsToMs(snapshot.world.now)),
+    snapshotDigest: digestSnapshot(snapshot),
+  }).toEqual(recorded);
+  // A bundled scenario may have been reworded.
+  if (scenarioId === null) expect(digestScenario(scenario)).toBe(scenarioDigest);
+}
+
+test.each(LINKS)('a link: $about', async ({ link, ...kept }) => {
+  expectAt(await openTestPage(link), kept);
+});
+
+test.each(SESSIONS)('a session: $about', async ({ session, ...kept }) => {
+  const lastSession = { load: () => session, save() {}, onIdle() {} };
+  expectAt(await openTestPage('', { lastSession }), kept);
+});
+
+test.each(RECORDINGS)('a recording: $about', async ({ recording, ...kept }) => {
+  const page = await openTestPage('');
+  await page.session.scenarios.openText(JSON.stringify(recording));
+  for (let i = 0; i < kept.event; i++) page.session.playback.step();
+  expectAt(page, kept);
+});

@@ -1,0 +1,62 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { EncodedLink } from '../../scenario/sharing/link/codec';
+import type { Session } from '../../session/session';
+import type { Problem, SessionState } from '../../session/state';
+import type { SavedSessionStorage } from '../pageSession';
+
+/**
+ * Saves the session after it changes, at the latest when the page is left. Warns once if a run
+ * cannot be saved.
+ * @param others further stores whose changes count
+ * @returns a function that saves immediately
+ */
+export function startAutosave(
+  session: Session,
+  share: () => Promise<EncodedLink>,
+  storage: SavedSessionStorage,
+  ...others: readonly Pick<StoreApi<unknown>, 'subscribe'>[]
+): () => Promise<void> {
+  let isSaved = true;
+  let hasMoved = false;
+  /** Lets a later save supersede an earlier one that is still encoding. */
+  let latest = 0;
+  /** A run that was too large stays too large as it grows. */
+  let tooLarge: Pick<SessionState, 'scenario' | 'length'> | null = null;
+
+  async function save(): Promise<void> {
+    const { work, scenario, length } = session.store.getState();
+    // Long-running work is saved once it has finished.
+    if (work || (tooLarge?.scenario === scenario && length >= tooLarge.length)) return;
+    hasMoved = false;
+    const mine = ++latest;
+    const encoded = await share();
+    if (mine !== latest) return;
+    tooLarge = encoded.ok ? null : { scenario, length };
+    storage.save(encoded.ok ? encoded.text : null);
+    if (isSaved && !encoded.ok)
+      session.notices.showToast(
+        'This run is too large to be restored after a reload. Share… saves it as a file.',
+      );
+    isSaved = encoded.ok;
+  }
+
+  function scheduleSave(): void {
+    hasMoved = true;
+    storage.onIdle(() => void save());
+  }
+
+  session.store.subscribe((now, before) => {
+    // Another branch can have the same event index.
+    const moved = now.snapshot !== before.snapshot || now.scenario !== before.scenario;
+    if (moved || now.selection !== before.selection) scheduleSave();
+  });
+  for (const other of others) other.subscribe(scheduleSave);
+  storage.onPageHide?.(() => hasMoved && void save());
+  return save;
+}
+
+export function notifySessionRestored(session: Session, problem: Problem | null): void {
+  const title = 'Your last session could not be fully restored';
+  if (problem) session.notices.report({ ...problem, title });
+  else session.notices.showToast('Your last session was restored. To start over, open Share….');
+}

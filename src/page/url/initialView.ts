@@ -1,0 +1,33 @@
+import { COURSE_LESSONS } from '../../scenario/course/course';
+import type { PageView } from '../layout';
+import type { UrlOptions } from './urlHash';
+
+export const FIRST_LESSON_ID = COURSE_LESSONS[0]?.id as string;
+
+/** Known before the first render. */
+export interface VisitInfo {
+  readonly link: UrlOptions;
+  /** A session from an earlier visit is being restored. */
+  readonly hasSavedSession: boolean;
+  /** The view that this tab last showed. */
+  readonly lastView: PageView | null;
+}
+
+/** True for the bare URL or `#view=stage`, with no saved session. */
+export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
+  return !hasSavedSession && isBareUrl(link.view === 'stage' ? { ...link, view: null } : link);
+}
+
+/** A link's own view wins, then a returning visitor's last view. A first visit opens Home, and other links the sandbox. */
+export function getInitialView(visit: VisitInfo): PageView {
+  const { link, hasSavedSession, lastView } = visit;
+  if (link.view) return link.view;
+  if (hasSavedSession && lastView) return lastView;
+  if (link.draft) return 'write';
+  return isFirstVisit(visit) ? 'home' : 'bench';
+}
+
+/** The theme does not count, because it selects no content. */
+function isBareUrl({ theme, paused, ...asked }: UrlOptions): boolean {
+  return !paused && Object.values(asked).every((part) => part === null);
+}

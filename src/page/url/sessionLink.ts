@@ -1,0 +1,103 @@
+import * as v from 'valibot';
+import type { Scenario } from '../../scenario/format';
+import { formatParseError } from '../../scenario/format/parseError';
+import { decodeRunLink, type EncodedLink, type LinkError } from '../../scenario/sharing/link/codec';
+import type { RunLink } from '../../scenario/sharing/link/linkBody';
+import {
+  encodeSharedRun,
+  matchesSharedSnapshot,
+  resolveLinkScenario,
+} from '../../scenario/sharing/link/sharedRun';
+import { MAX_RUN_EVENTS } from '../../scenario/sharing/replay';
+import type { SelectionTarget } from '../../session/queries/selectionTarget';
+import type { Session } from '../../session/session';
+import type { Problem } from '../../session/state';
+import type { ScenarioLoadResult } from '../scenarios/loadScenario';
+
+const whole = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000_000));
+
+/** The selection in a link. Whether the target exists is checked once the run has been replayed. */
+export const selectionTargetSchema = v.variant('kind', [
+  v.strictObject({ kind: v.literal('server'), server: whole }),
+  v.strictObject({ kind: v.literal('message'), id: whole }),
+  v.strictObject({ kind: v.literal('cell'), server: whole, seq: whole }),
+  v.strictObject({ kind: v.literal('instance'), seq: whole }),
+  v.strictObject({ kind: v.literal('call'), clerk: whole, id: whole }),
+  v.strictObject({ kind: v.literal('property'), id: v.pipe(v.string(), v.maxLength(100)) }),
+  v.strictObject({ kind: v.literal('event'), depth: whole }),
+]);
+
+/** The unmodified bundled scenario that a run came from. */
+export type BundledOrigin = { readonly id: string; readonly scenario: Scenario } | null;
+
+/** Encodes the current branch, cursor and selection. */
+export function encodeSessionLink(session: Session, origin: BundledOrigin): Promise<EncodedLink> {
+  const { scenario, snapshot, eventIndex, selection } = session.store.getState();
+  const { path } = session.record.getCurrentRun();
+  return encodeSharedRun(
+    { scenario, origin, path, cursor: eventIndex, snapshot, selection },
+    selectionTargetSchema,
+  );
+}
+
+/** Truncates a very long run to the length that can be reopened. */
+export function encodeSessionForAutosave(
+  session: Session,
+  origin: BundledOrigin,
+  max = MAX_RUN_EVENTS,
+): Promise<EncodedLink> {
+  const { scenario, snapshot, eventIndex, selection } = session.store.getState();
+  const { path } = session.record.getCurrentRun();
+  if (path.length <= max) return encodeSessionLink(session, origin);
+  const deviations = path.deviations.filter((deviation) => deviation.eventIndex < max);
+  const cursor = Math.min(eventIndex, max);
+  const there = eventIndex === cursor ? snapshot : (session.record.snapshotAt(cursor) ?? snapshot);
+  const truncated = { deviations, length: max };
+  return encodeSharedRun(
+    { scenario, origin, path: truncated, cursor, snapshot: there, selection },
+    selectionTargetSchema,
+  );
+}
+
+/** Resolves to null if the run was restored exactly. */
+export async function openSessionLink(
+  session: Session,
+  text: string,
+  loadScenario: (id: string, digest: string) => Promise<ScenarioLoadResult>,
+): Promise<Problem | null> {
+  const decoded = await decodeRunLink(text, selectionTargetSchema);
+  if (!decoded.ok) return toProblem(decoded);
+  const { link } = decoded;
+  const loaded =
+    'id' in link.source ? await loadScenario(link.source.id, link.source.digest) : null;
+  if (loaded && 'problem' in loaded) return loaded.problem;
+  const opened = resolveLinkScenario(link, loaded?.scenario ?? null);
+  if (!opened.ok) return toProblem(opened);
+  const id = 'id' in link.source ? link.source.id : null;
+  return replayLink(session, link, opened.scenario, id, opened.changed);
+}
+
+async function replayLink(
+  session: Session,
+  link: RunLink<SelectionTarget | null>,
+  scenario: Scenario,
+  id: string | null,
+  changed: boolean,
+): Promise<Problem | null> {
+  const { path, cursor, selection } = link;
+  const stopped = await session.openRunPath(scenario, id, path, cursor, selection);
+  if (stopped !== null)
+    return { title: 'The run in this link could not be fully replayed', reason: stopped };
+  if (matchesSharedSnapshot(link, session.store.getState().snapshot)) return null;
+  const reason = changed
+    ? 'Its scenario has changed since the link was made, so the actions were replayed on the current version.'
+    : 'This version of the page plays the scenario differently from the version that made the link.';
+  return { title: 'This differs from the state that was shared', reason };
+}
+
+function toProblem(error: LinkError): Problem {
+  return {
+    title: 'This link cannot be opened',
+    reason: formatParseError(error),
+  };
+}

@@ -1,0 +1,55 @@
+import { isJsonEqual } from '../../lib/json';
+import { getProtocol } from '../../protocols/registry';
+import type { ClusterSettings } from '../../scenario/format';
+import type { PageLayout, PageView } from '../layout';
+import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
+
+/** Whether a link names content to open, rather than only display options. */
+export const hasContentOption = ({ scenario, run, order, draft }: UrlOptions): boolean =>
+  [scenario, run, order, draft].some((option) => option !== null);
+
+/** Whether a link opens a new sandbox run. */
+export const opensNewSandbox = (link: UrlOptions): boolean =>
+  link.view === 'sandbox' && !hasContentOption(link);
+
+/** The options that open a built-in scenario with this cluster. `original` is its cluster as shipped, if known. */
+export function getScenarioUrlOptions(
+  id: string,
+  cluster: ClusterSettings,
+  original?: ClusterSettings,
+): string[] {
+  const { seed, protocol, preemption } = cluster;
+  const options = [`scenario=${id}`];
+  if (seed !== original?.seed) options.push(`seed=${seed}`);
+  if (protocol === original?.protocol && preemption === original.preemption) return options;
+  options.push(`protocol=${protocol}`);
+  if (getProtocol(protocol).hasLeader) options.push(`preemption=${preemption}`);
+  return options;
+}
+
+/** The URL's display options that are still in effect. */
+export function getDisplayUrlOptions(hash: string, layout: PageLayout, theme: string): string[] {
+  const link = parseUrlOptions(hash);
+  const inEffect = new Map([
+    ['paused', true],
+    ['theme', link.theme === theme],
+    ['full', link.full === layout.full],
+    ['regions', isJsonEqual(link.regions, layout.columns)],
+  ]);
+  return splitHashOptions(hash).filter((option) => inEffect.get(nameOf(option)));
+}
+
+/** The same URL hash with another view. */
+export const setHashView = (hash: string, view: PageView): string =>
+  createHash(
+    view,
+    splitHashOptions(hash).filter((option) => nameOf(option) !== 'view'),
+  );
+
+export const createHash = (view: PageView, options: readonly string[]): string =>
+  `#${[`view=${view}`, ...options].join('&')}`;
+
+const nameOf = (option: string): string => option.replace(/=.*/, '');
+
+/** Home, Practice and Check your lab leave the open run as it is, out of view. */
+export const showsRun = (view: PageView): boolean => !['home', 'practice', 'check'].includes(view);

@@ -1,0 +1,253 @@
+import type { ClusterEvent, ClusterOutcome } from '../../protocol-api/world';
+import type { Run, Snapshot } from '../../scenario/run';
+import { type Deviation, findDeviation } from '../../scenario/sharing/deviations';
+import type { RunPath } from '../../scenario/sharing/replay';
+import { createHistory, ROOT_SNAPSHOT_ID, type SnapshotId } from '../../sim/history';
+import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
+import { getQuestions, type QuizQuestion } from '../lesson/questions';
+import { createSlideTracker, getSlides, type Slide } from '../lesson/slides';
+import { type EventSummary, summarizeEvent } from '../narration/eventSummary';
+import { isRoutineHeartbeat } from '../queries/heartbeats';
+import { isExternalEvent } from './externalEvents';
+
+/** The current branch of a run: its snapshots from the start to the tip, and the cursor. */
+export interface Branch {
+  readonly run: Run;
+  /** The number of events before the cursor; `length` counts the whole branch. */
+  readonly eventIndex: number;
+  readonly length: number;
+  readonly snapshot: Snapshot;
+  readonly trace: RunTrace;
+  /** All slides of the script, and the event index of each one reached on this branch. */
+  readonly slides: readonly Slide[];
+  readonly slideEventIndexes: readonly number[];
+  /** Likewise for the script's questions. */
+  readonly questions: readonly QuizQuestion[];
+  readonly questionEventIndexes: readonly number[];
+  /**
+   * Indexes of the events that deviate from what the run would have done by itself. A what-if is
+   * recognized by these alone, so it works the same after a reload, a link or a sandbox action.
+   */
+  readonly departures: readonly number[];
+  /** A snapshot id is independent of the current branch. */
+  idAt(eventIndex: number): SnapshotId | undefined;
+  eventAt(eventIndex: number): ClusterEvent | undefined;
+  recordAt(eventIndex: number): ClusterOutcome | undefined;
+  summaryAt(eventIndex: number): EventSummary | undefined;
+  snapshotAt(eventIndex: number): Snapshot | undefined;
+  /** Whether the event was a heartbeat that changed nothing. Needs no replay. */
+  isRoutineAt(eventIndex: number): boolean;
+  /** The script's and the user's actions up to the cursor, oldest first. */
+  externalEvents(): readonly ClusterEvent[];
+  seek(eventIndex: number): void;
+  /**
+   * Replays towards the target while time remains. Returns true once {@link seek} would be instant.
+   */
+  prepareSeek(eventIndex: number, hasTime: () => boolean): boolean;
+  /**
+   * Advances by the branch's next event or, at the tip, the run's next event. Returns false if
+   * there is none.
+   */
+  forward(): boolean;
+  /** The event that {@link forward} would apply. */
+  upcoming(): ClusterEvent | null;
+  /**
+   * Applies `event` at the cursor. Later events leave the branch but stay in the history.
+   * @throws ImpossibleEvent
+   */
+  apply(event: ClusterEvent): void;
+  runPath(): RunPath;
+  /** Reads any branch of this history without switching to it. */
+  createReader(path: readonly SnapshotId[]): BranchReader;
+  /** The snapshot ids of the branch, for {@link restore}. */
+  path(): readonly SnapshotId[];
+  /** Switches to this path, with the cursor at `eventIndex`. */
+  restore(path: readonly SnapshotId[], eventIndex: number): void;
+}
+
+/** Read-only access to any branch. */
+export interface BranchReader {
+  /** Number of events. */
+  readonly length: number;
+  snapshotAt(eventIndex: number): Snapshot;
+  eventAt(eventIndex: number): ClusterEvent | undefined;
+  recordAt(eventIndex: number): ClusterOutcome | undefined;
+  trace(): RunTrace;
+}
+
+export function createBranch(run: Run): Branch {
+  const history = createHistory<Snapshot, ClusterEvent, ClusterOutcome>(run.initial, run);
+  /**
+   * Keyed by the snapshot after the event, so an entry lives as long as the history caches that
+   * snapshot.
+   */
+  const summaries = new WeakMap<Snapshot, EventSummary>();
+  const externalIds = new Set<SnapshotId>();
+  const routines = new Set<SnapshotId>();
+  const deviations = new Map<SnapshotId, Deviation>();
+  const log = createRunTraceBuilder(run);
+  const slides = getSlides(run.scenario);
+  const slideLog = createSlideTracker(slides);
+  const questions = getQuestions(run.scenario);
+  const questionLog = createSlideTracker(questions);
+  const departures: number[] = [];
+  trackSlides(0, run.initial);
+  let path: SnapshotId[] = [ROOT_SNAPSHOT_ID];
+  let eventIndex = 0;
+  let snapshot = run.initial;
+  let trace = log.snapshot();
+  /** The next event is requested once while waiting for it and again when it is applied. */
+  let nextEventCache: { readonly after: Snapshot | null; readonly event: ClusterEvent | null } = {
+    after: null,
+    event: null,
+  };
+
+  const idAt = (at: number) => path[at] as SnapshotId;
+
+  /** Records the slides and questions reached at this event. */
+  function trackSlides(at: number, { cue }: Snapshot): void {
+    slideLog.append(at, cue.saying);
+    questionLog.append(at, cue.step - 1);
+  }
+
+  function moveTo(next: number): void {
+    eventIndex = Math.max(0, Math.min(path.length - 1, next));
+    snapshot = history.stateAt(idAt(eventIndex));
+  }
+
+  function push(id: SnapshotId): void {
+    const at = path.length;
+    path.push(id);
+    const after = history.stateAt(id);
+    log.append(
+      at,
+      history.eventOf(id) as ClusterEvent,
+      history.recordOf(id) as ClusterOutcome,
+      after.world,
+    );
+    trace = log.snapshot();
+    trackSlides(at, after);
+    if (deviations.has(id)) departures.push(at);
+  }
+
+  function truncate(): void {
+    if (eventIndex === path.length - 1) return;
+    path = path.slice(0, eventIndex + 1);
+    log.cutBack(eventIndex);
+    slideLog.cutBack(eventIndex);
+    questionLog.cutBack(eventIndex);
+    while ((departures.at(-1) ?? 0) > eventIndex) departures.pop();
+    trace = log.snapshot();
+  }
+
+  function extend(event: ClusterEvent): void {
+    const before = snapshot;
+    const id = history.extend(idAt(eventIndex), event);
+    if (isExternalEvent(event, before.world)) externalIds.add(id);
+    if (isRoutineHeartbeat(event, history.recordOf(id) as ClusterOutcome)) routines.add(id);
+    const own = atTip() ? upcoming() : run.next(before);
+    const deviation = findDeviation(run, before, event, eventIndex, own);
+    if (deviation) deviations.set(id, deviation);
+    truncate();
+    push(id);
+    moveTo(eventIndex + 1);
+  }
+
+  function summaryAt(at: number): EventSummary | undefined {
+    if (at <= 0 || at >= path.length) return undefined;
+    const after = history.stateAt(idAt(at));
+    const known = summaries.get(after);
+    if (known) return known;
+    const event = history.eventOf(idAt(at)) as ClusterEvent;
+    const record = history.recordOf(idAt(at)) as ClusterOutcome;
+    const summary = summarizeEvent(event, record, history.stateAt(idAt(at - 1)), after);
+    summaries.set(after, summary);
+    return summary;
+  }
+
+  const atTip = () => eventIndex === path.length - 1;
+
+  function createReader(ids: readonly SnapshotId[]): BranchReader {
+    const at = (wanted: number) => ids[wanted] as SnapshotId;
+    return {
+      length: ids.length - 1,
+      snapshotAt: (wanted) => history.stateAt(at(wanted)),
+      eventAt: (wanted) => (wanted in ids ? history.eventOf(at(wanted)) : undefined),
+      recordAt: (wanted) => (wanted in ids ? history.recordOf(at(wanted)) : undefined),
+      trace() {
+        const all = createRunTraceBuilder(run);
+        for (const [i, id] of ids.entries()) {
+          const [event, record] = [history.eventOf(id), history.recordOf(id)];
+          if (event && record) all.append(i, event, record, history.stateAt(id).world);
+        }
+        return all.snapshot();
+      },
+    };
+  }
+
+  function upcoming(): ClusterEvent | null {
+    if (!atTip()) return history.eventOf(idAt(eventIndex + 1)) ?? null;
+    if (nextEventCache.after !== snapshot)
+      nextEventCache = { after: snapshot, event: run.next(snapshot) };
+    return nextEventCache.event;
+  }
+
+  return {
+    run,
+    get eventIndex() {
+      return eventIndex;
+    },
+    get length() {
+      return path.length - 1;
+    },
+    get snapshot() {
+      return snapshot;
+    },
+    get trace() {
+      return trace;
+    },
+    slides,
+    slideEventIndexes: slideLog.eventIndexes,
+    questions,
+    questionEventIndexes: questionLog.eventIndexes,
+    departures,
+    idAt: (at) => path[at],
+    eventAt: (at) => (at > 0 && at < path.length ? history.eventOf(idAt(at)) : undefined),
+    recordAt: (at) => (at > 0 && at < path.length ? history.recordOf(idAt(at)) : undefined),
+    summaryAt,
+    snapshotAt: (at) => (at >= 0 && at < path.length ? history.stateAt(idAt(at)) : undefined),
+    isRoutineAt: (at) => routines.has(idAt(at)),
+    externalEvents: () =>
+      path
+        .slice(1, eventIndex + 1)
+        .filter((id) => externalIds.has(id))
+        .map((id) => history.eventOf(id) as ClusterEvent),
+    seek: moveTo,
+    prepareSeek: (at, hasTime) =>
+      history.replayTowards(idAt(Math.max(0, Math.min(path.length - 1, at))), hasTime),
+    upcoming,
+    forward() {
+      if (!atTip()) {
+        moveTo(eventIndex + 1);
+        return true;
+      }
+      const event = upcoming();
+      if (event) extend(event);
+      return event !== null;
+    },
+    apply: extend,
+    runPath: () => ({
+      deviations: departures.map((at) => deviations.get(idAt(at)) as Deviation),
+      length: path.length - 1,
+    }),
+    createReader,
+    path: () => path.slice(),
+    restore(other, at) {
+      const shared = other.findIndex((id, i) => path[i] !== id);
+      eventIndex = (shared < 0 ? Math.min(other.length, path.length) : shared) - 1;
+      truncate();
+      for (const id of other.slice(path.length)) push(id);
+      moveTo(at);
+    },
+  };
+}

@@ -1,0 +1,204 @@
+import { type PhraseOrString, renderPhrase } from '../../paxos/phrase';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import type { ClusterEvent } from '../../protocol-api/world';
+import type { Run } from '../../scenario/run';
+import { ImpossibleEvent } from '../../sim/events';
+import type { SnapshotId } from '../../sim/history';
+import type { Branch, BranchReader } from './branch';
+import {
+  addBranchForPath,
+  type BranchEntry,
+  type BranchTree,
+  copyBranchNames,
+  countSharedEvents,
+  createBranchTree,
+  findBranchEntry,
+  forkBranch,
+  normalizeBranchName,
+  removeBranch,
+  renameBranch,
+  withCurrentPath,
+} from './branchTree';
+
+export interface BranchView extends Omit<BranchEntry, 'path' | 'name' | 'by'> {
+  readonly name: string;
+  readonly by: string | null;
+  /** Number of events. */
+  readonly length: number;
+  readonly isCurrent: boolean;
+}
+
+/** All branches and the cursor position. */
+interface UndoState {
+  readonly tree: BranchTree;
+  readonly eventIndex: number;
+}
+
+/** A snapshot of a run, independent of the current branch. */
+export interface HistoryPoint {
+  readonly run: Run;
+  readonly path: readonly SnapshotId[];
+}
+
+/** Events to apply as a new branch. */
+export interface NewBranchOptions {
+  readonly events: readonly ClusterEvent[];
+  /** The cursor is placed after this many of the events. */
+  readonly leadUp: number;
+  readonly name: PhraseOrString;
+}
+
+/**
+ * Manages a run's branches, user actions and undo. Changes the branch but does not update the
+ * store.
+ */
+export function createBranchManager(branch: () => Branch) {
+  let tree = createBranchTree(branch().path());
+  let undoStack: UndoState[] = [];
+  let redoStack: UndoState[] = [];
+
+  function captureState(): UndoState {
+    return { tree: withCurrentPath(tree, branch().path()), eventIndex: branch().eventIndex };
+  }
+
+  /** Keeps branch names given since then. */
+  function restoreState({ tree: wanted, eventIndex }: UndoState): void {
+    tree = copyBranchNames(wanted, tree);
+    branch().restore((findBranchEntry(tree, tree.current) as BranchEntry).path, eventIndex);
+  }
+
+  /** After an action before the tip, keeps the old branch and switches to a new one. */
+  function forkAt(before: UndoState, description: PhraseOrString): void {
+    const { eventIndex } = branch();
+    restoreState({
+      tree: forkBranch(before.tree, before.eventIndex, branch().path(), description),
+      eventIndex,
+    });
+  }
+
+  const pathOf = (id: number): readonly SnapshotId[] =>
+    id === tree.current ? branch().path() : (findBranchEntry(tree, id)?.path ?? []);
+
+  return {
+    /** Resets after the run or its history was replaced. */
+    begin(): void {
+      tree = createBranchTree(branch().path());
+      undoStack = [];
+      redoStack = [];
+    },
+    /** @returns a function that brings back the branches and the undo history as they are now */
+    save(): () => void {
+      const saved = { tree, undoStack, redoStack };
+      return () => {
+        ({ tree, undoStack, redoStack } = saved);
+      };
+    },
+    /** @returns an error message, or null on success */
+    act(event: ClusterEvent, description: PhraseOrString): string | null {
+      const before = captureState();
+      const forks = branch().eventIndex < branch().length;
+      try {
+        branch().apply(event);
+      } catch (error) {
+        if (!(error instanceof ImpossibleEvent)) throw error;
+        return error.message;
+      }
+      if (forks) forkAt(before, description);
+      undoStack = [...undoStack, before];
+      redoStack = [];
+      return null;
+    },
+    placeAt: (eventIndex: number): HistoryPoint => ({
+      run: branch().run,
+      path: branch()
+        .path()
+        .slice(0, eventIndex + 1),
+    }),
+    /**
+     * Applies the events as one undoable action on a new branch.
+     * @returns an error message, or null on success
+     */
+    applyAsBranch(
+      { run, path }: HistoryPoint,
+      { events, leadUp, name }: NewBranchOptions,
+      description: PhraseOrString,
+    ): string | null {
+      if (run !== branch().run) return 'another run was opened meanwhile';
+      const before = captureState();
+      branch().restore(path, path.length - 1);
+      try {
+        for (const event of events) branch().apply(event);
+      } catch (error) {
+        restoreState(before);
+        if (!(error instanceof ImpossibleEvent)) throw error;
+        return error.message;
+      }
+      const tree = addBranchForPath(before.tree, branch().path(), name, description);
+      restoreState({ tree, eventIndex: path.length - 1 + leadUp });
+      undoStack = [...undoStack, before];
+      redoStack = [];
+      return null;
+    },
+    /** Restores the branch to its state before the last action. */
+    undo(): boolean {
+      const last = undoStack[undoStack.length - 1];
+      if (!last) return false;
+      redoStack = [...redoStack, captureState()];
+      undoStack = undoStack.slice(0, -1);
+      restoreState(last);
+      return true;
+    },
+    redo(): boolean {
+      const last = redoStack[redoStack.length - 1];
+      if (!last) return false;
+      undoStack = [...undoStack, captureState()];
+      redoStack = redoStack.slice(0, -1);
+      restoreState(last);
+      return true;
+    },
+    /** Keeps the cursor at the same event index, or at the tip if the branch is shorter. */
+    show(id: number): void {
+      const entry = findBranchEntry(tree, id);
+      if (!entry || id === tree.current) return;
+      const { tree: kept, eventIndex } = captureState();
+      restoreState({
+        tree: { ...kept, current: id },
+        eventIndex: Math.min(eventIndex, entry.path.length - 1),
+      });
+    },
+    canShow: (id: number) => id !== tree.current && findBranchEntry(tree, id) !== undefined,
+    rename(id: number, name: string): void {
+      tree = renameBranch(tree, id, name);
+    },
+    remove(id: number): void {
+      tree = removeBranch(tree, id);
+    },
+    /** Reads a branch without switching to it. Undefined if it does not exist. */
+    read: (id: number): BranchReader | undefined =>
+      findBranchEntry(tree, id) ? branch().createReader(pathOf(id)) : undefined,
+    sharedEventIndex: (a: number, b: number) => countSharedEvents(pathOf(a), pathOf(b)),
+    /** The branch-related part of the session state. */
+    getState: (vocabulary: VocabularyName) => ({
+      branches: toBranchViews(tree, branch().length, vocabulary),
+      undoable: undoStack.length,
+      redoable: redoStack.length,
+    }),
+  };
+}
+
+function toBranchViews(
+  { entries, current }: BranchTree,
+  length: number,
+  vocabulary: VocabularyName,
+): readonly BranchView[] {
+  return entries.map(({ path, name, by, ...entry }) => {
+    const shown = entry.id === current;
+    return {
+      ...entry,
+      name: normalizeBranchName(renderPhrase(name, vocabulary)),
+      by: by && renderPhrase(by, vocabulary),
+      length: shown ? length : path.length - 1,
+      isCurrent: shown,
+    };
+  });
+}

@@ -1,0 +1,143 @@
+import { getSlotStatus, isLeading } from '../../cluster/serverQueries';
+import { isJsonEqual, type Json } from '../../lib/json';
+import { type ClusterEvent, type ClusterWorld, getServerState } from '../../protocol-api/world';
+import { getProtocol } from '../../protocols/registry';
+import type { ScriptVerb, Step, StepOf } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
+import { getStepAction } from '../../scenario/stepEvents';
+import { formatAddress } from '../../sim/address';
+import { getNode } from '../../sim/world';
+import type { Branch } from '../branches/branch';
+import { isHeartbeat } from '../narration/messageTitles';
+import { describeProgressObstacle } from '../narration/obstacles';
+import { getServerRoles } from '../queries/serverRoles';
+
+/** The steps of a lesson that still happen in a what-if. Its faults, repairs and message deliveries do not. */
+const CALL_ACTIONS = ['start', 'done', 'propose', 'reconfigure', 'call', 'workload'] as const;
+type CallStep = Extract<Step, { verb: (typeof CALL_ACTIONS)[number] }>;
+type CallEvent = Extract<ClusterEvent, { type: 'call' }>;
+
+const INSTANT_ACTIONS: ReadonlySet<ScriptVerb> = new Set(['say', 'ask', 'note', 'expect', 'never']);
+
+/** A call waits at most this many events for the cluster to settle, which dueling leaders never do. */
+const MAX_EVENTS_BETWEEN_CALLS = 60;
+
+interface PendingCall {
+  readonly step: CallStep;
+  /** Its index in the script. */
+  readonly index: number;
+}
+
+/** Which of a lesson's proposals and client calls a what-if has made so far. */
+export interface LessonCalls {
+  readonly pending: readonly PendingCall[];
+  /** The depths at which the others were made, in ascending order. */
+  readonly madeAt: readonly number[];
+  /** The script index of the latest call made, or of the step before the what-if began. */
+  readonly lastIndex: number;
+  readonly lastEventIndex: number;
+}
+
+/**
+ * Derived from the events between `departure` and the cursor, so it needs no state of its own and is the same after a
+ * reload. The calls are ordinary recorded actions: replaying a link does not involve this module.
+ */
+export function getPendingLessonCalls(branch: Branch, firstUserAction: number): LessonCalls {
+  const { cue } = branch.snapshotAt(firstUserAction - 1) as Snapshot;
+  // A script that waits for an answer has already made the call under its cue.
+  const first = cue.awaited === null ? cue.step : cue.step + 1;
+  const pending = branch.run.scenario.script.flatMap((step, index) =>
+    index >= first && isCallStep(step) ? [{ step, index }] : [],
+  );
+  const madeAt: number[] = [];
+  let lastIndex = first - 1;
+  for (let eventIndex = firstUserAction; eventIndex <= branch.eventIndex; eventIndex++) {
+    const event = branch.eventAt(eventIndex);
+    if (event?.type !== 'call') continue;
+    const before = branch.snapshotAt(eventIndex - 1) as Snapshot;
+    const made = pending.find(({ step }) => isSameCall(callEventOf(step, before), event));
+    if (!made) continue;
+    pending.splice(pending.indexOf(made), 1);
+    madeAt.push(eventIndex);
+    lastIndex = made.index;
+  }
+  return { pending, madeAt, lastIndex, lastEventIndex: madeAt.at(-1) ?? firstUserAction };
+}
+
+/**
+ * The call to make at the cursor, if any. Calls that the lesson makes back to back stay together; the others wait for
+ * the cluster to settle. A call that nobody can take stays pending.
+ * @param isIdle nothing else will happen
+ */
+export function findDueCall(
+  branch: Branch,
+  calls: LessonCalls,
+  isIdle: boolean,
+): ClusterEvent | null {
+  const { snapshot, eventIndex, run } = branch;
+  for (const { step, index } of calls.pending) {
+    const event = callEventOf(step, snapshot);
+    if (!event || !isReadyFor(event, snapshot.world)) continue;
+    const isDue =
+      isIdle ||
+      followsAtOnce(run.scenario.script, calls.lastIndex, index) ||
+      eventIndex - calls.lastEventIndex >= MAX_EVENTS_BETWEEN_CALLS ||
+      isSettled(snapshot);
+    return isDue ? event : null;
+  }
+  return null;
+}
+
+const isCallStep = (step: Step): step is CallStep =>
+  CALL_ACTIONS.some((verb) => verb === step.verb);
+
+const isSameCall = (a: CallEvent | null, b: CallEvent): boolean =>
+  a?.node === b.node && isJsonEqual(a.request as unknown as Json, b.request as unknown as Json);
+
+function callEventOf(step: CallStep, snapshot: Snapshot): CallEvent | null {
+  if (step.verb === 'propose') return commandEventOf(step, snapshot);
+  const action = getStepAction(step, snapshot.world);
+  return action && 'event' in action && action.event.type === 'call' ? action.event : null;
+}
+
+/** Like a client, tries another server if the one that the lesson names cannot take the command. */
+function commandEventOf({ arg }: StepOf<'propose'>, snapshot: Snapshot): CallEvent | null {
+  const { world, protocol } = snapshot;
+  const takers = world.nodes.filter(({ address, status, state }) => {
+    if (status !== 'up' || !state) return false;
+    return getProtocol(protocol).commandRole === 'replica'
+      ? getServerRoles(snapshot, address).includes('replica')
+      : isLeading(state);
+  });
+  const taker = takers.find(({ address }) => formatAddress(address) === arg.peer) ?? takers[0];
+  if (!taker) return null;
+  const request = { type: 'propose', value: arg.value } as const;
+  return { at: world.now, type: 'call', node: taker.address, request };
+}
+
+/** A client makes one call at a time, and an application calls Done only for an instance that it has seen decided. */
+function isReadyFor({ node, request }: CallEvent, world: ClusterWorld): boolean {
+  if (request.type !== 'done') return !isWaiting(world.clerks.find((one) => one.address === node));
+  const state = getServerState(world, node);
+  return state !== null && getSlotStatus(state, request.seq).fate !== 'pending';
+}
+
+const isWaiting = (clerk: ClusterWorld['clerks'][number] | undefined): boolean =>
+  Boolean(clerk?.state?.context.operation);
+
+function followsAtOnce(script: readonly Step[], lastIndex: number, index: number): boolean {
+  const last = script[lastIndex];
+  if (last?.verb === 'call' && last.arg.wait !== undefined) return false;
+  return script
+    .slice(lastIndex + 1, index)
+    .every((step) => INSTANT_ACTIONS.has(step.verb) || isCallStep(step));
+}
+
+/** Only heartbeats are in flight, and no client is waiting for an answer that can still come. */
+function isSettled(snapshot: Snapshot): boolean {
+  const { world } = snapshot;
+  const isQuiet = world.wires.every(
+    ({ to, message }) => isHeartbeat(message) || getNode(world, to).status !== 'up',
+  );
+  return isQuiet && (!world.clerks.some(isWaiting) || describeProgressObstacle(snapshot) !== null);
+}

@@ -1,0 +1,215 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Scenario } from '../../scenario/format';
+import { type PlaybackControls, playToEnd } from '../playback/playback';
+import {
+  createPlaylistCursor,
+  getPlaylistSituation,
+  type PlaylistCursor,
+} from '../playlist/playlistPlayer';
+import { countFigureSteps } from '../playlist/playlistSlides';
+import type { SessionCore } from '../sessionCore';
+import type { ExercisePlayer } from './exercisePlayer';
+import { createAutoplay } from './lessonAutoplay';
+import {
+  getLessonMove,
+  isLessonOver,
+  type LessonCommand,
+  type LessonMove,
+  type LessonSituation,
+} from './lessonMoves';
+import type { LessonNavigation } from './lessonNavigation';
+import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation';
+import type { QuizAnswer, QuizAnswers, QuizQuestion } from './questions';
+import { isOwnRun } from './slides';
+import { createTransitionPlayer, type TransitionPlayer } from './slideTransition';
+import { createWhatIfController, type WhatIfController } from './whatIf';
+
+/** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
+export interface LessonPlayer
+  extends Pick<WhatIfController, 'perform' | 'dropMessage' | 'describeActions' | 'ending'>,
+    Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
+    Pick<TransitionPlayer, 'transition'> {
+  next(): void;
+  back(): void;
+  /** Ends a what-if and returns to where the lesson was left. */
+  returnToLesson(): void;
+  /** Goes to a slide of the playlist or, without one, of the run. Also ends a what-if. */
+  goToSlide(slide: number): void;
+  /** True after the last slide, its questions and its exercise. */
+  isOver(): boolean;
+  /** Autoplay stays on each slide long enough to read it. */
+  toggleAutoplay(): void;
+  /** Whether autoplay is on. */
+  readonly playing: StoreApi<boolean>;
+  /** The selection can be changed until the lesson moves on. */
+  selectAnswer(option: number): void;
+  readonly answers: StoreApi<QuizAnswers>;
+  /** From now on, Next and Back hand control to the deck at either end. */
+  joinHostDeck(deck: HostDeck): void;
+}
+
+/** A slide deck around an embed. */
+export interface HostDeck {
+  hasSlides(): boolean;
+  handOver(edge: 'before-first' | 'after-last'): void;
+}
+
+interface LessonPlayerOptions {
+  readonly lesson: LessonNavigation;
+  readonly exercise: ExercisePlayer;
+  readonly playback: Pick<PlaybackControls, 'stepToChange' | 'stepBackToChange'>;
+  open(scenario: Scenario, id: string | null): void;
+  prefersReducedMotion(): boolean;
+}
+
+export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptions): LessonPlayer {
+  const { store } = core;
+  const { lesson, exercise } = options;
+  const answers = createStore<QuizAnswers>(() => new Map());
+  const whatIf = createWhatIfController(core);
+  const { transition, ...motion } = createTransitionPlayer(core, options.prefersReducedMotion);
+  const { playlist, ...cursor } = createPlaylistCursor(store, options.open, goToRunSlide);
+  const isOver = (): boolean => isLessonOver(getSituation());
+  const next = (): void => run('next');
+  const autoplay = createAutoplay(core, { transition, isOver, next });
+  let hostDeck: HostDeck | null = null;
+
+  function getSituation(): LessonSituation {
+    const state = store.getState();
+    return {
+      isInTransition: transition.getState() !== null,
+      lesson: state.lesson,
+      questionAhead: findQuestionAhead(state, core.branch(), answers.getState()),
+      questionBehind: findQuestionBehind(state),
+      isOwnRun:
+        !hostDeck &&
+        !playlist.getState() &&
+        isOwnRun(state.scenario) &&
+        (state.lesson.slides === 0 || core.branch().departures.length > 0),
+      hasWhatIfEnded: whatIf.hasEnded(),
+      playlist: getPlaylistSituation(playlist.getState(), state),
+      exercise: getExerciseSituation(state, playlist.getState(), exercise),
+      hostDeck: hostDeck && { hasSlides: hostDeck.hasSlides() },
+    };
+  }
+
+  function run(command: LessonCommand): void {
+    const move = getLessonMove(getSituation(), command);
+    const { question } = store.getState().lesson;
+    if (question && command === 'next' && 'stop' in move)
+      updateAnswer(question, { isSubmitted: true });
+    motion.finish();
+    carryOut(move, command);
+  }
+
+  function carryOut(move: LessonMove, command: LessonCommand): unknown {
+    const { eventIndex, lesson: origin } = store.getState();
+    switch (move.type) {
+      case 'stay':
+      case 'finishTransition':
+        return;
+      case 'reportEnd':
+        return core.showToast('This was the last slide.');
+      case 'handOver':
+        return hostDeck?.handOver(move.edge);
+      case 'playTo':
+        return goToStop(move.stop, () => motion.start(eventIndex, origin));
+      case 'jumpTo':
+        return goToStop(move.stop);
+      case 'previousSlide':
+        return lesson.previousSlide();
+      case 'openPlaylistSlide':
+        return cursor.goTo(move.at, command === 'back' ? getLastFigureStep(move.at) : 0);
+      case 'showFigureStep':
+        return cursor.showFigureStep(move.step);
+      case 'stepWhatIf':
+        return whatIf.stepForward()
+          ? motion.start(core.branch().eventIndex - 1, origin)
+          : autoplay.stop();
+      case 'stepWhatIfBack':
+        return whatIf.stepBack() || whatIf.returnToLesson();
+      case 'stepOwnRun':
+        options.playback.stepToChange();
+        return core.branch().eventIndex > eventIndex
+          ? motion.start(core.branch().eventIndex - 1, origin)
+          : autoplay.stop();
+      case 'stepOwnRunBack':
+        return options.playback.stepBackToChange();
+      case 'returnToLesson':
+        return whatIf.returnToLesson();
+      case 'startExercise':
+        return exercise.startOver();
+      case 'leaveExercise':
+        exercise.startOver();
+        return cursor.goTo(move.at);
+      case 'setExerciseMode':
+        return exercise.ui.setState({ mode: move.mode });
+      case 'undoAttempt':
+        return exercise.undo();
+      case 'showSolution':
+        return exercise.showSolution();
+      case 'stepSolution':
+        return exercise.stepSolution();
+    }
+  }
+
+  /** Back arrives at a figure as Next left it. */
+  function getLastFigureStep(at: number): number {
+    return countFigureSteps(playlist.getState()?.slides[at]);
+  }
+
+  function goToStop(stop: number | QuizQuestion, onShown?: () => void): void {
+    if (typeof stop !== 'number') lesson.goToQuestion(stop, onShown);
+    // A run without slides plays to its end.
+    else if (store.getState().lesson.slides === 0) playToEnd(core, onShown);
+    else lesson.goToSlide(stop, onShown);
+  }
+
+  function goToRunSlide(slide: number): void {
+    motion.finish();
+    whatIf.returnToLesson();
+    lesson.goToSlide(slide);
+  }
+
+  function updateAnswer(question: QuizQuestion, change: Partial<QuizAnswer>): void {
+    const answer = answers.getState().get(question) ?? { option: null, isSubmitted: false };
+    answers.setState(new Map(answers.getState()).set(question, { ...answer, ...change }), true);
+  }
+
+  return {
+    transition,
+    playlist,
+    followDecks: cursor.followDecks,
+    showFigureStep: cursor.showFigureStep,
+    playing: autoplay.playing,
+    answers,
+    isOver,
+    next,
+    back: () => run('back'),
+    returnToLesson: () => run('escape'),
+    goToSlide: (slide) => (playlist.getState() ? cursor.goTo(slide) : goToRunSlide(slide)),
+    toggleAutoplay() {
+      const attempt = getSituation().exercise;
+      // Autoplay would otherwise continue the attempt.
+      if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();
+      autoplay.toggle();
+    },
+    selectAnswer(option) {
+      const { question } = store.getState().lesson;
+      if (question?.options[option] !== undefined) updateAnswer(question, { option });
+    },
+    joinHostDeck(deck) {
+      hostDeck = deck;
+    },
+    perform(untimedEvent, description) {
+      autoplay.stop();
+      return whatIf.perform(untimedEvent, description);
+    },
+    dropMessage(id) {
+      autoplay.stop();
+      whatIf.dropMessage(id);
+    },
+    describeActions: whatIf.describeActions,
+    ending: whatIf.ending,
+  };
+}

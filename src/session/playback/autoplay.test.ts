@@ -1,0 +1,183 @@
+import { sum } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import { getSlotFacts } from '../../check/recordFacts';
+import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
+import { getFollowedProposer } from '../queries/followedProposer';
+import { getLogCell } from '../queries/logCells';
+import { openTestSandbox } from '../sandbox/sandbox.testkit';
+
+const ANSWER = /^C1 gets a reply from S\d: a=x is done\.$/;
+
+const getCellStates = ({ snapshot }, slot = getProtocol(snapshot.protocol).first) =>
+  snapshot.world.nodes.map(({ address }) => getLogCell(snapshot, address, slot).state);
+const getShortest = (captions) => Math.min(...captions.slice(0, -1).map(({ ms }) => ms));
+const getTotal = (captions) => sum(captions, ({ ms }) => ms);
+
+describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
+  const { first, hasLeader } = getProtocol(protocol);
+
+  test.each([3, 5])('a Put with %i servers tells each milestone for 1.5 s or more', (peers) => {
+    const { state, caption, put, playOut } = openTestSandbox({ protocol, peers });
+    put();
+    const captions = playOut(() => {
+      const { facts } = state().snapshot;
+      const { chosen, learned } = getSlotFacts(facts, first);
+      expect(caption().includes('is now chosen')).toBe(chosen.length > 0 && learned.length === 0);
+      expect(ANSWER.test(caption())).toBe(facts.calls[0].returnedAt !== null);
+    });
+    const phase1 = hasLeader ? [] : [/has promises from/];
+    expect(captions.map(({ text }) => text)).toEqual(
+      [/sends the request/, /proposes a=x/, ...phase1, /is now chosen/, /is decided/, ANSWER].map(
+        (pattern) => expect.stringMatching(pattern),
+      ),
+    );
+    expect(getShortest(captions)).toBe(1500);
+    expect(getTotal(captions)).toBeLessThan(11_000);
+  });
+
+  test('a crash, the retry and a restart are told, each for 1.5 s or more', () => {
+    const { session, state, frames, put, playOut } = openTestSandbox({ protocol });
+    put();
+    frames(40);
+    const node = getFollowedProposer(state().snapshot, first);
+    session.actions.perform({ type: 'crash', node }, '');
+    const captions = playOut();
+    expect(captions.map(({ text }) => text).join()).toMatch(/crashes.*has no reply.*is done\.$/);
+    expect(getShortest(captions)).toBe(1500);
+    session.actions.perform({ type: 'restart', node }, '');
+    expect(playOut()[0].text).toContain(`S${node} is up again`);
+  });
+
+  test('a faster speed does not linger, nor does a view that has not asked for it', () => {
+    function play(speed, lingers) {
+      const { session, put, playOut } = openTestSandbox({ protocol });
+      session.playback.setSpeed(speed);
+      session.playback.setLingering(lingers);
+      put();
+      return playOut();
+    }
+    expect(play(0.02, true)).toEqual(play(0.02, false));
+    expect(getShortest(play(0.01, false))).toBe(1000);
+  });
+
+  test('at any speed, and after Go to end, a Put rests on its result', () => {
+    const rests = [0.01, 1, 20, 'end'].map((speed) => {
+      const { session, state, caption, put, playOut } = openTestSandbox({ protocol });
+      put();
+      if (speed === 'end') session.playback.finish();
+      else session.playback.setSpeed(speed);
+      playOut();
+      expect(getCellStates(state())).toEqual(['decided', 'decided', 'decided']);
+      expect([caption(), state().autoplay]).toEqual([expect.stringMatching(ANSWER), 'waiting']);
+      const { eventIndex } = state();
+      session.playback.finish();
+      expect(state().eventIndex).toBe(eventIndex);
+      return eventIndex;
+    });
+    expect(new Set(rests).size).toBe(1);
+  });
+
+  test('Go to end stays where it is if the request cannot finish', () => {
+    const { session, state, put } = openTestSandbox({ protocol });
+    for (const node of [2, 3]) session.actions.perform({ type: 'crash', node }, '');
+    put();
+    const { eventIndex } = state();
+    session.playback.finish();
+    expect(state()).toMatchObject({ eventIndex, playing: false, work: null });
+  });
+
+  test('Go to end finishes one client’s queue although another client is stuck', () => {
+    const { session, state, put } = openTestSandbox({ protocol, clerks: 2 });
+    session.actions.perform({ type: 'crash', node: 1 }, '');
+    put(0, [1]);
+    put(1);
+    put(1);
+    session.playback.finish();
+    const { calls } = state().snapshot.facts;
+    expect(calls.map(({ returnedAt }) => returnedAt !== null)).toEqual([false, true, true]);
+  });
+
+  test.each([
+    { kind: 'instance', seq: first },
+    { kind: 'cell', server: 2, seq: first },
+    { kind: 'call', clerk: 101, id: 1 },
+  ])('a selected $kind does not pin the panels after a new request', (selection) => {
+    const { session, state, put, playOut } = openTestSandbox({ protocol });
+    put();
+    playOut();
+    session.select(selection);
+    put();
+    playOut();
+    expect(state()).toMatchObject({ selection: null, focus: first + 1 });
+  });
+});
+
+test('the caption and the diagrams show a milestone in the frame in which it happens', () => {
+  const { session, state, put, playOut } = openTestSandbox({});
+  const views = ['close', 'close', 'legible'].map(session.renderScheduler.createThrottledSession);
+  for (const view of views) view.attach();
+  put();
+  playOut(() => {
+    for (const { store } of views) expect(store.getState().captionTopic).toBe(state().captionTopic);
+  });
+});
+
+test('Pause keeps the milestone, and Step explains a straggler', () => {
+  const { session, frames, caption, put } = openTestSandbox({});
+  put();
+  frames(80);
+  session.playback.pause();
+  expect(caption()).toContain('S1 has promises from 2 of 3');
+  session.playback.stepBackToChange();
+  expect(caption()).toContain('S1 ignores S3’s promise');
+});
+
+test('milestones of the same instant are told one after the other', () => {
+  const { put, playOut } = openTestSandbox({ clerks: 2 });
+  put(0, [1]);
+  put(1, [3]);
+  const captions = playOut();
+  expect(captions.map(({ text }) => text).join()).toMatch(/S1 proposes.*S3 proposes.*rejects/);
+  expect(getShortest(captions)).toBe(1500);
+});
+
+test('a message that the network loses is told with its cause', () => {
+  const { session, state, caption, put } = openTestSandbox({});
+  const weather = { ...state().snapshot.world.weather, loss: 1 };
+  session.actions.perform({ type: 'weather', weather }, '');
+  put();
+  expect(caption()).toMatch(/^C1 sends the request.* (lost|loses|drops)/);
+});
+
+describe('the garbage collection that Multi-Paxos rests before', () => {
+  const CLEARED = ['forgotten', 'forgotten', 'forgotten'];
+
+  test.each(['heartbeats', 'logs'])('happens during the next request, with %s', (sync) => {
+    const { state, put, playOut } = openTestSandbox({ protocol: 'multi', sync });
+    for (let i = 0; i < 2; i++) {
+      put();
+      playOut();
+    }
+    expect(getCellStates(state(), 1)).toEqual(CLEARED);
+    expect(getCellStates(state(), 2)).toEqual(['decided', 'decided', 'decided']);
+  });
+
+  test('is shown by Play, and the caption does not go back to an earlier event', () => {
+    const { session, state, put, playOut } = openTestSandbox({ protocol: 'multi' });
+    put();
+    playOut();
+    session.actions.perform({ type: 'cut', link: { from: 3, to: 2 } }, '');
+    put();
+    playOut();
+    session.actions.perform({ type: 'heal' }, '');
+    expect(
+      playOut()
+        .map(({ text }) => text)
+        .join(),
+    ).not.toContain('garbage-collects slot 2');
+    expect(session.playback.playOn()).toBe(true);
+    expect(playOut().at(-1).text).toContain('garbage-collects');
+    expect(getCellStates(state(), 2)).toEqual(CLEARED);
+    expect(session.playback.playOn()).toBe(false);
+  });
+});

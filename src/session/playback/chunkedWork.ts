@@ -1,0 +1,69 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { SessionState } from '../state';
+import type { FrameScheduler } from './clock';
+
+/** The work budget per frame, after which the page renders and handles input. */
+const CHUNK_MS = 12;
+
+/** Smaller during playback, because each frame must also be rendered. */
+export const PLAYBACK_CHUNK_MS = 4;
+
+/** Returns a function that tells whether time remains. */
+export function startTimeBudget(
+  { now }: Pick<FrameScheduler, 'now'>,
+  milliseconds = CHUNK_MS,
+): () => boolean {
+  const end = now() + milliseconds;
+  return () => now() < end;
+}
+
+/** Progress of work that spans several frames. */
+export interface WorkProgress {
+  /** For example, "Going to the end". */
+  readonly label: string;
+  /** The event reached, and the last event if known. */
+  readonly event: number;
+  readonly last: number | null;
+}
+
+interface ChunkedTask {
+  readonly label: string;
+  readonly last: number | null;
+  event(): number;
+  /** Does a little more work. Returns true when finished. */
+  step(): boolean;
+  /** `completed` is false if the task was cancelled. */
+  onEnd(completed: boolean): void;
+}
+
+/**
+ * Runs the first chunk immediately and then one per frame, until the task finishes or the session's
+ * `work` is replaced.
+ */
+export function runInFrameChunks(
+  { store, frames }: { readonly store: StoreApi<SessionState>; readonly frames: FrameScheduler },
+  { label, last, event, step, onEnd }: ChunkedTask,
+): void {
+  let shown: WorkProgress | null = null;
+
+  function frame(): void {
+    if (store.getState().work !== shown) {
+      onEnd(false);
+      return;
+    }
+    const hasTime = startTimeBudget(frames);
+    do {
+      if (step()) {
+        if (shown) store.setState({ work: null });
+        onEnd(true);
+        return;
+      }
+    } while (hasTime());
+    shown = { label, event: event(), last };
+    store.setState({ work: shown });
+    frames.request(frame);
+  }
+
+  if (store.getState().work) store.setState({ work: null });
+  frame();
+}

@@ -1,0 +1,129 @@
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import type { Branch } from '../branches/branch';
+import { getProtocolLabels } from '../narration/protocolLabels';
+import { startTimeBudget } from './chunkedWork';
+import type { FrameScheduler } from './clock';
+import { getRunLimitWarning, type MemoryCheck } from './runLimits';
+import {
+  type Breakpoint,
+  describeMissedGoal,
+  findMatchingBreakpoint,
+  formatBreakpoint,
+  type RunGoal,
+  STOP_CONDITIONS,
+  type StopCheckContext,
+} from './stopConditions';
+
+interface GoalRunnerOptions {
+  readonly frames: FrameScheduler;
+  /** The event limit for goals that may never be reached. */
+  readonly max: number;
+  readonly isMemoryTight: MemoryCheck;
+  branch(): Branch;
+  breakpoints(): readonly Breakpoint[];
+  /** The session's current goal. Changing or clearing it cancels the run. */
+  goal(): RunGoal | null;
+  onMoved(): void;
+  /** `reason` is empty if the run simply arrived. */
+  onEnd(reason: PhraseOrString): void;
+}
+
+/**
+ * Runs towards a goal one chunk per frame, so that the page stays responsive and the user can
+ * cancel.
+ */
+export function createGoalRunner(options: GoalRunnerOptions) {
+  function run(goal: RunGoal): void {
+    let left = 'event' in goal || 'time' in goal ? Number.POSITIVE_INFINITY : options.max;
+    function frame(): void {
+      if (options.goal() !== goal) return;
+      const before = options.branch().eventIndex;
+      const reason = runChunk(options, goal, left);
+      left -= options.branch().eventIndex - before;
+      options.onMoved();
+      if (reason !== null) options.onEnd(reason);
+      else if (left > 0) options.frames.request(frame);
+      else
+        options.onEnd(
+          phrase`${describeMissedGoal(goal, options.branch().snapshot)} within ${options.max} events. Run it again to continue.`,
+        );
+    }
+    options.frames.request(frame);
+  }
+  return { run };
+}
+
+/** A completed jump needs no message. */
+const ARRIVED = '';
+
+/** Advances by at most `max` events. Returns the reason for stopping, or null to continue. */
+function runChunk(options: GoalRunnerOptions, goal: RunGoal, max: number): PhraseOrString | null {
+  const branch = options.branch();
+  const hasTime = startTimeBudget(options.frames);
+  for (let i = 0; i < max && (i === 0 || hasTime()); i++) {
+    if (isReached(branch, goal)) return ARRIVED;
+    const before = branch.snapshot;
+    if (!branch.forward())
+      return phrase`${describeMissedGoal(goal, branch.snapshot)}: nothing is left to happen by itself.`;
+    const stop =
+      getStopReason(branch, before, goal) ??
+      describeBreakpointHit(branch, options.breakpoints()) ??
+      getRunLimitWarning(branch, options.isMemoryTight);
+    if (stop !== null) return stop;
+  }
+  return isReached(branch, goal) ? ARRIVED : null;
+}
+
+function isReached(branch: Branch, goal: RunGoal): boolean {
+  if ('event' in goal) return branch.eventIndex >= goal.event;
+  if (!('time' in goal)) return false;
+  const next = branch.upcoming();
+  return next !== null && next.at > goal.time;
+}
+
+const formatPosition = ({ eventIndex }: Branch) => `event ${eventIndex}`;
+
+/** Checks the event at the cursor against the goal. A violation always stops the run. */
+function getStopReason(
+  branch: Branch,
+  before: Branch['snapshot'],
+  goal: RunGoal,
+): PhraseOrString | null {
+  const { eventIndex, snapshot: after } = branch;
+  const [event, outcome] = [branch.eventAt(eventIndex), branch.recordAt(eventIndex)];
+  if (!event || !outcome) return null;
+  const step: StopCheckContext = {
+    before,
+    after,
+    event,
+    outcome,
+    // Lazy, because few conditions need it and it costs as much as the event itself.
+    get summary() {
+      return branch.summaryAt(eventIndex);
+    },
+  };
+  for (const { id, describeIfMet } of STOP_CONDITIONS) {
+    const isAsked = id === 'violation' || ('condition' in goal && goal.condition === id);
+    const reason = isAsked ? describeIfMet(step) : null;
+    if (reason !== null) return phrase`Stopped at ${formatPosition(branch)}: ${reason}`;
+  }
+  return null;
+}
+
+/** Null if the event at the cursor matches no breakpoint. */
+export function describeBreakpointHit(
+  branch: Branch,
+  breakpoints: readonly Breakpoint[],
+): PhraseOrString | null {
+  const { eventIndex, trace, snapshot } = branch;
+  const event = branch.eventAt(eventIndex);
+  if (!event || breakpoints.length === 0) return null;
+  const met = findMatchingBreakpoint(breakpoints, {
+    eventIndex,
+    event,
+    trace,
+    summary: branch.summaryAt(eventIndex),
+  });
+  if (!met) return null;
+  return phrase`Stopped at ${formatPosition(branch)}: breakpoint “${formatBreakpoint(met, getProtocolLabels(snapshot.protocol))}”.`;
+}

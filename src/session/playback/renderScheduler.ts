@@ -1,0 +1,238 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { SessionState } from '../state';
+import { createVirtualClock, type FrameScheduler, type VirtualClock } from './clock';
+
+/**
+ * How often a component updates while the run moves fast: 'close' for diagrams, 'legible' for text.
+ */
+export type RenderPace = 'close' | 'legible';
+
+const FRAMES_BETWEEN_RENDERS: Readonly<Record<RenderPace, number>> = { close: 4, legible: 18 };
+
+/** The run counts as idle after this many frames without a rapid step. */
+const IDLE_AFTER_FRAMES = 8;
+/**
+ * While running to a goal, each component renders only about once a second, since nobody watches
+ * the steps.
+ */
+const FAST_FORWARD_FRAME_INTERVAL = 6;
+
+/** What is out of view catches up after this many frames without a change. */
+const CATCH_UP_AFTER_FRAMES = 20;
+
+/** Steps fewer than this many frames apart cannot be seen individually. */
+const BLUR_FRAMES = 6;
+
+/** A user who moves the cursor by more events at once is scrubbing, not reading. */
+const LEAP_EVENTS = 50;
+/** From this speed on, messages that take less than a frame are not animated. */
+const FAST_FORWARD_SPEED = 2;
+const FRAME_MS = 16;
+/** During fast-forward, animation resumes after this many frames without an event. */
+const ANIMATE_AFTER_FRAMES = 30;
+
+/** Up to this speed, milestones come slowly enough to be read. */
+const READING_SPEED = 0.02;
+
+/** A milestone's caption and its picture must appear together, so they do not take turns. */
+const isNewCaption = (now: SessionState, before: SessionState): boolean =>
+  now.captionTopic !== before.captionTopic && now.speed <= READING_SPEED;
+
+function shouldFastForward(now: SessionState, before: SessionState): boolean {
+  const { playing, goal, speed, eventIndex, snapshot } = now;
+  if (!playing) return Math.abs(eventIndex - before.eventIndex) > LEAP_EVENTS;
+  return (
+    goal !== null ||
+    (speed >= FAST_FORWARD_SPEED && speed * FRAME_MS > snapshot.world.weather.delay[1])
+  );
+}
+
+/** Hover changes and progress updates are not user actions, so they need no immediate render. */
+function canWait(now: SessionState, before: SessionState): boolean {
+  const keys = Object.keys(now) as (keyof SessionState)[];
+  return keys.every((key) => key === 'hover' || key === 'work' || now[key] === before[key]);
+}
+
+/**
+ * Decides when components render. After a user action, all render immediately. While the run moves
+ * fast, during playback or with a key held, one renders per frame, and text less often than
+ * diagrams. A component that is out of view waits until the run rests.
+ */
+export interface RenderScheduler {
+  /** Brings every component up to date, for code that is about to read the page. */
+  catchUp(): void;
+  createThrottledSession(pace: RenderPace): ThrottledSession;
+  /** Marks the next step as one of a rapid series. */
+  markRapidStep(): void;
+  /** Marks the next step as part of a drag, which the diagrams follow in the next frame. */
+  markDragStep(): void;
+}
+
+/** One component's throttled copy of the session. */
+export interface ThrottledSession extends SessionToRender {
+  /**
+   * Starts updates when the component mounts.
+   * @returns a function that stops them
+   */
+  attach(): () => void;
+  setInView(isInView: boolean): void;
+}
+
+export interface SessionToRender {
+  readonly store: StoreApi<SessionState>;
+  readonly clock: VirtualClock;
+}
+
+interface Subscriber extends SessionToRender {
+  readonly pace: RenderPace;
+  /** The frame at which it may render again. */
+  due: number;
+  isInView: boolean;
+  /** The session state that it last rendered. */
+  shown: SessionState | null;
+}
+
+export function createRenderScheduler(
+  session: SessionToRender,
+  frames: Pick<FrameScheduler, 'request'>,
+): RenderScheduler {
+  const subscribers = new Set<Subscriber>();
+  let frameCount = 0;
+  let lastStep = 0;
+  let hurriedUntil = 0;
+  let isAwake = false;
+  let isBlurred = false;
+  let isFastForwarding = false;
+  let isDragged = false;
+  let framesUntilCatchUp = 0;
+  let isCatchUpRequested = false;
+
+  const isPlaying = () => session.store.getState().playing;
+  const isHurried = () => frameCount < hurriedUntil;
+  const isRunningToGoal = () => session.store.getState().goal !== null;
+
+  function draw(subscriber: Subscriber): void {
+    subscriber.due = frameCount + FRAMES_BETWEEN_RENDERS[subscriber.pace];
+    subscriber.clock.set(session.clock.now());
+    subscriber.shown = session.store.getState();
+    subscriber.store.setState(subscriber.shown, true);
+  }
+
+  function drawAll(): void {
+    isFastForwarding = false;
+    const { scenario, trace } = session.store.getState();
+    for (const subscriber of subscribers) {
+      const { isInView, shown } = subscriber;
+      // A component may lag behind within its run, but cannot query a run that is gone.
+      if (isInView || shown?.scenario !== scenario || shown.trace.messages !== trace.messages)
+        draw(subscriber);
+    }
+  }
+
+  const findLagging = (): Subscriber | undefined =>
+    [...subscribers].find(({ isInView, shown }) => !isInView && shown !== session.store.getState());
+
+  function requestCatchUp(): void {
+    if (isCatchUpRequested || !findLagging()) return;
+    isCatchUpRequested = true;
+    frames.request(() => {
+      isCatchUpRequested = false;
+      // One per frame, so that a click does not have to wait for all of them.
+      const lagging = --framesUntilCatchUp <= 0 && findLagging();
+      if (lagging) draw(lagging);
+      requestCatchUp();
+    });
+  }
+
+  /**
+   * During playback every frame animates, so components take turns, longest waiting first. Between
+   * manual steps nothing moves, and one frame costs the browser the same for several components as
+   * for one, so all 'close' ones render together. A drag leaves no frame free for text, so text
+   * that is due renders with them.
+   */
+  function drawDue(): void {
+    const state = session.store.getState();
+    const stale = [...subscribers].filter(({ isInView, shown }) => isInView && shown !== state);
+    const due = stale.filter(({ due }) => due <= frameCount).sort((a, b) => a.due - b.due);
+    const close = isPlaying() ? [] : due.filter(({ pace }) => pace === 'close');
+    if (isDragged) stale.filter((one) => one.pace === 'close' || due.includes(one)).forEach(draw);
+    else (close.length > 0 ? close : due.slice(0, 1)).forEach(draw);
+  }
+
+  function wake(): void {
+    if (!isAwake) frames.request(frame);
+    isAwake = true;
+  }
+
+  function frame(): void {
+    frameCount++;
+    isDragged &&= isHurried();
+    isAwake = isPlaying() || isHurried();
+    if (isAwake) {
+      frames.request(frame);
+      if (isFastForwarding && frameCount - lastStep > ANIMATE_AFTER_FRAMES) drawAll();
+      else if (!isRunningToGoal() || frameCount % FAST_FORWARD_FRAME_INTERVAL === 0) drawDue();
+    } else {
+      isBlurred = false;
+      drawAll();
+    }
+  }
+
+  session.store.subscribe((now, before) => {
+    if (now.playing) wake();
+    const isStep = now.snapshot !== before.snapshot && now.trace.messages === before.trace.messages;
+    if (isStep && (now.playing || isHurried())) {
+      isBlurred = frameCount - lastStep < BLUR_FRAMES;
+      isFastForwarding = shouldFastForward(now, before) || (isFastForwarding && !now.playing);
+      lastStep = frameCount;
+      if (isNewCaption(now, before)) drawAll();
+    } else if (
+      !(isFastForwarding || (isBlurred && frameCount - lastStep < BLUR_FRAMES)) ||
+      !canWait(now, before)
+    )
+      drawAll();
+    framesUntilCatchUp = CATCH_UP_AFTER_FRAMES;
+    requestCatchUp();
+  });
+
+  // Animations follow the clock on every frame.
+  session.clock.subscribe((now) => {
+    if (isRunningToGoal() || isFastForwarding) return;
+    if (isPlaying() || !isHurried())
+      for (const { clock, isInView } of subscribers) if (isInView) clock.set(now);
+  });
+
+  function markRapidStep(): void {
+    hurriedUntil = frameCount + IDLE_AFTER_FRAMES;
+    wake();
+  }
+
+  return {
+    catchUp: () => subscribers.forEach(draw),
+    markRapidStep,
+    markDragStep() {
+      markRapidStep();
+      isDragged = true;
+    },
+    createThrottledSession(pace) {
+      const store = createStore(() => session.store.getState());
+      const clock = createVirtualClock();
+      clock.set(session.clock.now());
+      const subscriber: Subscriber = { store, clock, pace, due: 0, isInView: true, shown: null };
+      return {
+        store,
+        clock,
+        attach() {
+          subscribers.add(subscriber);
+          draw(subscriber);
+          return () => subscribers.delete(subscriber);
+        },
+        setInView(isInView) {
+          if (isInView && !subscriber.isInView) draw(subscriber);
+          subscriber.isInView = isInView;
+          requestCatchUp();
+        },
+      };
+    },
+  };
+}

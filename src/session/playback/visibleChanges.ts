@@ -1,0 +1,136 @@
+import { ALL_PRESENTERS } from '../../cluster/presenters';
+import { isRoutineMark, type TraceMarkKind } from '../../paxos/presenter';
+import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../../protocol-api/world';
+import type { Snapshot } from '../../scenario/run';
+import type { Micros } from '../../sim/time';
+import { findServer } from '../../sim/world';
+import type { Branch } from '../branches/branch';
+import { isHeartbeat } from '../narration/messageTitles';
+import { isRoutineHeartbeat } from '../queries/heartbeats';
+
+/** After this many routine events in a row, the cluster counts as idle. */
+const MAX_ROUTINE_EVENTS = 400;
+
+const MARKS = new Map(ALL_PRESENTERS.flatMap(({ events }) => Object.entries(events.marks)));
+
+export const getMark = (rule: string): TraceMarkKind | undefined => MARKS.get(rule);
+
+export interface UpcomingChange {
+  readonly eventIndex: number;
+  /** When there is first something to see: for a delivery, when the message was sent. */
+  readonly startsAt: Micros;
+}
+
+/**
+ * False for routine heartbeats, polls that find nothing, and retransmissions that cannot arrive.
+ * @param world the state after the event
+ */
+export function isVisibleChange(
+  event: ClusterEvent,
+  outcome: ClusterOutcome,
+  world: ClusterWorld,
+): boolean {
+  if (event.type === 'wait' || isRoutineHeartbeat(event, outcome)) return false;
+  if (event.type !== 'deliver' && event.type !== 'fire') return true;
+  const { ended, posted, explanations } = outcome;
+  if (ended?.how === 'crashed') return false;
+  if (ended && !isHeartbeat(ended.wire.message)) return true;
+  // What is left is a timer or a heartbeat.
+  const marks = explanations.map(({ rule }) => getMark(rule));
+  if (marks.some((mark) => mark && mark !== 'poll' && mark !== 'retry' && !isRoutineMark(mark)))
+    return true;
+  if (!ended && posted.length === 0) return marks.some((mark) => mark !== 'poll');
+  return posted.some(
+    ({ wire, fate }) => !isHeartbeat(wire.message) && fate !== 'cut' && !isCrashed(world, wire.to),
+  );
+}
+
+export const isCrashed = (world: ClusterWorld, address: number): boolean =>
+  findServer(world, address)?.status === 'crashed';
+
+/** Whether a message other than a heartbeat is in flight. */
+export const hasMessageInFlight = (
+  { wires }: ClusterWorld,
+  isReceiver: (address: number) => boolean = () => true,
+): boolean => wires.some(({ message, to }) => !isHeartbeat(message) && isReceiver(to));
+
+/** Whether a client has a call outstanding or queued. */
+export const hasBusyClient = ({ clerks }: ClusterWorld): boolean =>
+  clerks.some(({ state }) => state && (state.context.operation || state.context.queue.size > 0));
+
+/** An event with the states around it. */
+export interface BranchStep {
+  readonly eventIndex: number;
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
+}
+
+/** The step that led to the cursor; null at the start. */
+export function getCurrentStep(branch: Branch): BranchStep | null {
+  const { eventIndex, snapshot: after } = branch;
+  const [event, outcome] = [branch.eventAt(eventIndex), branch.recordAt(eventIndex)];
+  const before = branch.snapshotAt(eventIndex - 1);
+  return event && outcome && before ? { eventIndex, event, outcome, before, after } : null;
+}
+
+/** Simulates a limited number of steps after the cursor, without extending the branch. */
+export function* getUpcomingSteps(branch: Branch): Generator<BranchStep> {
+  const last = branch.eventIndex + MAX_ROUTINE_EVENTS;
+  let before = branch.snapshot;
+  for (let eventIndex = branch.eventIndex + 1; eventIndex <= last; eventIndex++) {
+    const event = branch.eventAt(eventIndex) ?? branch.run.next(before);
+    if (!event) return;
+    const { state: after, record: outcome } = branch.run.step(before, event);
+    yield { eventIndex, event, outcome, before, after };
+    before = after;
+  }
+}
+
+/** Whether a heartbeat or a timer did nothing of note but garbage-collect slots. */
+export function isCollection(
+  event: ClusterEvent,
+  { ended, explanations }: ClusterOutcome,
+): boolean {
+  if (ended ? !isHeartbeat(ended.wire.message) : event.type !== 'fire') return false;
+  const marks = explanations.flatMap(({ rule }) => getMark(rule) ?? []);
+  return marks.length > 0 && marks.every((mark) => mark === 'forget');
+}
+
+/**
+ * Null if the cluster is idle. If the script or the recorded branch goes on after a long routine
+ * stretch, returns the end of that stretch.
+ * @param skipsCollection whether garbage collection counts as routine once the script has ended
+ */
+export function findNextChange(branch: Branch, skipsCollection = false): UpcomingChange | null {
+  const { run, length } = branch;
+  const last = branch.eventIndex + MAX_ROUTINE_EVENTS;
+  for (const { eventIndex, event, outcome, before, after } of getUpcomingSteps(branch)) {
+    const isChange =
+      isVisibleChange(event, outcome, after.world) &&
+      !(skipsCollection && run.isFinished(before) && isCollection(event, outcome));
+    const isNewCaption = after.cue.saying !== before.cue.saying;
+    if (isChange || isNewCaption || after.violations.length > before.violations.length)
+      return { eventIndex, startsAt: outcome.ended?.wire.sentAt ?? event.at };
+    if (eventIndex === last && (last < length || !run.isFinished(after)))
+      return { eventIndex, startsAt: after.world.now };
+  }
+  return null;
+}
+
+/** The index of the latest visible change at or before this event. */
+export function findLastChange(
+  branch: Pick<Branch, 'eventAt' | 'recordAt' | 'snapshotAt'>,
+  from: number,
+): number {
+  const first = Math.max(0, from - MAX_ROUTINE_EVENTS);
+  for (let eventIndex = from; eventIndex > first; eventIndex--) {
+    const event = branch.eventAt(eventIndex);
+    const outcome = branch.recordAt(eventIndex);
+    const snapshot = branch.snapshotAt(eventIndex);
+    if (event && outcome && snapshot && isVisibleChange(event, outcome, snapshot.world))
+      return eventIndex;
+  }
+  return first;
+}

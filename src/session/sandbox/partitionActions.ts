@@ -1,0 +1,45 @@
+import { isLeading } from '../../cluster/serverQueries';
+import type { ClusterWorld } from '../../protocol-api/world';
+import { type Address, formatAddress } from '../../sim/address';
+import { getPartitionGroups } from '../queries/partitionGroups';
+import type { Session } from '../session';
+
+/** The side number of each server, in order; all 0 if there is no partition. */
+function getPartitionSides(world: ClusterWorld): readonly number[] {
+  const groups = getPartitionGroups(world);
+  return world.nodes.map(
+    ({ address }) => groups?.findIndex((group) => group.includes(address)) ?? 0,
+  );
+}
+
+/** The current partition or, if there is none, one that cuts off the largest minority, with the leader in it. */
+export function suggestPartitionSides(world: ClusterWorld): readonly number[] {
+  const sides = getPartitionSides(world);
+  if (new Set(sides).size > 1) return sides;
+  const leads = ({ state }: ClusterWorld['nodes'][number]): number =>
+    Number(state !== null && isLeading(state));
+  const size = Math.max(1, Math.floor((sides.length - 1) / 2));
+  const minority = world.nodes.toSorted((a, b) => leads(a) - leads(b)).slice(-size);
+  return world.nodes.map((node) => Number(minority.includes(node)));
+}
+
+/** Returns an error message if all servers are on one side, otherwise null. */
+export function submitPartition(session: Session, sides: readonly number[]): string | null {
+  const groups = [...new Set(sides)].sort().map((side) => addressesOn(sides, side));
+  if (groups.length === 1)
+    return 'Move at least one server to another side. To reconnect them, heal the network.';
+  partitionNetwork(session, groups);
+  return null;
+}
+
+export function partitionNetwork(
+  session: Session,
+  groups: readonly (readonly Address[])[],
+): boolean {
+  const label = groups.map((group) => group.map(formatAddress).join(' ')).join(' | ');
+  return session.actions.perform({ type: 'partition', groups }, `Partition: ${label}.`);
+}
+
+function addressesOn(sides: readonly number[], side: number): Address[] {
+  return sides.flatMap((s, i) => (s === side ? [i + 1] : []));
+}
