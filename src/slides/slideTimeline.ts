@@ -158,7 +158,6 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
     isBesideLog,
     ...(isBesideLog && { noteKinds: NOTES_BESIDE_LOG }),
     notesQuietEvents: true,
-    notesEveryPreemption: true,
     notesMissedHeartbeats: timers !== 'none',
     hiddenSlots: [...options.hiddenMessages, ...options.paleMessages].flatMap(({ seq, ...rest }) =>
       seq !== undefined && Object.keys(rest).length === 0 ? seq : [],

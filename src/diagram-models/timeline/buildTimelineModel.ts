@@ -12,7 +12,6 @@ import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/addre
 import { microsToMs } from '../../sim/time';
 import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
 import type {
-  Moment,
   TimelineArrow,
   TimelineMarker,
   TimelineModel,
@@ -64,7 +63,6 @@ interface Timeline extends TimelineSource, LabelContext, ReturnType<typeof getVi
   readonly focusStep: number;
   readonly drawn: readonly TracedMessage[];
   getEmphasis(message: TracedMessage): Emphasis;
-  getMoment(step: number): Moment;
   getLane(address: Address): Address;
   isInWindow(step: number): boolean;
 }
@@ -188,7 +186,7 @@ function buildWaits(timeline: Timeline, arrows: readonly TimelineArrow[]): Timel
   const { lastStep, filter, showsWait } = options;
   const isBrief = style.timers === 'brief';
   const window = { firstStep, lastStep, slot: filter.slot, arrows, showsWait, isBrief };
-  return getWaits(timeline, window, timeline.getMoment).map((wait) => ({
+  return getWaits(timeline, window).map((wait) => ({
     ...wait,
     isPast: wait.to.step < focusStep && style.timers !== 'all strong',
   }));
@@ -238,13 +236,13 @@ function buildNotes(
     marks: marks.filter(
       ({ kind, server, eventIndex: step }) =>
         (kind === 'lead' || !expiries.has(step)) &&
-        (kind !== 'stepDown' || style.notesEveryPreemption || isProposerInFocus(server)) &&
+        (kind !== 'stepDown' || style.notesQuietEvents || isProposerInFocus(server)) &&
         (kind !== 'missedHeartbeat' || style.notesMissedHeartbeats),
     ),
     slot: filter.slot,
     focusStep,
   };
-  return getNotes(source, timeline, timeline.getMoment);
+  return getNotes(source, timeline);
 }
 
 const getNetworkSteps = ({ trace, isInWindow }: Timeline): number[] =>

@@ -2,7 +2,7 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Value } from '../../paxos/value';
 import type { Scenario } from '../../scenario/format';
 import { getValueBadge, type ValueBadge } from '../../session/queries/valueBadges';
-import type { Label, LabelPart } from '../../ui/diagrams/timeline/model';
+import type { Label, LabelPart, Moment } from '../../ui/diagrams/timeline/model';
 import { DEFAULT_STYLE, type TimelineStyle } from './timelineStyle';
 
 export interface LabelContext {
@@ -11,6 +11,7 @@ export interface LabelContext {
   /** False if the run has only one slot, which then needs no mention. */
   readonly namesSlots: boolean;
   readonly style: TimelineStyle;
+  getMoment(step: number): Moment;
 }
 
 type SlotContext = Pick<LabelContext, 'terms' | 'namesSlots'> & { readonly style?: TimelineStyle };

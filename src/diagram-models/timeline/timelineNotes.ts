@@ -7,7 +7,6 @@ import type { Address } from '../../sim/address';
 import type {
   Importance,
   Label,
-  Moment,
   TimelineArrow,
   TimelineNote,
 } from '../../ui/diagrams/timeline/model';
@@ -42,7 +41,6 @@ const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
 export function getNotes(
   { records, steps, arrows, marks, slot, focusStep }: NoteSource,
   context: LabelContext,
-  getMoment: (step: number) => Moment,
 ): TimelineNote[] {
   const notes = new Map<string, TimelineNote>();
   const explicitLabels = new Map<Label, Label>();
@@ -60,7 +58,7 @@ export function getNotes(
     const importance = (['essential', 'normal'] as const).find((one) => ranks.includes(one));
     notes.set(key, {
       lane,
-      at: getMoment(step),
+      at: context.getMoment(step),
       lines: [...(earlier?.lines ?? []), ...lines],
       isCrash,
       importance: importance ?? 'minor',

@@ -43,10 +43,8 @@ export interface TimelineStyle {
   readonly noteKinds: readonly NoteKind[];
   /** Whether messages from before the focus cause notes although they are pale. */
   readonly notesPast: boolean;
-  /** Also notes what the focus changed without a message. */
+  /** Also notes what the focus changed without a message, and the preemption of a pale round. */
   readonly notesQuietEvents: boolean;
-  /** Notes a preemption even if the preempted round is pale. */
-  readonly notesEveryPreemption: boolean;
   readonly notesMissedHeartbeats: boolean;
   /** Slots that get no notes. */
   readonly hiddenSlots: readonly number[];
@@ -76,7 +74,6 @@ export const DEFAULT_STYLE: TimelineStyle = {
   noteKinds: ['status', 'decision', 'proposal', 'chosen', 'slot', 'progress'],
   notesPast: true,
   notesQuietEvents: false,
-  notesEveryPreemption: false,
   notesMissedHeartbeats: true,
   hiddenSlots: [],
   chosenSlots: 'all',

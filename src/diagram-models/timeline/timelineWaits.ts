@@ -10,6 +10,7 @@ import { type Micros, microsToMs } from '../../sim/time';
 import type { Moment, TimelineArrow, TimelineWait } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
 import { findRecentDecisions } from './findFocus';
+import type { LabelContext } from './labelParts';
 
 export type WaitFilter = (wait: TracedWait, kind: WaitKind, matters: boolean) => boolean;
 
@@ -34,9 +35,8 @@ const RUNNING_STEP_OFFSET = 2;
  * caused a drawn message, the missed check before it, and a running one after a failure.
  */
 export function getWaits(
-  { trace, eventIndex, snapshot }: TimelineSource,
+  { trace, eventIndex, snapshot, getMoment }: TimelineSource & LabelContext,
   { firstStep, lastStep, slot, arrows, showsWait, isBrief }: WaitWindow,
-  getMoment: (step: number) => Moment,
 ): TimelineWait[] {
   const { events } = getPresenter(snapshot.protocol);
   const getSlot = ({ node, timer, dueAt }: TracedWait) =>

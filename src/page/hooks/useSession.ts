@@ -50,3 +50,7 @@ export function useClockEffect(draw: (now: Micros) => void): void {
   });
   useEffect(() => clock.subscribe((now) => latest.current(now)), [clock]);
 }
+
+/** Whether the sandbox has Details open. */
+export const useHasDetails = (): boolean =>
+  useStore(useSessionPart('layout'), ({ view }) => view !== 'sandbox');

@@ -1,10 +1,9 @@
 import { type ButtonHTMLAttributes, useEffect } from 'react';
-import { useStore } from 'zustand';
 import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { normalizeKeyPress } from '../../page/commands/command';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import type { Session } from '../../session/session';
 import { findEnvelope, findServer } from '../../sim/world';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
@@ -17,7 +16,7 @@ import { useMessageFocusRecovery } from './useMessageFocusRecovery';
 /** The sandbox's cluster diagram. A click drops a message, or crashes or restarts a server. */
 export function ClusterCanvas() {
   const session = usePageSession();
-  const isBrief = useStore(session.layout, ({ view }) => view === 'sandbox');
+  const isBrief = !useHasDetails();
   const model = useClusterModel(isBrief);
   const motion = useMessageMotion();
   const { hover, selection } = useHighlights();

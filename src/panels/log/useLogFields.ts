@@ -1,8 +1,7 @@
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagram-models/log/logSource';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useHasDetails, useSession } from '../../page/hooks/useSession';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import type { SessionState } from '../../session/state';
 
@@ -30,7 +29,7 @@ export interface LogFieldChoice {
 /** The fields of the sandbox's log. */
 export function useLogFields(): LogFieldChoice {
   const [toggled, setToggled] = useState<LogFieldChoice['toggled']>({});
-  const isDetailed = useStore(useSessionPart('layout'), ({ view }) => view !== 'sandbox');
+  const isDetailed = useHasDetails();
   const isDefault = (id: LogFieldId, state: SessionState): boolean =>
     isDetailed ? DETAILED_FIELDS.includes(id) : BASIC_FIELDS.includes(id) || isTopic(id, state);
   const fields = useSession(

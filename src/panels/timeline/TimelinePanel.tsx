@@ -5,7 +5,6 @@ import {
   useMemo,
   useState,
 } from 'react';
-import { useStore } from 'zustand';
 import { getMainViolation } from '../../check/mainViolation';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
@@ -13,7 +12,7 @@ import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import { findArrowId, findStep, Timeline } from '../../ui/diagrams/timeline/Timeline';
 import { isTouch } from '../../ui/isTouch';
@@ -114,7 +113,7 @@ function SessionTimeline({ view, width }: SessionTimelineProps): ReactElement {
   const { filter, zoom, spacing } = view;
   const lastStep = Math.min(view.lastStep ?? source.eventIndex, source.eventIndex);
   // With Details open, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = useStore(session.layout, (layout) => layout.view !== 'sandbox') || zoom < 1;
+  const showsPast = useHasDetails() || zoom < 1;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 1;
   const pinned = selection.messages;
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));

@@ -1,10 +1,10 @@
 /** Basic Paxos as in the MIT lab's library: one Paxos per instance. */
 
-export { acceptorMachine } from './acceptor';
+export { acceptorRole } from './acceptor';
 export type { AcceptorRegisters } from './acceptorRules';
 export type { BasicBug } from './bugs';
 export { BASIC_BUG_GROUPS, BASIC_BUGS, createBasicPeer } from './bugs';
-export { learnerMachine } from './learner';
+export { learnerRole } from './learner';
 export type {
   BasicMessage,
   BasicMessageHeader,
@@ -15,7 +15,7 @@ export type {
 export { getBasicMessageIdentity, isBasicReply } from './messages';
 export type { PaxosInstance, Peer } from './peer';
 export { getOwnDone } from './peer';
-export { proposerMachine } from './proposer';
+export { proposerRole } from './proposer';
 export type {
   Announcement,
   PromiseReceived,

@@ -48,6 +48,5 @@ export const learnerRole = setupRole({
     'ignore the repeat': hearAgain,
   },
 }).createRole(LEARNER);
-export const learnerMachine = learnerRole.machine;
 
 export const INITIAL_LEARNER: LearnerState = learnerRole.initial({ value: null });

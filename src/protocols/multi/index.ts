@@ -1,11 +1,11 @@
 /** Multi-Paxos with a stable leader (CS 505, DSLabs lab 3). */
 
-export { acceptorMachine } from './acceptor';
+export { acceptorRole } from './acceptor';
 export type { AcceptorContext } from './acceptorRules';
 export { createMultiPeerWithBugs, MULTI_BUG_GROUPS, MULTI_BUGS, type MultiBug } from './bugs';
 export { leaderMachine } from './leader';
 export type { LeaderContext, LeaderProposal, PromiseReport } from './leaderTypes';
-export { learnerMachine } from './learner';
+export { learnerRole } from './learner';
 export type { LearnerContext } from './learnerRules';
 export type { MultiMessage, MultiMessageKind } from './messages';
 export { getMultiMessageIdentity, getMultiMessageSlots, isMultiReply } from './messages';

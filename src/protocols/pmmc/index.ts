@@ -13,7 +13,7 @@ export {
   getPmmcMessageSlots,
   isPmmcReply,
 } from './messages';
-export { replicaMachine } from './replica';
+export { replicaRole } from './replica';
 export type { PmmcActor, PmmcCall } from './router';
 export { scoutMachine } from './scout';
 export type { PmmcRecords, PmmcServer } from './server';

@@ -21,7 +21,10 @@ function lesson(...script: readonly unknown[]): Scenario {
 }
 
 function published(id: string): Scenario {
-  const text = readFileSync(new URL(`../../public/scenarios/${id}.json`, import.meta.url), 'utf8');
+  const text = readFileSync(
+    new URL(`../../../public/scenarios/${id}.json`, import.meta.url),
+    'utf8',
+  );
   const decoded = decodeScenario(text);
   if (!decoded.ok) throw new Error(decoded.reason);
   return decoded.scenario;

@@ -25,10 +25,10 @@ export const getMonospaceWidth = (text: string): number => text.length * 0.61;
 
 /** How many lines items of these widths take when they wrap, with a gap between neighbours. */
 export function countLines(widths: readonly number[], available: number, gap: number): number {
-  let [lines, used] = [0, Number.POSITIVE_INFINITY];
+  let [lines, used] = [1, 0];
   for (const width of widths) {
-    if (used + gap + width <= available) used += gap + width;
-    else [lines, used] = [lines + 1, width];
+    if (used > 0 && used + width > available) [lines, used] = [lines + 1, 0];
+    used += width + gap;
   }
   return lines;
 }

@@ -1,15 +1,15 @@
 import { getAt } from '../../../lib/intMap';
 import type { ObservedTransition, RoleState } from '../../../sim/stepper';
 import type { RoleStatecharts } from '../../protocolInspector';
-import { acceptorMachine, learnerMachine, type Peer, proposerMachine } from '..';
+import { acceptorRole, learnerRole, type Peer, proposerRole } from '..';
 import { createReplicaRole } from '../kv/replica';
 import { REPLICA_RULES } from '../kv/replicaRules';
 import type { BasicKvServer } from '../kv/server';
 
 const INSTANCE_MACHINES = {
-  proposer: proposerMachine,
-  acceptor: acceptorMachine,
-  learner: learnerMachine,
+  proposer: proposerRole.machine,
+  acceptor: acceptorRole.machine,
+  learner: learnerRole.machine,
 };
 
 export const statecharts: RoleStatecharts<Peer> = {

@@ -1,7 +1,11 @@
 import type { RoleStatecharts } from '../../protocolInspector';
-import { acceptorMachine, leaderMachine, learnerMachine, type MultiServer } from '..';
+import { acceptorRole, leaderMachine, learnerRole, type MultiServer } from '..';
 
-const machines = { leader: leaderMachine, acceptor: acceptorMachine, learner: learnerMachine };
+const machines = {
+  leader: leaderMachine,
+  acceptor: acceptorRole.machine,
+  learner: learnerRole.machine,
+};
 
 export const statecharts: RoleStatecharts<MultiServer> = {
   machines,

@@ -7,13 +7,13 @@ import {
   leaderMachine,
   leaseMachine,
   type PmmcServer,
-  replicaMachine,
+  replicaRole,
   scoutMachine,
 } from '..';
 
 export const statecharts: RoleStatecharts<PmmcServer> = {
   machines: {
-    replica: replicaMachine,
+    replica: replicaRole.machine,
     leader: leaderMachine,
     scout: scoutMachine,
     commander: commanderMachine,

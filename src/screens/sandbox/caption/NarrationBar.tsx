@@ -1,16 +1,15 @@
 import type { ReactElement } from 'react';
-import { useStore } from 'zustand';
 import { HoldUpLine } from '../../../page/components/HoldUpLine';
 import { RichText } from '../../../page/components/RichText';
 import { useLingering } from '../../../page/hooks/useLingering';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { getCaption, isScriptCaption } from '../../../session/narration/caption';
 import type { SessionState } from '../../../session/state';
 
 /** One sentence on what just happened and why, below whatever holds up a request. Also announced to screen readers. */
 export function NarrationBar(): ReactElement {
   const record = useSessionPart('record');
-  useLingering(useStore(useSessionPart('layout'), ({ view }) => view === 'sandbox'));
+  useLingering(!useHasDetails());
   const text = useSession((state) => getCaption(withoutLessonText(state), record));
   const isScripted = useSession((state) => isScriptCaption(withoutLessonText(state), record));
   // Not announced during playback, where each event would interrupt the last, nor at the start of a

@@ -1,9 +1,8 @@
 import { ChevronFirst, ChevronLast } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useStore } from 'zustand';
 import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
 import { CountersBar } from '../../../dialogs/compare/CountersBar';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useHasDetails, useSession } from '../../../page/hooks/useSession';
 import { NextActionHint } from './NextActionHint';
 import { PlaybackButton } from './PlaybackButton';
 import { PlaybackClock } from './PlaybackClock';
@@ -16,7 +15,7 @@ import './playbackBar.css';
 /** The controls never move. The status line has a hint or, with Details, the counters and the clock. */
 export function PlaybackBar(): ReactElement {
   const playing = useSession((state) => state.playing);
-  const hasDetails = useStore(useSessionPart('layout'), ({ view }) => view !== 'sandbox');
+  const hasDetails = useHasDetails();
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
       <div className="playback-buttons">

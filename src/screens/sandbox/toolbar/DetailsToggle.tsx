@@ -1,14 +1,13 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useStore } from 'zustand';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { setDetailsOpen, showPanel } from '../../../page/layout';
 
 /** Opens or closes the side panel. After a violation, it opens on Safety. */
 export function DetailsToggle(): ReactElement {
   const layout = useSessionPart('layout');
   const select = useSessionPart('select');
-  const isOpen = useStore(layout, ({ view }) => view !== 'sandbox');
+  const isOpen = useHasDetails();
   const isViolated = useSession(({ snapshot }) => snapshot.violations.length > 0);
   const Chevron = isOpen ? ChevronLeft : ChevronRight;
 
