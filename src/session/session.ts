@@ -16,7 +16,6 @@ import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
 import type { Preferences } from './preferences';
-import { getFocusedSlot } from './queries/focusedSlot';
 import { isSameTarget, type SelectionTarget } from './queries/selectionTarget';
 import { createUserActions, type UserActions } from './sandbox/userActions';
 import { createSessionCore, type SessionCore, type SessionOptions } from './sessionCore';
@@ -160,7 +159,7 @@ export function createSession(
     onReplace: core.onReplace,
     keepRun: core.keepRun,
     select(selection) {
-      store.setState({ selection, focus: getFocusedSlot(selection, branch()) });
+      store.setState({ selection, focus: core.getFocus(selection) });
     },
     hover(hover) {
       if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });

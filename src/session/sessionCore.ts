@@ -51,7 +51,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   const store = createStore<SessionState>(() => ({
     scenarioId: id,
     scenario,
-    ...getBranchState(branch, null),
+    ...getBranchState(branch),
+    focus: getFocusedSlot(null, branch),
     narration: null,
     captionTopic: 'event',
     lesson: getLessonPosition(branch, getDefaultSteppingMode(scenario)),
@@ -111,6 +112,22 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     store.setState({ problem });
   }
 
+  /** Events that are played at full speed pass too quickly for the slot to follow each. */
+  function getFocus(
+    selection: SelectionTarget | null,
+    topic = store.getState().captionTopic,
+  ): number {
+    const isStep = topic === 'event' && !store.getState().playing;
+    const described = typeof topic === 'object' ? topic : isStep ? branch : undefined;
+    return getFocusedSlot(selection, branch, described?.eventIndex);
+  }
+
+  /** Ends playback, and lets the caption say what came of the run. */
+  function rest(autoplay: 'waiting' | null): void {
+    const focus = getFocus(store.getState().selection, 'outcome');
+    store.setState({ playing: false, autoplay, captionTopic: 'outcome', focus });
+  }
+
   /** Publishes the snapshot at the cursor. `stop` is the requested lesson stop. */
   function show(stop?: RequestedStop, captionTopic: CaptionTopic = 'event'): void {
     const { selection, snapshot, lesson, problem } = store.getState();
@@ -125,7 +142,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     store.setState({
       // A violation notice is dismissed when the cursor leaves its event.
       ...(problem?.broken && problem.broken.at !== branch.eventIndex ? { problem: null } : {}),
-      ...getBranchState(branch, selection),
+      ...getBranchState(branch),
+      focus: getFocus(selection, captionTopic),
       narration: narrationAt(branch.eventIndex) ?? null,
       captionTopic,
       lesson: reuseIfEqual(lesson, getLessonPosition(branch, lesson.stepping, stop)),
@@ -218,6 +236,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     isMemoryTight: options.isMemoryTight ?? (() => undefined),
     branch: () => branch,
     show,
+    rest,
+    getFocus,
     publishMove,
     moveCursor,
     pause,
@@ -240,15 +260,8 @@ function reuseIfEqual(before: LessonPosition, now: LessonPosition): LessonPositi
   return keys.every((key) => before[key] === now[key]) ? before : now;
 }
 
-function getBranchState(branch: Branch, selection: SelectionTarget | null) {
-  const { snapshot, eventIndex, length, trace } = branch;
-  return {
-    snapshot,
-    eventIndex,
-    length,
-    trace,
-    focus: getFocusedSlot(selection, branch),
-  };
+function getBranchState({ snapshot, eventIndex, length, trace }: Branch) {
+  return { snapshot, eventIndex, length, trace };
 }
 
 /** Describes the event's main violation, with the property's statement and id for reference. */

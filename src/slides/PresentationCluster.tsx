@@ -6,6 +6,7 @@ import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
+import { explainRun } from '../session/explanation/explainRun';
 import { getMessageFateAt } from '../session/indexes/runTrace';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
 import { isOwnRun } from '../session/lesson/slides';
@@ -14,7 +15,7 @@ import {
   getPhaseProgress,
   type SlideTransition,
 } from '../session/lesson/slideTransition';
-import { findOutcomeEvent } from '../session/narration/outcome';
+import { getResultEvent } from '../session/narration/outcome';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
 import {
   emphasizeOverlap,
@@ -172,13 +173,17 @@ function useSlideStep(): SlideStep {
   const trace = useSession((state) => state.trace);
   const to = useSession((state) => state.eventIndex);
   const from = useSession(
-    ({ scenario, captionTopic, lesson: { slide, isAtSlideStart, leftAtEvent } }) => {
+    ({ scenario, snapshot, captionTopic, lesson: { slide, isAtSlideStart, leftAtEvent } }) => {
       // In an exercise, the room is for the messages that can still be delivered.
       if (scenario.challenge) return to - 1;
       // The user's own run is shown from the event that its caption describes.
       if (leftAtEvent !== null && isOwnRun(scenario)) {
         if (typeof captionTopic === 'object') return captionTopic.eventIndex - 1;
-        return ((captionTopic === 'outcome' && findOutcomeEvent(record, to)) || to) - 1;
+        if (captionTopic !== 'outcome') return to - 1;
+        return (
+          (getResultEvent(explainRun({ trace, records: record, eventIndex: to, snapshot })) ?? to) -
+          1
+        );
       }
       if (leftAtEvent !== null) return leftAtEvent - 1;
       return record.getSlideEventIndex(isAtSlideStart ? slide - 1 : slide) ?? -1;

@@ -1,11 +1,11 @@
 import { describeMessage } from '../cluster/presenters';
 import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
 import type { Emphasis } from '../diagram-models/timeline/timelineStyle';
-import { isRoutine } from '../diagram-models/timeline/visibleEvents';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { MessagePattern } from '../scenario/format';
 import { matchesMessage } from '../scenario/stepEvents';
 import { getMessageFateAt, type TracedMessage } from '../session/indexes/runTrace';
+import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { getMessageSlot } from '../session/narration/messageTitles';
 

@@ -3,10 +3,11 @@ import {
   type TimelineSource,
 } from '../diagram-models/timeline/buildTimelineModel';
 import type { Emphasis, NoteKind, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
-import { findStepAfterMessages, isRoutine } from '../diagram-models/timeline/visibleEvents';
+import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
 import type { TracedMessage } from '../session/indexes/runTrace';
+import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
 import { showsChosen } from '../session/lesson/slideOptions';
 import { getProtocolLabels } from '../session/narration/protocolLabels';

@@ -6,6 +6,7 @@ import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import type { BranchRecords } from '../../session/indexes/branchRecords';
 import type { RunTrace, TracedMessage } from '../../session/indexes/runTrace';
+import { matchesFilter, type TimelineFilter } from '../../session/indexes/traceSelections';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
@@ -18,20 +19,16 @@ import type {
   TimelineNote,
   TimelineWait,
 } from '../../ui/diagrams/timeline/model';
+import { getText } from '../../ui/diagrams/timeline/model';
 import { getFocusLabel } from './focusLabels';
 import type { LabelContext } from './labelParts';
 import { getSafetyMarkers, labelFirstViolations } from './safetyMarkers';
 import { createArrow, shortenDrop } from './timelineArrows';
-import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
+import { getNotes, MAX_DESCRIBED_STEPS, type NoteSource } from './timelineNotes';
 import { describeNetworkChange, getSpans } from './timelineSpans';
 import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
 import { findHoleWait, getWaits, type WaitFilter } from './timelineWaits';
-import {
-  type EventWindow,
-  getVisibleEvents,
-  matchesFilter,
-  type TimelineFilter,
-} from './visibleEvents';
+import { type EventWindow, findHiddenReplies, getVisibleEvents } from './visibleEvents';
 
 /** One branch of a run, up to a cursor. */
 export interface TimelineSource {
@@ -49,11 +46,14 @@ interface TimelineOptions extends EventWindow {
   readonly pinned?: Iterable<number>;
   /** Notes and timers before this event are past. Without it, none is. */
   readonly focusStep?: number;
+  readonly keptStep?: number | undefined;
   readonly style?: Partial<TimelineStyle>;
   /** By default every message is strong. */
   getEmphasis?(message: TracedMessage): Emphasis;
   readonly showsWait?: WaitFilter;
   showsNote?(note: TimelineNote): boolean;
+  /** A vote of the proposer's own that decided its value, which no message shows. */
+  readonly ownVote?: NoteSource['ownVote'];
 }
 
 /** What the parts of one timeline are built from. */
@@ -72,7 +72,11 @@ const MAX_NETWORK_CHANGES = 30;
 const MAX_CLIENT_LANES = 3;
 const SHARED_CLIENT_LANE = CLERK_ADDRESS_BASE;
 
-const FOCUS = { pointed: 'pointed', strong: undefined, pale: 'past', absent: undefined } as const;
+const FOCUS: Partial<Record<Emphasis, TimelineArrow['focus']>> = {
+  pointed: 'pointed',
+  evidence: 'evidence',
+  pale: 'past',
+};
 
 export function buildTimelineModel(
   source: TimelineSource,
@@ -100,6 +104,7 @@ export function buildTimelineModel(
     waits: hole ? [...waits.filter(({ to }) => to.step !== hole.to.step), hole] : waits,
     markers: buildMarkers(timeline, arrows),
     firstStep,
+    keptStep: options.keptStep,
     ...(options.focusStep !== undefined && { focusStep }),
     slotNaming: style.slotNaming === 'always' ? 'always' : 'once',
     currentStep: Math.min(
@@ -123,6 +128,9 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
     ...inFlight.flatMap(({ id }) => lookUp(id)).filter((one) => matchesFilter(one, filter)),
     ...[...pinned].flatMap(lookUp),
   ]);
+  if (style.drawsReplies && !visible.isSampled)
+    for (const one of findHiddenReplies(trace, candidates, visible.firstStep, lastStep, filter))
+      candidates.add(one);
   const sharesLane = snapshot.world.clerks.length > MAX_CLIENT_LANES;
   return {
     ...source,
@@ -145,7 +153,7 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
   };
 }
 
-/** @param isSlotNamed something else names the slot of the strong messages */
+/** @param isSlotNamed a hole names the slot, so only accepts still need to */
 function buildArrow(
   timeline: Timeline,
   message: TracedMessage,
@@ -159,10 +167,13 @@ function buildArrow(
   const isShort =
     style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
   const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
-  const [heading = [], ...rest] = isShort && isSlotNamed ? omitParts(label, 'slot') : label;
+  const [heading = [], ...rest] =
+    isShort && isSlotNamed && arrow.category !== 'accept' ? omitParts(label, 'slot') : label;
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
-  return { ...arrow, lines, focus, from: getLane(message.from), to: getLane(message.to) };
+  const isNamedDrop = focus === 'evidence' && arrow.dropLabel === 'dropped';
+  const drop = isNamedDrop && { dropLabel: `${getText([heading.slice(0, 1)])} dropped` };
+  return { ...arrow, ...drop, lines, focus, from: getLane(message.from), to: getLane(message.to) };
 }
 
 const getArrowSteps = (arrows: readonly TimelineArrow[]): number[] =>
@@ -241,6 +252,7 @@ function buildNotes(
     ),
     slot: filter.slot,
     focusStep,
+    ownVote: options.ownVote,
   };
   return getNotes(source, timeline);
 }
@@ -278,6 +290,7 @@ function buildMarkers(
     kind: 'network' as const,
     at: getMoment(step),
     label: describeNetworkChange(records.eventAt(step)),
+    ...(style.explainsChoices && step >= timeline.focusStep && { importance: 'evidence' as const }),
   }));
   if (style.markers === 'network') return network;
   const safety = getSafetyMarkers(timeline, getMoment).filter(({ at }) =>

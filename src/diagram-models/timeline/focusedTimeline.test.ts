@@ -5,6 +5,7 @@ import {
   getExperiments,
   playExperiment,
 } from '../../session/experiments/experiments';
+import { explainRun } from '../../session/explanation/explainRun';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import { createSandboxScenario, openNewRun } from '../../session/sandbox/newRun';
 import { createTestSession } from '../../session/session.testkit';
@@ -12,7 +13,6 @@ import { formatAddress } from '../../sim/address';
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
-import { findFocus } from './findFocus';
 import { buildFocusedTimeline } from './focusedTimeline';
 
 const filter = { slot: null, showsRoutine: false, showsPolls: false };
@@ -178,9 +178,9 @@ describe('a Put', () => {
     const run = open(protocol);
     run.put();
     run.rest();
-    const focus = findFocus(run.source());
+    const focus = explainRun(run.source()).messages;
     for (let i = 0; i < 400; i++) run.session.playback.step();
-    expect(findFocus(run.source())).toEqual(focus);
+    expect(explainRun(run.source()).messages).toEqual(focus);
   });
 
   test('a reply from a lone server comes with the round that had a majority', () => {
@@ -264,9 +264,9 @@ test('finding the focus reads about as many messages in a long run as in a short
       ...source,
       trace: { ...source.trace, messages: new Proxy(source.trace.messages, { get }) },
     };
-    findFocus(watched);
+    explainRun({ ...watched, snapshot: { ...watched.snapshot } });
     get.mockClear();
-    findFocus(watched);
+    explainRun({ ...watched, snapshot: { ...watched.snapshot } });
     return get.mock.calls.length;
   }
   const short = countReadsAfter(10);

@@ -1,21 +1,24 @@
 import type { ScriptHighlightTarget } from '../../scenario/format';
+import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
+import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
+import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
-import { type Focus, findFocus } from './findFocus';
 import { getAccepts } from './focusLabels';
-import { prefer } from './rounds';
 import type { NoteKind, TimelineStyle } from './timelineStyle';
-import { countMessages, getMessageEndedAt, type TimelineFilter } from './visibleEvents';
+import { countMessages } from './visibleEvents';
 
 export interface FocusedTimelineOptions {
   readonly filter: TimelineFilter;
   /** The last event in view. Defaults to the cursor. */
-  readonly lastStep?: number;
-  readonly zoom?: number;
+  readonly lastStep?: number | undefined;
+  readonly zoom?: number | undefined;
   /** Earlier messages fill the view up to this number. */
-  readonly minMessages?: number;
+  readonly minMessages?: number | undefined;
+  /** Leaves out the footnote and the marks of messages in flight. */
+  readonly isBare?: boolean | undefined;
   /** Messages to draw whatever the filter says. */
   readonly pinned?: Iterable<number>;
   /** What the script's current slide points at, and the event at which it does. */
@@ -25,7 +28,7 @@ export interface FocusedTimelineOptions {
 }
 
 /** A request that takes more messages than this loses its beginning. */
-const MAX_MESSAGES_PER_SERVER = 14;
+const MAX_MESSAGES_PER_SERVER = 20;
 
 /** The log beside the timeline shows the rest. */
 const NOTE_KINDS: readonly NoteKind[] = ['status', 'decision', 'chosen'];
@@ -37,6 +40,8 @@ const STYLE: Partial<TimelineStyle> = {
   namesHoles: true,
   isBesideLog: true,
   notesPast: false,
+  explainsChoices: true,
+  drawsReplies: true,
 };
 
 /** The timeline of the sandbox and Home: what mattered is labelled, and the rest is pale. */
@@ -45,40 +50,57 @@ export function buildFocusedTimeline(
   options: FocusedTimelineOptions,
 ): TimelineModel {
   const { trace, records, snapshot, eventIndex, scenario } = source;
-  const { filter, lastStep = eventIndex, zoom = 1, minMessages = 1, pinned = [] } = options;
+  const { filter, lastStep = eventIndex, zoom = 1, minMessages = 0, pinned = [] } = options;
   const seen = {
     ...source,
     eventIndex: lastStep,
     snapshot: records.snapshotAt(lastStep) ?? snapshot,
   };
-  const focus = applySlide(seen, findFocus(seen, filter.slot), options);
+  const explanation = explainRun(seen, filter.slot);
+  const scripted = applySlide(seen, explanation, options);
+  const focus = scripted ?? explanation;
+  const { actions, adoption, choices, evidence } = explanation;
   const strong = [...focus.messages].flatMap((id) => trace.messages[id - 1] ?? []);
   const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
   const sends = strong.map(({ sentEventIndex }) => sentEventIndex);
-  const focusStep = Math.min(...sends, stepped?.sentEventIndex ?? lastStep);
+  const clicks = scripted ? [] : actions.map((action) => action.eventIndex);
+  const focusStep = Math.min(...sends, ...clicks, stepped?.sentEventIndex ?? lastStep);
   // The wait before a timeout is part of what the timeout starts.
   const isTimeout = records.eventAt(focusStep)?.type === 'fire';
   const firstStep = Math.min(focus.firstStep, isTimeout ? focusStep - 1 : focusStep);
   const span = countMessages(trace, filter, firstStep, lastStep);
   const limit = MAX_MESSAGES_PER_SERVER * snapshot.world.nodes.length;
+  const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
   const hasNoClients = scenario.script.length > 0 && snapshot.facts.calls.length === 0;
   return buildTimelineModel(source, {
     filter,
     lastStep,
     ...(zoom === 1 && span >= minMessages && span <= limit
       ? { firstStep, messageCount: 2 * limit }
-      : { messageCount: Math.ceil(Math.max(minMessages, Math.min(span, limit)) / zoom) }),
+      : { messageCount: Math.ceil(Math.max(1, minMessages, Math.min(span, limit)) / zoom) }),
     pinned: [...pinned, ...focus.messages, ...(stepped ? [stepped.id] : [])],
+    ownVote: adoption && !adoption.promise && !scripted ? adoption : undefined,
     focusStep,
+    keptStep:
+      scripted || zoom > 1
+        ? undefined
+        : Math.min(
+            lastStep,
+            ...clicks,
+            ...choices.map(({ accepts }) => accepts[0]?.sentEventIndex ?? lastStep),
+          ),
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
       if (!focus.messages.has(id)) return 'pale';
+      if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
       return options.slide && snapshot.violations.length > 0 ? 'pointed' : 'strong';
     },
     style: {
       ...STYLE,
+      ...(options.isBare && { markers: 'network', hasFootnote: false }),
       unabridged: stepped?.id ?? null,
+      chosenSlots: scripted || choices.length === 0 ? 'all' : choices.map(({ slot }) => slot),
       idleClients: hasNoClients ? snapshot.world.clerks.map(({ address }) => address) : [],
       noteKinds: [
         ...NOTE_KINDS,
@@ -88,7 +110,9 @@ export function buildFocusedTimeline(
     },
     showsWait({ setEventIndex, endEventIndex }, kind, matters) {
       if (endEventIndex === null)
-        return matters && (kind === 'backoff' || setEventIndex >= Math.max(...sends));
+        return (
+          matters && (kind === 'backoff' || (setEventIndex >= Math.max(...sends) && !hasNewLeader))
+        );
       return matters && sends.includes(endEventIndex);
     },
   });
@@ -97,13 +121,13 @@ export function buildFocusedTimeline(
 /** The messages that a slide points at replace the focus, up to the slide's own event. */
 function applySlide(
   { trace, records, eventIndex }: TimelineSource,
-  focus: Focus,
+  focus: RunExplanation,
   { slide, filter }: FocusedTimelineOptions,
-): Focus {
-  if (!slide || slide.at > eventIndex || filter.slot !== null) return focus;
+): Pick<RunExplanation, 'messages' | 'firstStep'> | null {
+  if (!slide || slide.at > eventIndex || filter.slot !== null) return null;
   const snapshot = records.snapshotAt(slide.at);
   const ids = snapshot && resolveSlideHighlight(snapshot, slide.point, trace.messages)?.messages;
-  if (!ids?.size) return focus;
+  if (!ids?.size) return null;
   const lookUp = (id: number): TracedMessage | [] => trace.messages[id - 1] ?? [];
   const messages = [
     ...prefer([...ids].flatMap(lookUp), (one) => getMessageFateAt(one, eventIndex) !== 'crashed'),

@@ -44,6 +44,8 @@ export interface NoteLine {
   readonly past?: Label;
   /** The label with its values, for a picture in which it could be taken to mean another. */
   readonly explicit?: Label;
+  /** A fault or repair, a choice, or the vote that forced one. */
+  readonly isEvidence?: boolean;
 }
 
 /** Bounds the search for the first of a run of holes. */
@@ -132,8 +134,12 @@ export function describeStateChanges(
     const star = ['★', getValuePart(choice.value, context)];
     // The log names the value and keeps it in view.
     if (isBesideLog) {
-      const explicit = createLabel([...star, terms.chosen], 'chosen');
-      return [{ kind: 'chosen', label: createLabel(['★', terms.chosen], 'chosen'), explicit }];
+      const voters = choice.acceptors.toSorted().map(formatAddress).join(', ');
+      const verb = style.explainsChoices ? `${terms.chosen} by ${voters}` : terms.chosen;
+      const explicit = createLabel([...star, verb], 'chosen');
+      return [
+        { kind: 'chosen', label: createLabel(['★', verb], 'chosen'), explicit, isEvidence: true },
+      ];
     }
     const label = createLabel([...star, `is ${terms.chosen}`, where(slot)], 'chosen');
     return [{ kind: 'chosen', label, past: createLabel(star, 'chosen') }];

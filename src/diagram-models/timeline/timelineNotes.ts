@@ -1,5 +1,6 @@
 import { group } from 'd3-array';
 import { formatBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { BranchRecords } from '../../session/indexes/branchRecords';
 import type { TraceMark } from '../../session/indexes/runTrace';
@@ -10,7 +11,8 @@ import type {
   TimelineArrow,
   TimelineNote,
 } from '../../ui/diagrams/timeline/model';
-import { createLabel, type LabelContext } from './labelParts';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { createLabel, getValuePart, type LabelContext } from './labelParts';
 import { describeStateChanges, type NoteLine } from './stateChanges';
 import type { NoteKind } from './timelineStyle';
 
@@ -23,6 +25,9 @@ export interface NoteSource {
   /** Leaves out changes to other slots. */
   readonly slot: number | null;
   readonly focusStep: number;
+  readonly ownVote?:
+    | { readonly proposer: Address; readonly eventIndex: number; readonly value: Value }
+    | undefined;
 }
 
 /** Describing an event's changes may replay it, so it is done only for this many. */
@@ -39,23 +44,36 @@ const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
 
 /** What happened at the servers. Of the past, only crashes, leaders and chosen values are noted. */
 export function getNotes(
-  { records, steps, arrows, marks, slot, focusStep }: NoteSource,
+  { records, steps, arrows, marks, slot, focusStep, ownVote }: NoteSource,
   context: LabelContext,
 ): TimelineNote[] {
   const notes = new Map<string, TimelineNote>();
   const explicitLabels = new Map<Label, Label>();
+  const { noteKinds, explainsChoices } = context.style;
+  function getImportance({ kind, isEvidence }: NoteLine, isPast: boolean): Importance {
+    if (!explainsChoices) return IMPORTANCE[kind];
+    if (isEvidence && !isPast) return 'evidence';
+    return kind === 'decision' ? 'normal' : IMPORTANCE[kind];
+  }
+  const written = new Set<string>();
+  function isRepeated({ kind, label }: NoteLine): boolean {
+    if (!explainsChoices || (kind !== 'decision' && kind !== 'proposal')) return false;
+    return written.size === written.add(getText([label])).size;
+  }
   function add(lane: Address, step: number, all: readonly NoteLine[], isCrash = false): void {
     const isPast = step < focusStep;
     const shown = all.filter(
-      ({ kind, past }) => context.style.noteKinds.includes(kind) && (!isPast || past),
+      (line) => noteKinds.includes(line.kind) && (!isPast || line.past) && !isRepeated(line),
     );
     if (shown.length === 0) return;
     for (const { label, explicit } of shown) if (explicit) explicitLabels.set(label, explicit);
     const key = `${lane} ${step}`;
     const earlier = notes.get(key);
     const lines = shown.map(({ label, past }) => (isPast && past) || label);
-    const ranks = [earlier?.importance, ...shown.map(({ kind }) => IMPORTANCE[kind])];
-    const importance = (['essential', 'normal'] as const).find((one) => ranks.includes(one));
+    const ranks = [earlier?.importance, ...shown.map((line) => getImportance(line, isPast))];
+    const importance = (['evidence', 'essential', 'normal'] as const).find((one) =>
+      ranks.includes(one),
+    );
     notes.set(key, {
       lane,
       at: context.getMoment(step),
@@ -66,6 +84,10 @@ export function getNotes(
   }
   for (const mark of marks.slice(-MAX_DESCRIBED_STEPS))
     add(mark.server, mark.eventIndex, describeMark(mark), mark.kind === 'crash');
+  if (ownVote) {
+    const label = createLabel(['own vote', getValuePart(ownVote.value, context)], 'phase-1');
+    add(ownVote.proposer, ownVote.eventIndex, [{ kind: 'status', label, isEvidence: true }]);
+  }
   const sentByStep = group(arrows, ({ sent }) => sent.step);
   const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
   for (const step of steps) {
@@ -100,11 +122,12 @@ const countValues = (items: readonly (TimelineArrow | TimelineNote)[]): number =
 /** The marks that are not evident from a change of state. */
 function describeMark({ kind, ballot }: TraceMark): readonly NoteLine[] {
   const status = (label: Label): NoteLine => ({ kind: 'status', label, past: label });
+  const action = (label: Label): NoteLine => ({ ...status(label), isEvidence: true });
   const lines: Partial<Record<TraceMark['kind'], NoteLine>> = {
-    crash: status(createLabel(['crashed'], 'fault')),
-    restart: status(createLabel(['restarted'], 'strong')),
-    pause: status(createLabel(['paused'], 'fault')),
-    resume: status(createLabel(['resumed'], 'strong')),
+    crash: action(createLabel(['crashed'], 'fault')),
+    restart: action(createLabel(['restarted'], 'strong')),
+    pause: action(createLabel(['paused'], 'fault')),
+    resume: action(createLabel(['resumed'], 'strong')),
     lead: status(createLabel(['leader', formatBallot(ballot ?? null)], 'strong')),
     stepDown: { kind: 'decision', label: createLabel(['preempted'], 'fault') },
     missedHeartbeat: { kind: 'decision', label: createLabel(['no heartbeat'], 'fault') },

@@ -1,7 +1,7 @@
 import type { Address } from '../../sim/address';
 
-/** A pointed message is strong, and its label outranks all others. A pale one has no label. */
-export type Emphasis = 'pointed' | 'strong' | 'pale' | 'absent';
+/** The label of evidence outranks all others. A pointed one is also bold. A pale one has no label. */
+export type Emphasis = 'pointed' | 'evidence' | 'strong' | 'pale' | 'absent';
 
 /**
  * A server's `status` changes, it makes a `decision` that no message shows, its state in a `slot`
@@ -15,6 +15,8 @@ export interface TimelineStyle {
   readonly maxInFlight: number;
   /** These clients get a lane only if they have a message. */
   readonly idleClients: readonly Address[];
+  /** Draws clients' retries and the replies to drawn messages, even if the filter hides them as routine. */
+  readonly drawsReplies: boolean;
   /** Draws the cross of a lost message as early as it can have been lost. */
   readonly shortensDrops: boolean;
   /** `first violation` explains only that one. `network` leaves out violations and bugs. */
@@ -48,6 +50,8 @@ export interface TimelineStyle {
   readonly notesMissedHeartbeats: boolean;
   /** Slots that get no notes. */
   readonly hiddenSlots: readonly number[];
+  /** A star names the majority, and outranks other labels. A repeated note is written once. */
+  readonly explainsChoices: boolean;
   /** Slots that get a star. */
   readonly chosenSlots: 'all' | readonly number[];
   readonly notesDone: boolean;
@@ -59,6 +63,7 @@ export interface TimelineStyle {
 export const DEFAULT_STYLE: TimelineStyle = {
   maxInFlight: 100,
   idleClients: [],
+  drawsReplies: false,
   shortensDrops: false,
   markers: 'all',
   hasFootnote: true,
@@ -76,6 +81,7 @@ export const DEFAULT_STYLE: TimelineStyle = {
   notesQuietEvents: false,
   notesMissedHeartbeats: true,
   hiddenSlots: [],
+  explainsChoices: false,
   chosenSlots: 'all',
   notesDone: true,
   notesMin: true,

@@ -3,13 +3,13 @@ import { describeMessage, getPresenter } from '../../cluster/presenters';
 import { getServerDataAt, isHole } from '../../cluster/serverQueries';
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { WaitKind } from '../../protocol-api/protocol';
+import { getRecentMarks } from '../../session/explanation/recentEvents';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import type { TracedWait, WaitEnding } from '../../session/indexes/waitTrace';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { type Micros, microsToMs } from '../../sim/time';
 import type { Moment, TimelineArrow, TimelineWait } from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
-import { findRecentDecisions } from './findFocus';
 import type { LabelContext } from './labelParts';
 
 export type WaitFilter = (wait: TracedWait, kind: WaitKind, matters: boolean) => boolean;
@@ -151,8 +151,8 @@ export function findHoleWait(
     const [slot] = getMessageSlots(message) ?? [];
     if (slot === undefined || records.eventAt(sentEventIndex)?.type !== 'fire') continue;
     const data = getServerDataAt((records.snapshotAt(sentEventIndex - 1) ?? snapshot).world, from);
-    const opened = findRecentDecisions(source).find(
-      ({ server, seq }) => server === from && seq !== null && seq > slot,
+    const opened = getRecentMarks(source).find(
+      ({ kind, server, seq }) => kind === 'decide' && server === from && seq !== null && seq > slot,
     );
     if (!data || !opened || opened.eventIndex >= sentEventIndex || !isHole(data, slot)) continue;
     return {

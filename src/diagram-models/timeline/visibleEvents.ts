@@ -1,83 +1,16 @@
-import { isMessageAboutSlot } from '../../cluster/messages';
-import { describeMessage } from '../../cluster/presenters';
+import { getMessageCategory } from '../../cluster/messages';
 import { binarySearchFirst } from '../../lib/binarySearch';
-import { isRoutineMark } from '../../paxos/presenter';
-import { createAppendOnlyIndex, getItemsAt } from '../../session/indexes/appendOnlyIndex';
-import type { RunTrace, TracedMessage, TraceMark } from '../../session/indexes/runTrace';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import type { RunTrace, TracedMessage } from '../../session/indexes/runTrace';
+import {
+  concernsSlot,
+  getMessageEndedAt,
+  isRoutine,
+  matchesFilter,
+  select,
+  type TimelineFilter,
+} from '../../session/indexes/traceSelections';
 import type { EventLookup } from '../../session/queries/highlight';
-
-export interface TimelineFilter {
-  /** Shows only what concerns this slot. */
-  readonly slot: number | null;
-  /** Shows heartbeats, acknowledgements and retries even if they change nothing. */
-  readonly showsRoutine: boolean;
-  readonly showsPolls: boolean;
-}
-
-export function isRoutine({ message }: TracedMessage): boolean {
-  const { routine, category } = describeMessage(message);
-  return category === 'ack' || (routine !== null && category !== 'reply');
-}
-
-const concernsSlot = ({ message }: TracedMessage, slot: number | null): boolean =>
-  slot === null || describeMessage(message).coversAllSlots || isMessageAboutSlot(message, slot);
-
-export const matchesFilter = (message: TracedMessage, filter: TimelineFilter): boolean =>
-  (filter.showsRoutine || !isRoutine(message)) && concernsSlot(message, filter.slot);
-
-/** The matching items of an append-only list, addressed by their rank. */
-export function createSelection<T>(matches: (item: T) => boolean, stepOf: (item: T) => number) {
-  const index = createAppendOnlyIndex((item: T) => matches(item) || null);
-  return (list: readonly T[]) => {
-    const indexes = index(list).get(true) ?? [];
-    const at = (rank: number) => list[indexes[rank] ?? -1];
-    /** How many have happened by this event. */
-    const countUpTo = (step: number): number =>
-      binarySearchFirst(indexes.length, (rank) => stepOf(at(rank) as T) > step);
-    return {
-      at,
-      countUpTo,
-      /** The last `count` that have happened by this event. */
-      latest(step: number, count: number): T[] {
-        const end = countUpTo(step);
-        return getItemsAt(list, indexes.slice(Math.max(0, end - count), end));
-      },
-      /** At most `limit` of the ranks from `from` to before `to`, evenly spread. */
-      sample(from: number, to: number, limit: number): T[] {
-        const count = Math.max(0, Math.min(limit, to - from));
-        const rankOf = (i: number) => to - 1 - Math.floor(((count - 1 - i) * (to - from)) / count);
-        return Array.from({ length: count }, (_, i) => at(rankOf(i)) as T);
-      },
-    };
-  };
-}
-
-const createSelections = (filter: TimelineFilter) => ({
-  messages: createSelection<TracedMessage>(
-    (message) => matchesFilter(message, filter),
-    ({ sentEventIndex }) => sentEventIndex,
-  ),
-  marks: createSelection<TraceMark>(
-    ({ kind, seq }) =>
-      (kind !== 'poll' || filter.showsPolls) &&
-      (!isRoutineMark(kind) || filter.showsRoutine) &&
-      (filter.slot === null || seq === null || seq === filter.slot),
-    ({ eventIndex }) => eventIndex,
-  ),
-});
-
-const MAX_CACHED_FILTERS = 4;
-const selectionsByFilter = new Map<string, ReturnType<typeof createSelections>>();
-
-/** Each message and mark is tested once per filter, so a step costs the same in a run of any length. */
-export function select(trace: RunTrace, filter: TimelineFilter) {
-  const key = `${filter.slot} ${filter.showsRoutine} ${filter.showsPolls}`;
-  const selections = selectionsByFilter.get(key) ?? createSelections(filter);
-  if (!selectionsByFilter.has(key) && selectionsByFilter.size >= MAX_CACHED_FILTERS)
-    selectionsByFilter.clear();
-  selectionsByFilter.set(key, selections);
-  return { messages: selections.messages(trace.messages), marks: selections.marks(trace.marks) };
-}
 
 /** The event `count` matching messages after (or, if negative, before) `step`; null past the last. */
 export function findStepAfterMessages(
@@ -102,17 +35,6 @@ export function countMessages(
 ): number {
   const { messages } = select(trace, filter);
   return messages.countUpTo(lastStep) - messages.countUpTo(firstStep - 1);
-}
-
-/** The message that an event delivered or dropped. */
-export function getMessageEndedAt(
-  trace: RunTrace,
-  eventAt: EventLookup,
-  step: number,
-): TracedMessage | undefined {
-  const event = eventAt(step);
-  const isEnd = event?.type === 'deliver' || event?.type === 'drop';
-  return isEnd ? trace.messages[event.wire - 1] : undefined;
 }
 
 export interface EventWindow {
@@ -171,4 +93,25 @@ export function getVisibleEvents(
   const sentInWindow = countSentBy(lastStep) - countSentBy(firstStep - 1);
   const drawn = [...messages].filter(({ sentEventIndex }) => sentEventIndex >= firstStep).length;
   return { firstStep, messages, marks, isSampled, hasHidden: drawn < sentInWindow };
+}
+
+/** The routine messages without which a drawn one would seem unanswered, or a client patient. */
+export function findHiddenReplies(
+  { messages }: RunTrace,
+  drawn: ReadonlySet<TracedMessage>,
+  firstStep: number,
+  lastStep: number,
+  filter: TimelineFilter,
+): readonly TracedMessage[] {
+  const countSentBy = (step: number): number =>
+    binarySearchFirst(messages.length, (i) => (messages[i]?.sentEventIndex ?? 0) > step);
+  const end = countSentBy(lastStep);
+  const arrivals = new Map([...drawn].map((one) => [one.endEventIndex, one.from]));
+  return messages
+    .slice(Math.max(countSentBy(firstStep - 1), end - MAX_SCANNED_EVENTS), end)
+    .filter((one) => {
+      if (isClerk(one.from)) return filter.slot === null;
+      const isReply = arrivals.get(one.sentEventIndex) === one.to;
+      return isReply && ['promise', 'accepted', 'reject'].includes(getMessageCategory(one.message));
+    });
 }

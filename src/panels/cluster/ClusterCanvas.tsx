@@ -36,7 +36,7 @@ export function ClusterCanvas() {
   }, [isHoverInside, hovered, session]);
 
   return (
-    <div ref={container} className="cluster-canvas">
+    <div ref={container} className="cluster-canvas" onPointerMove={session.playback.noteAiming}>
       <ClusterDiagram
         model={model}
         density="compact"

@@ -10,7 +10,9 @@ import { useRenderClock, useSession, useSessionPart } from '../../page/hooks/use
 import { decodeOperation } from '../../paxos/kv';
 import { renderPhrase } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
+import { explainRun } from '../../session/explanation/explainRun';
 import { getMessageAccessibleName, isHeartbeat } from '../../session/narration/messageTitles';
+import { isCrashed } from '../../session/playback/visibleChanges';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { getServerRoles } from '../../session/queries/serverRoles';
 import type { SessionState } from '../../session/state';
@@ -19,11 +21,11 @@ import { createProgressAtTime } from './messageProgress';
 
 /** @param isBrief whether messages that no longer matter recede, as in the sandbox without Details */
 export function useClusterModel(isBrief = false): ClusterModel {
-  const { eventAt } = useSessionPart('record');
+  const records = useSessionPart('record');
   const scenario = useSession((state) => state.scenario);
   const snapshot = useSession((state) => state.snapshot);
   const eventIndex = useSession((state) => state.eventIndex);
-  const traced = useSession(({ trace }) => trace.messages);
+  const trace = useSession((state) => state.trace);
   const slot = useSession((state) => state.focus);
   const preferences = useSession((state) => state.preferences);
   const isSelected = useSession(
@@ -31,12 +33,14 @@ export function useClusterModel(isBrief = false): ClusterModel {
   );
   const isStill = useSession(({ playing }) => isBrief && !playing);
   const isAftermath = useSession((state) => isBrief && hasScriptEndedInViolation(state));
+  const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
   return useMemo(() => {
     const { heartbeats, words } = preferences;
+    const { eventAt } = records;
     const observer = preferences.observer && (isSelected || !isEarlierRequest(snapshot, slot));
     const isMinor = ({ message }: DrawnMessage) => heartbeats !== 'full' && isHeartbeat(message);
     const pending = getPendingMessages(snapshot);
-    const major = [...pending, ...getDroppedMessages(traced, eventAt, eventIndex)]
+    const major = [...pending, ...getDroppedMessages(trace.messages, eventAt, eventIndex)]
       .filter((message) => !isMinor(message))
       // A dropped message keeps its place, so that the others do not move.
       .sort((a, b) => a.id - b.id);
@@ -44,24 +48,33 @@ export function useClusterModel(isBrief = false): ClusterModel {
       isStill && major.length === 0 && eventAt(eventIndex)?.type !== 'fire' && isCaughtUp(snapshot);
     const messages =
       heartbeats === 'hidden' || isAtRest ? major : [...major, ...pending.filter(isMinor)];
+    const strong = isScripted
+      ? null
+      : explainRun({ trace, records, eventIndex, snapshot }).messages;
+    const isPale = (one: DrawnMessage): boolean =>
+      isAftermath ||
+      (strong?.has(one.id) === false && one.state === 'in-flight' && !isHeartbeat(one.message));
     return buildClusterModel({
       scenario,
       snapshot,
       slot,
       preferences: { words, observer },
-      messages: isAftermath ? messages.map((one) => ({ ...one, isFaint: true })) : messages,
+      messages: messages.map((one) => (isPale(one) ? { ...one, isFaint: true } : one)),
       getMessageName: (message) => renderPhrase(getMessageAccessibleName(message), words),
-      isMinor: (message) => isAftermath || isMinor(message),
+      isMinor: (message) =>
+        isAftermath || isMinor(message) || (isBrief && isCrashed(snapshot.world, message.to)),
     });
   }, [
     scenario,
     snapshot,
     eventIndex,
-    eventAt,
-    traced,
+    records,
+    trace,
+    isScripted,
     slot,
     preferences,
     isSelected,
+    isBrief,
     isStill,
     isAftermath,
   ]);

@@ -21,11 +21,14 @@ export function RequestOptionsMenu({ options, onChange }: RequestOptionsMenuProp
   const openForm = useSessionPart('openForm');
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const { hasLeader } = useProtocolTraits();
+  const hasOneClient = useSession(({ snapshot }) => snapshot.world.clerks.length === 1);
   const servers = Array.from({ length: serverCount }, (_, i) => i + 1);
   // With a leader, a client sends to all its servers at once, so none is first.
   const targets = [
     { first: null, only: false },
-    ...(hasLeader ? [] : servers.slice(1).map((first) => ({ first, only: false }))),
+    ...(hasLeader
+      ? []
+      : servers.slice(hasOneClient ? 1 : 0).map((first) => ({ first, only: false }))),
     ...servers.map((first) => ({ first, only: true })),
   ];
   return (
@@ -50,10 +53,10 @@ export function RequestOptionsMenu({ options, onChange }: RequestOptionsMenuProp
       <MenuHeading>Send each request to</MenuHeading>
       <DropdownMenu.RadioGroup
         aria-label="Send each request to"
-        value={describeTarget(options, hasLeader)}
+        value={describeTarget(options, hasLeader, hasOneClient)}
       >
         {targets.map((target) => {
-          const label = describeTarget(target, hasLeader);
+          const label = describeTarget(target, hasLeader, hasOneClient);
           return (
             <DropdownMenu.RadioItem
               key={label}
@@ -76,8 +79,11 @@ export function RequestOptionsMenu({ options, onChange }: RequestOptionsMenuProp
 export function describeTarget(
   { first, only }: Omit<RequestOptions, 'autoplay'>,
   hasLeader: boolean,
+  hasOneClient = true,
 ): string {
   const server = formatAddress(first ?? 1);
   if (only) return `${server} only`;
-  return hasLeader ? 'All servers' : `${server}, or the next if it does not answer`;
+  if (hasLeader) return 'All servers';
+  if (first === null && !hasOneClient) return 'S1 first for C1, S2 for C2, and so on';
+  return `${server}, or the next if it does not answer`;
 }

@@ -6,7 +6,7 @@ import type { Session } from '../../session/session';
  * cluster with one more, which has been idle so far.
  */
 export async function addClient(session: Session): Promise<void> {
-  const { scenario, eventIndex, selection, speed, autoplay, playing, work } =
+  const { scenario, eventIndex, selection, speed, autoplay, playing, work, captionTopic } =
     session.store.getState();
   const clerks = scenario.cluster.clerks + 1;
   if (work) return;
@@ -22,6 +22,7 @@ export async function addClient(session: Session): Promise<void> {
       title: 'The run could not be fully replayed with another client',
       reason: `${stopped}. Undo brings back the whole run.`,
     });
+  if (captionTopic === 'newRun') session.store.setState({ captionTopic });
   if (autoplay) session.playback.autoplay();
   else if (playing) session.playback.play();
 }

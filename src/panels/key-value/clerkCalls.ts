@@ -5,8 +5,9 @@ import {
   type OperationKind,
   type QueuedCall,
 } from '../../paxos/kv';
+import { getProtocol } from '../../protocols/registry';
 import type { Session } from '../../session/session';
-import { type Address, formatAddress } from '../../sim/address';
+import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 
 const MAX_TEXT_LENGTH = 200;
 
@@ -15,7 +16,7 @@ export interface ClerkCallForm {
   readonly op: OperationKind;
   readonly key: string;
   readonly value: string;
-  /** The server to try first; the others follow in order. Null means S1. */
+  /** The server to try first; the others follow in order. Null means S1 for C1, S2 for C2 and so on, so that clients race. */
   readonly first: Address | null;
   /** Try no other server. */
   readonly only: boolean;
@@ -44,10 +45,12 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
   return null;
 }
 
-function serversOf(session: Session, { first, only }: ClerkCallForm): readonly Address[] {
-  const all = session.store.getState().snapshot.world.nodes.map(({ address }) => address);
-  if (first === null) return all;
-  return only ? [first] : [...all.slice(first - 1), ...all.slice(0, first - 1)];
+function serversOf(session: Session, form: ClerkCallForm): readonly Address[] {
+  const { world, protocol } = session.store.getState().snapshot;
+  const all = world.nodes.map(({ address }) => address);
+  if (form.first === null && getProtocol(protocol).hasLeader) return all;
+  const first = form.first ?? ((form.clerk - CLERK_ADDRESS_BASE - 1) % all.length) + 1;
+  return form.only ? [first] : [...all.slice(first - 1), ...all.slice(0, first - 1)];
 }
 
 /** The number of calls, their rate and the number of distinct keys. */

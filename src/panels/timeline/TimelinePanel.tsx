@@ -6,7 +6,6 @@ import {
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
-import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
@@ -19,6 +18,7 @@ import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { TimelineToolbar } from './TimelineToolbar';
 import { getTimelineMenu, isTimelineMenuEmpty, type TimelineMenuSubject } from './timelineMenu';
+import { useFocusedTimeline } from './useFocusedTimeline';
 import { useTimelineSource } from './useTimelineSource';
 import { type TimelineView, useTimelineView } from './useTimelineView';
 import { PIXELS_PER_MESSAGE, useZoomGestures } from './useZoomGestures';
@@ -111,27 +111,21 @@ function SessionTimeline({ view, width }: SessionTimelineProps): ReactElement {
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
   const { filter, zoom, spacing } = view;
-  const lastStep = Math.min(view.lastStep ?? source.eventIndex, source.eventIndex);
+  const lastStep =
+    view.lastStep !== null && view.lastStep < source.eventIndex ? view.lastStep : undefined;
   // With Details open, or zoomed out, the room that the focus leaves goes to the past.
   const showsPast = useHasDetails() || zoom < 1;
-  const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 1;
+  const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const pinned = selection.messages;
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
   const at = useSession(({ lesson }) => session.record.getSlideEventIndex(lesson.slide));
   const isPaused = useSession(({ playing, captionTopic }) => !playing && captionTopic === 'event');
-  const model = useMemo(() => {
+  const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
-    const isStepping = isPaused && lastStep === source.eventIndex;
-    return buildFocusedTimeline(source, {
-      filter,
-      lastStep,
-      zoom,
-      minMessages,
-      pinned,
-      slide,
-      isStepping,
-    });
-  }, [source, filter, lastStep, zoom, minMessages, pinned, point, at, isPaused]);
+    const isStepping = isPaused && lastStep === undefined;
+    return { filter, lastStep, zoom, minMessages, pinned, slide, isStepping };
+  }, [filter, lastStep, zoom, minMessages, pinned, point, at, isPaused]);
+  const model = useFocusedTimeline(source, options);
   const emphasized = useMemo(
     () => new Set([...hover.messages, ...selection.messages, ...selection.causes]),
     [hover, selection],

@@ -1,9 +1,7 @@
 import { useMemo, useState } from 'react';
-import {
-  findStepAfterMessages,
-  type TimelineFilter,
-} from '../../diagram-models/timeline/visibleEvents';
+import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import type { TimelineFilter } from '../../session/indexes/traceSelections';
 import type { Spacing } from '../../ui/diagrams/timeline/layout';
 
 interface ViewState {

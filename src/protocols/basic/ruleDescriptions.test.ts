@@ -166,12 +166,12 @@ describe('proposer descriptions', () => {
     [
       'proposer.adoptHighest',
       { ...mine, value: 'pear', highest: vote('pear@1.S5'), servers: 5 },
-      'S1 has promises from 3 of 5, a majority; the highest-ballot value they accepted is pear at 1.S5, so it must propose pear instead of its own value, apple.',
+      'S1 has a majority of promises. Their highest vote is pear at 1.S5, so it must propose pear, not apple.',
     ],
     [
       'proposer.adoptHighest',
       { ...mine, value: 'apple', highest: vote('apple@1.S1'), servers: 5 },
-      'S1 has promises from 3 of 5, a majority; the highest-ballot value they accepted is apple at 1.S1, so it must propose apple, which is also its own value.',
+      'S1 has a majority of promises. Their highest vote is apple at 1.S1, so it must propose apple.',
     ],
     [
       'proposer.countVote',

@@ -65,9 +65,9 @@ const describeAdoption: SentenceFor<'proposer.adoptHighest'> = (because, me) => 
   const found = highest ? phrase`${value} at ${formatBallot(highest.ballot)}` : value;
   const must =
     value === own
-      ? phrase`so it must propose ${value}, which is also its own value`
-      : phrase`so it must propose ${value} instead of its own value, ${own}`;
-  return phrase`${me} has promises from ${formatMajority(because)}; the highest-ballot value they accepted is ${found}, ${must}.`;
+      ? phrase`so it must propose ${value}`
+      : phrase`so it must propose ${value}, not ${own}`;
+  return phrase`${me} has a majority of promises. Their highest vote is ${found}, ${must}.`;
 };
 
 // ---- all rules ----

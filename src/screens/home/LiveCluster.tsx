@@ -2,11 +2,11 @@ import { Pause, Play } from 'lucide-react';
 import { type ReactElement, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { buildLogModel } from '../../diagram-models/log/buildLogModel';
-import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { SessionProvider, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PageSession } from '../../page/pageSession';
 import { useClusterModel, useMessageMotion } from '../../panels/cluster/useClusterModel';
+import { useFocusedTimeline } from '../../panels/timeline/useFocusedTimeline';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
@@ -15,7 +15,10 @@ import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import type { LiveRun } from './liveRun';
 
-const TIMELINE_FILTER = { slot: null, showsRoutine: false, showsPolls: false };
+const TIMELINE_OPTIONS = {
+  filter: { slot: null, showsRoutine: false, showsPolls: false },
+  isBare: true,
+};
 const LOG_COLUMNS = 5;
 
 interface LiveProps {
@@ -65,7 +68,11 @@ function LiveServers({ run }: LiveProps): ReactElement {
   const hover = useSessionPart('hover');
   const model = useClusterModel();
   return (
-    <section className="live-servers" aria-label="Cluster">
+    <section
+      className="live-servers"
+      aria-label="Cluster"
+      onPointerMove={run.session.playback.noteAiming}
+    >
       <ClusterDiagram
         model={model}
         density="compact"
@@ -88,15 +95,7 @@ function LiveServers({ run }: LiveProps): ReactElement {
 }
 
 function LiveTimeline({ run }: LiveProps): ReactElement {
-  const source = useTimelineSource();
-  const model = useMemo(
-    () => ({
-      ...buildFocusedTimeline(source, { filter: TIMELINE_FILTER }),
-      markers: [],
-      footnote: '',
-    }),
-    [source],
-  );
+  const model = useFocusedTimeline(useTimelineSource(), TIMELINE_OPTIONS);
   return (
     <section className="live-timeline" aria-label="Timeline">
       <Timeline

@@ -1,8 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import type { OperationKind } from '../../paxos/kv';
+import { renderPhrase } from '../../paxos/phrase';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
+import { explainRun } from '../../session/explanation/explainRun';
+import { describeRestingRun } from '../../session/narration/outcome';
 import type { FrameScheduler } from '../../session/playback/clock';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { createSandboxScenario } from '../../session/sandbox/newRun';
@@ -143,6 +146,15 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     playback.autoplay();
   }
 
+  /** Says what came of the faults in the request that has just ended. */
+  function announceOutcome(): void {
+    const state = store.getState();
+    const { actions: faults, requests } = explainRun({ ...state, records: session.record });
+    const outcome =
+      faults.length > 0 && requests.length > 0 && describeRestingRun(state, session.record);
+    if (outcome) announcer.announce({ text: renderPhrase(outcome), isRoutine: false });
+  }
+
   /** The run's own actions are announced where they are made, not as news. */
   function act(action: () => void): void {
     isActing = true;
@@ -167,7 +179,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     act(() => {
       if (planned) interruptOnceAllPromised(planned);
       if (length > MAX_LIVE_EVENTS) startOver();
-      else if (autoplay === 'waiting') continueWhenIdle();
+      else if (autoplay === 'waiting') {
+        if (before.autoplay !== 'waiting') announceOutcome();
+        continueWhenIdle();
+      }
     });
   });
 

@@ -71,6 +71,8 @@ export interface RunTrace {
   readonly rules: readonly BugToggle[];
   /** The indexes of the events that cut or heal the network. */
   readonly networkChanges: readonly number[];
+  /** The indexes of all faults and repairs that the user or a script made. */
+  readonly actions: readonly number[];
 }
 
 const NETWORK_EVENTS: ReadonlySet<string> = new Set([
@@ -81,6 +83,8 @@ const NETWORK_EVENTS: ReadonlySet<string> = new Set([
   'deaf',
   'hear',
 ]);
+
+const OTHER_EVENTS: readonly string[] = ['deliver', 'fire', 'call', 'wait', 'weather', 'rules'];
 
 /** Returns null if the message has not been sent yet. */
 export function getMessageFateAt(
@@ -93,15 +97,23 @@ export function getMessageFateAt(
     : message.fate;
 }
 
-/** Begins with what happened before the first event: servers may already campaign, or even lead. */
-export function createRunTraceBuilder(run: Pick<Run, 'initial' | 'getInitialMessages'>) {
+/**
+ * Begins with what happened before the first event: servers may already campaign, or even lead.
+ * @param base is copied up to an event and continued from there
+ */
+export function createRunTraceBuilder(
+  run: Pick<Run, 'initial' | 'getInitialMessages'>,
+  base?: { readonly trace: RunTrace; readonly eventIndex: number },
+) {
   const { nodes, broken } = run.initial.world;
   let messages: TracedMessage[] = run.getInitialMessages().map(traceInitialMessage);
   let marks: TraceMark[] = nodes.flatMap(getInitialMarks);
   let rules: BugToggle[] = broken ? [{ eventIndex: 0, at: 0, broken }] : [];
   let networkChanges: number[] = [];
+  let actions: number[] = [];
   let version = 0;
   const timers = createWaitTracer(run.initial.world);
+  if (base) truncate(base.eventIndex, base.trace);
 
   function append(
     eventIndex: number,
@@ -121,6 +133,7 @@ export function createRunTraceBuilder(run: Pick<Run, 'initial' | 'getInitialMess
     marks.push(...marksOf(eventIndex, event, outcome).filter(isNewMark));
     if (event.type === 'rules') rules.push({ eventIndex, at: event.at, broken: event.broken });
     if (NETWORK_EVENTS.has(event.type)) networkChanges.push(eventIndex);
+    if (!OTHER_EVENTS.includes(event.type)) actions.push(eventIndex);
     version++;
   }
 
@@ -131,14 +144,15 @@ export function createRunTraceBuilder(run: Pick<Run, 'initial' | 'getInitialMess
     return last?.kind !== 'lead' || !last.ballot || !isSameBallot(last.ballot, ballot);
   }
 
-  function truncate(eventIndex: number): void {
-    messages = messages
+  function truncate(eventIndex: number, from: RunTrace = snapshot()): void {
+    messages = from.messages
       .filter(({ sentEventIndex }) => sentEventIndex <= eventIndex)
       .map((message) => reopen(message, eventIndex));
-    marks = marks.filter((mark) => mark.eventIndex <= eventIndex);
-    rules = rules.filter((change) => change.eventIndex <= eventIndex);
-    timers.truncate(eventIndex);
-    networkChanges = networkChanges.filter((index) => index <= eventIndex);
+    marks = from.marks.filter((mark) => mark.eventIndex <= eventIndex);
+    rules = from.rules.filter((change) => change.eventIndex <= eventIndex);
+    timers.truncate(eventIndex, from.waits);
+    networkChanges = from.networkChanges.filter((index) => index <= eventIndex);
+    actions = from.actions.filter((index) => index <= eventIndex);
     version++;
   }
 
@@ -149,6 +163,7 @@ export function createRunTraceBuilder(run: Pick<Run, 'initial' | 'getInitialMess
     waits: timers.getWaits(),
     rules,
     networkChanges,
+    actions,
   });
   return { append, cutBack: truncate, snapshot };
 }

@@ -71,8 +71,8 @@ export function createWaitTracer(initial: ClusterWorld) {
     for (const timer of untraced.values()) begin(timer, eventIndex, after);
   }
 
-  function truncate(eventIndex: number): void {
-    waits = waits
+  function truncate(eventIndex: number, from: readonly TracedWait[]): void {
+    waits = from
       .filter(({ setEventIndex }) => setEventIndex <= eventIndex)
       .map((wait) =>
         (wait.endEventIndex ?? 0) > eventIndex

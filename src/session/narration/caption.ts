@@ -1,13 +1,15 @@
 import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
-import { findLastChange } from '../playback/visibleChanges';
+import { explainRun } from '../explanation/explainRun';
+import { findLastChange, isCollection } from '../playback/visibleChanges';
 import { getFollowedProposer } from '../queries/followedProposer';
 import { describeCluster } from '../sandbox/newRun';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
+import { formatServerList } from './describeEnvironment';
 import { describeMilestone } from './milestones';
-import { describeRace, findOutcomeEvent } from './outcome';
+import { describeRestingRun, getResultEvent } from './outcome';
 import { getLeaders } from './requestOutlook';
 
 /**
@@ -32,8 +34,13 @@ function introduceRun({ scenario, scenarioId, snapshot, focus }: SessionState): 
   const { script, cluster, summary, title } = scenario;
   if (scenarioId !== null || script.length > 0) return summary ?? title;
   const leader = formatAddress(getFollowedProposer(snapshot, focus));
+  const leaders = getLeaders(snapshot.world);
   const elected =
-    getLeaders(snapshot.world).length > 0 ? `${leader} has been elected leader. ` : '';
+    leaders.length > 1
+      ? `${formatServerList(leaders)} each believe that they lead. `
+      : leaders.length > 0
+        ? `${leader} has been elected leader. `
+        : '';
   const about = describeCluster(cluster);
   if (cluster.clerks > 0) return `${about} ${elected}Press Put, Append or Get to send a request.`;
   if (elected) return `${elected}Choose Propose… in its menu. Then press Play.`;
@@ -43,14 +50,19 @@ function introduceRun({ scenario, scenarioId, snapshot, focus }: SessionState): 
 }
 
 function describeTopic(state: SessionState, record: CurrentBranchReader): string | undefined {
-  const { captionTopic, autoplay, eventIndex, narration, snapshot, preferences } = state;
+  const { captionTopic, autoplay, eventIndex, narration, preferences } = state;
   if (captionTopic === 'newRun') return undefined;
   if (typeof captionTopic === 'object') return describeMilestone(captionTopic, preferences.words);
   const isAtRest = captionTopic === 'outcome' || autoplay === 'waiting';
   if (!isAtRest && autoplay === null) return narration?.headline;
-  const race = isAtRest ? describeRace(snapshot, record.externalEvents()) : null;
-  if (race) return renderPhrase(race, preferences.words);
+  const [event, outcome] = [record.eventAt(eventIndex), record.recordAt(eventIndex)];
+  // Garbage collection is played only when the user asks for it.
+  if (isAtRest && !(event && outcome && isCollection(event, outcome))) {
+    const told = describeRestingRun(state, record);
+    if (told) return renderPhrase(told, preferences.words);
+    const result = getResultEvent(explainRun({ ...state, records: record }));
+    if (result !== undefined) return record.narrationAt(result)?.headline;
+  }
   // Heartbeats, polls and retransmissions do not replace the last real change.
-  const outcome = isAtRest ? findOutcomeEvent(record, eventIndex) : null;
-  return record.narrationAt(outcome ?? findLastChange(record, eventIndex))?.headline;
+  return record.narrationAt(findLastChange(record, eventIndex))?.headline;
 }

@@ -12,7 +12,7 @@ import { type ClusterEvent, type ClusterOutcome, getServerState } from '../../pr
 import { getProtocolOf } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import type { Explanation, RuleFacts } from '../../sim/actor';
-import type { Address } from '../../sim/address';
+import { type Address, formatAddress } from '../../sim/address';
 import { findEnvelope } from '../../sim/world';
 import {
   describeEnvironmentEvent,
@@ -166,13 +166,18 @@ function chosenBy({ event, outcome, before, after }: Step): PhraseOrString | nul
   if (outcome.node === null || isClerk(outcome.node)) return null;
   const step = { event, outcome, before: before.world, after: after.world };
   for (const seq of getTouchedSlots(step, outcome.node)) {
-    const description = chosenIn(seq, before, after);
+    const description = chosenIn(seq, outcome.node, before, after);
     if (description !== null) return description;
   }
   return null;
 }
 
-function chosenIn(seq: number, before: Snapshot, after: Snapshot): PhraseOrString | null {
+function chosenIn(
+  seq: number,
+  voter: Address,
+  before: Snapshot,
+  after: Snapshot,
+): PhraseOrString | null {
   const earlier = getSlotFacts(before.facts, seq).chosen;
   const { chosen, learned } = getSlotFacts(after.facts, seq);
   const choice = chosen.at(-1);
@@ -180,7 +185,13 @@ function chosenIn(seq: number, before: Snapshot, after: Snapshot): PhraseOrStrin
   if (earlier.some(({ value }) => value === choice.value)) return null;
   const unseen = learned.length === 0 ? ' — and no server knows it yet' : '';
   const [other] = earlier;
-  const though = other ? `, although ${formatValue(other.value)} already was` : unseen;
+  const state = getServerState(before.world, voter);
+  const vote = state && getSlotState(state, seq)?.vote;
+  const replaced =
+    vote &&
+    vote.value !== choice.value &&
+    `, replacing ${formatAddress(voter)}’s vote for ${formatValue(vote.value)} at ${formatBallot(vote.ballot)}`;
+  const though = other ? `, although ${formatValue(other.value)} already was` : replaced || unseen;
   return phrase`${describeChoice(choice, seq, getProtocolLabels(after.protocol).position)}${though}.`;
 }
 

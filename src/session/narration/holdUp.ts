@@ -5,6 +5,9 @@ import { getProtocol } from '../../protocols/registry';
 import type { Run, Snapshot } from '../../scenario/run';
 import { type Address, formatAddress } from '../../sim/address';
 import { type Micros, msToMicros } from '../../sim/time';
+import type { RunTrace } from '../indexes/runTrace';
+import type { EventLookup } from '../queries/highlight';
+import { getLogProgress } from '../queries/logMarkers';
 import {
   createElectionRemedy,
   createLosslessRemedy,
@@ -49,10 +52,16 @@ const LATEST_WAITS = new WeakMap<Run, Wait>();
 /**
  * Why a request is held up; null if none is. The simulator looks ahead to rule out what a retry or an election
  * will get around, but the sentence states only what is true of this snapshot.
+ * @param wiped the servers that have lost their disks
  */
-export function findHoldUp(run: Run, snapshot: Snapshot): Obstacle | null {
+export function findHoldUp(
+  run: Run,
+  snapshot: Snapshot,
+  wiped: readonly Address[] = [],
+): Obstacle | null {
   const request = findWaitingRequest(snapshot);
-  if (!request || !hasFault(snapshot.world, request)) return null;
+  const mayDuel = run.scenario.cluster.preemption === 'retry';
+  if (!request || !(hasFault(snapshot.world, request) || mayDuel || wiped.length > 0)) return null;
   const wait = getWait(run, snapshot, request);
   if (wait.getOutlook().finishesAt !== null) return findHeldMessages(snapshot, wait);
   return (
@@ -63,8 +72,49 @@ export function findHoldUp(run: Run, snapshot: Snapshot): Obstacle | null {
     findHeldMessages(snapshot, wait) ??
     findMessageLoss(snapshot, wait) ??
     findLeaderObstacle(snapshot, wait) ??
-    findOtherFault(snapshot, wait)
+    findOtherFault(snapshot, wait) ??
+    (mayDuel ? findDuel(wait) : null) ??
+    findEmptyDisk(snapshot, wiped)
   );
+}
+
+function findDuel(wait: Wait): Obstacle | null {
+  const { candidates } = wait.getOutlook();
+  if (candidates.length < 2) return null;
+  const text = `${formatServerList(candidates)} keep preempting each other, because each retries at once.`;
+  return { text, remedy: null, otherPolicy: 'backoff' };
+}
+
+function findEmptyDisk(snapshot: Snapshot, wiped: readonly Address[]): Obstacle | null {
+  const { world, protocol } = snapshot;
+  if (wiped.length === 0 || world.delivery === 'manual') return null;
+  const { first, slotName } = getProtocol(protocol);
+  const firstKept = Math.max(
+    ...world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+  );
+  const isBehind = wiped.every(
+    (one) => (getLogProgress(snapshot, one).applied ?? first - 1) < firstKept - 1,
+  );
+  const lack = isBehind
+    ? `, and another server has garbage-collected the missing ${slotName}s`
+    : '';
+  return {
+    text: `No progress: ${formatServerList(wiped)} restarted with an empty disk${lack}.`,
+    remedy: null,
+  };
+}
+
+/** The servers that have lost their disks up to an event. */
+export function findWipedServers(
+  { actions }: RunTrace,
+  eventAt: EventLookup,
+  eventIndex: number,
+): readonly Address[] {
+  const wiped = actions.flatMap((index) => {
+    const event = index <= eventIndex ? eventAt(index) : undefined;
+    return event && 'storage' in event && event.storage === 'lost' ? event.node : [];
+  });
+  return [...new Set(wiped)].sort();
 }
 
 function hasFault(world: ClusterWorld, request: WaitingRequest): boolean {

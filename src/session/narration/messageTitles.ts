@@ -34,7 +34,8 @@ export function getMessageTag(message: ClusterMessage): string {
 
 /** "prepare 1.S1", "request C1.3", with the name that the diagrams use. */
 export function getMessageTitle(message: ClusterMessage): PhraseOrString {
-  return phrase`${toPhrase(describeMessage(message).name)} ${getMessageTag(message)}`;
+  const tag = getMessageTag(message);
+  return phrase`${toPhrase(describeMessage(message).name)}${tag && ` ${tag}`}`;
 }
 
 /** A leader uses one ballot in every slot, so its messages are told apart by their slots. */

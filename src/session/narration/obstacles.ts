@@ -18,6 +18,8 @@ export interface Obstacle {
   readonly text: string;
   /** Null if no single action ends the condition. */
   readonly remedy: Remedy | null;
+  /** A setting cannot change within a run, so this one is offered for a new run. */
+  readonly otherPolicy?: 'backoff';
 }
 
 /** A crash or network fault that keeps the cluster, a proposer or a client from making progress; null if there is none. */

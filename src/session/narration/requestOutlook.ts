@@ -1,6 +1,7 @@
 import { max } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { isLeading, isProposingInSlot } from '../../cluster/serverQueries';
+import { isSameBallot } from '../../paxos/ballot';
 import { decodeOperation } from '../../paxos/kv';
 import { NO_OP, type Value } from '../../paxos/value';
 import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
@@ -22,6 +23,8 @@ export interface RequestOutlook {
   readonly finishesAt: Micros | null;
   /** The servers that lead at some time in the second half of the look-ahead. */
   readonly leaders: readonly Address[];
+  /** The servers that campaign with a new ballot in that time. */
+  readonly candidates: readonly Address[];
 }
 
 /** Time for a client to try nine servers, and for several elections. */
@@ -100,6 +103,7 @@ export function lookAhead(
     msToMicros(Math.max(LOOK_AHEAD_MS, LOOK_AHEAD_DELAYS * weather.delay[1], ...timeouts));
   const leaders = new Set<Address>();
   let snapshot = from;
+  let halfway: Snapshot | undefined;
   // Passing a step its violations skips the safety checks.
   for (const event of events)
     snapshot = run.step(snapshot, { ...event, at: now } as ClusterEvent, []).state;
@@ -108,9 +112,15 @@ export function lookAhead(
     const event = run.nextUnscripted(snapshot);
     if (!event || event.at > now + span) break;
     snapshot = run.step(snapshot, event, []).state;
-    if (!isWaiting(snapshot, request)) return { finishesAt: event.at, leaders: [] };
-    if (count > maxEvents / 2 || event.at > now + span / 2)
-      for (const leader of getLeaders(snapshot.world)) leaders.add(leader);
+    if (!isWaiting(snapshot, request)) return { finishesAt: event.at, leaders: [], candidates: [] };
+    if (count <= maxEvents / 2 && event.at <= now + span / 2) continue;
+    halfway ??= snapshot;
+    for (const leader of getLeaders(snapshot.world)) leaders.add(leader);
   }
-  return { finishesAt: null, leaders: [...leaders].sort() };
+  const candidates = snapshot.facts.campaigns.flatMap(({ ballot }, i) =>
+    isSameBallot(ballot, (halfway ?? snapshot).facts.campaigns[i]?.ballot ?? null) || !ballot
+      ? []
+      : i + 1,
+  );
+  return { finishesAt: null, leaders: [...leaders].sort(), candidates };
 }

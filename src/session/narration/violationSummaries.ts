@@ -87,8 +87,10 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
   'MP-ballot-own': describeInvalidBallot,
   'MP-report': (who, { ballot }) => `${who}’s promise of ${ballotOf(ballot)} misreports its state`,
   'MP-quorum': (who, { ballot }) => `${who} leads in ${ballotOf(ballot)} with too few promises`,
-  'MP-merge': (who, _because, { proof }) =>
-    `${who} merged the logs wrongly in ${ballotOf(proof.quorums[0]?.ballot)}`,
+  'MP-merge': (who, { forgotten }, { proof }) =>
+    forgotten
+      ? `${who} forgot that it accepted ${ballotOf(forgotten)}`
+      : `${who} merged the logs wrongly in ${ballotOf(proof.quorums[0]?.ballot)}`,
   'MP-leader-unique-per-ballot': (who, { ballot }) =>
     `${who} sent a request in ${ballotOf(ballot)} out of turn`,
   'MP-one-command': (who, { ballot }) =>
@@ -131,7 +133,7 @@ export function getNamedServer({ property, because }: Violation): Address | null
   if (because.holders) return null;
   // An acceptor that completes the lower ballot only reveals what the higher one did.
   if (SUMMARIES[property] === describeOtherValue) return (because.ballot as Ballot).server;
-  return (because.server as Address | undefined) ?? null;
+  return ((because.forgotBy ?? because.server) as Address | undefined) ?? null;
 }
 
 /** What went wrong, in a few words that fit in a diagram: "S2 accepted 1.S1 after promising 1.S3". */

@@ -16,6 +16,8 @@ import {
 const IDLE_STRETCH_MS = 600;
 /** Slows down a message under the pointer, so that it can be clicked. */
 const HOVER_SPEED_FACTOR = 0.15;
+/** Slows down all messages while the pointer moves among them, and for this long afterwards. */
+const AIMING = { speedFactor: 0.3, ms: 500 };
 /** How long a script's caption is shown before the run goes on. */
 const READING_MS_PER_CHARACTER = 28;
 
@@ -27,6 +29,7 @@ export interface AutoplayPacer {
    */
   reset(showsCollection?: boolean): void;
   setLingering(isWanted: boolean): void;
+  noteAiming(): void;
   /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
   getTarget(now: Micros, elapsedMs: number): Micros | null;
   /** Must be called after each event. Returns whether the frame must end with it. */
@@ -48,6 +51,7 @@ export function createAutoplayPacer(
   let reading: { slide: number; leftMs: number } | null = null;
   let isCollecting = false;
   let isLingeringWanted = false;
+  let aimingMs = 0;
   const milestones = createMilestonePacer(getBranch);
 
   function isNarrating(): boolean {
@@ -105,14 +109,19 @@ export function createAutoplayPacer(
 
   return {
     reset(showsCollection = false) {
-      [plan, reading, isCollecting] = [null, null, showsCollection];
+      [plan, reading, isCollecting, aimingMs] = [null, null, showsCollection, 0];
       milestones.reset(getState().captionTopic);
     },
     setLingering(isWanted) {
       isLingeringWanted = isWanted;
     },
+    noteAiming() {
+      aimingMs = AIMING.ms;
+    },
     isNarrating,
-    getTarget(now, elapsedMs) {
+    getTarget(now, frameMs) {
+      const elapsedMs = aimingMs > 0 ? frameMs * AIMING.speedFactor : frameMs;
+      aimingMs -= frameMs;
       if (waitForReader(elapsedMs)) return null;
       const limit = lingers() ? milestones.spendFrame(now, elapsedMs) : Number.POSITIVE_INFINITY;
       return limit === null || isIdle()

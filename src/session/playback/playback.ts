@@ -22,6 +22,8 @@ export interface PlaybackControls {
   playOn(): boolean;
   /** Whether autoplay at the sandbox's speed leaves time to read each milestone. */
   setLingering(isWanted: boolean): void;
+  /** The pointer has moved among the messages, so autoplay slows down for a moment. */
+  noteAiming(): void;
   pause(): void;
   step(): void;
   stepBack(): void;
@@ -71,8 +73,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     },
     onEvent: () => isAutoplaying() && pacer.noteEvent(),
     onFrameEnd() {
-      if (isAutoplaying() && pacer.isOver())
-        store.setState({ playing: false, autoplay: 'waiting', captionTopic: 'outcome' });
+      if (isAutoplaying() && pacer.isOver()) core.rest('waiting');
     },
     isPlaying: () => store.getState().playing && store.getState().goal === null,
     stopsAtViolations: () => !(isAutoplaying() && pacer.isNarrating()),
@@ -190,7 +191,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       arrived: (reason) => reason === null || core.showToast(reason),
       onShown() {
         if (branch().eventIndex > from || (wasAutoplaying && pacer.isIdle()))
-          store.setState({ captionTopic: 'outcome', autoplay: wasAutoplaying ? 'waiting' : null });
+          core.rest(wasAutoplaying ? 'waiting' : null);
       },
     });
   }
@@ -212,6 +213,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       return true;
     },
     setLingering: pacer.setLingering,
+    noteAiming: pacer.noteAiming,
     pause,
     step,
     stepBack: () => moveCursor(() => branch().seek(branch().eventIndex - 1)),

@@ -4,6 +4,7 @@ import { getPresenter } from '../../cluster/presenters';
 import { isProposingInSlot } from '../../cluster/serverQueries';
 import type { Snapshot } from '../../scenario/run';
 import type { Branch } from '../branches/branch';
+import { explainRun } from '../explanation/explainRun';
 import type { RunTrace } from '../indexes/runTrace';
 import { getLessonPosition } from '../lesson/slides';
 import { getMessageSlot } from '../narration/messageTitles';
@@ -13,23 +14,39 @@ import { getHighestSlot } from './logCells';
 import type { SelectionTarget } from './selectionTarget';
 import { resolveSlideHighlight } from './slideHighlight';
 
-const MAX_EVENTS_BACK = 60;
-
 /**
- * The slot shown on the server cards: the selected one, otherwise the one that the caption points at,
- * otherwise the newest still in progress, otherwise the one that the latest message was about.
+ * The slot that the cluster, the state machines and the log show: the selected one, otherwise the one
+ * that the caption is about.
+ * @param eventIndex the event that the caption describes, if it describes one
  */
-export function getFocusedSlot(selection: SelectionTarget | null, branch: Branch): number {
+export function getFocusedSlot(
+  selection: SelectionTarget | null,
+  branch: Branch,
+  eventIndex?: number,
+): number {
   const { snapshot, trace, eventAt } = branch;
-  if (selection?.kind === 'call') {
-    const chosenIn = getFirstChosenSlot(snapshot.facts, selection);
-    return chosenIn >= 0 ? chosenIn : newestActive(branch);
-  }
-  return (
-    selectedInstance(selection, snapshot, trace, eventAt) ??
-    getPointedSlot(branch) ??
-    newestActive(branch)
+  const selected =
+    selection?.kind === 'call'
+      ? getFirstChosenSlot(snapshot.facts, selection)
+      : (selectedInstance(selection, snapshot, trace, eventAt) ?? getPointedSlot(branch) ?? -1);
+  if (selected >= 0) return selected;
+  const slot = isFollowingLesson(branch)
+    ? getNewestActiveSlot(snapshot)
+    : (getEventSlot(branch, eventIndex) ?? explainRun({ ...branch, records: branch }).slot);
+  return Math.max(getProtocolLabels(snapshot.protocol).first, slot ?? getHighestSlot(snapshot));
+}
+
+const isFollowingLesson = ({ run: { scenario }, departures, eventIndex }: Branch): boolean =>
+  scenario.playback?.step === 'beats' &&
+  (scenario.challenge !== undefined || (departures[0] ?? Infinity) > eventIndex);
+
+/** The one slot of the first message that the event sent or delivered. */
+function getEventSlot({ recordAt }: Branch, eventIndex = 0): number | undefined {
+  const { posted = [], ended } = recordAt(eventIndex) ?? {};
+  const slots = [...posted, ...(ended ? [ended] : [])].map(({ wire }) =>
+    getMessageSlots(wire.message),
   );
+  return slots.find((range) => range && range[0] === range[1])?.[0];
 }
 
 /** A presentation resolves its slides' targets itself. */
@@ -67,26 +84,11 @@ function messageInstance(trace: RunTrace, id: number): number | null {
   return traced ? getMessageSlot(traced.message) : null;
 }
 
-function newestActive(branch: Branch): number {
-  const { snapshot } = branch;
+/** A lesson's captions rely on the newest slot being shown. */
+function getNewestActiveSlot(snapshot: Snapshot): number | null {
   const highest = getHighestSlot(snapshot);
-  for (let seq = highest; seq >= 0 && seq > highest - 50; seq--) {
-    const isActive = snapshot.world.nodes.some(
-      ({ state }) => state && isProposingInSlot(state, seq),
-    );
-    if (isActive) return seq;
-  }
-  // A lesson's captions rely on the newest slot being shown.
-  const latest = branch.run.scenario.playback?.step === 'beats' ? null : latestMessageSlot(branch);
-  return Math.max(getProtocolLabels(snapshot.protocol).first, latest ?? highest);
-}
-
-function latestMessageSlot({ eventIndex, eventAt, trace }: Branch): number | null {
-  for (let index = eventIndex; index > Math.max(0, eventIndex - MAX_EVENTS_BACK); index--) {
-    const event = eventAt(index);
-    const message = event && 'wire' in event ? trace.messages[event.wire - 1]?.message : undefined;
-    const slots = message && getMessageSlots(message);
-    if (slots && slots[0] === slots[1]) return slots[0];
-  }
+  for (let seq = highest; seq >= 0 && seq > highest - 50; seq--)
+    if (snapshot.world.nodes.some(({ state }) => state && isProposingInSlot(state, seq)))
+      return seq;
   return null;
 }

@@ -1,6 +1,7 @@
+import type { Value } from '../../paxos/value';
 import { findTerms } from '../../scenario/course/findTerms';
 import type { Scenario } from '../../scenario/format';
-import { findBadgeForWord, type ValueBadge } from './valueBadges';
+import { findBadgeForWord, getValueBadge, type ValueBadge } from './valueBadges';
 
 export interface ValueMention {
   readonly badge: ValueBadge;
@@ -15,11 +16,20 @@ const AMBIGUOUS = /^(?:[SC]?\d+|a|I|s)$/;
 const CAPITALIZED = /^\p{Lu}\p{Ll}+$/u;
 const SENTENCE_START = /(?:^|[.?!]\s+)$/;
 
-/** Where prose names a value of the run, without any markup. Quotes belong to the mention. */
-export function findValueMentions(scenario: Scenario, text: string): readonly ValueMention[] {
+/**
+ * Where prose names a value of the run, without any markup. Quotes belong to the mention.
+ * @param others values that the scenario does not know of, such as the user's
+ */
+export function findValueMentions(
+  scenario: Scenario,
+  text: string,
+  others: readonly Value[] = [],
+): readonly ValueMention[] {
+  const badges = others.map((value) => getValueBadge(scenario, value));
   return [...text.matchAll(CANDIDATE)].flatMap(({ 0: word, 1: quoted, index: start }) => {
     const startsSentence = SENTENCE_START.test(text.slice(0, start));
     const badge =
+      badges.find((one) => one.text === (quoted ?? word)) ??
       findBadgeForWord(scenario, quoted ?? word) ??
       (startsSentence && CAPITALIZED.test(word)
         ? findBadgeForWord(scenario, word.toLowerCase())

@@ -23,6 +23,8 @@ export interface UserActions {
   redo(): void;
 }
 
+const PLAYED_FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut', 'deaf'];
+
 export function createUserActions(
   cursor: SessionCore,
   { play, autoplay }: Pick<PlaybackControls, 'play' | 'autoplay'>,
@@ -34,6 +36,9 @@ export function createUserActions(
         showToast('The page is still busy. Stop the current operation first.');
         return false;
       }
+      // A new run waits like one at rest, but a request or proposal decides for itself whether to play.
+      const isFirstFault =
+        store.getState().captionTopic === 'newRun' && PLAYED_FAULTS.includes(untimedEvent.type);
       const at = Math.max(
         getManualEventTime(branch().snapshot.world, untimedEvent),
         Math.floor(clock.now()),
@@ -48,7 +53,7 @@ export function createUserActions(
         store.setState({ selection: null });
       publishMove();
       showToast(description, true);
-      if (store.getState().autoplay) autoplay();
+      if (store.getState().autoplay || isFirstFault) autoplay();
       else if (store.getState().playing) play();
       return true;
     },

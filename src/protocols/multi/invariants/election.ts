@@ -19,6 +19,7 @@ import type { RuleFacts } from '../../../sim/actor';
 import type { Address } from '../../../sim/address';
 import type { LeaderContext } from '..';
 import type { MultiServerState } from '../adapter/types';
+import type { PromiseReport } from '../leaderTypes';
 import {
   getSentMessages,
   type LeaderStep,
@@ -173,12 +174,14 @@ const mergeReportsProperty = leaderServerProperty(
         ...reports.map(({ decided }) => lastKey(decided)),
         lastVoted(facts, promisers, ballot),
       );
-      if (nextSlot !== last + 1 || lastKey(proposals) > last) return { next: nextSlot, last };
+      const blame = () => findForgottenVote(view, reports, ballot, first, last);
+      if (nextSlot !== last + 1 || lastKey(proposals) > last)
+        return { next: nextSlot, last, ...blame() };
       for (let slot = first; slot <= last; slot++) {
         const asked = getAt(proposals, slot)?.value ?? null;
         if (asked === null && getAt(is.learner.context.decided, slot) !== undefined) continue;
         const expected = getRequiredValue(facts, slot, promisers, ballot);
-        if (asked !== expected) return { slot, asked, expected };
+        if (asked !== expected) return { slot, asked, expected, ...blame() };
       }
       return null;
     },
@@ -199,6 +202,26 @@ const mergeReportsProperty = leaderServerProperty(
     },
   },
 );
+
+/** A promiser that could not report one of its votes, because it no longer has it. */
+function findForgottenVote(
+  { facts, step }: LeaderStep,
+  reports: readonly PromiseReport[],
+  ballot: Ballot,
+  first: number,
+  last: number,
+): RuleFacts {
+  for (let slot = first; slot <= last; slot++)
+    for (const { from, accepted, decided } of reports) {
+      const vote = votesBelow(facts, slot, [from], ballot).at(-1);
+      const state = getServerState(step.after, from) as MultiServerState | null;
+      const held = state && getAt(state.acceptor.context.accepted, slot);
+      const isKept = held && compareBallots(held.ballot, ballot) < 0;
+      if (vote && !isKept && !getAt(accepted, slot) && getAt(decided, slot) === undefined)
+        return { forgotBy: from, forgotten: vote.ballot };
+    }
+  return {};
+}
 
 /** The value that a leader with this ballot must propose for the slot. */
 function getRequiredValue(

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import { HoldUpLine } from '../../../page/components/HoldUpLine';
 import { RichText } from '../../../page/components/RichText';
+import { RunCaption } from '../../../page/components/RunCaption';
 import { useLingering } from '../../../page/hooks/useLingering';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { getCaption, isScriptCaption } from '../../../session/narration/caption';
@@ -27,7 +28,7 @@ export function NarrationBar(): ReactElement {
       data-secondary={isLesson || undefined}
     >
       <HoldUpLine />
-      <span>{isScripted ? <RichText text={text} /> : text}</span>
+      <span>{isScripted ? <RichText text={text} /> : <RunCaption text={text} />}</span>
     </p>
   );
 }

@@ -152,10 +152,19 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
   ],
   'proposer.adoptHighest': [
-    [['{me} has promises from {n} of {all}, a majority', isMajorityOfPromises]],
     [
       [
-        '; the highest-ballot value they accepted is {value} at {earlier}, so it must propose {other}',
+        '{me} has a majority of promises.',
+        (seen) => {
+          const { promises, servers } = seen.is.proposer.context;
+          const [n, all] = [new Set(promises.map(({ from }) => from)).size, servers.length];
+          return isMajorityOfPromises(seen, { n, all });
+        },
+      ],
+    ],
+    [
+      [
+        ' Their highest vote is {value} at {earlier}, so it must propose {other}',
         (seen, { value, earlier, other }) =>
           other === value &&
           votesReported(seen).every((vote) => !isBallotNameHigher(vote.at, earlier)) &&
@@ -170,15 +179,12 @@ export const BASIC_CLAIMS: Readonly<Record<BasicRuleId, SentenceClaim>> = {
     ],
     [
       [
-        ' instead of its own value, {own}.',
+        ', not {own}.',
         ({ is: { proposer } }, { own }) =>
           isValueShownAs(proposer.context.own, own) &&
           proposer.context.value !== proposer.context.own,
       ],
-      [
-        ', which is also its own value.',
-        ({ is: { proposer } }) => proposer.context.value === proposer.context.own,
-      ],
+      ['.', ({ is: { proposer } }) => proposer.context.value === proposer.context.own],
     ],
   ],
   'proposer.countVote': [

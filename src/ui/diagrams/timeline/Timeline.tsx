@@ -17,6 +17,7 @@ import { layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, getText, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
 import { type RevealProgress, type RevealStop, useReveal } from './useReveal';
+import { useSlidingLayout } from './useSlidingLayout';
 import '../../badges.css';
 import './timeline.css';
 
@@ -84,7 +85,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     props.rows?.fontSize,
   );
   const laneScale = props.rows?.scale;
-  const layout = useMemo(
+  const target = useMemo(
     () =>
       layoutTimeline(model, {
         width: plotWidth,
@@ -97,6 +98,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       }),
     [model, plotWidth, height, fontSize, spacing, zoom, timeRange, laneScale],
   );
+  const layout = useSlidingLayout(target, model.plan);
   const px = createToPixels(fontSize);
 
   const arrowKeys = useRecycledKeys(
@@ -115,10 +117,11 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const labelledIds = new Set(
     labels.flatMap(({ request }) => (request.kind === 'arrow' ? request.arrow?.id : [])),
   );
-  const extraLabels = [...(emphasized ?? [])]
-    .filter((id) => !labelledIds.has(id) && model.focusStep !== undefined)
-    .slice(0, MAX_EXTRA_LABELS)
-    .flatMap((id) => layout.placeExtraLabel(id) ?? []);
+  const extraLabels = layout.placeExtraLabels(
+    [...(emphasized ?? [])]
+      .filter((id) => !labelledIds.has(id) && model.focusStep !== undefined)
+      .slice(0, MAX_EXTRA_LABELS),
+  );
   /** An arrow is represented by its label if it has one, which is easier to hit than its line. */
   const getRole = (arrow: TimelineArrow) => ({
     'aria-label': arrow.name,

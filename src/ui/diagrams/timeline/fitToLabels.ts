@@ -7,7 +7,7 @@ import { type Packing, packTimeline } from './packSteps';
 import type { PlacedLabel } from './placement';
 import { cutBefore, getMoments } from './window';
 
-interface Room {
+export interface Room {
   /** In em. */
   readonly width: number;
   readonly zoom: number;
@@ -21,6 +21,7 @@ export interface Fit {
   /** Positions that are known to be free. */
   readonly reserved: readonly PlacedLabel[];
   readonly xOf: StepScale;
+  readonly detail: Detail;
 }
 
 /** How much is labelled. */
@@ -66,7 +67,10 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   const { focusStep, currentStep, arrows } = whole;
   const pointedStep = Math.min(
     currentStep,
-    ...arrows.flatMap(({ focus, sent }) => (focus === 'pointed' ? sent.step : [])),
+    ...arrows.flatMap(({ focus, sent }) =>
+      focus === 'pointed' || focus === 'evidence' ? sent.step : [],
+    ),
+    whole.keptStep ?? currentStep,
   );
   // Where the first strong thing is. A message that arrives in the focus is drawn from its send.
   const start = Math.min(
@@ -116,7 +120,13 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
         .filter(({ key }) => omitted.has(key))
         .map((request) => ({ ...request, isOptional: true }))
     : [];
-  return { model, requests: [...requests, ...spare], xOf, reserved: factor >= 1 ? labels : [] };
+  return {
+    model,
+    requests: [...requests, ...spare],
+    xOf,
+    detail,
+    reserved: factor >= 1 ? labels : [],
+  };
 }
 
 /** The most detail with which the focus fits. */

@@ -130,7 +130,7 @@ function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelReque
     step: at.step,
     rows,
     tone: MARKER_TONES[kind],
-    importance: kind === 'network' ? 'normal' : 'essential',
+    importance: marker.importance ?? (kind === 'network' ? 'normal' : 'essential'),
     getCandidates: getMarkerCandidates(marker, rows, lanes),
   };
 }
@@ -182,6 +182,7 @@ function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
 
 /** The colour and place of a message that carries nothing of its own say enough about it. */
 function getImportance({ focus, status, category, lines }: TimelineArrow): Importance {
+  if (focus === 'evidence' && status !== 'dropped') return 'evidence';
   if (focus === 'pointed') return 'essential';
   const carries = getParts(lines).some(({ kind }) => kind === 'value' || kind === 'data');
   const isExpected = ['prepare', 'promise', 'accepted', 'ack'].includes(category);
@@ -241,7 +242,8 @@ function getDropRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest {
     step: arrow.end.step,
     rows,
     tone: 'fault',
-    importance: arrow.focus === 'pointed' ? 'normal' : 'minor',
+    importance:
+      arrow.focus === 'evidence' ? 'evidence' : arrow.focus === 'pointed' ? 'normal' : 'minor',
     arrow,
     getCandidates: getDropCandidates(arrow, rows, lanes),
   };

@@ -16,7 +16,11 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
   const isFirst = (group: string) => !seen.has(group) && Boolean(seen.add(group));
   // Preferably the label goes on a message that is pointed at, or else reaches another server.
   const getRank = ({ from, to, status, focus }: TimelineArrow) =>
-    focus === 'pointed' ? -1 : from === to ? 2 : Number(status !== 'delivered');
+    focus === 'pointed' || (focus === 'evidence' && status !== 'dropped')
+      ? -1
+      : from === to
+        ? 2
+        : Number(status !== 'delivered');
   // The copy that crosses most lanes has most room beside it, and leaves the first gap to a reply.
   const getReach = ({ from, to, status, focus, category }: TimelineArrow) =>
     status === 'dropped' || focus === 'pointed' || ['prepare', 'accept'].includes(category)
@@ -27,7 +31,9 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
     .sort(
       (a, b) => getRank(a) - getRank(b) || getReach(b) - getReach(a) || a.end.step - b.end.step,
     );
-  const distinct = ordered.filter(({ from, to, sent, lines, category }) => {
+  const distinct = ordered.filter(({ from, to, sent, lines, category, focus, status }) => {
+    // The label of its loss already names it.
+    if (focus === 'evidence' && status === 'dropped' && lines.length === 1) return false;
     const text = getText(lines);
     if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
     const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);

@@ -1,7 +1,7 @@
 import { bisectLeft } from 'd3-array';
 import { type ScaleBand, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../textWidth';
-import { fitToLabels } from './fitToLabels';
+import { fitToPlan } from './fitToPlan';
 import { type LaneLayout, layoutLanes } from './geometry';
 import type { StepScale } from './labelCandidates';
 import { getArrowRequest, getLabelRequests } from './labelRequests';
@@ -43,8 +43,8 @@ export interface TimelineLayout {
   readonly xOf: StepScale;
   /** Where the steps up to this one end. */
   getEdgeAfter(step: number): number;
-  /** The label of an arrow that has none, where it covers least. */
-  placeExtraLabel(id: number): PlacedLabel | null;
+  /** The labels of arrows that have none, as far as they find a free place. */
+  placeExtraLabels(ids: readonly number[]): readonly PlacedLabel[];
   /** The last step at or left of `x`. */
   findStepAt(x: number): number | null;
 }
@@ -65,7 +65,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
     options.spacing === 'even' &&
     options.zoom > 0 &&
     getMoments(whole).length <= MAX_LABELLED_STEPS;
-  const fitSteps = isPacked ? fitToLabels : fitLinearly;
+  const fitSteps = isPacked ? fitToPlan : fitLinearly;
   const { model, requests, reserved, xOf } = fitSteps(whole, lanes, options);
   const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
   const area = {
@@ -89,14 +89,14 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
       const last = moments.findLast((moment) => moment.step <= step);
       return last ? xOf(last.step) + DOT_ROOM : 0;
     },
-    placeExtraLabel(id) {
-      const arrow = model.arrows.find((one) => one.id === id);
-      if (!arrow) return null;
-      const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
-      return (
-        findPosition(request, xOf, { ...area, labels }) ??
-        findPosition(request, xOf, { ...area, labels: [] })
-      );
+    placeExtraLabels(ids) {
+      const all = [...labels];
+      for (const arrow of model.arrows.filter(({ id }) => ids.includes(id))) {
+        const request = getArrowRequest(arrow, arrow.lines, lanes, 'inline');
+        const position = findPosition(request, xOf, { ...area, labels: all });
+        if (position) all.push(position);
+      }
+      return all.slice(labels.length);
     },
     findStepAt: (x) => moments.findLast(({ step }) => xOf(step) <= x)?.step ?? null,
   };

@@ -12,6 +12,8 @@ export interface TimelineModel {
   readonly firstStep: number;
   /** If not everything fits, the oldest steps are cut off, but never this one. */
   readonly currentStep: number;
+  /** Nor is this one, or any after it. */
+  readonly keptStep?: number | undefined;
   /**
    * The steps from this one on are in focus: they give up labels rather than be cut off. Earlier
    * ones are shown as far as there is room. Without it, everything in view has its label.
@@ -24,6 +26,8 @@ export interface TimelineModel {
    * instead if there is only one in view.
    */
   readonly slotNaming?: 'once' | 'always' | undefined;
+  /** What the diagram will grow into. Only its positions are used, so that nothing has to move. */
+  readonly plan?: TimelineModel;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
 }
@@ -76,14 +80,15 @@ export interface TimelineArrow {
   readonly lines: readonly Label[];
   /** Why it was dropped. */
   readonly dropLabel?: string;
-  /** A past message is pale and has no label. One that is pointed at is the last to lose its own. */
-  readonly focus?: 'past' | 'pointed' | undefined;
+  /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
+  readonly focus?: 'past' | 'evidence' | 'pointed' | undefined;
   /** The accessible name. */
   readonly name: string;
   readonly tooltip?: string;
 }
 
-export type Importance = 'minor' | 'normal' | 'essential';
+/** `evidence` is what the picture is there to show. It takes the place of any other label. */
+export type Importance = 'minor' | 'normal' | 'essential' | 'evidence';
 
 /** A change of state, written beside the lane. Without lines it is only a dot. */
 export interface TimelineNote {
@@ -127,6 +132,7 @@ export interface TimelineMarker {
   readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation';
   readonly at: Moment;
   readonly label: string;
+  readonly importance?: Importance;
   /** A second line below the label. */
   readonly detail?: string;
   readonly tooltip?: string;

@@ -162,6 +162,7 @@ const MAX_COST: Readonly<Record<Importance, number>> = {
   minor: 1,
   normal: 2,
   essential: Number.POSITIVE_INFINITY,
+  evidence: Number.POSITIVE_INFINITY,
 };
 
 /**
@@ -193,9 +194,12 @@ export function placeLabels(
   function insist(request: LabelRequest): void {
     if (labels.some((label) => label.request === request && label.cost < 1)) return;
     const others = labels.filter((label) => label.request !== request);
-    const essential = others.filter((label) => label.request.importance === 'essential');
-    const position = findPosition(request, xOf, { ...area, labels: essential });
-    if (!position || position.cost >= 1) return;
+    const peers = others.filter((label) =>
+      [request.importance, 'evidence'].includes(label.request.importance),
+    );
+    const position = findPosition(request, xOf, { ...area, labels: peers });
+    const isMissing = request.importance === 'evidence' && others.length === labels.length;
+    if (!position || (position.cost >= 1 && !isMissing)) return;
     const displaced = others.filter((label) => overlapsAny(position.box, [label]));
     labels = [...others.filter((label) => !displaced.includes(label)), position];
     for (const label of displaced) place(label.request);
@@ -204,6 +208,7 @@ export function placeLabels(
   // A second pass lets a label take a better place that a later one has left.
   requests.filter(({ kind }) => kind === 'arrow').forEach(place);
   if (area.hasFocus)
-    requests.filter((one) => one.importance === 'essential' && !one.isOptional).forEach(insist);
+    for (const importance of ['essential', 'evidence'])
+      requests.filter((one) => one.importance === importance && !one.isOptional).forEach(insist);
   return labels;
 }

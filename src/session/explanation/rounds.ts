@@ -1,7 +1,7 @@
-import { groups } from 'd3-array';
-import { type Ballot, formatBallot } from '../../paxos/ballot';
+import { greatest, groups, least } from 'd3-array';
+import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
 import type { MessageCategory, MessageView } from '../../paxos/viewModels';
-import type { TracedMessage } from '../../session/indexes/runTrace';
+import type { TracedMessage } from '../indexes/runTrace';
 
 /** A message as it stands at the cursor. One on its way to a crashed server already counts as lost. */
 export interface RecentMessage extends Omit<TracedMessage, 'endEventIndex'> {
@@ -12,9 +12,9 @@ export interface RecentMessage extends Omit<TracedMessage, 'endEventIndex'> {
   readonly hadEffect: boolean;
 }
 
-type Messages = readonly RecentMessage[];
+export type Messages = readonly RecentMessage[];
 
-interface Phase {
+export interface Phase {
   readonly requests: Messages;
   readonly replies: Messages;
   /** The event at which the proposer had a majority; infinite if it has none. */
@@ -104,4 +104,28 @@ export function selectFailure({ phase1, phase2, messages }: Round, winner: numbe
     (some) => viaOthers(getLatestBroadcast(some).filter(isDeliverable)),
   );
   return [...asked, ...rejection, ...lost];
+}
+
+export const findHighest = (rounds: readonly Round[]): Round | undefined =>
+  greatest(rounds, (a: Round, b: Round) => compareBallots(a.ballot, b.ballot));
+
+/** The round that decided a slot, or else the latest, and the last one that failed before it. */
+export function selectRounds(rounds: readonly Round[]): {
+  main?: Round;
+  progress: Messages;
+  failure: Messages;
+} {
+  const completed = rounds.filter(({ phase2 }) => Number.isFinite(phase2.completedAt));
+  const main = least(completed, ({ phase2 }) => phase2.completedAt) ?? findHighest(rounds);
+  if (!main) return { progress: [], failure: [] };
+  const failures = rounds
+    .filter(({ ballot }) => compareBallots(ballot, main.ballot) < 0)
+    // A candidate that lost an election never proposed anything.
+    .filter(({ messages }) => messages.some(({ view }) => !view.coversAllSlots))
+    .map((round) => selectFailure(round, main.ballot.server));
+  return {
+    main,
+    progress: selectProgress(main),
+    failure: failures.findLast(({ length }) => length > 0) ?? [],
+  };
 }

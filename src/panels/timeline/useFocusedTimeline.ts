@@ -1,0 +1,50 @@
+import { useMemo } from 'react';
+import type { TimelineSource } from '../../diagram-models/timeline/buildTimelineModel';
+import {
+  buildFocusedTimeline,
+  type FocusedTimelineOptions,
+} from '../../diagram-models/timeline/focusedTimeline';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { getForecast } from '../../session/playback/forecast';
+import { SANDBOX_SPEED } from '../../session/sandbox/newRun';
+import type { TimelineModel } from '../../ui/diagrams/timeline/model';
+
+/** At a higher speed, a request is over before anyone could follow it. */
+const MAX_FORECAST_SPEED = 5 * SANDBOX_SPEED;
+
+/**
+ * The sandbox's timeline, with the room reserved that it will need when autoplay comes to rest.
+ * @param options must keep its identity while nothing in it changes
+ */
+export function useFocusedTimeline(
+  source: TimelineSource,
+  options: FocusedTimelineOptions,
+): TimelineModel {
+  const record = useSessionPart('record');
+  const mayBegin = useSession(
+    ({ autoplay, speed }) => autoplay === 'playing' && speed <= MAX_FORECAST_SPEED,
+  );
+  // A script's captions decide for themselves what is in view.
+  const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);
+  const { filter, zoom, minMessages, isBare, lastStep } = options;
+  const { scenario, vocabulary } = source;
+  const isLive =
+    !isScripted &&
+    lastStep === undefined &&
+    source.snapshot === record.snapshotAt(source.eventIndex);
+  const forecast = useMemo(
+    () => (isLive ? getForecast(record, source, mayBegin) : null),
+    [isLive, record, source, mayBegin],
+  );
+  const plan = useMemo(
+    () =>
+      forecast &&
+      buildFocusedTimeline(
+        { ...forecast, scenario, vocabulary },
+        { filter, zoom, minMessages, isBare },
+      ),
+    [forecast, scenario, vocabulary, filter, zoom, minMessages, isBare],
+  );
+  const model = useMemo(() => buildFocusedTimeline(source, options), [source, options]);
+  return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
+}

@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest';
+import { getSlotFacts } from '../../check/recordFacts';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { formatAddress } from '../../sim/address';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { findFalseSentences, observeRun } from '../narration/claims/outcome.testkit';
+import { listClicks, openRun } from './clicks.testkit';
+
+/** The fast tier checks every so-manyth click. */
+const SAMPLE = 23;
+
+function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
+  const run = openRun({ protocol, peers });
+  run.call();
+  run.step(steps);
+  run.act(event);
+  const clickedAt = run.state().eventIndex;
+  expect(run.rest()).toBe(true);
+  const caption = run.caption();
+  const { snapshot, trace } = run.state();
+  const { labels } = run.layout();
+  const texts = labels.map(({ request }) => getText(request.rows));
+  const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${texts.join(' | ')}]`;
+
+  const name = formatAddress(event.node ?? trace.messages[event.wire - 1].from);
+  expect(caption, about).toMatch(
+    new RegExp(`^(The leader )?${name}( crashed|’s [^.]+ was dropped)`),
+  );
+  expect(
+    findFalseSentences(
+      caption,
+      observeRun(run, () => undisturbedAt),
+    ),
+    about,
+  ).toEqual([]);
+  expect(caption.includes('not delayed'), about).toBe(
+    snapshot.facts.calls[0].returnedAt === undisturbedAt,
+  );
+  expect(caption.split(' ').length, about).toBeLessThanOrEqual(28);
+
+  const isClick = ({ request: { kind, arrow, note } }) =>
+    event.wire
+      ? kind === 'drop' && arrow.id === event.wire
+      : note?.isCrash && note.at.step === clickedAt;
+  expect(labels.some(isClick), about).toBe(true);
+  const choices = [0, 1, 2].flatMap((slot) => getSlotFacts(snapshot.facts, slot).chosen);
+  const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
+  const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
+  expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen by ${voters}`));
+  const proposers = [0, 1].map((slot) =>
+    getSlotFacts(snapshot.facts, slot).asked.filter(({ value }) => value !== 'no-op'),
+  );
+  if (
+    proposers.some(
+      (asked) => asked.length > 1 && asked[0].ballot.server !== asked.at(-1).ballot.server,
+    )
+  )
+    expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);
+}
+
+describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protocol, peers])))(
+  'during a Put in %s with %i servers, the caption and the timeline explain',
+  (protocol, peers) => {
+    test('a sample of the drops and crashes', () => {
+      const clicks = listClicks(protocol, peers).filter((_, i) => i % SAMPLE === peers);
+      expect(clicks).not.toEqual([]);
+      clicks.forEach(checkClick);
+    });
+
+    test('every drop and crash', { tags: ['slow'] }, () =>
+      listClicks(protocol, peers).forEach(checkClick),
+    );
+  },
+);
+
+/** Sends requests from two clients, with faults and repairs at random moments. Returns the captions at rest. */
+function improvise(protocol, seed) {
+  let draws = 0;
+  const pick = (count) => randomIntBetween(keyedHash(seed, draws++), 0, count - 1);
+  const peers = pick(3) === 0 ? 5 : 3;
+  const run = openRun({ protocol, peers, clerks: 2 });
+  const captions = [];
+  function click() {
+    const { nodes, wires, cuts } = run.state().snapshot.world;
+    const { address: node, status } = nodes[pick(peers)];
+    const others = nodes.map(({ address }) => address).filter((one) => one !== node);
+    const kind = pick(8);
+    if (kind < 3 && wires.length > 0) run.act({ type: 'drop', wire: wires[pick(wires.length)].id });
+    else if (kind < 7) run.act({ type: status === 'up' ? 'crash' : 'restart', node });
+    else
+      run.act(cuts.length > 0 ? { type: 'heal' } : { type: 'partition', groups: [[node], others] });
+  }
+  for (let round = 0; round < 4; round++) {
+    const isWaiting = run
+      .state()
+      .snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null);
+    if (!isWaiting && pick(4) > 0) run.call(0, ['put', 'append'][pick(2)], `x${round}`);
+    if (!isWaiting && pick(3) === 0) run.call(1, 'put', `y${round}`);
+    let before = null;
+    for (let clicks = 1 + pick(3); clicks > 0; clicks--) {
+      run.step(pick(4 * peers));
+      before ??= run.state().snapshot;
+      click();
+    }
+    if (!run.rest(40)) continue;
+    function getUndisturbedAt() {
+      const { run: simulator } = run.session.record.getCurrentRun();
+      let snapshot = before;
+      while (snapshot.facts.calls.some(({ returnedAt }) => returnedAt === null))
+        snapshot = simulator.step(snapshot, simulator.next(snapshot)).state;
+      return Math.max(...snapshot.facts.calls.map(({ returnedAt }) => returnedAt));
+    }
+    const caption = run.caption();
+    expect(
+      findFalseSentences(caption, observeRun(run, getUndisturbedAt)),
+      `seed ${seed}, round ${round}: ${caption}`,
+    ).toEqual([]);
+    captions.push(caption);
+  }
+  return captions;
+}
+
+describe.each(PROTOCOL_NAMES)('with several requests, clients and faults in %s', (protocol) => {
+  function check(seeds) {
+    const captions = Array.from({ length: seeds }, (_, seed) => improvise(protocol, seed)).flat();
+    expect(captions.length).toBeGreaterThan(seeds);
+  }
+  test('the captions of a few runs are true', () => check(3));
+  test('the captions of many runs are true', { tags: ['slow'] }, () => check(60));
+});

@@ -1,0 +1,218 @@
+import { getSlotFacts } from '../../check/recordFacts';
+import { getMessageCategory, getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
+import type { Snapshot } from '../../scenario/run';
+import type { TracedMessage, TraceMark } from '../indexes/runTrace';
+import { explainRequest, findLatestRequests, type RequestRoute } from './explainRequest';
+import {
+  type Action,
+  getCause,
+  getRecentEvents,
+  isRepair,
+  type RecentEvents,
+  type RunSource,
+} from './recentEvents';
+import {
+  findHighest,
+  getLatestBroadcast,
+  groupRounds,
+  type Messages,
+  selectProgress,
+  selectRounds,
+} from './rounds';
+import { type Adoption, type Choice, findAdoptions } from './valueRoute';
+
+/** What a run is about at its cursor. The caption and all diagrams of the sandbox and Home read this. */
+export interface RunExplanation {
+  readonly slot: number | null;
+  /** The event with which it began. */
+  readonly firstStep: number;
+  /** The faults and repairs that bear on it. */
+  readonly actions: readonly Action[];
+  /** The requests that ran at the same time, with the last to end first. Empty once the run has moved on. */
+  readonly requests: readonly RequestRoute[];
+  /** Where their values were first chosen, and what filled their holes. */
+  readonly choices: readonly Choice[];
+  readonly adoption: Adoption | null;
+  /** Where a server decided, became leader or stepped down since `firstStep`. */
+  readonly marks: readonly TraceMark[];
+  /** The decisions that servers learned late, after a repair or the loss of a message. */
+  readonly catchUp: readonly TraceMark[];
+  /** The ids of the messages that mattered. */
+  readonly messages: ReadonlySet<number>;
+  /** Those of them that the explanation cannot do without. */
+  readonly evidence: ReadonlySet<number>;
+}
+
+/** A longer catch-up is shown by its end. */
+const MAX_CATCH_UP_MESSAGES = 4;
+
+/** A snapshot has only one past. */
+const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
+
+/**
+ * Explains the latest request or proposal, with the faults that it met. Once that has ended, a new
+ * fault or repair and the election or catch-up that follows it are the subject.
+ * @param slot looks only at the rounds of this slot
+ */
+export function explainRun(source: RunSource, slot: number | null = null): RunExplanation {
+  if (slot !== null) return explain(getRecentEvents(source, slot), false);
+  const known = EXPLANATIONS.get(source.snapshot) ?? explain(getRecentEvents(source, null), true);
+  EXPLANATIONS.set(source.snapshot, known);
+  return known;
+}
+
+function explain(recent: RecentEvents, showsElections: boolean): RunExplanation {
+  const routes = findLatestRequests(recent)
+    .map((request) => explainRequest(recent, request))
+    .reverse()
+    .sort((a, b) => (a.endedAt === b.endedAt ? 0 : b.endedAt - a.endedAt));
+  const start = Math.min(...routes.map(({ first }) => first.sentEventIndex));
+  const end = routes[0]?.endedAt ?? -1;
+  const actions = selectActions(recent.actions, start, end);
+  const since = Math.min(start, ...actions.map(({ eventIndex }) => eventIndex));
+  const isAfterwards = (actions[0]?.eventIndex ?? Infinity) > end;
+
+  const after =
+    isAfterwards && actions[0] ? actions[0].eventIndex : (routes[0]?.answer?.sentEventIndex ?? end);
+  const election = showsElections ? selectElection(recent.messages, after) : [];
+  const catchUp = findCatchUp(recent, actions);
+  const aftermath = [...election, ...selectCatchUp(recent, catchUp, actions)];
+  const hasMovedOn = isAfterwards && (election.length > 0 || actions.some(isRepair));
+  const requests = hasMovedOn ? [] : routes;
+
+  const firstStep = hasMovedOn ? (actions[0]?.eventIndex ?? after + 1) : since;
+  const choices = requests.flatMap(({ choice, filling }) => [choice ?? [], filling ?? []].flat());
+  const adoptions = findAdoptions(recent, firstStep);
+  const adoption =
+    adoptions.findLast(({ value }) => value === requests[0]?.value) ?? adoptions.at(-1) ?? null;
+  const evidence = [
+    ...actions.flatMap(({ message }) => message ?? []),
+    ...(adoption?.promise ? [adoption.promise] : []),
+  ];
+  const selected = [
+    ...requests.flatMap((one) => (requests.length > 1 ? abridge(one) : one.messages)),
+    ...aftermath,
+    ...(adoption ? selectAdoptionRound(recent, adoption, requests) : []),
+    ...evidence,
+  ];
+  const messages =
+    selected.length > 0 || hasMovedOn ? selected : selectLatestRound(recent.messages);
+  const lastSlot = messages
+    .map(({ message }) => getMessageSlots(message)?.[1])
+    .findLast(Number.isInteger);
+  const first = Math.min(
+    recent.eventIndex,
+    firstStep,
+    ...messages.map((one) => one.sentEventIndex),
+  );
+  return {
+    slot:
+      requests[0]?.slot ??
+      catchUp.at(-1)?.seq ??
+      adoption?.slot ??
+      lastSlot ??
+      routes[0]?.slot ??
+      null,
+    firstStep: first,
+    actions,
+    requests,
+    choices,
+    adoption,
+    marks: recent.marks.filter(({ eventIndex }) => eventIndex >= first),
+    catchUp,
+    messages: new Set(messages.map(({ id }) => id)),
+    evidence: new Set(evidence.map(({ id }) => id)),
+  };
+}
+
+/** Beside another request, a request's finished phases would make a tangle. */
+function abridge({ messages, choice, filling }: RequestRoute): readonly TracedMessage[] {
+  if (!choice) return messages;
+  const votes = [...choice.accepts, ...(filling?.accepts ?? [])];
+  return messages.filter(
+    ({ id, message }) =>
+      votes.some((one) => one.id === id) ||
+      ['request', 'reply', 'reject'].includes(getMessageCategory(message)),
+  );
+}
+
+/** The actions during a request, unless the user has gone on to crash or repair something since. */
+function selectActions(all: readonly Action[], start: number, end: number): readonly Action[] {
+  const later = all.filter(({ eventIndex }) => eventIndex > end);
+  const last = later.findLast(({ message }) => !message);
+  if (!last) return all.filter(({ eventIndex }) => eventIndex > Math.min(start, end));
+  // The faults before a repair have had their own explanation.
+  const previous = later.findLast((one) => !one.message && isRepair(one) !== isRepair(last));
+  return later.filter(({ eventIndex }) => eventIndex > (previous?.eventIndex ?? end));
+}
+
+/** Phase 1 of the highest ballot with which a server has campaigned since that event. */
+function selectElection(recent: Messages, after: number): Messages {
+  const winner = findHighest(groupRounds(recent.filter(({ view }) => view.coversAllSlots)));
+  const [first] = winner?.messages ?? [];
+  // A leader repeats its prepare for a server that missed the election.
+  const isNew = first && first.sentEventIndex >= after && (after < 0 || !first.view.routine);
+  return winner && isNew ? selectProgress(winner) : [];
+}
+
+function findCatchUp(
+  { marks, snapshot }: RecentEvents,
+  actions: readonly Action[],
+): readonly TraceMark[] {
+  function isMissed({ server, seq, eventIndex }: TraceMark, action: Action): boolean {
+    const { event, message } = action;
+    const [chosen] = getSlotFacts(snapshot.facts, seq ?? -1).chosen;
+    if (!chosen || chosen.at > event.at || eventIndex < action.eventIndex) return false;
+    if (!message) return isRepair(action) && (!('node' in event) || event.node === server);
+    const category = getMessageCategory(message.message);
+    return (
+      event.type === 'drop' && message.to === server && ['decided', 'heartbeat'].includes(category)
+    );
+  }
+  return marks.filter(
+    (mark) => mark.kind === 'decide' && actions.some((one) => isMissed(mark, one)),
+  );
+}
+
+/** The messages from which servers learned what they had missed, or that they no longer lead. */
+function selectCatchUp(
+  recent: RecentEvents,
+  catchUp: readonly TraceMark[],
+  actions: readonly Action[],
+): readonly TracedMessage[] {
+  const repairedAt = actions.find(isRepair)?.eventIndex ?? Infinity;
+  const deposed = recent.marks.filter(
+    ({ kind, eventIndex }) => kind === 'stepDown' && eventIndex > repairedAt,
+  );
+  const causes = [...deposed.slice(-1), ...catchUp.slice(-MAX_CATCH_UP_MESSAGES)].flatMap(
+    ({ eventIndex }) => getCause(recent, eventIndex) ?? [],
+  );
+  // A server can also find out by a round of its own.
+  const own = causes.findLast(({ message }) => getMessageCategory(message) === 'accepted');
+  return [
+    ...(own ? selectLatestRound(recent.messages.filter(({ id }) => id <= own.id)) : []),
+    ...causes,
+  ];
+}
+
+/** The prepare that the promise answered and the accepts that followed, unless a request has them. */
+function selectAdoptionRound(
+  recent: RecentEvents,
+  { promise, accepts }: Adoption,
+  requests: readonly RequestRoute[],
+): readonly TracedMessage[] {
+  if (
+    requests.some(({ messages }) => messages.some((one) => accepts.some(({ id }) => id === one.id)))
+  )
+    return [];
+  const prepare = promise && getCause(recent, promise.sentEventIndex);
+  return [...(prepare ? [prepare] : []), ...accepts.filter(({ fate }) => fate !== 'crashed')];
+}
+
+/** For rounds whose request is no longer recent, such as those of dueling proposers. */
+function selectLatestRound(recent: Messages): Messages {
+  const slot = recent.findLast(({ view }) => view.slots)?.view.slots?.[0] ?? -1;
+  const about = recent.filter(({ message }) => isMessageAboutSlot(message, slot));
+  const { progress, failure } = selectRounds(groupRounds(about));
+  return progress.length > 0 ? [...progress, ...failure] : getLatestBroadcast(recent);
+}

@@ -1,0 +1,106 @@
+import { bisectRight } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import type { ClusterEvent } from '../../protocol-api/world';
+import type { Snapshot } from '../../scenario/run';
+import type { BranchRecords } from '../indexes/branchRecords';
+import {
+  getMessageFateAt,
+  type RunTrace,
+  type TracedMessage,
+  type TraceMark,
+} from '../indexes/runTrace';
+import { createSelection, getMessageEndedAt, isRoutine, select } from '../indexes/traceSelections';
+import { isCrashed } from '../playback/visibleChanges';
+import type { Messages, RecentMessage } from './rounds';
+
+/** One branch of a run, up to a cursor. */
+export interface RunSource {
+  readonly trace: RunTrace;
+  readonly records: Pick<BranchRecords, 'eventAt' | 'recordAt'>;
+  readonly eventIndex: number;
+  readonly snapshot: Snapshot;
+}
+
+/** A fault or repair that the user or a script made. */
+export interface Action {
+  readonly eventIndex: number;
+  readonly event: ClusterEvent;
+  /** The message that was dropped, held, released or duplicated. */
+  readonly message: TracedMessage | undefined;
+}
+
+/** The end of a run, oldest first. An explanation reads nothing older, which bounds its work. */
+export interface RecentEvents extends RunSource {
+  readonly messages: Messages;
+  /** Where a server decided a slot, became leader or stepped down. */
+  readonly marks: readonly TraceMark[];
+  readonly actions: readonly Action[];
+}
+
+/** A round takes five messages per server. */
+const MESSAGES_PER_SERVER = 25;
+const MAX_ACTIONS = 20;
+
+const selectMessages = createSelection<TracedMessage>(
+  (one) => !isHousekeeping(one),
+  ({ sentEventIndex }) => sentEventIndex,
+);
+const selectMarks = createSelection<TraceMark>(
+  ({ kind }) => kind === 'decide' || kind === 'lead' || kind === 'stepDown',
+  ({ eventIndex }) => eventIndex,
+);
+
+/** These can go on for ever, and would push the last request out of reach. */
+function isHousekeeping(traced: TracedMessage): boolean {
+  if (!isRoutine(traced)) return false;
+  const category = getMessageCategory(traced.message);
+  if (category === 'request') return !isClerk(traced.from);
+  return ['heartbeat', 'heartbeat-reply', 'ack', 'decided'].includes(category);
+}
+
+const getLimit = ({ snapshot }: RunSource): number =>
+  MESSAGES_PER_SERVER * snapshot.world.nodes.length;
+
+export const getRecentMarks = (source: RunSource): readonly TraceMark[] =>
+  selectMarks(source.trace.marks).latest(source.eventIndex, getLimit(source));
+
+/** @param slot keeps only the messages of this slot */
+export function getRecentEvents(source: RunSource, slot: number | null): RecentEvents {
+  const { trace, records, eventIndex, snapshot } = source;
+  const marks = getRecentMarks(source);
+  const selection =
+    slot === null
+      ? selectMessages(trace.messages)
+      : select(trace, { slot, showsRoutine: false, showsPolls: false }).messages;
+  const sent = selection.latest(eventIndex, getLimit(source));
+  const effects = new Set([
+    ...sent.map(({ sentEventIndex }) => sentEventIndex),
+    ...marks.flatMap((mark) => (mark.kind === 'stepDown' ? [] : mark.eventIndex)),
+  ]);
+  const messages = sent.map((one): RecentMessage => {
+    const fate = getMessageFateAt(one, eventIndex) ?? 'underWay';
+    const endEventIndex = fate === 'underWay' ? Infinity : (one.endEventIndex ?? Infinity);
+    const hadEffect = fate === 'received' && effects.has(endEventIndex);
+    const isDoomed = fate === 'underWay' && isCrashed(snapshot.world, one.to);
+    const view = describeMessage(one.message);
+    return { ...one, fate: isDoomed ? 'crashed' : fate, endEventIndex, hadEffect, view };
+  });
+  const end = slot === null ? bisectRight(trace.actions, eventIndex) : 0;
+  const actions = trace.actions.slice(Math.max(0, end - MAX_ACTIONS), end).flatMap((index) => {
+    const event = records.eventAt(index);
+    const message = event && 'wire' in event ? trace.messages[event.wire - 1] : undefined;
+    return event ? { eventIndex: index, event, message } : [];
+  });
+  return { trace, records, eventIndex, snapshot, messages, marks, actions };
+}
+
+/** The message whose arrival was this event. */
+export const getCause = (
+  { trace, records }: RunSource,
+  eventIndex: number,
+): TracedMessage | undefined => getMessageEndedAt(trace, records.eventAt, eventIndex);
+
+export const isRepair = ({ event }: Action): boolean =>
+  ['restart', 'resume', 'heal', 'mend', 'hear', 'release'].includes(event.type);

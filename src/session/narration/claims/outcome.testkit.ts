@@ -1,0 +1,357 @@
+import { range } from 'd3-array';
+import { getSlotFacts } from '../../../check/recordFacts';
+import { describeMessage } from '../../../cluster/presenters';
+import { formatBallot } from '../../../paxos/ballot';
+import { formatValue } from '../../../paxos/ruleText';
+import { getLogProgress } from '../../queries/logMarkers';
+import { getLeaders } from '../requestOutlook';
+
+// Each sentence of a resting caption, and what must be true of the run when it appears. The claims
+// read the whole record of the run, and nothing of the explanation.
+
+const toAddresses = (names) =>
+  (names.match(/[SC]\d/g) ?? []).map((name) => Number(name[1]) + (name[0] === 'C' ? 100 : 0));
+const toAddress = (name) => toAddresses(name)[0];
+
+/** @param getUndisturbedAt when the last answer would have come without the clicks */
+export function observeRun({ session: { record }, state }, getUndisturbedAt) {
+  const { snapshot, eventIndex, trace } = state();
+  const steps = range(1, eventIndex + 1).map((index) => ({
+    index,
+    event: record.eventAt(index),
+    ...record.recordAt(index),
+  }));
+  const messages = trace.messages
+    .filter(({ sentEventIndex }) => sentEventIndex <= eventIndex)
+    .map((one) => ({ ...one, ...describeMessage(one.message) }));
+  const slots = range(60).map((slot) => ({ slot, ...getSlotFacts(snapshot.facts, slot) }));
+  const actions = steps.filter(
+    ({ event }) => !['deliver', 'fire', 'call', 'wait'].includes(event.type),
+  );
+  const lastCrash = actions.findLast(({ event }) => event.type === 'crash');
+  return {
+    ...snapshot,
+    snapshot,
+    record,
+    trace,
+    steps,
+    messages,
+    slots,
+    actions,
+    lastCrash,
+    last: actions.at(-1),
+    getUndisturbedAt,
+  };
+}
+
+const isChosen = ({ facts }, value, slots) =>
+  slots.some(({ slot }) =>
+    getSlotFacts(facts, slot).chosen.some((one) => formatValue(one.value) === value),
+  );
+const hasDone = (run, type, server) =>
+  run.actions.some(({ event }) => event.type === type && event.node === server);
+const getDropped = (run) => run.messages.filter(({ fate }) => fate === 'dropped');
+const isUp = (run, server) => run.world.nodes[server - 1].status === 'up';
+const isMajority = (run, servers) => 2 * new Set(servers).size > run.world.nodes.length;
+const fired = (run, server, pattern) =>
+  run.steps
+    .filter(({ node }) => node === server)
+    .flatMap(({ explanations }) => explanations.filter(({ rule }) => pattern.test(rule)));
+const sentBeforeCrash = (run, category) =>
+  run.messages.some(
+    (one) =>
+      one.category === category &&
+      one.from === run.lastCrash.event.node &&
+      one.sentEventIndex < run.lastCrash.index &&
+      one.endEventIndex > run.lastCrash.index,
+  );
+const wasServedOnce = (run, client, server) =>
+  run.facts.calls.some(
+    ({ clerk, tries, answeredBy }) => clerk === client && tries.length > 1 && answeredBy === server,
+  ) && isEachAppliedOnce(run, server);
+function isEachAppliedOnce(run, server) {
+  const since =
+    run.actions.findLast(({ event }) => event.type === 'restart' && event.node === server)?.index ??
+    0;
+  const applied = fired(
+    { steps: run.steps.slice(since) },
+    server,
+    /^(replica|service)\.apply$/,
+  ).map(({ because }) => because.operation);
+  return new Set(applied).size === applied.length;
+}
+/** The proposer sent accepts for the value in the slot and ballot that a report was about. */
+const hasProposed = (run, proposer, value, wasReported) =>
+  run.messages.some(
+    (accept) =>
+      accept.category === 'accept' &&
+      accept.from === proposer &&
+      formatValue(accept.values[0].value) === value &&
+      wasReported(accept, accept.values[0].slot),
+  );
+const getApplied = (run, server) => getLogProgress(run.snapshot, server).applied ?? -1;
+const isLevel = (run, server) =>
+  run.world.nodes.every(({ address }) => getApplied(run, address) <= getApplied(run, server));
+const hasLearnedSince = (run, server, index) =>
+  run.trace.marks.some(
+    (mark) => mark.kind === 'decide' && mark.server === server && mark.eventIndex > index,
+  );
+
+const SERVERS = '((?:S\\d(?:, | and )?)+)';
+const VERB_TYPES = { crashed: 'crash', restarted: 'restart' };
+
+/** The clauses of the first sentence. */
+const ACTIONS = [
+  [
+    /^(The leader )?(S\d) crashed(?: (after|before) (.+) was chosen)?$/,
+    (run, role, name, when, value) => {
+      const before = run.record.snapshotAt(run.lastCrash.index - 1);
+      return (
+        run.lastCrash.event.node === toAddress(name) &&
+        Boolean(role) === getLeaders(before.world).includes(toAddress(name)) &&
+        (!when ||
+          (isChosen(run, value, run.slots) &&
+            isChosen(before, value, run.slots) === (when === 'after')))
+      );
+    },
+  ],
+  [
+    new RegExp(`${SERVERS} (?:is|are) down`),
+    (run, names) => toAddresses(names).every((one) => !isUp(run, one)),
+  ],
+  [
+    new RegExp(`${SERVERS} (crashed|restarted)(?:(?:, | and )(crashed|restarted))?`),
+    (run, names, ...verbs) =>
+      toAddresses(names).every((one) =>
+        verbs.every((verb) => !verb || hasDone(run, VERB_TYPES[verb], one)),
+      ),
+  ],
+  [
+    /([SC]\d)’s “?([a-z -]+?)(?:” message)?(?: to (S\d))? was dropped/,
+    (run, from, name, to) =>
+      getDropped(run).some(
+        (one) =>
+          one.from === toAddress(from) && one.name === name && (!to || one.to === toAddress(to)),
+      ),
+  ],
+  [/(\d+) [^,]*?s were dropped/, (run, count) => getDropped(run).length >= Number(count)],
+  [
+    /[Tt]he network is partitioned|links? (?:from .*|between .*)?(?:is|are) cut/,
+    (run) => run.world.cuts.length > 0,
+  ],
+  [
+    /[Tt]he network was (partition|heal)ed(?:(?:, | and )was (partition|heal)ed)?/,
+    (run, ...types) =>
+      types.every((type) => !type || run.actions.some(({ event }) => event.type === type)),
+  ],
+  [/^There were several faults and repairs$/, (run) => run.actions.length > 3],
+];
+
+const CONSEQUENCES = [
+  [
+    /^(S\d)’s promise reported (.+), so (S\d) had to propose it(?: again)?$/,
+    (run, from, value, to) =>
+      hasProposed(run, toAddress(to), value, (accept, slot) =>
+        run.messages.some(
+          (one) =>
+            one.from === toAddress(from) &&
+            one.fate === 'received' &&
+            one.endEventIndex <= accept.sentEventIndex &&
+            formatBallot(one.ballot) === formatBallot(accept.ballot) &&
+            one.reports.some((vote) => vote.slot === slot && formatValue(vote.value) === value),
+        ),
+      ),
+  ],
+  [
+    /^(S\d) had itself accepted (.+), so it had to propose it(?: again)?$/,
+    (run, name, value) =>
+      hasProposed(run, toAddress(name), value, (accept, slot) =>
+        run.slots[slot].ballots.some(
+          (vote) =>
+            vote.ballot.server !== accept.from &&
+            vote.acceptors.includes(accept.from) &&
+            formatValue(vote.value) === value,
+        ),
+      ),
+  ],
+  [
+    /^A no-op filled the hole in \w+ (\d+)$/,
+    (run, slot) =>
+      run.slots[slot].chosen[0].value === 'no-op' &&
+      run.slots[Number(slot) + 1].proposed.length > 0,
+  ],
+  [
+    /^(S\d) (?:took over|was elected again)$/,
+    (run, name) =>
+      getLeaders(run.world).includes(toAddress(name)) &&
+      run.trace.marks.some(
+        ({ kind, server, eventIndex }) =>
+          kind === 'lead' && server === toAddress(name) && eventIndex > run.actions[0].index,
+      ),
+  ],
+  [
+    /^(C\d) retried and was served once, by (S\d)$/,
+    (run, client, server) => wasServedOnce(run, toAddress(client), toAddress(server)),
+  ],
+  [
+    /^(C\d) retried, and (S\d) answered without applying (.+) again$/,
+    (run, client, server, value) =>
+      wasServedOnce(run, toAddress(client), toAddress(server)) &&
+      fired(run, toAddress(server), /duplicate/).some(
+        ({ because }) => formatValue(because.operation) === value,
+      ),
+  ],
+  [
+    /^(S\d) sent its accept again$/,
+    (run, name) =>
+      run.messages.some(
+        ({ from, category, routine }) =>
+          from === toAddress(name) && category === 'accept' && routine === 'retry',
+      ),
+  ],
+  [
+    /^(S\d) tried again with ballot (\S+)$/,
+    (run, name, ballot) =>
+      fired(run, toAddress(name), /^proposer\.(retry|start)$/)
+        .slice(1)
+        .some(({ because }) => formatBallot(because.ballot) === ballot),
+  ],
+  [
+    /^(S\d) saw a higher ballot and stepped down$/,
+    (run, name) =>
+      !getLeaders(run.world).includes(toAddress(name)) &&
+      run.trace.marks.some(({ kind, server }) => kind === 'stepDown' && server === toAddress(name)),
+  ],
+  [
+    new RegExp(`^${SERVERS} learned the decision later(?:, from (S\\d))?$`),
+    (run, names, from) =>
+      toAddresses(names).every((server) =>
+        getDropped(run).some(
+          ({ to, endEventIndex }) =>
+            to === server &&
+            run.trace.marks.some(
+              (mark) =>
+                mark.kind === 'decide' &&
+                mark.server === server &&
+                mark.eventIndex > endEventIndex &&
+                (!from || run.steps[mark.eventIndex - 1].ended?.wire.from === toAddress(from)),
+            ),
+        ),
+      ),
+  ],
+  [
+    new RegExp(`^${SERVERS} (caught|began to catch) up on the missed decisions$`),
+    (run, names, verb) =>
+      toAddresses(names).every(
+        (one) =>
+          hasLearnedSince(run, one, run.actions[0].index) &&
+          (verb !== 'caught' || isLevel(run, one)),
+      ),
+  ],
+  [/^Its reply was already on its way$/, (run) => sentBeforeCrash(run, 'reply')],
+  [/^Its decision was already on its way$/, (run) => sentBeforeCrash(run, 'decided')],
+  [
+    /^Its vote still counted$/,
+    (run) =>
+      run.slots.some(({ chosen }) => chosen[0]?.acceptors.includes(run.lastCrash.event.node)),
+  ],
+  [
+    /^Another copy of (.+) reached the leader (S\d)$/,
+    (run, value, name) =>
+      run.messages.some(
+        ({ category, to, fate }) =>
+          category === 'request' && to === toAddress(name) && fate === 'received',
+      ) &&
+      run.slots.some(
+        ({ chosen: [one] }) =>
+          one?.ballot.server === toAddress(name) && formatValue(one.value) === value,
+      ),
+  ],
+  [
+    /^(S\d) replied too$/,
+    (run, name) => run.facts.calls.some(({ answeredBy }) => answeredBy === toAddress(name)),
+  ],
+  [
+    /^A majority had already accepted (.+)$/,
+    (run, value) => isChosen(run.record.snapshotAt(run.last.index), value, run.slots),
+  ],
+  [
+    new RegExp(`^${SERVERS} were (?:still )?a majority$`),
+    (run, names) => {
+      const servers = toAddresses(names);
+      const hasAnswered = (server, ballot, category) =>
+        server === ballot.server ||
+        run.messages.some(
+          (one) =>
+            one.from === server &&
+            one.category === category &&
+            one.fate === 'received' &&
+            formatBallot(one.ballot) === formatBallot(ballot),
+        );
+      const ballots = run.slots.flatMap(({ chosen }) => chosen.map(({ ballot }) => ballot));
+      return (
+        isMajority(run, servers) &&
+        ballots.some((ballot) =>
+          ['promise', 'accepted'].some((kind) =>
+            servers.every((one) => hasAnswered(one, ballot, kind)),
+          ),
+        )
+      );
+    },
+  ],
+  [
+    new RegExp(`^${SERVERS} can still reach a majority, which is enough to go on$`),
+    (run, names) =>
+      isMajority(run, toAddresses(names)) && toAddresses(names).every((one) => isUp(run, one)),
+  ],
+  [
+    /^Every server can reach a majority$/,
+    (run) => run.world.nodes.every(({ address }) => isUp(run, address)),
+  ],
+  [
+    /^No majority: /,
+    (run) =>
+      !isMajority(
+        run,
+        range(1, run.world.nodes.length + 1).filter((one) => isUp(run, one)),
+      ),
+  ],
+  [/^No server can reach a majority: /, (run) => run.world.cuts.length > 0],
+  [/^(S\d) has no decision to catch up on$/, (run, name) => isLevel(run, toAddress(name))],
+  [
+    /^(S\d) is still behind the others$/,
+    (run, name) =>
+      !isLevel(run, toAddress(name)) ||
+      run.slots.some(
+        ({ learned }) =>
+          learned.length > 0 && learned.every(({ server }) => server !== toAddress(name)),
+      ),
+  ],
+  [
+    /^(C\d) (got its answer|is still waiting)$/,
+    (run, name, state) =>
+      (run.facts.calls.findLast(({ clerk }) => clerk === toAddress(name)).returnedAt === null) ===
+      (state !== 'got its answer'),
+  ],
+];
+
+const NO_DELAY = ', so the answer was not delayed';
+
+/** The sentences of a resting caption that are false, or that no claim covers. */
+export function findFalseSentences(caption, run) {
+  const [first, ...rest] = caption.slice(0, -1).split('. ');
+  const holds =
+    (sentence) =>
+    ([pattern, check]) =>
+      check(run, ...pattern.exec(sentence).slice(1));
+  const clauses = ACTIONS.filter(([pattern]) => pattern.test(first));
+  return [
+    ...(clauses.length > 0 && clauses.every(holds(first)) ? [] : [first]),
+    ...rest.filter((whole) => {
+      const sentence = whole.replace(NO_DELAY, '');
+      const answeredAt = Math.max(...run.facts.calls.map(({ returnedAt }) => returnedAt));
+      if (sentence !== whole && answeredAt !== run.getUndisturbedAt()) return true;
+      return !CONSEQUENCES.filter(([pattern]) => pattern.test(sentence)).some(holds(sentence));
+    }),
+  ];
+}

@@ -1,0 +1,302 @@
+import { max } from 'd3-array';
+import { getSlotFacts } from '../../check/recordFacts';
+import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
+import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
+import { compareBallots, formatBallot } from '../../paxos/ballot';
+import { type PhraseOrString, phrase } from '../../paxos/phrase';
+import { formatValue } from '../../paxos/ruleText';
+import { NO_OP } from '../../paxos/value';
+import type { Run } from '../../scenario/run';
+import { type Address, formatAddress } from '../../sim/address';
+import type { RequestRoute } from '../explanation/explainRequest';
+import type { RunExplanation } from '../explanation/explainRun';
+import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
+import type { Phase } from '../explanation/rounds';
+import type { BranchRecords } from '../indexes/branchRecords';
+import { getHighestSlot } from '../queries/logCells';
+import { getLogProgress } from '../queries/logMarkers';
+import { formatServerList } from './describeEnvironment';
+import { findClusterObstacle, getCutOffServers, isUp } from './obstacles';
+import { getProtocolLabels } from './protocolLabels';
+import { getLeaders, lookAhead } from './requestOutlook';
+
+export interface OutcomeSource extends RunSource, RunExplanation {
+  readonly records: BranchRecords;
+  readonly run: Run;
+}
+
+/** One sentence on what came of the user's actions, without its full stop. */
+export interface Consequence {
+  readonly text: PhraseOrString;
+  /** The event that it is about. */
+  readonly at: number;
+}
+
+/** The most important first. */
+export function findConsequences(source: OutcomeSource): readonly Consequence[] {
+  const [request] = source.requests;
+  const end = request?.endedAt ?? -1;
+  const met = request && (source.actions[0]?.eventIndex ?? 0) <= end ? request : undefined;
+  const changes = [
+    describeAdoption(source),
+    met && describeNoOp(source, met),
+    describeTakeover(source),
+    met && describeRetry(source, met),
+    met && describeRepeat(met),
+    describeStepDown(source),
+    describeCatchUp(source),
+  ].filter((one) => one !== undefined);
+  const sentAt = met?.answer?.sentEventIndex ?? end;
+  const isUndisturbed =
+    met?.choice &&
+    Number.isFinite(end) &&
+    !changes.some(({ at, isAside }) => at <= sentAt && !isAside);
+  const reason = met && isUndisturbed ? describeWhyUndisturbed(source, met) : undefined;
+  const all = [...(reason ? [reason] : []), ...changes];
+  return all.length > 0 && Number.isFinite(end) ? all : [...all, describeState(source, met)];
+}
+
+/** `isAside` is true of what the answer did not wait for. */
+type Change = (Consequence & { readonly isAside?: boolean }) | undefined;
+
+function describeAdoption({ adoption, choices }: OutcomeSource): Change {
+  if (!adoption) return undefined;
+  const { promise, eventIndex, slot } = adoption;
+  const [proposer, value] = [formatAddress(adoption.proposer), formatValue(adoption.value)];
+  const again = choices.some((one) => one.slot === slot && one.eventIndex < eventIndex)
+    ? ' again'
+    : '';
+  return {
+    at: eventIndex,
+    text: promise
+      ? phrase`${formatAddress(promise.from)}’s promise reported ${value}, so ${proposer} had to propose it${again}`
+      : phrase`${proposer} had itself accepted ${value}, so it had to propose it${again}`,
+  };
+}
+
+function describeNoOp({ snapshot, adoption }: OutcomeSource, { filling }: RequestRoute): Change {
+  if (filling?.value !== NO_OP || adoption?.slot === filling.slot) return undefined;
+  const slot = `${getProtocolLabels(snapshot.protocol).position} ${filling.slot}`;
+  return { at: filling.eventIndex, text: `A no-op filled the hole in ${slot}` };
+}
+
+function describeTakeover({ marks, snapshot, records, actions, firstStep }: OutcomeSource): Change {
+  const since = actions[0]?.eventIndex ?? firstStep;
+  const leaders = getLeaders(snapshot.world);
+  const lead = marks.findLast(
+    ({ kind, server, eventIndex }) =>
+      kind === 'lead' && eventIndex >= since && leaders.includes(server),
+  );
+  if (!lead) return undefined;
+  const before = records.snapshotAt(Math.max(0, since - 1));
+  const verb =
+    before && getLeaders(before.world).includes(lead.server) ? 'was elected again' : 'took over';
+  // It comes before an adoption in the same event.
+  return { at: lead.eventIndex - 0.5, text: `${formatAddress(lead.server)} ${verb}` };
+}
+
+function describeRetry(
+  { records, snapshot }: OutcomeSource,
+  { retry, answer, value }: RequestRoute,
+): Change {
+  if (!retry || !answer) return undefined;
+  const [client, server] = [retry.from, retry.to].map(formatAddress);
+  const isCached = records
+    .recordAt(answer.sentEventIndex)
+    ?.explanations.some(({ rule }) => rule === 'replica.duplicate' || rule === 'service.duplicate');
+  const served = isCached
+    ? phrase`, and ${server ?? ''} answered without applying ${formatValue(value)} again`
+    : ` and was served once, by ${server}`;
+  // A bug can apply an operation twice.
+  const hasBug = (snapshot.world.broken ?? []).length > 0;
+  return {
+    at: answer.sentEventIndex,
+    text: phrase`${client ?? ''} retried${hasBug ? '' : served}`,
+  };
+}
+
+/** The requests of a phase that were answered in time to count. */
+const getCounted = ({ requests, replies, completedAt }: Phase) =>
+  requests.filter((request) =>
+    replies.some(
+      ({ fate, sentEventIndex, endEventIndex }) =>
+        fate === 'received' &&
+        endEventIndex <= completedAt &&
+        sentEventIndex === request.endEventIndex,
+    ),
+  );
+
+function describeRepeat({ round, messages }: RequestRoute): Change {
+  if (!round || !Number.isFinite(round.phase2.completedAt)) return undefined;
+  const { ballot, phase1, phase2 } = round;
+  const proposer = formatAddress(ballot.server);
+  const resent = getCounted(phase2).find(({ view }) => view.routine === 'retry');
+  if (resent) return { at: resent.sentEventIndex, text: `${proposer} sent its accept again` };
+  const [prepare] = phase1.requests;
+  const hasFailed = messages.some(
+    ({ from, to, message }) =>
+      [from, to].includes(ballot.server) &&
+      getMessageBallot(message)?.server === ballot.server &&
+      compareBallots(getMessageBallot(message), ballot) < 0,
+  );
+  if (!prepare || prepare.view.coversAllSlots || !hasFailed) return undefined;
+  return {
+    at: prepare.sentEventIndex,
+    text: `${proposer} tried again with ballot ${formatBallot(ballot)}`,
+  };
+}
+
+function describeStepDown({ marks, actions, records, snapshot }: OutcomeSource): Change {
+  const repair = actions.find(isRepair);
+  const before = repair && records.snapshotAt(repair.eventIndex);
+  const former = before ? getLeaders(before.world) : [];
+  const mark = marks.findLast(
+    ({ kind, server, eventIndex }) =>
+      kind === 'stepDown' && former.includes(server) && eventIndex > (repair?.eventIndex ?? 0),
+  );
+  if (!mark || getLeaders(snapshot.world).includes(mark.server)) return undefined;
+  return {
+    at: mark.eventIndex,
+    text: `${formatAddress(mark.server)} saw a higher ballot and stepped down`,
+    isAside: true,
+  };
+}
+
+function describeCatchUp(source: OutcomeSource): Change {
+  const { catchUp, actions } = source;
+  const last = catchUp.at(-1);
+  if (!last) return undefined;
+  const about = { at: last.eventIndex, isAside: true };
+  const servers = [...new Set(catchUp.map(({ server }) => server))].sort();
+  const who = formatServerList(servers);
+  const cause = getCause(source, last.eventIndex);
+  if (!actions.some(isRepair)) {
+    const from = cause && servers.length === 1 ? `, from ${formatAddress(cause.from)}` : '';
+    return { ...about, text: `${who} learned the decision later${from}` };
+  }
+  const verb = servers.some((one) => isBehind(source, one)) ? 'began to catch up' : 'caught up';
+  return { ...about, text: `${who} ${verb} on the missed decisions` };
+}
+
+function isBehind({ snapshot }: OutcomeSource, server: Address): boolean {
+  const getApplied = (one: Address): number => getLogProgress(snapshot, one).applied ?? -1;
+  const { learned } = getSlotFacts(snapshot.facts, getHighestSlot(snapshot));
+  return (
+    (learned.length > 0 && !learned.some((one) => one.server === server)) ||
+    getApplied(server) < (max(snapshot.world.nodes, ({ address }) => getApplied(address)) ?? -1)
+  );
+}
+
+/** Why a request went through as usual. Of several reasons, the majority is the one to name. */
+function describeWhyUndisturbed(
+  source: OutcomeSource,
+  request: RequestRoute,
+): Consequence | undefined {
+  const faults = source.actions.filter(
+    (one) => one.eventIndex <= request.endedAt && one.event.type !== 'duplicate',
+  );
+  if (faults.length === 0 && source.actions.length > 0) return undefined;
+  const [only, other] = faults;
+  const phase =
+    faults.every(
+      ({ message }) =>
+        message && ['prepare', 'promise'].includes(getMessageCategory(message.message)),
+    ) && only
+      ? 'phase1'
+      : 'phase2';
+  const reason =
+    (only && !other && describeHarmlessFault(only, request)) ||
+    describeMajority(source, request, phase);
+  if (!reason) return undefined;
+  const delay = isUndelayed(source, request) ? ', so the answer was not delayed' : '';
+  return { at: only?.eventIndex ?? 0, text: phrase`${reason}${delay}` };
+}
+
+/** Null if the fault took one server out of a majority. */
+function describeHarmlessFault(
+  { event, message, eventIndex }: Action,
+  { answer, choice, value }: RequestRoute,
+): PhraseOrString | null {
+  if (!choice) return null;
+  const proposer = choice.ballot.server;
+  if (event.type === 'crash') {
+    if (event.node === answer?.from) return 'Its reply was already on its way';
+    if (event.node === proposer) return 'Its decision was already on its way';
+    return choice.acceptors.includes(event.node) ? 'Its vote still counted' : null;
+  }
+  if (event.type !== 'drop' || !message) return null;
+  const category = getMessageCategory(message.message);
+  if (['prepare', 'promise', 'accept', 'accepted'].includes(category)) return null;
+  if (category === 'request')
+    return phrase`Another copy of ${formatValue(value)} reached the leader ${formatAddress(proposer)}`;
+  if (category === 'reply' && answer) return `${formatAddress(answer.from)} replied too`;
+  return choice.eventIndex < eventIndex
+    ? phrase`A majority had already accepted ${formatValue(value)}`
+    : null;
+}
+
+function describeMajority(
+  { snapshot, actions }: OutcomeSource,
+  { round, slot }: RequestRoute,
+  phase: 'phase1' | 'phase2',
+): string | null {
+  if (!round || slot === null || !Number.isFinite(round[phase].completedAt)) return null;
+  const others = new Set(getCounted(round[phase]).map(({ to }) => to));
+  const size = getQuorumSizeAt(snapshot.world, slot);
+  const members = others.size < size ? others.add(round.ballot.server) : others;
+  if (members.size < size) return null;
+  return `${formatServerList([...members].sort())} were ${actions.some(isRepair) ? '' : 'still '}a majority`;
+}
+
+/** Plays the run again without the actions. With uneven delays, the same time would be a coincidence. */
+function isUndelayed(
+  { run, records, snapshot, actions }: OutcomeSource,
+  { answer, endedAt }: RequestRoute,
+): boolean {
+  const since = actions[0]?.eventIndex;
+  const before = since === undefined ? undefined : records.snapshotAt(since - 1);
+  if (!before || answer?.message.kind !== 'reply') return false;
+  const { weather, delivery } = before.world;
+  const isEven = weather.delay[0] === weather.delay[1] && weather.loss + weather.replyLoss === 0;
+  const hasOtherInput =
+    snapshot.facts.calls.length > before.facts.calls.length || snapshot.world.weather !== weather;
+  if (!isEven || hasOtherInput || delivery !== 'auto') return false;
+  const { finishesAt } = lookAhead(run, before, { client: answer.to, id: answer.message.id });
+  return finishesAt === records.eventAt(endedAt)?.at;
+}
+
+/** Where things stand if nothing else came of the actions, or if a request is still open. */
+function describeState(source: OutcomeSource, request: RequestRoute | undefined): Consequence {
+  const { snapshot, actions } = source;
+  const { world } = snapshot;
+  const at = Number.POSITIVE_INFINITY;
+  if (request) {
+    const value = formatValue(request.value);
+    const isOver = Number.isFinite(request.endedAt);
+    if (request.attempts.length === 0)
+      return {
+        at,
+        text: request.choice ? phrase`${value} is chosen` : phrase`${value} is not chosen`,
+      };
+    return {
+      at,
+      text: `${formatAddress(request.first.from)} ${isOver ? 'got its answer' : 'is still waiting'}`,
+    };
+  }
+  const obstacle = findClusterObstacle(snapshot);
+  if (obstacle) return { at, text: obstacle.text.replace(/\.$/, '') };
+  const event = actions.at(-1)?.event;
+  if (event?.type === 'restart')
+    return {
+      at,
+      text: `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`,
+    };
+  const up = getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((one) => isUp(world, one));
+  const cutOff = getCutOffServers(snapshot, up);
+  const connected = up.filter((one) => !cutOff.includes(one));
+  const text =
+    connected.length === world.nodes.length
+      ? 'Every server can reach a majority'
+      : `${formatServerList(connected)} can still reach a majority, which is enough to go on`;
+  return { at, text };
+}

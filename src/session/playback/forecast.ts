@@ -1,0 +1,99 @@
+import { isExternalEvent } from '../branches/externalEvents';
+import type { RunSource } from '../explanation/recentEvents';
+import type { BranchRecords } from '../indexes/branchRecords';
+import { createRunTraceBuilder } from '../indexes/runTrace';
+import { isHeartbeat } from '../narration/messageTitles';
+import type { CurrentBranchReader } from '../session';
+import { type BranchStep, isCollection, isVisibleChange } from './visibleChanges';
+
+/** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
+export interface Forecast extends RunSource {
+  readonly records: BranchRecords;
+}
+
+/** A run that takes longer to rest has no forecast. */
+const MAX_STEPS = 500;
+/** After this many routine events per server, the run counts as resting. */
+const QUIET_STEPS_PER_SERVER = 20;
+
+interface Attempt {
+  readonly start: RunSource;
+  readonly steps: readonly BranchStep[];
+  readonly forecast: Forecast | null;
+}
+
+const LATEST_ATTEMPTS = new WeakMap<CurrentBranchReader, Attempt>();
+
+/**
+ * The same object is returned for as long as the run follows it.
+ * @param mayBegin whether to simulate if there is no forecast yet
+ */
+export function getForecast(
+  record: CurrentBranchReader,
+  now: RunSource,
+  mayBegin: boolean,
+): Forecast | null {
+  const latest = LATEST_ATTEMPTS.get(record);
+  if (latest && isOnCourse(latest, now)) return latest.forecast;
+  if (!mayBegin) return null;
+  const attempt = simulate(record, now);
+  LATEST_ATTEMPTS.set(record, attempt);
+  return attempt.forecast;
+}
+
+function isOnCourse(
+  { start, steps }: Attempt,
+  { eventIndex, snapshot, trace }: RunSource,
+): boolean {
+  if (eventIndex === start.eventIndex) return snapshot === start.snapshot;
+  const expected = steps[eventIndex - start.eventIndex - 1]?.after;
+  return (
+    expected?.world.now === snapshot.world.now &&
+    expected.world.sent === snapshot.world.sent &&
+    expected.facts.calls.length === snapshot.facts.calls.length &&
+    start.trace.messages === trace.messages &&
+    !trace.actions.some((index) => index > start.eventIndex && index <= eventIndex)
+  );
+}
+
+function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
+  const { run } = record.getCurrentRun();
+  const quiet = QUIET_STEPS_PER_SERVER * start.snapshot.world.nodes.length;
+  const steps: BranchStep[] = [];
+  let before = start.snapshot;
+  let length = 0;
+  while (steps.length < length + quiet) {
+    if (steps.length === MAX_STEPS) return { start, steps, forecast: null };
+    const eventIndex = start.eventIndex + steps.length + 1;
+    const event = record.eventAt(eventIndex) ?? run.next(before);
+    if (!event || isExternalEvent(event, before.world)) break;
+    const { state: after, record: outcome } = run.step(before, event);
+    // The next request gets a picture of its own.
+    if (after.facts.calls.length > before.facts.calls.length) break;
+    steps.push({ eventIndex, event, outcome, before, after });
+    const isArrival = outcome.ended !== null && !isHeartbeat(outcome.ended.wire.message);
+    if (
+      isArrival ||
+      (isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome))
+    )
+      length = steps.length;
+    before = after;
+  }
+  steps.length = length;
+  const trace = createRunTraceBuilder(run, start);
+  for (const { eventIndex, event, outcome, after } of steps)
+    trace.append(eventIndex, event, outcome, after.world);
+  const getStep = (eventIndex: number): BranchStep | undefined =>
+    steps[eventIndex - start.eventIndex - 1];
+  const forecast = {
+    trace: trace.snapshot(),
+    eventIndex: start.eventIndex + length,
+    snapshot: steps.at(-1)?.after ?? start.snapshot,
+    records: {
+      eventAt: (index: number) => getStep(index)?.event ?? record.eventAt(index),
+      recordAt: (index: number) => getStep(index)?.outcome ?? record.recordAt(index),
+      snapshotAt: (index: number) => getStep(index)?.after ?? record.snapshotAt(index),
+    },
+  };
+  return { start, steps, forecast };
+}

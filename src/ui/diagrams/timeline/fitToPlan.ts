@@ -1,0 +1,58 @@
+import { scaleLinear } from 'd3-scale';
+import { type Fit, fitToLabels, type Room } from './fitToLabels';
+import type { LaneLayout } from './geometry';
+import { getLabelRequests } from './labelRequests';
+import type { TimelineModel } from './model';
+import { cutBefore, getMoments } from './window';
+
+/** The width in em of a message or timer that has no place in the plan. */
+const UNPLANNED_WIDTH = 3;
+
+const FITS = new WeakMap<TimelineModel, { readonly key: string; readonly fit: Fit }>();
+
+/** Puts each step where it will be in the model's plan, or fits the model itself if it is not in that view yet. */
+export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): Fit {
+  const plan = whole.plan && fitOnce(whole.plan, lanes, room);
+  const steps = plan ? getMoments(plan.model).map(({ step }) => step) : [];
+  if (!plan || steps.length < 2 || whole.currentStep < plan.model.firstStep)
+    return fitToLabels(whole, lanes, room);
+
+  const model = cutBefore(whole, Math.max(whole.firstStep, plan.model.firstStep));
+  const scale = scaleLinear(
+    [plan.model.firstStep - 1, ...steps],
+    [0, ...steps.map(plan.xOf)],
+  ).clamp(true);
+  const getEnd = (start: number, planned: number | undefined): number =>
+    planned === undefined ? Math.min(room.width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
+  const ends = new Map<number, number>();
+  for (const { id, sent, end, status } of model.arrows)
+    if (status === 'pending')
+      ends.set(
+        end.step,
+        getEnd(sent.step, plan.model.arrows.find((one) => one.id === id)?.end.step),
+      );
+  for (const { lane, from, to, status } of model.waits ?? []) {
+    const planned = plan.model.waits?.find(
+      (one) => one.lane === lane && one.from.step === from.step,
+    );
+    if (status === 'running') ends.set(to.step, getEnd(model.currentStep, planned?.to.step));
+  }
+
+  const { form, omitted } = plan.detail;
+  const requests = getLabelRequests(model, lanes, form).map((request) =>
+    omitted?.has(request.key) ? { ...request, isOptional: true } : request,
+  );
+  const reserved = plan.reserved.flatMap((label) => {
+    const request = requests.find(({ key }) => key === label.request.key);
+    return request ? { ...label, request } : [];
+  });
+  return { ...plan, model, requests, reserved, xOf: (step) => ends.get(step) ?? scale(step) };
+}
+
+function fitOnce(plan: TimelineModel, lanes: LaneLayout, room: Room): Fit {
+  const key = [room.width, room.zoom, lanes.bottom].join();
+  const known = FITS.get(plan);
+  const fit = known?.key === key ? known.fit : fitToLabels(plan, lanes, room);
+  FITS.set(plan, { key, fit });
+  return fit;
+}
