@@ -166,7 +166,9 @@ function buildArrow(
   const focus = FOCUS[timeline.getEmphasis(message)];
   const isShort =
     style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
-  const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
+  const label = isShort
+    ? getFocusLabel(arrow, strong, snapshot, focus === 'evidence' && arrow.status !== 'dropped')
+    : arrow.lines;
   const [heading = [], ...rest] =
     isShort && isSlotNamed && arrow.category !== 'accept' ? omitParts(label, 'slot') : label;
   const client = [message.from, message.to].find((one) => getLane(one) !== one);

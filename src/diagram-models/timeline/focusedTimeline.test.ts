@@ -92,23 +92,23 @@ describe('a Put', () => {
     );
     expect(labels).toMatchInlineSnapshot(`
       [
-        "request a=x | prepare 1.S1 | promise | ★ chosen | accept a=x | accepted | decided | reply ok",
-        "request a=x | prepare 1.S1 | promise | ★ chosen | accept a=x | accepted | decided | reply ok",
-        "leader 1.S2 | request a=x | ★ chosen | accept 1.S2 a=x slot 1 | accepted | reply ok | heartbeat decided ≤ 1",
-        "leader 1.S2 | request a=x | ★ chosen | accept a=x | accepted | reply ok | heartbeat decided ≤ 1",
-        "leader 0.S3 | request a=x | ★ chosen | accept 0.S3 a=x slot 1 | accepted | decided | reply ok",
-        "leader 0.S5 | request a=x | accept 0.S5 a=x slot 1 | ★ chosen | accepted | decided | reply ok",
+        "request a=x | prepare 1.S1 | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply ok",
+        "request a=x | prepare 1.S1 | promise | ★ chosen by S1, S2, S3 | accept a=x | accepted | decided | reply ok",
+        "leader 1.S2 | request a=x | ★ chosen by S1, S2 | accept 1.S2 a=x slot 1 | accepted | reply ok | heartbeat decided ≤ 1",
+        "leader 1.S2 | request a=x | ★ chosen by S1, S2, S3 | accept a=x | accepted | reply ok | heartbeat decided ≤ 1",
+        "leader 0.S3 | request a=x | ★ chosen by S1, S3 | accept 0.S3 a=x slot 1 | accepted | decided | reply ok",
+        "leader 0.S5 | request a=x | accept 0.S5 a=x slot 1 | ★ chosen by S1, S2, S5 | accepted | decided | reply ok",
       ]
     `);
   });
 
-  test('leaves the replies after the majority pale, and a loss that changed nothing', () => {
+  test('leaves the replies after the majority pale, but not the user’s drop', () => {
     const run = open('basic');
     run.put();
     run.dropNext('accept', 1);
     run.rest();
     expect(run.strong()).toMatchInlineSnapshot(
-      `"request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S3, accepted S3>S1, decided S1>S2, decided S1>S3, reply S1>C1"`,
+      `"request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2 lost, accept S1>S3, accepted S3>S1, decided S1>S2, decided S1>S3, reply S1>C1"`,
     );
   });
 
@@ -131,23 +131,23 @@ describe('a Put', () => {
       [
         [
           "request C1>S1 lost, request C1>S2, prepare S2>S1, prepare S2>S3, promise S1>S2, accept S2>S1, accept S2>S3, accepted S1>S2, decided S2>S1, decided S2>S3, reply S2>C1",
-          "dropped | request a=x | timed out | retry a=x | prepare 1.S2 | promise | ★ chosen | accept a=x | accepted | decided | reply ok",
+          "request dropped | request a=x | timed out | retry a=x | prepare | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply ok",
         ],
         [
           "request C1>S1, accept S1>S2 lost, accept S1>S3 lost, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, reply S1>C1",
-          "request a=x | dropped | dropped | accept 1.S1 a=x | timed out | prepare 2.S1 | promise | ★ chosen | accept 2.S1 a=x | accepted | reply ok",
+          "request a=x | accept dropped | accept dropped | accept 1.S1 a=x | timed out | prepare 2.S1 | promise | ★ chosen by S1, S2 | accept 2.S1 a=x | accepted | reply ok",
         ],
         [
           "request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, decided S1>S2, decided S1>S3, reply S1>C1 lost, request C1>S2, reply S2>C1",
-          "request a=x | prepare 1.S1 | promise | ★ chosen | accept a=x | accepted | decided | dropped | reply ok | timed out | already applied | retry a=x | reply ok",
+          "request a=x | prepare 1.S1 | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply dropped | timed out | already applied | retry a=x | reply ok",
         ],
         [
           "request C1>S2, accept S2>S1 lost, accept S2>S3 lost, accept S2>S1, accept S2>S3, accepted S1>S2, reply S2>C1, heartbeat S2>S1, heartbeat S2>S3",
-          "leader 1.S2 | request a=x | accept 1.S2 a=x slot 1 | dropped | ★ chosen | accept 1.S2 a=x | accepted | reply ok | heartbeat decided ≤ 1",
+          "leader 1.S2 | request a=x | accept dropped | accept dropped | ★ chosen by S1, S2 | accepted | reply ok | heartbeat decided ≤ 1",
         ],
         [
           "request C1>S3, accept S3>S1 lost, accept S3>S2 lost, accept S3>S1, accept S3>S2, accepted S1>S3, decided S3>S1, decided S3>S2, reply S3>C1",
-          "leader 0.S3 | request a=x | dropped | accept 0.S3 a=x slot 1 | dropped | timed out | ★ chosen | accept 0.S3 a=x | accepted | decided | reply ok",
+          "leader 0.S3 | request a=x | accept dropped | accept 0.S3 a=x slot 1 | accept dropped | timed out | ★ chosen by S1, S3 | accept 0.S3 a=x | accepted | decided | reply ok",
         ],
       ]
     `);
@@ -223,12 +223,12 @@ test('without a slide, a race has its rejected round and a hole the round that f
   );
   expect(labels).toMatchInlineSnapshot(`
     [
-      "prepare 1.S1 | prepare 1.S3 | promise | accept pear | ★ plum chosen | accept plum | reject promised 1.S3 | accepted",
-      "crashed | hole in instance 0 | prepare 1.S2 | promise no vote | ★ chosen | accept no-op | accepted | reply ok",
-      "leader 1.S3 | accept 1.S2 pear slot 1 | preempted | reject promised 1.S3 | ★ plum chosen | accept 1.S3 plum | accepted",
-      "crashed | timed out | prepare 1.S3 | leader 1.S3 | promise accepted 1.S2 plum slot 2 | ★ no-op chosen | accept no-op slot 1 | accepted",
-      "leader 0.S3 | propose pear slot 2 | ★ chosen | accept 0.S3 pear | accepted | decided",
-      "leader 0.S3 | crashed | hole in slot 1 | ★ chosen | accept 0.S3 no-op | accepted",
+      "prepare 1.S1 | prepare 1.S3 | promise | accept pear | ★ plum chosen by S2, S3 | accept plum | reject promised 1.S3 | accepted",
+      "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 1 | hole in instance 0 | prepare | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op inst. 0 | reply ok",
+      "leader 1.S3 | accept 1.S2 pear slot 1 | preempted | reject promised 1.S3 | ★ plum chosen by S1, S3 | accept 1.S3 plum | accepted",
+      "★ plum chosen by S1, S2 | accept plum slot 2 | crashed | timed out | prepare | leader 1.S3 | promise accepted plum slot 2 | ★ no-op chosen by S1, S3",
+      "leader 0.S3 | propose pear slot 2 | ★ chosen by S1, S3 | accept 0.S3 pear | accepted | decided",
+      "leader 0.S3 | crashed | propose plum | ★ plum chosen by S2, S3 | accept 0.S3 plum slot 2 | hole in slot 1 | ★ no-op chosen by S2, S3 | accept 0.S3 no-op slot 1",
     ]
   `);
 });

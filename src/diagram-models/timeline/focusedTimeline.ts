@@ -40,7 +40,6 @@ const STYLE: Partial<TimelineStyle> = {
   namesHoles: true,
   isBesideLog: true,
   notesPast: false,
-  explainsChoices: true,
   drawsReplies: true,
 };
 
@@ -100,6 +99,8 @@ export function buildFocusedTimeline(
       ...STYLE,
       ...(options.isBare && { markers: 'network', hasFootnote: false }),
       unabridged: stepped?.id ?? null,
+      // A script's caption says it instead.
+      explainsChoices: !options.slide,
       chosenSlots: scripted || choices.length === 0 ? 'all' : choices.map(({ slot }) => slot),
       idleClients: hasNoClients ? snapshot.world.clerks.map(({ address }) => address) : [],
       noteKinds: [

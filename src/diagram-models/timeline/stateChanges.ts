@@ -44,6 +44,8 @@ export interface NoteLine {
   readonly past?: Label;
   /** The label with its values, for a picture in which it could be taken to mean another. */
   readonly explicit?: Label;
+  /** The label with its slot, for a picture of one value in several slots. */
+  readonly placed?: Label;
   /** A fault or repair, a choice, or the vote that forced one. */
   readonly isEvidence?: boolean;
 }
@@ -137,9 +139,13 @@ export function describeStateChanges(
       const voters = choice.acceptors.toSorted().map(formatAddress).join(', ');
       const verb = style.explainsChoices ? `${terms.chosen} by ${voters}` : terms.chosen;
       const explicit = createLabel([...star, verb], 'chosen');
-      return [
-        { kind: 'chosen', label: createLabel(['★', verb], 'chosen'), explicit, isEvidence: true },
-      ];
+      const label = createLabel(['★', verb], 'chosen');
+      if (!style.explainsChoices) return [{ kind: 'chosen', label, explicit }];
+      const placed = createLabel(
+        ['★', `${terms.chosen} in ${getSlotWord(context)} ${slot} by ${voters}`],
+        'chosen',
+      );
+      return [{ kind: 'chosen', label, explicit, placed, isEvidence: true }];
     }
     const label = createLabel([...star, `is ${terms.chosen}`, where(slot)], 'chosen');
     return [{ kind: 'chosen', label, past: createLabel(star, 'chosen') }];

@@ -48,7 +48,7 @@ export function getNotes(
   context: LabelContext,
 ): TimelineNote[] {
   const notes = new Map<string, TimelineNote>();
-  const explicitLabels = new Map<Label, Label>();
+  const explicitLabels = new Map<Label, NoteLine>();
   const { noteKinds, explainsChoices } = context.style;
   function getImportance({ kind, isEvidence }: NoteLine, isPast: boolean): Importance {
     if (!explainsChoices) return IMPORTANCE[kind];
@@ -66,7 +66,7 @@ export function getNotes(
       (line) => noteKinds.includes(line.kind) && (!isPast || line.past) && !isRepeated(line),
     );
     if (shown.length === 0) return;
-    for (const { label, explicit } of shown) if (explicit) explicitLabels.set(label, explicit);
+    for (const line of shown) if (line.explicit) explicitLabels.set(line.label, line);
     const key = `${lane} ${step}`;
     const earlier = notes.get(key);
     const lines = shown.map(({ label, past }) => (isPast && past) || label);
@@ -104,19 +104,25 @@ export function getNotes(
   }
   const brief = [...notes.values()].sort((a, b) => a.at.step - b.at.step);
   if (explicitLabels.size === 0) return brief;
-  const explicit = brief.map((note) => ({
-    ...note,
-    lines: note.lines.map((line) => explicitLabels.get(line) ?? line),
-  }));
+  const reword = (form: 'explicit' | 'placed'): TimelineNote[] =>
+    brief.map((note) => ({
+      ...note,
+      lines: note.lines.map((line) => explicitLabels.get(line)?.[form] ?? line),
+    }));
+  const explicit = reword('explicit');
   const strong = arrows.filter(({ focus }) => focus !== 'past');
-  return countValues([...strong, ...explicit]) > 1 ? explicit : brief;
+  if (countParts([...strong, ...explicit], 'value') > 1) return explicit;
+  return countParts(strong, 'slot') > 1 ? reword('placed') : brief;
 }
 
-const countValues = (items: readonly (TimelineArrow | TimelineNote)[]): number =>
+const countParts = (
+  items: readonly (TimelineArrow | TimelineNote)[],
+  wanted: 'value' | 'slot',
+): number =>
   new Set(
     items
       .flatMap(({ lines }) => lines.flat())
-      .flatMap(({ kind, text }) => (kind === 'value' ? text : [])),
+      .flatMap(({ kind, text }) => (kind === wanted ? text : [])),
   ).size;
 
 /** The marks that are not evident from a change of state. */

@@ -27,13 +27,8 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   expect(caption, about).toMatch(
     new RegExp(`^(The leader )?${name}( crashed|’s [^.]+ was dropped)`),
   );
-  expect(
-    findFalseSentences(
-      caption,
-      observeRun(run, () => undisturbedAt),
-    ),
-    about,
-  ).toEqual([]);
+  const observed = observeRun(run, () => undisturbedAt);
+  expect(findFalseSentences(caption, observed), about).toEqual([]);
   expect(caption.includes('not delayed'), about).toBe(
     snapshot.facts.calls[0].returnedAt === undisturbedAt,
   );
@@ -48,12 +43,10 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
   const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
   expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen by ${voters}`));
-  const proposers = [0, 1].map((slot) =>
-    getSlotFacts(snapshot.facts, slot).asked.filter(({ value }) => value !== 'no-op'),
-  );
+  const adopting = ['proposer.adoptHighest', 'leader.adopt', 'leader.respect'];
   if (
-    proposers.some(
-      (asked) => asked.length > 1 && asked[0].ballot.server !== asked.at(-1).ballot.server,
+    observed.steps.some(({ explanations }) =>
+      explanations.some(({ rule }) => adopting.includes(rule)),
     )
   )
     expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);

@@ -131,7 +131,11 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
   ];
   const filling = hole && slot !== null ? findChoice(recent, slot) : null;
   const retry = findRetry(request);
-  const isEventful = hole !== undefined || failure.length > 0 || elections.length > 0;
+  const hasElection = elections.some(
+    ({ messages: [one] }) => one && one.sentEventIndex > start && !one.view.routine,
+  );
+  const isTakenOver = hole !== undefined || hasElection;
+  const isEventful = isTakenOver || failure.length > 0;
   return {
     ...request,
     slot,
@@ -143,8 +147,8 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
       ...selectDelivery(request, [...(choice?.accepts ?? []), ...progress], messages),
       ...own.flatMap(({ accepts }) => accepts),
       ...(filling?.accepts ?? []),
-      ...progress,
-      ...failure,
+      ...(isTakenOver ? progress.filter((one) => isBackbone(one, progress)) : progress),
+      ...(hasElection && !failure.some(isDropped) ? [] : failure),
       // A second round needs the room.
       ...(isEventful ? [] : announcements),
       ...request.replies.filter(
@@ -154,6 +158,14 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
     ],
     endedAt: (attempts.length > 0 ? answer?.endEventIndex : decisions[0]?.eventIndex) ?? Infinity,
   };
+}
+
+/** A second round shares the picture with the first, so the copies that did not count stay pale. */
+function isBackbone(one: RecentMessage, round: Messages): boolean {
+  const { category } = one.view;
+  if (one.fate !== 'received') return true;
+  if (category !== 'prepare' && category !== 'accept') return category !== 'accepted';
+  return round.some(({ sentEventIndex }) => sentEventIndex === one.endEventIndex);
 }
 
 /** The slots in which the value was proposed, in ascending order. */

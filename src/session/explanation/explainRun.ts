@@ -88,6 +88,8 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
   const evidence = [
     ...actions.flatMap(({ message }) => message ?? []),
     ...(adoption?.promise ? [adoption.promise] : []),
+    // After a loss, it must be plain which accept got through.
+    ...(choices[0]?.accepts.filter(({ view }) => view.routine === 'retry').slice(-1) ?? []),
   ];
   const selected = [
     ...requests.flatMap((one) => (requests.length > 1 ? abridge(one) : one.messages)),

@@ -78,7 +78,9 @@ describe.each(['multi', 'pmmc'] as const)('%s', (protocol) => {
     const node = getActiveLeaders(state().snapshot).at(-1) ?? 0;
     session.actions.perform({ type: 'crash', node }, '');
     expect(caption()).toBe(`S${node} crashes; what it promised and accepted stays on its disk.`);
-    expect(playUntilIdle().at(-1)).toMatch(/^S\d.* (leads with|is adopted)/);
+    expect(playUntilIdle().at(-1)).toBe(
+      `The leader S${node} crashed. S${getActiveLeaders(state().snapshot).at(-1)} took over.`,
+    );
   });
 
   test('a busy leader does lose one', () => {

@@ -30,6 +30,8 @@ export interface Consequence {
   readonly text: PhraseOrString;
   /** The event that it is about. */
   readonly at: number;
+  /** It says how the request ended. */
+  readonly isFinal?: boolean;
 }
 
 /** The most important first. */
@@ -53,7 +55,10 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
     !changes.some(({ at, isAside }) => at <= sentAt && !isAside);
   const reason = met && isUndisturbed ? describeWhyUndisturbed(source, met) : undefined;
   const all = [...(reason ? [reason] : []), ...changes];
-  return all.length > 0 && Number.isFinite(end) ? all : [...all, describeState(source, met)];
+  const isOpen = met
+    ? !Number.isFinite(end) || !all.some(({ isFinal }) => isFinal)
+    : all.length === 0;
+  return isOpen ? [...all, describeState(source, met)] : all;
 }
 
 /** `isAside` is true of what the answer did not wait for. */
@@ -111,6 +116,7 @@ function describeRetry(
   const hasBug = (snapshot.world.broken ?? []).length > 0;
   return {
     at: answer.sentEventIndex,
+    isFinal: true,
     text: phrase`${client ?? ''} retried${hasBug ? '' : served}`,
   };
 }
@@ -209,7 +215,7 @@ function describeWhyUndisturbed(
     describeMajority(source, request, phase);
   if (!reason) return undefined;
   const delay = isUndelayed(source, request) ? ', so the answer was not delayed' : '';
-  return { at: only?.eventIndex ?? 0, text: phrase`${reason}${delay}` };
+  return { at: only?.eventIndex ?? 0, text: phrase`${reason}${delay}`, isFinal: delay !== '' };
 }
 
 /** Null if the fault took one server out of a majority. */

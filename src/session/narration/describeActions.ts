@@ -69,16 +69,17 @@ function summarize(actions: readonly Action[]): PhraseOrString {
   // A kind of action comes where its last one did, so that the sentence ends on the present state.
   const kinds = groups(actions.toReversed(), ({ event }) => getVerb(event)).reverse();
   if (kinds.length > MAX_CLAUSES) return 'There were several faults and repairs';
-  let previous = '';
-  const clauses = kinds.map(([verb, same]) => {
+  const clauses: { readonly subject: string; readonly verbs: string[] }[] = [];
+  for (const [verb, same] of kinds) {
     const subjects = getSubjects(same.toReversed());
     const subject = formatList(subjects);
+    if (clauses.at(-1)?.subject !== subject) clauses.push({ subject, verbs: [] });
     const isPlural = subjects.length > 1 || /^\d/.test(subject);
-    const clause = `${subject === previous ? '' : `${subject} `}${isPlural ? verb.replace('was', 'were') : verb}`;
-    previous = subject;
-    return clause;
-  });
-  return capitalize(formatList(clauses));
+    clauses.at(-1)?.verbs.push(isPlural ? verb.replace('was', 'were') : verb);
+  }
+  const texts = clauses.map(({ subject, verbs }) => `${subject} ${formatList(verbs)}`);
+  const last = texts.pop() ?? '';
+  return capitalize(texts.length > 0 ? `${texts.join(', ')}, and ${last}` : last);
 }
 
 const getVerb = (event: ClusterEvent): string =>
@@ -97,7 +98,7 @@ function getSubjects(actions: readonly Action[]): readonly string[] {
     if ('nodes' in event) return event.nodes.map(formatAddress);
     return 'link' in event ? 'a link' : 'the network';
   });
-  return [...new Set(subjects)];
+  return [...new Set(subjects)].sort();
 }
 
 /** "Accepted" and "decided" are not nouns. */

@@ -71,7 +71,7 @@ describe('two proposers race', () => {
         "15. S3 ignores S1’s acceptance at 1.S3: it already knows the decision.",
         "16. S3 promises 2.S1: it is higher than its previous promise, 1.S3, and reports that it accepted pear at 1.S3.",
         "17. S2 promises 2.S1: it is higher than its previous promise, 1.S3, and reports that it accepted pear at 1.S3.",
-        "18. S1 has promises from 2 of 3, a majority; the highest-ballot value they accepted is pear at 1.S3, so it must propose pear instead of its own value, apple.",
+        "18. S1 has a majority of promises. Their highest vote is pear at 1.S3, so it must propose pear, not apple.",
         "19. S1 learns from S3 that a majority accepted pear at 1.S3: now S1 has decided too.",
         "20. S1 ignores S2’s promise of 2.S1: it already knows the decision.",
         "21. S2 learns from S3 that a majority accepted pear at 1.S3: now S2 has decided too.",

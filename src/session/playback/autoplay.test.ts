@@ -42,7 +42,9 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     const node = getFollowedProposer(state().snapshot, first);
     session.actions.perform({ type: 'crash', node }, '');
     const captions = playOut();
-    expect(captions.map(({ text }) => text).join()).toMatch(/crashes.*has no reply.*is done\.$/);
+    expect(captions.map(({ text }) => text).join()).toMatch(
+      /crashes.*has no reply.*S\d crashed before a=x was chosen\. .*\.$/,
+    );
     expect(getShortest(captions)).toBe(1500);
     session.actions.perform({ type: 'restart', node }, '');
     expect(playOut()[0].text).toContain(`S${node} is up again`);

@@ -101,6 +101,14 @@ export function createAutoplayPacer(
     return (world.delivery === 'manual' || !hasMessageInFlight(world)) && getPlan().change === null;
   }
 
+  /** The outcome need not wait for an answer's caption that has not been drawn yet, or that it will repeat. */
+  function mayFollowAnswer(): boolean {
+    const { eventIndex, trace, snapshot } = getBranch();
+    const latest = milestones.getLatest();
+    const isPlain = trace.actions.length === 0 && snapshot.world.clerks.length === 1;
+    return latest?.kind === 'answered' && (latest.eventIndex === eventIndex || isPlain);
+  }
+
   /** Spares a busy run from looking ahead after every event. */
   function hasWorkLeft(): boolean {
     const { run, snapshot } = getBranch();
@@ -130,10 +138,7 @@ export function createAutoplayPacer(
     },
     noteEvent: () => (milestones.noteEvent() && lingers()) || (!hasWorkLeft() && isIdle()),
     getMilestone: () => (isCollecting ? null : milestones.getLatest()),
-    // An answer remains the caption at rest.
-    isOver: () =>
-      isIdle() &&
-      (!lingers() || milestones.isRead() || milestones.getLatest()?.kind === 'answered'),
+    isOver: () => isIdle() && (!lingers() || milestones.isRead() || mayFollowAnswer()),
     isIdle,
   };
 }

@@ -22,6 +22,15 @@ describe('the caption', () => {
     expect(caption(page)?.textContent).toBe('Here it begins.');
   });
 
+  test('of a lesson stops when the user acts, and returns with Undo', async () => {
+    const { session, page, act } = await renderWithSession(<LessonCaption />, {}, script);
+    await act(() => session.lesson.setSteppingMode('beats'));
+    await act(() => session.actions.perform({ type: 'crash', node: 2 }, ''));
+    expect(caption(page)?.textContent).toContain('You have left the lesson’s script');
+    await act(() => session.actions.undo());
+    expect(caption(page)?.textContent).toBe('Here it begins.');
+  });
+
   test('reserves space for every text without exposing any', async () => {
     const { session, page, act } = await renderWithSession(<LessonCaption />, {}, script);
     await act(() => session.lesson.setSteppingMode('beats'));

@@ -78,7 +78,8 @@ function isEachAppliedOnce(run, server) {
     server,
     /^(replica|service)\.apply$/,
   ).map(({ because }) => because.operation);
-  return new Set(applied).size === applied.length;
+  const operations = applied.filter((one) => one !== 'no-op');
+  return new Set(operations).size === operations.length;
 }
 /** The proposer sent accepts for the value in the slot and ballot that a report was about. */
 const hasProposed = (run, proposer, value, wasReported) =>
@@ -134,7 +135,7 @@ const ACTIONS = [
           one.from === toAddress(from) && one.name === name && (!to || one.to === toAddress(to)),
       ),
   ],
-  [/(\d+) [^,]*?s were dropped/, (run, count) => getDropped(run).length >= Number(count)],
+  [/\b(\d+) [^,]*?s were dropped/, (run, count) => getDropped(run).length >= Number(count)],
   [
     /[Tt]he network is partitioned|links? (?:from .*|between .*)?(?:is|are) cut/,
     (run) => run.world.cuts.length > 0,

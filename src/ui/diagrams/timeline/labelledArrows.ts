@@ -1,5 +1,5 @@
 import { groups } from 'd3-array';
-import { getText, type TimelineArrow } from './model';
+import { getParts, getText, type Label, type TimelineArrow } from './model';
 
 /** More values than this keep a label each. */
 const MAX_BUNDLED = 3;
@@ -33,7 +33,7 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
     );
   const distinct = ordered.filter(({ from, to, sent, lines, category, focus, status }) => {
     // The label of its loss already names it.
-    if (focus === 'evidence' && status === 'dropped' && lines.length === 1) return false;
+    if (focus === 'evidence' && status === 'dropped' && !hasValue(lines)) return false;
     const text = getText(lines);
     if (category === 'heartbeat') return isFirst(`${text} from ${from}`);
     const isReply = ['promise', 'accepted', 'heartbeat-reply'].includes(category);
@@ -44,6 +44,9 @@ export function selectLabelledArrows(arrows: readonly TimelineArrow[]): {
     dropped: ordered.filter(({ to, dropLabel }) => dropLabel && isFirst(`${dropLabel} ${to}`)),
   };
 }
+
+const hasValue = (lines: readonly Label[]): boolean =>
+  getParts(lines).some(({ kind }) => kind === 'value');
 
 /** Messages for several slots that are sent in one step share one label, which lists them. */
 const bundle = (arrows: readonly TimelineArrow[]): readonly TimelineArrow[] =>
