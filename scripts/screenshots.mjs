@@ -62,10 +62,12 @@ async function animateHome() {
   await page.close();
 }
 
-/** The sandbox at rest, after a no-op has filled a hole. */
+/** The sandbox at rest, after a click has crashed the proposer of a value that was just chosen. */
 async function sandbox() {
   const page = await open('view=sandbox');
-  await page.getByRole('button', { name: 'Make a hole' }).click();
+  await page.getByRole('button', { name: 'Put', exact: true }).click();
+  while (!(await page.getByText('is now chosen').isVisible())) await page.clock.runFor(100);
+  await page.getByRole('button', { name: /^S1, up/ }).click();
   await page.mouse.move(0, 0);
   await page.clock.runFor(30_000);
   await page.screenshot({ path: join(docs, 'sandbox.png') });

@@ -240,6 +240,8 @@ function buildNotes(
       ({ from, category, focus }) =>
         from === server && focus !== 'past' && ['prepare', 'accept'].includes(category),
     );
+  const hasStrongCause = (step: number): boolean =>
+    style.explainsChoices && arrows.some(({ end, focus }) => end.step === step && focus !== 'past');
   // Of some messages the receiver reads less than the sender meant.
   const reduced = drawn.filter((one) => withMessageAsRead(one, snapshot.world) !== one);
   const source = {
@@ -249,7 +251,10 @@ function buildNotes(
     marks: marks.filter(
       ({ kind, server, eventIndex: step }) =>
         (kind === 'lead' || !expiries.has(step)) &&
-        (kind !== 'stepDown' || style.notesQuietEvents || isProposerInFocus(server)) &&
+        (kind !== 'stepDown' ||
+          style.notesQuietEvents ||
+          isProposerInFocus(server) ||
+          hasStrongCause(step)) &&
         (kind !== 'missedHeartbeat' || style.notesMissedHeartbeats),
     ),
     slot: filter.slot,

@@ -88,6 +88,7 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
   const evidence = [
     ...actions.flatMap(({ message }) => message ?? []),
     ...(adoption?.promise ? [adoption.promise] : []),
+    ...(adoption?.accepts.filter(({ hadEffect }) => hadEffect).slice(0, 1) ?? []),
     // After a loss, it must be plain which accept got through.
     ...(choices[0]?.accepts.filter(({ view }) => view.routine === 'retry').slice(-1) ?? []),
   ];

@@ -94,8 +94,11 @@ function describeTakeover({ marks, snapshot, records, actions, firstStep }: Outc
   );
   if (!lead) return undefined;
   const before = records.snapshotAt(Math.max(0, since - 1));
-  const verb =
-    before && getLeaders(before.world).includes(lead.server) ? 'was elected again' : 'took over';
+  const hasRestarted = actions.some(
+    ({ event }) => event.type === 'restart' && event.node === lead.server,
+  );
+  const hadLed = before && getLeaders(before.world).includes(lead.server);
+  const verb = hadLed || hasRestarted ? 'won a new election' : 'took over';
   // It comes before an adoption in the same event.
   return { at: lead.eventIndex - 0.5, text: `${formatAddress(lead.server)} ${verb}` };
 }

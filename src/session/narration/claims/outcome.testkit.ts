@@ -182,7 +182,7 @@ const CONSEQUENCES = [
       run.slots[Number(slot) + 1].proposed.length > 0,
   ],
   [
-    /^(S\d) (?:took over|was elected again)$/,
+    /^(S\d) (?:took over|won a new election)$/,
     (run, name) =>
       getLeaders(run.world).includes(toAddress(name)) &&
       run.trace.marks.some(

@@ -143,9 +143,15 @@ function findDetail(
     all = focus.requests;
   }
   const requests = all.toSorted((a, b) => a.step - b.step);
+  const normal = requests.filter(({ importance }) => importance === 'normal').slice(0, -MIN_LABELS);
+  // Beside evidence, it is the accepts that tell which round carried which value.
+  const hasEvidence = requests.some(({ importance }) => importance === 'evidence');
+  const isAccept = ({ arrow }: LabelRequest): boolean =>
+    hasEvidence && arrow?.category === 'accept';
   const keys = [
     ...requests.filter(({ importance }) => importance === 'minor'),
-    ...requests.filter(({ importance }) => importance === 'normal').slice(0, -MIN_LABELS),
+    ...normal.filter((one) => !isAccept(one)),
+    ...normal.filter(isAccept),
   ].map(({ key }) => key);
   const omit = (count: number): Detail => ({
     form: 'brief',
