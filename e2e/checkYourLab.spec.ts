@@ -28,6 +28,7 @@ test('a violation opens on its instance, with both lines marked and a link to th
   ).toBeInViewport();
   await expect(scope.panel('Lines').getByRole('listitem')).toHaveText([
     /^30S2 promises/,
+    /^45S2 decides/,
     /^125S2 accepts/,
   ]);
   await page.getByRole('tab', { name: 'Timeline' }).click();
@@ -68,6 +69,22 @@ test('a log that is OK opens on the run with a note, and shows a guessed order',
   await expect(verdict.getByRole('status')).toContainText('OK');
   await expect(verdict.getByText(/has 0 promises and needs 3/)).toBeInViewport();
   await expect(verdict.getByText(/^Assumed: Ballots are compared by Attempt/)).toBeInViewport();
+});
+
+test('a safe exception hides no real violation, in its own run or in a later one', async ({
+  page,
+}, info) => {
+  const log = await readFile(fixture('excuse-hides-bug.jsonl'), 'utf8');
+  const excused = log.split('\n').slice(0, 7).join('\n');
+  await writeFile(info.outputPath('two.jsonl'), `${excused}\n${log}`);
+  await choose(page, info.outputPath('two.jsonl'));
+  const verdict = new Paxoscope(page).panel('Verdict');
+  await expect(verdict.getByRole('alert')).toContainText('line 19: S2 accepts ballot 4');
+  await verdict.getByRole('button', { name: 'What was read and checked' }).click();
+  await verdict.getByRole('button', { name: 'Violated on line 10' }).click();
+  await expect(verdict).toContainText('Answering a lower prepare is safe if');
+  await verdict.getByRole('button', { name: 'See line 19 in instance 1' }).click();
+  await expect(verdict.getByRole('alert')).toContainText('line 19: S2 accepts ballot 4');
 });
 
 test('long values get short names, and the whole proof fits a small screen', async ({ page }) => {

@@ -1,29 +1,37 @@
 import { formatThousands } from '../paxos/ruleText';
 import { VIOLATION_TITLES } from '../protocol-api/properties/property';
+import type { ReportedViolation } from '../trace-import/verdict/verdict';
 import { summarizeVerdicts } from '../trace-import/verdict/verdictText';
 import { getViolationKind } from '../trace-import/verdict/violationKinds';
 import type { CheckLine, RunLine } from './checkTraceFiles';
 import { escapeControls } from './escapeControls';
 
+const getLeadingViolation = ({ violations }: RunLine): ReportedViolation | undefined =>
+  violations.find(({ exception }) => exception === null) ?? violations[0];
+
+const formatViolation = ({ file, line, property, message }: ReportedViolation): string =>
+  `${file}:${line}: ${property}: ${message}`;
+
 /** The line for standard output. Scripts rely on its first fields. */
 export function formatCheckLine(line: CheckLine): string {
   if (line.verdict === 'invalid') return `invalid  ${line.file}  ${line.message}`;
-  const { verdict, run, title, violations, summary, testResult } = line;
-  const [first] = violations;
+  const { verdict, run, title, summary, testResult } = line;
+  const leading = getLeadingViolation(line);
   return [
     verdict,
     `run ${run}${title === null ? '' : ` (${title})`}`,
-    first ? `${first.file}:${first.line}: ${first.property}: ${first.message}` : summary,
+    leading ? formatViolation(leading) : summary,
     ...(testResult ? [`[test ${testResult}]`] : []),
   ].join('  ');
 }
 
-function formatExplanation({ explanation, violations }: RunLine): string[] {
+function formatExplanation(line: RunLine): string[] {
+  const { explanation, violations } = line;
   if (!explanation) return [];
   const { title, rule, exception, cause, lesson } = explanation;
   const harm = violations.find((it) => getViolationKind(it) === 'outcome');
-  // The first violation is already on standard output.
-  const isLater = harm && harm !== violations[0];
+  // The leading violation is already on standard output.
+  const isLater = harm && harm !== getLeadingViolation(line);
   return [
     isLater ? `${title}: ${harm.file}:${harm.line}: ${harm.message}` : `${title}.`,
     `${isLater ? VIOLATION_TITLES.rule : 'The rule'}: ${rule}${exception ? ` ${exception}` : ''}`,
@@ -36,11 +44,13 @@ function formatExplanation({ explanation, violations }: RunLine): string[] {
 function listCheckDetails(line: CheckLine): string[] {
   if (line.verdict === 'invalid') return [];
   const { violations, reasons, checkSummary, assumptions, notes } = line;
-  const later = violations.slice(1).map(({ property }) => property);
+  const others = violations
+    .filter((it) => it !== getLeadingViolation(line))
+    .map((it) => `${it.property} (${it.file}:${it.line})`);
   const details = [
     ...reasons.flatMap(({ problem, advice }, i) => [i > 0 && problem, `Next: ${advice}`]),
     ...formatExplanation(line),
-    later.length > 0 && `Also violated: ${later.join(', ')}.`,
+    others.length > 0 && `Also violated: ${others.join(', ')}.`,
     ...notes.filter((note) => !reasons.some(({ problem }) => problem === note)),
     [checkSummary, ...assumptions.map((assumption) => `Assumed: ${assumption}`)].join(' '),
   ];

@@ -94,6 +94,13 @@ test('standard error explains a violation as the page does', async () => {
   );
 });
 
+test('the terminal leads with the violation that has no excuse, and gives the lines of the others', async () => {
+  const { lines, errors } = await checkFixture('excuse-hides-bug.jsonl');
+  expect(lines).toEqual([expect.stringMatching(/:12: SD-accept-guard: /)]);
+  expect(errors).toMatch(/Also violated: SD-promise-monotone \(\S+:3\)\./);
+  expect(errors).not.toContain('is safe if');
+});
+
 test('a general cause has its own key in JSON', async () => {
   expect(await checkTraceFiles([fixture('stale-value-is-lucky.jsonl')])).toMatchObject([
     {
@@ -138,9 +145,10 @@ describe('nodes with different roles', () => {
   });
 
   test('--acceptors replaces the cluster line, and points out votes that no longer count', async () => {
-    const { status, errors } = await check(fixture('one-promise.jsonl'), '--acceptors', '1');
-    expect(status).toBe(0);
-    expect(errors).toContain('S2 votes on line 4, but only');
+    expect(await check(fixture('one-promise.jsonl'), '--acceptors', '1')).toMatchObject({
+      status: 3,
+      lines: [expect.stringContaining('S2 votes on line 4, but the declared acceptors are S1,')],
+    });
   });
 
   test.each([

@@ -13,7 +13,7 @@ import { describeOffence, getViolationKind } from '../trace-import/verdict/viola
 import { readText } from './readText';
 import { suggestCommand } from './suggestCommand';
 
-/** What the page's card says about a run's first finding. */
+/** What the page's card says about a run's leading finding. */
 interface Explanation {
   /** Such as "Rule broken" or "Safety violated". */
   readonly title: string;

@@ -43,11 +43,13 @@ describe('an imported trace', () => {
     const { trace, checkResult } = firstRun(open(text));
     expect(trace.voters).toMatchObject({ acceptors: [1, 2, 3], idle: [3], isDeclared: false });
     expect(checkResult.violations).toEqual([]);
-    const corrections = { 0: { acceptors: [trace.names[2]], isComplete: true } };
-    expect(firstRun(open(text, { corrections })).checkResult.violations).toMatchObject([
-      { property: 'SD-quorum-distinct', line: 3 },
-      { property: 'SD-learned-chosen', line: 5 },
-    ]);
+    const correct = (acceptors) =>
+      open(text, { corrections: { 0: { acceptors, isComplete: true } } }).log.verdict.runs[0];
+    expect(correct(['S1', 'S2'])).toMatchObject({
+      verdict: 'ok',
+      assumptions: [expect.stringContaining('one cluster')],
+    });
+    expect(correct(['S3']).reasons).toMatchObject([{ code: 'undeclared-acceptor' }]);
   });
 });
 

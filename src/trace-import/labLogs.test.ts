@@ -311,8 +311,14 @@ describe('forgetting', () => {
 
   test('is suspected only if a vote is lost without a restart, and all peers may be done', () => {
     expect(causeOf(lines).text).toMatch(/may have forgotten instance 2 after Done.*Min\(\)/);
-    expect(causeOf(lines.filter(({ kind, peer }) => kind !== 'decide' || peer !== 2))).toBeNull();
-    expect(causeOf(lines.toSpliced(33, 0, { kind: 'restart', peer: 1 }))).toBeNull();
+    expect(causeOf(lines.filter(({ kind, peer }) => kind !== 'decide' || peer !== 2))).toEqual({
+      code: 'lost-state',
+      text: expect.stringContaining('when it decided (line 17)'),
+    });
+    expect(causeOf(lines.toSpliced(33, 0, { kind: 'restart', peer: 1 }))).toEqual({
+      code: 'lost-state',
+      text: expect.stringContaining('in a restart (line 34)'),
+    });
   });
 
   test('is suspected if a peer accepts below its promise in an old instance that it had decided', () => {
@@ -320,8 +326,11 @@ describe('forgetting', () => {
     expect(causeOf(many).text).toContain('S2 may have forgotten instance 2');
     const undecided = many.filter(({ kind, peer }) => kind !== 'decide' || peer !== 1);
     const latest = many.filter(({ seq = 0 }) => seq <= 2);
-    for (const log of [undecided, latest])
-      expect(check(log).runs).toMatchObject([{ verdict: 'violation', likelyCause: null }]);
+    expect(check(undecided).runs).toMatchObject([{ verdict: 'violation', likelyCause: null }]);
+    expect(causeOf(latest)).toEqual({
+      code: 'lost-state',
+      text: expect.stringMatching(/^Check that the handler compares .* when it decided/),
+    });
   });
 
   test.each([-1, 0])('is not suspected if a promise has the value, with ballot %i', (ballot) => {

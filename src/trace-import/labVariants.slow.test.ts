@@ -2,31 +2,82 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { testCases } from '../lib/cases.testkit';
 import { checkFiles } from './checkFiles';
-import { playLab, SAFE_VARIANTS, STYLES } from './labVariants.testkit';
+import { BALLOT_NAMES, LEADER_FORMS, playLab, SAFE_VARIANTS, STYLES } from './labVariants.testkit';
 import { getAdvice } from './verdict/advice';
 import { getFinding } from './verdict/finding';
 import { getViolationKind } from './verdict/violationKinds';
 
 function check(variants, seed) {
-  const { files, hasTwoValues } = playLab(variants, seed);
+  const { files, ...truth } = playLab(variants, seed);
   const { log } = checkFiles(files, {}, (_, match) => match());
   expect(log.runs).toHaveLength(1);
-  return { ...log.verdict.runs[0], checkedRun: log.runs[0], hasTwoValues };
+  return { ...log.verdict.runs[0], checkedRun: log.runs[0], ...truth };
 }
 
 testCases('no combination of safe variants is accused', 600, (numRuns) => {
   let passed = 0;
   fc.assert(
-    fc.property(fc.subarray(SAFE_VARIANTS), fc.subarray(STYLES), fc.nat(), (safe, styles, seed) => {
-      const run = check([...safe, ...styles], seed);
-      expect([run.hasTwoValues, run.violations]).toEqual([false, []]);
-      if (!styles.includes('unlogged-self-calls')) expect(run.possibleViolations).toEqual([]);
-      if (run.verdict === 'ok') passed++;
-    }),
+    fc.property(
+      fc.subarray(SAFE_VARIANTS),
+      fc.subarray([...STYLES, ...BALLOT_NAMES]),
+      fc.nat(),
+      (safe, styles, seed) => {
+        const run = check([...safe, ...styles], seed);
+        expect([run.hasTwoValues, run.violations]).toEqual([false, []]);
+        if (!styles.includes('unlogged-self-calls')) expect(run.possibleViolations).toEqual([]);
+        if (run.verdict === 'ok') passed++;
+      },
+    ),
     { numRuns },
   );
   expect(passed).toBeGreaterThan(numRuns / 2);
 });
+
+const arbitraryLeader = (...styles) =>
+  fc
+    .tuple(
+      fc.subarray([
+        ...LEADER_FORMS,
+        'promise-on-equal',
+        'rounds-from-0',
+        'logs-requests',
+        ...styles,
+      ]),
+      fc.subarray(BALLOT_NAMES, { maxLength: 1 }),
+    )
+    .map((lists) => ['multi-paxos', ...lists.flat()]);
+
+testCases('a correct leader that decides a value is ok, in any form', 600, (numRuns) => {
+  const styles = ['peer-field-first', 'lower-peer-wins', 'file-per-peer'];
+  fc.assert(
+    fc.property(arbitraryLeader(...styles), fc.nat(), (variants, seed) => {
+      const { verdict, notes, checkedRun, hasTwoValues, wrongLines } = check(variants, seed);
+      expect([hasTwoValues, wrongLines]).toEqual([false, []]);
+      fc.pre(checkedRun.trace.steps.some(({ act }) => act === 'decide'));
+      expect(verdict).toBe('ok');
+      // Another order of ballots is tried only after a finding, so it may leave a note.
+      const hasOtherOrder = ['peer-field-first', 'lower-peer-wins', 'address-ballots'];
+      if (hasOtherOrder.some((it) => variants.includes(it))) return;
+      expect(notes.filter((note) => /safe in this run/.test(note))).toEqual([]);
+    }),
+    { numRuns },
+  );
+});
+
+for (const bug of ['hide-vote', 'lowest-vote-wins', 'stale-promise'])
+  testCases(`${bug} gets a violation, or a note that cites its line`, 100, (numRuns) => {
+    fc.assert(
+      fc.property(arbitraryLeader(), fc.nat(), (forms, seed) => {
+        const variants = [bug, ...forms];
+        fc.pre(playLab(variants, seed).wrongLines.length > 0);
+        const { verdict, notes, wrongLines } = check(variants, seed);
+        if (verdict === 'violation') return;
+        const cited = notes.join().match(/(?<=\(lines? (\d+, )*)\d+/g) ?? [];
+        expect(cited.map(Number)).toContain(wrongLines[0]);
+      }),
+      { numRuns, maxSkipsPerRun: 1000 },
+    );
+  });
 
 /** Each has a seed whose run breaks the rule. */
 const SAFE_EXCEPTIONS = [

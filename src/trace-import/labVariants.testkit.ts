@@ -30,12 +30,33 @@ export const STYLES = [
   'multi-paxos',
 ];
 
+/** These need 'multi-paxos'. */
+export const LEADER_FORMS = [
+  'all-votes',
+  'slot-by-slot',
+  'promise-in-parts',
+  'collected-slots',
+  'without-cleared',
+  'first-leader-skips-phase-1',
+];
+
+/** In ascending order. The addresses compare as strings, and the hosts by their numbers. */
+const OWNERS = {
+  'named-ballots': ['ann', 'bo', 'cy', 'dee', 'ed'],
+  'address-ballots': [10, 11, 8, 9, 99].map((host) => `10.0.0.${host}:7001`),
+  'host-ballots': ['east9', 'east10', 'north', 'west2', 'west11'],
+};
+export const BALLOT_NAMES = Object.keys(OWNERS);
+
 /** A ballot is ten times its round, plus the rank of its proposer. */
 const NONE = -1;
 const PROPOSERS = 3;
 const ATTEMPTS = 10;
 
-/** Returns the log's files, and whether some slot really had two values chosen or decided. */
+/**
+ * Returns the log's files, whether some slot really had two values chosen or decided, and the lines
+ * of a single file on which a promise hides a vote or a proposal departs from the textbook.
+ */
 export function playLab(variants, seed) {
   const is = (variant) => variants.includes(variant);
   let state = seed;
@@ -67,15 +88,34 @@ export function playLab(variants, seed) {
     reports: [],
     adopted: [],
     decided: new Map(),
+    history: [],
+    collected: new Set(),
   }));
   const events = [];
   const inFlight = [];
   const voters = new Map();
   const outcomes = slots.map(() => new Set());
 
+  const skipsPhase1 = (ballot) =>
+    (is('lowest-ballot-skips-phase-1') && ballot === 0) ||
+    (is('first-leader-skips-phase-1') && ballot === (startsAtZero ? 0 : 10)) ||
+    (is('round-0-skips-phase-1') && ballot < 10);
+
   function log(peer, kind, fields, other = null) {
-    if (!(other === peer && is('unlogged-self-calls')))
-      events.push({ peer: peer.id, kind, ...fields });
+    if (other === peer && is('unlogged-self-calls')) return;
+    const isWrong = (kind === 'accept' || kind === 'accepted') && !isJustified(fields);
+    events.push({ peer: peer.id, kind, isWrong, ...fields });
+  }
+
+  /** Whether a correct proposer could have proposed this, after any of the promises so far. */
+  function isJustified({ slot, ballot, value }) {
+    const i = slots.indexOf(slot);
+    if (skipsPhase1(ballot) || peers.some(({ decided }) => decided.get(i) === value)) return true;
+    const promises = events.filter((it) => it.kind === 'promise' && it.ballot === ballot);
+    return [{ ballot: NONE, value }, ...promises.map(({ votes }) => votes[i])].some((adopted) => {
+      const quorum = promises.filter(({ votes }) => votes[i].ballot <= adopted.ballot);
+      return adopted.value === value && new Set(quorum.map((it) => it.peer)).size >= majority;
+    });
   }
 
   function broadcast(from, kind, fields, handle, loss = 0) {
@@ -90,12 +130,9 @@ export function playLab(variants, seed) {
     const ballot = peer.round * 10 + (is('shared-numbers') ? 0 : peer.id);
     Object.assign(peer, { ballot, replies: [], hasProposed: false });
     if (!is('keep-best-vote-across-retries')) peer.reports = [];
-    const skipsPhase1 =
-      (is('lowest-ballot-skips-phase-1') && ballot === 0) ||
-      (is('round-0-skips-phase-1') && ballot < 10);
     if (is('decided-value-skips-phase-1') && peer.decided.size === slots.length)
       propose(peer, (i) => peer.decided.get(i));
-    else if (skipsPhase1) propose(peer, () => ownValue(peer.id));
+    else if (skipsPhase1(ballot)) propose(peer, () => ownValue(peer.id));
     else broadcast(peer, 'prepare', { ballot }, (to) => onPrepare(to, peer, ballot));
   }
 
@@ -105,13 +142,20 @@ export function playLab(variants, seed) {
       (ballot === peer.promised && is('promise-on-equal')) ||
       is('no-prepare-guard') ||
       is('answer-every-prepare');
-    const votes = peer.votes.map((vote) =>
-      is('promise-as-vote-ballot') && vote.ballot !== NONE
-        ? { ...vote, ballot: peer.promised }
-        : vote,
-    );
+    const hidden = is('hide-vote') && random() < 0.3 ? pick(slots.length) : null;
+    const votes = peer.votes.map((vote, i) => {
+      if (i === hidden || peer.collected.has(i)) return { ballot: NONE, value: null };
+      const isOverwritten = is('promise-as-vote-ballot') && vote.ballot !== NONE;
+      return isOverwritten ? { ...vote, ballot: peer.promised } : vote;
+    });
+    const isWrong =
+      hidden !== null &&
+      ![NONE, ballot].includes(peer.votes[hidden].ballot) &&
+      peers.every(({ decided }) => !decided.has(hidden));
+    const older = peer.history.filter(({ i, vote }) => vote.ballot < votes[i].ballot);
+    const collected = [...peer.collected];
     peer.promised = is('no-prepare-guard') ? ballot : Math.max(ballot, peer.promised);
-    if (ok) log(peer, 'promise', { ballot, votes }, proposer);
+    if (ok) log(peer, 'promise', { ballot, votes, older, collected, isWrong }, proposer);
     inFlight.push(() => {
       const isCurrent = proposer.ballot === ballot || is('stale-promise');
       if (isCurrent && !proposer.hasProposed) onPromise(proposer, { from: peer, ok, votes });
@@ -146,6 +190,7 @@ export function playLab(variants, seed) {
   function propose(peer, getValue) {
     peer.hasProposed = true;
     for (const [i, slot] of slots.entries()) {
+      if (is('collected-slots') && peer.decided.has(i)) continue;
       const proposal = { slot, ballot: peer.ballot, value: getValue(i) };
       const replied = new Set();
       const onAccepted = (from) => {
@@ -160,9 +205,10 @@ export function playLab(variants, seed) {
 
   function accept(peer, proposer, i, proposal) {
     const { ballot, value } = proposal;
-    if (ballot < peer.promised && !is('no-accept-guard')) return false;
+    if ((ballot < peer.promised && !is('no-accept-guard')) || peer.collected.has(i)) return false;
     if (!is('accept-keeps-promise')) peer.promised = Math.max(ballot, peer.promised);
     peer.votes[i] = { ballot: is('vote-ballot-not-stored') ? NONE : ballot, value };
+    peer.history.push({ i, vote: peer.votes[i] });
     log(peer, 'accepted', proposal, proposer);
     const key = JSON.stringify(proposal);
     voters.set(key, (voters.get(key) ?? new Set()).add(peer));
@@ -175,6 +221,8 @@ export function playLab(variants, seed) {
     outcomes[i].add(value);
     log(peer, 'decide', { slot: slots[i], value });
     if (is('decided-value-replaces-vote')) peer.votes[i] = { ...peer.votes[i], value };
+    if (is('collected-slots') && peers.every(({ decided }) => decided.has(i)))
+      broadcast(peer, null, {}, (to) => to.collected.add(i));
     if (is('forgetting') && peers.every(({ decided }) => decided.size === slots.length))
       broadcast(peer, null, {}, forget);
   }
@@ -187,7 +235,7 @@ export function playLab(variants, seed) {
   for (let attempts = 0; attempts < ATTEMPTS || inFlight.length > 0; ) {
     if (attempts < ATTEMPTS && (inFlight.length === 0 || random() < 0.09)) {
       attempts++;
-      start(peers[pick(PROPOSERS)]);
+      start(peers[attempts === 1 && is('first-leader-skips-phase-1') ? 0 : pick(PROPOSERS)]);
     }
     const victim = pick(size);
     if (is('amnesia') && random() < 0.01) Object.assign(peers[victim], initialState(victim));
@@ -195,7 +243,7 @@ export function playLab(variants, seed) {
     const deliver = random() < 0.08 ? inFlight[next] : inFlight.splice(next, 1)[0];
     if (random() > 0.1) deliver?.();
   }
-  return { files: writeFiles(events, size, is), hasTwoValues: outcomes.some((it) => it.size > 1) };
+  return { ...writeFiles(events, size, is), hasTwoValues: outcomes.some((it) => it.size > 1) };
 }
 
 const MULTI_KINDS = { prepare: 'p1a', promise: 'p1b', accept: 'p2a', accepted: 'p2b' };
@@ -208,15 +256,37 @@ function writeFiles(events, size, is) {
       is('clock-ballots') && count > 0 ? `${1_768_212_902_000_000_000n + BigInt(count)}` : count;
     const id = ballot === NONE ? 0 : is('lower-peer-wins') ? size - 1 - (ballot % 10) : ballot % 10;
     if (is('shared-numbers')) return round;
-    return is('peer-field-first') ? { Node: id, Stamp: round } : [round, id];
+    const owner = OWNERS[BALLOT_NAMES.find(is)]?.[id] ?? id;
+    return is('peer-field-first') ? { Node: owner, Stamp: round } : [round, owner];
   }
-  const lines = events.map(({ kind, slot, ballot, votes, ...rest }) => {
+  const writeVote = (vote) => ({ ...vote, ballot: writeBallot(vote.ballot) });
+
+  /** The fields of each line of a leader's promise. */
+  function writePromise(votes, older, collected) {
+    const highest = votes.map((vote, i) => ({ i, vote })).filter(({ i }) => !collected.includes(i));
+    // The highest vote is neither always the first nor always the last.
+    const all = is('all-votes') ? older.toSpliced(older.length >> 1, 0, ...highest) : highest;
+    const list = all.map(({ i, vote }) => ({ slot: i + 1, ...writeVote(vote) }));
+    const parts = highest.map(({ i }) => ({
+      slot: i + 1,
+      votes: list.filter(({ slot }) => slot === i + 1),
+    }));
+    if (is('slot-by-slot')) return parts;
+    if (is('promise-in-parts') && parts.length > 0) return parts.map(({ votes }) => ({ votes }));
+    const bySlot = Object.fromEntries(list.map(({ slot, ...vote }) => [slot, vote]));
+    // Only a prefix of the log can be declared as collected.
+    const isPrefix = collected.every((i) => i < collected.length);
+    const cleared = is('without-cleared') || !isPrefix ? undefined : collected.length;
+    return [{ votes: is('all-votes') ? list : bySlot, cleared }];
+  }
+
+  const written = events.flatMap(({ kind, slot, ballot, votes, older, collected, ...rest }) => {
     const line = { ...rest, ballot: ballot === undefined ? undefined : writeBallot(ballot) };
-    const reports = votes?.map((vote) => ({ ...vote, ballot: writeBallot(vote.ballot) }));
-    if (!is('multi-paxos')) return { kind, seq: 0, ...line, vote: reports?.[0] };
-    const bySlot = reports && { votes: { 1: reports[0], 2: reports[1] }, cleared: 0 };
-    return { kind: MULTI_KINDS[kind] ?? kind, slot, ...line, ...bySlot };
+    if (!is('multi-paxos')) return { kind, seq: 0, ...line, vote: votes && writeVote(votes[0]) };
+    const parts = votes ? writePromise(votes, older, collected) : [{ slot }];
+    return parts.map((part) => ({ kind: MULTI_KINDS[kind] ?? kind, ...line, ...part }));
   });
+  const lines = written.map(({ isWrong, ...line }) => line);
   const cluster = {
     kind: 'cluster',
     peers: size,
@@ -226,8 +296,9 @@ function writeFiles(events, size, is) {
   const groups = is('file-per-peer')
     ? Array.from({ length: size }, (_, id) => lines.filter(({ peer }) => peer === id))
     : [lines];
-  return groups.map((group, i) => ({
+  const files = groups.map((group, i) => ({
     name: `${i}.jsonl`,
     text: toJsonLines([cluster, ...group].map((line) => ({ cluster: 'lab', ...line }))),
   }));
+  return { files, wrongLines: written.flatMap(({ isWrong }, i) => (isWrong ? i + 2 : [])) };
 }

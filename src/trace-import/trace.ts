@@ -12,6 +12,8 @@ import type { Micros } from '../sim/time';
 export interface ImportedTrace {
   /** Multi-Paxos promises for all slots at once, basic Paxos per instance. */
   readonly protocol: ProtocolName;
+  /** A leader collects its promises slot by slot, so the protocol counts as basic Paxos. */
+  readonly hasSlotsInP1b?: boolean;
   readonly peers: number;
   readonly voters: TraceAcceptors;
   readonly shows: TraceCompleteness;
@@ -119,8 +121,10 @@ export interface ImportedStep {
   readonly value: Value | null;
   /** The ballot that a rejecting acceptor has promised. */
   readonly promised: ImportedBallot | null;
-  /** The votes that a promise reports; null if they were not logged. */
+  /** The highest vote that a promise reports for each slot; null if its votes were not logged. */
   readonly votes: readonly ReportedVote[] | null;
+  /** The lower votes that it also lists. */
+  readonly supersededVotes?: readonly ReportedVote[];
   /** A value that a promise reports with no ballot, so that it is not a vote. */
   readonly valueWithoutBallot?: string | undefined;
   /**
@@ -200,6 +204,14 @@ const fileOf = (files: readonly ImportedFile[], line: number) =>
 /** A sender's own lines reflect the order in which it acted. */
 export function isLoggedBySender({ peer, from, isReceipt }: ImportedStep): boolean {
   return from !== null && peer === from && !isReceipt;
+}
+
+/** The first vote of a peer that is not among the declared acceptors. */
+export function findUndeclaredVote({ voters, steps }: ImportedTrace): ImportedStep | undefined {
+  if (!voters.isDeclared) return undefined;
+  return steps.find(
+    ({ act, from }) => act === 'accepted' && from !== null && !voters.acceptors.includes(from),
+  );
 }
 
 export function isPhase2Step({ act }: ImportedStep): boolean {

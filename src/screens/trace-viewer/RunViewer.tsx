@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { ImportedContent, OpenedTrace } from '../../page/trace/traceState';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import type { ImportedViolation } from '../../trace-import/properties/property';
 import { formatLineReference, type ImportedStep } from '../../trace-import/trace';
 import { getFinding, isAboutClients } from '../../trace-import/verdict/finding';
 import { isAboutAcceptor } from '../../trace-import/verdict/likelyCause';
@@ -38,13 +39,13 @@ interface Props {
 
 /** What the user chose. The rest follows the verdict, which may change while files are watched. */
 interface Choices {
-  readonly property?: string;
+  readonly violation?: Pick<ImportedViolation, 'property' | 'line'>;
   readonly filter?: StepFilter | undefined;
   readonly step?: number | undefined;
   readonly diagram?: DiagramName | undefined;
 }
 
-/** One run. It opens on the proof of its first violation, or else at its last line. */
+/** One run. It opens on the proof of its leading violation, or else at its last line. */
 export function RunViewer({ imported, runIndex }: Props) {
   const run = imported.log.runs[runIndex] as CheckedRun;
   const { trace, checkResult } = run;
@@ -54,8 +55,8 @@ export function RunViewer({ imported, runIndex }: Props) {
   const stepAt = (i: number) => trace.steps[i] as ImportedStep;
 
   const finding = useMemo(
-    () => getFinding(checkResult, choices.property),
-    [checkResult, choices.property],
+    () => getFinding(checkResult, choices.violation?.property, choices.violation?.line),
+    [checkResult, choices.violation],
   );
   // The lines of clients are not steps.
   const drawn = finding && !isAboutClients(finding.violation) ? finding : undefined;
@@ -175,7 +176,7 @@ export function RunViewer({ imported, runIndex }: Props) {
         verdict={imported.log.verdict.runs[runIndex] as RunVerdict}
         readSummary={imported.log.verdict.readSummary}
         hasOffer={getOfferedPatterns(imported) !== null}
-        onExplain={({ property }) => setChoices({ property })}
+        onExplain={(violation) => setChoices({ violation })}
         onGoToLine={(line) => {
           const found = [drawn?.rule, drawn?.harm].find((it) => it?.line === line);
           if (found) select(found.step);
@@ -213,7 +214,7 @@ export function RunViewer({ imported, runIndex }: Props) {
                   onChange={(next) =>
                     setChoices(
                       next.type === 'explanation'
-                        ? { property: next.violation.property, diagram: choices.diagram }
+                        ? { violation: next.violation, diagram: choices.diagram }
                         : { ...choices, filter: next },
                     )
                   }

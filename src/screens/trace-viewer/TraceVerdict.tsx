@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { Fragment, type ReactNode, useMemo, useState } from 'react';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { phrase, toPhrase } from '../../paxos/phrase';
 import { formatLessonTitle } from '../../scenario/course/course';
@@ -8,6 +8,7 @@ import { formatLineReference } from '../../trace-import/trace';
 import { getAdvice } from '../../trace-import/verdict/advice';
 import {
   type Finding,
+  getLeadingDoubt,
   getViolationSlot,
   isAboutClients,
   listMentionedValues,
@@ -158,27 +159,25 @@ function Violations(props: FindingProps) {
   );
 }
 
-/** The diagram shows one slot, so a violation of the other kind in another slot is only a link. */
-function Elsewhere({
-  run: { trace, checkResult },
-  finding: { rule, harm },
-  onExplain,
-}: FindingProps) {
-  const other = checkResult.violations.find(
-    (it) => !(getViolationKind(it) === 'rule' ? rule : harm),
+/**
+ * The diagram shows one slot, so a violation of the other kind in another slot is only a link. So are
+ * all other violations if this one may be safe.
+ */
+function Elsewhere({ run: { trace, checkResult }, finding, onExplain }: FindingProps) {
+  const { rule, harm, exception } = finding;
+  const others = checkResult.violations.filter((it) =>
+    exception ? it !== finding.violation : !(getViolationKind(it) === 'rule' ? rule : harm),
   );
-  if (!other) return null;
-  const place = formatSlotSuffix(trace, getViolationSlot(other));
-  return (
-    <>
+  return others.slice(0, exception ? undefined : 1).map((other) => (
+    <Fragment key={`${other.property} ${other.line}`}>
       <VerdictBadge verdict="violation" violations={[other]} />{' '}
       <p>
         <button type="button" className="trace-link" onClick={() => onExplain(other)}>
-          {`See ${formatLineReference(trace, other.line)}${place}`}
+          {`See ${formatLineReference(trace, other.line)}${formatSlotSuffix(trace, getViolationSlot(other))}`}
         </button>
       </p>
-    </>
-  );
+    </Fragment>
+  ));
 }
 
 /** The offending line, and what is wrong with it. */
@@ -212,7 +211,7 @@ function Statement({
 function Summary(props: Props) {
   const { run, verdict } = props;
   const { reasons } = verdict;
-  const [possible] = run.checkResult.possibleViolations;
+  const possible = getLeadingDoubt(run.checkResult);
   const describe = (i: number) =>
     possible && reasons[i]?.code === 'possible-violation' ? (
       <>

@@ -46,8 +46,10 @@ const explainLines = (...lines) => explain(check(toJsonLines([CLUSTER, ...lines]
 
 test.each([
   ['struct-values.jsonl', 'Votes', [5, 6, 8, 9, 10, 11]],
-  ['forgotten-instance.jsonl', 'Votes', [13, 35]],
-  ['dslabs-two-values.log', 'Votes', [9, 11, 15, 25, 27, 31]],
+  ['forgotten-instance.jsonl', 'Votes', [13, 17, 35]],
+  ['dslabs-two-values.log', 'Votes', [9, 11, 15, 23, 25, 27, 31]],
+  ['lost-on-decide.jsonl', 'Votes', [4, 6, 7]],
+  ['excuse-hides-bug.jsonl', 'Votes', [10, 12]],
   ['dslabs-stale-rejection.log', 'Timeline', [24, 26, 29]],
 ])('%s opens on %s, with the lines %j', (name, diagram, lines) => {
   expect(explain(check(read(name))[0])).toMatchObject({ diagram, lines });
@@ -78,6 +80,11 @@ test('harm in another instance is not part of a finding', () => {
     slot: 12,
     rule: { property: 'SD-future' },
   });
+});
+
+test('the proof of a broken promise for all slots includes the restart', () => {
+  const p1b = (ballot) => ({ kind: 'p1b', peer: 0, ballot, votes: [] });
+  expect(explainLines(p1b(5), { kind: 'restart', peer: 0 }, p1b(3)).lines).toEqual([2, 3, 4]);
 });
 
 test('decisions without votes open on the log', () => {

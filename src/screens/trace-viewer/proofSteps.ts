@@ -1,17 +1,19 @@
 import { isSameBallot } from '../../paxos/ballot';
-import type { ImportedViolation } from '../../trace-import/properties/property';
 import type { ImportedBallot, ImportedStep } from '../../trace-import/trace';
 import {
+  ABOUT_CHOSEN_VALUES,
   type Finding,
   listMentionedValues,
   listViolations,
 } from '../../trace-import/verdict/finding';
-import { findStaleMessage, isAboutAcceptor } from '../../trace-import/verdict/likelyCause';
+import {
+  findSilentPromise,
+  findStaleMessage,
+  findStateLosses,
+} from '../../trace-import/verdict/likelyCause';
 import type { CheckedRun } from '../../trace-import/verdict/verdictText';
 import { filterSteps, getCitedSteps, type StepIndex } from './stepFilters';
 import { isRequestFor } from './traceViewModel';
-
-const ABOUT_CHOSEN_VALUES = ['SD-future', 'SD-agreement'];
 
 /** The lines that a finding cites, with the promises and votes that make its sentences true. */
 export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Finding): number[] {
@@ -43,23 +45,14 @@ export function findProofSteps(run: CheckedRun, index: StepIndex, finding: Findi
       }
   }
 
-  /** What may have made an acceptor contradict itself. */
-  function addLostState(violation: ImportedViolation) {
-    const { peer } = stepAt(violation.step);
-    const first = Math.min(...getCitedSteps(trace, violation));
-    const losses = (['forget', 'crash', 'restart'] as const).map((act) =>
-      inSlot.findLast(
-        (i) => i > first && i < violation.step && stepAt(i).act === act && stepAt(i).peer === peer,
-      ),
-    );
-    const stale = findStaleMessage(trace, violation);
-    for (const i of [...losses, stale && trace.steps.indexOf(stale)])
-      if (i !== undefined) proof.add(i);
-  }
-
   for (const violation of violations) {
     const { ballot } = stepAt(violation.step);
-    if (isAboutAcceptor(violation)) addLostState(violation);
+    const suspects = [
+      ...findStateLosses(trace, violation),
+      findStaleMessage(trace, violation),
+      findSilentPromise(trace, violation),
+    ];
+    for (const step of suspects) if (step) proof.add(trace.steps.indexOf(step));
     if (violation.property === 'SD-P2c' && ballot)
       addReplies('promise', ballot, undefined, violation.step);
     if (!ABOUT_CHOSEN_VALUES.includes(violation.property)) continue;

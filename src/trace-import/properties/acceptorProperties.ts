@@ -2,10 +2,17 @@ import {
   acceptGuardProperty as acceptGuard,
   promiseMonotoneProperty,
 } from '../../check/properties/acceptors';
-import { type Ballot, compareBallots } from '../../paxos/ballot';
+import { compareBallots } from '../../paxos/ballot';
 import { phrase } from '../../paxos/phrase';
-import { formatImportedBallot, getPeerName, isLoggedBySender, type ReportedVote } from '../trace';
+import {
+  formatImportedBallot,
+  getPeerName,
+  isLoggedBySender,
+  isPhase2Step,
+  type ReportedVote,
+} from '../trace';
 import type { SeenVote } from './ledger';
+import { checkMissingVotes, noteProposalOverMissingVote } from './missingVotes';
 import {
   definiteFailure,
   failureIfComplete,
@@ -43,10 +50,15 @@ export const keepsPromisesProperty: ImportedProperty = {
     if (!bound || compareBallots(ballot, bound.ballot) >= 0)
       return answersAfterForgetting(context) ?? 'holds';
     if (hasDecided(context, step.votes?.[0]?.value)) return answersFromDecision(context);
-    return definiteFailure(
+    const failure = definiteFailure(
       phrase`${getPeerName(trace, peer)} promises ${mentionBallot(ballot)}${mentionSlot(trace, slot)}, although ${describePromiseBound(bound)} ${citeLines(trace, bound.line)}.`,
       bound.line,
     );
+    return {
+      ...failure,
+      exception:
+        'Answering a lower prepare is safe if the acceptor still keeps its higher promise.',
+    };
   },
 };
 
@@ -109,6 +121,7 @@ export const reportsLatestVoteProperty: ImportedProperty = {
   check(context) {
     const { step, ledger } = context;
     const { act, peer, votes, cleared } = step;
+    if (isPhase2Step(step)) return noteProposalOverMissingVote(context);
     if (act !== 'promise' || !isLoggedBySender(step)) return null;
     if (votes === null) return 'untold';
     const own = ledger.ownVotes(peer);
@@ -123,12 +136,7 @@ export const reportsLatestVoteProperty: ImportedProperty = {
         note: `${getPeerName(context.trace, peer)} reports the decided value in place of its own vote ${citeLines(context.trace, step.line)}. This is safe.`,
       };
     }
-    const reportedSlots = new Set(votes.map((vote) => vote.position));
-    for (const slot of slotsToReport(context)) {
-      const given = own.get(slot);
-      if (given && !reportedSlots.has(slot)) return missingReport(context, slot, given);
-    }
-    return result;
+    return checkMissingVotes(context) ?? result;
   },
 };
 
@@ -140,15 +148,6 @@ function mayBeDecided(
   const { learned, chosen } = (fullLedger ?? ledger).at(position);
   if (value === null) return false;
   return learned?.value === value || (trace.shows !== 'all' && chosen.has(value));
-}
-
-/**
- * In Multi-Paxos a vote may have been garbage-collected, and only the promise can say which ones
- * were.
- */
-function slotsToReport({ step, ledger }: LineCheckContext): readonly number[] {
-  if (step.position !== null) return [step.position];
-  return step.cleared === null ? [] : ledger.votesAbove(step.peer, step.cleared);
 }
 
 /** Whether the report hides the acceptor's latest vote, or changes its value. */
@@ -192,17 +191,4 @@ function misreport(
         given.line,
       )
     : failureIfComplete(phrase`${prefix}, but the trace shows no such vote.`);
-}
-
-function missingReport(
-  { trace, step }: LineCheckContext,
-  slot: number,
-  given: SeenVote,
-): PropertyFailure {
-  const value = step.valueWithoutBallot;
-  const report = value ? phrase`${mentionValue(value)} without a ballot` : 'no vote';
-  return definiteFailure(
-    phrase`${getPeerName(trace, step.peer)} promises ${mentionBallot(step.ballot as Ballot)}${mentionSlot(trace, slot)} and reports ${report}, although it accepted ${mentionVote(given)} ${citeLines(trace, given.line)}.`,
-    given.line,
-  );
 }

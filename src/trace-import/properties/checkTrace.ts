@@ -2,6 +2,7 @@ import { usesOneBallotForAllSlots } from '../lineKinds';
 import type { ImportedStep, ImportedTrace } from '../trace';
 import { agreementProperty } from './agreementProperties';
 import { checkClientCalls } from './clientHistory';
+import { findUnpreparedBallot } from './leaders';
 import { createTraceLedger, type ImportedChoice, type TraceLedger } from './ledger';
 import { inferLogCoverage } from './logCoverage';
 import { IMPORTED_PROPERTIES } from './properties';
@@ -17,11 +18,14 @@ import type {
 export interface TraceCheckResult {
   /** One per property, in the order of the property list. */
   readonly verdicts: readonly ImportedPropertyVerdict[];
-  /** The first violation of each property, sorted by line. Start debugging at the first. */
+  /**
+   * The first violation of each property, sorted by line. If that has a safe exception, also the
+   * first that has none.
+   */
   readonly violations: readonly ImportedViolation[];
   /** Excludes properties that are definitely violated. */
   readonly possibleViolations: readonly PossibleViolation[];
-  /** Safe departures from the textbook, at most one per property. */
+  /** Safe departures from the textbook, at most one of each kind. */
   readonly notes: readonly string[];
   /** The note about a peer that votes for another value than it has decided, if there is one. */
   readonly voteAfterDecision: string | null;
@@ -49,8 +53,11 @@ interface Tally {
   untold: number;
   failures: number;
   violation: ImportedViolation | null;
+  /** The first violation without a safe exception, if `violation` has one. */
+  unexcused: ImportedViolation | null;
   doubt: PossibleViolation | null;
-  note: string | null;
+  /** By topic. */
+  readonly notes: Map<string, string>;
 }
 
 /**
@@ -65,16 +72,21 @@ export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
   const calls =
     !trace.isSearch && trace.clients && 'calls' in trace.clients ? trace.clients.calls : [];
   if (calls.length > 0) verdicts.push(checkClientCalls(trace, calls));
-  const violations = sortByStep(verdicts.map(({ violation }) => violation));
+  const violations = sortByStep(
+    verdicts.flatMap(({ violation }, i) => [
+      violation,
+      violation && (tallies[i]?.unexcused ?? null),
+    ]),
+  );
   const agreement = tallies.find(({ property }) => property === agreementProperty) as Tally;
   // After a violation, a vote against a decision is no longer a lead of its own.
-  if (violations.length > 0) agreement.note = null;
+  if (violations.length > 0) agreement.notes.clear();
   return {
     verdicts,
     violations,
     possibleViolations: sortByStep(verdicts.map(({ doubt }) => doubt)),
-    notes: tallies.flatMap(({ note }) => note ?? []),
-    voteAfterDecision: agreement.note,
+    notes: tallies.flatMap(({ notes }) => [...notes.values()]),
+    voteAfterDecision: [...agreement.notes.values()][0] ?? null,
     orderFindings: tallies.flatMap(({ property, violation, failures }) =>
       property.comparesBallots && failures > 0
         ? { property: property.id, isCertain: violation !== null, failures }
@@ -104,6 +116,7 @@ function checkSteps(
 ): { tallies: Tally[]; chosen: TraceCheckResult['chosen'] } {
   const ledgers = new Map<number, TraceLedger>();
   const coverage = inferLogCoverage(trace);
+  const unpreparedBallot = findUnpreparedBallot(trace);
   let ledgerOfAllLines: TraceLedger | undefined;
   const getFullLedger = () => {
     ledgerOfAllLines ??= createFullLedger(trace);
@@ -117,8 +130,9 @@ function checkSteps(
       untold: 0,
       failures: 0,
       violation: null,
+      unexcused: null,
       doubt: null,
-      note: null,
+      notes: new Map(),
     };
   });
   const [before, after] = (['before', 'after'] as const).map((when) =>
@@ -132,7 +146,16 @@ function checkSteps(
     while (segment > 0 && (resetLines[segment - 1] as number) > step.line) segment--;
     const ledger = ledgers.get(segment) ?? createTraceLedger(trace, countsOwnVotes);
     ledgers.set(segment, ledger);
-    const context = { trace, step, ledger, coverage, fullLedger, getFullLedger, choice: null };
+    const context = {
+      trace,
+      step,
+      ledger,
+      coverage,
+      unpreparedBallot,
+      fullLedger,
+      getFullLedger,
+      choice: null,
+    };
     for (const tally of before) checkProperty(tally, context, index);
     const choice = ledger.note(step);
     for (const tally of after)
@@ -173,6 +196,7 @@ function recheckWithoutIdlePeers(trace: ImportedTrace, tallies: readonly Tally[]
   const rechecked = checkSteps({ ...trace, voters }).tallies;
   for (const [i, tally] of tallies.entries()) {
     const other = rechecked[i] as Tally;
+    if (!other.unexcused) tally.unexcused = null;
     const found = tally.violation ?? tally.doubt ?? other.violation ?? other.doubt;
     const isSame = tally.violation ? other.violation : tally.doubt && other.doubt;
     if (!found || isSame || tally.doubt?.unless.type === 'own-vote') continue;
@@ -194,7 +218,8 @@ function recheckWithoutUncertainLines(trace: ImportedTrace, tallies: readonly Ta
     resetLines: subtestLines,
   }).tallies;
   for (const [i, tally] of suspects.entries()) {
-    const { violation, doubt } = rechecked[i] as Tally;
+    const { violation, unexcused, doubt } = rechecked[i] as Tally;
+    tally.unexcused = unexcused;
     const found = (tally.violation ?? tally.doubt) as ImportedViolation;
     if (tally.violation && violation) tally.violation = violation;
     else if (tally.violation || !doubt) {
@@ -217,8 +242,9 @@ function createFullLedger(trace: ImportedTrace): TraceLedger {
 }
 
 function checkProperty(tally: Tally, context: LineCheckContext, index: number): void {
-  const isDone =
-    tally.violation && (!tally.property.comparesBallots || tally.failures >= MAX_FAILURES);
+  const mayFindUnexcused = tally.violation?.exception !== undefined && !tally.unexcused;
+  const isCounting = tally.property.comparesBallots && tally.failures < MAX_FAILURES;
+  const isDone = tally.violation && !mayFindUnexcused && !isCounting;
   const result = isDone ? null : tally.property.check(context);
   if (result === null) return;
   if (result === 'untold') {
@@ -228,14 +254,17 @@ function checkProperty(tally: Tally, context: LineCheckContext, index: number): 
   const { trace, step } = context;
   if (result === 'holds' || 'note' in result) {
     tally.judged++;
-    if (result !== 'holds' && !tally.violation) tally.note ??= result.note;
+    if (result === 'holds' || tally.violation) return;
+    const { topic = '', note } = result;
+    if (!tally.notes.has(topic)) tally.notes.set(topic, note);
     return;
   }
-  tally.failures++;
-  if (tally.violation) return;
+  if (tally.failures < MAX_FAILURES) tally.failures++;
+  if (tally.violation && (!mayFindUnexcused || result.exception)) return;
   const found = violationOf(tally.property, result, step, index);
   if (result.assumesCompleteTrace && trace.shows !== 'all')
     tally.doubt ??= { ...found, unless: { type: 'missing-lines' } };
+  else if (tally.violation) tally.unexcused = found;
   else {
     tally.judged++;
     tally.violation = found;
@@ -244,7 +273,7 @@ function checkProperty(tally: Tally, context: LineCheckContext, index: number): 
 
 function violationOf(
   { id, says }: ImportedProperty,
-  { sentence, because, causeLike }: PropertyFailure,
+  { sentence, because, causeLike, exception }: PropertyFailure,
   { line, position: slot }: ImportedStep,
   step: number,
 ): ImportedViolation {
@@ -257,6 +286,7 @@ function violationOf(
     sentence,
     because,
     ...(causeLike && { causeLike }),
+    ...(exception && { exception }),
   };
 }
 

@@ -4,10 +4,12 @@ import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
 import {
+  findUndeclaredVote,
   formatImportedBallot,
   type ImportedStep,
   type ImportedTrace,
   isLoggedBySender,
+  type ReportedVote,
 } from '../trace';
 
 /** A ballot and the line on which it appears. */
@@ -27,11 +29,15 @@ export interface SeenVote extends SeenBallot {
   readonly isDecided?: boolean;
 }
 
-/** A promise and the votes it reported, by slot. `votes` is null if they were not logged. */
+/** All promises of one acceptor for one ballot. */
 export interface SeenPromise {
   readonly acceptor: Address;
+  /** The line of the first. */
   readonly line: number;
-  readonly votes: ReadonlyMap<number, SeenVote> | null;
+  /** For each slot, the highest reported vote below the ballot. Null if votes were not logged. */
+  votes: Map<number, SeenVote> | null;
+  /** The highest slot that they declare as garbage-collected, or -1. */
+  cleared: number;
 }
 
 /**
@@ -79,6 +85,8 @@ export interface SlotRecord {
   learned: SeenDecision | null;
   /** The peers that reported that same value. */
   readonly deciders: Address[];
+  /** Some line says that the slot is decided, even one that was only received or has no value. */
+  isDecided: boolean;
   /** Some peer has deleted its state for the slot. */
   isForgotten: boolean;
   /** For each value, the ballot in which it has the most votes. */
@@ -105,12 +113,16 @@ export interface TraceLedger {
    * which it has garbage-collected.
    */
   votesAbove(acceptor: Address, cleared: number): readonly number[];
+  /** The acceptor's votes in the slots that no line has decided yet. Only kept for Multi-Paxos. */
+  undecidedVotes(acceptor: Address): ReadonlyMap<number, SeenVote>;
   /** The highest slot the acceptor reported as garbage-collected, or -1. */
   clearedBy(acceptor: Address): number;
   /** The line on which the peer forgot the slot, if every peer had decided it by then. */
   forgottenOn(peer: Address, slot: number | null): number | undefined;
-  /** The first promise of each acceptor for this ballot. */
+  /** One for each acceptor that has promised this ballot. */
   promises(ballot: Ballot, slot: number | null): readonly SeenPromise[];
+  /** The lowest slot for which each acceptor has promised this ballot. */
+  lowestPromisedSlots(ballot: Ballot): ReadonlyMap<Address, number>;
   /** The first peer to use this ballot. */
   owner(ballot: Ballot, slot: number | null): { peer: Address; line: number } | undefined;
   at(slot: number): SlotRecord;
@@ -119,20 +131,21 @@ export interface TraceLedger {
 }
 
 /** @param countsOwnVotes whether a proposer is taken to accept whatever it proposes */
-export function createTraceLedger(
-  { protocol, peers, voters, shows }: ImportedTrace,
-  countsOwnVotes = false,
-): TraceLedger {
+export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false): TraceLedger {
+  const { protocol, peers, voters, shows } = trace;
   const majority = majoritySize(voters.acceptors.length);
   const voting = new Set(voters.acceptors);
-  const isMajorityKnown =
-    voters.isDeclared || voters.isAssumed || voters.haveOwnRole || shows !== 'some';
+  const isMajorityKnown = voters.isDeclared
+    ? !findUndeclaredVote(trace)
+    : voters.isAssumed || voters.haveOwnRole || shows !== 'some';
   const bounds = createSlotTable<PromiseBound>();
   const highestBallots = createSlotTable<Ballot>();
   const ownVotes = createSlotTable<SeenVote, number>();
+  const undecidedVotes = createSlotTable<SeenVote, number>();
   const cleared = new Map<Address, number>();
   const forgotten = createSlotTable<number>();
   const promises = createSlotTable<SeenPromise[]>();
+  const lowestPromisedSlots = createSlotTable<number, Address>();
   const owners = createSlotTable<{ peer: Address; line: number }>();
   const slots = new Map<number, SlotRecord>();
 
@@ -150,6 +163,7 @@ export function createTraceLedger(
       highest: [],
       learned: null,
       deciders: [],
+      isDecided: false,
       isForgotten: false,
       bestByValue: new Map(),
     };
@@ -170,10 +184,9 @@ export function createTraceLedger(
         if (isLoggedBySender(step)) noteOwnVote(step);
         return noteRecord(step);
       case 'decide':
-        noteLearned(step);
-        return null;
       case 'decided':
-        if (isLoggedBySender(step)) noteLearned(step);
+        noteDecided(step);
+        if (step.act === 'decide' || isLoggedBySender(step)) noteLearned(step);
         return null;
       case 'forget':
         noteForgotten(step);
@@ -202,21 +215,51 @@ export function createTraceLedger(
       bounds(from).set(place(slot), { ballot: bound, line, by });
   }
 
-  function notePromise({ from, position: slot, ballot, votes, line }: ImportedStep): void {
+  function notePromise(step: ImportedStep): void {
+    const { from, position: slot, ballot, votes, supersededVotes = [], line } = step;
     if (from === null || ballot === null || !voting.has(from)) return;
     const known = promises(ballot).get(place(slot)) ?? [];
-    if (known.some(({ acceptor }) => acceptor === from)) return;
-    const reported = votes?.map((vote) => [vote.position, { ...vote, line }] as const);
-    const bySlot = reported?.length ? new Map(reported) : NO_VOTES;
-    const promise = { acceptor: from, line, votes: votes && bySlot };
-    promises(ballot).set(place(slot), [...known, promise]);
+    const first = known.find(({ acceptor }) => acceptor === from);
+    const promise = first ?? { acceptor: from, line, votes: null, cleared: -1 };
+    if (!first) promises(ballot).set(place(slot), [...known, promise]);
+    if (!first && slot !== null) {
+      const lowest = lowestPromisedSlots(ballot);
+      lowest.set(from, Math.min(slot, lowest.get(from) ?? slot));
+    }
+    promise.cleared = Math.max(promise.cleared, step.cleared ?? -1);
+    if (votes === null) return;
+    const isRepeat = promise.votes !== null;
+    promise.votes ??= NO_VOTES;
+    for (const vote of [...votes, ...supersededVotes]) {
+      if (compareBallots(vote.ballot, ballot) >= 0 || (isRepeat && isCopy(vote, from))) continue;
+      const other = promise.votes.get(vote.position);
+      if (other?.isDecided) continue;
+      if (!vote.isDecided && compareBallots(vote.ballot, other?.ballot ?? null) <= 0) continue;
+      if (promise.votes === NO_VOTES) promise.votes = new Map();
+      promise.votes.set(vote.position, { ...vote, line });
+    }
+  }
+
+  /** The acceptor has only heard of this vote, so its earlier promise was true without it. */
+  function isCopy({ position, ballot }: ReportedVote, acceptor: Address): boolean {
+    const votes = slots.get(position)?.ballots.get(formatImportedBallot(ballot))?.votes;
+    if (shows !== 'all' || !votes?.size) return false;
+    return [...votes.values()].every((voters) => !voters.has(acceptor));
   }
 
   function noteOwnVote({ peer, position: slot, ballot, value, line }: ImportedStep): void {
     if (slot === null || ballot === null) return;
     const own = ownVotes(peer);
-    if (compareBallots(ballot, own.get(slot)?.ballot ?? null) >= 0)
-      own.set(slot, { ballot, value, line });
+    if (compareBallots(ballot, own.get(slot)?.ballot ?? null) < 0) return;
+    const vote = { ballot, value, line };
+    own.set(slot, vote);
+    if (coversAllSlots && !at(slot).isDecided) undecidedVotes(peer).set(slot, vote);
+  }
+
+  function noteDecided({ position: slot }: ImportedStep): void {
+    if (slot === null || at(slot).isDecided) return;
+    at(slot).isDecided = true;
+    for (let peer = 1; peer <= peers; peer++) undecidedVotes(peer).delete(slot);
   }
 
   function votesAbove(acceptor: Address, bound: number): number[] {
@@ -287,6 +330,8 @@ export function createTraceLedger(
     reached,
     ownVotes,
     votesAbove,
+    undecidedVotes,
+    lowestPromisedSlots,
     clearedBy: (acceptor) => cleared.get(acceptor) ?? -1,
     forgottenOn: (peer, slot) => forgotten(peer).get(slot),
     promises: (ballot, slot) => promises(ballot).get(place(slot)) ?? [],
@@ -306,7 +351,8 @@ function createSlotTable<T, Slot = number | null>(): (key: Address | Ballot) => 
   };
 }
 
-const NO_VOTES: ReadonlyMap<number, SeenVote> = new Map();
+/** Shared by all promises without votes, and never changed. */
+const NO_VOTES = new Map<number, SeenVote>();
 
 /** The two have different values, so at least one differs from any chosen value. */
 function twoHighest(known: readonly SeenProposal[], fresh: SeenProposal): readonly SeenProposal[] {

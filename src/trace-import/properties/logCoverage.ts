@@ -19,6 +19,8 @@ export interface LogCoverage {
   logsVotes(acceptor: Address): boolean;
   /** The trace is declared complete, and promises are among what it logs. */
   readonly hasAllPromises?: boolean;
+  /** The same for decisions. */
+  readonly hasAllDecisions?: boolean;
 }
 
 const ANYTHING_MISSING: LogCoverage = { mayBeUnlogged: () => true, logsVotes: () => false };
@@ -38,6 +40,7 @@ export function inferLogCoverage(trace: ImportedTrace): LogCoverage {
       mayBeUnlogged: () => false,
       logsVotes: () => voters.size > 0,
       hasAllPromises: trace.steps.some(({ act }) => act === 'promise'),
+      hasAllDecisions: trace.steps.some(({ act }) => act === 'decide' || act === 'decided'),
     };
   if (trace.shows === 'some') return ANYTHING_MISSING;
   const writers = new Set<Address>(trace.doAllPeersLog ? trace.names.map((_, i) => i + 1) : []);

@@ -1,3 +1,4 @@
+import type { Ballot } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { ImportedStep, ImportedTrace } from '../trace';
 import type { ImportedChoice, TraceLedger } from './ledger';
@@ -14,11 +15,15 @@ export interface PropertyFailure {
   readonly assumesCompleteTrace?: true;
   /** Another property, whose usual cause fits this failure better. */
   readonly causeLike?: string;
+  /** The condition under which a design that does this is safe. */
+  readonly exception?: string;
 }
 
 /** The line departs from the textbook in a way that is safe. */
 export interface PropertyNote {
   readonly note: string;
+  /** Tells apart the notes of one property. Only the first of each topic is shown. */
+  readonly topic?: string;
 }
 
 /**
@@ -32,6 +37,8 @@ export interface LineCheckContext {
   readonly step: ImportedStep;
   readonly ledger: TraceLedger;
   readonly coverage: LogCoverage;
+  /** See `findUnpreparedBallot`. */
+  readonly unpreparedBallot: Ballot | null;
   /**
    * The ledger of all lines. Set only for merged traces, where the order between peers is
    * unreliable.
@@ -65,7 +72,7 @@ export function definiteFailure(sentence: PhraseOrString, ...because: number[]):
 }
 
 /** The first line that violates a property. */
-export interface ImportedViolation extends Pick<PropertyFailure, 'causeLike'> {
+export interface ImportedViolation extends Pick<PropertyFailure, 'causeLike' | 'exception'> {
   readonly property: string;
   /** One-sentence statement of the property. */
   readonly says: string;

@@ -1,7 +1,7 @@
 import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../paxos/ballot';
 import type { Address } from '../../sim/address';
 import { formatImportedBallot, isPhase2Step, isRoundZeroBallot } from '../trace';
-import type { BallotRecord, SeenPromise, SeenVote } from './ledger';
+import type { BallotRecord, SeenPromise, SeenVote, TraceLedger } from './ledger';
 import type { LineCheckContext } from './property';
 
 // Lamport's condition for proposing v at ballot b (ShowsSafeAt): a majority has reached b, and none
@@ -48,8 +48,8 @@ function fromRequest(
 
 /** A vote does not show when its proposal was made, so promises count wherever they are logged. */
 function fromVote(context: LineCheckContext, ballot: Ballot, position: number): Proposal | null {
-  const { step, ledger, coverage, getFullLedger } = context;
-  if (!coverage.hasAllPromises) return null;
+  const { trace, step, ledger, coverage, getFullLedger } = context;
+  if (trace.shows !== 'all') return null;
   const { value } = step;
   const record = ledger.at(position).ballots.get(formatImportedBallot(ballot));
   const isRepeat =
@@ -57,15 +57,60 @@ function fromVote(context: LineCheckContext, ballot: Ballot, position: number): 
       ? record && record.values.size + record.votesWithoutValue.size > 0
       : record?.values.has(value);
   if (isRepeat || isSettled(context, ballot, position)) return null;
-  const promises = getFullLedger().promises(ballot, position);
-  return { ballot, position, value, promises, unseen: 0, isFromVote: true };
+  const promises = coverage.hasAllPromises ? getFullLedger().promises(ballot, position) : [];
+  const proposal = { ballot, position, value, promises, unseen: 0, isFromVote: true };
+  // In a log without any promise, phase 1 is missed only where it could have changed the value.
+  const isJudged =
+    coverage.hasAllPromises ||
+    isUnprepared(context, proposal) ||
+    findOverriddenVote(context, proposal);
+  return isJudged ? proposal : null;
+}
+
+/** Whether the first leader makes the proposal without phase 1. No lower ballot can have a vote. */
+export const isUnprepared = (
+  { unpreparedBallot }: LineCheckContext,
+  { ballot }: Proposal,
+): boolean => isSameBallot(unpreparedBallot, ballot);
+
+/** The highest vote below the proposal, if it is for another value. */
+export function findOverriddenVote(
+  { trace, ledger, fullLedger }: LineCheckContext,
+  { ballot, position, value }: Proposal,
+): ConflictingVote | null {
+  const latest = listLowerBallots(fullLedger ?? ledger, ballot, position)
+    .filter(({ votes }) => votes.size > 0)
+    .slice(0, 1);
+  const [vote] = trace.voters.acceptors.flatMap(
+    (acceptor) => findFirstVote(latest, acceptor) ?? [],
+  );
+  return vote && value !== null && vote.value !== value ? vote : null;
+}
+
+/** The slot's ballots below this one, highest first. */
+export const listLowerBallots = (
+  ledger: TraceLedger,
+  ballot: Ballot,
+  position: number,
+): BallotRecord[] =>
+  [...ledger.at(position).ballots.values()]
+    .filter((other) => compareBallots(other.ballot, ballot) < 0)
+    .sort((a, b) => compareBallots(b.ballot, a.ballot));
+
+/** The proposal with only the promises that can have reached the proposer before this line. */
+export function withEarlierPromises(
+  { trace, step }: LineCheckContext,
+  proposal: Proposal,
+): Proposal {
+  if (trace.isMerged) return proposal;
+  return { ...proposal, promises: proposal.promises.filter(({ line }) => line <= step.line) };
 }
 
 /**
  * A decided value may be sent without phase 1. Once every peer has decided and one has forgotten,
  * peers answer in ways that a log of promises does not show.
  */
-function isSettled(
+export function isSettled(
   { trace, step: { peer, value }, ledger, fullLedger }: LineCheckContext,
   ballot: Ballot,
   position: number,
@@ -81,12 +126,10 @@ function isSettled(
   return isDecidedValue || (isForgotten && deciders.length >= trace.peers);
 }
 
-/** Whether the slot is settled, or this is its lowest proposal and in round 0. */
-export function needsNoPromises(
-  context: LineCheckContext,
-  { ballot, position }: Proposal,
-): boolean {
-  if (isSettled(context, ballot, position)) return true;
+/** Whether the slot is settled, or the proposal is the first leader's, or the slot's lowest and in round 0. */
+export function needsNoPromises(context: LineCheckContext, proposal: Proposal): boolean {
+  const { ballot, position } = proposal;
+  if (isSettled(context, ballot, position) || isUnprepared(context, proposal)) return true;
   if (!isRoundZeroBallot(ballot)) return false;
   const { ballots } = context.getFullLedger().at(position);
   return [...ballots.values()].every((other) => compareBallots(other.ballot, ballot) >= 0);
@@ -107,37 +150,49 @@ export interface Support {
   readonly conflicts: readonly ConflictingVote[];
 }
 
+function weigh(
+  { ledger }: LineCheckContext,
+  reached: number,
+  votes: readonly ConflictingVote[],
+  sameValue: readonly Pick<SeenVote, 'ballot' | 'isDecided'>[],
+): Support {
+  const latest = sameValue.reduce<Ballot | null>((max, it) => maxBallot(max, it.ballot), null);
+  const conflicts = votes.filter((vote) => compareBallots(vote.ballot, latest) > 0);
+  const isSafe =
+    reached - conflicts.length >= ledger.majority || sameValue.some((it) => it.isDecided);
+  return { isSafe, reached, conflicts };
+}
+
+function listReports({ trace, step }: LineCheckContext, { position, value, promises }: Proposal) {
+  const reporters = promises.filter(({ votes }) => votes !== null);
+  const reports = reporters.flatMap(({ acceptor, votes, line }): ConflictingVote[] => {
+    const vote = votes?.get(position);
+    // The proposer may have acted on the acceptor's first promise, before another added this vote.
+    const isAddedLater = vote && !trace.isMerged && line <= step.line && vote.line > step.line;
+    return vote && !isAddedLater ? [{ ...vote, acceptor, isReported: true }] : [];
+  });
+  const agreeing = reports.filter((it) => value === null || (it.value ?? value) === value);
+  return { reporters, reports, agreeing };
+}
+
+/** Applies Lamport's condition to the proposal's own promises alone, as the textbook does. */
+export function findReportedSupport(context: LineCheckContext, proposal: Proposal): Support {
+  const { reporters, reports, agreeing } = listReports(context, proposal);
+  return weigh(context, reporters.length, reports, agreeing);
+}
+
 /** Applies Lamport's condition. A promise's report is believed: a false one is its acceptor's fault. */
 export function findSupport(context: LineCheckContext, proposal: Proposal): Support {
   const { trace, ledger, fullLedger, coverage } = context;
   const { ballot, position, value, promises } = proposal;
-  const isLower = (other: { ballot: Ballot }) => compareBallots(other.ballot, ballot) < 0;
-  const reporters = promises.filter(({ votes }) => votes !== null);
-  const reports = reporters.flatMap(({ acceptor, votes }) => {
-    const vote = votes?.get(position);
-    return vote && isLower(vote) ? { ...vote, acceptor, isReported: true } : [];
-  });
-  const agreeing = reports.filter((it) => value === null || (it.value ?? value) === value);
-
-  function weigh(
-    reached: number,
-    votes: readonly ConflictingVote[],
-    sameValue: readonly { ballot: Ballot }[],
-  ): Support {
-    const latest = sameValue.reduce<Ballot | null>((max, it) => maxBallot(max, it.ballot), null);
-    const conflicts = votes.filter((vote) => compareBallots(vote.ballot, latest) > 0);
-    const isSafe =
-      reached - conflicts.length >= ledger.majority || agreeing.some((it) => it.isDecided);
-    return { isSafe, reached, conflicts };
-  }
-
   // The reports usually suffice, which saves reading the slot's whole history.
-  const reported = weigh(reporters.length, reports, agreeing);
+  const reported = findReportedSupport(context, proposal);
   if (reported.isSafe) return reported;
 
+  const { reporters, reports, agreeing } = listReports(context, proposal);
   const known = fullLedger ?? ledger;
   const records = [...known.at(position).ballots.values()];
-  const lower = records.filter(isLower).sort((a, b) => compareBallots(b.ballot, a.ballot));
+  const lower = listLowerBallots(known, ballot, position);
   const others = trace.voters.acceptors.filter((acceptor) => {
     const promise = promises.find((it) => it.acceptor === acceptor);
     if (promise) return promise.votes === null;
@@ -145,6 +200,7 @@ export function findSupport(context: LineCheckContext, proposal: Proposal): Supp
     return hasMovedOn && !coverage.mayBeUnlogged('accepted', acceptor, null);
   });
   const support = weigh(
+    context,
     reporters.length + others.length,
     [...reports, ...others.flatMap((acceptor) => findFirstVote(lower, acceptor) ?? [])],
     [
@@ -161,7 +217,7 @@ export function findSupport(context: LineCheckContext, proposal: Proposal): Supp
   return { ...support, isSafe: support.isSafe || isProposedAbove };
 }
 
-function findFirstVote(
+export function findFirstVote(
   records: readonly BallotRecord[],
   acceptor: Address,
 ): ConflictingVote | null {

@@ -1,20 +1,35 @@
 import { oneValuePerBallotProperty as oneValuePerBallot } from '../../check/properties/singleDecree';
-import { compareBallots } from '../../paxos/ballot';
+import { type Ballot, compareBallots } from '../../paxos/ballot';
 import { type Phrase, phrase } from '../../paxos/phrase';
+import type { Address } from '../../sim/address';
 import {
   ANONYMOUS_PROPOSER,
   formatImportedBallot,
   getPeerName,
+  type ImportedTrace,
   isNumericBallot,
   isPhase2Step,
 } from '../trace';
+import { hasLeader } from './leaders';
 import {
   definiteFailure,
   failureIfComplete,
   type ImportedProperty,
   type LineCheckContext,
+  type PropertyFailure,
+  type PropertyNote,
 } from './property';
-import { findProposal, findSupport, needsNoPromises, type Proposal } from './proposals';
+import {
+  type ConflictingVote,
+  findOverriddenVote,
+  findProposal,
+  findReportedSupport,
+  findSupport,
+  isUnprepared,
+  needsNoPromises,
+  type Proposal,
+  withEarlierPromises,
+} from './proposals';
 import {
   citeLines,
   formatPeerNames,
@@ -34,17 +49,22 @@ export const uniqueBallotsProperty: ImportedProperty = {
     if ((act !== 'prepare' && act !== 'accept') || from === null || ballot === null) return null;
     const name = getPeerName(trace, from);
     if (!isNumericBallot(ballot) && ballot.server !== from)
-      return definiteFailure(
+      return sharedBallot(
         phrase`${name} uses ballot ${mentionBallot(ballot)}, which belongs to ${getPeerName(trace, ballot.server)}.`,
       );
     const owner = ledger.owner(ballot, position);
     if (!owner || owner.peer === from) return 'holds';
-    return definiteFailure(
+    return sharedBallot(
       phrase`${name} uses ballot ${mentionBallot(ballot)}${mentionSlot(trace, position)}, which ${getPeerName(trace, owner.peer)} also uses ${citeLines(trace, owner.line)}.`,
       owner.line,
     );
   },
 };
+
+const sharedBallot = (sentence: Phrase, ...because: number[]): PropertyFailure => ({
+  ...definiteFailure(sentence, ...because),
+  exception: 'Sharing ballot numbers is safe if no acceptor ever promises the same number twice.',
+});
 
 export const oneValuePerBallotProperty: ImportedProperty = {
   id: oneValuePerBallot.id,
@@ -70,17 +90,15 @@ export const promiseQuorumProperty: ImportedProperty = {
   comparesBallots: true,
   check(context) {
     const proposal = findProposal(context);
-    const { trace, step, ledger } = context;
+    const { trace, ledger, coverage } = context;
     if (!proposal) return null;
     const { promises, unseen } = proposal;
-    if (promises.length >= ledger.majority) return 'holds';
+    if (promises.length >= ledger.majority) return noteLatePromises(context, proposal) ?? 'holds';
     if (promises.length + unseen >= ledger.majority || !ledger.isMajorityKnown) return 'untold';
+    if (isUnprepared(context, proposal)) return noteSkippedPhase(context, proposal);
     if (needsNoPromises(context, proposal)) return null;
     const { isSafe, reached } = findSupport(context, proposal);
-    if (isSafe)
-      return {
-        note: `Ballot ${formatImportedBallot(proposal.ballot)}${formatSlotSuffix(trace, proposal.position)} ${describeShortfall(context, proposal)} ${citeLines(trace, step.line)}. It was safe in this run; check how you count replies.`,
-      };
+    if (isSafe) return noteShortfall(context, proposal);
     // The value is what makes it unsafe, which the next property reports.
     if (reached >= ledger.majority) return null;
     const who =
@@ -91,12 +109,58 @@ export const promiseQuorumProperty: ImportedProperty = {
             promises.map(({ acceptor }) => acceptor),
           )}`;
     const hint = promises.length + 1 === ledger.majority ? hintAtOwnPromise(context, proposal) : '';
-    return failureIfComplete(
-      phrase`${describeProposal(context, proposal)}, but ${who} promised that ballot, and a majority is ${ledger.majority}.${hint}`,
+    const overridden = coverage.hasAllPromises === false && findOverriddenVote(context, proposal);
+    const sentence = phrase`${describeProposal(context, proposal)}, but ${who} promised that ballot, and a majority is ${ledger.majority}.`;
+    if (overridden && proposal.isFromVote)
+      return failureIfComplete(
+        phrase`${sentence} ${getPeerName(trace, overridden.acceptor)} had accepted ${mentionVote(overridden)} ${citeLines(trace, overridden.line)}. The log has no promise at all, although it is declared complete.`,
+        overridden.line,
+      );
+    const failure = failureIfComplete(
+      phrase`${sentence}${hint}`,
       ...promises.map(({ line }) => line),
     );
+    return { ...failure, ...findCoveringException(context, proposal) };
   },
 };
+
+function noteSkippedPhase({ trace, step }: LineCheckContext, { ballot }: Proposal): PropertyNote {
+  return {
+    topic: 'first-leader',
+    note: `Ballot ${formatImportedBallot(ballot)} skips phase 1 ${citeLines(trace, step.line)}. This is safe only if no server can ever use a lower ballot, or use this one again after a restart.`,
+  };
+}
+
+function noteShortfall(context: LineCheckContext, proposal: Proposal): PropertyNote {
+  const { trace, step } = context;
+  return {
+    note: `Ballot ${formatImportedBallot(proposal.ballot)}${formatSlotSuffix(trace, proposal.position)} ${describeShortfall(context, proposal)} ${citeLines(trace, step.line)}. It was safe in this run; check how you count replies.`,
+  };
+}
+
+/** A leader got its majority only after it had proposed. */
+function noteLatePromises(context: LineCheckContext, proposal: Proposal): PropertyNote | null {
+  if (!hasLeader(context.trace)) return null;
+  const early = withEarlierPromises(context, proposal);
+  if (early.promises.length >= context.ledger.majority || needsNoPromises(context, proposal))
+    return null;
+  return findSupport(context, proposal).isSafe ? noteShortfall(context, early) : null;
+}
+
+/** Some leaders ask for a promise for one slot, and get one for all later slots too. */
+function findCoveringException(
+  { trace, ledger, fullLedger }: LineCheckContext,
+  { ballot, position, promises }: Proposal,
+): Pick<PropertyFailure, 'exception'> {
+  // Without a leader, the same ballot recurs in many instances by chance.
+  if (!trace.hasSlotsInP1b && promises.length > 0) return {};
+  const slots = [...(fullLedger ?? ledger).lowestPromisedSlots(ballot).values()];
+  if (slots.filter((slot) => slot <= position).length < ledger.majority) return {};
+  return {
+    exception:
+      'Using the promises for an earlier slot is safe if they cover all later slots too. In that case, log each as a p1b without a slot, and list all the votes of its acceptor.',
+  };
+}
 
 const describeShortfall = ({ ledger }: LineCheckContext, { promises: { length } }: Proposal) =>
   `has ${length} ${length === 1 ? 'promise' : 'promises'} and needs ${ledger.majority}`;
@@ -124,11 +188,10 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
       return hasQuorum ? 'untold' : null;
     const { isSafe, reached, conflicts } = findSupport(context, proposal);
     if (reached < ledger.majority) return null;
-    if (isSafe || needsNoPromises(context, proposal)) return 'holds';
+    if (isSafe) return noteIgnoredReport(context, proposal) ?? 'holds';
+    if (needsNoPromises(context, proposal)) return 'holds';
     const reported = conflicts.filter(({ isReported }) => isReported);
-    const highest = (reported.length > 0 ? reported : conflicts).reduce((a, b) =>
-      compareBallots(b.ballot, a.ballot) > 0 ? b : a,
-    );
+    const highest = findHighest(reported.length > 0 ? reported : conflicts);
     const lacksOne =
       reached < trace.voters.acceptors.length && reached - conflicts.length + 1 === ledger.majority;
     const verb = highest.isReported ? phrase`reported that it accepted` : phrase`accepted`;
@@ -137,9 +200,36 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
       phrase`${describeProposal(context, proposal)}, although ${getPeerName(trace, highest.acceptor)} ${verb} ${mentionVote(highest)} ${citeLines(trace, highest.line)}.${shortfall}${lacksOne ? hintAtOwnPromise(context, proposal) : ''}`,
       highest.line,
     );
-    return hasQuorum ? failure : { ...failure, causeLike: promiseQuorumProperty.id };
+    if (!hasQuorum)
+      return {
+        ...failure,
+        causeLike: promiseQuorumProperty.id,
+        ...findCoveringException(context, proposal),
+      };
+    return {
+      ...failure,
+      exception: 'Ignoring a vote is safe if the promises prove that it can no longer be chosen.',
+    };
   },
 };
+
+const findHighest = (votes: readonly ConflictingVote[]): ConflictingVote =>
+  votes.reduce((a, b) => (compareBallots(b.ballot, a.ballot) > 0 ? b : a));
+
+/** A leader's proposal is safe, but no majority of the promises that it had leads to its value. */
+function noteIgnoredReport(context: LineCheckContext, proposal: Proposal): PropertyNote | null {
+  const { trace, step, ledger } = context;
+  if (!hasLeader(trace)) return null;
+  const { isSafe, reached, conflicts } = findReportedSupport(
+    context,
+    withEarlierPromises(context, proposal),
+  );
+  if (isSafe || reached < ledger.majority || needsNoPromises(context, proposal)) return null;
+  const { acceptor, line } = findHighest(conflicts);
+  return {
+    note: `Ballot ${formatImportedBallot(proposal.ballot)}${formatSlotSuffix(trace, proposal.position)} does not adopt the vote that ${getPeerName(trace, acceptor)} reported ${citeLines(trace, line, step.line)}. It was safe in this run; check that you pick the highest vote.`,
+  };
+}
 
 /** A vote does not show who proposed, and its acceptor did nothing wrong. */
 function describeProposal(
@@ -155,12 +245,22 @@ function describeProposal(
   return phrase`${name} proposes ${what} at ${mentionBallot(ballot)}${place}`;
 }
 
-/** Empty if the proposer is known and its promise is logged. */
+/** Empty if the proposer is known, and its promise is logged or would not count. */
 function hintAtOwnPromise(
-  { ledger }: LineCheckContext,
+  { trace, ledger }: LineCheckContext,
   { ballot, position, promises, isFromVote }: Proposal,
 ): string {
-  const proposer = ledger.owner(ballot, position)?.peer;
-  if (!isFromVote || promises.some(({ acceptor }) => acceptor === proposer)) return '';
+  const proposer = ledger.owner(ballot, position)?.peer ?? findNamedOwner(trace, ballot);
+  const mayPromise = proposer === undefined || trace.voters.acceptors.includes(proposer);
+  if (!isFromVote || !mayPromise || promises.some(({ acceptor }) => acceptor === proposer))
+    return '';
   return ' One more promise could allow it, and that may be an unlogged call of the proposer to itself.';
+}
+
+/** The peer that a ballot such as "2.S3" or "2.alice" names. */
+function findNamedOwner({ names }: ImportedTrace, ballot: Ballot): Address | undefined {
+  if (!isNumericBallot(ballot)) return ballot.server;
+  const text = formatImportedBallot(ballot);
+  const index = names.indexOf(text.replace(/^\d+\W?/, ''));
+  return index < 0 ? undefined : index + 1;
 }

@@ -12,6 +12,7 @@ import {
   UNDECLARED_CLUSTER,
 } from './declaredCluster';
 import type { RunPart } from './groupRuns';
+import { findHighestVotes } from './highestVotes';
 import { inferAcceptors } from './inferAcceptors';
 import { assignPeerAddresses, countPeers, type PeerDirectory, type RawPeer } from './peers';
 import {
@@ -41,7 +42,7 @@ export function assembleTrace(
   const clusters = parts.map(({ cluster }) => cluster ?? UNDECLARED_CLUSTER);
   const declared = <K extends keyof DeclaredCluster>(key: K) =>
     clusters.map((cluster) => cluster[key]).find((value) => value !== null) ?? null;
-  const acceptors = options.acceptors ?? declared('acceptors');
+  const acceptors = options.acceptors ?? declared('acceptors') ?? declared('defaultAcceptors');
   const named = new Set<RawPeer | null>(Array.isArray(acceptors) ? acceptors : []);
   const ballots = new Map<string, RawBallot>();
   for (const statement of statements) {
@@ -61,7 +62,10 @@ export function assembleTrace(
   const normalized = normalizeBallots([...ballots.values()]);
   const ballotOf = ({ text }: RawBallot) => normalized.get(text) as ImportedBallot;
   const steps = stepsOf(resolved, peers, ballotOf, declared('unit'), logged);
-  const protocol = statements.find(({ kind }) => kind.protocol)?.kind.protocol ?? 'basic';
+  // Of several files, one without promises cannot tell that they name slots.
+  const hasSlotsInP1b = parts.some((part) => part.hasSlotsInP1b);
+  const written = statements.find(({ kind }) => kind.protocol)?.kind.protocol ?? 'basic';
+  const protocol = hasSlotsInP1b ? 'basic' : written;
   const late = new Set(lateLines);
   const ownSteps = late.size === 0 ? steps : steps.filter(({ line }) => !late.has(line));
   const isComplete = declared('isComplete') && !hasInvalidLines;
@@ -70,6 +74,7 @@ export function assembleTrace(
   const clientEvents = parts.flatMap((part) => part.clientEvents);
   return {
     protocol,
+    ...(hasSlotsInP1b && { hasSlotsInP1b }),
     peers: peers.names.length,
     names: peers.names,
     ...(peers.isFromZero && { isFromZero: true }),
@@ -157,6 +162,7 @@ function stepsOf(
           isDecided: vote.isDecided,
         }))
       : NO_VOTES;
+    const { highest, superseded } = findHighestVotes(reported);
     const areVotesKnown = votes !== null || reportsVotes;
     return {
       line,
@@ -171,7 +177,8 @@ function stepsOf(
       ballot,
       value,
       promised,
-      votes: action !== 'promise' ? NO_VOTES : areVotesKnown ? reported : null,
+      votes: action !== 'promise' ? NO_VOTES : areVotesKnown ? highest : null,
+      ...(superseded && { supersededVotes: superseded }),
       valueWithoutBallot: statement.valueWithoutBallot,
       cleared,
     };

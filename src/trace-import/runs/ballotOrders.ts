@@ -1,4 +1,13 @@
-import { compareRawBallots, isRoundField, parseRawBallot, type RawBallot } from './ballots';
+import { pairs } from 'd3-array';
+import {
+  compareCharacters,
+  compareNames,
+  compareRawBallots,
+  getLetters,
+  isRoundField,
+  parseRawBallot,
+  type RawBallot,
+} from './ballots';
 import { getStatementBallots, type LogStatement } from './statement';
 
 // Paxos is safe under any order of ballots that all peers share, and a log does not say which it is.
@@ -11,6 +20,12 @@ export interface BallotOrder {
   readonly lowerWins: boolean;
   /** The parts' names, if ballots are objects. */
   readonly fields: RawBallot['fields'];
+  /** Whether names are compared as plain strings, so that "n10" comes before "n9". */
+  readonly isByCharacter: boolean;
+  /** The owners' names in the log, with their ranks from 1. */
+  readonly ranks: ReadonlyMap<string, number>;
+  /** Whether names decide between ballots, other than by a number as in "server2". */
+  readonly comparesNames: boolean;
 }
 
 /** The usual order comes first. Orders that make no difference to these runs are left out. */
@@ -23,11 +38,32 @@ export function listBallotOrders(runs: readonly (readonly LogStatement[])[]): Ba
   const ballots = [...distinct.values()];
   const { parts = [], fields } = ballots[0] ?? {};
   const written = parts.map((_, i) => i);
-  const orders = (fields ? listPermutations(written) : [written]).flatMap((indexes) =>
-    [false, true].map((lowerWins) => ({ indexes, lowerWins, fields })),
+  const names = [...new Set(ballots.flatMap((ballot) => getName(ballot) ?? []))];
+  const comparesNames = pairs(ballots.toSorted(compareRawBallots)).some(differByName);
+  // A name is always compared last.
+  const permutations = (fields ? listPermutations(written) : [written]).filter(
+    (indexes) => names.length === 0 || indexes.at(-1) === written.at(-1),
   );
+  const orders = (names.length > 0 ? [false, true] : [false]).flatMap((isByCharacter) => {
+    const sorted = names.toSorted(isByCharacter ? compareCharacters : compareNames);
+    const ranks = new Map(sorted.map((name, i) => [name, i + 1]));
+    const common = { fields, isByCharacter, ranks, comparesNames };
+    return permutations.flatMap((indexes) =>
+      [false, true].map((lowerWins) => ({ ...common, indexes, lowerWins })),
+    );
+  });
   const rankings = orders.map((order) => getRanking(ballots, order));
   return orders.filter((_, i) => rankings.indexOf(rankings[i] as string) === i);
+}
+
+const getName = ({ parts }: RawBallot): string | undefined =>
+  parts.find((part) => typeof part === 'string');
+
+function differByName([a, b]: [RawBallot, RawBallot]): boolean {
+  if (a.parts[0] !== b.parts[0]) return false;
+  const stems = [a, b].map((ballot) => getName(ballot)?.replace(/^(\D*)\d+$/, '$1'));
+  const areNumbered = stems[0] === stems[1] && getLetters(a) === getLetters(b);
+  return !areNumbered;
 }
 
 function listPermutations(items: readonly number[]): number[][] {
@@ -53,14 +89,22 @@ const movesParts = ({ indexes }: BallotOrder): boolean => indexes.some((index, i
 
 /** Returns null if the round turns out to be negative. */
 function reorderBallot(ballot: RawBallot, order: BallotOrder): RawBallot | null {
-  const { indexes, lowerWins } = order;
+  const { indexes, lowerWins, isByCharacter, ranks } = order;
   if (ballot.parts.length !== indexes.length) return ballot;
-  const words = ballot.text.match(/[a-z]*-?\d+/gi) ?? [];
-  const moved = movesParts(order)
-    ? parseRawBallot(indexes.map((i) => words[i]).join('.'), '/ballot')
-    : ballot;
-  if (!moved || !lowerWins) return moved;
-  return { ...moved, parts: moved.parts.with(-1, -(moved.parts.at(-1) ?? 0)) };
+  const moved = movesParts(order) ? moveParts(ballot, indexes) : ballot;
+  if (!moved || !(lowerWins || isByCharacter)) return moved;
+  const last = moved.parts.at(-1) ?? 0;
+  const rank = typeof last === 'string' ? (ranks.get(last) ?? 0) : last;
+  return { ...moved, parts: moved.parts.with(-1, lowerWins ? -rank : rank) };
+}
+
+function moveParts(ballot: RawBallot, indexes: readonly number[]): RawBallot | null {
+  const numbers = ballot.text.match(/[a-z]*-?\d+/gi) ?? [];
+  const words = ballot.parts.map((part, i) => (typeof part === 'string' ? part : numbers[i]));
+  return parseRawBallot(
+    indexes.map((i) => words[i]),
+    '/ballot',
+  );
 }
 
 /** Rewrites the ballots, so that comparing their parts from left to right gives this order. */
@@ -68,7 +112,7 @@ export function applyBallotOrder(
   statements: readonly LogStatement[],
   order: BallotOrder,
 ): readonly LogStatement[] {
-  if (!movesParts(order) && !order.lowerWins) return statements;
+  if (!movesParts(order) && !order.lowerWins && !order.isByCharacter) return statements;
   const reordered = new Map<string, RawBallot | null>();
   function reorder(ballot: RawBallot | null): RawBallot | null {
     if (!ballot) return null;
@@ -94,6 +138,8 @@ export function describeBallotOrder(order: BallotOrder): string[] {
   const isGuessed = movesParts(order) || (names[0] !== undefined && !isRoundField(names[0]));
   return [
     isGuessed && `Ballots are compared by ${names.join(', then by ')}.`,
+    (order.comparesNames || order.isByCharacter) &&
+      `Ballots of the same round are ordered by name, ${order.isByCharacter ? 'character by character' : 'alphabetically'}.`,
     order.lowerWins && 'Between two ballots of the same round, the lower server wins.',
   ].filter((it) => it !== false);
 }

@@ -3,16 +3,20 @@ import { isObject } from '../../scenario/format/primitiveSchemas';
 import { type Address, parseAddress } from '../../sim/address';
 import { createNumericBallot, type ImportedBallot } from '../trace';
 
-/** A ballot as written in a file, and the integers in it, which determine its order. */
+/** A number, or the name or address of the ballot's owner, which can only be its last part. */
+export type BallotPart = number | bigint | string;
+
+/** A ballot as written in a file, and the parts that determine its order. */
 export interface RawBallot {
   readonly text: string;
-  readonly parts: readonly (number | bigint)[];
+  readonly parts: readonly BallotPart[];
   /** The names of the parts, if the ballot is an object. Their order is then only a guess. */
   readonly fields: readonly string[] | undefined;
 }
 
 const EXPECTED_BALLOT = 'expected a ballot: "2.S3", or a whole number from 0';
 const MAX_LENGTH = 80;
+const MAX_PARTS = 3;
 
 /** Consecutive lines mostly have the same ballot, and sharing it saves time and memory. */
 let latest: RawBallot | undefined;
@@ -24,17 +28,56 @@ const NEGATIVE_ROUND = /^\D*(?<![a-z])-\d/i;
 export function parseRawBallot(given: unknown, pointer: string): RawBallot | null {
   if (given === undefined || given === null) return null;
   if (given === latest?.text && !latest.fields) return latest;
-  const entries = typeof given === 'object' ? listEntries(given) : null;
+  const listed = typeof given === 'object' ? listEntries(given) : listPrintedEntries(given);
+  const entries = listed && putNamesLast(listed);
   const text = entries ? joinValues(entries) : textOf(given);
-  const names = isObject(given) ? entries?.map(([name]) => name) : namePrintedFields(text ?? '');
-  const fields = names?.join() === latest?.fields?.join() ? latest?.fields : names;
+  const hasKeys = isObject(given) || (!Array.isArray(given) && entries?.every(([key]) => key));
+  const keys = hasKeys ? entries?.map(([key]) => key) : namePrintedFields(text ?? '');
+  const fields = keys?.join() === latest?.fields?.join() ? latest?.fields : keys;
   if (text === latest?.text && fields === latest.fields) return latest;
   if (text === '' || NEGATIVE_ROUND.test(text ?? '')) return null;
-  const parts = text?.match(/\d+/g)?.map(numberOf) ?? [];
-  if (text === null || parts.length === 0 || parts.length > 3 || text.length > MAX_LENGTH)
+  const isShort = text !== null && text.length <= MAX_LENGTH;
+  const parts = isShort ? splitBallot(text, entries) : [];
+  if (parts.length > MAX_PARTS)
+    throw new ParseError(pointer, `expected a ballot of at most ${MAX_PARTS} parts, found ${text}`);
+  if (text !== null && !isShort)
+    throw new ParseError(pointer, `expected a ballot of at most ${MAX_LENGTH} characters`);
+  if (text === null || parts.length === 0)
     throw new ParseError(pointer, `${EXPECTED_BALLOT}, found ${describeJsonValue(given)}`);
   latest = { text, parts, fields: fields?.length === parts.length ? fields : undefined };
   return latest;
+}
+
+const NAME_OR_ADDRESS = /\p{L}|\d\.\d+\.\d+\.\d|:\d/u;
+const SERVER = /^S[1-9]\d?$/;
+
+/** "S3" is the number 3, and Python writes a long time as "1e+21". */
+const isName = (value: unknown): value is string =>
+  typeof value === 'string' &&
+  NAME_OR_ADDRESS.test(value) &&
+  !SERVER.test(value) &&
+  !/^\d\.?\d*e[+-]\d+$/.test(value);
+
+const listNumbers = (text: string): BallotPart[] => text.match(/\d+/g)?.map(numberOf) ?? [];
+
+/** One or two numbers and whatever follows them, as in "3A", "7@10.0.0.1:80" or "1.2.server3". */
+const NUMBERS_FIRST = /^(\D*\d+(?:\.\d+(?=\.\p{L}))?)[^\p{L}\d]*(.*)$/su;
+/** "A3" or "alice:3". */
+const NAME_FIRST = /^(\p{L}+)[^\p{L}\d]*(\d+)$/u;
+
+function splitBallot(text: string, entries: readonly Field[] | null): BallotPart[] {
+  const firstName = entries?.findIndex(([, value]) => isName(value)) ?? -1;
+  if (entries && firstName > 0) {
+    const numbers = listNumbers(joinValues(entries.slice(0, firstName)) ?? '');
+    return numbers.length > 0 ? [...numbers, joinValues(entries.slice(firstName)) ?? ''] : [];
+  }
+  if (/[)\]}]$/.test(text)) return listNumbers(text);
+  const [, name, round] = NAME_FIRST.exec(text) ?? [];
+  if (name && round) return [numberOf(round), name];
+  const [, numbers = '', rest] = NUMBERS_FIRST.exec(text) ?? [];
+  // Without a letter, "1:2:3" is three numbers.
+  const hasName = isName(rest) && !/^\d+:\d+$/.test(rest);
+  return hasName ? [...listNumbers(numbers), rest] : listNumbers(text);
 }
 
 function textOf(given: unknown): string | null {
@@ -47,6 +90,21 @@ type Field<T = unknown> = readonly [name: string, value: T];
 /** An initial ballot may have no server yet, as in [0, null]. */
 const listEntries = (given: object): Field[] =>
   putRoundFirst(Object.entries(given)).filter(([, value]) => value !== null);
+
+/** The fields of "Ballot(round=1, id=a)", "(1, 'a')" or "{1 a}". Null unless one is a name. */
+function listPrintedEntries(given: unknown): Field[] | null {
+  if (typeof given !== 'string' || given.length > MAX_LENGTH) return null;
+  const body = /^[\w.$&]*[([{](.*)[)\]}]$/.exec(given)?.[1];
+  if (body === undefined) return null;
+  const fields = body.matchAll(/(?:['"]?([a-z_]+)['"]?(?:=|: ?))?['"]?([^\s,'"]+)/gi);
+  const entries = [...fields].map(([, key = '', value]): Field => [key, value]);
+  return entries.some(([, value]) => isName(value)) ? putRoundFirst(entries) : null;
+}
+
+const putNamesLast = (fields: readonly Field[]): Field[] => [
+  ...fields.filter(([, value]) => !isName(value)),
+  ...fields.filter(([, value]) => isName(value)),
+];
 
 function joinValues(fields: readonly Field[]): string | null {
   const values = fields.map(([, value]) => value);
@@ -79,12 +137,27 @@ function numberOf(digits: string): number | bigint {
   return Number.isSafeInteger(number) ? number : BigInt(digits);
 }
 
+/** Ballots tie only if they differ in nothing but punctuation. */
 export function compareRawBallots(a: RawBallot, b: RawBallot): number {
   for (const [i, part] of a.parts.entries()) {
     const other = b.parts[i] ?? -Infinity;
-    if (part !== other) return part < other ? -1 : 1;
+    if (part === other) continue;
+    if (typeof part !== 'string' && typeof other !== 'string') return part < other ? -1 : 1;
+    if (typeof part === typeof other) return compareNames(part as string, other as string);
+    return typeof part === 'string' ? 1 : -1;
   }
-  return a.parts.length - b.parts.length;
+  const order = a.parts.length - b.parts.length;
+  return order !== 0 || a.text === b.text ? order : compareNames(getLetters(a), getLetters(b));
+}
+
+export const getLetters = ({ text }: RawBallot): string => text.replace(/\P{L}+/gu, '');
+
+export const compareCharacters = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+/** As strings, except that numbers compare by value, so that "n9" comes before "n10". */
+export function compareNames(a: string, b: string): number {
+  const pad = (name: string) => name.replace(/\d+/g, (digits) => digits.padStart(MAX_LENGTH, '0'));
+  return compareCharacters(pad(a), pad(b)) || compareCharacters(a, b);
 }
 
 /** Whether the ballots have a server as their last part, and differ at most in that. */
@@ -109,7 +182,7 @@ export function normalizeBallots(
 ): ReadonlyMap<string, ImportedBallot> {
   const areNamed = distinct.every(isNamedBallot);
   // If the lower server wins, its part is negative.
-  if (areNamed && distinct.every(({ parts }) => parts.every((part) => part >= 0)))
+  if (areNamed && distinct.every(({ parts }) => parts.every((part) => Number(part) >= 0)))
     return new Map(distinct.map(({ text }) => [text, namedBallot(text)]));
   if (
     distinct.every(

@@ -39,9 +39,12 @@ const isIncomplete = (it: LogStatement) =>
 
 function describeGap(statement: LogStatement): string {
   const missing = lacksSlot(statement) ? 'missing "seq" (or "slot")' : 'missing "ballot"';
-  return isReply(statement)
+  const gap = isReply(statement)
     ? `${missing}, and it is unclear which request this reply answers`
     : missing;
+  return lacksSlot(statement) && getPhase(statement) === 1
+    ? `${gap}. If a promise covers all slots, use the kinds p1a, p1b, p2a and p2b, and give no p1b a slot`
+    : gap;
 }
 
 /** The share of replies that may lack their request, because lines were lost. */

@@ -10,6 +10,8 @@ export type DeclaredAcceptors = readonly RawPeer[] | number;
 export interface DeclaredCluster {
   readonly peers: number | null;
   readonly acceptors: DeclaredAcceptors | null;
+  /** What a trace writer declares when a peer joins: that all are acceptors. `acceptors` overrides it. */
+  readonly defaultAcceptors: number | null;
   readonly unit: TimeUnit | null;
   /** The file records everything that happened. */
   readonly isComplete: true | null;
@@ -18,6 +20,7 @@ export interface DeclaredCluster {
 export const UNDECLARED_CLUSTER: DeclaredCluster = {
   peers: null,
   acceptors: null,
+  defaultAcceptors: null,
   unit: null,
   isComplete: null,
 };
@@ -36,9 +39,11 @@ export function parseDeclaredCluster({ fields }: LogEntry): DeclaredCluster {
     throw fieldError('acceptors', 'a list of acceptors or their number', acceptors);
   if (unit !== undefined && !isTimeUnit(unit))
     throw fieldError('unit', '"s", "ms", "us" or "ns"', unit);
+  const isJoin = fields.has('peer') && acceptors === peers;
   return {
     peers: peers ?? null,
-    acceptors: (acceptors as DeclaredAcceptors | undefined) ?? null,
+    acceptors: isJoin ? null : ((acceptors as DeclaredAcceptors | undefined) ?? null),
+    defaultAcceptors: isJoin ? (peers ?? null) : null,
     unit: unit ?? null,
     isComplete: fields.get('complete') === true ? true : null,
   };
@@ -64,6 +69,7 @@ export function mergeDeclarations(
   return {
     peers: later.peers ?? earlier?.peers ?? null,
     acceptors: later.acceptors ?? earlier?.acceptors ?? null,
+    defaultAcceptors: later.defaultAcceptors ?? earlier?.defaultAcceptors ?? null,
     unit: later.unit ?? earlier?.unit ?? null,
     isComplete: later.isComplete ?? earlier?.isComplete ?? null,
   };

@@ -5,6 +5,7 @@ import type { RawRun } from './splitRuns';
 /** The part of a run that is in one file. */
 export interface RunPart extends Omit<RawRun, 'unread'> {
   readonly fileName: string;
+  readonly hasSlotsInP1b: boolean;
   readonly unread: UnreadSummary;
   /** It is the file's last run, and the end of the file is missing. */
   readonly isTruncated: boolean;

@@ -14,6 +14,18 @@ const EQUIVALENT_KINDS: Readonly<Record<string, { basic: string; multi: string }
   decided: { basic: 'decided', multi: 'decision' },
 };
 
+/** One request may be answered by a promise for each slot. */
+const PREPARE_FOR_ALL_SLOTS: LineKind = {
+  name: 'prepare',
+  act: 'prepare',
+  protocol: 'basic',
+  hasSlot: false,
+};
+
+/** A promise that names a slot covers only that slot, even if it is called p1b. Slot 0 counts as an unset field. */
+export const hasSlotsInP1b = (statements: readonly LogStatement[]): boolean =>
+  statements.some(({ kind, position }) => kind.name === 'p1b' && position);
+
 /**
  * Gives the messages the kinds of the protocol that their fields imply.
  * @param areNamesGuessed the kinds come from students' message names, which may be of either protocol
@@ -22,12 +34,13 @@ export function normalizeProtocol(
   statements: readonly LogStatement[],
   areNamesGuessed: boolean,
 ): readonly LogStatement[] {
-  // A promise that names a slot covers only that slot, even if it is called p1b. Slot 0 counts as an unset field.
-  const isPerSlot = statements.some(({ kind, position }) => kind.name === 'p1b' && position);
   const guessed = areNamesGuessed ? guessProtocol(statements) : null;
+  const isPerSlot = hasSlotsInP1b(statements);
   const protocol = isPerSlot ? 'basic' : guessed;
   return statements.map((statement) => {
     const { act } = statement.kind;
+    if (isPerSlot && statement.kind.name === 'p1a' && statement.position === null)
+      return { ...statement, kind: PREPARE_FOR_ALL_SLOTS };
     const name = protocol && EQUIVALENT_KINDS[act]?.[protocol];
     const kind = name ? (findLineKind(name) as LineKind) : statement.kind;
     const position = kind.hasSlot || kind.protocol === null ? statement.position : null;

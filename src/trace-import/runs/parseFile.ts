@@ -12,7 +12,7 @@ import { isMeantAsEvent } from '../lines/messageShapes';
 import { summarizeUnreadLines, type UnreadLine } from '../lines/unreadLines';
 import { parseDeclaredCluster } from './declaredCluster';
 import type { RunPart } from './groupRuns';
-import { normalizeProtocol } from './inferProtocol';
+import { hasSlotsInP1b, normalizeProtocol } from './inferProtocol';
 import { type ClusterMarker, type RunMarker, splitIntoRuns } from './splitRuns';
 import {
   forgetsNothing,
@@ -145,8 +145,10 @@ export function parseFile(
     });
   markers.sort((a, b) => a.line - b.line);
   const runs = splitIntoRuns(consistent, markers, offset);
+  const isPerSlot = hasSlotsInP1b(statements);
   const parts = runs.map((run, i) => ({
     ...run,
+    hasSlotsInP1b: isPerSlot,
     fileName: file.name,
     unread: summarizeUnreadLines(run.unread),
     isTruncated: isTruncated && i === runs.length - 1,

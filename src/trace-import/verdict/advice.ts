@@ -31,15 +31,6 @@ export const USUAL_CAUSES: Readonly<Record<string, string>> = {
     'A server answers from its own state without going through the log, or applies a request twice.',
 };
 
-/** Safe designs that break a rule. Their logs look like those of common bugs. */
-const SAFE_EXCEPTIONS: Readonly<Record<string, string>> = {
-  'SD-promise-monotone':
-    'Answering a lower prepare is safe if the acceptor still keeps its higher promise.',
-  'SD-number-unique':
-    'Sharing ballot numbers is safe if no acceptor ever promises the same number twice.',
-  'SD-P2c': 'Ignoring a vote is safe if the promises prove that it can no longer be chosen.',
-};
-
 export interface Advice {
   readonly property: string;
   readonly rule: string;
@@ -66,7 +57,7 @@ export function getAdvice(
     rule: says,
     cause: cause?.text ?? USUAL_CAUSES[causeLike] ?? '',
     causeCode: cause?.code ?? null,
-    exception: finding.harm ? null : (SAFE_EXCEPTIONS[causeLike] ?? null),
+    exception: finding.exception,
     lesson: isForgetting ? findForgettingLesson() : findRuleLesson(run.trace.protocol, property),
   };
 }

@@ -1,7 +1,7 @@
 import { linearizableProperty } from '../../check/properties/linearizable';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { TraceCheckResult } from '../properties/checkTrace';
-import type { ImportedViolation } from '../properties/property';
+import type { ImportedViolation, PossibleViolation } from '../properties/property';
 import type { Mention } from '../properties/sentenceParts';
 import { getViolationKind } from './violationKinds';
 
@@ -14,28 +14,54 @@ export interface Finding {
   /** Null if it concerns all slots or none. */
   readonly slot: number | null;
   readonly isCertain: boolean;
+  /** When it is safe to break the rule. Null if it never is, or if it did harm here. */
+  readonly exception: string | null;
 }
 
-/** The finding about a property, or else about the first violation, certain or possible. */
+/** The finding about a violation, or else the leading one: the first, certain or possible, that has no excuse. */
 export function getFinding(
   { violations, possibleViolations }: TraceCheckResult,
   property?: string,
+  line?: number,
 ): Finding | undefined {
   const violation =
-    violations.find((it) => it.property === property) ?? violations[0] ?? possibleViolations[0];
+    violations.find((it) => it.property === property && it.line === (line ?? it.line)) ??
+    findLeading(violations) ??
+    findLeading(possibleViolations);
   if (!violation) return undefined;
   const slot = getViolationSlot(violation);
-  const related = [
-    violation,
-    ...violations.filter((it) => slot !== null && getViolationSlot(it) === slot),
-  ];
+  const inSlot = violations.filter((it) => slot !== null && getViolationSlot(it) === slot);
+  const related = [violation, ...inSlot.filter((it) => !findExcuse(it, inSlot)), ...inSlot];
+  const harm = related.find((it) => getViolationKind(it) === 'outcome');
   return {
     violation,
     rule: related.find((it) => getViolationKind(it) === 'rule'),
-    harm: related.find((it) => getViolationKind(it) === 'outcome'),
+    harm,
     slot,
     isCertain: violations.length > 0,
+    exception: harm ? null : findExcuse(violation, violations),
   };
+}
+
+export const getLeadingDoubt = (result: TraceCheckResult): PossibleViolation | undefined =>
+  findLeading(result.possibleViolations);
+
+const findLeading = <T extends ImportedViolation>(found: readonly T[]): T | undefined =>
+  found.find((it) => !findExcuse(it, found)) ?? found[0];
+
+const ABOUT_PROPOSALS = ['SD-quorum-distinct', 'SD-P2c'];
+export const ABOUT_CHOSEN_VALUES: readonly string[] = ['SD-future', 'SD-agreement'];
+
+/** A proposal loses its excuse if another value was chosen in its slot. */
+export function findExcuse(
+  violation: ImportedViolation,
+  all: readonly ImportedViolation[],
+): string | null {
+  const { property, slot, exception = null } = violation;
+  const isRefuted =
+    ABOUT_PROPOSALS.includes(property) &&
+    all.some((it) => it.slot === slot && ABOUT_CHOSEN_VALUES.includes(it.property));
+  return isRefuted ? null : exception;
 }
 
 /** The slot that its sentence names. The line itself may be a promise for all slots. */

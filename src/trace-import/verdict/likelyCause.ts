@@ -1,4 +1,4 @@
-import { compareBallots } from '../../paxos/ballot';
+import { compareBallots, isSameBallot, maxBallot } from '../../paxos/ballot';
 import type { Address } from '../../sim/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
 import type { ImportedViolation } from '../properties/property';
@@ -13,11 +13,18 @@ import {
   isLoggedBySender,
   isRoundZeroBallot,
 } from '../trace';
+import { getViolationSlot } from './finding';
 import type { CheckedRun } from './verdictText';
 
 /** A mistake that the lines around a violation point to. */
 export interface LikelyCause {
-  readonly code: 'forgetting' | 'stale-message' | 'null-value' | 'vote-ballot';
+  readonly code:
+    | 'forgetting'
+    | 'stale-message'
+    | 'null-value'
+    | 'vote-ballot'
+    | 'lost-state'
+    | 'missing-vote';
   /** The mistake and its cure, in a few sentences. */
   readonly text: string;
 }
@@ -44,7 +51,9 @@ export function findLikelyCause(
     findDroppedField(context) ??
     findLostVote(context) ??
     describeStaleMessage(context, formatBallot) ??
-    findLostPromise(context)
+    findLostPromise(context) ??
+    describeStateLoss(context) ??
+    describeSilentPromise(context)
   );
 }
 
@@ -142,9 +151,13 @@ function suspectForgetting({
     logsForgetting ||
     earlier.some(({ peer, act }) => peer === step.peer && (act === 'crash' || act === 'restart'));
   if (isOtherwiseExplained || !isAboutAcceptor(violation) || carriesValue(step)) return null;
+  const decision = findStateLosses(trace, violation).find(({ act }) => act === 'decide');
+  const onDecision = decision
+    ? ` Otherwise, check that it keeps its promise and vote when it decides ${citeLines(trace, decision.line)}.`
+    : '';
   return {
     code: 'forgetting',
-    text: `${getPeerName(trace, step.peer)} may have forgotten instance ${violation.slot} after Done, and then answered a late request. ${REFUSE_FORGOTTEN} To be sure, log a "forget" line where you delete an instance.`,
+    text: `${getPeerName(trace, step.peer)} may have forgotten instance ${violation.slot} after Done, and then answered a late request. ${REFUSE_FORGOTTEN} To be sure, log a "forget" line where you delete an instance.${onDecision}`,
   };
 }
 
@@ -212,5 +225,85 @@ function describeStaleMessage(
   return {
     code: 'stale-message',
     text: `Between the two lines, ${getPeerName(trace, step.peer)} received a ${stale.kind} with the old ballot ${formatBallot(stale.ballot)} ${citeLines(trace, stale.line)}. Check that its handler never lowers the promise.`,
+  };
+}
+
+/**
+ * The steps at which an acceptor may have lost the state that it contradicts: where it forgot the
+ * slot, crashed or restarted, or else where it decided the slot.
+ */
+export function findStateLosses(
+  trace: ImportedTrace,
+  violation: ImportedViolation,
+): ImportedStep[] {
+  const { steps } = trace;
+  const step = steps[violation.step] as ImportedStep;
+  const since = steps.findIndex(({ line }) => line === violation.because[0]);
+  if (!isAboutAcceptor(violation) || since < 0) return [];
+  const slot = getViolationSlot(violation);
+  const own = steps
+    .slice(since + 1, violation.step)
+    .filter(({ peer, position }) => peer === step.peer && (position ?? slot) === slot);
+  const losses = ['forget', 'crash', 'restart'].flatMap(
+    (act) => own.findLast((it) => it.act === act) ?? [],
+  );
+  if (losses.length > 0) return losses;
+  const hasKeptVote =
+    step.valueWithoutBallot !== undefined || step.votes?.some(({ position }) => position === slot);
+  const decision = own.find(
+    (it) => it.act === 'decide' || (it.act === 'decided' && it.to === it.peer),
+  );
+  return decision && !hasKeptVote ? [decision] : [];
+}
+
+function describeStateLoss({ trace, violation, step }: Context): LikelyCause | null {
+  const loss = findStateLosses(trace, violation).at(-1);
+  if (!loss) return null;
+  const [name, line] = [getPeerName(trace, step.peer), citeLines(trace, loss.line)];
+  const slot = formatSlotSuffix(trace, loss.position);
+  const [cause, cure] =
+    loss.act === 'crash' || loss.act === 'restart'
+      ? [`lost its state in a ${loss.act}`, 'Write each promise and vote to disk before replying.']
+      : loss.act === 'forget'
+        ? [`forgotten its state${slot}`, 'Keep it until every server has decided.']
+        : [
+            `erased its state${slot} when it decided`,
+            'Keep the promise and the vote after deciding.',
+          ];
+  const guard = PROMISE_PROPERTIES.includes(violation.property)
+    ? 'Check that the handler compares the ballot with its promise. If it does, '
+    : '';
+  return { code: 'lost-state', text: `${guard}${name} may have ${cause} ${line}. ${cure}` };
+}
+
+/** A promise for all slots that left out a vote, so that its ballot proposed against a chosen value. */
+export function findSilentPromise(
+  { protocol, steps }: ImportedTrace,
+  { property, step, slot, because }: ImportedViolation,
+): ImportedStep | undefined {
+  if (property !== 'SD-future' || !usesOneBallotForAllSlots(protocol)) return undefined;
+  const inSlot = steps.filter(({ position }) => position === slot);
+  const cited = [steps[step], ...inSlot.filter(({ line }) => because.includes(line))];
+  const ballot = cited.map((it) => it?.ballot ?? null).reduce(maxBallot);
+  const voters = new Set(
+    inSlot.flatMap((it) =>
+      it.act === 'accepted' && compareBallots(it.ballot, ballot) < 0 ? it.from : [],
+    ),
+  );
+  return steps.find(
+    (it) =>
+      it.act === 'promise' &&
+      isSameBallot(it.ballot, ballot) &&
+      voters.has(it.from) &&
+      it.votes?.every(({ position }) => position !== slot),
+  );
+}
+
+function describeSilentPromise({ trace, violation }: Context): LikelyCause | null {
+  const promise = findSilentPromise(trace, violation);
+  if (!promise?.from) return null;
+  return {
+    code: 'missing-vote',
+    text: `${getPeerName(trace, promise.from)} left its vote${formatSlotSuffix(trace, violation.slot)} out of its promise ${citeLines(trace, promise.line)}. Report every vote, and never let a leader propose in a slot that was garbage-collected.`,
   };
 }

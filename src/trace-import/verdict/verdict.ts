@@ -5,6 +5,7 @@ import type { ImportedViolation } from '../properties/property';
 import type { ImportedLog, UnknownMessage } from '../runs/parseLog';
 import { type ImportedFile, type LineLocation, locateLine } from '../trace';
 import { checkInBestOrder } from './chooseBallotOrder';
+import { findExcuse, getFinding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
 import {
   type CheckedRun,
@@ -33,6 +34,8 @@ export interface ReportedViolation extends LineLocation {
   readonly slot: number | null;
   /** The earlier lines that it conflicts with. */
   readonly conflicts: readonly LineLocation[];
+  /** The condition under which this is safe. The first violation without one leads. */
+  readonly exception: string | null;
 }
 
 export interface RunVerdict {
@@ -41,13 +44,13 @@ export interface RunVerdict {
   /** The name of its test, cluster or file, if known. */
   readonly title: string | null;
   readonly verdict: Verdict;
-  /** One sentence: the first violation, the first reason for being inconclusive, or that all is well. */
+  /** One sentence: the leading violation, the first reason for being inconclusive, or that all is well. */
   readonly summary: string;
   /** What the test runner said; null if its output is not among the files. */
   readonly testResult: TestResult | null;
-  /** What the log suggests about the first violation, certain or possible. */
+  /** What the log suggests about the leading violation, certain or possible. */
   readonly likelyCause: LikelyCause | null;
-  /** The first violation of each property, in order. */
+  /** See `TraceCheckResult.violations`. */
   readonly violations: readonly ReportedViolation[];
   /** Findings that missing or misplaced lines could also explain. */
   readonly possibleViolations: readonly ReportedViolation[];
@@ -107,7 +110,8 @@ function getRunVerdict(
   gaps: readonly InputGap[],
 ): RunVerdict {
   const { title, trace, checkResult } = run;
-  const report = (violation: ImportedViolation) => reportViolation(violation, log.files);
+  const report = (violation: ImportedViolation, _: number, all: readonly ImportedViolation[]) =>
+    reportViolation(violation, findExcuse(violation, all), log.files);
   const violations = checkResult.violations.map(report);
   const idsOf = (isChecked: boolean) =>
     checkResult.verdicts.filter((it) => it.judged > 0 === isChecked).map((it) => it.property);
@@ -115,14 +119,15 @@ function getRunVerdict(
   const isAgreementChecked = checked.includes(agreementProperty.id);
   const reasons =
     violations.length > 0 ? [] : listInconclusiveReasons(run, gaps, isAgreementChecked);
-  const first = checkResult.violations[0] ?? checkResult.possibleViolations[0];
+  const finding = getFinding(checkResult);
+  const leading = finding?.isCertain ? finding.violation : undefined;
   return {
     run: number,
     title,
     verdict: violations.length > 0 ? 'violation' : reasons.length > 0 ? 'inconclusive' : 'ok',
-    summary: summarizeRun(run, reasons),
+    summary: summarizeRun(trace, leading, reasons),
     testResult: run.reading?.testResult ?? null,
-    likelyCause: first ? findLikelyCause(run, first) : null,
+    likelyCause: finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null,
     violations,
     possibleViolations: checkResult.possibleViolations.map(report),
     events: trace.steps.length,
@@ -137,6 +142,7 @@ function getRunVerdict(
 
 function reportViolation(
   { property, says, sentence, line, slot, because }: ImportedViolation,
+  exception: string | null,
   files: readonly ImportedFile[],
 ): ReportedViolation {
   return {
@@ -146,5 +152,6 @@ function reportViolation(
     rule: says,
     message: renderPhrase(sentence),
     conflicts: because.map((earlier) => locateLine(files, earlier)),
+    exception,
   };
 }

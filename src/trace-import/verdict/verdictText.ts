@@ -5,10 +5,11 @@ import { usesOneBallotForAllSlots } from '../lineKinds';
 import { guessKindFromName } from '../lines/messageNames';
 import type { UnreadSummary } from '../lines/unreadLines';
 import type { TraceCheckResult } from '../properties/checkTrace';
-import type { PossibleViolation } from '../properties/property';
+import type { ImportedViolation, PossibleViolation } from '../properties/property';
 import { formatPeerNames } from '../properties/sentenceParts';
 import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
-import { formatLineReference, getPeerName, type ImportedTrace } from '../trace';
+import { findUndeclaredVote, formatLineReference, getPeerName, type ImportedTrace } from '../trace';
+import { getLeadingDoubt } from './finding';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -31,6 +32,7 @@ export interface InconclusiveReason {
     | 'not-understood'
     | 'missing-value'
     | 'no-votes'
+    | 'undeclared-acceptor'
     | 'possible-violation'
     | 'vote-after-decision'
     | 'no-agreement'
@@ -46,12 +48,12 @@ const count = (number: number, noun: string) =>
   `${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
 
 export function summarizeRun(
-  { trace, checkResult }: CheckedRun,
+  trace: ImportedTrace,
+  leading: ImportedViolation | undefined,
   reasons: readonly InconclusiveReason[],
 ): string {
-  const [first] = checkResult.violations;
-  if (!first) return reasons[0]?.problem ?? 'No safety property is violated.';
-  return `${first.property} is violated on ${formatLineReference(trace, first.line)}: ${renderPhrase(first.sentence)}`;
+  if (!leading) return reasons[0]?.problem ?? 'No safety property is violated.';
+  return `${leading.property} is violated on ${formatLineReference(trace, leading.line)}: ${renderPhrase(leading.sentence)}`;
 }
 
 export function summarizeReading(stats: LineStats): string {
@@ -98,7 +100,7 @@ export function listNotes(
   const { clients } = trace;
   return [
     ...checkResult.notes,
-    describeUncountedVote(trace),
+    checkResult.violations.length > 0 && describeUndeclaredVote(trace)?.problem,
     reading?.unread.first &&
       !reasons.some(({ code }) => code === 'not-understood') &&
       `The verdict leaves out ${count(reading.unread.count, 'line')} that could not be understood, such as ${nameFirstUnread(trace, reading.unread)}.`,
@@ -112,15 +114,17 @@ export function listNotes(
   ].filter((it) => typeof it === 'string');
 }
 
-/** Points to a mistake in declaring the acceptors, such as counting peers from 1 instead of 0. */
-function describeUncountedVote(trace: ImportedTrace): string | null {
-  const { acceptors } = trace.voters;
-  const vote = trace.steps.find(
-    ({ act, from }) => act === 'accepted' && from !== null && !acceptors.includes(from),
-  );
+/** The acceptors change, or are declared wrongly, such as by counting peers from 1 instead of 0. */
+function describeUndeclaredVote(trace: ImportedTrace): InconclusiveReason | null {
+  const vote = findUndeclaredVote(trace);
   if (!vote?.from) return null;
   const numbering = trace.isFromZero ? ' Your peer 0 is S1 here.' : '';
-  return `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but only the votes of the declared acceptors count: ${formatPeerNames(trace, acceptors)}.${numbering}`;
+  return {
+    code: 'undeclared-acceptor',
+    problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but the declared acceptors are ${formatPeerNames(trace, trace.voters.acceptors)}, so majorities could not be checked.${numbering}`,
+    advice:
+      'Correct the declared acceptors. Changing them during a run is not supported, so check a test in which they stay the same.',
+  };
 }
 
 export function listInconclusiveReasons(
@@ -139,7 +143,8 @@ export function listInconclusiveReasons(
   const isUnread =
     unread !== undefined &&
     (unread.messages > 0 || (unread.count > events && !reading?.isJsonDeclared));
-  const [possible] = checkResult.possibleViolations;
+  const possible = getLeadingDoubt(checkResult);
+  const undeclared = describeUndeclaredVote(trace);
   const calls = checkResult.verdicts.find(({ property }) => property === linearizableProperty.id);
   return [
     ...(truncations.length > 0
@@ -149,11 +154,15 @@ export function listInconclusiveReasons(
     isUnread && describeUnreadLines(trace, unread, events === 0),
     reading?.missingValue && describeMissingValue(trace, reading.missingValue),
     !isUnread && lacksVotes(trace) && NO_VOTES,
+    undeclared,
     reading?.isUnmatched && UNMATCHED_FILES,
     possible && describePossibleViolation(trace, possible),
     reading?.testResult === 'failed' && describeVoteAfterDecision(run),
     calls && calls.untold > 0 && HISTORY_TOO_HARD,
-    !isAgreementChecked && !(isUnread && events === 0) && describeUncheckedAgreement(run),
+    !isAgreementChecked &&
+      !undeclared &&
+      !(isUnread && events === 0) &&
+      describeUncheckedAgreement(run),
   ].filter((it) => typeof it === 'object' && it !== null);
 }
 
