@@ -46,8 +46,8 @@ function readVersion() {
 function built(path) {
   const url = new URL(`../${path}`, import.meta.url);
   if (existsSync(url)) return url;
-  return giveUp(
-    'Nothing is built here. In a checkout, `npm start` builds the page and serves it.',
-    1,
-  );
+  const advice = command
+    ? `run \`npm run --silent ${command} -- …\` with the same arguments`
+    : '`npm start` builds the page and serves it';
+  return giveUp(`This is not built here. In a checkout, ${advice}.`, 1);
 }

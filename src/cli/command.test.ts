@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli, runCliJson } from './runCli.testkit';
@@ -36,5 +37,16 @@ test.each([
     const spawned = spawnSync(process.execPath, [...entry, ...args], { encoding: 'utf8' });
     const { lines, errors } = await runCli(command, ...args);
     expect(spawned).toMatchObject({ status, stdout: `${lines.join('\n')}\n`, stderr: errors });
+  },
+);
+
+test.each(['check', 'watch'])(
+  'in a checkout without a build, %s names its npm script',
+  (command) => {
+    const checkout = writeFolder({ 'paxos.jsonl': '' });
+    cpSync('bin', join(checkout, 'bin'), { recursive: true });
+    const args = ['bin/paxoscope.mjs', command, 'paxos.jsonl'];
+    const { stderr } = spawnSync(process.execPath, args, { cwd: checkout, encoding: 'utf8' });
+    expect(stderr).toContain(`npm run --silent ${command} --`);
   },
 );
