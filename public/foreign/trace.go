@@ -11,6 +11,7 @@
 //
 // Kinds: prepare, promise, accept and accepted (with "value"), reject, decide (only "seq" and "value": the value that you
 // stored, as your application will read it), and forget (only "seq": you deleted that instance).
+// In Multi-Paxos, log p1b (with a list of "votes", each with its "slot") and p2b (with "slot") in place of promise and accepted.
 // Log in every branch that says yes, and when a peer calls itself. Then declare after JoinTrace that nothing is missing:
 //
 //	Trace(px.trace, "cluster", Fields{"complete": true})
@@ -19,22 +20,23 @@
 // Each run overwrites paxos.jsonl. Set PAXOS_TRACE to use another file; each process needs its own.
 package paxos
 
+// The aliases keep these names free for your own package, which may have a constant `debug`.
 import (
-	"crypto/sha256"
-	"encoding"
-	"encoding/json"
-	"fmt"
-	"os"
-	"reflect"
-	"regexp"
-	"runtime/debug"
-	"sort"
-	"strconv"
-	"strings"
-	"sync"
-	"time"
-	"unicode/utf8"
-	"unsafe"
+	stdsha256 "crypto/sha256"
+	stdencoding "encoding"
+	stdjson "encoding/json"
+	stdfmt "fmt"
+	stdos "os"
+	stdreflect "reflect"
+	stdregexp "regexp"
+	stddebug "runtime/debug"
+	stdsort "sort"
+	stdstrconv "strconv"
+	stdstrings "strings"
+	stdsync "sync"
+	stdtime "time"
+	stdutf8 "unicode/utf8"
+	stdunsafe "unsafe"
 )
 
 // Fields are the contents of a line besides its time, cluster, peer and kind.
@@ -47,27 +49,27 @@ type TracePeer struct {
 }
 
 var traced struct {
-	sync.Mutex
-	file *os.File
+	stdsync.Mutex
+	file *stdos.File
 	// For each cluster name, the test that last used it and the number of tests that have.
 	tests map[string]string
 	uses  map[string]int
 }
 
 var (
-	tracedSocket = regexp.MustCompile(`^.*/([^/]+)-(\d+)$`)
-	tracedTest   = regexp.MustCompile(`(?s)^(goroutine \d+).*\.(Test\w*)\(`)
+	tracedSocket = stdregexp.MustCompile(`^.*/([^/]+)-(\d+)$`)
+	tracedTest   = stdregexp.MustCompile(`(?s)^(goroutine \d+).*\.(Test\w*)\(`)
 )
 
 // JoinTrace declares a peer, and that all peers are acceptors. Its cluster id keeps the lines of different tests apart.
 func JoinTrace(peers []string, me int) TracePeer {
-	name := strings.Join(peers, ",")
+	name := stdstrings.Join(peers, ",")
 	// The lab's partition tests give each peer a different list, but its own socket is always NAME-NUMBER.
 	if match := tracedSocket.FindStringSubmatch(peers[me]); match != nil {
-		number, _ := strconv.Atoi(match[2])
-		name = fmt.Sprintf("%s-%d", match[1], number-me)
+		number, _ := stdstrconv.Atoi(match[2])
+		name = stdfmt.Sprintf("%s-%d", match[1], number-me)
 	}
-	caller := tracedTest.FindStringSubmatch(string(debug.Stack()))
+	caller := tracedTest.FindStringSubmatch(string(stddebug.Stack()))
 	fields := Fields{"peers": len(peers), "acceptors": len(peers)}
 	traced.Lock()
 	if traced.tests == nil {
@@ -81,7 +83,7 @@ func JoinTrace(peers []string, me int) TracePeer {
 		}
 	}
 	if uses := traced.uses[name]; uses > 1 {
-		name = fmt.Sprintf("%s#%d", name, uses)
+		name = stdfmt.Sprintf("%s#%d", name, uses)
 	}
 	traced.Unlock()
 	peer := TracePeer{name, me}
@@ -96,23 +98,23 @@ func Trace(peer interface{}, kind string, fields Fields) {
 		line["cluster"], line["peer"] = joined.cluster, joined.me
 	}
 	for key, value := range fields {
-		line[key] = json.RawMessage(tracer{path: map[tracedPointer]bool{}}.field(key, reflect.ValueOf(value)))
+		line[key] = stdjson.RawMessage(tracedEncoder{path: map[tracedPointer]bool{}}.field(key, stdreflect.ValueOf(value)))
 	}
 	traced.Lock()
 	defer traced.Unlock()
 	if traced.file == nil {
-		name := os.Getenv("PAXOS_TRACE")
+		name := stdos.Getenv("PAXOS_TRACE")
 		if name == "" {
 			name = "paxos.jsonl"
 		}
-		file, err := os.Create(name)
+		file, err := stdos.Create(name)
 		if err != nil {
 			panic(err)
 		}
 		traced.file = file
 	}
-	line["time"] = time.Now().UnixNano() / 1000
-	text, err := json.Marshal(line)
+	line["time"] = stdtime.Now().UnixNano() / 1000
+	text, err := stdjson.Marshal(line)
 	if err != nil {
 		panic(err)
 	}
@@ -121,22 +123,22 @@ func Trace(peer interface{}, kind string, fields Fields) {
 	}
 }
 
-// A tracer writes JSON in which different values stay different. json.Marshal would leave out
+// A tracedEncoder writes JSON in which different values stay different. json.Marshal would leave out
 // lowercase fields, just as RPC does, and so hide that a peer received only part of a value.
-type tracer struct {
+type tracedEncoder struct {
 	inValue bool
 	path    map[tracedPointer]bool // the references being followed, to stop at a cycle
 }
 
 type tracedPointer struct {
 	address uintptr
-	kind    reflect.Type
+	kind    stdreflect.Type
 	length  int
 }
 
 // field shortens a long value to a prefix and a hash.
-func (t tracer) field(name string, v reflect.Value) string {
-	if t.inValue || !strings.EqualFold(name, "value") {
+func (t tracedEncoder) field(name string, v stdreflect.Value) string {
+	if t.inValue || !stdstrings.EqualFold(name, "value") {
 		return t.encode(v, false)
 	}
 	t.inValue = true
@@ -144,29 +146,29 @@ func (t tracer) field(name string, v reflect.Value) string {
 	if len(encoded) <= 200 {
 		return encoded
 	}
-	hash := sha256.Sum256([]byte(encoded))
-	return tracedText(fmt.Sprintf("%.24s...#%x", strings.TrimPrefix(encoded, `"`), hash[:8]))
+	hash := stdsha256.Sum256([]byte(encoded))
+	return tracedText(stdfmt.Sprintf("%.24s...#%x", stdstrings.TrimPrefix(encoded, `"`), hash[:8]))
 }
 
 // encode names a struct's type where it could be another one, as in {"Put":{"Key":"a"}}. Nil slices
 // and maps are written as empty ones, because RPC turns one into the other.
-func (t tracer) encode(v reflect.Value, mayVary bool) string {
-	if !v.IsValid() || (v.Kind() == reflect.Ptr || v.Kind() == reflect.Interface) && v.IsNil() {
+func (t tracedEncoder) encode(v stdreflect.Value, mayVary bool) string {
+	if !v.IsValid() || (v.Kind() == stdreflect.Ptr || v.Kind() == stdreflect.Interface) && v.IsNil() {
 		return "null"
 	}
 	switch known := v.Interface().(type) {
-	case time.Time:
-		return tracedText(known.UTC().Format(time.RFC3339Nano))
-	case json.Marshaler, encoding.TextMarshaler:
+	case stdtime.Time:
+		return tracedText(known.UTC().Format(stdtime.RFC3339Nano))
+	case stdjson.Marshaler, stdencoding.TextMarshaler:
 		if !t.inValue {
-			if encoded, err := json.Marshal(known); err == nil {
+			if encoded, err := stdjson.Marshal(known); err == nil {
 				return string(encoded)
 			}
 		}
 	}
-	if v.Kind() == reflect.Ptr || v.Kind() == reflect.Map || v.Kind() == reflect.Slice {
+	if v.Kind() == stdreflect.Ptr || v.Kind() == stdreflect.Map || v.Kind() == stdreflect.Slice {
 		pointer := tracedPointer{v.Pointer(), v.Type(), 0}
-		if v.Kind() == reflect.Slice {
+		if v.Kind() == stdreflect.Slice {
 			pointer.length = v.Len()
 		}
 		if t.path[pointer] {
@@ -177,42 +179,42 @@ func (t tracer) encode(v reflect.Value, mayVary bool) string {
 	}
 	parts := []string{}
 	switch v.Kind() {
-	case reflect.Ptr, reflect.Interface:
-		return t.encode(v.Elem(), mayVary || v.Kind() == reflect.Interface)
-	case reflect.String:
+	case stdreflect.Ptr, stdreflect.Interface:
+		return t.encode(v.Elem(), mayVary || v.Kind() == stdreflect.Interface)
+	case stdreflect.String:
 		return tracedText(v.String())
-	case reflect.Bool:
-		return strconv.FormatBool(v.Bool())
-	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
-		return strconv.FormatInt(v.Int(), 10)
-	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
-		return strconv.FormatUint(v.Uint(), 10)
-	case reflect.Float32, reflect.Float64:
-		if encoded, err := json.Marshal(v.Float()); err == nil {
+	case stdreflect.Bool:
+		return stdstrconv.FormatBool(v.Bool())
+	case stdreflect.Int, stdreflect.Int8, stdreflect.Int16, stdreflect.Int32, stdreflect.Int64:
+		return stdstrconv.FormatInt(v.Int(), 10)
+	case stdreflect.Uint, stdreflect.Uint8, stdreflect.Uint16, stdreflect.Uint32, stdreflect.Uint64, stdreflect.Uintptr:
+		return stdstrconv.FormatUint(v.Uint(), 10)
+	case stdreflect.Float32, stdreflect.Float64:
+		if encoded, err := stdjson.Marshal(v.Float()); err == nil {
 			return string(encoded)
 		}
-		return tracedText(fmt.Sprint(v.Float()))
-	case reflect.Complex64, reflect.Complex128:
-		return tracedText(fmt.Sprint(v.Complex()))
-	case reflect.Slice, reflect.Array:
-		if v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8 {
+		return tracedText(stdfmt.Sprint(v.Float()))
+	case stdreflect.Complex64, stdreflect.Complex128:
+		return tracedText(stdfmt.Sprint(v.Complex()))
+	case stdreflect.Slice, stdreflect.Array:
+		if v.Kind() == stdreflect.Slice && v.Type().Elem().Kind() == stdreflect.Uint8 {
 			return tracedText(string(v.Bytes()))
 		}
 		for i := 0; i < v.Len(); i++ {
 			parts = append(parts, t.encode(v.Index(i), false))
 		}
-		return "[" + strings.Join(parts, ",") + "]"
-	case reflect.Map:
+		return "[" + stdstrings.Join(parts, ",") + "]"
+	case stdreflect.Map:
 		for _, key := range v.MapKeys() {
 			name := key.String()
-			if key.Kind() != reflect.String {
+			if key.Kind() != stdreflect.String {
 				name = t.encode(key, false)
 			}
 			parts = append(parts, tracedText(name)+":"+t.field(name, v.MapIndex(key)))
 		}
-		sort.Strings(parts)
-		return "{" + strings.Join(parts, ",") + "}"
-	case reflect.Struct:
+		stdsort.Strings(parts)
+		return "{" + stdstrings.Join(parts, ",") + "}"
+	case stdreflect.Struct:
 		if t.inValue && mayVary && v.Type().Name() != "" {
 			return "{" + tracedText(v.Type().Name()) + ":" + t.structure(v) + "}"
 		}
@@ -221,35 +223,35 @@ func (t tracer) encode(v reflect.Value, mayVary bool) string {
 	return "null" // channels and functions are not data
 }
 
-func (t tracer) structure(v reflect.Value) string {
+func (t tracedEncoder) structure(v stdreflect.Value) string {
 	if v.Type().PkgPath() == "sync" {
 		return "null" // nor are locks
 	}
 	// A lowercase field can be read only through its address.
 	if !v.CanAddr() {
-		copied := reflect.New(v.Type()).Elem()
+		copied := stdreflect.New(v.Type()).Elem()
 		copied.Set(v)
 		v = copied
 	}
 	parts := []string{}
 	for i := 0; i < v.NumField(); i++ {
 		field := v.Type().Field(i)
-		name := strings.Split(field.Tag.Get("json"), ",")[0]
+		name := stdstrings.Split(field.Tag.Get("json"), ",")[0]
 		if t.inValue || name == "" || name == "-" {
 			name = field.Name
 		}
 		if name != "_" {
-			content := reflect.NewAt(field.Type, unsafe.Pointer(v.Field(i).UnsafeAddr())).Elem()
+			content := stdreflect.NewAt(field.Type, stdunsafe.Pointer(v.Field(i).UnsafeAddr())).Elem()
 			parts = append(parts, tracedText(name)+":"+t.field(name, content))
 		}
 	}
-	return "{" + strings.Join(parts, ",") + "}"
+	return "{" + stdstrings.Join(parts, ",") + "}"
 }
 
 func tracedText(text string) string {
-	if !utf8.ValidString(text) {
-		text = strconv.Quote(text)
+	if !stdutf8.ValidString(text) {
+		text = stdstrconv.Quote(text)
 	}
-	encoded, _ := json.Marshal(text)
+	encoded, _ := stdjson.Marshal(text)
 	return string(encoded)
 }

@@ -11,6 +11,7 @@
 //!
 //! Kinds: prepare, promise, accept and accepted (with "value"), reject, decide (only "seq" and "value": the value that you
 //! stored, as your application will read it), and forget (only "seq": you deleted that instance).
+//! In Multi-Paxos, log p1b (with a list of "votes", each with its "slot") and p2b (with "slot") in place of promise and accepted.
 //! Joining declares every peer an acceptor. If only some are, follow it with a "cluster" line that lists the "acceptors".
 //! Each run overwrites paxos.jsonl. Set PAXOS_TRACE to use another file; each process needs its own.
 

@@ -34,7 +34,7 @@ const parseFields = (text: string) =>
 type Call = readonly [program: string, ...args: string[]];
 
 test.for<readonly [file: string, version: Call, calls: readonly Call[]]>([
-  ['trace.go', ['go', 'version'], [['go', 'run', 'example.go', 'trace.go']]],
+  ['trace.go', ['go', 'version'], [['go', 'run', 'example.go', 'common_names.go', 'trace.go']]],
   [
     'Trace.java',
     ['javac', '-version'],
@@ -114,6 +114,42 @@ test('the recording is read completely: quotes, line breaks, any characters and 
   expect(promises.map(({ votes }) => votes?.map(({ value }) => value))).toEqual(
     values.flatMap((value) => [[], [value]]),
   );
+});
+
+test("the guide's recipe for Multi-Paxos passes a correct server, and finds a hidden vote", async ({
+  skip,
+}) => {
+  await run('python3', ['--version']).catch(() => skip('there is no python3 here'));
+  const guide = readFileSync('docs/importing-traces.md', 'utf8');
+  const recipe = /```python\s(.*?)```/s
+    .exec(guide)[1]
+    .trim()
+    .split(/\s*\n\s*/);
+  const unused = new Set(recipe);
+  const server = readFileSync(join(folder, 'multi_paxos.py'), 'utf8').replace(
+    /# RECIPE (.*)/g,
+    (_, word) => {
+      const line = recipe.find((it) => it.includes(word));
+      unused.delete(line);
+      return line;
+    },
+  );
+  expect([...unused]).toEqual([]);
+  writeFileSync(join(folder, 'recipe.py'), server);
+  async function check(...args) {
+    const PAXOS_TRACE = join(folder, 'recipe.jsonl');
+    await run('python3', ['recipe.py', ...args], {
+      cwd: folder,
+      env: { ...process.env, PAXOS_TRACE },
+    });
+    return checkLog(parseLogText(readFileSync(PAXOS_TRACE, 'utf8'))).verdict.runs;
+  }
+  expect(await check()).toMatchObject([
+    { verdict: 'ok', notes: [], unchecked: ['SD-number-unique'] },
+  ]);
+  expect(await check('hide-votes')).toMatchObject([
+    { violations: [{ property: 'SD-no-invention' }] },
+  ]);
 });
 
 const VALUE_EXAMPLES: readonly [file: string, version: Call, calls: Call[], pairs: number][] = [
