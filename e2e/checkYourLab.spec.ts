@@ -28,7 +28,7 @@ test('a violation opens on its instance, with both lines marked and a link to th
   ).toBeInViewport();
   await expect(scope.panel('Lines').getByRole('listitem')).toHaveText([
     /^30S2 promises/,
-    /^45S2 decides/,
+    /^110S2 decides/,
     /^125S2 accepts/,
   ]);
   await page.getByRole('tab', { name: 'Timeline' }).click();

@@ -113,6 +113,15 @@ testCases('a safe exception is never said to violate safety', 200, (numRuns) => 
   );
 });
 
+test.each([
+  [['multi-paxos'], 359],
+  [['peer-field-first'], 287],
+])('a safe exception is not turned into a bug by another order of ballots: %j', (styles, seed) => {
+  expect(check(['answer-every-prepare', ...styles], seed).violations).toMatchObject([
+    { property: 'SD-promise-monotone' },
+  ]);
+});
+
 /** Each has the first seed that exposes it, since some show in one run of hundreds. */
 const BUGS = [
   [['keep-own-value'], 0, 'SD-P2c'],

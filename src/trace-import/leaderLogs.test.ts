@@ -131,6 +131,15 @@ describe('a ballot with a name', () => {
     expect(checkTexts(rewrite('letters-missed.jsonl')).verdict).toBe('violation');
   });
 
+  test('is above an initial ballot that has no owner yet', () => {
+    const lines = eventsOf('address.jsonl').map((it) =>
+      it.vote === null
+        ? { ...it, ballot: '0.ann', vote: { ballot: '0.null', value: null } }
+        : { ...it, ballot: '0.ann' },
+    );
+    expect(check(lines)).toMatchObject({ ...OK, assumptions: [] });
+  });
+
   test('is refused with the reason if it has too many parts', () => {
     expect(check([p1b(0, [1, 2, 3, 'a'])]).reason).toContain('at most 3 parts, found 1.2.3.a');
   });

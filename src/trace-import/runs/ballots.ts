@@ -49,14 +49,11 @@ export function parseRawBallot(given: unknown, pointer: string): RawBallot | nul
 }
 
 const NAME_OR_ADDRESS = /\p{L}|\d\.\d+\.\d+\.\d|:\d/u;
-const SERVER = /^S[1-9]\d?$/;
+/** A numbered server, no server, or a number with an exponent. */
+const NOT_A_NAME = /^(S[1-9]\d?|null|<?nil>?|None|\d\.?\d*e[+-]\d+)$/;
 
-/** "S3" is the number 3, and Python writes a long time as "1e+21". */
 const isName = (value: unknown): value is string =>
-  typeof value === 'string' &&
-  NAME_OR_ADDRESS.test(value) &&
-  !SERVER.test(value) &&
-  !/^\d\.?\d*e[+-]\d+$/.test(value);
+  typeof value === 'string' && NAME_OR_ADDRESS.test(value) && !NOT_A_NAME.test(value);
 
 const listNumbers = (text: string): BallotPart[] => text.match(/\d+/g)?.map(numberOf) ?? [];
 

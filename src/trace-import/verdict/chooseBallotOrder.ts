@@ -5,6 +5,7 @@ import { chosenIsAdoptedProperty } from '../properties/agreementProperties';
 import { checkImportedTrace } from '../properties/checkTrace';
 import type { ImportedLog, ImportedRun } from '../runs/parseLog';
 import { type ImportedStep, isNumericBallot } from '../trace';
+import { findExcuse } from './finding';
 import type { CheckedRun } from './verdictText';
 
 /** How badly a log fits an order. */
@@ -38,10 +39,15 @@ export function checkInBestOrder({ runs, otherOrders = [] }: ImportedLog): Check
       checked.push(run);
       misfit = addMisfit(misfit, run);
     }
-    if (isLess(misfit, least)) [best, least] = [checked, misfit];
+    // Lines that a safe design explains are no reason to prefer an order that accuses the log.
+    const isWorse = checked.some(hasUnexcusedViolation) && !best.some(hasUnexcusedViolation);
+    if (isLess(misfit, least) && !isWorse) [best, least] = [checked, misfit];
   }
   return best;
 }
+
+const hasUnexcusedViolation = ({ checkResult: { violations } }: CheckedRun): boolean =>
+  violations.some((it) => findExcuse(it, violations) === null);
 
 function addMisfit(total: Misfit, { trace, checkResult: { orderFindings } }: CheckedRun): Misfit {
   // After one mistake, every later message with the wrong value violates this property again.
