@@ -113,8 +113,8 @@ export interface TraceLedger {
    * which it has garbage-collected.
    */
   votesAbove(acceptor: Address, cleared: number): readonly number[];
-  /** The acceptor's votes in the slots that no line has decided yet. Only kept for Multi-Paxos. */
-  undecidedVotes(acceptor: Address): ReadonlyMap<number, SeenVote>;
+  /** The acceptor's votes in the slots that `known` does not show as decided. Only kept for Multi-Paxos. */
+  undecidedVotes(acceptor: Address, known: TraceLedger): ReadonlyMap<number, SeenVote>;
   /** The highest slot the acceptor reported as garbage-collected, or -1. */
   clearedBy(acceptor: Address): number;
   /** The line on which the peer forgot the slot, if every peer had decided it by then. */
@@ -141,7 +141,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   const bounds = createSlotTable<PromiseBound>();
   const highestBallots = createSlotTable<Ballot>();
   const ownVotes = createSlotTable<SeenVote, number>();
-  const undecidedVotes = createSlotTable<SeenVote, number>();
+  const openVotes = createSlotTable<SeenVote, number>();
   const cleared = new Map<Address, number>();
   const forgotten = createSlotTable<number>();
   const promises = createSlotTable<SeenPromise[]>();
@@ -185,7 +185,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
         return noteRecord(step);
       case 'decide':
       case 'decided':
-        noteDecided(step);
+        if (step.position !== null) at(step.position).isDecided = true;
         if (step.act === 'decide' || isLoggedBySender(step)) noteLearned(step);
         return null;
       case 'forget':
@@ -253,13 +253,14 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     if (compareBallots(ballot, own.get(slot)?.ballot ?? null) < 0) return;
     const vote = { ballot, value, line };
     own.set(slot, vote);
-    if (coversAllSlots && !at(slot).isDecided) undecidedVotes(peer).set(slot, vote);
+    if (coversAllSlots) openVotes(peer).set(slot, vote);
   }
 
-  function noteDecided({ position: slot }: ImportedStep): void {
-    if (slot === null || at(slot).isDecided) return;
-    at(slot).isDecided = true;
-    for (let peer = 1; peer <= peers; peer++) undecidedVotes(peer).delete(slot);
+  /** Discards the others, so that each promise costs only as much as the slots that are open. */
+  function undecidedVotes(acceptor: Address, known: TraceLedger): ReadonlyMap<number, SeenVote> {
+    const open = openVotes(acceptor);
+    for (const slot of open.keys()) if (known.at(slot).isDecided) open.delete(slot);
+    return open;
   }
 
   function votesAbove(acceptor: Address, bound: number): number[] {

@@ -36,8 +36,8 @@ export function checkMissingVotes(
   }
   if (position !== null || (cleared !== null && !coverage.hasAllDecisions)) return null;
   let note: PropertyNote | null = null;
-  for (const [slot, given] of ledger.undecidedVotes(peer)) {
-    if (reported.has(slot) || fullLedger?.at(slot).isDecided) continue;
+  for (const [slot, given] of ledger.undecidedVotes(peer, fullLedger ?? ledger)) {
+    if (reported.has(slot)) continue;
     // A proposer already knows what it proposed in its own ballot.
     if (compareBallots(given.ballot, ballot) === 0) continue;
     const line = findReportElsewhere(context, slot, given);

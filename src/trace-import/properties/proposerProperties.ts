@@ -1,5 +1,5 @@
 import { oneValuePerBallotProperty as oneValuePerBallot } from '../../check/properties/singleDecree';
-import { type Ballot, compareBallots } from '../../paxos/ballot';
+import type { Ballot } from '../../paxos/ballot';
 import { type Phrase, phrase } from '../../paxos/phrase';
 import type { Address } from '../../sim/address';
 import {
@@ -10,30 +10,32 @@ import {
   isNumericBallot,
   isPhase2Step,
 } from '../trace';
-import { hasLeader } from './leaders';
 import {
   definiteFailure,
   failureIfComplete,
   type ImportedProperty,
   type LineCheckContext,
   type PropertyFailure,
-  type PropertyNote,
 } from './property';
 import {
-  type ConflictingVote,
+  describeShortfall,
+  findHighest,
+  noteIgnoredReport,
+  noteLatePromises,
+  noteShortfall,
+  noteSkippedPhase,
+} from './proposalNotes';
+import {
   findOverriddenVote,
   findProposal,
-  findReportedSupport,
   findSupport,
   isUnprepared,
   needsNoPromises,
   type Proposal,
-  withEarlierPromises,
 } from './proposals';
 import {
   citeLines,
   formatPeerNames,
-  formatSlotSuffix,
   mentionBallot,
   mentionSlot,
   mentionValue,
@@ -124,29 +126,6 @@ export const promiseQuorumProperty: ImportedProperty = {
   },
 };
 
-function noteSkippedPhase({ trace, step }: LineCheckContext, { ballot }: Proposal): PropertyNote {
-  return {
-    topic: 'first-leader',
-    note: `Ballot ${formatImportedBallot(ballot)} skips phase 1 ${citeLines(trace, step.line)}. This is safe only if no server can ever use a lower ballot, or use this one again after a restart.`,
-  };
-}
-
-function noteShortfall(context: LineCheckContext, proposal: Proposal): PropertyNote {
-  const { trace, step } = context;
-  return {
-    note: `Ballot ${formatImportedBallot(proposal.ballot)}${formatSlotSuffix(trace, proposal.position)} ${describeShortfall(context, proposal)} ${citeLines(trace, step.line)}. It was safe in this run; check how you count replies.`,
-  };
-}
-
-/** A leader got its majority only after it had proposed. */
-function noteLatePromises(context: LineCheckContext, proposal: Proposal): PropertyNote | null {
-  if (!hasLeader(context.trace)) return null;
-  const early = withEarlierPromises(context, proposal);
-  if (early.promises.length >= context.ledger.majority || needsNoPromises(context, proposal))
-    return null;
-  return findSupport(context, proposal).isSafe ? noteShortfall(context, early) : null;
-}
-
 /** Some leaders ask for a promise for one slot, and get one for all later slots too. */
 function findCoveringException(
   { trace, ledger, fullLedger }: LineCheckContext,
@@ -161,9 +140,6 @@ function findCoveringException(
       'Using the promises for an earlier slot is safe if they cover all later slots too. In that case, log each as a p1b without a slot, and list all the votes of its acceptor.',
   };
 }
-
-const describeShortfall = ({ ledger }: LineCheckContext, { promises: { length } }: Proposal) =>
-  `has ${length} ${length === 1 ? 'promise' : 'promises'} and needs ${ledger.majority}`;
 
 /** The proposer may have learned of votes in any way, so any majority may justify the value. */
 export const adoptsHighestVoteProperty: ImportedProperty = {
@@ -212,24 +188,6 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
     };
   },
 };
-
-const findHighest = (votes: readonly ConflictingVote[]): ConflictingVote =>
-  votes.reduce((a, b) => (compareBallots(b.ballot, a.ballot) > 0 ? b : a));
-
-/** A leader's proposal is safe, but no majority of the promises that it had leads to its value. */
-function noteIgnoredReport(context: LineCheckContext, proposal: Proposal): PropertyNote | null {
-  const { trace, step, ledger } = context;
-  if (!hasLeader(trace)) return null;
-  const { isSafe, reached, conflicts } = findReportedSupport(
-    context,
-    withEarlierPromises(context, proposal),
-  );
-  if (isSafe || reached < ledger.majority || needsNoPromises(context, proposal)) return null;
-  const { acceptor, line } = findHighest(conflicts);
-  return {
-    note: `Ballot ${formatImportedBallot(proposal.ballot)}${formatSlotSuffix(trace, proposal.position)} does not adopt the vote that ${getPeerName(trace, acceptor)} reported ${citeLines(trace, line, step.line)}. It was safe in this run; check that you pick the highest vote.`,
-  };
-}
 
 /** A vote does not show who proposed, and its acceptor did nothing wrong. */
 function describeProposal(
