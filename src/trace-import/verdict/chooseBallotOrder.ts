@@ -39,15 +39,20 @@ export function checkInBestOrder({ runs, otherOrders = [] }: ImportedLog): Check
       checked.push(run);
       misfit = addMisfit(misfit, run);
     }
-    // Lines that a safe design explains are no reason to prefer an order that accuses the log.
-    const isWorse = checked.some(hasUnexcusedViolation) && !best.some(hasUnexcusedViolation);
-    if (isLess(misfit, least) && !isWorse) [best, least] = [checked, misfit];
+    if (isLess(misfit, least) && !onlyAddsBlame(checked, best)) [best, least] = [checked, misfit];
   }
   return best;
 }
 
-const hasUnexcusedViolation = ({ checkResult: { violations } }: CheckedRun): boolean =>
-  violations.some((it) => findExcuse(it, violations) === null);
+/** Whether another order needs a safe exception just as the best one does, and finds a bug besides. */
+function onlyAddsBlame(other: readonly CheckedRun[], best: readonly CheckedRun[]): boolean {
+  const listExcused = (runs: readonly CheckedRun[]) =>
+    runs.flatMap(({ checkResult: { violations } }) =>
+      violations.map((it) => findExcuse(it, violations) !== null),
+    );
+  const excused = listExcused(other);
+  return excused.includes(true) && excused.includes(false) && !listExcused(best).includes(false);
+}
 
 function addMisfit(total: Misfit, { trace, checkResult: { orderFindings } }: CheckedRun): Misfit {
   // After one mistake, every later message with the wrong value violates this property again.
