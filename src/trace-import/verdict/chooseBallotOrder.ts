@@ -5,6 +5,7 @@ import { chosenIsAdoptedProperty } from '../properties/agreementProperties';
 import { checkImportedTrace } from '../properties/checkTrace';
 import type { ImportedLog, ImportedRun } from '../runs/parseLog';
 import { type ImportedStep, isNumericBallot } from '../trace';
+import { findExcuse } from './finding';
 import type { CheckedRun } from './verdictText';
 
 /** How badly a log fits an order. */
@@ -38,9 +39,19 @@ export function checkInBestOrder({ runs, otherOrders = [] }: ImportedLog): Check
       checked.push(run);
       misfit = addMisfit(misfit, run);
     }
-    if (isLess(misfit, least)) [best, least] = [checked, misfit];
+    if (isLess(misfit, least) && !onlyAddsBlame(checked, best)) [best, least] = [checked, misfit];
   }
   return best;
+}
+
+/** Whether another order needs a safe exception just as the best one does, and finds a bug besides. */
+function onlyAddsBlame(other: readonly CheckedRun[], best: readonly CheckedRun[]): boolean {
+  const listExcused = (runs: readonly CheckedRun[]) =>
+    runs.flatMap(({ checkResult: { violations } }) =>
+      violations.map((it) => findExcuse(it, violations) !== null),
+    );
+  const excused = listExcused(other);
+  return excused.includes(true) && excused.includes(false) && !listExcused(best).includes(false);
 }
 
 function addMisfit(total: Misfit, { trace, checkResult: { orderFindings } }: CheckedRun): Misfit {
