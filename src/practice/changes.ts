@@ -115,7 +115,7 @@ export const CHANGES: readonly Change[] = [
     ],
     size: 4,
     bugId: 'small-vote-quorum',
-    why: 'Every phase 1 quorum must meet every phase 2 quorum, and it does: 3 + 2 is more than 4. Two phase 2 quorums need not meet. This is Flexible Paxos.',
+    why: 'Every phase 1 quorum must meet every phase 2 quorum, and it does: 3 + 2 is more than 4. Two phase 2 quorums need not meet. This is Flexible Paxos: smaller quorums in phase 2 need larger ones in phase 1.',
     lesson: 2,
   },
   {

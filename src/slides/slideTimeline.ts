@@ -1,3 +1,5 @@
+import { formatLogRoles } from '../diagram-models/log/buildLogModel';
+import { getLogRow } from '../diagram-models/log/logRow';
 import {
   buildTimelineModel,
   type TimelineSource,
@@ -112,7 +114,7 @@ export function buildSlideTimeline(
     if (isCause && isRoutine(message)) causes.push(message.id);
   }
 
-  return buildTimelineModel(source, {
+  const model = buildTimelineModel(source, {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
     firstStep: findFirstStep(slide, drawn),
     lastStep: eventIndex,
@@ -129,6 +131,18 @@ export function buildSlideTimeline(
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   });
+  return options.outline.reconfigures ? nameRoles(model, source) : model;
+}
+
+/** Which servers are acceptors is the topic of a run that changes them. */
+function nameRoles(model: TimelineModel, { snapshot, scenario }: TimelineSource): TimelineModel {
+  const context = { labels: getProtocolLabels(snapshot.protocol), settings: scenario.cluster };
+  const lanes = model.lanes.map((lane) =>
+    isClerk(lane.id)
+      ? lane
+      : { ...lane, roles: formatLogRoles(getLogRow(snapshot, lane.id, context).roles) },
+  );
+  return { ...model, lanes };
 }
 
 function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {

@@ -3,7 +3,9 @@ import { buildLessonLog, type LessonLog } from '../diagram-models/log/buildLesso
 import { useSession } from '../page/hooks/useSession';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import type { Snapshot } from '../scenario/run';
+import { BREAKPOINTS } from '../ui/breakpoints';
 import type { LogGridModel } from '../ui/diagrams/log/model';
+import { useMediaQuery } from '../ui/useMediaQuery';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useTransitionFrame } from './useTransition';
 
@@ -19,9 +21,10 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
   const scenario = useSession((state) => state.scenario);
   const isAsking = useSession(({ lesson }) => Boolean(lesson.question));
   const labels = useProtocolTerms();
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
   return useMemo(() => {
     const slide = { scenario, labels, options, slot: seq, targets: spotlight?.targets ?? [] };
-    const build = (at: Snapshot) => buildLessonLog({ ...slide, isAsking, snapshot: at });
+    const build = (at: Snapshot) => buildLessonLog({ ...slide, isAsking, isPhone, snapshot: at });
     const final = build(destination);
     const { columnCount, fields } = final.model;
     return {
@@ -30,5 +33,5 @@ export function useSlideLog({ options, spotlight, seq }: SlideDisplay): SlideLog
         snapshot === destination ? final.model : { ...build(snapshot).model, columnCount, fields },
       earlier: before && build(before).model,
     };
-  }, [destination, snapshot, before, scenario, labels, options, seq, spotlight, isAsking]);
+  }, [destination, snapshot, before, scenario, labels, options, seq, spotlight, isAsking, isPhone]);
 }

@@ -5,7 +5,13 @@ import type { Snapshot } from '../../scenario/run';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
-import type { LogColumn, LogGridModel, LogHighlight, LogNote } from '../../ui/diagrams/log/model';
+import type {
+  LogColumn,
+  LogGridModel,
+  LogHighlight,
+  LogNote,
+  LogRow,
+} from '../../ui/diagrams/log/model';
 import { buildLogModel } from './buildLogModel';
 import type { LogFieldId, LogHighlights } from './logSource';
 
@@ -26,6 +32,7 @@ interface Slide {
   readonly targets: readonly ScriptHighlightTarget[];
   /** A question is open, which the explanations below the log could give away. */
   readonly isAsking: boolean;
+  readonly isPhone?: boolean;
 }
 
 export interface LessonLog {
@@ -64,11 +71,16 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const hasTimeline = options.diagrams.includes('timeline');
   // A timeline shows the calls on the clients' lanes.
   const showsCalls = scenario.cluster.clerks > 0 && !hasTimeline;
+  // A phone needs the width of the window field for slots.
+  const hasWindowNote = slide.isPhone === true && logParts.includes('window');
   const model = buildLogModel({
     snapshot,
     scenario,
     labels,
-    fields: FIELD_ORDER.filter((id) => logParts.includes(id)),
+    fields: FIELD_ORDER.filter(
+      (id) => logParts.includes(id) && !(id === 'window' && hasWindowNote),
+    ),
+    showsWindows: hasWindowNote,
     stores: outline.stores,
     showsChosen: true,
     hidesChosen: (one) => !showsChosen(options, one),
@@ -81,6 +93,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
     highlights: getSlideHighlights(targets, slot),
   });
 
+  const rows = model.rows.map((row) => markHeardEntries(row, model.fields, targets));
   const focusColumn = Math.max(0, slot - labels.first);
   const windowEnds = model.rows.map(({ window }) => (window ? window[1] + 1 : 0));
   const used = Math.max(model.columnCount, focusColumn + 1, ...windowEnds);
@@ -104,11 +117,12 @@ export function buildLessonLog(slide: Slide): LessonLog {
   return {
     model: {
       ...model,
+      rows,
       fields: model.fields.map((field, i) => ({ ...field, isReserved: !isDrawn(field.id, i) })),
       // The lanes above it say enough about each server, and a phone needs the width for slots.
       ...(hasTimeline &&
         scenario.challenge === undefined && {
-          rows: model.rows.map((row) => ({ ...row, detail: '', isLeader: false })),
+          rows: rows.map((row) => ({ ...row, detail: '', isLeader: false })),
           hasBareNames: true,
         }),
       columnCount: used,
@@ -118,6 +132,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
           : model.boundaryLabel,
       notes: [
         ...model.notes.filter(isNoteShown),
+        ...(hasWindowNote ? describeWindows(model, labels.first) : []),
         ...describeMajorities(model.getColumn(focusColumn)),
       ],
       footerLines: Number(hasBoundary || hasLongNotes || outline.reconfigures) + Number(showsCalls),
@@ -130,6 +145,37 @@ export function buildLessonLog(slide: Slide): LessonLog {
     ),
     focusColumn,
   };
+}
+
+/** Outlines the entries of the row's "heard" field that the slide points at. */
+function markHeardEntries(
+  row: LogRow,
+  fields: LogGridModel['fields'],
+  targets: readonly ScriptHighlightTarget[],
+): LogRow {
+  const senders = targets.flatMap((target) =>
+    'server' in target && target.server === row.name && target.part === 'heard'
+      ? (target.from ?? [])
+      : [],
+  );
+  if (senders.length === 0) return row;
+  const values = row.values.map((value, i) => {
+    if (!value || fields[i]?.id !== 'heard') return value;
+    const entries = value.entries.map((entry, j) => ({
+      ...entry,
+      isLit: senders.includes(formatAddress(j + 1)),
+    }));
+    return { ...value, entries };
+  });
+  return { ...row, values };
+}
+
+/** Stands in for the window field, and names the frames around the cells. */
+function describeWindows({ rows, slotTerm }: LogGridModel, first: number): readonly LogNote[] {
+  const windows = rows.flatMap(({ name, window }) =>
+    window ? `${name} ${slotTerm}s ${window.map((column) => column + first).join('–')}` : [],
+  );
+  return windows.length > 0 ? [{ kind: 'window', text: `window: ${windows.join(', ')}` }] : [];
 }
 
 function describeMajorities({ cells }: LogColumn): readonly LogNote[] {
@@ -152,7 +198,8 @@ function getSlideHighlights(
   return {
     focusedSlot,
     cell: (server, slot) => mark(ofServer(server).some(({ seq }) => seq === slot)),
-    part: (server, name) => mark(ofServer(server).some(({ part }) => part === name)),
+    part: (server, name) =>
+      mark(ofServer(server).some(({ part, from }) => part === name && (name !== 'heard' || !from))),
     chosen: (slot) => mark(targets.some((target) => 'chosen' in target && target.chosen === slot)),
   };
 }

@@ -83,7 +83,10 @@ function buildRow(source: LogSource, fields: readonly FieldReader[], row: LogRow
     !roleList &&
     getPresenter(snapshot.protocol).leader?.getLeaderView(getServerContext(snapshot, server))
       .leadership?.active === true;
-  const window = source.fields.includes('window') ? getProposalWindow(snapshot, server) : null;
+  const window =
+    source.showsWindows || source.fields.includes('window')
+      ? getProposalWindow(snapshot, server)
+      : null;
   return {
     id: server,
     name,
@@ -113,7 +116,7 @@ const isInMinority = (world: ClusterWorld, server: Address): boolean =>
   );
 
 /** Names the server's roles, unless it has all of them. */
-function formatLogRoles(roles: LogRowView['roles']): string {
+export function formatLogRoles(roles: LogRowView['roles']): string {
   if (roles.length === ALL_SERVER_ROLES.length) return '';
   return roles.join(', ') || 'spare';
 }

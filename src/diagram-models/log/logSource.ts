@@ -27,6 +27,8 @@ export interface LogSource {
   readonly showsGarbageCollection: boolean;
   /** Names each slot's acceptors even before they have changed. */
   readonly showsMembers?: boolean;
+  /** Frames each replica's window even without the window field. */
+  readonly showsWindows?: boolean;
   readonly showsRequestIds?: boolean;
   /** Lists each client's latest call. */
   readonly showsCalls?: boolean;

@@ -4,6 +4,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'amnesia-np': 'the promise were not saved to disk',
   'amnesia-vote': 'the vote were not saved to disk',
   'answers-kept-for-ever': 'every reply were cached forever',
+  'any-vote-is-decided': 'a follower trusted its vote from an older ballot',
   'append-twice': 'every request were treated as new',
   'apply-below-min-only': 'only instances below Min were applied',
   'apply-over-holes': 'holes were skipped',

@@ -1,5 +1,5 @@
 import { ALGORITHM, ASSUMPTIONS, SAFETY_ARGUMENT } from './paxosRules';
-import { PROOF } from './proofSlides';
+import { PROOF, THREE_CASES } from './proofSlides';
 import { GOAL, IN_USE } from './purpose';
 import type { CoursePart } from './types';
 
@@ -70,7 +70,7 @@ export const ONE_VALUE: CoursePart = {
         'course/03-highest-ballot',
         'course/03-table-of-votes',
         'course/03-unique-ballots',
-        'course/03-accept-raises-promise',
+        'course/03-slow-promise',
         'course/03-highest-ballot-exercise',
         'course/03-highest-ballot-exercise-2',
       ],
@@ -92,8 +92,19 @@ export const ONE_VALUE: CoursePart = {
           ],
           textAfter: { 'course/03-accept-raises-promise': SAFETY_ARGUMENT },
         },
+        {
+          scenarios: [
+            'course/03-highest-ballot',
+            'course/03-table-of-votes',
+            'course/03-unique-ballots',
+            'course/03-accept-raises-promise',
+            'course/03-highest-ballot-exercise',
+            'course/03-highest-ballot-exercise-2',
+          ],
+          textAfter: { 'course/03-table-of-votes': PROOF },
+        },
       ],
-      textAfter: { 'course/03-table-of-votes': PROOF },
+      textAfter: { 'course/03-table-of-votes': [THREE_CASES, ...PROOF] },
       recap: [
         'A proposer adopts the reported vote with the highest ballot. If a value is chosen, that vote carries it.',
         'Accepted is one vote. Chosen is a majority of votes in one ballot. Decided means that a server knows.',

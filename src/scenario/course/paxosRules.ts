@@ -28,7 +28,7 @@ export const SAFETY_ARGUMENT: SlideText = {
 type Rule = readonly [words: string, bug: string, notation: string];
 
 const PROPOSER: readonly Rule[] = [
-  ['Pick a new ballot that nobody else uses', 'same-ballots', 'n = (next round, own name)'],
+  ['Pick a unique ballot above any seen', 'same-ballots', 'n = (next round, own name)'],
   ['Ask all acceptors to promise it', 'skip-phase-1', 'send prepare(n)'],
   ['Wait for promises from a majority', 'small-quorum', 'collect promise(n, n_a, v_a)'],
   [

@@ -2,10 +2,19 @@ import type { SlideText } from './types';
 
 const VALUES = ['Ann', 'Bob'];
 
+export const THREE_CASES: SlideText = {
+  heading: 'A later proposer’s three cases',
+  text: 'A later proposer meets one of three cases. Here it wants **Bob**, and S2 and S3 promise. It cannot tell the first two apart.',
+  notes:
+    'The proposer sees only the tinted columns, which are the same in the first two tables. So it must adopt a reported value, chosen or not.',
+  figure: 'proof-cases',
+  values: VALUES,
+};
+
 export const PROOF: readonly SlideText[] = [
   {
     heading: 'Try to break the rule',
-    text: 'Was that luck? Among five acceptors, **Ann** is chosen in ballot 2. You lead ballot 3: try to find a majority that lets you propose **Bob**.',
+    text: 'Can a chosen value go unreported? Here **Ann** is chosen in ballot 2. You lead ballot 3: find a majority that lets you propose **Bob**.',
     notes:
       'Let the class call out majorities and click them, or press Next to try two and then see all ten. Bob can have more votes in the majority and still lose: one vote from ballot 2 is enough, and every majority has one.',
     figure: 'proof-chosen',

@@ -14,7 +14,7 @@ export const REPLICATED_STORE: CoursePart = {
         'course/05-replicated-log-exercise',
       ],
       recap: [
-        'Each operation is chosen in its own instance of Paxos. The instances, in order, are the log.',
+        'Each operation is chosen in its own instance of Paxos. The instances, in order, are the log. A log lets agreements overlap, and slow servers catch up.',
         'An instance is a position in the log. A ballot is one attempt to fill that position.',
         'A server that loses an instance proposes its operation again in the next free one.',
         'Instances are decided in any order but applied in log order, so all stores end up the same.',
@@ -63,7 +63,7 @@ export const REPLICATED_STORE: CoursePart = {
       ],
       recap: [
         'Clients retry, so one request can be chosen in several instances.',
-        'Servers check the duplicate table when they apply, so each request takes effect at most once.',
+        'Servers check the duplicate table when they apply, so each request takes effect at most once. With retries that is exactly once, unless the client crashes.',
         'A server cannot tell that its store is out of date, so a local read may be stale.',
         'A Get in the log needs a majority and comes after every finished write, so it is linearizable.',
       ],
@@ -80,8 +80,16 @@ export const REPLICATED_STORE: CoursePart = {
       summary: 'When may a server forget an instance, and how does it find out?',
       scenarios: [
         'course/08-garbage-collection',
-        'course/08-garbage-collection-min',
+        'course/08-done-and-min',
+        'course/08-crashed-server',
         'course/08-garbage-collection-exercise',
+      ],
+      formerly: [
+        [
+          'course/08-garbage-collection',
+          'course/08-garbage-collection-min',
+          'course/08-garbage-collection-exercise',
+        ],
       ],
       recap: [
         'Done(n) says that this server has applied every instance up to n. Others may still need them.',

@@ -142,10 +142,18 @@ export const STABLE_LEADER: CoursePart = {
       title: 'Garbage collection with a leader',
       summary: 'When may a slot be deleted, and how do the servers find out?',
       scenarios: [
-        'course/12-leader-garbage-collection',
+        'course/12-clearing-too-early',
         'course/12-leader-garbage-collection-three',
         'course/12-leader-garbage-collection-five',
         'course/12-leader-garbage-collection-exercise',
+      ],
+      formerly: [
+        [
+          'course/12-leader-garbage-collection',
+          'course/12-leader-garbage-collection-three',
+          'course/12-leader-garbage-collection-five',
+          'course/12-leader-garbage-collection-exercise',
+        ],
       ],
       recap: [
         'A slot may be cleared only when every server has applied it. A majority is not enough.',
@@ -155,6 +163,7 @@ export const STABLE_LEADER: CoursePart = {
       ],
       related: [
         'multi/exchanging-logs',
+        'bugs/any-vote-is-decided',
         'bugs/min-over-answers',
         'bugs/no-clear-bound',
         'dslabs/d11-garbage',
@@ -168,8 +177,8 @@ export const STABLE_LEADER: CoursePart = {
         'course/13-roles',
         'course/13-two-leaders',
         'course/13-pmmc-lab',
-        'course/13-reconfiguration',
-        'course/13-reconfiguration-window',
+        'course/13-change-at-once',
+        'course/13-change-after-window',
         'course/13-pmmc-exercise',
       ],
       formerly: [
@@ -181,11 +190,19 @@ export const STABLE_LEADER: CoursePart = {
           'course/13-pmmc-window',
           'course/13-pmmc-exercise',
         ],
+        [
+          'course/13-roles',
+          'course/13-two-leaders',
+          'course/13-pmmc-lab',
+          'course/13-reconfiguration',
+          'course/13-reconfiguration-window',
+          'course/13-pmmc-exercise',
+        ],
       ],
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',
         'The lab folds them into one server, which waits for heartbeats to stop instead of retrying at once.',
-        'A reconfiguration takes effect WINDOW slots later, so everyone uses the same acceptors for each slot.',
+        'A reconfiguration takes effect WINDOW slots later, so everyone uses the same acceptors for each slot. No-ops can fill the slots in between.',
         'The lab never reconfigures, so it needs no WINDOW.',
       ],
       related: [

@@ -2,6 +2,7 @@
 export const FIGURE_NAMES = [
   'replicas',
   'last-seat',
+  'proof-cases',
   'proof-chosen',
   'proof-induction',
   'proof-not-chosen',

@@ -69,7 +69,12 @@ const logPart = described(
 const highlightTargets = v.array(
   v.union(
     [
-      object({ server: peer, seq: optional(instanceNumber), part: optional(logPart) }),
+      object({
+        server: peer,
+        seq: optional(instanceNumber),
+        part: optional(logPart),
+        from: optional(described(peer, 'With the part heard, only the entry for this server.')),
+      }),
       object({ chosen: instanceNumber }),
       object({ message: match }),
       object({

@@ -151,7 +151,13 @@ export type LogPartName = (typeof LOG_PART_NAMES)[number];
  * flight, the latest messages sent, or a quorum.
  */
 export type ScriptHighlightTarget =
-  | { readonly server: PeerName; readonly seq?: number; readonly part?: LogPartName }
+  | {
+      readonly server: PeerName;
+      readonly seq?: number;
+      readonly part?: LogPartName;
+      /** Narrows the part `heard` to this server's entry. */
+      readonly from?: PeerName;
+    }
   | { readonly chosen: number }
   | { readonly message: MessageMatch }
   /** All matching messages of one event. `nth` counts such events back from the latest. */

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { ValueChip } from '../../ValueChip';
-import { getTextWidth } from '../textWidth';
 import { getRowProps, named, type RowContext } from './LogRows';
 import { hasSecondHeadRow } from './layout';
 import type { LogChosen } from './model';
@@ -70,15 +69,14 @@ function renderMembers({ model, columns, layout }: RowContext): ReactNode {
   );
   return (
     <div className="log-row log-members" aria-hidden="true">
-      <div className="log-row-heading">{!model.hasBareNames && model.membersHeading}</div>
+      <div className="log-row-heading">
+        {(layout.nameWidth <= 0 || !model.hasBareNames) && model.membersHeading}
+      </div>
       {starts.map((first, i) => {
         const span = (starts[i + 1] ?? columns.length) - first;
-        const members = columns[first]?.members ?? '';
-        const full = `${model.membersHeading} ${members}`;
-        const namesItself = layout.nameWidth <= 0 && getTextWidth(full) < span * layout.cellWidth;
         return (
           <b key={first} style={{ gridColumn: `span ${span}` }}>
-            {namesItself ? full : members}
+            {columns[first]?.members}
           </b>
         );
       })}

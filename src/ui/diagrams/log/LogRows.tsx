@@ -147,9 +147,9 @@ const FieldCell = memoByValue(function FieldCell(props: FieldCellProps) {
     >
       {value && place === 'below' && <span>{heading}</span>}
       {value?.entries.length === 0 && <span>empty</span>}
-      {value?.entries.map(({ text, isEmphasized }, i) => (
+      {value?.entries.map(({ text, isEmphasized, isLit }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: entries are plain text and may repeat
-        <b key={i} data-emphasized={isEmphasized || undefined}>
+        <b key={i} data-emphasized={isEmphasized || undefined} data-lit={isLit || undefined}>
           {hasSubcolumns && place === 'below' ? `${subheadings[i]}: ${text}` : text}
         </b>
       ))}

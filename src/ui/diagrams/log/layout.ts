@@ -66,6 +66,7 @@ const CARD_PADDING = 0.35;
 
 const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.3, compact: 1.5 };
 const PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.6, compact: 0.22 };
+const TIGHT_PADDING = 0.3;
 /** A panel's text grows only once this many slots fit. */
 const PANEL_COLUMNS = 5;
 /** A cell of one line is wider. */
@@ -79,6 +80,7 @@ const ESSENTIAL_FIELDS = 2;
 const STATUS_WIDTH = 5.9;
 const VOTE_WIDTH = 7.3;
 const BALLOT_WIDTH = 2.4;
+const VALUE_MARGIN = 0.6;
 const MAX_VALUE_WIDTH = 9;
 /** From the width that a cell needs to a comfortable one, and to the most that it gets. */
 const CELL_COMFORT = 0.5;
@@ -91,18 +93,19 @@ const NOTE_WIDTH = 34;
 
 const getValueWidth = (model: LogGridModel): number => Math.min(model.valueWidth, MAX_VALUE_WIDTH);
 
-/** The width that a cell needs, and the least that is accepted before a slot is left out. */
+/**
+ * The width that a cell needs, and the least that is accepted before a slot is left out.
+ * @param besideValue less than a ballot's width leaves the ballot of a long value to the tooltip
+ */
 function getCellWidths(
   model: LogGridModel,
   isSingleLine = false,
-  density: LogDensity = 'presentation',
+  besideValue = BALLOT_WIDTH,
 ): readonly [number, number] {
   const value = getValueWidth(model);
   if (isSingleLine) return [value + STATUS_WIDTH, Math.max(value + BALLOT_WIDTH, STATUS_WIDTH)];
-  const needed = Math.max(VOTE_WIDTH, value + 0.6);
-  // A panel may leave the ballot of a long value to the tooltip.
-  const least = value + (density === 'compact' ? 0.6 : BALLOT_WIDTH);
-  return [needed, clamp(least, STATUS_WIDTH, needed)];
+  const needed = Math.max(VOTE_WIDTH, value + VALUE_MARGIN);
+  return [needed, clamp(value + besideValue, STATUS_WIDTH, needed)];
 }
 
 const getFieldsWidth = (fields: readonly LogField[]): number =>
@@ -189,10 +192,16 @@ function arrange(
   const { density, maxColumns, isPhone = false, prefersSlots } = options;
   const shape = isSingleLine ? ONE_LINE : TWO_LINES;
   const rowCount = Math.max(1, model.rows.length);
-  const padding = PADDING[density];
+  // A change of acceptors shows only across several slots, so a phone gives up its margins for them.
+  const isTight = isPhone && density === 'presentation' && model.membersHeading !== undefined;
+  const padding = isTight ? TIGHT_PADDING : PADDING[density];
   const nameWidth = getNameWidth(model, isSingleLine, isPhone);
   const headHeight = getHeadHeight(model);
-  const widths = getCellWidths(model, isSingleLine, density);
+  const widths = getCellWidths(
+    model,
+    isSingleLine,
+    isTight ? 0 : density === 'compact' ? VALUE_MARGIN : BALLOT_WIDTH,
+  );
   const [needed, least] = widths;
   const getWidth = (columns: number, cell: number, fields: readonly LogField[]): number =>
     2 * padding + nameWidth + columns * (cell + GAP) + getFieldsWidth(fields);

@@ -85,6 +85,8 @@ export interface LogFieldValue {
 export interface LogFieldEntry {
   readonly text: string;
   readonly isEmphasized?: boolean;
+  /** A slide points at this entry alone. */
+  readonly isLit?: boolean;
 }
 
 export interface LogColumn {

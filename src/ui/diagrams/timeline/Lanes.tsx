@@ -74,7 +74,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           ?.map(({ lane, from }) => (from.step < model.firstStep ? line(lane, 0.3, 2.3) : ''))
           .join('')}
       />
-      {model.lanes.map(({ id, name }) => (
+      {model.lanes.map(({ id, name, roles }) => (
         <text
           key={id}
           className="timeline-name"
@@ -82,6 +82,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           y={px(lanes.yOf(id) + 0.42)}
         >
           {name}
+          {roles && <tspan>{` ${roles}`}</tspan>}
         </text>
       ))}
       {model.markers.map(({ kind, at, tooltip }) => (

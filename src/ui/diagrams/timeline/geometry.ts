@@ -69,7 +69,10 @@ export function measurePlot(
   const size = { width: box.width / box.em, height: box.height / box.em };
   const fontSize =
     fixedFontSize ?? box.em * getTextScale(size, lanes.length, MAX_TEXT_SCALE[density]);
-  const nameWidth = NAME_SCALE * Math.max(...lanes.map(({ name }) => getTextWidth(name))) + 0.8;
+  const nameWidth =
+    Math.max(
+      ...lanes.map(({ name, roles = '' }) => NAME_SCALE * getTextWidth(name) + getTextWidth(roles)),
+    ) + 0.8;
   return {
     fontSize,
     nameWidth,

@@ -40,6 +40,8 @@ export interface Moment {
 export interface TimelineLane {
   readonly id: number;
   readonly name: string;
+  /** Follows the name, where servers have different roles. */
+  readonly roles?: string;
 }
 
 export type Tone =

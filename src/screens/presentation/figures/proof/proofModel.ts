@@ -20,7 +20,7 @@ export const toValue = (text: string): VoteValue => ({
   styleIndex: text === WANTED_VALUE ? 1 : 0,
 });
 
-const EMPTY_CELL: VoteCell = {
+export const EMPTY_CELL: VoteCell = {
   state: 'empty',
   value: null,
   label: '',
