@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { median } from 'd3-array';
 import { chromium } from 'playwright-core';
 import { serve } from '../bin/servePage.mjs';
 import { launchOptions, recordedBrowser } from '../scripts/browser/record.mjs';
@@ -12,12 +13,13 @@ import { measureLateFrames } from './page/lateFrames';
 import { openPlaybackDriver } from './page/playbackDriver';
 import { type ComparedMetric, printComparison } from './report';
 
-const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view]
+const USAGE = `Usage: npm run bench:compare -- OTHER_DIST [--dist FOLDER] [--samples N] [--same-view] [--lessons]
 
 Compares this build's sandbox with the #view=bench layout of the build in OTHER_DIST, and their lessons' transitions.
   --dist FOLDER  use this existing build instead of building the page
   --samples N    measurements of each action (default 20)
-  --same-view    compare with the other build's #view=sandbox, which draws less than #view=bench`;
+  --same-view    compare with the other build's #view=sandbox, which draws less than #view=bench
+  --lessons      compare only the lessons' transitions`;
 
 const CLERKS = ['C1', 'C2', 'C3'];
 const CALLS_PER_CLERK = 170;
@@ -54,6 +56,9 @@ const RUNS = [
   ['opening on a phone', OPENING, PHONE],
 ] as const;
 
+/** The share of late frames varies too much for one visit to tell two builds apart. */
+const LESSON_VISITS = 3;
+
 const LESSONS = [
   ['cluster, phone', 'course/02-two-phases', PHONE],
   ['timeline and log, phone', 'course/10-takeover-no-op', PHONE],
@@ -73,6 +78,7 @@ function readArguments() {
         dist: { type: 'string' },
         samples: { type: 'string', default: '20' },
         'same-view': { type: 'boolean' },
+        lessons: { type: 'boolean' },
       },
     });
     const [otherDist, ...extra] = positionals;
@@ -82,7 +88,13 @@ function readArguments() {
     for (const folder of [otherDist, values.dist ?? otherDist])
       if (!existsSync(join(folder, 'index.html'))) fail(`${folder} contains no index.html.`);
     const otherView = values['same-view'] ? 'sandbox' : 'bench';
-    return { otherDist, otherView, ownDist: values.dist, samples } as const;
+    return {
+      otherDist,
+      otherView,
+      ownDist: values.dist,
+      samples,
+      isLessonsOnly: values.lessons,
+    } as const;
   } catch (error) {
     return fail((error as Error).message);
   }
@@ -94,11 +106,11 @@ function countEvents(scenario: string): number {
   return runToVerdict(decoded.scenario).events;
 }
 
-const { otherDist, otherView, ownDist, samples } = readArguments();
+const { otherDist, otherView, ownDist, samples, isLessonsOnly } = readArguments();
 const ownAddress = await serve(ownDist ?? (await buildPage()));
 const otherAddress = await serve(otherDist);
 const browser = await chromium.launch(launchOptions(recordedBrowser()));
-for (const [name, scenario, viewport] of RUNS) {
+for (const [name, scenario, viewport] of isLessonsOnly ? [] : RUNS) {
   const length = countEvents(scenario);
   const pages = await Promise.all([
     openPlaybackDriver(browser, {
@@ -122,7 +134,11 @@ for (const [name, scenario, viewport] of RUNS) {
 const lateFrames: ComparedMetric[] = [];
 for (const [what, id, viewport] of LESSONS) {
   const measure = (address: string) => measureLateFrames(browser, address, id, viewport);
-  lateFrames.push({ what, values: [await measure(ownAddress), await measure(otherAddress)] });
+  const visits: [number, number][] = [];
+  for (let i = 0; i < LESSON_VISITS; i++)
+    visits.push([await measure(ownAddress), await measure(otherAddress)]);
+  const getMedian = (build: 0 | 1): number => median(visits, (visit) => visit[build]) ?? Number.NaN;
+  lateFrames.push({ what, values: [getMedian(0), getMedian(1)] });
 }
 printComparison('late transition frames at 4× throttling, %', lateFrames);
 await browser.close();

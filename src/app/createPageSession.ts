@@ -3,6 +3,7 @@ import { isJsonEqual } from '../lib/json';
 import { trackLessonProgress } from '../page/course/courseProgress';
 import { createLessonDecks } from '../page/course/lessonDecks';
 import {
+  enterNamedDeck,
   openFetchedPlaylist,
   openPlaylistLink,
   openPlaylistText,
@@ -213,8 +214,9 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       openById,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
-      async openLesson({ lesson, slide }) {
-        await page.scenarios.openInView(lesson.id, 'stage');
+      async openLesson({ lesson, slide, version }) {
+        await page.scenarios.openInView(version ?? lesson.id, 'stage');
+        if (version) await enterNamedDeck(page);
         if (slide > 0 && findLesson(playlistStore.getState()?.lesson) === lesson)
           session.lessonPlayer.goToSlide(slide);
       },

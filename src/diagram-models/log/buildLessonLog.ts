@@ -136,7 +136,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
         ...describeMajorities(model.getColumn(focusColumn)),
       ],
       footerLines: Number(hasBoundary || hasLongNotes || outline.reconfigures) + Number(showsCalls),
-      hasLongNotes,
+      hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote),
     },
     columnCount: clamp(
       planned,

@@ -172,12 +172,13 @@ function describeState(source: LogSource, row: LogRowView, cell: LogCellState): 
 
 /** Queued commands wait just beyond a replica's window, and an acceptor may not be a member. */
 function describeEmptyCell(
-  { snapshot, fields }: LogSource,
+  { snapshot, showsWindows, fields }: LogSource,
   { server, roles }: LogRowView,
   slot: number,
   membership: SlotMembership | null,
 ): StateDescription {
-  const window = fields.includes('window') ? getProposalWindow(snapshot, server) : null;
+  const window =
+    showsWindows || fields.includes('window') ? getProposalWindow(snapshot, server) : null;
   const data = window && getServerData(snapshot, server);
   const value =
     window &&

@@ -46,7 +46,7 @@ export function createArrow(
         ? { step: sentEventIndex + fraction / 2, time: due, label: '' }
         : { step: endEventIndex, time: microsToMs(traced.endedAt ?? 0) };
   const { drop } = FATES[fate];
-  const { piggyback, showsRequestIds } = context.style;
+  const { piggyback, showsRequestIds, hiddenSlots } = context.style;
   const [heading = [], ...rest] = getMessageLabel(message, {
     terms: context.terms,
     formatValue: (value) => getValuePart(value, context),
@@ -54,6 +54,7 @@ export function createArrow(
     isVerbose,
     showsPiggyback: piggyback !== 'hidden',
     showsRequestIds,
+    hiddenSlots,
   });
   // These replies run side by side, and it matters who says what.
   const isReport = category === 'heartbeat-reply' && rest.length > 0;

@@ -54,7 +54,7 @@ describe('Continue', () => {
     ['a started lesson of an earlier release', ['started:course/01-why-consensus'], [1, 0]],
     ['a finished one', ['started:course/01-one-seat', 'finished:course/01-one-seat'], [2, 0]],
     ['a solved exercise', [FINISHED[0], 'solved:course/06-holes-exercise'], [6, 0]],
-    ['a slide of a retired version', ['at:course/01-why-consensus:9'], [1, 0]],
+    ['a slide of a retired version', ['at:course/01-why-consensus:9'], [1, 9]],
     ['a second reading', [FINISHED[1], `at:${id(2)}:4`], [2, 4]],
     ['a damaged slide', [`at:${id(2)}:-x`], [2, 0]],
     ['a lesson that was skipped', FINISHED.toSpliced(7, 1), [8, 0]],

@@ -5,6 +5,8 @@ export interface CoursePlace {
   readonly lesson: NumberedLesson;
   /** From 0, the title. */
   readonly slide: number;
+  /** The id of the earlier version of the lesson whose slide that is. */
+  readonly version?: string;
 }
 
 /**
@@ -19,8 +21,10 @@ export function findPlaceToContinue(saved = parseProgress()): CoursePlace | null
   const isUnfinished = (one: NumberedLesson): boolean => !getLessonProgress(one, saved).finished;
   if (kind === 'at' ? at !== 'end' : isUnfinished(lesson)) {
     // Another version of the lesson numbers its slides differently.
-    const isCurrent = id === lesson.versions.at(-1)?.id && /^\d+$/.test(at ?? '');
-    return { lesson, slide: isCurrent ? Number(at) : 0 };
+    const version = lesson.versions.find((one) => one.id === id);
+    if (!version || !/^\d+$/.test(at ?? '')) return { lesson, slide: 0 };
+    const isCurrent = version === lesson.versions.at(-1);
+    return { lesson, slide: Number(at), ...(!isCurrent && { version: version.id }) };
   }
   const next = [...COURSE_LESSONS.slice(lesson.number), ...COURSE_LESSONS].find(isUnfinished);
   return next ? { lesson: next, slide: 0 } : null;

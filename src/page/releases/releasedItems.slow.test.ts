@@ -295,6 +295,15 @@ describe('local storage', () => {
     expectPlace(page, { lesson: 8, shows: 'Slide 12 of 18' });
   });
 
+  test('from 1e9776b0 continues from that slide, in the version that it belongs to', async () => {
+    const { 'paxoscope.progress': progress } = items1e9776b0.localStorage;
+    const page = await openWithStorage('view=home', { 'paxoscope.progress': progress });
+    await page.session.scenarios.openLesson(findPlaceToContinue());
+    const place = items1e9776b0.lessonLinks.find(({ lesson }) => lesson === 8);
+    expectPlace(page, place);
+    expect(describePosition(page)).toBe(place.position);
+  });
+
   test('keeps the slide to continue from, the answers in Practice and the sandbox', async () => {
     const { localStorage: stored, digests } = items53b30a10;
     const page = await openWithStorage('view=home', stored);

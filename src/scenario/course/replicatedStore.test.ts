@@ -8,7 +8,7 @@ const append = (value, id) => `append("k","${value}") ${id}`;
 const accept = (peer, seq, value) => ({ asked: { peer, seq, value } });
 const store = (peer, value) => ({ kv: { peer, key: 'k', value } });
 const sent = (kind, from, seq, atLeast = 1) => ({ sent: { kind, from, seq, atLeast } });
-const min = (peer, option) => ({ min: { peer, is: Number(option.replace('Min = ', '')) } });
+const min = (peer, option) => ({ min: { peer, is: Number(option.at(-1)) } });
 const result = (clerk, value) => ({ result: { clerk, value } });
 const all = (...conditions) => ({ all: conditions });
 const byOption = (options, toCondition) =>
@@ -81,11 +81,11 @@ const PREDICTIONS = {
       'It sends none, because S2 rejects the prepare': sent('reject', 'S2', 0),
     },
   ],
-  'course/08-garbage-collection-min': [
-    byOption(['Min = 0', 'Min = 1', 'Min = 3'], (option) => min('S1', option)),
-    byOption(['Min = 4', 'Min = 3', 'Min = 1'], (option) =>
-      all(min('S1', option), min('S2', option)),
-    ),
+  'course/08-done-and-min': [
+    byOption(['Min = 0', 'Min = 1', 'Min = 2'], (option) => min('S1', option)),
+  ],
+  'course/08-crashed-server': [
+    byOption(['It rises to 2', 'It falls to 0', 'It stays 1'], (option) => min('S1', option)),
   ],
 };
 

@@ -80,7 +80,7 @@ const PREDICTIONS = {
     AFTER_BOTH_REPLIES,
   ],
   '11-replies-name-requests': [AFTER_BOTH_REPLIES],
-  '12-leader-garbage-collection': [
+  '12-clearing-too-early': [
     {
       Nothing: all(isLost(1), isLost(2), applied('S3', 0)),
       'Only Y': all(isLost(1), applied('S3', 3)),
@@ -100,7 +100,7 @@ const PREDICTIONS = {
       'Every server': all(decisionTo('S1'), decisionTo('S3')),
     },
   ],
-  '13-reconfiguration-window': [
+  '13-change-after-window': [
     {
       'Slot 2': firstWithNewAcceptors(2),
       'Slot 3': firstWithNewAcceptors(3),

@@ -23,6 +23,8 @@ export interface MessageLabelOptions {
   /** Adds the Done, or the last decided slot, that rides along on a message about something else. */
   readonly showsPiggyback: boolean;
   readonly showsRequestIds: boolean;
+  /** A promise's votes in these slots are left out, unless it has no others. */
+  readonly hiddenSlots?: readonly number[];
 }
 
 /** Further values of one message are only counted. */
@@ -62,7 +64,7 @@ function getHeading(
 function getContent(
   message: ClusterMessage,
   { category, values, reports, higherBallot, slots, coversAllSlots, upTo }: MessageView,
-  { terms, formatValue, formatSlots, isVerbose }: MessageLabelOptions,
+  { terms, formatValue, formatSlots, isVerbose, hiddenSlots }: MessageLabelOptions,
 ): readonly MessageLabelLine[] {
   const chip = (value: Value): MessageLabelPart => ({ ...formatValue(value), kind: 'value' });
   function place(first: number, last = first): MessageLabelLine {
@@ -89,8 +91,10 @@ function getContent(
   if (higherBallot) return [[term(terms.promised), data(formatBallot(higherBallot))], where];
   if (reports.length === 0)
     return [isVerbose && category === 'promise' ? [term(`nothing ${terms.accepted}`)] : [], where];
-  const shown = reports.slice(-MAX_VALUES);
-  return list(reports).flatMap((line, i) => {
+  const wanted = reports.filter(({ slot }) => !hiddenSlots?.includes(slot));
+  const listed = wanted.length > 0 ? wanted : reports;
+  const shown = listed.slice(-MAX_VALUES);
+  return list(listed).flatMap((line, i) => {
     const { ballot } = shown[i] ?? {};
     const isNewBallot = ballot && !isSameBallot(ballot, shown[i - 1]?.ballot ?? null);
     return isNewBallot ? [[term(terms.accepted), data(formatBallot(ballot))], line] : [line];

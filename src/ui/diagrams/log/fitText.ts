@@ -31,7 +31,7 @@ export function fitCell(
     const first =
       (value ? getChipWidth(value.text) : 0) +
       getTextWidth(one.detail) +
-      (value && one.detail ? 2 * SPACING : SPACING);
+      (one.detail ? 2 * SPACING : SPACING);
     const width = STATUS_SHARE * getTextWidth(one.status) + (isSingleLine ? first : 0);
     return width + CELL_PADDING <= cellWidth;
   };

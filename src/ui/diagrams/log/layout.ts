@@ -66,7 +66,6 @@ const CARD_PADDING = 0.35;
 
 const MAX_SCALE: Readonly<Record<LogDensity, number>> = { presentation: 1.3, compact: 1.5 };
 const PADDING: Readonly<Record<LogDensity, number>> = { presentation: 0.6, compact: 0.22 };
-const TIGHT_PADDING = 0.3;
 /** A panel's text grows only once this many slots fit. */
 const PANEL_COLUMNS = 5;
 /** A cell of one line is wider. */
@@ -192,9 +191,9 @@ function arrange(
   const { density, maxColumns, isPhone = false, prefersSlots } = options;
   const shape = isSingleLine ? ONE_LINE : TWO_LINES;
   const rowCount = Math.max(1, model.rows.length);
-  // A change of acceptors shows only across several slots, so a phone gives up its margins for them.
+  // A change of acceptors shows only across several slots, so a phone's cells are as narrow as their values.
   const isTight = isPhone && density === 'presentation' && model.membersHeading !== undefined;
-  const padding = isTight ? TIGHT_PADDING : PADDING[density];
+  const padding = PADDING[density];
   const nameWidth = getNameWidth(model, isSingleLine, isPhone);
   const headHeight = getHeadHeight(model);
   const widths = getCellWidths(
@@ -218,7 +217,7 @@ function arrange(
       options.height / comfortableHeight,
     ),
     1,
-    MAX_SCALE[density],
+    isTight ? 1 : MAX_SCALE[density],
   );
   const [width, height] = [options.width / scale, options.height / scale];
 
@@ -243,12 +242,19 @@ function arrange(
   const gridWidth = getWidth(visibleColumns, cellWidth, beside) - 2 * padding;
   const footerWidth = (width + gridWidth) / 2 - padding;
 
-  const below = hasFieldsBelow
-    ? 2 * CARD_PADDING + LINE * countLines(fields.map(getInlineWidth), gridWidth, SPACE)
+  const fieldsHeight = hasFieldsBelow
+    ? LINE * countLines(fields.map(getInlineWidth), gridWidth, SPACE)
     : 0;
+  const below = hasFieldsBelow ? 2 * CARD_PADDING + fieldsHeight : 0;
+  const rowsWithoutFields = model.rows.filter(({ values }) => !values.some(Boolean)).length;
   const wraps = model.footerLines > 0 && model.hasLongNotes && footerWidth < NOTE_WIDTH;
   const fullFooter = (model.footerLines + (wraps ? 1 : 0)) * LINE;
-  const free = height - 2 * padding - headHeight - rowCount * (below + getMinHeight(shape));
+  const free =
+    height -
+    2 * padding -
+    headHeight -
+    rowCount * (below + getMinHeight(shape)) +
+    rowsWithoutFields * fieldsHeight;
   // A panel would rather scroll to a second note than keep room for it.
   const leastFooter = density === 'compact' ? Math.min(fullFooter, LINE) : fullFooter;
   const overflows = free < leastFooter;

@@ -82,7 +82,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
           y={px(lanes.yOf(id) + 0.42)}
         >
           {name}
-          {roles && <tspan>{` ${roles}`}</tspan>}
+          {roles && <tspan className="timeline-roles">{` ${roles}`}</tspan>}
         </text>
       ))}
       {model.markers.map(({ kind, at, tooltip }) => (
