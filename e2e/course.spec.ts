@@ -161,3 +161,18 @@ for (const theme of ['light', 'dark'])
       await check();
     }
   });
+
+test('a phone shows all three slots of a reconfiguration, with the roles and the windows', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openSlide(page, 'course/13-change-after-window');
+  const log = page.getByRole('region', { name: 'Log', exact: true });
+  await expect(log.locator('[data-server="1"][data-seq]')).toHaveText([
+    /use S4–S6/,
+    /X/,
+    /Y.*waits/,
+  ]);
+  await expect(log.locator('.log-name').last()).toHaveText('S6spare');
+  await expect(log.getByText('window: S1 slots 1–2, S2 slots 1–2')).toBeInViewport({ ratio: 1 });
+});

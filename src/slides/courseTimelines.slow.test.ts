@@ -157,3 +157,39 @@ test('beside the log, the star names its value only where several are in play', 
   expect(getNotes('course/06-holes-no-op')).toContain('★ chosen');
   expect(getNotes('course/08-garbage-collection')).toContain('★ no-op chosen');
 });
+
+const getPointed = ({ model }) => model.arrows.filter(({ focus }) => focus === 'pointed');
+
+test.each(['course/08-done-and-min', 'course/08-crashed-server'])(
+  'each slide of %s labels at most one Done, and none is dropped',
+  (id) => {
+    for (const slide of TIMELINES.get(id)) {
+      const labels = [...new Set(getPointed(slide).map(({ lines }) => getText(lines)))];
+      expect(labels.length).toBeLessThanOrEqual(1);
+      for (const label of labels) expect(label).toMatch(/with Done \d$/);
+      expect(slide.model.arrows.filter(({ status }) => status === 'dropped')).toEqual([]);
+    }
+  },
+);
+
+test('a promise’s label leaves out the slots whose labels are hidden', () => {
+  const labels = TIMELINES.get('course/09-leader')
+    .flatMap(getPointed)
+    .map(({ lines }) => getText(lines));
+  expect(labels).toContain('promise 1.S3 accepted 1.S1 Y slot 3');
+});
+
+test('the lanes of a reconfiguration name the roles, as they change', () => {
+  const roles = TIMELINES.get('course/13-change-at-once').map(({ model }) =>
+    model.lanes.map((lane) => lane.roles),
+  );
+  expect(roles[0]).toEqual([
+    'replica, leader',
+    'replica, leader',
+    'acceptor',
+    'acceptor',
+    'acceptor',
+    'spare',
+  ]);
+  expect(roles.at(-1).at(-1)).toBe('acceptor');
+});

@@ -424,3 +424,9 @@ test('a chosen value that would answer the question is replaced by a question ma
   expect(cells(0).filter(({ accessibleName }) => accessibleName.includes('chosen'))).toEqual([]);
   expect(chosen[0]?.accessibleName).toBe('instance 0, hidden');
 });
+
+test('a slide can point at what a server has heard from one other', () => {
+  const heard = logAt('course/08-done-and-min', 5).values('heard');
+  expect(heard.map(({ highlight }) => highlight)).toEqual([undefined, undefined, undefined]);
+  expect(heard.map(({ entries }) => entries.findIndex(({ isLit }) => isLit))).toEqual([2, -1, -1]);
+});

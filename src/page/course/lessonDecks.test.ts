@@ -142,7 +142,7 @@ test('a retired scenario opens its old deck, and finishing that counts for the l
 
 test('Next steps through a figure before it leaves the slide, and Back retraces the steps', async () => {
   const { session, deck } = await open('#view=stage&scenario=course/03-table-of-votes');
-  const first = deck().slides.findIndex(({ figure }) => figure);
+  const first = deck().slides.findIndex(({ steps }) => steps);
   session.lessonPlayer.goToSlide(first);
   const press = (key: 'next' | 'back'): string => {
     session.lessonPlayer[key]();
@@ -157,7 +157,7 @@ test('a figure and its steps survive in a playlist that is saved slide by slide'
   const listFigures = () => deck().slides.filter(({ figure }) => figure);
   const figures = listFigures();
   await openPlaylistText(session, serializePlaylist(deck()));
-  expect([listFigures(), figures.length]).toEqual([figures, 4]);
+  expect([listFigures(), figures.length]).toEqual([figures, 5]);
 });
 
 const toPlaylist = (entry: object): string =>

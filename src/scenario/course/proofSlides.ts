@@ -14,7 +14,7 @@ export const THREE_CASES: SlideText = {
 export const PROOF: readonly SlideText[] = [
   {
     heading: 'Try to break the rule',
-    text: 'Can a chosen value go unreported? Here **Ann** is chosen in ballot 2. Try to find a majority that lets you propose **Bob** in ballot 3.',
+    text: 'Can a chosen value go unreported? **Ann** is chosen in ballot 2. You lead ballot 3: find a majority that lets you propose **Bob**.',
     notes:
       'Let the class call out majorities and click them, or press Next to try two and then see all ten. Bob can have more votes in the majority and still lose: one vote from ballot 2 is enough, and every majority has one.',
     figure: 'proof-chosen',

@@ -20,7 +20,7 @@ function createModel(servers: number): LogGridModel {
   return {
     chosenHeading: 'chosen',
     fields: [createField('min', 3, 1), createField('max', 3, 0), createField('store', 6, 2)],
-    rows: Array.from({ length: servers }, (_, i) => ({ name: `S${i + 1}` })),
+    rows: Array.from({ length: servers }, (_, i) => ({ name: `S${i + 1}`, values: [{}] })),
     valueWidth: 3.5,
     footerLines: 1,
   } as unknown as LogGridModel;
@@ -44,6 +44,23 @@ test('only a phone puts the fields below the cells, and it keeps them all', () =
     fields: { length: 3 },
     overflows: false,
   });
+});
+
+test('on a phone, only the rows that have fields need room for them', () => {
+  const box = {
+    width: 26,
+    height: 21,
+    density: 'presentation',
+    isPhone: true,
+    maxColumns: 3,
+  } as const;
+  const model = createModel(5);
+  const rows = model.rows.map((row, i) => (i === 0 ? row : { ...row, values: [null] }));
+  expect(layoutLogGrid({ ...model, rows }, box)).toMatchObject({
+    hasFieldsBelow: true,
+    overflows: false,
+  });
+  expect(layoutLogGrid(model, box)).not.toMatchObject({ hasFieldsBelow: true, overflows: false });
 });
 
 test('uses single-line cells before it overflows, and never shrinks the text', () => {

@@ -70,9 +70,7 @@ export function measurePlot(
   const fontSize =
     fixedFontSize ?? box.em * getTextScale(size, lanes.length, MAX_TEXT_SCALE[density]);
   const nameWidth =
-    Math.max(
-      ...lanes.map(({ name, roles = '' }) => NAME_SCALE * getTextWidth(name) + getTextWidth(roles)),
-    ) + 0.8;
+    NAME_SCALE * Math.max(...lanes.map(({ name, roles = '' }) => getTextWidth(name + roles))) + 0.8;
   return {
     fontSize,
     nameWidth,
