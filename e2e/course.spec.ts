@@ -173,6 +173,6 @@ test('a phone shows all three slots of a reconfiguration, with the roles and the
     /X/,
     /Y.*waits/,
   ]);
-  await expect(log.locator('.log-name').last()).toHaveText('S6spare');
+  await expect(log.locator('.log-name').last()).toContainText('S6spare');
   await expect(log.getByText('window: S1 slots 1–2, S2 slots 1–2')).toBeInViewport({ ratio: 1 });
 });

@@ -15,6 +15,7 @@ interface Pointed {
   readonly quorum?: readonly string[];
   readonly chosen?: number;
   readonly part?: string;
+  readonly from?: string;
   readonly message?: MessagePattern;
   readonly sent?: MessagePattern;
 }
@@ -161,6 +162,10 @@ function highlightedIn(page: Page, target: Pointed): Locator {
     return timeline.getByLabel(name).and(page.locator('[data-emphasized]')).first();
   }
   if (chosen !== undefined) return page.locator(`.log-chosen [data-lit][data-seq="${chosen}"]`);
+  if (target.from)
+    return page.locator(
+      `.log [data-server="${server.slice(1)}"][data-field="${part}"] > b:nth-of-type(${target.from.slice(1)})[data-lit]`,
+    );
   const place = part ? `[data-field="${part}"]` : `[data-seq="${seq}"]`;
   return page.locator(`.log [data-lit][data-server="${server.slice(1)}"]${place}`);
 }
