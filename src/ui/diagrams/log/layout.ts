@@ -79,6 +79,7 @@ const ESSENTIAL_FIELDS = 2;
 const STATUS_WIDTH = 5.9;
 const VOTE_WIDTH = 7.3;
 const BALLOT_WIDTH = 2.4;
+const VALUE_MARGIN = 0.6;
 const MAX_VALUE_WIDTH = 9;
 /** From the width that a cell needs to a comfortable one, and to the most that it gets. */
 const CELL_COMFORT = 0.5;
@@ -91,18 +92,19 @@ const NOTE_WIDTH = 34;
 
 const getValueWidth = (model: LogGridModel): number => Math.min(model.valueWidth, MAX_VALUE_WIDTH);
 
-/** The width that a cell needs, and the least that is accepted before a slot is left out. */
+/**
+ * The width that a cell needs, and the least that is accepted before a slot is left out.
+ * @param besideValue less than a ballot's width leaves the ballot of a long value to the tooltip
+ */
 function getCellWidths(
   model: LogGridModel,
   isSingleLine = false,
-  density: LogDensity = 'presentation',
+  besideValue = BALLOT_WIDTH,
 ): readonly [number, number] {
   const value = getValueWidth(model);
   if (isSingleLine) return [value + STATUS_WIDTH, Math.max(value + BALLOT_WIDTH, STATUS_WIDTH)];
-  const needed = Math.max(VOTE_WIDTH, value + 0.6);
-  // A panel may leave the ballot of a long value to the tooltip.
-  const least = value + (density === 'compact' ? 0.6 : BALLOT_WIDTH);
-  return [needed, clamp(least, STATUS_WIDTH, needed)];
+  const needed = Math.max(VOTE_WIDTH, value + VALUE_MARGIN);
+  return [needed, clamp(value + besideValue, STATUS_WIDTH, needed)];
 }
 
 const getFieldsWidth = (fields: readonly LogField[]): number =>
@@ -189,10 +191,16 @@ function arrange(
   const { density, maxColumns, isPhone = false, prefersSlots } = options;
   const shape = isSingleLine ? ONE_LINE : TWO_LINES;
   const rowCount = Math.max(1, model.rows.length);
+  // A change of acceptors shows only across several slots, so a phone's cells are as narrow as their values.
+  const isTight = isPhone && density === 'presentation' && model.membersHeading !== undefined;
   const padding = PADDING[density];
   const nameWidth = getNameWidth(model, isSingleLine, isPhone);
   const headHeight = getHeadHeight(model);
-  const widths = getCellWidths(model, isSingleLine, density);
+  const widths = getCellWidths(
+    model,
+    isSingleLine,
+    isTight ? 0 : density === 'compact' ? VALUE_MARGIN : BALLOT_WIDTH,
+  );
   const [needed, least] = widths;
   const getWidth = (columns: number, cell: number, fields: readonly LogField[]): number =>
     2 * padding + nameWidth + columns * (cell + GAP) + getFieldsWidth(fields);
@@ -209,7 +217,7 @@ function arrange(
       options.height / comfortableHeight,
     ),
     1,
-    MAX_SCALE[density],
+    isTight ? 1 : MAX_SCALE[density],
   );
   const [width, height] = [options.width / scale, options.height / scale];
 
@@ -234,12 +242,19 @@ function arrange(
   const gridWidth = getWidth(visibleColumns, cellWidth, beside) - 2 * padding;
   const footerWidth = (width + gridWidth) / 2 - padding;
 
-  const below = hasFieldsBelow
-    ? 2 * CARD_PADDING + LINE * countLines(fields.map(getInlineWidth), gridWidth, SPACE)
+  const fieldsHeight = hasFieldsBelow
+    ? LINE * countLines(fields.map(getInlineWidth), gridWidth, SPACE)
     : 0;
+  const below = hasFieldsBelow ? 2 * CARD_PADDING + fieldsHeight : 0;
+  const rowsWithoutFields = model.rows.filter(({ values }) => !values.some(Boolean)).length;
   const wraps = model.footerLines > 0 && model.hasLongNotes && footerWidth < NOTE_WIDTH;
   const fullFooter = (model.footerLines + (wraps ? 1 : 0)) * LINE;
-  const free = height - 2 * padding - headHeight - rowCount * (below + getMinHeight(shape));
+  const free =
+    height -
+    2 * padding -
+    headHeight -
+    rowCount * (below + getMinHeight(shape)) +
+    rowsWithoutFields * fieldsHeight;
   // A panel would rather scroll to a second note than keep room for it.
   const leastFooter = density === 'compact' ? Math.min(fullFooter, LINE) : fullFooter;
   const overflows = free < leastFooter;
