@@ -4,6 +4,7 @@ import { contentSecurityPolicy } from './scripts/build/contentSecurityPolicy.mjs
 import { firstPictures } from './scripts/build/firstPictures.mjs';
 import { namedBreakpoints } from './scripts/build/namedBreakpoints.mjs';
 import { LICENSES } from './scripts/build/pageFiles.mjs';
+import { restingPointer } from './scripts/build/restingPointer.mjs';
 import { serviceWorker } from './scripts/build/serviceWorker.mjs';
 import { singleFile, singleFileDownload } from './scripts/build/singleFile.mjs';
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
@@ -20,7 +21,7 @@ export default defineConfig(({ mode }) => ({
     mode === 'production' && singleFileDownload(),
     mode === 'test' && plainExports(),
   ],
-  css: { postcss: { plugins: [namedBreakpoints(BREAKPOINTS)] } },
+  css: { postcss: { plugins: [namedBreakpoints(BREAKPOINTS), restingPointer()] } },
   build: {
     // The Content-Security-Policy forbids fonts and workers from data: URLs.
     assetsInlineLimit: 0,

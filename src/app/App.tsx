@@ -14,7 +14,6 @@ import { ProblemAlert } from './notices/ProblemAlert';
 import { ProgressToast } from './notices/ProgressToast';
 import { Toast } from './notices/Toast';
 import { UnsavedDraft } from './notices/UnsavedDraft';
-import { WayBackOffer } from './notices/WayBackOffer';
 import { Screen, useScreenName } from './Screen';
 import './app.css';
 import '../screens/presentation/embed/embed.css';
@@ -47,7 +46,6 @@ export function App() {
           </div>
           <ProblemAlert />
           <UnsavedDraft />
-          {screen === 'sandbox' && <WayBackOffer />}
           {!isEmbedded && <UpdateOffer />}
         </div>
         {!isEmbedded && <FileDropTarget />}

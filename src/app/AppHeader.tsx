@@ -5,6 +5,7 @@ import { useSessionPart } from '../page/hooks/useSession';
 import { createHash } from '../page/url/urlOptions';
 import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
+import { WayBackButton } from './WayBackButton';
 import './appHeader.css';
 
 /** The header of every screen: the name, the parts of the product, and Search, Share and Help. */
@@ -61,6 +62,7 @@ export function AppHeader(): ReactElement {
           Check your lab
         </a>
       </nav>
+      {screen === 'sandbox' && <WayBackButton />}
       <HeaderButton
         icon={Search}
         label="Search"

@@ -2,7 +2,8 @@ import { randomId } from '../page/browser';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { getOwnUrl } from '../page/url/pageUrl';
-import type { SavedPlaylist } from '../session/playlist/playlistPlayer';
+import type { RunPosition } from '../page/url/place';
+import { parseSavedPlaylist } from '../session/playlist/savedPlaylist';
 
 /**
  * Local storage holds the latest session of any tab, and session storage this tab's. Sessions saved
@@ -14,6 +15,8 @@ const SANDBOX = 'paxoscope.session.sandbox';
 const TAB_HASH_KEY = 'paxoscope.session.address';
 /** The end of the session text, if a release with drafts wrote or migrated it. A link ends in its checksum. */
 const MIGRATED = 'paxoscope.session.migrated';
+/** Appended to a run's key. The value is the end of the run's text, its slide and its caption. */
+const POSITION = '.position';
 const STORAGES = [() => localStorage, () => sessionStorage];
 const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
@@ -44,14 +47,26 @@ export const browserSessionStorage: SavedSessionStorage = {
     if (tabSession !== null && isSame && isReload()) return tabSession;
     return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
   },
-  save(text) {
+  save(text, position) {
     for (const storage of STORAGES)
-      if (write(storage, SESSION, text)) write(storage, MIGRATED, endOf(text));
+      if (writeRun(storage, SESSION, text, position)) write(storage, MIGRATED, endOf(text));
     write(() => sessionStorage, TAB_HASH_KEY, location.hash);
   },
   loadSandbox: () => read(() => sessionStorage, SANDBOX) ?? read(() => localStorage, SANDBOX),
-  saveSandbox(text) {
-    for (const storage of STORAGES) write(storage, SANDBOX, text);
+  saveSandbox(text, position) {
+    for (const storage of STORAGES) writeRun(storage, SANDBOX, text, position);
+  },
+  loadPosition(text) {
+    for (const storage of STORAGES.toReversed())
+      for (const key of [SESSION, SANDBOX]) {
+        const [end, slide, caption] = read(storage, key + POSITION)?.split(' ') ?? [];
+        if (end !== endOf(text) || !Number.isInteger(Number(slide))) continue;
+        return {
+          slide: Number(slide),
+          caption: caption === 'newRun' || caption === 'outcome' ? caption : 'event',
+        };
+      }
+    return null;
   },
   fromEarlierRelease: () =>
     STORAGES.flatMap((storage) => {
@@ -74,6 +89,17 @@ export const browserSessionStorage: SavedSessionStorage = {
     document.addEventListener('visibilitychange', () => document.hidden && callback());
   },
 };
+
+function writeRun(
+  storage: () => Storage,
+  key: string,
+  text: string | null,
+  position?: RunPosition,
+): boolean {
+  const caption = typeof position?.caption === 'string' ? position.caption : 'event';
+  write(storage, key + POSITION, position ? `${endOf(text)} ${position.slide} ${caption}` : null);
+  return write(storage, key, text);
+}
 
 export const browserHistory: BrowserHistory = {
   hash: () => location.hash,
@@ -101,16 +127,7 @@ const PLAYLIST_KEY = 'paxoscope.order';
 
 /** Per tab, so that two tabs can present different lectures. */
 export const browserPlaylistStorage: PlaylistStorage = {
-  load() {
-    try {
-      const { file, at } = JSON.parse(
-        read(() => sessionStorage, PLAYLIST_KEY) ?? '{}',
-      ) as SavedPlaylist;
-      return typeof file === 'string' && Number.isInteger(at) ? { file, at } : null;
-    } catch {
-      return null;
-    }
-  },
+  load: () => parseSavedPlaylist(read(() => sessionStorage, PLAYLIST_KEY)),
   save: (playlist) =>
     void write(() => sessionStorage, PLAYLIST_KEY, playlist && JSON.stringify(playlist)),
 };

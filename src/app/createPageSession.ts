@@ -1,13 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { isJsonEqual } from '../lib/json';
 import { trackLessonProgress } from '../page/course/courseProgress';
 import { createLessonDecks } from '../page/course/lessonDecks';
-import {
-  openFetchedPlaylist,
-  openPlaylistLink,
-  openPlaylistText,
-  restorePlaylist,
-} from '../page/course/playlists';
+import { openPlaylistText } from '../page/course/playlists';
 import { createDrafts } from '../page/drafts/drafts';
 import { presentDraft } from '../page/drafts/recordDraft';
 import { rescueDrafts } from '../page/drafts/rescueDrafts';
@@ -23,82 +17,55 @@ import {
 import { loadCode } from '../page/loadCode';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../page/safetyPanelStore';
-import { notifySessionRestored, startAutosave } from '../page/saving/autosave';
+import { startAutosave } from '../page/saving/autosave';
 import { keepSandboxRuns } from '../page/saving/sandboxRuns';
-import {
-  applyProtocolVariant,
-  getVariantFromUrl,
-  notifyIfSubstituted,
-} from '../page/scenarios/protocolVariant';
-import { createScenarioOpener, withSeed } from '../page/scenarios/scenarioOpener';
-import { withScenarioSuggestion } from '../page/scenarios/suggestScenario';
+import type { CatalogueEntry } from '../page/scenarios/loadScenario';
+import { createScenarioOpener } from '../page/scenarios/scenarioOpener';
 import { createScreenActions } from '../page/screenActions';
 import type { CheckProgress } from '../page/trace/traceState';
-import { applyPreferences, followLink, startPresentation } from '../page/url/followLink';
-import {
-  FIRST_LESSON_ID,
-  getInitialView,
-  isFirstVisit,
-  type VisitInfo,
-} from '../page/url/initialView';
+import { DEFAULT_SCENARIO_ID } from '../page/url/initialView';
 import { createNavigation } from '../page/url/navigation';
-import { showLatestDraft } from '../page/url/pageLocation';
+import { type Enter, openPlace } from '../page/url/openPlace';
+import { createPlace, type Place, type RunPosition } from '../page/url/place';
 import { createRunLinks } from '../page/url/runLinks';
 import type { UrlOptions } from '../page/url/urlHash';
-import { hasContentOption, opensNewSandbox, showsRun } from '../page/url/urlOptions';
-import { findLesson } from '../scenario/course/course';
-import type { ClusterSettings } from '../scenario/format';
+import { showsRun } from '../page/url/urlOptions';
+import type { ClusterSettings, Scenario } from '../scenario/format';
 import type { LessonDraft } from '../session/drafts/lessonDraft';
-import type { ActivePlaylist } from '../session/playlist/playlistPlayer';
-import { isRunSlide } from '../session/playlist/playlistSlides';
+import { toSavedPlaylist } from '../session/playlist/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';
-
-export const DEFAULT_SCENARIO_ID = 'opening';
+import { findFirstPlace, openFirstPlace } from './firstPlace';
 
 export async function createPageSession(options: PageOptions): Promise<PageSession> {
   const { link, lastSession, playlistStorage } = options;
-  const clusters = rememberingClusters(options.loadScenario);
-  const { loadScenario, findDeck } = createLessonDecks(clusters.loadScenario);
-  const saved = lastSession.load(
-    hasContentOption(link) || opensNewSandbox(link) || link.protocol !== null,
+  const first = findFirstPlace(options);
+  options.prepare?.(first.view);
+  let catalogue: readonly CatalogueEntry[] = [];
+  const catalogueLoad = options.loadCatalogue().then(
+    (entries) => (catalogue = entries),
+    () => [],
   );
-  const savedPlaylist = saved === null ? null : (playlistStorage?.load() ?? null);
-  const visit: VisitInfo = {
-    link,
-    hasSavedSession: saved !== null,
-    lastView: options.layoutStorage?.loadView() ?? null,
-  };
-  const view = getInitialView(visit);
-  options.prepare?.(view);
+  await rescueDrafts(lastSession, options.drafts);
 
-  const [{ session, catalogue, first }] = await Promise.all([
-    createInitialSession({ ...options, loadScenario }, visit, view),
-    rescueDrafts(lastSession, options.drafts),
-  ]);
-  const latest = options.readLink?.() ?? link;
-  if (!isJsonEqual(latest, link)) return createPageSession({ ...options, link: latest });
-  // A restored run stands where it was left, and a lesson waits for its presenter.
-  if ((saved ?? link.run ?? link.order ?? link.draft) === null) {
-    startPresentation(session, view);
-    const isLesson = view === 'stage' || session.store.getState().lesson.stepping === 'beats';
-    if (!isLesson && !link.paused && view !== 'sandbox' && showsRun(view)) session.playback.play();
-  }
-  applyPreferences(session, link);
-
-  const layout = createPageLayout(session, link, view, options.layoutStorage);
+  const originals = rememberingOriginals(options.loadScenario);
+  const { loadScenario, findDeck } = createLessonDecks(originals.loadScenario);
+  const blank = createSandboxScenario();
+  const session = createSession(blank, null, options);
+  const isBlank = (): boolean => session.store.getState().scenario === blank;
+  const layout = createPageLayout(session, link, first.view, options.layoutStorage);
   const draft = createStore<LessonDraft | null>(() => null);
   const playlistStore = session.lessonPlayer.playlist;
   session.lessonPlayer.followDecks(findDeck);
   const imported = createStore<ImportedContent | null>(() => null);
-  const links = createRunLinks({ session, draft, first, loadScenario });
+  const links = createRunLinks({ session, draft, loadOriginal: originals.load });
   const drafts = createDrafts(session, draft, options.drafts);
   const stores = { session, layout, order: playlistStore, imported, drafts };
   const navigation = createNavigation({
     page: stores,
     history: options.history,
-    follow,
-    originalCluster: clusters.originalCluster,
+    open,
+    originalCluster: originals.findCluster,
   });
 
   /**
@@ -127,16 +94,10 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
         imported.setState(null, true);
         layout.setState({ view, columns: null, full: null });
       });
-  const openForWriting: Session['openRunPath'] = (...args) =>
-    navigation.visit(() => {
-      imported.setState(null, true);
-      layout.setState({ view: 'write', full: null });
-      return session.openRunPath(...args);
-    });
   const openingBy = (open: Session['open']) =>
     createScenarioOpener({
       session: { ...session, open },
-      catalogue,
+      catalogue: catalogueLoad,
       imported,
       loadScenario,
       openPlaylist: (text) => openPlaylistText(page, text, navigation.visit),
@@ -147,37 +108,24 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     });
   const { openById, applyUrlVariant: _, ...opening } = openingBy(openChosen);
 
-  async function openRun(text: string): Promise<void> {
-    const problem = await links.open(text);
-    if (problem) session.notices.report(problem);
-    // A shared run opens at its event, not at the title of its lesson.
-    playlistStore.setState(
-      (deck) =>
-        deck?.lesson && deck.at === 0 ? { ...deck, at: deck.slides.findIndex(isRunSlide) } : deck,
-      true,
-    );
+  function open(place: Place, visit?: Enter): Promise<void> {
+    const { fetchPlaylist } = options;
+    const sources = { loadScenario, fetchPlaylist, createOpener: openingBy, isBlank };
+    return openPlace(stores, sources, place, visit);
   }
 
-  const followPlaylistLink = (text: string) => openPlaylistLink(page, text);
-
-  function follow(urlOptions: UrlOptions): Promise<void> {
-    const openers = { ...openingBy(session.open), openRun, openOrder: followPlaylistLink };
-    return followLink(stores, openers, urlOptions);
-  }
-
-  /** The empty run that is shown meanwhile must not be saved over the stored one. */
-  let isReopeningSandbox = false;
+  const goTo = (place: Partial<Place>): Promise<void> => open(createPlace(place), navigation.visit);
 
   /** After a reload, the user's run is only in storage. */
   async function openLastSandbox(): Promise<void> {
-    const text = lastSession.loadSandbox?.() ?? null;
-    if (text === null) return page.scenarios.openSandbox();
-    isReopeningSandbox = true;
-    try {
+    const run = lastSession.loadSandbox?.() ?? null;
+    if (run === null) return page.scenarios.openSandbox();
+    const before = session.record.getCurrentRun().run;
+    await goTo({ view: 'sandbox', run, position: lastSession.loadPosition?.(run) ?? null });
+    if (session.record.getCurrentRun().run === before) {
+      const { problem } = session.store.getState();
       await page.scenarios.openSandbox();
-      await openRun(text);
-    } finally {
-      isReopeningSandbox = false;
+      session.notices.report(problem);
     }
     runs.forget();
     saveAtAddress();
@@ -185,7 +133,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
 
   /** A reload restores a run only at the URL at which it was saved. */
   function saveAtAddress(): void {
-    if (showsRun(layout.getState().view) && !isReopeningSandbox) void keep();
+    if (showsRun(layout.getState().view)) void keep();
   }
 
   const runs = keepSandboxRuns(session, layout);
@@ -193,6 +141,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     page: stores,
     runs,
     visit: navigation.visit,
+    goTo,
+    wayBack: navigation.wayBack,
     openSandbox: openLastSandbox,
   });
 
@@ -208,23 +158,20 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     order: playlistStore,
     scenarios: {
       ...opening,
-      catalogue,
+      get catalogue() {
+        return catalogue;
+      },
       load: loadScenario,
       openById,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
-      async openLesson({ lesson, slide }) {
-        await page.scenarios.openInView(lesson.id, 'stage');
-        if (slide > 0 && findLesson(playlistStore.getState()?.lesson) === lesson)
-          session.lessonPlayer.goToSlide(slide);
-      },
-      openPlaylist: (name) =>
-        openFetchedPlaylist(page, options.fetchPlaylist(name), navigation.visit),
-      follow,
+      openLesson: ({ lesson, slide }) =>
+        goTo({ view: 'stage', scenario: lesson.versions.at(-1)?.id ?? null, slide: slide + 1 }),
+      openPlaylist: (playlist) => goTo({ view: 'stage', playlist }),
+      follow: open,
     },
     sharing: {
       share: links.share,
-      openRun,
       saveNow: () => keep(),
       async reset() {
         lastSession.save(null);
@@ -239,67 +186,34 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     checkProgress: createStore<CheckProgress | null>(() => null),
     imported,
     draft,
-    drafts: { ...drafts, open: (id) => drafts.open(id, undefined, openForWriting) },
+    drafts: { ...drafts, open: (id) => goTo({ draft: id }) },
     safety: createPageSafetyStore(layout),
     layout,
     explorer: options.explorer,
     frames: options.frames,
   };
 
-  async function restoreSession(): Promise<void> {
-    if (saved === null) {
-      trackLessonProgress(session, playlistStore, layout);
-      if (link.run !== null) await openRun(link.run);
-      else if (link.draft !== null) await drafts.open(link.draft);
-      return;
-    }
-    // Someone who left off in the course returns to it, also in a new tab. The page may render
-    // during the replay, so the view changes as soon as the lesson is known.
-    const stopWatching = playlistStore.subscribe((deck) => {
-      stopWatching();
-      if (!deck || link.view || visit.lastView) return;
-      options.prepare?.('stage');
-      layout.setState({ view: 'stage' });
-    });
-    const problem = await links.open(saved).finally(stopWatching);
-    // The slides that the replay passes must not move the reader's place.
-    trackLessonProgress(session, playlistStore, layout);
-    // A reload in the presentation needs no notice, since the lesson simply continues.
-    if (problem || layout.getState().view === 'bench') notifySessionRestored(session, problem);
-    if (!problem && !showsRun(view)) runs.adopt();
-    // From now on the session belongs to this tab.
-    if (!problem) lastSession.save(saved);
-    await showLatestDraft(drafts, link.draft, session.store.getState().eventIndex);
-  }
-
-  async function restoreSavedPlaylist(): Promise<void> {
-    if (savedPlaylist !== null && (await restorePlaylist(page, savedPlaylist))) return;
-    savePlaylist(playlistStore.getState());
-    if (link.order !== null) await followPlaylistLink(link.order);
-  }
-
-  function savePlaylist(playlist: ActivePlaylist | null): void {
-    playlistStorage?.save(playlist && { file: playlist.file, at: playlist.at });
-  }
-
-  playlistStore.subscribe(savePlaylist);
-
-  // Render without waiting for a long run to be restored, so that its progress is visible.
-  await Promise.race([
+  playlistStore.subscribe((deck) => playlistStorage?.save(deck && toSavedPlaylist(deck)));
+  const arrival = navigation.start(async () => {
+    await openFirstPlace(stores, options, first, open);
+    const { problem } = session.store.getState();
+    if (problem && isBlank() && !playlistStore.getState() && showsRun(layout.getState().view))
+      throw new Error(problem.reason);
+    if (!playlistStore.getState()) playlistStorage?.save(null);
+    if (first.isRestored && !problem && !showsRun(first.view)) runs.adopt();
     // The run that the page starts with is not the user's, so its replacement cannot be undone.
-    navigation.start(() =>
-      restoreSession()
-        .then(restoreSavedPlaylist)
-        .then(() => runs.forget()),
-    ),
-    whenBusy(session),
-  ]);
+    runs.forget();
+    // Only now, because the slides that a replay passes must not move the reader's place.
+    trackLessonProgress(session, playlistStore, layout);
+  });
+  // Render without waiting for a long run to be restored, so that its progress is visible.
+  await Promise.all([catalogueLoad, Promise.race([arrival, whenBusy(session)])]);
   presentDraftOnViewChange(layout, session, draft);
   const autosaveStorage = {
     ...lastSession,
-    save(text: string | null): void {
-      lastSession.save(text);
-      if (runs.isOpen()) lastSession.saveSandbox?.(text);
+    save(text: string | null, position?: RunPosition): void {
+      lastSession.save(text, position);
+      if (runs.isOpen()) lastSession.saveSandbox?.(text, position);
     },
   };
   const keep = startAutosave(
@@ -312,36 +226,6 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   navigation.onArrive(saveAtAddress);
   notifyOfInvalidPreferences(session, options);
   return page;
-}
-
-/** Opens the requested scenario, or the default one if it does not exist. */
-async function createInitialSession(options: PageOptions, visit: VisitInfo, view: PageView) {
-  const { link, loadScenario } = options;
-  // Home and Practice do not show this run, so they do not wait for a download.
-  const isNewSandbox =
-    opensNewSandbox(link) || ((view === 'home' || view === 'practice') && !hasContentOption(link));
-  const startsWithLesson = link.order !== null || isFirstVisit(visit);
-  const askedFor = link.scenario ?? (startsWithLesson ? FIRST_LESSON_ID : DEFAULT_SCENARIO_ID);
-  const [catalogue, found] = await Promise.all([
-    options.loadCatalogue().catch(() => []),
-    isNewSandbox ? { scenario: createSandboxScenario() } : loadScenario(askedFor),
-  ]);
-  const asked = withScenarioSuggestion(found, askedFor, catalogue);
-  const isThere = 'scenario' in asked || askedFor === DEFAULT_SCENARIO_ID;
-  const loaded = isThere ? asked : await loadScenario(DEFAULT_SCENARIO_ID);
-  if ('problem' in loaded) throw new Error(loaded.problem.reason);
-  const { scenario } = loaded;
-  const id = 'scenario' in asked ? askedFor : DEFAULT_SCENARIO_ID;
-  const chosen = await applyProtocolVariant(
-    { scenario: withSeed(scenario, link.seed), id: isNewSandbox ? null : id },
-    getVariantFromUrl(link, scenario),
-    loadScenario,
-  );
-  const session = createSession(chosen.scenario, chosen.id, options);
-  if (isNewSandbox) session.playback.electFirstLeader();
-  notifyIfSubstituted(session, chosen, scenario);
-  if ('problem' in asked) session.notices.report(asked.problem);
-  return { session, catalogue, first: isNewSandbox ? null : { id, scenario } };
 }
 
 function createPageLayout(
@@ -375,17 +259,26 @@ function createPageSafetyStore(layout: LayoutStore): SafetyPanelStore {
 }
 
 /**
- * Remembers the cluster of each loaded built-in scenario, so that the URL lists only the settings
- * that differ.
+ * Remembers each built-in scenario as shipped. A URL then lists only the settings that differ, and
+ * saving needs no network.
  */
-function rememberingClusters(load: PageOptions['loadScenario']) {
+function rememberingOriginals(load: PageOptions['loadScenario']) {
+  const originals = new Map<string, Scenario>();
+  /** Also of the scenarios that a link has loaded, which may be archived versions. */
   const clusters = new Map<string, ClusterSettings>();
+  const loadScenario: typeof load = async (id, digest) => {
+    const loaded = await load(id, digest);
+    if ('problem' in loaded) return loaded;
+    clusters.set(id, loaded.scenario.cluster);
+    if (digest === undefined) originals.set(id, loaded.scenario);
+    return loaded;
+  };
   return {
-    originalCluster: (id: string) => clusters.get(id),
-    async loadScenario(id: string, digest?: string) {
-      const loaded = await load(id, digest);
-      if ('scenario' in loaded) clusters.set(id, loaded.scenario.cluster);
-      return loaded;
+    loadScenario,
+    findCluster: (id: string): ClusterSettings | undefined => clusters.get(id),
+    async load(id: string): Promise<Scenario | null> {
+      if (!originals.has(id)) await loadScenario(id);
+      return originals.get(id) ?? null;
     },
   };
 }

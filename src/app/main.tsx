@@ -20,12 +20,7 @@ import {
 } from '../page/scenarios/loadScenario';
 import { createWorkerChecker } from '../page/trace/workerChecker';
 import { getFullPageHash, hasEmbedOption, wantsOfflineCopy } from '../page/url/embedOptions';
-import {
-  hasWatchOption,
-  parseSpeakerPairId,
-  parseUrlOptions,
-  type UrlOptions,
-} from '../page/url/urlHash';
+import { hasWatchOption, parseSpeakerPairId, parseUrlOptions } from '../page/url/urlHash';
 import { createWorkerExplorer } from '../page/workerExplorer';
 import { createPairedExplorer } from '../panels/explore/pairedExplorer';
 import type { Explorer } from '../scenario/explore/types';
@@ -52,8 +47,11 @@ async function main(root: HTMLElement): Promise<void> {
   }
   const isEmbedded = hasEmbedOption(location.hash);
   if (isEmbedded) isolateStorage();
-  const readLink = (): UrlOptions =>
-    parseUrlOptions(isEmbedded ? getFullPageHash(location.hash) : location.hash);
+  // Embedding and following files start with the page.
+  addEventListener('hashchange', () => {
+    if (isEmbedded || hasEmbedOption(location.hash) || hasWatchOption(location.hash))
+      location.reload();
+  });
   const session = await createPageSession({
     lastSession: browserSessionStorage,
     drafts: browserDrafts(),
@@ -68,8 +66,7 @@ async function main(root: HTMLElement): Promise<void> {
     isMemoryTight: isBrowserMemoryTight,
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
-    link: readLink(),
-    readLink,
+    link: parseUrlOptions(isEmbedded ? getFullPageHash(location.hash) : location.hash),
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
     loadCatalogue: () => loadCatalogue(fetchText),
@@ -91,11 +88,6 @@ async function main(root: HTMLElement): Promise<void> {
   );
   const buildId = getHostedBuildId();
   if (buildId) void startOfflineUse(buildId, wantsOfflineCopy(location.hash));
-  // Embedding and following files start with the page.
-  addEventListener('hashchange', () => {
-    if (isEmbedded || hasEmbedOption(location.hash) || hasWatchOption(location.hash))
-      location.reload();
-  });
   if (hasWatchOption(location.hash)) {
     const { followFiles } = await loadCode(() => import('../screens/trace-viewer'));
     void followFiles(session, watchServerFileSource);

@@ -70,6 +70,7 @@ export function fakeHistory(first: string) {
   return {
     ...history,
     hashes: () => entries.map(({ hash }) => hash),
+    canGo: (by: number) => entries[at + by] !== undefined,
     go(by: number) {
       at += by;
       onNavigate();

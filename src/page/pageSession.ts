@@ -4,7 +4,8 @@ import type { ProtocolName } from '../protocol-api/settings';
 import type { Explorer } from '../scenario/explore/types';
 import type { EncodedLink } from '../scenario/sharing/link/codec';
 import type { LessonDraft } from '../session/drafts/lessonDraft';
-import type { PlaylistStore, SavedPlaylist } from '../session/playlist/playlistPlayer';
+import type { PlaylistStore } from '../session/playlist/playlistPlayer';
+import type { SavedPlaylist } from '../session/playlist/savedPlaylist';
 import type { Session } from '../session/session';
 import type { SessionOptions } from '../session/sessionCore';
 import type { CoursePlace } from './course/coursePlace';
@@ -16,12 +17,11 @@ import type { ScreenActions } from './screenActions';
 import type { CheckProgress, ImportedContent } from './trace/traceState';
 import type { TraceChecker } from './trace/workerChecker';
 import type { BrowserHistory } from './url/navigation';
+import type { RunPosition } from './url/place';
 import type { UrlOptions } from './url/urlHash';
 
 export interface PageOptions extends SessionOptions {
   readonly link: UrlOptions;
-  /** The link as it is now. It can change while the first scenario is loading. */
-  readLink?(): UrlOptions;
   /** With a digest, loads that version if it is still available. */
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
   loadCatalogue(): Promise<readonly CatalogueEntry[]>;
@@ -47,10 +47,12 @@ export interface SavedSessionStorage {
    * asks for something else.
    */
   load(urlHasContent: boolean): string | null;
-  save(text: string | null): void;
+  save(text: string | null, position?: RunPosition): void;
+  /** The position that was saved with this session or sandbox run. */
+  loadPosition?(text: string): RunPosition | null;
   /** The last run in the sandbox, which outlives the lessons that are opened after it. */
   loadSandbox?(): string | null;
-  saveSandbox?(text: string | null): void;
+  saveSandbox?(text: string | null, position?: RunPosition): void;
   /** The saved sessions that were written before drafts had their own storage. */
   fromEarlierRelease?(): readonly string[];
   markMigrated?(): void;
@@ -77,8 +79,10 @@ export interface PageSession extends Session {
    * The user's captions for the run. They are included in files and links, and survive a reload.
    */
   readonly draft: StoreApi<LessonDraft | null>;
-  /** The lessons that the user wrote. */
-  readonly drafts: Pick<Drafts, 'store' | 'remove'> & { open(id: string): Promise<void> };
+  /** The lessons and playlists that the user wrote. */
+  readonly drafts: Pick<Drafts, 'store' | 'remove' | 'savePlaylist'> & {
+    open(id: string): Promise<void>;
+  };
   /** UI state of the Safety panel. */
   readonly safety: SafetyPanelStore;
   readonly layout: LayoutStore;
@@ -131,8 +135,6 @@ export interface ScenarioActions {
 export interface SharingActions {
   /** Encodes the current branch and cursor for {@link createRunHash}. */
   share(): Promise<EncodedLink>;
-  /** A damaged or too new link is reported and leaves the current run intact. */
-  openRun(text: string): Promise<void>;
   /** Saves immediately instead of when idle. */
   saveNow(): Promise<void>;
   /** Discards the saved session and opens the default scenario. */

@@ -6,6 +6,7 @@ import { fakeDrafts, fakeHistory } from './browser.testkit';
 import { SessionProvider } from './hooks/useSession';
 import type { PageSession } from './pageSession';
 import { loadScenarioFromText } from './scenarios/loadScenario';
+import { parseUrlOptions } from './url/urlHash';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
@@ -61,20 +62,7 @@ export async function renderWithSession(
     history: fakeHistory(''),
     frames: { request: () => {}, now: () => 0 },
     storage: { load: () => ({}), save: () => {} },
-    link: {
-      scenario: 'test',
-      seed: null,
-      theme: null,
-      protocol: null,
-      preemption: null,
-      paused: true,
-      regions: null,
-      full: null,
-      view: null,
-      lines: null,
-      run: null,
-      order: null,
-    },
+    link: parseUrlOptions('#scenario=test&paused'),
     loadScenario: async () => loadScenarioFromText(JSON.stringify(file)),
     loadCatalogue: async () => [],
     fetchPlaylist: async () => '',

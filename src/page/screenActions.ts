@@ -2,23 +2,23 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { isJsonEqual } from '../lib/json';
 import type { Scenario } from '../scenario/format';
 import type { RunPath } from '../scenario/sharing/replay';
-import { trackWayBack, type WayBack } from './course/wayBack';
+import type { WayBack } from './course/wayBack';
 import { openEditor, type PageView } from './layout';
 import { isSandboxView, type SandboxRuns } from './saving/sandboxRuns';
 import type { Navigation } from './url/navigation';
-import type { PageStores } from './url/pageLocation';
+import type { PageStores, Place } from './url/place';
 import type { PracticeLink } from './url/practiceLink';
 
 export type HomePart = 'top' | 'course';
 
 /** Moving between the screens. None of these loses the user's run. */
 export interface ScreenActions {
+  /** Opens a place, and adds a history entry. */
+  goTo(place: Place): Promise<void>;
+  readonly wayBack: StoreApi<WayBack>;
   /** The part of Home to scroll to. Each request is a new object. */
   readonly homeRequest: StoreApi<{ readonly part: HomePart }>;
   showHome(part: HomePart): void;
-  readonly wayBack: StoreApi<WayBack | null>;
-  /** Returns to the slide whose link opened this scenario. */
-  goBack(): void;
   showCheck(): void;
   /** Without a link, shows the problem that was open last. */
   showPractice(link?: PracticeLink): void;
@@ -32,7 +32,7 @@ export interface ScreenActions {
   undoReplace(): void;
 }
 
-interface ScreenOptions {
+interface ScreenOptions extends Pick<ScreenActions, 'goTo' | 'wayBack'> {
   readonly page: PageStores;
   readonly runs: SandboxRuns;
   readonly visit: Navigation['visit'];
@@ -44,10 +44,11 @@ export function createScreenActions({
   page,
   runs,
   visit,
+  goTo,
+  wayBack,
   openSandbox,
 }: ScreenOptions): ScreenActions {
-  const { session, layout, imported, order } = page;
-  const wayBack = trackWayBack(session, order);
+  const { session, layout, imported } = page;
   const homeRequest = createStore<{ readonly part: HomePart }>(() => ({ part: 'top' }));
   /** Whether Details was open when the user last left the sandbox. */
   let sandboxView: PageView = 'sandbox';
@@ -83,15 +84,7 @@ export function createScreenActions({
       visit(() => setView('home'));
     },
     wayBack,
-    goBack(): void {
-      const playlist = wayBack.getState()?.playlist;
-      if (!playlist) return;
-      visit(() => {
-        setView('stage');
-        order.setState(playlist, true);
-        session.lessonPlayer.goToSlide(playlist.at);
-      });
-    },
+    goTo,
     showCheck: (): void => visit(() => setView('check')),
     showPractice: (practice = layout.getState().practice): void =>
       visit(() => {

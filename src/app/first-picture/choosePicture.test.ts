@@ -1,4 +1,7 @@
+import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
+import { fakeHistory } from '../../page/browser.testkit';
+import { loadBundledScenario } from '../../page/scenarios/loadScenario';
 import { parseUrlOptions } from '../../page/url/urlHash';
 import { openTestPage } from '../createPageSession.testkit';
 import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture';
@@ -62,6 +65,13 @@ test.each([
 });
 
 test('a link that is followed while the page starts is the one that opens', async () => {
-  const { state } = await openTestPage('view=home', { readLink: () => parseUrlOptions(LESSON) });
+  const history = fakeHistory('#scenario=opening');
+  const { state } = await openTestPage('scenario=opening', {
+    history,
+    async loadScenario(id) {
+      if (id === 'opening') history.enter(LESSON);
+      return loadBundledScenario((path) => readFile(`public/${path}`, 'utf8'), id);
+    },
+  });
   expect(state().scenarioId).toBe('course/02-two-phases');
 });

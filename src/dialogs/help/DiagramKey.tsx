@@ -18,7 +18,7 @@ export function DiagramKey(): ReactElement {
     <section className="diagram-key" aria-label="One moment in the four diagrams">
       <Labelled
         name="Cluster"
-        label="A card is a server, and an arrow a message in flight. Ballot 1.S1 is S1’s first round."
+        label="A card is a server. A solid arrow has arrived, and a dotted one is in flight. Ballot 1.S1 is S1’s first round."
       >
         <ClusterDiagram model={cluster} density="compact" />
       </Labelled>

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { DownloadDraftButton } from '../../page/components/DownloadDraftButton';
-import type { StoredDraft } from '../../page/drafts/draftStorage';
+import { isPlaylistDraft, type StoredDraft } from '../../page/drafts/draftStorage';
 
 interface DraftListProps {
   readonly drafts: readonly StoredDraft[];
@@ -9,7 +9,7 @@ interface DraftListProps {
   onDelete(id: string): void;
 }
 
-/** The lessons that the user wrote, to open, download or delete. */
+/** The lessons and playlists that the user wrote, to open, download or delete. */
 export function DraftList({ drafts, onOpen, onDelete }: DraftListProps) {
   if (drafts.length === 0) return null;
   return (
@@ -45,6 +45,7 @@ function DraftRow({ draft, onOpen, onDelete }: DraftRowProps) {
       <button type="button" className="library-entry" onClick={onOpen}>
         <b>{title}</b>
         <span className="library-summary">
+          {isPlaylistDraft(draft) && 'Playlist of '}
           {slides} {slides === 1 ? 'slide' : 'slides'}, edited {DATE.format(editedAt)}
           {!isSaved && <strong> Not saved: lost when this tab closes.</strong>}
         </span>

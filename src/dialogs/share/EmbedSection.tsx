@@ -7,14 +7,14 @@ import { copyText } from '../../ui/copyText';
 import { createEmbedSnippet, type EmbedChoice, getEmbedChoices } from './embedSnippet';
 
 /** The part of the Share dialog that writes an iframe snippet. */
-export function EmbedSection({ runLink }: { readonly runLink: string | null }) {
+export function EmbedSection() {
   const page = usePageSession();
   const [choices, setChoices] = useState<readonly EmbedChoice[]>([]);
   const [index, setIndex] = useState(0);
   const [typedRange, setTypedRange] = useState<string | null>(null);
   const [copied, setCopied] = useState<{ snippet: string; isDone: boolean } | null>(null);
   const field = useRef<HTMLInputElement>(null);
-  useEffect(() => void getEmbedChoices(page, runLink).then(setChoices), [page, runLink]);
+  useEffect(() => void getEmbedChoices(page).then(setChoices), [page]);
   const choice = choices[index];
   if (!choice) return null;
 

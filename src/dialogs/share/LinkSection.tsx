@@ -29,7 +29,7 @@ export function LinkSection({ link, about }: LinkSectionProps) {
   return (
     <section className="share-part" aria-label="Link">
       <p className="muted">
-        {about ?? 'Opens this run at the current event, with your actions and your selection.'}
+        {about ?? 'Opens what is on the screen, with your actions and your selection.'}
         {!isOpenedFromFile() &&
           isLocalUrl(getPageUrl()) &&
           ' This address works only on this computer.'}

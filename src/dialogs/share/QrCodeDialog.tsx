@@ -2,27 +2,30 @@ import { useState } from 'react';
 import { normalizeKeyPress, withoutShift } from '../../page/commands/command';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { FILE_LINK_NOTE, getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
-import { createRunHash } from '../../page/url/urlHash';
 import { createHash } from '../../page/url/urlOptions';
 import { Dialog } from '../../ui/Dialog';
 import { useWindowKeys } from '../../ui/useWindowKeys';
 import { encodeQrCode } from './encodeQrCode';
 import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
-import { useLinkView, useShareLink } from './useShareLink';
+import { useShareLink } from './useShareLink';
 import './share.css';
+
+/** A longer link gives a code that is too dense for the back rows. */
+const MAX_COARSE_CHARACTERS = 321;
 
 /** A full-screen QR code of the link to the current event, for a lecture hall to scan. */
 export function QrCodeDialog() {
   const openForm = useSessionPart('openForm');
-  const view = useLinkView();
-  const encoded = useShareLink();
+  const { view } = useSessionPart('layout').getState();
+  const encoded = useShareLink(MAX_COARSE_CHARACTERS - getPageUrl().length);
   const id = useSession((state) => state.scenarioId);
   const title = useSession((state) => state.scenario.title);
   const [fromStart, setFromStart] = useState(false);
 
-  const run = encoded?.ok ? getPageUrl(createRunHash(encoded.text, view)) : null;
-  const start = id && getPageUrl(createHash(view, [`scenario=${id}`]));
+  const run = encoded?.ok ? getPageUrl(encoded.hash) : null;
+  const start =
+    id && getPageUrl(createHash(view === 'write' ? 'sandbox' : view, [`scenario=${id}`]));
   const link = fromStart ? start : run;
   const code = link ? encodeQrCode(link) : null;
 

@@ -14,12 +14,10 @@ export interface EmbedChoice {
   readonly slideCount?: number;
 }
 
-/** @param runLink the link text of the current run, to offer it in the sandbox */
-export async function getEmbedChoices(
-  page: PageSession,
-  runLink: string | null,
-): Promise<readonly EmbedChoice[]> {
+export async function getEmbedChoices(page: PageSession): Promise<readonly EmbedChoice[]> {
   const { title } = page.store.getState().scenario;
+  const link = await page.sharing.share();
+  const runLink = link.ok ? link.text : null;
   const run = { label: 'This run, in the sandbox', title, options: `view=sandbox&run=${runLink}` };
   return [
     ...(await getSlideChoices(page)),

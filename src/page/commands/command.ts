@@ -55,18 +55,28 @@ export function normalizeKeyPress({
   altKey,
 }: KeyPress): string | null {
   if (altKey) return null;
-  const name = key === ' ' ? 'Space' : isCharacter(key) ? toLatinLowerCase(key, code) : key;
+  const name = key === ' ' ? 'Space' : toLatinKey(key, code);
   const command = ctrlKey || metaKey ? 'Ctrl+' : '';
   // Symbols such as "?" need Shift on some keyboard layouts but not on others.
   const shift = shiftKey && (!isCharacter(name) || isLetter(name)) ? 'Shift+' : '';
   return command + shift + name;
 }
 
-/** On a Russian or Greek keyboard, a letter counts as the Latin letter on the same physical key. */
-function toLatinLowerCase(character: string, code = ''): string {
-  const isNonLatin = isLetter(character) && !/\p{Script=Latin}/u.test(character);
-  const latin = isNonLatin ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
-  return (latin ?? character).toLowerCase();
+/** Letters, vowel signs and digits of other scripts. An Arabic key can type two letters. */
+const NON_LATIN = /^(?:(?![\p{ASCII}\p{Script=Latin}])[\p{L}\p{M}\p{Nd}])+$/u;
+
+/** Punctuation that the Hebrew and Greek layouts have on letter keys, and no Latin layout does. */
+const PUNCTUATION_ON_LETTERS: readonly string[] = ['KeyQ /', "KeyW '", 'KeyQ ;', 'KeyQ :'];
+
+/** On a non-Latin layout, a key counts as what it is on a US keyboard. The result is lower case. */
+function toLatinKey(key: string, code = ''): string {
+  if (key === '؟' || key === '？') return '?';
+  if (NON_LATIN.test(key) || PUNCTUATION_ON_LETTERS.includes(`${code} ${key}`)) {
+    const latin = code === 'Period' ? '.' : /^(?:Key|Digit)(.)$/.exec(code)?.[1];
+    if (latin) return latin.toLowerCase();
+  }
+  if (key === '。') return '.';
+  return isCharacter(key) ? key.toLowerCase() : key;
 }
 
 /** Single-character shortcuts can be turned off, because speech input triggers them. */

@@ -157,7 +157,7 @@ describe('the calls of the lesson', () => {
       createLessonFixture(script, { protocol: 'multi', clerks: 1, delivery: 'manual' }),
     );
     page.click(2);
-    expect(page.finish()).toBe('“k=x C1” is decided. Nothing is left to do.');
+    expect(page.finish()).toBe('“k=x” is decided. Nothing is left to do.');
   });
 
   test('resume when a majority is back', async () => {

@@ -3,6 +3,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { toPhrase } from '../../paxos/phrase';
 import type { Command } from '../commands/command';
 import { useShortcutLookup } from '../hooks/useCommand';
+import { useLongPressGuard } from '../hooks/useLongPressGuard';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { usePhraseFormatter } from '../hooks/useVocabulary';
 import '../../ui/menu.css';
@@ -21,7 +22,7 @@ interface CommandContextMenuProps<T> extends CommandMenuItemsProps<T> {
 export function CommandContextMenu<T>({ title, children, ...items }: CommandContextMenuProps<T>) {
   return (
     <ContextMenu.Root modal={false}>
-      <ContextMenu.Trigger asChild>{children}</ContextMenu.Trigger>
+      <ContextMenuTrigger>{children}</ContextMenuTrigger>
       <ContextMenu.Portal>
         <ContextMenuContent title={title}>
           <CommandMenuItems {...items} />
@@ -29,6 +30,11 @@ export function CommandContextMenu<T>({ title, children, ...items }: CommandCont
       </ContextMenu.Portal>
     </ContextMenu.Root>
   );
+}
+
+/** Every context menu opens through this, so that it stays open when a long press ends. */
+export function ContextMenuTrigger(props: ContextMenu.ContextMenuTriggerProps): ReactElement {
+  return <ContextMenu.Trigger asChild {...useLongPressGuard()} {...props} />;
 }
 
 export function ContextMenuContent({ title, children }: { title: string; children: ReactNode }) {

@@ -3,7 +3,7 @@ import { downloadFile } from '../../ui/downloadFile';
 import type { StoredDraft } from '../drafts/draftStorage';
 import { createExportFileName } from '../saving/sessionExport';
 
-/** Saves a draft as a scenario file. */
+/** Saves a draft as a file. */
 export function DownloadDraftButton({ draft: { title, text } }: { readonly draft: StoredDraft }) {
   return (
     <button

@@ -1,3 +1,6 @@
+import { findLesson } from '../../scenario/course/course';
+import { isRunSlide, type LoadedSlide } from '../../session/playlist/playlistSlides';
+
 /** The lessons for a reader who has no lab to do, by number. */
 export const SHORT_PATH: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 9, 10, 14];
 
@@ -8,6 +11,14 @@ export const LENGTH_METHOD = `Estimated at ${SECONDS_PER_SLIDE} seconds a slide,
 
 export const estimateLessonMinutes = (slides: number): number =>
   Math.round((slides * SECONDS_PER_SLIDE) / 60) + EXERCISE_MINUTES;
+
+/** The time for exercises counts once for each lesson that contributes one. */
+export function estimatePlaylistMinutes(slides: readonly LoadedSlide[]): number {
+  const exercises = slides.filter(isRunSlide).filter(({ scenario }) => scenario.challenge);
+  const lessons = new Set(exercises.map(({ id, scenario }) => findLesson(id) ?? scenario));
+  const minutes = Math.round((slides.length * SECONDS_PER_SLIDE) / 60);
+  return Math.max(1, minutes) + lessons.size * EXERCISE_MINUTES;
+}
 
 /** To the nearest half hour, from one hour up: "2 hours", "2½ hours". */
 export function formatHours(minutes: number): string {

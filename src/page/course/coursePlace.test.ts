@@ -2,12 +2,12 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS } from '../../scenario/course/course';
-import { parseUrlOptions } from '../url/urlHash';
+import { fakeHistory } from '../browser.testkit';
 import { getCourseSections } from './catalogueSections';
 import { estimateLessonMinutes, formatHours } from './courseLength';
 import { findPlaceToContinue } from './coursePlace';
 import { resetProgress } from './courseProgress';
-import { getWayBackLabel } from './wayBack';
+import { findWayToLink } from './wayBack';
 
 const END = Number.POSITIVE_INFINITY;
 const lesson = (number: number) => COURSE_LESSONS[number - 1];
@@ -69,23 +69,26 @@ describe('the way back', () => {
     await scenarios.openLesson({ lesson: lesson(4), slide: END });
     const recap = order.getState();
     await scenarios.openInView(lesson(4).related[0], view);
-    expect(getWayBackLabel(screens.wayBack.getState())).toBe('Back to lesson 4');
-    screens.goBack();
+    const way = findWayToLink(screens.wayBack.getState().deck, lesson(4).related[0]);
+    expect(way.label).toBe('Back to lesson 4');
+    await screens.goTo(way.place);
     expect([order.getState(), layout.getState().view]).toEqual([recap, 'stage']);
-    expect(screens.wayBack.getState()).toBeNull();
   });
 
   test('follows a link in a playlist’s text, and nothing that the slide does not link', async () => {
-    const { scenarios, screens, order } = await openHome();
+    const history = fakeHistory('#view=home');
+    const { scenarios, screens, order } = (await openTestPage('view=home', { history })).session;
     const beats = [{ text: 'See [this](#scenario=bugs/gives-up).' }];
     const file = JSON.stringify({ format: 'paxoscope-order/1', title: 'Mine', beats });
     await scenarios.openText(file);
-    await scenarios.follow(parseUrlOptions('#view=stage&scenario=bugs/gives-up'));
-    expect(getWayBackLabel(screens.wayBack.getState())).toBe('Back to the playlist');
-    screens.goBack();
+    history.enter('#view=stage&scenario=bugs/gives-up');
+    await expect.poll(order.getState).toBeNull();
+    const way = findWayToLink(screens.wayBack.getState().deck, 'bugs/gives-up');
+    expect(way.label).toBe('Back to the playlist');
+    await screens.goTo(way.place);
     expect(order.getState().title).toBe('Mine');
     await scenarios.openById('introduction');
-    expect(screens.wayBack.getState()).toBeNull();
+    expect(findWayToLink(screens.wayBack.getState().deck, 'introduction')).toBeNull();
   });
 });
 

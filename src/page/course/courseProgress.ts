@@ -3,6 +3,7 @@ import type { PlaylistStore } from '../../session/playlist/playlistPlayer';
 import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
 import type { LayoutStore } from '../layout';
+import { savePlaylistToContinue } from './playlistProgress';
 
 /** Lessons are started and finished; the scenario of an exercise is solved. */
 type Milestone = 'started' | 'finished' | 'solved';
@@ -40,7 +41,10 @@ function recordMilestone(milestone: Milestone, id: string): void {
 
 export const isPlace = (word: string): boolean => word.startsWith('at:');
 
-export const resetProgress = (): void => save([]);
+export function resetProgress(): void {
+  savePlaylistToContinue(null);
+  save([]);
+}
 
 /** Progress in any version counts. An exercise that opens the lesson is only a warm-up. */
 export function getLessonProgress(
@@ -72,11 +76,14 @@ export function trackLessonProgress(
     if (scenarioId !== null) recordMilestone('solved', scenarioId);
   });
   playlist.subscribe((deck) => {
-    if (!deck?.lesson || deck.at === 0) return;
+    if (!deck || deck.at === 0) return;
     const isAtRecap = deck.at === deck.slides.length - 1;
+    const isPresented = layout.getState().view === 'stage';
+    if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);
+    if (!deck.lesson) return;
     recordMilestone('started', deck.lesson);
     if (isAtRecap) recordMilestone('finished', deck.lesson);
-    if (layout.getState().view !== 'stage') return;
+    if (!isPresented) return;
     const milestones = parseProgress().filter((word) => !isPlace(word));
     save([...milestones, `at:${deck.lesson}:${isAtRecap ? 'end' : deck.at}`]);
   });

@@ -33,8 +33,17 @@ export interface LessonDecks {
   findDeck(scenario: Scenario, id: string | null): ActivePlaylist | null;
 }
 
-export function createLessonDecks(load: LoadScenario): LessonDecks {
+export function createLessonDecks(download: LoadScenario): LessonDecks {
   const fetched = new Map<string, Scenario>();
+  const pending = new Map<string, ReturnType<LoadScenario>>();
+
+  /** A deck asks for all of its scenarios at once, and each of them for the others. */
+  const load: LoadScenario = (id, digest) => {
+    if (digest !== undefined) return download(id, digest);
+    const loading = pending.get(id) ?? download(id).finally(() => pending.delete(id));
+    pending.set(id, loading);
+    return loading;
+  };
 
   async function prefetch(id: string): Promise<void> {
     if (fetched.has(id)) return;
@@ -87,6 +96,8 @@ export function createDeck(
     }),
     getLessonRecapSlide(lesson),
   ];
-  const file = encodePlaylist({ title, beats: [{ lesson: version.id }] });
-  return { title, slides, file, lesson: version.id, at: 0 };
+  return { title, slides, file: encodeDeckFile(lesson, version), lesson: version.id, at: 0 };
 }
+
+export const encodeDeckFile = (lesson: NumberedLesson, { id }: LessonVersion): string =>
+  encodePlaylist({ title: formatLessonTitle(lesson), beats: [{ lesson: id }] });

@@ -1,3 +1,4 @@
+import { isJsonEqual } from '../../lib/json';
 import { COURSE_LESSONS, findLesson, findNamedVersion } from '../../scenario/course/course';
 import type { Scenario } from '../../scenario/format';
 import { ParseError } from '../../scenario/format/parseError';
@@ -10,24 +11,18 @@ import {
 } from '../../scenario/format/playlist';
 import { findScenarioError } from '../../scenario/run';
 import { digestScenario } from '../../scenario/sharing/digests';
-import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
 import { getDefaultSteppingMode } from '../../session/lesson/slides';
-import type {
-  ActivePlaylist,
-  LoadedPlaylist,
-  SavedPlaylist,
-} from '../../session/playlist/playlistPlayer';
+import type { ActivePlaylist, LoadedPlaylist } from '../../session/playlist/playlistPlayer';
 import {
   getLessonRecapSlide,
   getLessonTitleSlide,
-  getRunSlideAt,
   getScenarioSlides,
   isRunSlide,
   type LoadedSlide,
 } from '../../session/playlist/playlistSlides';
 import type { Problem } from '../../session/state';
 import type { PageSession } from '../pageSession';
-import type { ScenarioLoadResult } from '../scenarios/loadScenario';
+import { loadScenarioFromText, type ScenarioLoadResult } from '../scenarios/loadScenario';
 import { createDeck } from './lessonDecks';
 import { toTextSlide } from './playlistFigures';
 
@@ -39,7 +34,7 @@ type LoadScenario = (id: string) => Promise<ScenarioLoadResult>;
 /** The text is untrusted. A problem gives the location and reason of the error. */
 export async function loadPlaylist(text: string, load: LoadScenario): Promise<PlaylistLoadResult> {
   const decoded = decodePlaylist(text);
-  if (!decoded.ok) return toProblem(decoded.pointer, decoded.reason);
+  if (!decoded.ok) return toPlaylistProblem(decoded.pointer, decoded.reason);
   const { title, beats: entries } = decoded.order;
   const known = new Map<ScenarioEntry['scenario'], Scenario>();
 
@@ -57,10 +52,13 @@ export async function loadPlaylist(text: string, load: LoadScenario): Promise<Pl
         ...added.map((slide, j) => (j === 0 && notes !== undefined ? { ...slide, notes } : slide)),
       );
       if (slides.length > MAX_PLAYLIST_SLIDES)
-        return toProblem(`/beats/${i}`, `expected at most ${MAX_PLAYLIST_SLIDES} slides in all`);
+        return toPlaylistProblem(
+          `/beats/${i}`,
+          `expected at most ${MAX_PLAYLIST_SLIDES} slides in all`,
+        );
     }
   } catch (error) {
-    if (error instanceof ParseError) return toProblem(error.pointer, error.reason);
+    if (error instanceof ParseError) return toPlaylistProblem(error.pointer, error.reason);
     throw error;
   }
   return { programme: { title, slides } };
@@ -101,7 +99,7 @@ async function expandEntry(
   return createDeck(lesson, version, await Promise.all(scenarios)).slides;
 }
 
-const toProblem = (pointer: string, reason: string): { problem: Problem } => ({
+export const toPlaylistProblem = (pointer: string, reason: string): { problem: Problem } => ({
   problem: {
     title: 'This playlist cannot be opened',
     reason: pointer ? `${pointer}: ${reason}` : reason,
@@ -138,6 +136,17 @@ export async function loadLessonSlides(
   return lesson && version
     ? createDeck(lesson, version, await Promise.all(version.scenarios.map(load))).slides
     : getScenarioSlides(await load(id), id);
+}
+
+/** The slides of a lesson that the user wrote. Throws if it is damaged. */
+export function loadDraftSlides({ slides }: LoadedPlaylist, text: string): readonly LoadedSlide[] {
+  const loaded = loadScenarioFromText(text);
+  if ('problem' in loaded) throw new Error(loaded.problem.reason);
+  const scenario = withSlideStepping(loaded.scenario);
+  const known = slides
+    .filter(isRunSlide)
+    .find((one) => one.id === null && isJsonEqual(one.scenario, scenario));
+  return getScenarioSlides(known?.scenario ?? scenario, null);
 }
 
 /** Replaces a lesson's deck by the version that the open scenario's id names in an embed. */
@@ -212,20 +221,24 @@ const activate = ({ title, slides }: LoadedPlaylist, at: number): ActivePlaylist
   file: serializePlaylist({ title, slides }),
 });
 
-/** Presents the playlist from the slide at index `at`. */
-export function startPlaylist(session: PageSession, playlist: LoadedPlaylist, at = 0): void {
-  session.order.setState(activate(playlist, at), true);
+/** Presents the playlist from its first slide. */
+export function startPlaylist(
+  session: PageSession,
+  playlist: LoadedPlaylist,
+  excerptOf?: ActivePlaylist['excerptOf'],
+): void {
+  session.order.setState({ ...activate(playlist, 0), ...(excerptOf && { excerptOf }) }, true);
   session.imported.setState(null, true);
   session.layout.setState({ view: 'stage' });
-  session.lessonPlayer.goToSlide(at);
+  session.lessonPlayer.goToSlide(0);
 }
 
 /**
- * Stays on the current slide, or moves to a nearby one if it was removed. Turns a single lesson
- * into a playlist.
+ * Saves an edit as a draft. Stays on the current slide, or moves to a nearby one if it was removed.
+ * Turns a single lesson into a playlist.
  */
 export function updatePlaylist(
-  { order, store, lessonPlayer }: PageSession,
+  { order, store, lessonPlayer, drafts }: PageSession,
   playlist: LoadedPlaylist,
 ): void {
   const current = order.getState();
@@ -234,7 +247,8 @@ export function updatePlaylist(
   const here = current ? current.slides[was] : { scenario, id: null, index: was };
   const there = playlist.slides.findIndex((one) => isSameSlide(one, here));
   const at = there < 0 ? Math.min(was, playlist.slides.length - 1) : there;
-  order.setState(activate(playlist, at), true);
+  const edited = activate(playlist, at);
+  order.setState({ ...edited, draftId: drafts.savePlaylist(edited, current) }, true);
   if (there < 0) lessonPlayer.goToSlide(at);
 }
 
@@ -252,67 +266,4 @@ export async function openPlaylistText(
   const read = await loadPlaylist(text, session.scenarios.load);
   if ('problem' in read) session.notices.report(read.problem);
   else visit(() => startPlaylist(session, read.programme));
-}
-
-/** Reports a failed download like an invalid playlist. */
-export const openFetchedPlaylist = (
-  session: PageSession,
-  fetched: Promise<string>,
-  visit: (open: () => void) => void,
-): Promise<void> =>
-  fetched.then(
-    (text) => openPlaylistText(session, text, visit),
-    ({ message }: Error) => session.notices.report(toProblem('', message).problem),
-  );
-
-export async function openPlaylistLink(session: PageSession, link: string): Promise<void> {
-  const decoded = await decodePlaylistLink(link);
-  if (decoded.ok) await openPlaylistText(session, decoded.file);
-  else session.notices.report(toProblem(decoded.pointer, decoded.reason).problem);
-}
-
-/**
- * Restores a playlist after a reload, once the run has been restored.
- * @returns whether it succeeded
- */
-export async function restorePlaylist(
-  session: PageSession,
-  { file, at: savedAt }: SavedPlaylist,
-): Promise<boolean> {
-  const playlist = await reloadPlaylist(session, file);
-  if (!playlist) return false;
-  const { scenario, lesson } = session.store.getState();
-  const at = Math.max(0, Math.min(savedAt, playlist.slides.length - 1));
-  const here = getRunSlideAt(playlist.slides, at);
-  const deckId = findDeckId(file);
-  session.order.setState({ ...playlist, file, at, ...(deckId && { lesson: deckId }) }, true);
-  // Preserves a what-if and any actions taken in the sandbox.
-  const isThere =
-    here?.scenario === scenario && (lesson.leftAtSlide !== null || lesson.slide === here.index);
-  if (!isThere) session.lessonPlayer.goToSlide(at);
-  return true;
-}
-
-/**
- * A lesson's own deck is saved as one entry, and any other playlist slide by slide. It remains that
- * lesson's deck even if an update has renamed or rewritten the lesson.
- */
-function findDeckId(file: string): string | null {
-  const decoded = decodePlaylist(file);
-  const [entry, other] = decoded.ok ? decoded.order.beats : [];
-  return entry && !other && 'lesson' in entry && !entry.only ? entry.lesson : null;
-}
-
-/** Its slides of the open scenario refer to that very run. */
-async function reloadPlaylist(session: PageSession, file: string): Promise<LoadedPlaylist | null> {
-  const deck = session.order.getState();
-  if (deck?.file === file) return deck;
-  const read = await loadPlaylist(file, session.scenarios.load);
-  if ('problem' in read) return null;
-  const { scenario } = session.store.getState();
-  const digest = getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
-  const slides = read.programme.slides.map((one) =>
-    isRunSlide(one) && digestScenario(one.scenario) === digest ? { ...one, scenario } : one,
-  );
-  return { ...read.programme, slides };
 }

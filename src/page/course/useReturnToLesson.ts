@@ -1,11 +1,14 @@
 import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../hooks/useSession';
-import { getWayBackLabel } from './wayBack';
+import { findWayToLink, findWayToSlide } from './wayBack';
 
-/** The button that returns from a linked scenario. Null if no slide led to the open one. */
-export function useReturnToLesson(): { readonly label: string; go(): void } | null {
-  const { wayBack, goBack } = useSessionPart('screens');
+/** The button that returns to the last slide, or to the slide that links to the open scenario. */
+export function useReturnToLesson(
+  to: 'slide' | 'link',
+): { readonly label: string; go(): void } | null {
+  const { wayBack, goTo } = useSessionPart('screens');
   const way = useStore(wayBack);
-  const scenarioId = useSession((state) => state.scenarioId);
-  return way && way.linkedId === scenarioId ? { label: getWayBackLabel(way), go: goBack } : null;
+  const id = useSession((state) => state.scenarioId);
+  const offer = to === 'slide' ? findWayToSlide(way, id) : findWayToLink(way.deck, id);
+  return offer && { label: offer.label, go: () => void goTo(offer.place) };
 }

@@ -1,35 +1,46 @@
-import { createStore, type StoreApi } from 'zustand/vanilla';
 import { findLesson } from '../../scenario/course/course';
-import type { ActivePlaylist, PlaylistStore } from '../../session/playlist/playlistPlayer';
+import { isOwnRun } from '../../session/lesson/slides';
 import { isRunSlide } from '../../session/playlist/playlistSlides';
-import type { Session } from '../../session/session';
+import type { Place } from '../url/place';
 
-/** A lesson or playlist, at the slide whose link opened a scenario. */
+/** The places at which the presentation was left. */
 export interface WayBack {
-  readonly playlist: ActivePlaylist;
-  readonly linkedId: string;
+  /** The latest slide. */
+  readonly slide: Place | null;
+  /** The latest slide of a lesson or playlist, which may have linked to the other one. */
+  readonly deck: Place | null;
 }
 
-/** Remembers the latest link that led out of a lesson or playlist, until another deck opens. */
-export function trackWayBack({ store }: Session, order: PlaylistStore): StoreApi<WayBack | null> {
-  const wayBack = createStore<WayBack | null>(() => null);
-  order.subscribe((now, before) => {
-    const linkedId = store.getState().scenarioId;
-    if (now) wayBack.setState(null, true);
-    else if (before && linkedId !== null && linksTo(before, linkedId))
-      wayBack.setState({ playlist: before, linkedId }, true);
-  });
-  return wayBack;
+export interface WayBackOffer {
+  readonly label: string;
+  readonly place: Place;
 }
 
-function linksTo({ slides, at }: ActivePlaylist, id: string): boolean {
-  const slide = slides[at];
-  if (!slide || isRunSlide(slide)) return false;
+/** The presentation of an experiment is part of an excursion, and does not count. */
+export function afterLeaving(wayBack: WayBack, place: Place): WayBack {
+  const { view, deck, live } = place;
+  if (view !== 'stage' || !live) return wayBack;
+  if (deck) return { slide: place, deck: place };
+  return live.lesson.slides > 0 && !isOwnRun(live.scenario)
+    ? { ...wayBack, slide: place }
+    : wayBack;
+}
+
+/** The way back to the slide that was presented last. */
+export function findWayToSlide({ slide }: WayBack, openId: string | null): WayBackOffer | null {
+  if (!slide) return null;
+  const number = Math.max(0, slide.deck?.at ?? slide.position?.slide ?? 0) + 1;
+  return findWayToLink(slide, openId) ?? { label: `Back to slide ${number}`, place: slide };
+}
+
+/** The way back to a slide, if it links to the open scenario. */
+export function findWayToLink(place: Place | null, openId: string | null): WayBackOffer | null {
+  const deck = place?.deck;
+  if (!deck || !('slides' in deck) || openId === null) return null;
+  const slide = deck.slides[deck.at];
+  if (!slide || isRunSlide(slide)) return null;
   const related = findLesson(slide.lesson)?.related ?? [];
-  return related.includes(id) || slide.text.includes(`(#scenario=${id})`);
-}
-
-export function getWayBackLabel({ playlist }: WayBack): string {
-  const lesson = findLesson(playlist.lesson);
-  return lesson ? `Back to lesson ${lesson.number}` : 'Back to the playlist';
+  if (!related.includes(openId) && !slide.text.includes(`(#scenario=${openId})`)) return null;
+  const lesson = findLesson(deck.lesson);
+  return { label: lesson ? `Back to lesson ${lesson.number}` : 'Back to the playlist', place };
 }

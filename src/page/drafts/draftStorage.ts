@@ -1,15 +1,16 @@
 import * as v from 'valibot';
+import { looksLikePlaylist } from '../../session/playlist/playlistPlayer';
 
 const PREFIX = 'paxoscope.draft.';
 
 const draftSchema = v.object({
   title: v.string(),
   slides: v.number(),
-  /** The length of its run. */
+  /** The length of a lesson's run. */
   events: v.number(),
   /** Milliseconds since 1970. */
   editedAt: v.number(),
-  /** The lesson as a scenario file. */
+  /** The scenario or playlist file. */
   text: v.string(),
 });
 
@@ -20,6 +21,9 @@ export interface StoredDraft extends DraftContent {
   /** False when local storage refused it: it then lasts only as long as this tab. */
   readonly isSaved: boolean;
 }
+
+export const isPlaylistDraft = (draft: DraftContent | undefined): boolean =>
+  looksLikePlaylist(draft?.text ?? '');
 
 export interface DraftStorage {
   /** Most recently edited first. */

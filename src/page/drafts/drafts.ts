@@ -6,6 +6,7 @@ import type { Recording } from '../../scenario/sharing/record/recordAsScenario';
 import { runGeneratorSteps, runGeneratorToEnd } from '../../scenario/sharing/replay';
 import { getDraftSlides, hasDraftEdits, type LessonDraft } from '../../session/drafts/lessonDraft';
 import { getSlides } from '../../session/lesson/slides';
+import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
 import type { Session } from '../../session/session';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
 import type { DraftContent, DraftStorage, StoredDraft } from './draftStorage';
@@ -30,11 +31,17 @@ export interface DraftsState {
   readonly openId: string | null;
 }
 
-/** The lessons that the user wrote. Every edit is saved, and only `remove` deletes one. */
+/** The lessons and playlists that the user wrote. Every edit is saved, and only `remove` deletes one. */
 export interface Drafts {
   readonly store: StoreApi<DraftsState>;
-  /** Opens a draft at an event index, by default at its first slide. Reports a missing or damaged one. */
+  find(id: string): StoredDraft | undefined;
+  /** Opens a lesson at an event index, by default at its first slide. Reports a missing or damaged one. */
   open(id: string, eventIndex?: number, openRunPath?: Session['openRunPath']): Promise<void>;
+  /**
+   * @param before the playlist before the edit
+   * @returns the id of its draft
+   */
+  savePlaylist(edited: ActivePlaylist, before: ActivePlaylist | null): string;
   remove(id: string): void;
 }
 
@@ -72,6 +79,7 @@ export function createDrafts(
 ): Drafts {
   const { storage } = environment;
   const { record, notices } = session;
+  const { playlist } = session.lessonPlayer;
   const store = createStore<DraftsState>(() => ({ all: storage.list(), openId: null }));
   const pending = new Map<Target, PendingSave>();
   /** The stored draft that the open run was loaded from. */
@@ -84,7 +92,13 @@ export function createDrafts(
   const shownTarget = () => targets.find((target) => target.isOnBranch());
 
   function publish(all = store.getState().all): void {
-    const openId = (isEdited() ? shownTarget() : source)?.id ?? null;
+    const deck = playlist.getState();
+    const open = deck
+      ? all.find(({ id }) => id === deck.draftId)
+      : isEdited()
+        ? shownTarget()
+        : source;
+    const openId = open?.id ?? null;
     const before = store.getState();
     if (all !== before.all || openId !== before.openId) store.setState({ all, openId });
   }
@@ -139,8 +153,10 @@ export function createDrafts(
     }
     lastFailure = failure;
     if (refused) return;
+    put(target, createDraftContent(scenario, ending.eventIndex, environment.now()));
+  }
 
-    const content = createDraftContent(scenario, ending.eventIndex, environment.now());
+  function put(target: Pick<Target, 'id' | 'text'>, content: DraftContent): void {
     const stored = storage.get(target.id);
     if (stored && stored.text !== target.text && stored.text !== content.text) {
       target.id = environment.newId();
@@ -164,8 +180,11 @@ export function createDrafts(
       targets.push(target);
     }
     queueSave(target);
+    // The edited run is a lesson of its own.
+    if (isEdited()) playlist.setState(null, true);
     publish();
   });
+  playlist.subscribe(() => publish());
 
   let run = record.getCurrentRun().run;
   session.store.subscribe((now, before) => {
@@ -195,6 +214,13 @@ export function createDrafts(
 
   return {
     store,
+    find: storage.get,
+    savePlaylist({ title, slides, file }, before) {
+      const target = { id: before?.draftId ?? environment.newId(), text: before?.file ?? null };
+      const editedAt = environment.now();
+      put(target, { title, slides: slides.length, events: 0, editedAt, text: file });
+      return target.id;
+    },
     async open(id, eventIndex, openRunPath = session.openRunPath) {
       flush();
       publish(storage.list());

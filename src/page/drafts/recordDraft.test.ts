@@ -9,6 +9,7 @@ import {
   setDraftSlide,
 } from '../../session/drafts/editDraft';
 import { getDraftQuestions, getDraftSlides } from '../../session/drafts/lessonDraft';
+import { createPlace } from '../url/place';
 import { encodeDraftLessonLink, findExercisePath, recordDraftAsLesson } from './recordDraft';
 
 /** A custom lesson: S1 proposes, S3 crashes, and the second and last snapshots have captions. */
@@ -81,7 +82,7 @@ describe('a lesson written in the editor', () => {
     const shared = await session.sharing.share();
     expect(shared.ok).toBe(true);
     const other = await openTestPage('scenario=opening');
-    await other.session.sharing.openRun(shared.ok ? shared.text : '');
+    await other.session.scenarios.follow(createPlace({ run: shared.ok ? shared.text : '' }));
     expect(other.state().problem).toBeNull();
     expect(other.state().eventIndex).toBe(eventIndex);
     expect(slides(other.session).map(({ text }) => text)).toContain('A word of mine');

@@ -1,6 +1,5 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
 import {
   createEmptyQuestion,
@@ -24,14 +23,14 @@ import {
   isDraftQuestion,
   isSameSlidePosition,
 } from '../../session/drafts/lessonDraft';
-import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { removeStaleHighlights } from '../../session/queries/editHighlights';
-import { getHighestSlot } from '../../session/queries/logCells';
-import type { SessionState } from '../../session/state';
 import { usePageSession, useSession } from './useSession';
 
-/** The lesson being written for this run, the slide at the cursor, and actions to edit them. */
-export function useLessonDraft() {
+/**
+ * The lesson being written for this run, the slide at the cursor, and actions to edit them.
+ * @param showsCluster the author is looking at the cluster, so a new slide draws that
+ */
+export function useLessonDraft(showsCluster = false) {
   const { draft: store, store: sessionStore, record, playback } = usePageSession();
   const draft = useStore(store);
   const eventIndex = useSession((state) => state.eventIndex);
@@ -42,10 +41,9 @@ export function useLessonDraft() {
   const lesson = useMemo(() => getDraftSlides(draft, branch), [draft, branch]);
   /** Which slide the user selected, as several can share one event. */
   const [selected, setSelected] = useSlideOfRun(branch.run);
-  const startsWithLog = useSession(needsLogFromStart);
   const slide = useMemo(
-    () => slideAt(lesson, eventIndex, selected, startsWithLog ? TIMELINE_AND_LOG : null),
-    [lesson, eventIndex, selected, startsWithLog],
+    () => slideAt(lesson, eventIndex, selected, showsCluster),
+    [lesson, eventIndex, selected, showsCluster],
   );
   const stops = useMemo(
     (): readonly DraftStop[] =>
@@ -119,16 +117,6 @@ export function useLessonDraft() {
   }
 }
 
-const TIMELINE_AND_LOG: Pick<DraftSlide, 'show'> = { show: ['timeline', 'log'] };
-
-/** Whether a new lesson about this run needs the log. */
-function needsLogFromStart({ scenario, snapshot }: SessionState): boolean {
-  const { protocol, clerks } = scenario.cluster;
-  const hasSeveralSlots = getHighestSlot(snapshot) > getProtocolLabels(protocol).first;
-  const needsLog = clerks > 0 || hasSeveralSlots || getProtocol(protocol).showsLogInLessons;
-  return needsLog && !scenario.script.some(({ verb }) => verb === 'say');
-}
-
 /** State that holds a slide and resets when the run changes. */
 function useSlideOfRun(run: Run) {
   const [saved, setSaved] = useState<{ readonly run: Run; readonly slide: DraftSlide | null }>();
@@ -138,23 +126,23 @@ function useSlideOfRun(run: Run) {
 
 /**
  * The selected slide, else the first slide at this event, else an empty one with the diagrams of
- * the slide before it or of `first`.
+ * the slide before it.
  */
 function slideAt(
   lesson: readonly DraftSlide[],
   eventIndex: number,
   selected: DraftSlide | null,
-  first: Pick<DraftSlide, 'show'> | null,
+  showsCluster: boolean,
 ): DraftSlide {
   if (selected?.eventIndex === eventIndex)
     return (
       lesson.find((one) => isSameSlidePosition(one, selected)) ??
       withShowOf(selected, { eventIndex, order: selected.order, text: '' })
     );
-  const previous = lesson.findLast((one) => one.eventIndex < eventIndex) ?? selected ?? first;
+  const previous = lesson.findLast((one) => one.eventIndex < eventIndex) ?? selected;
   return (
     lesson.find((one) => one.eventIndex === eventIndex) ??
-    withShowOf(previous, createEmptySlide(lesson, eventIndex))
+    withShowOf(showsCluster ? null : previous, createEmptySlide(lesson, eventIndex))
   );
 }
 

@@ -1,4 +1,3 @@
-import { loadCode } from '../loadCode';
 import { offlineStore } from './offlineStore';
 
 /**
@@ -17,27 +16,40 @@ async function holdBuild(buildId: string): Promise<void> {
 /** Stores the page and watches for updates. Only a tab that accepts one reloads. */
 async function registerServiceWorker(): Promise<void> {
   const { serviceWorker } = navigator;
-  const { Workbox } = await loadCode(() => import('workbox-window'));
-  const workbox = new Workbox('service-worker.js');
-  const offerUpdate = () => offlineStore.setState({ applyUpdate });
-  workbox.addEventListener('waiting', offerUpdate);
-  // Another tab has accepted the update.
-  workbox.addEventListener('controlling', ({ isUpdate }) => isUpdate && offerUpdate());
+  const offerUpdate = (): void => offlineStore.setState({ applyUpdate });
   serviceWorker.ready.then(
     () => offlineStore.setState({ isAvailableOffline: true }),
     () => {},
   );
-  const registration = await workbox.register();
+  let { controller } = serviceWorker;
+  serviceWorker.addEventListener('controllerchange', () => {
+    // Another tab has accepted the update.
+    if (controller) offerUpdate();
+    controller = serviceWorker.controller;
+  });
+  const registration = await serviceWorker.register('service-worker.js');
+
+  /** Any download may fail, so each one is watched. */
+  function watchDownload(): void {
+    const worker = registration.installing;
+    worker?.addEventListener('statechange', () => {
+      if (worker.state === 'installed' && controller) offerUpdate();
+    });
+  }
+
+  registration.addEventListener('updatefound', watchDownload);
+  watchDownload();
+  if (registration.waiting && controller) offerUpdate();
   document.addEventListener('visibilitychange', () => {
     // Checking fails without a connection.
-    if (!document.hidden) workbox.update().catch(() => {});
+    if (!document.hidden) registration.update().catch(() => {});
   });
 
   function applyUpdate(): void {
-    if (!registration?.waiting) location.reload();
+    if (!registration.waiting) location.reload();
     else {
       serviceWorker.addEventListener('controllerchange', () => location.reload());
-      workbox.messageSkipWaiting();
+      registration.waiting.postMessage({ type: 'SKIP_WAITING' });
     }
   }
 }

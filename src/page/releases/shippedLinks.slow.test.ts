@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { getSlides } from '../../session/lesson/slides';
+import { createPlace } from '../url/place';
 import { parseUrlOptions } from '../url/urlHash';
 
 const { scenarios } = JSON.parse(readFileSync('public/scenarios/index.json', 'utf8'));
@@ -26,7 +27,7 @@ for (const id of lessons) {
     const { eventIndex } = state();
     const shared = await session.sharing.share();
     expect(shared).toMatchObject({ ok: true });
-    await session.sharing.openRun(shared.text);
+    await session.scenarios.follow(createPlace({ run: shared.text }));
     expect(state()).toMatchObject({ scenarioId: id, eventIndex, problem: null });
   });
 }

@@ -1,8 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla';
+import { isJsonEqual } from '../../lib/json';
 import type { EncodedLink } from '../../scenario/sharing/link/codec';
 import type { Session } from '../../session/session';
-import type { Problem, SessionState } from '../../session/state';
+import type { SessionState } from '../../session/state';
 import type { SavedSessionStorage } from '../pageSession';
+import { getRunPosition } from '../url/place';
 
 /**
  * Saves the session after it changes, at the latest when the page is left. Warns once if a run
@@ -29,10 +31,11 @@ export function startAutosave(
     if (work || (tooLarge?.scenario === scenario && length >= tooLarge.length)) return;
     hasMoved = false;
     const mine = ++latest;
+    const position = getRunPosition(session.store.getState());
     const encoded = await share();
     if (mine !== latest) return;
     tooLarge = encoded.ok ? null : { scenario, length };
-    storage.save(encoded.ok ? encoded.text : null);
+    storage.save(encoded.ok ? encoded.text : null, position);
     if (isSaved && !encoded.ok)
       session.notices.showToast(
         'This run is too large to be restored after a reload. Share… saves it as a file.',
@@ -49,14 +52,9 @@ export function startAutosave(
     // Another branch can have the same event index.
     const moved = now.snapshot !== before.snapshot || now.scenario !== before.scenario;
     if (moved || now.selection !== before.selection) scheduleSave();
+    else if (!isJsonEqual(getRunPosition(now), getRunPosition(before))) scheduleSave();
   });
   for (const other of others) other.subscribe(scheduleSave);
   storage.onPageHide?.(() => hasMoved && void save());
   return save;
-}
-
-export function notifySessionRestored(session: Session, problem: Problem | null): void {
-  const title = 'Your last session could not be fully restored';
-  if (problem) session.notices.report({ ...problem, title });
-  else session.notices.showToast('Your last session was restored. To start over, open Share….');
 }

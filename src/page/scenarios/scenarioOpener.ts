@@ -19,7 +19,7 @@ import { withScenarioSuggestion } from './suggestScenario';
 
 interface ScenarioOpenerOptions {
   readonly session: Session;
-  readonly catalogue: readonly CatalogueEntry[];
+  readonly catalogue: Promise<readonly CatalogueEntry[]>;
   readonly imported: StoreApi<ImportedContent | null>;
   loadScenario(id: string): Promise<ScenarioLoadResult>;
   openPlaylist(text: string): Promise<void>;
@@ -74,7 +74,7 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
     openText: (text) => openFiles([new File([text], '')]),
     openFiles,
     async openById(id, seed = null, urlOptions) {
-      const loaded = withScenarioSuggestion(await loadScenario(id), id, catalogue);
+      const loaded = withScenarioSuggestion(await loadScenario(id), id, await catalogue);
       if ('problem' in loaded) return session.notices.report(loaded.problem);
       const scenario = withSeed(loaded.scenario, seed);
       await openWithVariant(
@@ -100,6 +100,6 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
   };
 }
 
-export function withSeed(scenario: Scenario, seed: number | null): Scenario {
+function withSeed(scenario: Scenario, seed: number | null): Scenario {
   return seed === null ? scenario : { ...scenario, cluster: { ...scenario.cluster, seed } };
 }

@@ -3,6 +3,7 @@ import type { PageView } from '../layout';
 import type { UrlOptions } from './urlHash';
 
 export const FIRST_LESSON_ID = COURSE_LESSONS[0]?.id as string;
+export const DEFAULT_SCENARIO_ID = 'opening';
 
 /** Known before the first render. */
 export interface VisitInfo {
@@ -15,8 +16,11 @@ export interface VisitInfo {
 
 /** True for the bare URL or `#view=stage`, with no saved session. */
 export function isFirstVisit({ link, hasSavedSession }: VisitInfo): boolean {
-  return !hasSavedSession && isBareUrl(link.view === 'stage' ? { ...link, view: null } : link);
+  return !hasSavedSession && (isBareUrl(link) || isBareStageUrl(link));
 }
+
+export const isBareStageUrl = (link: UrlOptions): boolean =>
+  link.view === 'stage' && isBareUrl({ ...link, view: null });
 
 /** A link's own view wins, then a returning visitor's last view. A first visit opens Home, and other links the sandbox. */
 export function getInitialView(visit: VisitInfo): PageView {

@@ -17,7 +17,7 @@ const INTRO = '#view=stage&scenario=introduction';
 const FILE = readFileSync('public/scenarios/lost-decision.json', 'utf8');
 
 describe('the address', () => {
-  test('follows the lesson and the view, with one entry for each lesson', async () => {
+  test('follows the lesson and the view, with an entry for each lesson and for leaving a slide', async () => {
     const { session, history } = await tabAt(`${INTRO}&theme=dark`);
     await session.scenarios.openById('multi/hole-takeover');
     await session.scenarios.openById('multi/hole-takeover');
@@ -25,6 +25,7 @@ describe('the address', () => {
     session.layout.setState({ view: 'bench' });
     expect(history.hashes()).toEqual([
       `${INTRO}&theme=dark`,
+      '#view=stage&scenario=multi/hole-takeover&theme=dark',
       '#view=bench&scenario=multi/hole-takeover&theme=dark',
     ]);
   });

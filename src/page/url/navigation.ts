@@ -1,12 +1,18 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClusterSettings } from '../../scenario/format';
+import { toSavedPlaylist } from '../../session/playlist/savedPlaylist';
+import { afterLeaving, type WayBack } from '../course/wayBack';
+import type { PageView } from '../layout';
 import {
-  captureLocation,
-  type PageLocation,
+  type Bookmark,
+  capturePlace,
+  getRunPosition,
   type PageStores,
-  restoreLocation,
-} from './pageLocation';
+  type Place,
+  toPlace,
+} from './place';
 import { getPracticeUrlOptions } from './practiceLink';
-import { parseUrlOptions, type UrlOptions } from './urlHash';
+import { parseUrlOptions } from './urlHash';
 import {
   createHash,
   getDisplayUrlOptions,
@@ -14,15 +20,14 @@ import {
   hasContentOption,
   setHashView,
   showsRun,
+  withoutSlide,
 } from './urlOptions';
 
-/** The state stored with a browser history entry. */
-export interface HistoryEntry {
+/** The state stored with a browser history entry. It outlasts a reload. */
+export interface HistoryEntry extends Bookmark {
   readonly key: string;
-  /**
-   * A URL that reopens the entry's content if its own URL names none; null if there is no such URL.
-   */
-  readonly reopen: string | null;
+  /** The slide that was presented last. */
+  readonly wayBack?: Bookmark | null;
 }
 
 export interface BrowserHistory {
@@ -39,7 +44,7 @@ export interface BrowserHistory {
 interface NavigationOptions {
   readonly page: PageStores;
   readonly history: BrowserHistory;
-  follow(link: UrlOptions): Promise<void>;
+  open(place: Place): Promise<void>;
   /** The cluster of a built-in scenario as shipped, if it has been loaded. */
   originalCluster(id: string): ClusterSettings | undefined;
 }
@@ -52,6 +57,7 @@ export interface Navigation {
   start(open: () => Promise<void>): Promise<void>;
   /** Runs `open`, which must change the run or the screen before it returns, and adds a history entry. */
   visit<T>(open: () => T): T;
+  readonly wayBack: StoreApi<WayBack>;
   /** Returns to the previous view, and to the previous run if that changed with it. */
   undoViewChange(): Promise<void>;
   /** Calls back when the page has come to show its content at another URL. */
@@ -59,21 +65,26 @@ export interface Navigation {
 }
 
 export function createNavigation(options: NavigationOptions): Navigation {
-  const { page, history, follow, originalCluster } = options;
+  const { page, history, originalCluster } = options;
   const { session, layout, order, drafts } = page;
-  /** The page state of each history entry. Only the URLs survive a reload. */
-  const places = new Map<string, PageLocation>();
+  /** The place of each history entry. Only their bookmarks survive a reload. */
+  const places = new Map<string, Place>();
   let key = history.entry()?.key ?? history.newKey();
   /** False while the screen does not yet show the current entry. */
   let isSettled = false;
   let arrivals = Promise.resolve();
-  let lastLeft: PageLocation | undefined;
+  let lastLeft: Place | undefined;
+  let slideBookmark = history.entry()?.wayBack ?? null;
+  const wayBack = createStore<WayBack>(() => ({
+    slide: slideBookmark && toPlace(slideBookmark),
+    deck: null,
+  }));
   let undoViewChange = async () => {};
   let onArrive = () => {};
   /** The links that entries were opened with, once their runs have been changed. */
   const sharedLinks = new Map<string, string>();
 
-  /** Empty for content that has no URL: a file, a new run, an edited playlist. */
+  /** Empty for content that has no URL: a file, a new run, a playlist from a file. */
   function contentOptions(): readonly string[] {
     const { scenario, scenarioId } = session.store.getState();
     const { view, practice } = layout.getState();
@@ -82,26 +93,41 @@ export function createNavigation(options: NavigationOptions): Navigation {
     const { openId } = drafts.store.getState();
     if (openId !== null) return [`draft=${openId}`];
     const playlist = order.getState();
+    if (playlist?.name) return [`playlist=${playlist.name}`];
     if (scenarioId === null || (playlist && !playlist.lesson)) return [];
     return getScenarioUrlOptions(scenarioId, scenario.cluster, originalCluster(scenarioId));
   }
 
-  function address(): string {
+  function address(view = layout.getState().view): string {
     const { theme } = session.store.getState().preferences;
     const display = getDisplayUrlOptions(history.hash(), layout.getState(), theme);
-    return createHash(layout.getState().view, [...contentOptions(), ...display]);
+    return createHash(view, [...contentOptions(), ...display]);
   }
 
-  const entry = (): HistoryEntry => ({
+  function bookmark(view = layout.getState().view): Bookmark {
+    if (!showsRun(view)) return { reopen: address(view) };
+    const deck = order.getState();
+    const isNamed = contentOptions().length > 0;
+    return {
+      reopen: isNamed ? address(view) : (sharedLinks.get(key) ?? null),
+      deck: deck && toSavedPlaylist(deck),
+      position: getRunPosition(session.store.getState()),
+    };
+  }
+
+  const entry = (view?: PageView): HistoryEntry => ({
     key,
-    reopen:
-      contentOptions().length > 0 || !showsRun(layout.getState().view)
-        ? address()
-        : (sharedLinks.get(key) ?? null),
+    ...bookmark(view),
+    wayBack: slideBookmark,
   });
 
   function replace(hash: string): void {
     if (isSettled) history.replace(hash, entry());
+  }
+
+  /** Whoever copied the URL now would send another slide. */
+  function forgetSlide(): void {
+    if (parseUrlOptions(history.hash()).slide !== null) replace(withoutSlide(history.hash()));
   }
 
   function followDraft(): void {
@@ -109,12 +135,21 @@ export function createNavigation(options: NavigationOptions): Navigation {
       replace(address());
   }
 
-  function leave(): void {
+  /** @param view the view that is left, if the layout has changed already */
+  function leave(view = layout.getState().view): void {
     if (isSettled) {
-      lastLeft = captureLocation(page);
+      lastLeft = { ...capturePlace(page), view };
       places.set(key, lastLeft);
+      wayBack.setState((before) => afterLeaving(before, lastLeft as Place), true);
+      if (wayBack.getState().slide === lastLeft) slideBookmark = bookmark(view);
     }
     isSettled = false;
+  }
+
+  function push(hash: string): void {
+    isSettled = true;
+    key = history.newKey();
+    history.push(hash, entry());
   }
 
   /** Arrivals run in turn, so that a slow one cannot overwrite a later one. */
@@ -138,18 +173,15 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   async function reopen(known: HistoryEntry | null): Promise<void> {
-    const place = places.get(key);
-    const link = parseUrlOptions(history.hash());
-    if (place) await restoreLocation(page, place);
-    else if (!known || hasContentOption(link)) await follow(link);
-    else if (known.reopen !== null) await follow(parseUrlOptions(known.reopen));
+    const place = places.get(key) ?? getEntryPlace(parseUrlOptions(history.hash()), known);
+    if (place) await options.open(place);
     else
       session.notices.showToast('The file or run that was open here did not survive the reload.');
   }
 
-  async function returnTo(place: PageLocation): Promise<void> {
+  async function returnTo(place: Place): Promise<void> {
     isSettled = false;
-    await openLocation(() => restoreLocation(page, place));
+    await openLocation(() => options.open(place));
     replace(address());
   }
 
@@ -169,10 +201,22 @@ export function createNavigation(options: NavigationOptions): Navigation {
     const place = isSettled ? undefined : lastLeft;
     undoViewChange = async () => (place ? returnTo(place) : layout.setState({ view: before.view }));
     // A URL without a hash is left unchanged, because people bookmark it for the page itself.
-    replace(history.hash() && setHashView(history.hash(), view));
+    const hash = history.hash() && setHashView(withoutSlide(history.hash()), view);
+    if (!isSettled || before.view !== 'stage') return replace(hash);
+    // However a slide is left, Back returns to it.
+    history.replace(history.hash(), entry('stage'));
+    leave('stage');
+    push(hash);
+    onArrive();
   });
   layout.subscribe((now, before) => now.practice !== before.practice && replace(address()));
-  order.subscribe((now, before) => now?.file !== before?.file && replace(address()));
+  order.subscribe((now, before) => {
+    if (now?.file !== before?.file) replace(address());
+    else if (now?.at !== before?.at) forgetSlide();
+  });
+  session.store.subscribe(({ lesson }, before) => {
+    if (lesson.slide !== before.lesson.slide) forgetSlide();
+  });
   session.store.subscribe(({ scenarioId }, before) => {
     // The URL follows a lesson from one of its scenarios to the next.
     if (scenarioId !== before.scenarioId && order.getState()?.lesson)
@@ -191,24 +235,27 @@ export function createNavigation(options: NavigationOptions): Navigation {
   });
 
   return {
-    start: openLocation,
+    async start(open) {
+      await openLocation(open);
+      // A link may have been entered meanwhile.
+      await arrivals;
+    },
+    wayBack,
     undoViewChange: () => undoViewChange(),
     onArrive(listener) {
       onArrive = listener;
     },
     visit(open) {
       const wasSettled = isSettled;
-      const before = wasSettled ? entry().reopen : null;
+      const before = wasSettled ? bookmark().reopen : null;
+      replace(history.hash());
       leave();
       try {
         const opened = open();
         isSettled = true;
         // Restarting what is open needs no entry of its own.
         if (before === address()) replace(before);
-        else {
-          key = history.newKey();
-          history.push(address(), entry());
-        }
+        else push(address());
         onArrive();
         return opened;
       } catch (error) {
@@ -217,4 +264,12 @@ export function createNavigation(options: NavigationOptions): Navigation {
       }
     },
   };
+}
+
+/** The place of a history entry with this URL; null if its content was only in memory. */
+export function getEntryPlace(link: Place, entry: HistoryEntry | null): Place | null {
+  if (!entry) return link;
+  const { deck = null, position = null } = entry;
+  if (hasContentOption(link)) return { ...link, deck, position };
+  return entry.reopen === null && deck ? { ...link, deck } : toPlace(entry);
 }

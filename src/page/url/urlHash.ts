@@ -35,6 +35,12 @@ export interface UrlOptions {
   readonly run: string | null;
   /** An encoded playlist, as created by the slide overview. */
   readonly order: string | null;
+  /** The name of a ready-made playlist. */
+  readonly playlist: string | null;
+  /** Numbered from 1, as in the overview of the lesson or playlist. */
+  readonly slide: number | null;
+  /** How often Next has changed that slide's figure. */
+  readonly step: number | null;
   /** The id of a draft in this browser. */
   readonly draft: string | null;
   /** With `view=practice`: a problem's id or kind, or a table of votes. */
@@ -54,7 +60,7 @@ export const parseSpeakerPairId = (hash: string): string | null =>
 /** Whether the URL asks to follow the files of `paxoscope watch`. */
 export const hasWatchOption = (hash: string): boolean => /^#(.*&)?watch(&|$)/.test(hash);
 
-const MAX_HASH_LENGTH = 40_000;
+export const MAX_HASH_LENGTH = 40_000;
 const MAX_SEED = 0xffff_ffff;
 
 /** Ignores invalid options. */
@@ -72,11 +78,14 @@ export function parseUrlOptions(hash: string): UrlOptions {
     full: parsePanelName(parameters.get('full') ?? '') ?? null,
     view:
       PAGE_VIEWS.find((view) => view === parameters.get('view')) ??
-      (parameters.has('order') ? 'stage' : null),
+      (['order', 'playlist', 'slide'].some((name) => parameters.has(name)) ? 'stage' : null),
     paused: parameters.has('paused'),
     lines: parameters.get('lines'),
     run: parameters.get('run'),
     order: parameters.get('order'),
+    playlist: /^[\w-]{1,80}$/.exec(parameters.get('playlist') ?? '')?.[0] ?? null,
+    slide: parseCount(parameters.get('slide')),
+    step: parseCount(parameters.get('step')),
     draft: parameters.get('draft'),
     problem: parameters.get('problem'),
     table: parameters.get('table'),
@@ -86,6 +95,9 @@ export function parseUrlOptions(hash: string): UrlOptions {
 /** The raw options of a URL hash: `seed=3`, `paused`. */
 export const splitHashOptions = (hash: string): readonly string[] =>
   repairHash(hash).split('&').filter(Boolean);
+
+const parseCount = (text: string | null): number | null =>
+  /^[1-9]\d{0,5}$/.test(text ?? '') ? Number(text) : null;
 
 function findOption<V>(choices: readonly { readonly value: V }[], text: string | null): V | null {
   return choices.find(({ value }) => value === text)?.value ?? null;

@@ -5,8 +5,8 @@ import type { PageLayout, PageView } from '../layout';
 import { parseUrlOptions, splitHashOptions, type UrlOptions } from './urlHash';
 
 /** Whether a link names content to open, rather than only display options. */
-export const hasContentOption = ({ scenario, run, order, draft }: UrlOptions): boolean =>
-  [scenario, run, order, draft].some((option) => option !== null);
+export const hasContentOption = ({ scenario, run, order, playlist, draft }: UrlOptions): boolean =>
+  [scenario, run, order, playlist, draft].some((option) => option !== null);
 
 /** Whether a link opens a new sandbox run. */
 export const opensNewSandbox = (link: UrlOptions): boolean =>
@@ -45,6 +45,12 @@ export const setHashView = (hash: string, view: PageView): string =>
     view,
     splitHashOptions(hash).filter((option) => nameOf(option) !== 'view'),
   );
+
+/** The same URL hash, for whichever slide is shown. */
+export const withoutSlide = (hash: string): string =>
+  `#${splitHashOptions(hash)
+    .filter((option) => !/^(slide|step)=/.test(option))
+    .join('&')}`;
 
 export const createHash = (view: PageView, options: readonly string[]): string =>
   `#${[`view=${view}`, ...options].join('&')}`;

@@ -1,6 +1,10 @@
 import { ContextMenu } from 'radix-ui';
 import { type ReactElement, type SyntheticEvent, useRef, useState } from 'react';
-import { CommandMenuItems, ContextMenuContent } from '../../page/components/CommandContextMenu';
+import {
+  CommandMenuItems,
+  ContextMenuContent,
+  ContextMenuTrigger,
+} from '../../page/components/CommandContextMenu';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
 import { type ClusterMenuTarget, getClusterMenu, readMenuTarget } from './clusterMenu';
@@ -35,9 +39,9 @@ export function ClusterContextMenu({ children }: { children: ReactElement }) {
 
   return (
     <ContextMenu.Root modal={false} open={target !== null} onOpenChange={onOpenChange}>
-      <ContextMenu.Trigger asChild onContextMenu={onPress} onPointerDown={onPress}>
+      <ContextMenuTrigger onContextMenu={onPress} onPointerDown={onPress}>
         {children}
-      </ContextMenu.Trigger>
+      </ContextMenuTrigger>
       <ContextMenu.Portal>{target && <ClusterMenuContent target={target} />}</ContextMenu.Portal>
     </ContextMenu.Root>
   );

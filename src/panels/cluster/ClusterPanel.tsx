@@ -5,19 +5,17 @@ import { ServerRolesView } from '../inspector/ServerRolesView';
 import { ClusterCanvas } from './ClusterCanvas';
 import { ClusterContextMenu } from './ClusterContextMenu';
 import { NetworkToolbar } from './NetworkToolbar';
-import { useLongPressGuard } from './useLongPressGuard';
 import './clusterPanel.css';
 
 /** Shows the servers on a ring and the messages between them. */
 export function ClusterPanel() {
   const expandedServer = useSession(getExpandedServer);
-  const guard = useLongPressGuard();
   return (
     <Panel name="Cluster" tools={<NetworkToolbar />}>
       <div className="cluster">
         <div className="cluster-halves">
           <ClusterContextMenu>
-            <div className="cluster-area" {...guard}>
+            <div className="cluster-area">
               <ClusterCanvas />
             </div>
           </ClusterContextMenu>

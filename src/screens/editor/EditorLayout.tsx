@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import { findExercisePath } from '../../page/drafts/recordDraft';
 import { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
@@ -9,12 +9,18 @@ import './lessonEditor.css';
 
 /** @param menu the commands for the whole run */
 export function EditorLayout({ menu }: { readonly menu: ReactNode }): ReactElement {
-  const draft = useLessonDraft();
+  const { store } = usePageSession();
+  // An empty run starts in action mode, because there is nothing to highlight yet.
+  const [isActing, setActing] = useState(() => {
+    const { length, scenario } = store.getState();
+    return length === 0 && scenario.script.length === 0;
+  });
+  const draft = useLessonDraft(isActing);
   useStepByEvents();
   useLoadAllSlides();
   return (
     <section className="editor" aria-label="Lesson">
-      <SlideEditor draft={draft} />
+      <SlideEditor draft={draft} isActing={isActing} setActing={setActing} />
       <LessonOutline draft={draft} menu={menu} />
     </section>
   );

@@ -14,13 +14,21 @@ import { DrawingMenus } from './DrawingMenus';
 import { EventLine } from './EventLine';
 import { SlideExtrasEditor } from './SlideExtrasEditor';
 import { DiagramSelect, SlidePreview } from './SlidePreview';
+import { useCaptionFocus } from './useCaptionFocus';
 import '../../slides/presentation.css';
+
+interface SlideEditorProps {
+  readonly draft: ReturnType<typeof useLessonDraft>;
+  /** Whether clicks act on the cluster, instead of highlighting. */
+  readonly isActing: boolean;
+  setActing(isActing: boolean): void;
+}
 
 /**
  * Edits the slide at the cursor in place: its text is typed where it will appear, and clicking an
  * item highlights it.
  */
-export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLessonDraft> }) {
+export function SlideEditor({ draft, isActing, setActing }: SlideEditorProps) {
   const { slide, write, writeQuestion } = draft;
   const [previewed, setPreviewed] = useState<DraftPosition | null>(null);
   const question = draft.questions.find((one) => previewed && isSameSlidePosition(one, previewed));
@@ -29,11 +37,7 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
   const text = question?.question ?? slide.text;
   const { playback, store } = usePageSession();
   const hasClients = useSession(({ scenario }) => scenario.cluster.clerks > 0);
-  // An empty run starts in action mode, because there is nothing to highlight yet.
-  const [isActing, setActing] = useState(() => {
-    const { length, scenario } = store.getState();
-    return length === 0 && scenario.script.length === 0;
-  });
+  const caption = useCaptionFocus();
 
   /** PageDown and PageUp step through events without leaving the text field. */
   function onKeyDown(event: KeyboardEvent): void {
@@ -47,6 +51,7 @@ export function SlideEditor({ draft }: { readonly draft: ReturnType<typeof useLe
     <div className="editor-slide presentation">
       <EventLine />
       <textarea
+        ref={caption}
         className="presentation-caption editor-caption"
         data-large-text
         aria-label={question ? 'Text of the question' : 'Caption'}

@@ -68,7 +68,7 @@ test('the preview of a new lesson is what will be presented', async () => {
     await act(() => session.actions.perform({ type: 'call', node: 1, request }, 'Start'));
     diagrams.push(now.preview.display.options.diagrams.join(' '));
   }
-  expect(diagrams).toEqual(['cluster', 'timeline log']);
+  expect(diagrams).toEqual(['cluster', 'cluster log']);
   await act(() => now.draft.write({ ...now.draft.slide, text: 'Two instances.' }));
   const { scenario } = await recordDraftAsLesson(session, session.draft.getState());
   expect(now.preview.display.options).toEqual(resolveSlideOptions(scenario, { slide: 0 }));

@@ -3,8 +3,7 @@ import { useStore } from 'zustand';
 import { ScreenDialogs } from '../../dialogs/share/ScreenDialogs';
 import { browserFrameScheduler } from '../../page/browser';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
-import { type CoursePlace, findPlaceToContinue } from '../../page/course/coursePlace';
-import { useCourseProgress } from '../../page/course/useCourseProgress';
+import { useContinue } from '../../page/course/useContinue';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { createHash } from '../../page/url/urlOptions';
@@ -16,14 +15,11 @@ import './home.css';
 
 const START = 'Start the course';
 
-const describePlace = ({ lesson, slide }: CoursePlace): string =>
-  `Lesson ${lesson.number}${slide > 0 ? `, slide ${slide + 1}` : ''}: ${lesson.title}`;
-
 /** The first screen: what this is, a running cluster, and the course. */
 export function Home(): ReactElement {
-  const { openInView, openLesson } = useSessionPart('scenarios');
+  const { openInView } = useSessionPart('scenarios');
   const { homeRequest, continueInSandbox } = useSessionPart('screens');
-  const place = findPlaceToContinue(useCourseProgress());
+  const place = useContinue();
   const [run] = useState(() => createLiveRun(browserFrameScheduler));
   const page = useRef<HTMLElement>(null);
   const course = useRef<HTMLElement>(null);
@@ -56,9 +52,7 @@ export function Home(): ReactElement {
                 type="button"
                 className="button button-primary button-large"
                 aria-describedby={place ? 'hero-note' : undefined}
-                onClick={() =>
-                  void (place ? openLesson(place) : openInView(FIRST_LESSON_ID, 'stage'))
-                }
+                onClick={() => void (place ? place.go() : openInView(FIRST_LESSON_ID, 'stage'))}
               >
                 <span className="hero-start" data-longest={START}>
                   {place ? 'Continue' : START}
@@ -74,7 +68,7 @@ export function Home(): ReactElement {
               </button>
             </div>
             <small id="hero-note">
-              {place ? describePlace(place) : 'For students and lecturers. Runs in your browser.'}
+              {place?.description ?? 'For students and lecturers. Runs in your browser.'}
             </small>
           </div>
           <ErrorBoundary name="The live cluster">

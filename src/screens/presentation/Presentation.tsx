@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
 import {
   INITIAL_PRESENTATION_UI,
@@ -28,6 +28,7 @@ import { SlideAnnouncer } from './SlideAnnouncer';
 import { SlideCodeDialog } from './SlideCodeDialog';
 import { SlideHeading } from './SlideHeading';
 import { usePresentationKeys } from './usePresentationKeys';
+import { useRestingPointer } from './useRestingPointer';
 import { useSpeakerWindow } from './useSpeakerWindow';
 import '../../slides/presentation.css';
 
@@ -60,7 +61,7 @@ export function Presentation() {
   const isCodeOpen = useStore(uiStore, ({ sheet }) => sheet === 'pseudocode');
   const dialog = useSession(({ form }) => form?.kind);
   usePresentationKeys(presentation);
-  useClearHoverOnStep();
+  useRestingPointer();
   const logReplacement =
     expandedServer === null ? null : <DownloadedRolesView server={expandedServer} />;
   const options = useMemo(() => ({ ...display.options, diagrams }), [display.options, diagrams]);
@@ -118,14 +119,4 @@ function BlankScreen({ presentation: { ui } }: { readonly presentation: Presenta
       onClick={() => ui.setState({ isBlank: false })}
     />
   );
-}
-
-/**
- * Clears the hover after each step, because a different item may now be under a resting pointer.
- */
-function useClearHoverOnStep(): void {
-  const hover = useSessionPart('hover');
-  const snapshot = useSession((state) => state.snapshot);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the snapshot changes
-  useEffect(() => hover(null), [hover, snapshot]);
 }

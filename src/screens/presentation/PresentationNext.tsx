@@ -56,7 +56,7 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const { goToSlide } = useSessionPart('lessonPlayer');
   const playlist = useStore(useSessionPart('order'));
   const isEmbedded = useEmbeddedIn() !== null;
-  const wayBack = useReturnToLesson();
+  const wayBack = useReturnToLesson('link');
 
   const restart: NextOption = { label: 'From the beginning', go: () => goToSlide(0) };
   if (isEmbedded) return [restart];

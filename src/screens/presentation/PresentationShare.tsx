@@ -1,13 +1,18 @@
+import { SlideImageSection } from '../../dialogs/share/image-export/SlideImageSection';
 import { LinkAndEmbed } from '../../dialogs/share/LinkAndEmbed';
-import { useSessionPart } from '../../page/hooks/useSession';
+import { usePageSession } from '../../page/hooks/useSession';
 import { Dialog } from '../../ui/Dialog';
+import { useSlideProgress } from './useSlideProgress';
 
-/** The part of the sandbox's Share dialog that applies to slides. */
+/** A link, an embed and an image of the current slide. */
 export function PresentationShare() {
-  const openForm = useSessionPart('openForm');
+  const { openForm, order, store } = usePageSession();
+  const { title } = order.getState() ?? store.getState().scenario;
+  const { slide } = useSlideProgress();
   return (
     <Dialog title="Share" onClose={() => openForm(null)}>
       <LinkAndEmbed />
+      <SlideImageSection title={title} number={Math.max(0, slide) + 1} />
     </Dialog>
   );
 }

@@ -1,8 +1,8 @@
 import type { SlotFacts } from '../../check/recordFacts';
 import { forEachEntry } from '../../lib/intMap';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
-import { formatList } from '../../paxos/ruleText';
-import { formatShortEntry } from '../../paxos/valueLabels';
+import { formatList, formatShortValue } from '../../paxos/ruleText';
+import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { Step } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
@@ -71,4 +71,4 @@ function notProposed({ world }: Snapshot, pending: readonly Step[]): string | nu
   return waiting ? `${formatAddress(waiting.address)} is still waiting for a reply.` : null;
 }
 
-const quoted = (value: string): string => `“${formatShortEntry(value)}”`;
+const quoted = (value: string): string => `“${formatShortValue(getLogEntryLabel(value).text)}”`;

@@ -3,6 +3,7 @@ import type { Scenario } from '../../scenario/format';
 import type { PlaylistSituation } from '../lesson/lessonMoves';
 import type { SessionState } from '../state';
 import { countFigureSteps, getRunSlideAt, isRunSlide, type LoadedSlide } from './playlistSlides';
+import type { SavedPlaylist } from './savedPlaylist';
 
 /** The slides of a lecture: one whole lesson, or a selection from several. */
 export interface LoadedPlaylist {
@@ -10,17 +11,11 @@ export interface LoadedPlaylist {
   readonly slides: readonly LoadedSlide[];
 }
 
-/** The text of the playlist file and the index of the current slide. */
-export interface SavedPlaylist {
-  readonly file: string;
-  readonly at: number;
-}
-
 export interface ActivePlaylist extends LoadedPlaylist, SavedPlaylist {
   /** The id of the course lesson, if the playlist is that lesson's own deck. */
   readonly lesson?: string;
-  /** Read it with `getFigureStep`. */
-  readonly figureStep?: number;
+  /** In an embed: the deck that the slides are from, and the index of the first one there. */
+  readonly excerptOf?: { readonly deck: ActivePlaylist | null; readonly offset: number };
 }
 
 export type PlaylistStore = StoreApi<ActivePlaylist | null>;

@@ -49,12 +49,29 @@ export async function capturePanel(
 }
 
 /** Captures a whole element, without title or caption. */
-export async function captureElement(element: Element, captions: ImageCaptions): Promise<SvgImage> {
+export async function captureElement(
+  element: Element,
+  captions: ImageCaptions,
+  part: Partial<Pick<HtmlToSvgContext, 'area' | 'controls'>> = {},
+): Promise<SvgImage> {
   const patterns = createStripePatterns();
-  const area = element.getBoundingClientRect();
-  const drawn = htmlToSvg(element, { patterns, area, ascentOf: createTextMeasurer().ascentOf });
+  const { area = element.getBoundingClientRect() } = part;
+  const { ascentOf } = createTextMeasurer();
+  const drawn = htmlToSvg(element, { ...part, patterns, area, ascentOf });
   const theme = readImageTheme(getComputedStyle(document.documentElement));
   return toSvgImage(createFragment(area, drawn), captions, theme, patterns);
+}
+
+/** Captures the slide on the screen. Its buttons are content, such as a question's options. */
+export function captureSlide(captions: ImageCaptions): Promise<SvgImage> {
+  const slide = document.querySelector('.app > .presentation');
+  const controls = slide?.querySelector('.presentation-controls');
+  if (!slide || !controls) throw new Error('no slide is shown');
+  const { x, y, width } = slide.getBoundingClientRect();
+  return captureElement(slide, captions, {
+    area: new DOMRect(x, y, width, controls.getBoundingClientRect().top - y),
+    controls: 'dialog, .presentation-controls, .presentation-offer',
+  });
 }
 
 async function toSvgImage(

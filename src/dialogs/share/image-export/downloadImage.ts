@@ -1,6 +1,12 @@
 import { createExportFileName } from '../../../page/saving/sessionExport';
 import { downloadFile } from '../../../ui/downloadFile';
-import { captureElement, capturePanel, type ExportablePanel, type SvgImage } from './captureImage';
+import {
+  captureElement,
+  capturePanel,
+  captureSlide,
+  type ExportablePanel,
+  type SvgImage,
+} from './captureImage';
 import type { ImageCaptions } from './imageLayout';
 import { svgToPng } from './svgToPng';
 
@@ -24,6 +30,15 @@ export async function downloadElementImage(
   captions: ImageCaptions,
 ): Promise<void> {
   await save(await captureElement(element, captions), `${name} ${captions.title}`, format);
+}
+
+export async function downloadSlideImage(
+  name: string,
+  format: ImageFormat,
+  title: string,
+): Promise<void> {
+  const image = await captureSlide({ title, subtitle: name, narration: '' });
+  await save(image, `${name} ${title}`, format);
 }
 
 async function save(image: SvgImage, title: string, format: ImageFormat): Promise<void> {

@@ -10,6 +10,8 @@ export interface HtmlToSvgContext {
   readonly patterns: StripePatterns;
   /** The visible area. Elements outside it are skipped. */
   readonly area: DOMRect;
+  /** A selector for what is left out. By default, all buttons. */
+  readonly controls?: string;
   /** The baseline's distance from the top of a line, as a fraction of the line's height. */
   ascentOf(style: CSSStyleDeclaration): number;
 }
@@ -26,7 +28,7 @@ export function htmlToSvg(
   const style = getComputedStyle(element);
   const box = element.getBoundingClientRect();
   const isHidden = style.display === 'none' || style.visibility === 'hidden';
-  if (isHidden || element.localName === 'button') return [];
+  if (isHidden || element.matches(context.controls ?? 'button')) return [];
   if (style.display === 'contents')
     return [...element.childNodes].flatMap((node) => convertNode(node, element, context, limit));
   if (!isInView(box, context.area)) return [];

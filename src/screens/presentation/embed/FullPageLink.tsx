@@ -1,10 +1,45 @@
 import { ExternalLink } from 'lucide-react';
+import { type ReactElement, useState } from 'react';
+import { usePageSession } from '../../../page/hooks/useSession';
 import { getFullPageHash } from '../../../page/url/embedOptions';
+import { getOwnUrl } from '../../../page/url/pageUrl';
+import { encodePlaceLink } from '../../../page/url/placeLink';
+import { getDisplayUrlOptions } from '../../../page/url/urlOptions';
+import { onPlainClick } from '../../../ui/onPlainClick';
 
-/** Opens the embedded lesson or sandbox in a tab of its own. */
-export function FullPageLink() {
+/** Continues the embedded lesson or sandbox in a tab of its own. */
+export function FullPageLink(): ReactElement {
+  const page = usePageSession();
+  const [hash, setHash] = useState(() => getFullPageHash(location.hash));
+
+  /** Also runs on hover and focus, for the browser's own ways to open or copy a link. */
+  async function update(): Promise<string | null> {
+    const link = await encodePlaceLink(page);
+    if (!link.ok) return null;
+    const { theme } = page.store.getState().preferences;
+    const display = getDisplayUrlOptions(location.hash, page.layout.getState(), theme);
+    const current = [link.hash, ...display].join('&');
+    setHash(current);
+    return current;
+  }
+
+  async function open(): Promise<void> {
+    const current = await update();
+    if (!current)
+      page.notices.showToast('This run is too large for a link, so the tab starts over.');
+    window.open(getOwnUrl(current ?? getFullPageHash(location.hash)), '_blank', 'noopener');
+  }
+
   return (
-    <a className="embed-link" href={getFullPageHash(location.hash)} target="_blank" rel="noopener">
+    <a
+      className="embed-link"
+      href={hash}
+      target="_blank"
+      rel="noopener"
+      onPointerEnter={() => void update()}
+      onFocus={() => void update()}
+      onClick={onPlainClick(() => void open())}
+    >
       Open <span className="embed-link-place">in Paxoscope</span>{' '}
       <ExternalLink role="img" aria-label="(new tab)" />
     </a>

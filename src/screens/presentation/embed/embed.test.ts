@@ -120,12 +120,12 @@ describe('the snippet', () => {
     'of %s opens the same slides',
     async (options) => {
       const { session } = await openTestPage(`view=stage&${options}`);
-      const choices = await getEmbedChoices(session, null);
+      const choices = await getEmbedChoices(session);
       const { scenario, lesson } = session.store.getState();
       const opened = await embed(choices[0].options);
       expect(opened.slides).toHaveLength(session.order.getState()?.slides.length ?? lesson.slides);
       expect(opened.session.store.getState().scenario.cluster).toEqual(scenario.cluster);
-      for (const exercise of choices.slice(2, -1)) {
+      for (const exercise of choices.slice(2, -2)) {
         const { slides } = await embed(exercise.options);
         expect(slides.every((slide) => slide.scenario.challenge)).toBe(true);
       }

@@ -22,7 +22,10 @@ export async function openEmbed(page: PageSession, range: string | null): Promis
   const playlist = await getCurrentPlaylist(page);
   const slides = selectSlides(page, playlist, range);
   if (typeof slides === 'string') return toRangeProblem(range ?? '', slides);
-  if (slides.length > 0) startPlaylist(page, { title: playlist.title, slides });
+  const [first] = slides;
+  if (!first) return null;
+  const excerptOf = { deck: page.order.getState(), offset: playlist.slides.indexOf(first) };
+  startPlaylist(page, { title: playlist.title, slides }, excerptOf);
   return null;
 }
 

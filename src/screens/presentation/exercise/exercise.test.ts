@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { openTestPage } from '../../../app/createPageSession.testkit';
+import { createPlace } from '../../../page/url/place';
 import { getBundledExercises } from '../../../scenario/exercise/bundledExercises.testkit';
 import { playSteps } from '../../../scenario/exercise/exercise';
 import {
@@ -101,7 +102,7 @@ describe('an attempt', () => {
     const { session, attempt, press, returnToLesson } = await open(MANUAL_EXERCISE);
     press('Crash', 'S2');
     returnToLesson();
-    await session.sharing.openRun((await session.sharing.share()).text);
+    await session.scenarios.follow(createPlace({ run: (await session.sharing.share()).text }));
     expect(attempt().actions).toBe(1);
   });
 

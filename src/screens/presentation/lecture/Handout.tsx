@@ -1,6 +1,6 @@
 import { formatList } from '../../../paxos/ruleText';
 import { formatActionCount } from '../../../scenario/exercise/attempt';
-import type { Challenge } from '../../../scenario/format/types';
+import type { ActionVerb, Challenge } from '../../../scenario/format/types';
 import type { QuizQuestion } from '../../../session/lesson/questions';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import {
@@ -14,6 +14,34 @@ import { TextSlideBody } from './TextSlideBody';
 import './handout.css';
 
 const letterOf = (option: number) => 'ABCDEFGHI'[option];
+
+/** Completes “You may …”. */
+const ACTION_LABELS: Readonly<Record<ActionVerb, string>> = {
+  start: 'propose values',
+  done: 'call Done',
+  call: 'send requests',
+  workload: 'start a workload',
+  propose: 'propose values',
+  kill: 'crash servers',
+  restart: 'restart servers',
+  pause: 'pause servers',
+  resume: 'resume servers',
+  partition: 'partition the network',
+  heal: 'heal the network',
+  deaf: 'block requests to a server',
+  hear: 'unblock requests',
+  cut: 'cut links',
+  mend: 'heal links',
+  network: 'change the network conditions',
+  broken: 'enable bugs',
+  drop: 'drop messages',
+  deliver: 'deliver messages',
+  duplicate: 'duplicate messages',
+  hold: 'delay messages',
+  release: 'release messages',
+  fire: 'let timers expire',
+  reconfigure: 'change the configuration',
+};
 
 /** A question or an exercise. Each kind is numbered from 1. */
 interface Numbered<Task> {
@@ -139,7 +167,8 @@ function Question({ task: { question, options }, slide, number }: Numbered<QuizQ
 function Exercise({ task: { allow, par }, number }: Numbered<Challenge>) {
   return (
     <section className="handout-exercise">
-      <b>Exercise {number}.</b> Start from this diagram. Allowed actions: {formatList(allow)}.
+      <b>Exercise {number}.</b> Start from this diagram. You may{' '}
+      {formatList(allow.map((verb) => ACTION_LABELS[verb]))}.
       {par !== undefined && ` It can be done in ${formatActionCount(par)}.`}
     </section>
   );

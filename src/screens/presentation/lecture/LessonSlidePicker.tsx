@@ -1,7 +1,9 @@
 import { Plus } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { getCourseSections, getScenarioGroups } from '../../../page/course/catalogueSections';
-import { loadLessonSlides } from '../../../page/course/playlists';
+import { loadDraftSlides, loadLessonSlides } from '../../../page/course/playlists';
+import { isPlaylistDraft } from '../../../page/drafts/draftStorage';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../../page/url/initialView';
 import { findLesson } from '../../../scenario/course/course';
@@ -9,12 +11,15 @@ import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import { isRunSlide, type LoadedSlide } from '../../../session/playlist/playlistSlides';
 import { SlideText, SlideThumbnail } from './SlideThumbnail';
 
+/** Tells a draft's id from a scenario's. */
+const DRAFT = 'draft:';
+
 interface LessonSlidePickerProps {
   readonly playlist: LoadedPlaylist;
   onAdd(slides: readonly LoadedSlide[]): void;
 }
 
-/** Lists the slides of any built-in lesson, for adding to a playlist singly or all at once. */
+/** Lists the slides of a built-in lesson or a draft, for adding to a playlist singly or all at once. */
 export function LessonSlidePicker({ playlist, onAdd }: LessonSlidePickerProps) {
   const session = usePageSession();
   const groups = useLessonGroups();
@@ -29,7 +34,10 @@ export function LessonSlidePicker({ playlist, onAdd }: LessonSlidePickerProps) {
     let isCurrent = true;
     setSlides([]);
     setError('');
-    loadLessonSlides(session, playlist, id).then(
+    const draft = session.drafts.store.getState().all.find((one) => DRAFT + one.id === id);
+    const load = async () =>
+      draft ? loadDraftSlides(playlist, draft.text) : loadLessonSlides(session, playlist, id);
+    load().then(
       (found) => isCurrent && setSlides(found),
       ({ message }: Error) => isCurrent && setError(message),
     );
@@ -84,13 +92,19 @@ export function LessonSlidePicker({ playlist, onAdd }: LessonSlidePickerProps) {
   );
 }
 
-/** The course's lessons, then every other scenario that has slides. */
+/** The user's lessons, the course's, and every other scenario that has slides. */
 function useLessonGroups() {
-  const { catalogue } = usePageSession().scenarios;
-  return useMemo(() => {
+  const { scenarios, drafts } = usePageSession();
+  const { catalogue } = scenarios;
+  const all = useStore(drafts.store, (state) => state.all);
+  const builtIn = useMemo(() => {
     const others = catalogue.filter(({ id, beats }) => beats && !findLesson(id));
-    return [...getCourseSections(catalogue), ...getScenarioGroups(others)].filter(
-      ({ entries }) => entries.length > 0,
-    );
+    return [...getCourseSections(catalogue), ...getScenarioGroups(others)];
   }, [catalogue]);
+  const own = all
+    .filter((draft) => draft.slides > 0 && !isPlaylistDraft(draft))
+    .map(({ id, title }) => ({ id: DRAFT + id, title }));
+  return [{ title: 'Your drafts', entries: own }, ...builtIn].filter(
+    ({ entries }) => entries.length > 0,
+  );
 }

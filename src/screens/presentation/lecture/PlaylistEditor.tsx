@@ -8,10 +8,11 @@ import {
   useState,
 } from 'react';
 import { flushSync } from 'react-dom';
-import { updatePlaylist } from '../../../page/course/playlists';
+import { normalizeKeyPress } from '../../../page/commands/command';
+import { serializePlaylist, updatePlaylist } from '../../../page/course/playlists';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../scenario/format/limits';
-import { MAX_PLAYLIST_SLIDES } from '../../../scenario/format/playlist';
+import { decodePlaylist, MAX_PLAYLIST_SLIDES } from '../../../scenario/format/playlist';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import { isRunSlide, startsNewRun, type TextSlide } from '../../../session/playlist/playlistSlides';
 import { LessonSlidePicker } from './LessonSlidePicker';
@@ -45,7 +46,7 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
   const dragged = useRef<readonly number[]>(null);
   const [dropBefore, setDropBefore] = useState<number | null>(null);
   const [insertBefore, setInsertBefore] = useState<number | null>(null);
-  const [isTooLong, setTooLong] = useState(false);
+  const [refusal, setRefusal] = useState<string | null>(null);
   const { title, slides } = playlist;
   const { length } = slides;
   const insertAt = Math.min(insertBefore ?? length, length);
@@ -130,19 +131,21 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
   function onKeyDown(event: KeyboardEvent): void {
     // Text fields have their own Delete and Undo.
     if ((event.target as Element).matches('textarea, input:not([type="checkbox"])')) return;
-    const key = `${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${event.key.toLowerCase()}`;
-    if (key === 'delete' || key === 'backspace') remove(selected);
-    else if (key === 'ctrl+y' || (key === 'ctrl+z' && event.shiftKey)) redo();
-    else if (key === 'ctrl+z') undo();
+    const key = normalizeKeyPress(event);
+    if (key === 'Delete' || key === 'Backspace') remove(selected);
+    else if (key === 'Ctrl+y' || key === 'Ctrl+Shift+z') redo();
+    else if (key === 'Ctrl+z') undo();
     else return;
     event.preventDefault();
   }
 
   function add(added: Slides): void {
-    setTooLong(length + added.length > MAX_PLAYLIST_SLIDES);
-    if (length + added.length > MAX_PLAYLIST_SLIDES) return;
+    const next = slides.toSpliced(insertAt, 0, ...added);
+    const reason = findSizeProblem({ title, slides: next });
+    setRefusal(reason);
+    if (reason) return;
     if (insertAt < length) setInsertBefore(insertAt + added.length);
-    edit(slides.toSpliced(insertAt, 0, ...added));
+    edit(next);
     getRow(insertAt)?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -283,11 +286,19 @@ export function PlaylistEditor({ playlist }: { readonly playlist: LoadedPlaylist
             onChange={setInsertBefore}
           />
         </div>
-        {isTooLong && <p role="alert">A playlist holds at most {MAX_PLAYLIST_SLIDES} slides.</p>}
+        {refusal && <p role="alert">{refusal}</p>}
         <LessonSlidePicker playlist={playlist} onAdd={add} />
       </div>
     </div>
   );
+}
+
+/** Why a playlist could not be opened again, or null. Each slide of a draft includes its lesson. */
+function findSizeProblem(playlist: LoadedPlaylist): string | null {
+  if (playlist.slides.length > MAX_PLAYLIST_SLIDES)
+    return `A playlist holds at most ${MAX_PLAYLIST_SLIDES} slides.`;
+  const decoded = decodePlaylist(serializePlaylist(playlist));
+  return decoded.ok ? null : `These slides cannot be added: ${decoded.reason}.`;
 }
 
 interface IconButtonProps {

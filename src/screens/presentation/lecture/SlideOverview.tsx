@@ -1,9 +1,11 @@
 import { ListOrdered, Presentation, Printer } from 'lucide-react';
 import { type KeyboardEvent, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import {
   formatPresentationTooltip,
   type PresentationContext,
 } from '../../../page/commands/presentationCommands';
+import { estimatePlaylistMinutes, LENGTH_METHOD } from '../../../page/course/courseLength';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import type { LoadedPlaylist } from '../../../session/playlist/playlistPlayer';
 import { startsNewRun } from '../../../session/playlist/playlistSlides';
@@ -23,11 +25,16 @@ interface SlideOverviewProps {
 export function SlideOverview({ playlist, presentation, onClose }: SlideOverviewProps) {
   const [isArranging, setArranging] = useState(false);
   const { title, slides } = playlist;
+  const draft = useStore(useSessionPart('drafts').store, ({ all, openId }) =>
+    all.find(({ id }) => id === openId),
+  );
   return (
     <Dialog title={title} className="overview" onClose={onClose}>
       <div className="overview-actions">
         <span className="overview-length">
-          {slides.length} {slides.length === 1 ? 'slide' : 'slides'}
+          {slides.length} {slides.length === 1 ? 'slide' : 'slides'}, about{' '}
+          <span title={LENGTH_METHOD}>{estimatePlaylistMinutes(slides)} min</span>
+          {draft?.isSaved && ' · Saved in this browser'}
         </span>
         <button
           type="button"

@@ -1,6 +1,7 @@
 import { Captions, ChevronLeft, ChevronRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { getRunSlideAt } from '../../../session/playlist/playlistSlides';
 import { PlaybackButton } from './PlaybackButton';
 
 /** As wide as a digit. Pads the slide number, so that the layout does not shift. */
@@ -8,13 +9,20 @@ const FIGURE_SPACE = '\u2007';
 
 /** Steps through a lesson's slides. Renders nothing without slides, or for an experiment's captions. */
 export function SlideControls() {
-  const slides = useSession((state) => state.lesson.slides);
-  const slide = useSession((state) => state.lesson.slide);
+  const runSlides = useSession((state) => state.lesson.slides);
+  const runSlide = useSession((state) => state.lesson.slide);
+  const deck = useStore(useSessionPart('order'));
   const stepsBySlide = useSession((state) => state.lesson.stepping === 'beats');
   // The editor has its own slide list.
   const isEditing = useStore(useSessionPart('layout'), ({ view }) => view === 'write');
   const isOffered = useSession(({ scenario }) => scenario.playback?.slideButtons ?? true);
-  if (slides === 0 || isEditing || !(isOffered || stepsBySlide)) return null;
+  if (runSlides === 0 || isEditing || !(isOffered || stepsBySlide)) return null;
+  // A slide has the same number as in the presentation, unless the playlist leaves it out.
+  const shown = deck && getRunSlideAt(deck.slides, deck.at);
+  const [slide, slides] =
+    deck && shown?.index === runSlide
+      ? [deck.slides.indexOf(shown), deck.slides.length]
+      : [runSlide, runSlides];
   const number = slide < 0 ? '–' : String(slide + 1);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a group of buttons, not a form fieldset

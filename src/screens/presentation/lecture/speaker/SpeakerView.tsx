@@ -21,12 +21,12 @@ interface SpeakerViewProps {
   readonly playlist: LoadedPlaylist;
   readonly status: PresentationStatus;
   /** The presentation window is not responding. */
-  readonly isDisconnected: boolean;
+  readonly absence: string | null;
   readonly sendCommand: SendSpeakerCommand;
 }
 
 /** The lecturer's view: current and next slide, notes, clock and presentation controls. */
-export function SpeakerView({ playlist, status, isDisconnected, sendCommand }: SpeakerViewProps) {
+export function SpeakerView({ playlist, status, absence, sendCommand }: SpeakerViewProps) {
   useSpeakerKeys(sendCommand);
   const { title, slides } = playlist;
   const { at, asked, isBlank } = status;
@@ -40,7 +40,7 @@ export function SpeakerView({ playlist, status, isDisconnected, sendCommand }: S
       </header>
       <main className="speaker-main">
         <div className="speaker-left">
-          <CurrentSlide playlist={playlist} status={status} isDisconnected={isDisconnected} />
+          <CurrentSlide playlist={playlist} status={status} absence={absence} />
           <Notes of={current} notes={getSpeakerNotes(playlist, at)} />
         </div>
         <div className="speaker-right">
@@ -114,7 +114,7 @@ function Notes({ of, notes }: { readonly of: LoadedSlide; readonly notes: string
 function CurrentSlide({
   playlist: { slides },
   status,
-  isDisconnected,
+  absence,
 }: Omit<SpeakerViewProps, 'sendCommand'>) {
   const { at, figureStep = 0, isBlank, whatIf } = status;
   const current = slides[at];
@@ -123,9 +123,7 @@ function CurrentSlide({
     <section className="speaker-now" aria-label="Now">
       <h2>
         Now: slide {at + 1} of {slides.length}
-        <em role="status">
-          {isDisconnected ? 'Looking for the presentation …' : isBlank ? 'The screen is blank' : ''}
-        </em>
+        <em role="status">{absence ?? (isBlank ? 'The screen is blank' : '')}</em>
       </h2>
       <p className="speaker-caption">
         {whatIf ? (

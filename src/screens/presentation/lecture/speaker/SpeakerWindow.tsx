@@ -10,7 +10,7 @@ import { type SendSpeakerCommand, SpeakerView } from './SpeakerView';
 import {
   applyPresentationMessage,
   createPing,
-  isConnectionLost,
+  describeAbsence,
   NO_CONNECTION,
   type SpeakerConnection,
 } from './speakerConnection';
@@ -83,7 +83,7 @@ export function SpeakerWindow({ pairId, preferences }: SpeakerWindowProps) {
         <SpeakerView
           playlist={programme}
           status={standing}
-          isDisconnected={isConnectionLost(connection, now)}
+          absence={describeAbsence(connection, now)}
           sendCommand={sendCommand}
         />
       </ErrorBoundary>

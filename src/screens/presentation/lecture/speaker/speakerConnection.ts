@@ -11,6 +11,8 @@ export interface SpeakerConnection {
   readonly heardAt: number;
   readonly programme: LoadedPlaylist | null;
   readonly standing: PresentationStatus | null;
+  /** The presentation's window has gone to another screen. */
+  readonly isAway?: boolean;
 }
 
 export const NO_CONNECTION: SpeakerConnection = {
@@ -31,6 +33,14 @@ export const isConnectionLost = (
   now: number,
 ): boolean => presentationId === null || now - heardAt > CONNECTION_TIMEOUT_MS;
 
+/** Why the speaker window does not follow the presentation; null while it does. */
+export function describeAbsence(connection: SpeakerConnection, now: number): string | null {
+  if (!isConnectionLost(connection, now)) return null;
+  return connection.isAway
+    ? `Waiting for you to go back to slide ${(connection.standing?.at ?? 0) + 1}`
+    : 'Looking for the presentation …';
+}
+
 /** Stays with one presentation while it responds, and ignores messages from others. */
 export function applyPresentationMessage(
   connection: SpeakerConnection,
@@ -38,7 +48,7 @@ export function applyPresentationMessage(
   now: number,
 ): SpeakerConnection {
   if (message.stage !== connection.stage && !isConnectionLost(connection, now)) return connection;
-  if ('leaves' in message) return { ...connection, stage: null };
+  if ('leaves' in message) return { ...connection, stage: null, isAway: message.isAway === true };
   const { stage: presentationId, standing } = message;
   // A different presentation may have a different playlist, so it must be requested again.
   const known = presentationId === connection.stage ? connection.programme : null;

@@ -27,7 +27,8 @@ export interface PresentationStatus {
  */
 export type MessageFromPresentation = { readonly stage: string } & (
   | { readonly standing: PresentationStatus; readonly programme?: LoadedPlaylist }
-  | { readonly leaves: true }
+  /** `isAway` means that the page shows another screen, from which it can return. */
+  | { readonly leaves: true; readonly isAway?: boolean }
 );
 
 /** Sent by the speaker window to one presentation, or to any if `to` is null. */

@@ -111,7 +111,7 @@ function connectToSpeaker(
     for (const unsubscribe of unsubscribers) unsubscribe();
     window.removeEventListener('pagehide', leave);
     document.removeEventListener('visibilitychange', finishTransitionIfHidden);
-    leave();
+    channel.send({ stage: ownId, leaves: true, isAway: true });
     channel.close();
   };
 }

@@ -1,0 +1,16 @@
+/**
+ * A PostCSS plugin that turns `:hover` off while the root has the attribute `data-pointer-resting`,
+ * without changing any rule's specificity.
+ */
+export function restingPointer() {
+  return {
+    postcssPlugin: 'resting-pointer',
+    /** @param {{ selector: string }} rule */
+    Rule(rule) {
+      rule.selector = rule.selector.replace(
+        /:hover(?!:where)/g,
+        ':hover:where(:not([data-pointer-resting] *))',
+      );
+    },
+  };
+}

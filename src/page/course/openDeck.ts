@@ -1,0 +1,111 @@
+import { findLesson, findNamedVersion } from '../../scenario/course/course';
+import { decodePlaylist } from '../../scenario/format/playlist';
+import { digestScenario } from '../../scenario/sharing/digests';
+import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
+import { getDefaultSteppingMode } from '../../session/lesson/slides';
+import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
+import { getRunSlideAt, isRunSlide } from '../../session/playlist/playlistSlides';
+import type { SavedPlaylist } from '../../session/playlist/savedPlaylist';
+import type { Problem } from '../../session/state';
+import { isPlaylistDraft } from '../drafts/draftStorage';
+import type { PageOptions } from '../pageSession';
+import type { Enter } from '../url/openPlace';
+import type { PageStores, Place } from '../url/place';
+import { encodeDeckFile } from './lessonDecks';
+import { loadPlaylist, serializePlaylist, toPlaylistProblem } from './playlists';
+
+export type DeckSources = Pick<PageOptions, 'loadScenario' | 'fetchPlaylist'>;
+
+interface WantedDeck extends SavedPlaylist {
+  /** The file is as its author wrote it, not as the page saves it. */
+  readonly isForeign?: boolean;
+}
+
+type Failure = { readonly problem: Problem };
+
+/** The deck that a place names, before its slides are loaded. A lesson draft has none. */
+export async function findDeckOfPlace(
+  { drafts }: PageStores,
+  { fetchPlaylist }: DeckSources,
+  place: Place,
+): Promise<WantedDeck | Failure | null> {
+  const { deck, order, playlist, scenario, slide } = place;
+  const position = { at: deck?.at ?? (slide ?? 1) - 1, figureStep: place.step ?? 0 };
+  const draft = place.draft === null ? undefined : drafts.find(place.draft);
+  if (draft && !isPlaylistDraft(draft)) return null;
+  if (draft && draft.text !== deck?.file)
+    return { ...position, file: draft.text, draftId: draft.id };
+  if (deck) return deck;
+  if (order) {
+    const decoded = await decodePlaylistLink(order);
+    if (!decoded.ok) return toPlaylistProblem(decoded.pointer, decoded.reason);
+    return { ...position, file: decoded.file, isForeign: true };
+  }
+  if (playlist)
+    return fetchPlaylist(playlist).then(
+      (file) => ({ ...position, file, name: playlist, isForeign: true }),
+      ({ message }: Error) => toPlaylistProblem('', message),
+    );
+  const isAsShipped = (place.seed ?? place.protocol ?? place.preemption) === null;
+  const [lesson, version] = [findLesson(scenario), findNamedVersion(scenario ?? '')];
+  if (slide === null || !isAsShipped || !lesson || !version) return null;
+  return { ...position, file: encodeDeckFile(lesson, version) };
+}
+
+/** Shows a deck at its slide. If the open run is already there, its event and actions are kept. */
+export async function openDeck(
+  page: PageStores,
+  sources: DeckSources,
+  wanted: WantedDeck | ActivePlaylist,
+  enter: Enter,
+): Promise<void> {
+  const { session, order, layout } = page;
+  const deck = 'slides' in wanted ? wanted : await loadDeck(page, sources, wanted);
+  if ('problem' in deck) return session.notices.report(deck.problem);
+  const at = Math.max(0, Math.min(deck.at, deck.slides.length - 1));
+  const here = getRunSlideAt(deck.slides, at);
+  enter(() => {
+    const { scenario, lesson } = session.store.getState();
+    order.setState({ ...deck, at }, true);
+    const isThere =
+      lesson.leftAtSlide !== null ||
+      lesson.slide === here?.index ||
+      layout.getState().view !== 'stage';
+    if (here?.scenario === scenario && isThere) return;
+    session.lessonPlayer.goToSlide(at);
+    if (deck.figureStep) session.lessonPlayer.showFigureStep(deck.figureStep);
+  });
+}
+
+/** Its slides of the open scenario refer to that very run. */
+async function loadDeck(
+  { session, order }: PageStores,
+  { loadScenario }: DeckSources,
+  { isForeign, ...saved }: WantedDeck,
+): Promise<ActivePlaylist | Failure> {
+  const open = order.getState();
+  if (open?.lesson && open.file === saved.file && !isForeign) return { ...open, ...saved };
+  const read = await loadPlaylist(saved.file, loadScenario);
+  if ('problem' in read) return read;
+  const { programme: playlist } = read;
+  if (isForeign) saved.file = serializePlaylist(playlist);
+  const { scenario } = session.store.getState();
+  const digest = getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
+  const scenarios = new Set(playlist.slides.filter(isRunSlide).map((slide) => slide.scenario));
+  const same = [...scenarios].find((one) => digest !== null && digestScenario(one) === digest);
+  const slides = playlist.slides.map((slide) =>
+    isRunSlide(slide) && slide.scenario === same ? { ...slide, scenario } : slide,
+  );
+  const lesson = findDeckId(saved.file);
+  return { ...playlist, ...saved, slides, ...(lesson && { lesson }) };
+}
+
+/**
+ * A lesson's own deck is saved as one entry, and any other playlist slide by slide. It remains that
+ * lesson's deck even if an update has renamed or rewritten the lesson.
+ */
+function findDeckId(file: string): string | null {
+  const decoded = decodePlaylist(file);
+  const [entry, other] = decoded.ok ? decoded.order.beats : [];
+  return entry && !other && 'lesson' in entry && !entry.only ? entry.lesson : null;
+}
