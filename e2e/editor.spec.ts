@@ -325,3 +325,19 @@ test('Search opens the editor, whose steps skip polls, and closing it leaves Det
   await writing.button('Close the editor').click();
   await expect(writing.button('Details')).toHaveAttribute('aria-expanded', 'false');
 });
+
+test('typing goes to the caption, whose slide draws the cluster that the author sees', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Write a lesson' }).click();
+  const field = page.getByRole('textbox', { name: 'Caption', exact: true });
+  for (const action of [null, 'Put', 'Step']) {
+    if (action) await page.getByRole('button', { name: action, exact: true }).click();
+    await expect(field).toBeFocused();
+    await expect(field).toHaveValue('');
+    await page.keyboard.type('Three servers vote.');
+    await expect(field).toHaveValue('Three servers vote.');
+    await expect(page.getByRole('combobox', { name: 'Show' })).toHaveValue('cluster,log');
+  }
+});

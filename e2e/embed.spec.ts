@@ -263,6 +263,32 @@ test('snippets from Share disturb neither each other, the host nor saved data', 
   await expect((await opened).getByRole('navigation', { name: 'Main' })).toBeVisible();
 });
 
+test('Open in Paxoscope continues at the frame’s slide or run', async ({ page, host, frame }) => {
+  await host(frame(`${LESSON}&slides=4-9`) + frame('view=sandbox'));
+  const [lesson, sandbox] = [0, 1].map((i) => page.frameLocator(`iframe >> nth=${i}`));
+  async function openTab(embed: FrameLocator): Promise<Page> {
+    const opened = page.context().waitForEvent('page');
+    await embed.getByRole('link', { name: 'Open in Paxoscope' }).click();
+    return opened;
+  }
+  await button(lesson, 'Slide 2').click();
+  await expectSlide(await openTab(lesson), 5);
+  await button(sandbox, 'Put').click();
+  await expect((await openTab(sandbox)).getByRole('list', { name: 'Requests' })).toContainText(
+    'a=x',
+  );
+});
+
+test('an embedded slide prints as it looks', async ({ page, host, frame }) => {
+  await host(frame(`${LESSON}&slides=7`));
+  const body = page.frameLocator('iframe').locator('.slide-body');
+  await expect(body.locator('.timeline > svg')).toBeVisible();
+  const onScreen = await body.boundingBox();
+  await page.emulateMedia({ media: 'print' });
+  await expect(body).toHaveCSS('print-color-adjust', 'exact');
+  expect(await body.boundingBox()).toEqual(onScreen);
+});
+
 test('the snippet from Share fits a phone', async ({ page, host }) => {
   await page.goto(`./#view=stage&${LESSON}`);
   await button(page, 'Share').click();

@@ -98,6 +98,30 @@ test('an update is offered, and a tab keeps its code and scenarios until it acce
   ).toContain('S4 leads anew');
 });
 
+test('an update is still offered after a download has failed', async ({ page, host }) => {
+  const returnToTab = () =>
+    page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+  await visit(page, LESSON);
+  host.redeploy('S4 leads again', 'S4 leads anew');
+  const restore = host.misplace(/^assets\/new-scenarios-/);
+  const failure = await page.evaluateHandle(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    const done = new Promise((resolve) =>
+      registration.addEventListener('updatefound', () => {
+        const worker = registration.installing;
+        worker.addEventListener('statechange', () => worker.state === 'redundant' && resolve(null));
+      }),
+    );
+    return { done };
+  });
+  await returnToTab();
+  await failure.evaluate(({ done }) => done);
+  await expect(new Paxoscope(page).button('Update')).toHaveCount(0);
+  restore();
+  await returnToTab();
+  await expect(new Paxoscope(page).button('Update')).toBeVisible({ timeout: 60_000 });
+});
+
 test('an offline copy that was made during a deployment is made again', async ({ page, host }) => {
   const restore = host.misplace(/^assets\/scenarios-/);
   await page.goto(LESSON);

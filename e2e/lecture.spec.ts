@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { axe } from './axe';
+import { downloadText } from './mainFlows';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
@@ -458,4 +459,73 @@ test('printing from the browser menu gives the handout, with notes if asked for'
     expect(printed.text).toContain(part);
   expect(printed.diagrams.length).toBeGreaterThan(10);
   for (const diagram of printed.diagrams) expect(diagram).toContain('S1');
+});
+
+test('the speaker window waits while the sandbox leads back to the slide', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=course/06-holes&slide=7');
+  const slide = page.getByRole('list', { name: 'Slide 7 of' });
+  await expect(slide).toBeVisible();
+  const speaker = await openSpeaker(page);
+  for (const goBack of [
+    () => page.getByRole('button', { name: 'Back to slide 7' }).click(),
+    () => page.goBack(),
+  ]) {
+    await page.getByRole('button', { name: 'Open in sandbox' }).click();
+    await expect(page.getByRole('group', { name: 'Slides' })).toHaveText(/^Slide\s+7 of/);
+    await expect(now(speaker)).toContainText('Waiting for you to go back to slide 7');
+    await goBack();
+    await expect(slide).toBeVisible();
+    await expect(now(speaker)).not.toContainText('Waiting');
+  }
+  await page.getByRole('button', { name: 'Open in sandbox' }).click();
+  await page.getByRole('button', { name: 'Race two proposers' }).click();
+  await page.getByRole('button', { name: 'Back to slide 7' }).click();
+  await expect(slide).toBeVisible();
+});
+
+test('an edited playlist is listed as a draft, and Continue resumes it', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=course/06-holes&slide=7');
+  await expect(page.getByRole('list', { name: 'Slide 7 of' })).toBeVisible();
+  await page.keyboard.press('t');
+  await page.getByRole('button', { name: 'Arrange' }).click();
+  await page.getByRole('textbox', { name: 'Playlist title' }).fill('Week 5');
+  await expect(page.getByRole('dialog')).toContainText(/about \d+ min · Saved in this browser/);
+  await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await page.getByRole('link', { name: 'Course', exact: true }).click();
+  await page.reload();
+  const resume = page.getByRole('button', { name: 'Continue' });
+  await expect(resume).toHaveAccessibleDescription('Playlist, slide 7: Week 5');
+  await resume.click();
+  await expect(page.getByRole('list', { name: 'Slide 7 of' })).toBeVisible();
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('button', { name: /^Week 5 Playlist of \d+ slides/ }).click();
+  await expect(page.getByRole('list', { name: 'Slide 1 of' })).toBeVisible();
+  await expect(page).toHaveTitle('Week 5 · Paxoscope');
+});
+
+test('Share saves an image of a slide that has no run', async ({ page }) => {
+  await openLesson(page, 'course/06-holes');
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'Share' }).click();
+  const svg = await downloadText(page, 'Slide as SVG');
+  expect(svg).toContain('>Recap<');
+  expect(svg).not.toMatch(/Copy link|Open in sandbox/);
+});
+
+test('a resting pointer offers nothing until it moves', async ({ page }) => {
+  await page.goto('./#view=stage&scenario=introduction&slide=2');
+  const label = page
+    .locator('.cluster-label:has(.presentation-offer + .presentation-offer)')
+    .first();
+  const offer = label.locator('.presentation-offer + .presentation-offer');
+  await label.hover();
+  await expect(offer).toHaveCSS('opacity', '1');
+  await page.keyboard.press('Home');
+  await expect(at(page, 1, 8)).toBeVisible();
+  for (const key of ['2', 'Enter']) await page.keyboard.press(key);
+  await expect.poll(() => label.evaluate((element) => element.matches(':hover'))).toBe(true);
+  await expect(offer).toHaveCSS('opacity', '0');
+  const { x, y, width, height } = await label.boundingBox();
+  await page.mouse.move(x + width / 2 + 2, y + height / 2);
+  await expect(offer).toHaveCSS('opacity', '1');
 });

@@ -97,3 +97,37 @@ test('from a file: images embed their fonts, and a link opens when pasted into a
     await expect(recipient.position).toHaveValue('8');
   }
 });
+
+for (const [hash, ...clicks] of [
+  ['view=check', 'Open a sample with a bug'],
+  ['view=bench&paused&scenario=opening', 'Share'],
+  ['view=sandbox', 'Help'],
+  ['view=write&scenario=introduction'],
+  ['view=stage&scenario=course/06-holes&slide=7', 'Search'],
+  ['view=practice&table=1:x,2:y,none'],
+])
+  test(`the file lays out ${hash} like the hosted page`, async ({ page, baseURL }) => {
+    async function open(tab: Page, url: string): Promise<void> {
+      await tab.goto(`${url}#${hash}`);
+      for (const name of clicks) await new Paxoscope(tab).button(name).click();
+    }
+    // The dialogs' texts differ, so this compares the rules that apply, not the resulting sizes.
+    const readStyles = (tab: Page) =>
+      tab.locator('.app :is(main, footer, dialog, section, header, main > *)').evaluateAll((all) =>
+        all.map((element) => {
+          const style = element.computedStyleMap();
+          const names =
+            'display position grid-template-rows grid-template-columns flex-direction overflow-y min-height padding-top padding-left row-gap font-size';
+          return `${element.className}: ${names.split(' ').map((name) => style.get(name))}`;
+        }),
+      );
+    const single = await page.context().newPage();
+    await open(page, './');
+    await open(single, `${baseURL}paxoscope.html`);
+    await expect(page.locator('main > *').first()).toBeVisible();
+    if (hash === 'view=check')
+      await expect(page.getByRole('region', { name: 'Verdict', exact: true })).toBeVisible();
+    await expect(async () =>
+      expect(await readStyles(single)).toEqual(await readStyles(page)),
+    ).toPass({ timeout: 20_000 });
+  });

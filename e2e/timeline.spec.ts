@@ -56,6 +56,38 @@ test('the wheel zooms the timeline with Ctrl, and is otherwise left to the page'
   await expect.poll(countArrows).toBeGreaterThan(before);
 });
 
+test.describe('on a tablet', () => {
+  test.use({ viewport: { width: 1024, height: 768 }, hasTouch: true, isMobile: true });
+
+  for (const [panel, name] of [
+    ['Cluster', /^S2, up/],
+    ['Timeline', /^prepare/],
+    ['Log', /^S2/],
+  ] as const)
+    test(`a long press in the ${panel} leaves its menu open`, async ({ page }) => {
+      const scope = new Paxoscope(page);
+      await page.goto('./#view=sandbox');
+      await scope.button('Put').click();
+      await scope.button('Go to end').click();
+      const targets = scope
+        .panel(panel)
+        .getByRole(panel === 'Log' ? 'gridcell' : 'button', { name });
+      const target = panel === 'Timeline' ? targets.filter({ has: page.locator('text') }) : targets;
+      const { x, y, width, height } = await target.first().boundingBox();
+      const input = await page.context().newCDPSession(page);
+      const touchPoints = [{ x: x + width / 2, y: y + height / 2 }];
+      await input.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
+      await expect(page.getByRole('menu')).toBeVisible();
+      const lift = await page.evaluateHandle(() => ({
+        end: new Promise((resolve) => addEventListener('touchend', resolve)),
+      }));
+      await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      // Otherwise mouse events follow, which close the menu.
+      expect(await lift.evaluate(async ({ end }) => (await end).defaultPrevented)).toBe(true);
+      await expect(page.getByRole('menu')).toBeVisible();
+    });
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

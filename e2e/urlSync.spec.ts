@@ -31,7 +31,9 @@ test('the address follows the lesson; Back, Forward and reload keep the slide', 
   await page.reload();
   await expect(page.getByRole('group', { name: 'Slides' })).toHaveText(/^Slide\s+2 of 15/);
   await page.goBack();
-  await expect(slide(page, 1, 8)).toBeVisible();
+  await expect(slide(page, 2, 15)).toBeVisible();
+  await page.goBack();
+  await expect(slide(page, 2, 8)).toBeVisible();
 });
 
 test('a caption gives way to the events that follow it', async ({ page }) => {

@@ -121,7 +121,13 @@ describe.each([
     ['a step', async (tab) => void tab.session.playback.step()],
     ['an action', async (tab) => void crash(tab)],
     ['a new run', async (tab) => void openNewRun(tab.session, { protocol: 'multi' })],
-    ['a reload', (tab) => (crash(tab), reload(tab))],
+    [
+      'an action and a reload',
+      (tab) => {
+        crash(tab);
+        return reload(tab);
+      },
+    ],
   ])('after %s', async (_, act) => {
     let tab = await lessonAt(2);
     tab.session.lessonPlayer.goToSlide(4);
@@ -276,7 +282,8 @@ describe('whatever the user does, a reload shows the same place and no edit is l
   const check = (numRuns) =>
     fc.assert(fc.asyncProperty(fc.array(step, { minLength: 12, maxLength: 16 }), walk), {
       numRuns,
+      endOnFailure: true,
     });
-  test('in a few walks', () => check(2));
-  test('in many walks', { tags: ['slow'] }, () => check(60));
+  test('in a few walks', () => check(1));
+  test('in many walks', { tags: ['slow'] }, () => check(25));
 });

@@ -52,15 +52,19 @@ export async function findDeckOfPlace(
   return { ...position, file: encodeDeckFile(lesson, version) };
 }
 
-/** Shows a deck at its slide. If the open run is already there, its event and actions are kept. */
+/**
+ * Shows a deck at its slide.
+ * @param hasRun the open run belongs to the place, so its event and actions stay if it is at that slide
+ */
 export async function openDeck(
   page: PageStores,
   sources: DeckSources,
   wanted: WantedDeck | ActivePlaylist,
+  hasRun: boolean,
   enter: Enter,
 ): Promise<void> {
   const { session, order, layout } = page;
-  const deck = 'slides' in wanted ? wanted : await loadDeck(page, sources, wanted);
+  const deck = 'slides' in wanted ? wanted : await loadDeck(page, sources, wanted, hasRun);
   if ('problem' in deck) return session.notices.report(deck.problem);
   const at = Math.max(0, Math.min(deck.at, deck.slides.length - 1));
   const here = getRunSlideAt(deck.slides, at);
@@ -71,26 +75,29 @@ export async function openDeck(
       lesson.leftAtSlide !== null ||
       lesson.slide === here?.index ||
       layout.getState().view !== 'stage';
-    if (here?.scenario === scenario && isThere) return;
+    if (hasRun && here?.scenario === scenario && isThere) return;
     session.lessonPlayer.goToSlide(at);
     if (deck.figureStep) session.lessonPlayer.showFigureStep(deck.figureStep);
   });
 }
 
-/** Its slides of the open scenario refer to that very run. */
+/** With `hasRun`, its slides of the open scenario refer to that very run. */
 async function loadDeck(
   { session, order }: PageStores,
   { loadScenario }: DeckSources,
   { isForeign, ...saved }: WantedDeck,
+  hasRun: boolean,
 ): Promise<ActivePlaylist | Failure> {
   const open = order.getState();
-  if (open?.lesson && open.file === saved.file && !isForeign) return { ...open, ...saved };
+  if (hasRun && open?.lesson && open.file === saved.file && !isForeign)
+    return { ...open, ...saved };
   const read = await loadPlaylist(saved.file, loadScenario);
   if ('problem' in read) return read;
   const { programme: playlist } = read;
   if (isForeign) saved.file = serializePlaylist(playlist);
   const { scenario } = session.store.getState();
-  const digest = getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
+  const digest =
+    hasRun && getDefaultSteppingMode(scenario) === 'beats' ? digestScenario(scenario) : null;
   const scenarios = new Set(playlist.slides.filter(isRunSlide).map((slide) => slide.scenario));
   const same = [...scenarios].find((one) => digest !== null && digestScenario(one) === digest);
   const slides = playlist.slides.map((slide) =>

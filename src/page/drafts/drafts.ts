@@ -85,6 +85,8 @@ export function createDrafts(
   /** The stored draft that the open run was loaded from. */
   let source: Target | null = null;
   let targets: Target[] = [];
+  /** The targets of the run that `edits` belongs to, which Undo or the Sandbox tab can bring back. */
+  let targetsOfEdits: Target[] = [];
   let requestedId: string | null = null;
   let lastFailure: string | null = null;
 
@@ -179,6 +181,7 @@ export function createDrafts(
       target = { id: environment.newId(), text: null, isOnBranch: () => true };
       targets.push(target);
     }
+    targetsOfEdits = targets;
     queueSave(target);
     // The edited run is a lesson of its own.
     if (isEdited()) playlist.setState(null, true);
@@ -193,7 +196,7 @@ export function createDrafts(
       [source, targets] = [null, []];
       flush();
       source = findSource();
-      targets = source ? [source] : [];
+      targets = edits.getState()?.run === run ? targetsOfEdits : source ? [source] : [];
       return publish();
     }
     const changed = (['length', 'branches', 'speed', 'playing'] as const).some(
@@ -240,6 +243,7 @@ export function createDrafts(
       flush();
       storage.remove(id);
       targets = targets.filter((target) => target.id !== id);
+      targetsOfEdits = targetsOfEdits.filter((target) => target.id !== id);
       if (source?.id === id) source = null;
       // Storage may now have space for the unsaved drafts.
       for (const draft of storage.list()) if (!draft.isSaved) storage.put(draft.id, draft);

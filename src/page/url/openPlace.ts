@@ -49,11 +49,11 @@ export async function openPlace(
   const deck = await findDeckOfPlace(page, sources, place);
   if (deck && 'problem' in deck) session.notices.report(deck.problem);
   else {
-    // A deck or a draft brings its own run.
-    if (place.live || place.run || !(deck || place.draft))
-      await openRun(page, sources, place, enter);
+    const hasRun = Boolean(place.live ?? place.run);
+    // Otherwise a deck or a draft brings its own run.
+    if (hasRun || !(deck || place.draft)) await openRun(page, sources, place, enter);
     if (!deck) await openLessonDraft(page, place, enter);
-    else await openDeck(page, sources, deck, enter);
+    else await openDeck(page, sources, deck, hasRun, enter);
   }
   if (visit && !hasEntered) return;
   enter(() => {});
