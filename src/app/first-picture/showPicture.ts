@@ -1,6 +1,7 @@
 // A small script of its own, which runs while the page's script is still downloading.
 import { browserPreferenceStorage } from '../../page/browser';
 import { readProgressText } from '../../page/course/courseProgress';
+import { hasPlaylistToContinue } from '../../page/course/playlistProgress';
 import { getFileUrl } from '../../page/scenarios/bundledFiles';
 import { browserSessionStorage } from '../browserSessionStorage';
 import { getPictureLink, getStartTheme, type StoredState } from './choosePicture';
@@ -16,7 +17,7 @@ const DEFAULT_TITLE = document.title;
 
 const stored: StoredState = {
   preferences: browserPreferenceStorage.load(),
-  hasProgress: readProgressText() !== '',
+  hasProgress: readProgressText() !== '' || hasPlaylistToContinue(),
   restoresSession: (urlHasContent) => browserSessionStorage.load(urlHasContent) !== null,
 };
 

@@ -18,6 +18,8 @@ export function savePlaylistToContinue(playlist: ActivePlaylist | null): void {
   layoutLocalStorage.setItem(KEY, saved ? JSON.stringify(saved) : '');
 }
 
+export const hasPlaylistToContinue = (): boolean => Boolean(layoutLocalStorage.getItem(KEY));
+
 /** The unfinished playlist that was presented after any lesson, unless its draft has been deleted. */
 export function findPlaylistToContinue(
   drafts: readonly { readonly id: string }[],

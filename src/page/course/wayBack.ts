@@ -19,7 +19,7 @@ export interface WayBackOffer {
 /** The presentation of an experiment is part of an excursion, and does not count. */
 export function afterLeaving(wayBack: WayBack, place: Place): WayBack {
   const { view, deck, live } = place;
-  if (view !== 'stage' || !live) return wayBack;
+  if (view !== 'stage' || !live || live.imported) return wayBack;
   if (deck) return { slide: place, deck: place };
   return live.lesson.slides > 0 && !isOwnRun(live.scenario)
     ? { ...wayBack, slide: place }
