@@ -242,8 +242,8 @@ function createPageLayout(
     view,
   });
   syncLayoutWithLesson(layout, session);
-  layout.subscribe(({ hidden, front, view }) => {
-    storage?.save({ hidden, front });
+  layout.subscribe(({ hidden, front, view }, before) => {
+    if (hidden !== before.hidden || front !== before.front) storage?.save({ hidden, front });
     storage?.saveView(view);
   });
   storage?.saveView(view);

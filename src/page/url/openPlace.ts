@@ -156,7 +156,7 @@ async function openDefault(
   const opener = sources.createOpener(session.open);
   const id = isBareStageUrl(place) ? FIRST_LESSON_ID : DEFAULT_SCENARIO_ID;
   if (place.view === 'sandbox' && !place.scenario) await opener.openSandbox(place);
-  else await opener.openById(id, place.seed, place);
+  else if (id !== place.scenario || place.run) await opener.openById(id, place.seed, place);
   if (problem) session.notices.report(problem);
 }
 

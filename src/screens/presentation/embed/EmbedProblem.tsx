@@ -1,5 +1,6 @@
+import { getFullPageHash } from '../../../page/url/embedOptions';
 import type { Problem } from '../../../session/state';
-import { FullPageLink } from './FullPageLink';
+import { EmbedLink } from './EmbedLink';
 
 /** Takes the place of an embed whose address is wrong. */
 export function EmbedProblem({ problem: { title, reason } }: { readonly problem: Problem }) {
@@ -7,7 +8,7 @@ export function EmbedProblem({ problem: { title, reason } }: { readonly problem:
     <main className="not-started">
       <h1>{title}</h1>
       <p role="alert">{reason}</p>
-      <FullPageLink />
+      <EmbedLink href={getFullPageHash(location.hash)} />
     </main>
   );
 }

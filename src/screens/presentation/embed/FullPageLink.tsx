@@ -1,4 +1,3 @@
-import { ExternalLink } from 'lucide-react';
 import { type ReactElement, useState } from 'react';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { getFullPageHash } from '../../../page/url/embedOptions';
@@ -6,6 +5,7 @@ import { getOwnUrl } from '../../../page/url/pageUrl';
 import { encodePlaceLink } from '../../../page/url/placeLink';
 import { getDisplayUrlOptions } from '../../../page/url/urlOptions';
 import { onPlainClick } from '../../../ui/onPlainClick';
+import { EmbedLink } from './EmbedLink';
 
 /** Continues the embedded lesson or sandbox in a tab of its own. */
 export function FullPageLink(): ReactElement {
@@ -31,17 +31,11 @@ export function FullPageLink(): ReactElement {
   }
 
   return (
-    <a
-      className="embed-link"
+    <EmbedLink
       href={hash}
-      target="_blank"
-      rel="noopener"
       onPointerEnter={() => void update()}
       onFocus={() => void update()}
       onClick={onPlainClick(() => void open())}
-    >
-      Open <span className="embed-link-place">in Paxoscope</span>{' '}
-      <ExternalLink role="img" aria-label="(new tab)" />
-    </a>
+    />
   );
 }
