@@ -106,7 +106,8 @@ for (const [hash, ...clicks] of [
   ['view=stage&scenario=course/06-holes&slide=7', 'Search'],
   ['view=practice&table=1:x,2:y,none'],
 ])
-  test(`the file lays out ${hash} like the hosted page`, async ({ page, baseURL }) => {
+  test(`the file lays out ${hash} like the hosted page`, async ({ page, context, fileUrl }) => {
+    await context.setOffline(false);
     async function open(tab: Page, url: string): Promise<void> {
       await tab.goto(`${url}#${hash}`);
       for (const name of clicks) await new Paxoscope(tab).button(name).click();
@@ -123,7 +124,7 @@ for (const [hash, ...clicks] of [
       );
     const single = await page.context().newPage();
     await open(page, './');
-    await open(single, `${baseURL}paxoscope.html`);
+    await open(single, fileUrl);
     await expect(page.locator('main > *').first()).toBeVisible();
     if (hash === 'view=check')
       await expect(page.getByRole('region', { name: 'Verdict', exact: true })).toBeVisible();

@@ -79,7 +79,7 @@ test.describe('on a tablet', () => {
       await input.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
       await expect(page.getByRole('menu')).toBeVisible();
       const lift = await page.evaluateHandle(() => ({
-        end: new Promise((resolve) => addEventListener('touchend', resolve)),
+        end: new Promise((resolve) => addEventListener('touchend', resolve, true)),
       }));
       await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
       // Otherwise mouse events follow, which close the menu.

@@ -3,9 +3,9 @@ import type { ReactElement, ReactNode } from 'react';
 import { toPhrase } from '../../paxos/phrase';
 import type { Command } from '../commands/command';
 import { useShortcutLookup } from '../hooks/useCommand';
-import { useLongPressGuard } from '../hooks/useLongPressGuard';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { usePhraseFormatter } from '../hooks/useVocabulary';
+import { guardLongPress } from './guardLongPress';
 import '../../ui/menu.css';
 
 interface CommandContextMenuProps<T> extends CommandMenuItemsProps<T> {
@@ -34,7 +34,7 @@ export function CommandContextMenu<T>({ title, children, ...items }: CommandCont
 
 /** Every context menu opens through this, so that it stays open when a long press ends. */
 export function ContextMenuTrigger(props: ContextMenu.ContextMenuTriggerProps): ReactElement {
-  return <ContextMenu.Trigger asChild {...useLongPressGuard()} {...props} />;
+  return <ContextMenu.Trigger asChild onTouchStartCapture={guardLongPress} {...props} />;
 }
 
 export function ContextMenuContent({ title, children }: { title: string; children: ReactNode }) {
