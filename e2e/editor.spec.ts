@@ -247,6 +247,7 @@ test('the menus and a past arrow set what a slide and its question draw', async 
   await writing.button('Highlight').click();
   await writing.step(7);
   await writing.words.fill(FIRST);
+  await page.getByRole('combobox', { name: 'Show' }).selectOption('Timeline and log');
   await expect(page.locator('.slide-diagrams')).toHaveAttribute('data-diagrams', 'timeline log');
   await page.getByRole('button', { name: /^accept 1\.S1, S1 to S2/ }).press('Enter');
   await toggle('Draw', 'promise');
@@ -324,4 +325,20 @@ test('Search opens the editor, whose steps skip polls, and closing it leaves Det
   expect(Number(await writing.position.inputValue())).toBeGreaterThan(steps);
   await writing.button('Close the editor').click();
   await expect(writing.button('Details')).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('typing goes to the caption, whose slide draws the cluster that the author sees', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Write a lesson' }).click();
+  const field = page.getByRole('textbox', { name: 'Caption', exact: true });
+  for (const action of [null, 'Put', 'Step']) {
+    if (action) await page.getByRole('button', { name: action, exact: true }).click();
+    await expect(field).toBeFocused();
+    await expect(field).toHaveValue('');
+    await page.keyboard.type('Three servers vote.');
+    await expect(field).toHaveValue('Three servers vote.');
+    await expect(page.getByRole('combobox', { name: 'Show' })).toHaveValue('cluster,log');
+  }
 });

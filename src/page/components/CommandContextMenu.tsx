@@ -5,6 +5,7 @@ import type { Command } from '../commands/command';
 import { useShortcutLookup } from '../hooks/useCommand';
 import { usePageSession, useSession } from '../hooks/useSession';
 import { usePhraseFormatter } from '../hooks/useVocabulary';
+import { guardLongPress } from './guardLongPress';
 import '../../ui/menu.css';
 
 interface CommandContextMenuProps<T> extends CommandMenuItemsProps<T> {
@@ -21,7 +22,7 @@ interface CommandContextMenuProps<T> extends CommandMenuItemsProps<T> {
 export function CommandContextMenu<T>({ title, children, ...items }: CommandContextMenuProps<T>) {
   return (
     <ContextMenu.Root modal={false}>
-      <ContextMenu.Trigger asChild>{children}</ContextMenu.Trigger>
+      <ContextMenuTrigger>{children}</ContextMenuTrigger>
       <ContextMenu.Portal>
         <ContextMenuContent title={title}>
           <CommandMenuItems {...items} />
@@ -29,6 +30,11 @@ export function CommandContextMenu<T>({ title, children, ...items }: CommandCont
       </ContextMenu.Portal>
     </ContextMenu.Root>
   );
+}
+
+/** Every context menu opens through this, so that it stays open when a long press ends. */
+export function ContextMenuTrigger(props: ContextMenu.ContextMenuTriggerProps): ReactElement {
+  return <ContextMenu.Trigger asChild onTouchStartCapture={guardLongPress} {...props} />;
 }
 
 export function ContextMenuContent({ title, children }: { title: string; children: ReactNode }) {
