@@ -166,7 +166,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
       openLesson: ({ lesson, slide, version }) =>
-        goTo({ view: 'stage', scenario: version ?? lesson.versions.at(-1)?.id ?? null, slide: slide + 1 }),
+        goTo({
+          view: 'stage',
+          scenario: version ?? lesson.versions.at(-1)?.id ?? null,
+          slide: slide + 1,
+        }),
       openPlaylist: (playlist) => goTo({ view: 'stage', playlist }),
       follow: open,
     },

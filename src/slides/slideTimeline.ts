@@ -115,7 +115,7 @@ export function buildSlideTimeline(
     if (isCause && isRoutine(message)) causes.push(message.id);
   }
 
-  const model = buildTimelineModel(source, {
+  return buildTimelineModel(source, {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
     firstStep: findFirstStep(slide, drawn),
     lastStep: eventIndex,
@@ -132,18 +132,17 @@ export function buildSlideTimeline(
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   });
-  return options.outline.reconfigures ? nameRoles(model, source) : model;
 }
 
 /** Which servers are acceptors is the topic of a run that changes them. */
-function nameRoles(model: TimelineModel, { snapshot, scenario }: TimelineSource): TimelineModel {
+function getLaneRoles({ snapshot, scenario }: TimelineSource): TimelineStyle['laneRoles'] {
   const context = { labels: getProtocolLabels(snapshot.protocol), settings: scenario.cluster };
-  const lanes = model.lanes.map((lane) =>
-    isClerk(lane.id)
-      ? lane
-      : { ...lane, roles: formatLogRoles(getLogRow(snapshot, lane.id, context).roles) },
+  return Object.fromEntries(
+    snapshot.world.nodes.map(({ address }) => [
+      address,
+      formatLogRoles(getLogRow(snapshot, address, context).roles),
+    ]),
   );
-  return { ...model, lanes };
 }
 
 function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
@@ -160,6 +159,7 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
     idleClients: snapshot.world.clerks
       .map(({ address }) => address)
       .filter((id) => isIdleClient(id, slide)),
+    laneRoles: options.outline.reconfigures ? getLaneRoles(slide) : {},
     shortensDrops: true,
     // The banner reports violations, and the badge names bugs.
     markers: 'network',

@@ -191,7 +191,11 @@ function getLanes(
       (id) =>
         !style.idleClients.includes(id) || arrows.some(({ from, to }) => from === id || to === id),
     )
-    .map((id) => ({ id, name: id === SHARED_CLIENT_LANE ? 'Clients' : formatAddress(id) }));
+    .map((id) => ({
+      id,
+      name: id === SHARED_CLIENT_LANE ? 'Clients' : formatAddress(id),
+      ...(id in style.laneRoles && { roles: style.laneRoles[id] ?? '' }),
+    }));
 }
 
 function buildWaits(timeline: Timeline, arrows: readonly TimelineArrow[]): TimelineWait[] {

@@ -15,6 +15,8 @@ export interface TimelineStyle {
   readonly maxInFlight: number;
   /** These clients get a lane only if they have a message. */
   readonly idleClients: readonly Address[];
+  /** What follows a server's name. */
+  readonly laneRoles: Readonly<Record<Address, string>>;
   /** Draws clients' retries and the replies to drawn messages, even if the filter hides them as routine. */
   readonly drawsReplies: boolean;
   /** Draws the cross of a lost message as early as it can have been lost. */
@@ -63,6 +65,7 @@ export interface TimelineStyle {
 export const DEFAULT_STYLE: TimelineStyle = {
   maxInFlight: 100,
   idleClients: [],
+  laneRoles: {},
   drawsReplies: false,
   shortensDrops: false,
   markers: 'all',

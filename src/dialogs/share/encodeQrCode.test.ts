@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { encodeQrCode, MAX_QR_CHARACTERS } from './encodeQrCode';
+import { encodeQrCode } from './encodeQrCode';
+import { MAX_QR_CHARACTERS } from './MissingCodeNote';
 
 const linkOf = (characters: number) =>
   'https://example.org/#run='.padEnd(characters, 'aZ09-_').slice(0, characters);

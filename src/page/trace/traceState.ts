@@ -63,6 +63,8 @@ export function getShownRunIndex({ log, chosenRun }: OpenedTrace, isGrowing: boo
   const isTestRunning = isGrowing && runs.at(-1)?.testResult === null;
   const candidates = [
     chosenRun !== null && chosenRun < runs.length ? chosenRun : -1,
+    // A violation that a safe design could explain must not hide one in a later run.
+    runs.findIndex(({ violations }) => violations.some(({ exception }) => exception === null)),
     runs.findIndex(({ violations }) => violations.length > 0),
     isTestRunning ? -1 : runs.findIndex(({ testResult }) => testResult === 'failed'),
     runs.findIndex(({ possibleViolations }) => possibleViolations.length > 0),

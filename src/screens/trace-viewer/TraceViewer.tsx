@@ -12,12 +12,7 @@ import { TraceViewerHeader } from './TraceViewerHeader';
 export function TraceViewer({ imported }: { imported: ImportedContent & OpenedTrace }) {
   const store = useSessionPart('imported');
   const { files, log, watch } = imported;
-  // A violation that a safe design could explain must not hide one in a later run.
-  const unexcused = log.verdict.runs.findIndex(({ violations }) =>
-    violations.some(({ exception }) => exception === null),
-  );
-  const wanted = { ...imported, chosenRun: imported.chosenRun ?? unexcused };
-  const runIndex = getShownRunIndex(wanted, watch !== undefined);
+  const runIndex = getShownRunIndex(imported, watch !== undefined);
   const names = files.map(({ name }) => name).join(', ') || 'Pasted text';
   return (
     <>

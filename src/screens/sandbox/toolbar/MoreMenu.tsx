@@ -1,16 +1,23 @@
 import { ChevronDown } from 'lucide-react';
-import { type ReactElement, useRef, useState } from 'react';
+import { type ReactElement, type ReactNode, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { CompareProtocolsDialog } from '../../../dialogs/compare/CompareProtocolsDialog';
 import { formatKey } from '../../../page/commands/keyLabels';
 import { getPageCommand, type PageCommandId } from '../../../page/commands/pageCommands';
 import { OpenFileButton } from '../../../page/components/OpenFileButton';
 import { useCommand, useShortcutLookup } from '../../../page/hooks/useCommand';
+import { useDownload } from '../../../page/hooks/useDownload';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { Menu, MenuItem } from '../../../ui/Menu';
 import { ViewSettingsDialog } from './ViewSettingsDialog';
 
-const DIALOGS = { compare: CompareProtocolsDialog, view: ViewSettingsDialog };
+const loadComparison = () => import('../../../dialogs/compare/CompareProtocolsDialog');
+
+function DownloadedComparison({ onClose }: { onClose(): void }): ReactNode {
+  const code = useDownload(loadComparison, onClose);
+  return code && <code.CompareProtocolsDialog onClose={onClose} />;
+}
+
+const DIALOGS = { compare: DownloadedComparison, view: ViewSettingsDialog };
 
 /** The sandbox's less common commands. */
 export function MoreMenu(): ReactElement {
