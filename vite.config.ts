@@ -7,6 +7,7 @@ import { LICENSES } from './scripts/build/pageFiles.mjs';
 import { restingPointer } from './scripts/build/restingPointer.mjs';
 import { serviceWorker } from './scripts/build/serviceWorker.mjs';
 import { singleFile, singleFileDownload } from './scripts/build/singleFile.mjs';
+import { withoutSchemaDescriptions } from './scripts/build/withoutSchemaDescriptions.mjs';
 import { EnvironmentSequencer } from './scripts/test/environmentSequencer.mjs';
 import { plainExports } from './scripts/test/plainExports.mjs';
 import { BREAKPOINTS } from './src/ui/breakpoints.ts';
@@ -16,6 +17,7 @@ export default defineConfig(({ mode }) => ({
   base: './',
   plugins: [
     react({ jsxImportSource: '#jsx' }),
+    withoutSchemaDescriptions(),
     mode === 'single' ? singleFile() : [contentSecurityPolicy(), firstPictures(), serviceWorker()],
     // In the mode `start`, the server builds the download when it is first requested.
     mode === 'production' && singleFileDownload(),

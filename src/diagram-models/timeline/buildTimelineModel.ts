@@ -1,4 +1,5 @@
 import { range } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
 import { withMessageAsRead } from '../../cluster/presenters';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -166,9 +167,16 @@ function buildArrow(
   const focus = FOCUS[timeline.getEmphasis(message)];
   const isShort =
     style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
-  const label = isShort
-    ? getFocusLabel(arrow, strong, snapshot, focus === 'evidence' && arrow.status !== 'dropped')
-    : arrow.lines;
+  const hasForcingPromise =
+    arrow.category === 'promise' &&
+    strong.some(
+      (one) =>
+        one.to === message.to &&
+        one.fate === 'received' &&
+        timeline.getEmphasis(one) === 'evidence' &&
+        getMessageCategory(one.message) === 'promise',
+    );
+  const label = isShort ? getFocusLabel(arrow, strong, snapshot, hasForcingPromise) : arrow.lines;
   const [heading = [], ...rest] =
     isShort && isSlotNamed && arrow.category !== 'accept' ? omitParts(label, 'slot') : label;
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
