@@ -358,6 +358,13 @@ test.describe('a static build in a frame on another site', () => {
 
     await host(frame(`${LESSON}&offline`));
     await turnSlide(embed);
+    const isDenied = await page.frames()[1].evaluate(() =>
+      navigator.serviceWorker.getRegistration().then(
+        () => false,
+        () => true,
+      ),
+    );
+    test.skip(isDenied, 'This browser blocks third-party storage, as Debian’s full Chromium does');
     await page
       .frames()[1]
       .waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
