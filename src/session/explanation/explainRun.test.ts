@@ -125,31 +125,42 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
   function layOutWithPlan(run) {
     const source = run.source();
     const forecast = getForecast(run.session.record, source, true);
+    expect(forecast).not.toBeNull();
     const plan = buildFocusedTimeline({ ...source, ...forecast }, { filter: FILTER });
     return layOut({ ...buildFocusedTimeline(source, { filter: FILTER }), plan });
   }
 
-  test('holds still during a Put, and neither draws nor records what is to come', () => {
-    const run = openRun({ protocol });
-    run.put();
-    const places = new Map();
-    function check() {
-      const { arrows } = layOutWithPlan(run);
-      const { eventIndex, length, snapshot } = run.state();
-      expect(length).toBe(eventIndex);
-      for (const { arrow, x1, x2 } of arrows) {
-        expect(arrow.id).toBeLessThanOrEqual(snapshot.world.sent);
-        expect([x1, x2], arrow.name).toEqual(places.get(arrow.id) ?? [x1, x2]);
-        places.set(arrow.id, [x1, x2]);
+  test.each(['a Put', 'the recovery from a crash'])(
+    'holds still during %s, and neither draws nor records what is to come',
+    (what) => {
+      const run = openRun({ protocol });
+      run.put();
+      if (what !== 'a Put') {
+        run.frames(40);
+        run.session.actions.perform(
+          { type: 'crash', node: getLeaders(run.state().snapshot.world)[0] ?? 1 },
+          '',
+        );
       }
-    }
-    let shown = -1;
-    run.playOut(() => {
-      if (shown !== run.state().eventIndex) check();
-      shown = run.state().eventIndex;
-    });
-    expect(places.size).toBeGreaterThan(7);
-  });
+      const places = new Map();
+      function check() {
+        const { arrows } = layOutWithPlan(run);
+        const { eventIndex, length, snapshot } = run.state();
+        expect(length).toBe(eventIndex);
+        for (const { arrow, x1, x2 } of arrows) {
+          expect(arrow.id).toBeLessThanOrEqual(snapshot.world.sent);
+          expect([x1, x2], arrow.name).toEqual(places.get(arrow.id) ?? [x1, x2]);
+          places.set(arrow.id, [x1, x2]);
+        }
+      }
+      let shown = -1;
+      run.playOut(() => {
+        if (shown !== run.state().eventIndex) check();
+        shown = run.state().eventIndex;
+      });
+      expect(places.size).toBeGreaterThan(7);
+    },
+  );
 
   test('slides to a new scale when a click changes the course', () => {
     const run = openRun({ protocol });

@@ -2,9 +2,13 @@ import { isExternalEvent } from '../branches/externalEvents';
 import type { RunSource } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
 import { createRunTraceBuilder } from '../indexes/runTrace';
-import { isHeartbeat } from '../narration/messageTitles';
 import type { CurrentBranchReader } from '../session';
-import { type BranchStep, isCollection, isVisibleChange } from './visibleChanges';
+import {
+  type BranchStep,
+  hasMessageInFlight,
+  isCollection,
+  isVisibleChange,
+} from './visibleChanges';
 
 /** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
 export interface Forecast extends RunSource {
@@ -71,12 +75,10 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
     // The next request gets a picture of its own.
     if (after.facts.calls.length > before.facts.calls.length) break;
     steps.push({ eventIndex, event, outcome, before, after });
-    const isArrival = outcome.ended !== null && !isHeartbeat(outcome.ended.wire.message);
-    if (
-      isArrival ||
-      (isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome))
-    )
-      length = steps.length;
+    // As in autoplay, the run rests after its last change, once nothing is in flight.
+    const isChange = isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome);
+    const isArriving = length === steps.length - 1 && hasMessageInFlight(before.world);
+    if (isChange || isArriving) length = steps.length;
     before = after;
   }
   steps.length = length;
