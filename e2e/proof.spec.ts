@@ -79,13 +79,13 @@ test('a lecturer shows the votes and the proof with Next and Back alone', async 
   await page.keyboard.press('PageDown');
   await expect(votes.locator('[data-lit]')).toHaveText(['vfirst', 'later']);
   await page.getByRole('button', { name: /So the highest vote/ }).click();
-  await expect(votes.locator('[data-lit]')).toHaveText(['vhighest', 'vadopted', 'vadopted']);
+  await expect(votes.locator('[data-lit]')).toHaveText(['vhighest', 'vaccepted', 'vaccepted']);
   await page.getByRole('button', { name: /Each later ballot/ }).click();
   await expect(votes.locator('[data-lit]')).toHaveText([
     'wreported',
     'vreported',
     'vhighest',
-    'vadopted',
-    'vadopted',
+    'vaccepted',
+    'vaccepted',
   ]);
 });

@@ -106,7 +106,7 @@ export const ONE_VALUE: CoursePart = {
       ],
       textAfter: { 'course/03-table-of-votes': [THREE_CASES, ...PROOF] },
       recap: [
-        'A proposer adopts the reported vote with the highest ballot. If a value is chosen, that vote carries it.',
+        'A proposer adopts the reported vote with the highest ballot. If a value is chosen in a lower ballot, that vote carries it.',
         'Accepted is one vote. Chosen is a majority of votes in one ballot. Decided means that a server knows.',
         'Ballots are unique, accepting raises the promise, and both promise and vote go to disk before the reply.',
         'A server that missed the decision can learn it by proposing.',

@@ -4,7 +4,7 @@ const VALUES = ['Ann', 'Bob'];
 
 export const THREE_CASES: SlideText = {
   heading: 'A later proposer’s three cases',
-  text: 'A later proposer meets one of three cases. Here it wants **Bob**, and S2 and S3 promise. It cannot tell the first two apart.',
+  text: 'A new example: a later proposer wants **Bob**, and S2 and S3 promise. Of its three cases, it cannot tell the first two apart.',
   notes:
     'The proposer sees only the tinted columns, which are the same in the first two tables. So it must adopt a reported value, chosen or not.',
   figure: 'proof-cases',
@@ -34,14 +34,14 @@ export const PROOF: readonly SlideText[] = [
     heading: 'Without a chosen value',
     text: 'Back to ballot 3, but suppose that S3 never voted, so nothing is chosen. Is there now a majority that lets you propose **Bob**?',
     notes:
-      'One majority misses both votes for Ann. That does no harm: Ann is not chosen, and after these three promises it never can be in ballot 2. The other nine adopt Ann, because they cannot rule out that it is chosen.',
+      'One majority misses both votes for Ann, and its promises stop ballot 2 for good. With the other nine, the proposer must adopt Ann.',
     figure: 'proof-not-chosen',
     values: VALUES,
     steps: 3,
   },
   {
     heading: 'Why a chosen value stays chosen',
-    text: 'Why a chosen value stays chosen: say that a majority accepted *v* in ballot *b*, and that *c* is the next ballot to propose a value.',
+    text: 'Why a chosen value stays chosen: a majority accepted *v* in ballot *b*, and *c* is the lowest ballot above *b* that proposes a value.',
     notes:
       'Next moves through the four points. This is an induction over ballot numbers, not over time. Point 3 needs two more rules, which the next runs break: a ballot has only one value, and a vote is never replaced by one in a lower ballot.',
     figure: 'proof-argument',

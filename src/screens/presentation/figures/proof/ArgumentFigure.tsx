@@ -30,11 +30,11 @@ const POINTS: readonly Point[] = [
   },
   {
     text: 'So the highest vote reported is from *b*. It beats any *w* from before, and *c* adopts *v*.',
-    cells: { b3: 'highest', c3: 'adopted', c4: 'adopted' },
+    cells: { b3: 'highest', c3: 'accepted', c4: 'accepted' },
   },
   {
     text: 'Each later ballot, like *d*, hears of a vote from *b* or above. All such votes are for *v*, so it adopts *v* too.',
-    cells: { a5: 'reported', b2: 'reported', c4: 'highest', d2: 'adopted', d4: 'adopted' },
+    cells: { a5: 'reported', b2: 'reported', c4: 'highest', d2: 'accepted', d4: 'accepted' },
   },
 ];
 

@@ -82,8 +82,8 @@ export function explainAttempt(ballots: readonly ProofBallot[], attempt: ProofAt
   const chosen = ballots.find(({ isChosen }) => isChosen);
   if (!chosen)
     return proposal === WANTED_VALUE
-      ? phrase`This majority misses ballot ${highest + 1}. That is safe: nothing was chosen in it.`
-      : phrase`${proposal} is not chosen, but these three cannot rule that out.`;
+      ? phrase`Missing ballot ${highest + 1} is safe: nothing was chosen in it, and now nothing can be.`
+      : phrase`${proposal} is not chosen, but for all these three know, it could be.`;
   if (highest > chosen.ballot)
     return phrase`The highest vote is from ballot ${highest}, which had to adopt ${proposal} too.`;
   const shared = promises.filter(({ from }) => chosen.voters.includes(from));
