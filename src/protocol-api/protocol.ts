@@ -1,5 +1,5 @@
 import type { Ballot } from '../paxos/ballot';
-import type { BugDescriptions, BugInfo } from '../paxos/bug';
+import type { BugInfo } from '../paxos/bug';
 import type { AppendAnswer, KvOperation, KvState } from '../paxos/kv';
 import type { RuleDescription } from '../paxos/ruleText';
 import type { Value } from '../paxos/value';
@@ -109,8 +109,6 @@ export interface Protocol<S = ServerState, R = ServerData, M = PaxosMessage>
     readonly rules: readonly BugInfo[];
   }[];
   readonly serviceBugs: readonly BugInfo[];
-  /** Covers both kinds of bug. */
-  readonly bugDescriptions: BugDescriptions;
   /** By property id, the bugs to suggest for a violation in an imported trace; most common first. */
   readonly likelyBugs: Readonly<Record<string, readonly string[]>>;
   /** Checked in addition to the single-decree and key/value properties that all protocols share. */

@@ -1,12 +1,12 @@
 import { Check, Copy, QrCode as QrSign } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
 import { useCommand } from '../../page/hooks/useCommand';
 import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
-import { MissingCodeNote } from './MissingCodeNote';
+import { encodeQrCode } from './encodeQrCode';
+import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
-import { useQrCode } from './useQrCode';
 
 interface LinkSectionProps {
   readonly link: string;
@@ -17,7 +17,7 @@ interface LinkSectionProps {
 /** A link, as text and as a QR code. */
 export function LinkSection({ link, about }: LinkSectionProps) {
   const field = useRef<HTMLInputElement>(null);
-  const code = useQrCode(link);
+  const code = useMemo(() => encodeQrCode(link), [link]);
   const fill = useCommand('code');
   const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
 
@@ -78,7 +78,7 @@ export function LinkSection({ link, about }: LinkSectionProps) {
           )}
         </>
       ) : (
-        code === null && <MissingCodeNote link={link} />
+        <LinkTooLongNote link={link} />
       )}
     </section>
   );

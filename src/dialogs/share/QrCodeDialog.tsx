@@ -5,9 +5,9 @@ import { FILE_LINK_NOTE, getPageUrl, isLocalUrl, isOpenedFromFile } from '../../
 import { createHash } from '../../page/url/urlOptions';
 import { Dialog } from '../../ui/Dialog';
 import { useWindowKeys } from '../../ui/useWindowKeys';
-import { MissingCodeNote } from './MissingCodeNote';
+import { encodeQrCode } from './encodeQrCode';
+import { LinkTooLongNote } from './LinkTooLongNote';
 import { QrCode } from './QrCode';
-import { useQrCode } from './useQrCode';
 import { useShareLink } from './useShareLink';
 import './share.css';
 
@@ -27,7 +27,7 @@ export function QrCodeDialog() {
   const start =
     id && getPageUrl(createHash(view === 'write' ? 'sandbox' : view, [`scenario=${id}`]));
   const link = fromStart ? start : run;
-  const code = useQrCode(link);
+  const code = link ? encodeQrCode(link) : null;
 
   // The shortcut that opens the dialog also closes it.
   useWindowKeys((event) => {
@@ -41,8 +41,8 @@ export function QrCodeDialog() {
           <p className="muted">There is no link to this run: {encoded.reason}</p>
         )}
         {code && <QrCode code={code} />}
-        {link && code === null && <MissingCodeNote link={link} />}
-        {start && !fromStart && encoded && code === null && (
+        {link && !code && <LinkTooLongNote link={link} />}
+        {start && !fromStart && encoded && !code && (
           <button type="button" className="button" onClick={() => setFromStart(true)}>
             A code of the scenario as it comes with this page
           </button>

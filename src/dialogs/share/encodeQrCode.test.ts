@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeQrCode } from './encodeQrCode';
-import { MAX_QR_CHARACTERS } from './MissingCodeNote';
+import { encodeQrCode, MAX_QR_CHARACTERS } from './encodeQrCode';
 
 const linkOf = (characters: number) =>
   'https://example.org/#run='.padEnd(characters, 'aZ09-_').slice(0, characters);

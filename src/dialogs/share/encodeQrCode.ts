@@ -1,5 +1,4 @@
 import { encode } from 'uqr';
-import { MAX_QR_CHARACTERS } from './MissingCodeNote';
 
 /** One unit per module, including the quiet zone. */
 export interface QrCodeShape {
@@ -15,6 +14,9 @@ export interface QrCodeShape {
  */
 const MAX_COARSE_MODULES = 61;
 const MAX_MODULES = 125;
+
+/** The capacity of the largest code allowed. */
+export const MAX_QR_CHARACTERS = 1465;
 
 /** The blank border that a camera needs to find the code, in modules. */
 const QUIET_ZONE = 4;

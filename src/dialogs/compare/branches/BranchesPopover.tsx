@@ -1,11 +1,12 @@
 import { GitBranch } from 'lucide-react';
 import { Popover } from 'radix-ui';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useDownload } from '../../../page/hooks/useDownload';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { BranchList } from './BranchList';
 import { BranchTree } from './BranchTree';
-import { CompareBranchesDialog } from './CompareBranchesDialog';
 import '../../../ui/menu.css';
 import './branchesPopover.css';
 
@@ -63,7 +64,7 @@ export function BranchesPopover() {
       {compared !== null &&
         // Outside the playback bar, whose styles it must not inherit.
         createPortal(
-          <CompareBranchesDialog other={compared} onClose={() => setCompared(null)} />,
+          <DownloadedComparison other={compared} onClose={() => setCompared(null)} />,
           document.body,
         )}
     </>
@@ -73,3 +74,10 @@ export function BranchesPopover() {
 /** The list stays open while the user steps through the run. */
 const isInPlaybackBar = (target: EventTarget | null) =>
   target instanceof Element && target.closest('.playback') !== null;
+
+const loadComparison = () => import('./CompareBranchesDialog');
+
+function DownloadedComparison(props: { readonly other: number; onClose(): void }): ReactNode {
+  const code = useDownload(loadComparison, props.onClose);
+  return code && <code.CompareBranchesDialog {...props} />;
+}

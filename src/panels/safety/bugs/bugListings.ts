@@ -1,10 +1,10 @@
 import { SAFETY_PROPERTIES } from '../../../check/properties/all';
 import { propertyHasName } from '../../../check/properties/lookup';
+import { getInspector } from '../../../cluster/inspectors';
 import type { CatalogueEntry } from '../../../page/scenarios/loadScenario';
 import type { BugDescription } from '../../../paxos/bug';
 import { translateVocabulary } from '../../../paxos/translateVocabulary';
 import type { VocabularyName } from '../../../paxos/vocabulary';
-import { getProtocol } from '../../../protocols/registry';
 import { type BugCard, getAvailableBugs } from '../../../scenario/bugCatalogue';
 import { getBugLessonId } from '../../../scenario/bugLesson';
 import type { ClusterSettings } from '../../../scenario/format';
@@ -53,7 +53,7 @@ function createListing(
   const lesson = getBugLessonId(protocol, rule.id);
   return {
     ...rule,
-    ...(getProtocol(protocol).bugDescriptions[rule.id] as BugDescription),
+    ...(getInspector(protocol).bugDescriptions[rule.id] as BugDescription),
     number: rule.alsoKnownAs.find((name) => name.startsWith('BL-')) ?? '',
     violatedDescription: rule.breaks && describeProperty(rule.breaks),
     lesson: catalogue.some(({ id }) => id === lesson) ? lesson : null,

@@ -14,10 +14,8 @@ import {
   type PaxosInstance,
 } from '..';
 import { BASIC_BUGS_BY_PROPERTY } from '../bugs/bugsByProperty';
-import { BASIC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import { BASIC_INVARIANTS } from '../invariants';
 import { BASIC_FACT_RECORDER } from '../invariants/facts';
-import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { BASIC_KV_BUGS, createBasicKvServer } from '../kv/bugs';
 import { POLL_TIMER } from '../kv/replicaActions';
 import { BASIC_MESSAGE_KINDS } from '../messages';
@@ -67,7 +65,6 @@ export const basicProtocol: Protocol<BasicServerState, BasicServerData, BasicMes
   },
   bugs: BASIC_BUG_GROUPS,
   serviceBugs: BASIC_KV_BUGS,
-  bugDescriptions: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
   likelyBugs: BASIC_BUGS_BY_PROPERTY,
   invariants: BASIC_INVARIANTS,
   factRecorder: BASIC_FACT_RECORDER,

@@ -21,9 +21,7 @@ import {
   type MultiMessage,
 } from '..';
 import { MULTI_BUGS_BY_PROPERTY } from '../bugs/bugsByProperty';
-import { MULTI_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import { MULTI_INVARIANTS } from '../invariants';
-import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import { createMultiKvServerWithBugs, MULTI_KV_BUGS } from '../kv/bugs';
 import { createMultiKvServer } from '../kv/server';
 import { MULTI_MESSAGE_KINDS } from '../messages';
@@ -82,7 +80,6 @@ export const multiProtocol: Protocol<MultiServerState, MultiRecords, MultiMessag
   },
   bugs: MULTI_BUG_GROUPS,
   serviceBugs: MULTI_KV_BUGS,
-  bugDescriptions: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
   likelyBugs: MULTI_BUGS_BY_PROPERTY,
   invariants: MULTI_INVARIANTS,
   factRecorder: LEADER_FACT_RECORDER,

@@ -19,7 +19,6 @@ import {
   type PmmcRoleAssignment,
 } from '..';
 import { PMMC_BUGS_BY_PROPERTY } from '../bugs/bugsByProperty';
-import { PMMC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import { getConfigurationAt } from '../configuration';
 import { PMMC_INVARIANTS } from '../invariants';
 import { createPmmcKvServer } from '../kv/server';
@@ -78,7 +77,6 @@ export const pmmcProtocol: Protocol<PmmcServerState, PmmcRecords, PmmcMessage> =
   },
   bugs: PMMC_BUG_GROUPS,
   serviceBugs: [],
-  bugDescriptions: PMMC_BUG_DESCRIPTIONS,
   likelyBugs: PMMC_BUGS_BY_PROPERTY,
   invariants: PMMC_INVARIANTS,
   factRecorder: LEADER_FACT_RECORDER,

@@ -1,12 +1,8 @@
 import { formatThousands } from '../../paxos/ruleText';
-
-/** The capacity of the largest code allowed. */
-export const MAX_QR_CHARACTERS = 1465;
+import { MAX_QR_CHARACTERS } from './encodeQrCode';
 
 /** Explains why there is no QR code and how to get a shorter link. */
-export function MissingCodeNote({ link }: { readonly link: string }) {
-  if (link.length <= MAX_QR_CHARACTERS)
-    return <p className="muted">The QR code needs a connection.</p>;
+export function LinkTooLongNote({ link }: { readonly link: string }) {
   return (
     <p className="muted">
       This link has {formatThousands(link.length)} characters. Links of up to{' '}
