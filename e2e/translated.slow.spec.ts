@@ -37,7 +37,8 @@ test('the sandbox steps through slides while the browser translates the page', a
   await lesson.scope.openPaused(id);
   await simulateBrowserTranslation(page);
   for (const [i, caption] of captions.entries()) {
-    await lesson.press('PageDown', i + 1, captions.length);
+    // The sandbox numbers the slides as their lesson does.
+    await lesson.press('PageDown', i + 7, 18);
     await expect(lesson.caption).toHaveText(caption);
     await expect(page.getByText('could not be drawn')).toHaveCount(0);
   }

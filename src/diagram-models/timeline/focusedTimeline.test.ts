@@ -143,7 +143,7 @@ describe('a Put', () => {
         ],
         [
           "request C1>S2, accept S2>S1 lost, accept S2>S3 lost, accept S2>S1, accept S2>S3, accepted S1>S2, reply S2>C1, heartbeat S2>S1, heartbeat S2>S3",
-          "leader 1.S2 | request a=x | accept dropped | accept dropped | ★ chosen by S1, S2 | accepted | reply ok | heartbeat decided ≤ 1",
+          "leader 1.S2 | request a=x | accept dropped | accept a=x | accept dropped | ★ chosen by S1, S2 | accept a=x | accepted | reply ok | heartbeat decided ≤ 1",
         ],
         [
           "request C1>S3, accept S3>S1 lost, accept S3>S2 lost, accept S3>S1, accept S3>S2, accepted S1>S3, decided S3>S1, decided S3>S2, reply S3>C1",
@@ -226,7 +226,7 @@ test('without a slide, a race has its rejected round and a hole the round that f
       "prepare 1.S1 | prepare 1.S3 | promise | accept pear | ★ plum chosen by S2, S3 | accept plum | reject promised 1.S3 | accepted",
       "crashed | timed out | retry a=x | ★ a=x chosen by S2, S3 | accept 1.S2 a=x inst. 1 | hole in instance 0 | prepare | promise no vote | ★ no-op chosen by S2, S3 | accept 1.S2 no-op inst. 0 | reply ok",
       "leader 1.S3 | accept 1.S2 pear slot 1 | preempted | reject promised 1.S3 | ★ plum chosen by S1, S3 | accept 1.S3 plum | accepted",
-      "★ plum chosen by S1, S2 | accept plum slot 2 | crashed | timed out | prepare | leader 1.S3 | promise accepted plum slot 2 | ★ no-op chosen by S1, S3",
+      "★ plum chosen by S1, S2 | accept plum slot 2 | crashed | timed out | prepare | leader 1.S3 | promise accepted plum | ★ no-op chosen by S1, S3 | accept no-op slot 1 plum slot 2",
       "leader 0.S3 | propose pear slot 2 | ★ chosen by S1, S3 | accept 0.S3 pear | accepted | decided",
       "leader 0.S3 | crashed | propose plum | ★ plum chosen by S2, S3 | accept 0.S3 plum slot 2 | hole in slot 1 | ★ no-op chosen by S2, S3 | accept 0.S3 no-op slot 1",
     ]

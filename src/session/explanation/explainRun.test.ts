@@ -70,7 +70,8 @@ describe('the subject', () => {
       });
     const named = new Set();
     run.playOut(() => {
-      const [, slot] = /instance (\d)/i.exec(run.caption()) ?? [];
+      // A server that has lost one instance goes on to the next, which the caption names last.
+      const [, slot] = /.*instance (\d)/i.exec(run.caption()) ?? [];
       if (slot === undefined || !run.state().playing) return;
       named.add(slot);
       expect(run.state().focus, run.caption()).toBe(Number(slot));
@@ -264,7 +265,7 @@ test('the step that chooses a value by replacing a vote says so', () => {
   dropNext(run, 'accept');
   start(3, 'pear');
   dropNext(run, 'prepare', ({ to }) => to === 1);
-  run.step(3);
+  for (let i = 0; i < 3; i++) run.session.playback.stepToChange();
   expect(run.caption()).toBe(
     'pear is now chosen in instance 0: S1 and S3 accepted it at 1.S3, replacing S1’s vote for apple at 1.S1.',
   );
