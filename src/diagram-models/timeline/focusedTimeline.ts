@@ -28,7 +28,7 @@ export interface FocusedTimelineOptions {
 }
 
 /** A request that takes more messages than this loses its beginning. */
-const MAX_MESSAGES_PER_SERVER = 20;
+const MAX_MESSAGES_PER_SERVER = { plain: 14, withFault: 20 };
 
 /** The log beside the timeline shows the rest. */
 const NOTE_KINDS: readonly NoteKind[] = ['status', 'decision', 'chosen'];
@@ -68,7 +68,9 @@ export function buildFocusedTimeline(
   const isTimeout = records.eventAt(focusStep)?.type === 'fire';
   const firstStep = Math.min(focus.firstStep, isTimeout ? focusStep - 1 : focusStep);
   const span = countMessages(trace, filter, firstStep, lastStep);
-  const limit = MAX_MESSAGES_PER_SERVER * snapshot.world.nodes.length;
+  const limit =
+    MAX_MESSAGES_PER_SERVER[clicks.length > 0 ? 'withFault' : 'plain'] *
+    snapshot.world.nodes.length;
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
   const hasNoClients = scenario.script.length > 0 && snapshot.facts.calls.length === 0;
   return buildTimelineModel(source, {

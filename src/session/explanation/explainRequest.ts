@@ -60,7 +60,10 @@ export function findLatestRequests(recent: RecentEvents): readonly Request[] {
     messages.findLast((one) => one.view.routine === null && getValue(recent, one) !== null) ??
     messages.find(({ message }) => message.kind === 'request');
   if (!last) return [];
-  const others = recent.snapshot.world.clerks.flatMap(({ address }) => {
+  const { clerks } = recent.snapshot.world;
+  // In a stream of requests, some always overlap.
+  if (clerks.some(({ state }) => state?.context.queue.size)) return [toRequest(recent, last)];
+  const others = clerks.flatMap(({ address }) => {
     const first = messages.findLast(({ from, view }) => from === address && view.routine === null);
     const other = first && address !== last.from && isClerk(last.from) && toRequest(recent, first);
     return other && (other.answer?.endEventIndex ?? Infinity) > last.sentEventIndex ? other : [];
