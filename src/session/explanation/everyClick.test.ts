@@ -42,7 +42,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const choices = [0, 1, 2].flatMap((slot) => getSlotFacts(snapshot.facts, slot).chosen);
   const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
   const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
-  expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen by ${voters}`));
+  expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen (in inst. 0 )?by ${voters}`));
   const adopting = ['proposer.adoptHighest', 'leader.adopt', 'leader.respect'];
   if (
     observed.steps.some(({ explanations }) =>
