@@ -38,7 +38,7 @@ test('the sandbox steps through slides while the browser translates the page', a
   await simulateBrowserTranslation(page);
   for (const [i, caption] of captions.entries()) {
     // The sandbox numbers the slides as their lesson does.
-    await lesson.press('PageDown', i + 7, 18);
+    await lesson.press('PageDown', i + 6, 18);
     await expect(lesson.caption).toHaveText(caption);
     await expect(page.getByText('could not be drawn')).toHaveCount(0);
   }

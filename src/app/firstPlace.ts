@@ -52,6 +52,11 @@ export async function openFirstPlace(
   await open(place).finally(stopWatching);
   const { problem, lesson } = store.getState();
   if (!isRestored) {
+    // In the sandbox, a link to a scenario opens before the events of its first slide.
+    const isBare =
+      place === link && link.scenario !== null && !(link.run ?? link.draft ?? link.slide);
+    if (isBare && (view === 'bench' || view === 'sandbox') && lesson.stepping === 'beats')
+      playback.goToStart();
     // A shared run stands where it was left, and a lesson waits for its presenter.
     const waits = link.paused || link.run || link.draft || lesson.stepping === 'beats';
     if (!waits && view !== 'stage' && view !== 'sandbox' && showsRun(view)) playback.play();

@@ -43,3 +43,11 @@ test.each(RECORDINGS)('a recording: $about', async ({ recording, ...kept }) => {
   for (let i = 0; i < kept.event; i++) page.session.playback.step();
   expectAt(page, kept);
 });
+
+test.each(['', 'view=sandbox&'])(
+  'a link with %sscenario opens a lesson’s run at its start',
+  async (view) => {
+    const { state } = await openTestPage(`${view}scenario=course/10-takeover-no-op`);
+    expect([state().scenarioId, state().eventIndex]).toEqual(['course/10-takeover-no-op', 0]);
+  },
+);
