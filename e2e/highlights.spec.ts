@@ -186,9 +186,7 @@ function faultsOf(pointed: Locator): Promise<string[]> {
           top_.findIndex((one) => element.contains(one)),
         );
         // The click hint appears only on hover.
-        const cover = over.find(
-          (one) => !one.contains(element) && !one.closest('.presentation-offer'),
-        );
+        const cover = over.find((one) => !one.contains(element) && !one.closest('.click-action'));
         if (cover) faults.push(`covered by ${cover.textContent}`);
       }
     for (const part of [element, ...element.querySelectorAll('*')]) {

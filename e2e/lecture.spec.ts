@@ -514,10 +514,8 @@ test('Share saves an image of a slide that has no run', async ({ page }) => {
 
 test('a resting pointer offers nothing until it moves', async ({ page }) => {
   await page.goto('./#view=stage&scenario=introduction&slide=2');
-  const label = page
-    .locator('.cluster-label:has(.presentation-offer + .presentation-offer)')
-    .first();
-  const offer = label.locator('.presentation-offer + .presentation-offer');
+  const label = page.locator('.cluster-label:has(.click-action + .click-action)').first();
+  const offer = label.locator('.click-action + .click-action');
   await label.hover();
   await expect(offer).toHaveCSS('opacity', '1');
   await page.keyboard.press('Home');

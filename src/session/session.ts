@@ -75,12 +75,21 @@ export interface BranchActions {
 export interface CurrentBranchReader
   extends Pick<
     Branch,
-    'eventAt' | 'recordAt' | 'summaryAt' | 'snapshotAt' | 'isRoutineAt' | 'externalEvents'
+    | 'eventAt'
+    | 'recordAt'
+    | 'summaryAt'
+    | 'snapshotAt'
+    | 'isRoutineAt'
+    | 'externalEvents'
+    | 'stepsAfter'
+    | 'isScriptOver'
   > {
   /** Describes the event in the current vocabulary. */
   readonly narrationAt: (eventIndex: number) => EventNarration | undefined;
   /** The event at which a slide begins; undefined if the branch has not reached it. */
   getSlideEventIndex(slide: number): number | undefined;
+  /** Whether the user made this event happen, and not the script or the simulation. */
+  isDeparture(eventIndex: number): boolean;
   getCaptionedBranch(): CaptionedBranch;
   /** The run and the current branch's path, as needed for sharing. */
   getCurrentRun(): { readonly run: Run; readonly path: RunPath };
@@ -145,6 +154,9 @@ export function createSession(
       getSlideEventIndex: (slide) => branch().slideEventIndexes[slide],
       isRoutineAt: (eventIndex) => branch().isRoutineAt(eventIndex),
       externalEvents: () => branch().externalEvents(),
+      stepsAfter: (...range) => branch().stepsAfter(...range),
+      isScriptOver: (...at) => branch().isScriptOver(...at),
+      isDeparture: (eventIndex) => branch().departures.includes(eventIndex),
       getCaptionedBranch: () => toCaptionedBranch(branch()),
       getCurrentRun: () => ({ run: branch().run, path: branch().runPath() }),
     },

@@ -12,6 +12,7 @@ import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchCo
 import {
   getDefaultSteppingMode,
   getLessonPosition,
+  isLesson,
   type LessonPosition,
   type RequestedStop,
 } from './lesson/slides';
@@ -45,6 +46,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   const preferences = { ...DEFAULT_PREFERENCES, ...options.storage.load() };
   const replaceListeners: (() => void)[] = [];
   let toasts = 0;
+  /** The user has paused or stepped since the run was opened or last came to rest. */
+  let isPaused = false;
   /** The toast's phrase, kept so that it can be rendered in another vocabulary. */
   let toastPhrase: PhraseOrString = '';
 
@@ -125,6 +128,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   /** Ends playback, and lets the caption say what came of the run. */
   function rest(autoplay: 'waiting' | null): void {
     const focus = getFocus(store.getState().selection, 'outcome');
+    isPaused = false;
     store.setState({ playing: false, autoplay, captionTopic: 'outcome', focus });
   }
 
@@ -132,12 +136,14 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   function show(stop?: RequestedStop, captionTopic: CaptionTopic = 'event'): void {
     const { selection, snapshot, lesson, problem } = store.getState();
     const { remark } = branch.snapshot.cue;
-    // Outside a lesson, the script's captions are not shown once the user has acted.
-    const isOfHiddenCaption =
-      lesson.stepping === 'events' &&
+    branchManager.noteMove();
+    // Once the user has acted, a lesson's script is over, and another script's captions are not shown.
+    const isHidden =
       branch.departures.length > 0 &&
-      branch.run.scenario.script[remark?.step ?? -1]?.verb === 'say';
-    if (remark && remark !== snapshot.cue.remark && !isOfHiddenCaption)
+      (isLesson(branch.run.scenario) ||
+        (lesson.stepping === 'events' &&
+          branch.run.scenario.script[remark?.step ?? -1]?.verb === 'say'));
+    if (remark && remark !== snapshot.cue.remark && !isHidden)
       showToast(describeScriptRemark(branch.run.scenario, remark));
     store.setState({
       // A violation notice is dismissed when the cursor leaves its event.
@@ -160,6 +166,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
 
   function pause(): void {
     const { playing, autoplay, work } = store.getState();
+    isPaused = true;
     // Avoids a store update on every manual step.
     if (playing || autoplay || work)
       store.setState({ playing: false, autoplay: null, goal: null, work: null });
@@ -203,6 +210,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
 
   function showNewRun(next: Scenario, nextId: string | null): void {
     clock.set(0);
+    isPaused = false;
     const stepping = getDefaultSteppingMode(next);
     const { playing, autoplay, goal, breakpoints, scenarioId, lesson } = store.getState();
     store.setState({
@@ -241,6 +249,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     publishMove,
     moveCursor,
     pause,
+    isPaused: (): boolean => isPaused,
     begin,
     keepRun,
     onReplace: (listener: () => void): void => void replaceListeners.push(listener),

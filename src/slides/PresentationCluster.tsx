@@ -3,6 +3,8 @@ import { interpolateNumber } from 'd3-interpolate';
 import { useContext, useMemo, useState } from 'react';
 import { buildClusterModel } from '../diagram-models/cluster/clusterModel';
 import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
+import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
+import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
@@ -25,8 +27,6 @@ import {
 import { findEnvelope } from '../sim/world';
 import { ClusterDiagram } from '../ui/diagrams/cluster/ClusterDiagram';
 import type { ClusterTarget, MessageMotion } from '../ui/diagrams/cluster/model';
-import { ClickActionButton, ServerClickAction } from './ClickActionButton';
-import { ClickActionsContext } from './clickActionsContext';
 import { Glow } from './Glow';
 import {
   getTimedOutNodes,

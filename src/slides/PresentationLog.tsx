@@ -1,12 +1,12 @@
 import { type ReactNode, useContext } from 'react';
+import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
+import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import { formatAddress } from '../sim/address';
 import { LogGrid } from '../ui/diagrams/log/LogGrid';
 import { measureLog } from '../ui/diagrams/log/layout';
 import { getCellText, type LogGridModel } from '../ui/diagrams/log/model';
 import type { SharedRows } from '../ui/diagrams/rowScale';
-import { ClickActionButton, ServerClickAction } from './ClickActionButton';
-import { ClickActionsContext } from './clickActionsContext';
 import { Glow } from './Glow';
 import type { SlideLog } from './useSlideLog';
 import './presentationLog.css';

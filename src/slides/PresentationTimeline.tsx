@@ -1,14 +1,12 @@
-import { type ReactElement, useContext, useMemo } from 'react';
+import { type ReactElement, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
 import { usePageSession, useSession } from '../page/hooks/useSession';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
-import { isClerk } from '../protocol-api/clerkCalls';
 import { getArrivals } from '../session/lesson/slideTransition';
 import type { SharedRows } from '../ui/diagrams/rowScale';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
-import { ServerClickAction } from './ClickActionButton';
-import { ClickActionsContext } from './clickActionsContext';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 
@@ -28,10 +26,10 @@ interface PresentationTimelineProps {
   readonly rows?: SharedRows | undefined;
 }
 
-/** The slide's sequence diagram. A click on an arrow drops that message, even a past one. */
+/** The slide's sequence diagram. */
 export function PresentationTimeline({ model, rows }: PresentationTimelineProps): ReactElement {
   const session = usePageSession();
-  const { atMessage, atPastMessage, includesDropped = false } = useContext(ClickActionsContext);
+  const clicks = useTimelineClicks();
   const snapshot = useSession((state) => state.snapshot);
   const { transition } = session.lessonPlayer;
   const phases = useStore(transition, (now) => now?.phases);
@@ -49,14 +47,7 @@ export function PresentationTimeline({ model, rows }: PresentationTimelineProps)
         revealAfter={phases?.[0]?.from}
         revealProgress={progress}
         revealStops={phases && getArrivals(phases)}
-        renderLaneControls={(lane) =>
-          !isClerk(lane) && <ServerClickAction server={lane} place="timeline" />
-        }
-        isArrowClickable={({ status }) =>
-          status === 'pending' ||
-          (atPastMessage !== undefined && (status === 'delivered' || includesDropped))
-        }
-        onArrowClick={(id) => (atMessage(snapshot, id) ?? atPastMessage?.(id))?.perform(session)}
+        {...clicks}
       />
     </section>
   );

@@ -17,7 +17,7 @@ import { formatValueLabel, getProposedLabels } from '../../session/queries/value
 import { type Address, formatAddress, parseAddress } from '../../sim/address';
 import { findServer } from '../../sim/world';
 import { getChipWidth } from '../../ui/diagrams/log/fitText';
-import type { LogGridModel, LogRow } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogRow, LogShape } from '../../ui/diagrams/log/model';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 import { buildLogColumn } from './logColumns';
 import { type FieldReader, getFieldReaders } from './logFields';
@@ -31,16 +31,14 @@ export function buildLogModel(source: LogSource): LogGridModel {
   const rows = snapshot.world.nodes.map(({ address }) =>
     getLogRow(snapshot, address, { labels, settings: scenario.cluster }),
   );
-  const fields = getFieldReaders(source);
+  const shape = getLogShape(source);
   const changes = getConfigurationChanges(snapshot);
-  const showsMembers = source.showsMembers === true || changes.length > 0;
+  const showsMembers = shape.membersHeading !== undefined;
   const lastSlot = Math.max(getHighestSlot(snapshot), changes.at(-1)?.slot ?? -1);
   return {
     slotTerm: labels.position,
-    chosenHeading: source.showsChosen ? labels.chosen : null,
-    membersHeading: showsMembers ? 'acceptors' : undefined,
-    fields,
-    rows: rows.map((row) => buildRow(source, fields, row)),
+    ...shape,
+    rows: rows.map((row) => buildRow(source, shape.fields, row)),
     columnCount: Math.max(0, lastSlot - labels.first + 1),
     isOpenEnded: true,
     getColumn(index) {
@@ -53,12 +51,25 @@ export function buildLogModel(source: LogSource): LogGridModel {
       );
     },
     forgottenCount: (min(rows, (row) => getFirstHeldSlot(source, row)) ?? 0) - labels.first,
-    valueWidth: getWidestValue(scenario) + (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
     detailWidth: max(rows, ({ roles }) => getTextWidth(formatLogRoles(roles))) ?? 0,
     boundaryLabel: showsGarbageCollection ? getBoundaryLabel(source, rows) : null,
     boundaryRow: rows.findLastIndex(({ markers }) => markers.some(({ of }) => of === 'firstKept')),
     notes: getLogNotes(source, rows),
-    footerLines: showsGarbageCollection ? 2 : 1,
+  };
+}
+
+/** What decides the room that the log needs. It seldom changes in a run. */
+export function getLogShape(
+  source: LogSource,
+): LogShape & { readonly fields: readonly FieldReader[] } {
+  const { snapshot, scenario, labels, showsMembers } = source;
+  const hasMembers = showsMembers === true || getConfigurationChanges(snapshot).length > 0;
+  return {
+    chosenHeading: source.showsChosen ? labels.chosen : null,
+    membersHeading: hasMembers ? 'acceptors' : undefined,
+    fields: getFieldReaders(source),
+    valueWidth: getWidestValue(scenario) + (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
+    footerLines: source.showsGarbageCollection ? 2 : 1,
   };
 }
 

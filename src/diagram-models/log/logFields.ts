@@ -3,6 +3,7 @@ import { getPresenter } from '../../cluster/presenters';
 import { formatBallot } from '../../paxos/ballot';
 import type { ClerkSession, KvState } from '../../paxos/kv/store';
 import type { LogMarker, LogRowView } from '../../paxos/viewModels';
+import type { Snapshot } from '../../scenario/run';
 import {
   formatLogMarkerLabel,
   getLogMarkers,
@@ -29,16 +30,18 @@ const MARKER_IDS: Readonly<Record<LogMarker['of'], LogFieldId>> = {
 
 /** The inspector has the full store and duplicate table. */
 const MAX_ENTRIES = 4;
+const ALWAYS_SHOWN_KEYS = 2;
+const RECENT_CALLS = 10;
 const MAX_TEXT_LENGTH = 12;
 
 /** From the first that a narrow panel omits to the last. */
 const BY_PRIORITY: readonly LogFieldId[] = [
   'max',
-  'applied',
   'window',
+  'promise',
+  'applied',
   'done',
   'min',
-  'promise',
   'store',
   'heard',
   'duplicates',
@@ -187,7 +190,14 @@ function createWindowField({ snapshot, labels }: LogSource): FieldDefinition {
   };
 }
 
-function createListFields({ stores }: LogSource): readonly FieldDefinition[] {
+/** Of a store with more keys than are always in view, those of the latest calls come first. */
+function sortByUse({ database }: KvState, { calls }: Snapshot['facts']): KvState['database'] {
+  if (database.length <= ALWAYS_SHOWN_KEYS) return database;
+  const used = calls.slice(-RECENT_CALLS).map(({ key }) => key);
+  return database.toSorted(([a], [b]) => used.lastIndexOf(b) - used.lastIndexOf(a));
+}
+
+function createListFields({ stores, snapshot }: LogSource): readonly FieldDefinition[] {
   function define(
     names: Omit<FieldDefinition, 'inlineWidth' | 'shortHeading' | 'read'>,
     list: (store: KvState) => readonly string[],
@@ -224,7 +234,12 @@ function createListFields({ stores }: LogSource): readonly FieldDefinition[] {
         accessibleName: 'key/value store',
         description: 'The key/value store: the result of applying the log so far',
       },
-      ({ database }) => listItems(database, ([key, value]) => `${shorten(key)}: ${shorten(value)}`),
+      // A slide has room for its stores.
+      (store) =>
+        listItems(
+          stores ? store.database : sortByUse(store, snapshot.facts),
+          ([key, value]) => `${shorten(key)}: ${shorten(value)}`,
+        ),
     ),
     define(
       {

@@ -132,7 +132,6 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
   if (style.drawsReplies && !visible.isSampled)
     for (const one of findHiddenReplies(trace, candidates, visible.firstStep, lastStep, filter))
       candidates.add(one);
-  const sharesLane = snapshot.world.clerks.length > MAX_CLIENT_LANES;
   return {
     ...source,
     ...visible,
@@ -149,7 +148,7 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
       .sort((a, b) => a.id - b.id),
     getEmphasis,
     getMoment: (step) => ({ step, time: microsToMs(records.eventAt(step)?.at ?? 0) }),
-    getLane: (address) => (sharesLane && isClerk(address) ? SHARED_CLIENT_LANE : address),
+    getLane: (address) => getLaneOf(snapshot, address),
     isInWindow: (step) => step >= visible.firstStep && step <= lastStep,
   };
 }
@@ -189,12 +188,20 @@ function buildArrow(
 const getArrowSteps = (arrows: readonly TimelineArrow[]): number[] =>
   arrows.flatMap(({ sent, end }) => [sent.step, end.step]);
 
+const getLaneOf = ({ world }: Snapshot, address: Address): Address =>
+  world.clerks.length > MAX_CLIENT_LANES && isClerk(address) ? SHARED_CLIENT_LANE : address;
+
+/** From top to bottom, with those of idle clients. */
+export function getAllLanes(snapshot: Snapshot): readonly Address[] {
+  const { clerks, nodes } = snapshot.world;
+  return [...new Set([...clerks, ...nodes].map(({ address }) => getLaneOf(snapshot, address)))];
+}
+
 function getLanes(
-  { snapshot, style, getLane }: Timeline,
+  { snapshot, style }: Timeline,
   arrows: readonly TimelineArrow[],
 ): TimelineModel['lanes'] {
-  const { clerks, nodes } = snapshot.world;
-  return [...new Set([...clerks, ...nodes].map(({ address }) => getLane(address)))]
+  return getAllLanes(snapshot)
     .filter(
       (id) =>
         !style.idleClients.includes(id) || arrows.some(({ from, to }) => from === id || to === id),

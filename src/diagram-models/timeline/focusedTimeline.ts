@@ -4,8 +4,9 @@ import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
+import type { Address } from '../../sim/address';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
-import { buildTimelineModel, type TimelineSource } from './buildTimelineModel';
+import { buildTimelineModel, getAllLanes, type TimelineSource } from './buildTimelineModel';
 import { getAccepts } from './focusLabels';
 import type { NoteKind, TimelineStyle } from './timelineStyle';
 import { countMessages } from './visibleEvents';
@@ -48,7 +49,7 @@ export function buildFocusedTimeline(
   source: TimelineSource,
   options: FocusedTimelineOptions,
 ): TimelineModel {
-  const { trace, records, snapshot, eventIndex, scenario } = source;
+  const { trace, records, snapshot, eventIndex } = source;
   const { filter, lastStep = eventIndex, zoom = 1, minMessages = 0, pinned = [] } = options;
   const seen = {
     ...source,
@@ -72,7 +73,6 @@ export function buildFocusedTimeline(
     MAX_MESSAGES_PER_SERVER[clicks.length > 0 ? 'withFault' : 'plain'] *
     snapshot.world.nodes.length;
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
-  const hasNoClients = scenario.script.length > 0 && snapshot.facts.calls.length === 0;
   return buildTimelineModel(source, {
     filter,
     lastStep,
@@ -104,7 +104,7 @@ export function buildFocusedTimeline(
       // A script's caption says it instead.
       explainsChoices: !options.slide,
       chosenSlots: scripted || choices.length === 0 ? 'all' : choices.map(({ slot }) => slot),
-      idleClients: hasNoClients ? snapshot.world.clerks.map(({ address }) => address) : [],
+      idleClients: getIdleClients(source),
       noteKinds: [
         ...NOTE_KINDS,
         ...(getAccepts(strong).length > 0 ? [] : ['proposal' as const]),
@@ -120,6 +120,21 @@ export function buildFocusedTimeline(
     },
   });
 }
+
+type LaneSource = Pick<TimelineSource, 'scenario' | 'snapshot'>;
+
+/** A script that calls no client has no use for their lanes. */
+const getIdleClients = ({
+  scenario,
+  snapshot: { facts, world },
+}: LaneSource): readonly Address[] =>
+  scenario.script.length > 0 && facts.calls.length === 0
+    ? world.clerks.map(({ address }) => address)
+    : [];
+
+/** The lanes that `buildFocusedTimeline` will draw. */
+export const getFocusedLanes = (source: LaneSource): readonly Address[] =>
+  getAllLanes(source.snapshot).filter((id) => !getIdleClients(source).includes(id));
 
 /** The messages that a slide points at replace the focus, up to the slide's own event. */
 function applySlide(

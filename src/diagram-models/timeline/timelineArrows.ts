@@ -77,7 +77,6 @@ export function createArrow(
     tooltip: [
       renderPhrase(getMessageTitleWithRoute(traced), vocabulary) + FATES[fate].name,
       ...fields.map((field) => field.join(': ')),
-      ...(fate === 'underWay' ? ['Click to drop it.'] : []),
     ].join('\n'),
   };
 }

@@ -23,7 +23,7 @@ const envelopeOf = (snapshot: Snapshot, id: number): Envelope<ClusterMessage> | 
   findEnvelope(snapshot.world, id);
 
 function description(session: Session, id: number, verb: string): PhraseOrString {
-  const envelope = envelopeOf(session.store.getState().snapshot, id);
+  const envelope = session.store.getState().trace.messages[id - 1];
   return envelope
     ? phrase`${verb} ${getMessageTitle(envelope.message)}, ${formatAddress(envelope.from)} to ${formatAddress(envelope.to)}.`
     : `${verb} the message.`;

@@ -90,3 +90,9 @@ export function withoutShift(key: string): string {
 
 const isCharacter = (key: string) => key.length === 1 && key !== ' ';
 const isLetter = (key: string) => /^\p{L}$/u.test(key);
+
+/** The command of a list that is known to have it. */
+export const getCommand = <C extends { readonly id: string }>(
+  commands: readonly C[],
+  id: string,
+): C => commands.find((command) => command.id === id) as C;

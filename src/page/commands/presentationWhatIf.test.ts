@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
-import { getMessageClickAction, getServerClickAction } from '../../slides/clickActions';
 
 const start = (peer: string, value: string) => ({ start: { peer, seq: 0, value } });
 const LESSON = [

@@ -5,7 +5,6 @@ import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
 import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
 import { describeProgressObstacle } from '../../session/narration/obstacles';
-import { getMessageClickAction, getServerClickAction } from '../../slides/clickActions';
 
 function whatIfIn({ session, state }) {
   return {

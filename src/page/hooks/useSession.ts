@@ -53,4 +53,4 @@ export function useClockEffect(draw: (now: Micros) => void): void {
 
 /** Whether the sandbox has Details open. */
 export const useHasDetails = (): boolean =>
-  useStore(useSessionPart('layout'), ({ view }) => view !== 'sandbox');
+  useStore(useSessionPart('layout'), ({ view }) => view !== 'sandbox' && view !== 'stage');

@@ -1,11 +1,13 @@
 import { type ButtonHTMLAttributes, useEffect } from 'react';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import type { ClickAction } from '../../page/clicks/clickActions';
+import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
 import { normalizeKeyPress } from '../../page/commands/command';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
+import type { Snapshot } from '../../scenario/run';
 import type { Session } from '../../session/session';
-import { findEnvelope, findServer } from '../../sim/world';
+import { findEnvelope } from '../../sim/world';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
 import type { ClusterTarget } from '../../ui/diagrams/cluster/model';
 import { ServerMenuButton } from './ServerMenuButton';
@@ -21,6 +23,7 @@ export function ClusterCanvas() {
   const motion = useMessageMotion();
   const { hover, selection } = useHighlights();
   const drag = useCardDrag();
+  const snapshot = useSession((state) => state.snapshot);
   const ids = model.messages.filter(({ state }) => state !== 'dropped').map(({ id }) => id);
   const container = useMessageFocusRecovery(ids);
 
@@ -30,8 +33,9 @@ export function ClusterCanvas() {
   useEffect(() => {
     if (!isHoverInside) return;
     return () => {
-      const { hover: current, snapshot } = session.store.getState();
-      if (current === hovered && !findEnvelope(snapshot.world, hovered.id)) session.hover(null);
+      const now = session.store.getState();
+      if (now.hover === hovered && !findEnvelope(now.snapshot.world, hovered.id))
+        session.hover(null);
     };
   }, [isHoverInside, hovered, session]);
 
@@ -52,6 +56,7 @@ export function ClusterCanvas() {
         motion={motion}
         getButtonProps={(target) => ({
           ...getButtonProps(session, target),
+          'data-click-label': findAction(snapshot, target)?.label,
           ...(target.kind === 'server' && drag.getHandlers(target.server)),
         })}
         renderControls={(target) =>
@@ -87,12 +92,10 @@ function getButtonProps(
   };
 }
 
-function activate(session: Session, target: ClusterTarget): void {
-  if (target.kind === 'message') {
-    MESSAGE_COMMANDS.find(({ id }) => id === 'drop')?.perform(session, target.id);
-    return;
-  }
-  const { status } = findServer(session.store.getState().snapshot.world, target.server) ?? {};
-  const command = status === 'crashed' ? 'restart' : 'kill';
-  SERVER_COMMANDS.find(({ id }) => id === command)?.perform(session, target.server);
-}
+const findAction = (snapshot: Snapshot, target: ClusterTarget): ClickAction | null =>
+  target.kind === 'message'
+    ? SANDBOX_CLICKS.atMessage(snapshot, target.id)
+    : SANDBOX_CLICKS.atServer(snapshot, target.server);
+
+const activate = (session: Session, target: ClusterTarget): void =>
+  findAction(session.store.getState().snapshot, target)?.perform(session);

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { getWhatIfCommands } from '../../page/commands/whatIfCommands';
+import { getWhatIfCommands } from '../../page/clicks/whatIfCommands';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { ActionButtons } from './ActionButtons';

@@ -1,8 +1,9 @@
 import { type FormEvent, type ReactElement, type ReactNode, useState } from 'react';
+import { createKeptState } from '../../page/hooks/createKeptState';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import type { OperationKind } from '../../paxos/kv';
 import { formatAddress } from '../../sim/address';
-import { submitClerkCall } from './clerkCalls';
+import { submitClerkCall, suggestRequestValue } from './clerkCalls';
 import type { RequestOptions } from './RequestOptionsMenu';
 
 const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string }[] = [
@@ -10,6 +11,12 @@ const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string 
   { op: 'append', label: 'Append' },
   { op: 'get', label: 'Get' },
 ];
+
+/** The value is null until the user has typed one. */
+const useTypedFields = createKeptState<{ key: string; value: string | null }>({
+  key: 'a',
+  value: null,
+});
 
 interface ClientCallFormProps {
   readonly options: RequestOptions;
@@ -21,6 +28,8 @@ interface ClientCallFormProps {
 export function ClientCallForm({ options, children }: ClientCallFormProps): ReactElement {
   const session = usePageSession();
   const clients = useSession((state) => state.snapshot.world.clerks);
+  const [typed, setTyped] = useTypedFields(session.store);
+  const suggested = useSession(({ snapshot }) => suggestRequestValue(snapshot));
   const [error, setError] = useState<string | null>(null);
 
   function onSubmit(event: FormEvent<HTMLFormElement>): void {
@@ -32,8 +41,9 @@ export function ClientCallForm({ options, children }: ClientCallFormProps): Reac
         ...options,
         clerk: Number(data.get('client') ?? clients[0]?.address),
         op: OPERATIONS.find(({ op }) => op === submitter?.dataset.op)?.op ?? 'put',
-        key: String(data.get('key')),
-        value: String(data.get('value')),
+        key: typed.key,
+        // The field may be a few frames behind the run.
+        value: typed.value ?? suggestRequestValue(session.store.getState().snapshot),
       }),
     );
   }
@@ -50,8 +60,12 @@ export function ClientCallForm({ options, children }: ClientCallFormProps): Reac
             ))}
           </select>
         )}
-        <Field label="Key" defaultValue="a" />
-        <Field label="Value" defaultValue="x" />
+        <Field label="Key" value={typed.key} onChange={(key) => setTyped({ key })} />
+        <Field
+          label="Value"
+          value={typed.value ?? suggested}
+          onChange={(value) => setTyped({ value })}
+        />
       </div>
       <div className="key-value-row">
         {OPERATIONS.map(({ op, label }) => (
@@ -70,19 +84,20 @@ export function ClientCallForm({ options, children }: ClientCallFormProps): Reac
   );
 }
 
-function Field({
-  label,
-  defaultValue,
-}: {
+interface FieldProps {
   readonly label: string;
-  readonly defaultValue: string;
-}): ReactElement {
+  readonly value: string;
+  onChange(value: string): void;
+}
+
+function Field({ label, value, onChange }: FieldProps): ReactElement {
   return (
     <label className="key-value-field">
       <span>{label}</span>
       <input
         name={label.toLowerCase()}
-        defaultValue={defaultValue}
+        value={value}
+        onChange={({ target }) => onChange(target.value)}
         autoComplete="off"
         autoCapitalize="none"
       />

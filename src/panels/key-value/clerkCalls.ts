@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import {
   encodeOperation,
@@ -6,6 +7,7 @@ import {
   type QueuedCall,
 } from '../../paxos/kv';
 import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
 import type { Session } from '../../session/session';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 
@@ -21,6 +23,16 @@ export interface ClerkCallForm {
   /** Try no other server. */
   readonly only: boolean;
   readonly autoplay: boolean;
+}
+
+/** Leaves out the letters that keys usually have, and those that look like digits. */
+const SUGGESTED_VALUES = 'xyzuvwpqrstmn';
+
+/** Each Put or Append of a run gets another value, so that they can be told apart. */
+export function suggestRequestValue({ facts, world }: Snapshot): string {
+  const queued = sum(world.clerks, ({ state }) => state?.context.queue.size ?? 0);
+  const written = sum(facts.calls, ({ op }) => Number(op !== 'get'));
+  return SUGGESTED_VALUES.charAt((written + queued) % SUGGESTED_VALUES.length);
 }
 
 /** Returns an error message, or null on success. */

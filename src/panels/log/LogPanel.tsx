@@ -1,32 +1,39 @@
-import { type ReactNode, type SyntheticEvent, useMemo, useState } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { flushSync } from 'react-dom';
+import { useShallow } from 'zustand/react/shallow';
 import { getPresenter } from '../../cluster/presenters';
-import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
+import type { FieldReader } from '../../diagram-models/log/logFields';
 import type { LogFieldId, LogHighlights } from '../../diagram-models/log/logSource';
-import { SELECT_COMMAND, SERVER_COMMANDS } from '../../page/commands/clusterCommands';
+import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
-import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
-import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
+import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PageSession } from '../../page/pageSession';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
-import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
+import { getHighestSlot } from '../../session/queries/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
-import { formatAddress } from '../../sim/address';
-import { getLogTargetOfElement, LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
+import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
+import type { LogMeasures } from '../../ui/diagrams/log/layout';
+import { measureScrollingLog } from '../../ui/diagrams/log/layout';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
+import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { restoreFocus } from '../../ui/focusTracking';
-import { isTouch } from '../../ui/isTouch';
 import { MenuItem } from '../../ui/Menu';
-import { type ClickedHole, HoleOffer } from './HoleOffer';
+import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
 import { getEmptyStoreNotes, getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
-import { type LogFieldChoice, useLogFields } from './useLogFields';
+import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
+interface LogPanelProps {
+  /** Where the timeline has its lanes, if they run into the log. */
+  readonly rows?: SharedRows | undefined;
+}
+
 /** The sandbox's log: each server's slots, markers and store. */
-export function LogPanel() {
+export function LogPanel({ rows }: LogPanelProps) {
   const session = usePageSession();
   const choice = useLogFields();
   const tools = (
@@ -48,7 +55,7 @@ export function LogPanel() {
   return (
     <Panel name="Log" tools={tools}>
       <LogMenus>
-        <SessionLog {...choice} />
+        <SessionLog {...choice} rows={rows} />
       </LogMenus>
     </Panel>
   );
@@ -74,7 +81,33 @@ function FieldToggles({ fields, toggle }: LogFieldChoice): ReactNode {
   );
 }
 
-function SessionLog({ fields, toggled, isDetailed }: LogFieldChoice) {
+const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 'toggled'>) => ({
+  fields,
+  requestedFields: fields.filter((id) => toggled[id]),
+  showsGarbageCollection: true,
+  showsRequestIds: fields.includes('duplicates'),
+});
+
+/** The room that the log needs beside the timeline. A step of the run does not render this again. */
+export function useLogMeasures(): LogMeasures {
+  const choice = useLogFields();
+  const labels = useProtocolTerms();
+  return useSession(
+    useShallow(({ snapshot, scenario, preferences: { observer: showsChosen } }) => {
+      const shape = getLogShape({
+        snapshot,
+        scenario,
+        labels,
+        showsChosen,
+        ...getFieldOptions(choice),
+      });
+      const essential = shape.fields.filter(({ id }: FieldReader) => isEssentialField(id, choice));
+      return measureScrollingLog(shape, essential);
+    }),
+  );
+}
+
+function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogPanelProps) {
   const session = usePageSession();
   const snapshot = useSession((state) => state.snapshot);
   const scenario = useSession((state) => state.scenario);
@@ -90,12 +123,9 @@ function SessionLog({ fields, toggled, isDetailed }: LogFieldChoice) {
       snapshot,
       scenario,
       labels,
-      fields,
-      requestedFields: fields.filter((id) => toggled[id]),
       highlights,
       showsChosen,
-      showsGarbageCollection: true,
-      showsRequestIds: fields.includes('duplicates'),
+      ...getFieldOptions({ fields, toggled }),
     });
     if (built.columnCount > 0)
       return {
@@ -141,10 +171,24 @@ function SessionLog({ fields, toggled, isDetailed }: LogFieldChoice) {
     }),
     [session],
   );
+  const hovered = useSession(({ hover }) => (hover?.kind === 'cell' ? hover : null));
+  const renderCellLabel = (server: number, seq: number): ReactNode => {
+    const offer =
+      hovered?.server === server && hovered.seq === seq && findCellOffer(snapshot, server, seq);
+    return (
+      offer && (
+        <span className="click-label" aria-hidden="true">
+          {CELL_OFFER_LABELS[offer]}
+        </span>
+      )
+    );
+  };
   return (
     <LogGrid
       model={model}
       density="compact"
+      rows={rows}
+      renderCellOverlay={renderCellLabel}
       prefersSlots={!isDetailed}
       keptColumns={keptColumns}
       revealColumn={revealColumn}
@@ -161,46 +205,6 @@ function explainSlot(session: PageSession, slot: SelectionTarget): void {
   restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
   // A low window shows only the top of a panel.
   document.querySelector('[data-region="Inspector"]')?.scrollIntoView({ block: 'nearest' });
-}
-
-/** The commands of the server whose row is right-clicked, and the offer to fill a clicked hole. */
-function LogMenus({ children }: { readonly children: ReactNode }) {
-  const store = useSessionPart('store');
-  const [server, setServer] = useState(1);
-  const [hole, setHole] = useState<ClickedHole | null>(null);
-  function offerNoOp({ target }: SyntheticEvent): void {
-    const { row = null, slot = null } = getLogTargetOfElement(target) ?? {};
-    const cell = (target as Element).closest<HTMLElement>('[role=gridcell]');
-    if (
-      row !== null &&
-      slot !== null &&
-      cell &&
-      getLogCell(store.getState().snapshot, row, slot).hole
-    )
-      setHole({ server: row, slot, cell });
-  }
-  function prepare(event: SyntheticEvent): void {
-    const row = getLogTargetOfElement(event.target)?.row ?? null;
-    if (row !== null) setServer(row);
-    // Elsewhere, neither a right click nor a long press opens the menu.
-    else if (event.type === 'contextmenu' || isTouch(event)) event.preventDefault();
-  }
-  return (
-    <>
-      <CommandContextMenu title={formatAddress(server)} actions={SERVER_COMMANDS} target={server}>
-        <div
-          className="log-panel"
-          onContextMenuCapture={prepare}
-          onPointerDownCapture={prepare}
-          onClickCapture={offerNoOp}
-          onKeyDownCapture={(event) => event.key === 'Enter' && offerNoOp(event)}
-        >
-          {children}
-        </div>
-      </CommandContextMenu>
-      {hole && <HoleOffer hole={hole} onClose={() => setHole(null)} />}
-    </>
-  );
 }
 
 function useLogHighlights(): LogHighlights {

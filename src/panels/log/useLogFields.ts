@@ -1,21 +1,26 @@
-import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { LogFieldId } from '../../diagram-models/log/logSource';
-import { useHasDetails, useSession } from '../../page/hooks/useSession';
+import { createKeptState } from '../../page/hooks/createKeptState';
+import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getConfigurationChanges } from '../../session/queries/configurations';
 import type { SessionState } from '../../session/state';
 
-const BASIC_FIELDS: readonly LogFieldId[] = ['min', 'done', 'applied', 'store'];
-const DETAILED_FIELDS: readonly LogFieldId[] = [
-  'min',
+/** A cause comes before its result: Done, and then Min. */
+const ALL_FIELDS: readonly LogFieldId[] = [
+  'promise',
+  'window',
   'max',
   'done',
   'applied',
+  'heard',
+  'min',
   'store',
-  'promise',
-  'window',
+  'duplicates',
 ];
-const ALL_FIELDS: readonly LogFieldId[] = [...DETAILED_FIELDS, 'heard', 'duplicates'];
+const BASIC_FIELDS: readonly LogFieldId[] = ['done', 'applied', 'min', 'store'];
+const DETAILED_FIELDS: readonly LogFieldId[] = [...BASIC_FIELDS, 'max', 'promise', 'window'];
+
+const useToggled = createKeptState<LogFieldChoice['toggled']>({});
 
 export interface LogFieldChoice {
   readonly fields: readonly LogFieldId[];
@@ -28,16 +33,22 @@ export interface LogFieldChoice {
 
 /** The fields of the sandbox's log. */
 export function useLogFields(): LogFieldChoice {
-  const [toggled, setToggled] = useState<LogFieldChoice['toggled']>({});
+  const [toggled, setToggled] = useToggled(useSessionPart('store'));
   const isDetailed = useHasDetails();
   const isDefault = (id: LogFieldId, state: SessionState): boolean =>
     isDetailed ? DETAILED_FIELDS.includes(id) : BASIC_FIELDS.includes(id) || isTopic(id, state);
   const fields = useSession(
     useShallow((state) => ALL_FIELDS.filter((id) => toggled[id] ?? isDefault(id, state))),
   );
-  const toggle = (id: LogFieldId): void => setToggled({ ...toggled, [id]: !fields.includes(id) });
+  const toggle = (id: LogFieldId): void => setToggled({ [id]: !fields.includes(id) });
   return { fields, toggled, isDetailed, toggle };
 }
+
+/** Whether the field needs room even at the timeline's expense. */
+export const isEssentialField = (
+  id: LogFieldId,
+  { toggled, isDetailed }: LogFieldChoice,
+): boolean => !isDetailed || BASIC_FIELDS.includes(id) || toggled[id] === true;
 
 /** The window explains when a reconfiguration takes effect. A slide can point at the other fields. */
 function isTopic(id: LogFieldId, { snapshot, lesson }: SessionState): boolean {

@@ -3,21 +3,27 @@ import {
   type ReactElement,
   type SyntheticEvent,
   useMemo,
+  useRef,
   useState,
 } from 'react';
 import { getMainViolation } from '../../check/mainViolation';
-import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
+import { ClickActionsContext, SANDBOX_CLICKS } from '../../page/clicks/clickActions';
+import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { showViolationProof } from '../../page/safetyPanelStore';
-import { findArrowId, findStep, Timeline } from '../../ui/diagrams/timeline/Timeline';
+import type { SelectionTarget } from '../../session/queries/selectionTarget';
+import type { SharedRows } from '../../ui/diagrams/rowScale';
+import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
+import { Timeline } from '../../ui/diagrams/timeline/Timeline';
+import { findArrowId, findLane, findStep } from '../../ui/diagrams/timeline/useTimelinePointer';
 import { isTouch } from '../../ui/isTouch';
 import { useElementSize } from '../../ui/useElementSize';
 import { TimelineToolbar } from './TimelineToolbar';
-import { getTimelineMenu, isTimelineMenuEmpty, type TimelineMenuSubject } from './timelineMenu';
+import { getTimelineMenu, type TimelineMenuSubject } from './timelineMenu';
 import { useFocusedTimeline } from './useFocusedTimeline';
 import { useTimelineSource } from './useTimelineSource';
 import { type TimelineView, useTimelineView } from './useTimelineView';
@@ -26,95 +32,111 @@ import './timelinePanel.css';
 
 const HELP =
   'Each server has a lane, each message is an arrow, and time runs to the right. Tab reaches the messages, and the up and down arrows move between them. ' +
-  'Enter drops a message in flight and selects any other. Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
+  'Enter drops a message or lets a dropped one arrive, and Shift+Enter selects it. On a server’s name, Enter crashes or restarts it, and the up and down arrows pick an earlier moment for that. ' +
+  'Shift with left or right pans, plus and minus zoom, and 0 shows the whole run.';
+
+/** With Details open, a click on the past selects it for the inspector. */
+const { atPastMessage: _past, atMoment: _moment, ...PRESENT_CLICKS } = SANDBOX_CLICKS;
 
 const MIN_MESSAGES = 12;
 const MESSAGES_PER_KEY_PRESS = 3;
 
+interface TimelinePanelProps {
+  /** Where the log has its rows, if the lanes run into it. */
+  readonly rows?: SharedRows | undefined;
+}
+
 /** The sandbox's sequence diagram. */
-export function TimelinePanel() {
+export function TimelinePanel({ rows }: TimelinePanelProps) {
   const view = useTimelineView();
   return (
     <Panel name="Timeline" tools={<TimelineToolbar view={view} />}>
-      <InteractiveTimeline view={view} />
+      <ClickActionsContext value={useHasDetails() ? PRESENT_CLICKS : SANDBOX_CLICKS}>
+        <InteractiveTimeline view={view} rows={rows} />
+      </ClickActionsContext>
     </Panel>
   );
 }
 
+interface InteractiveTimelineProps extends TimelinePanelProps {
+  readonly view: TimelineView;
+}
+
 /** The keys, gestures and context menu. Only the diagram inside renders on every step. */
-function InteractiveTimeline({ view }: { readonly view: TimelineView }): ReactElement {
+function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactElement {
   const session = usePageSession();
   const [containerRef, { width }] = useElementSize<HTMLDivElement>();
   const [menuSubject, setMenuSubject] = useState<TimelineMenuSubject | null>(null);
   const menu = useMemo(() => getTimelineMenu(session, menuSubject), [session, menuSubject]);
+  const pointed = useRef<TimelineTarget | null>(null);
   useZoomGestures(containerRef, view);
 
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const { key, shiftKey } = event;
-    const id = findArrowId(event.target);
+    const target = findSelectable(event.target);
     if (shiftKey && key === 'ArrowLeft') view.pan(-MESSAGES_PER_KEY_PRESS);
     else if (shiftKey && key === 'ArrowRight') view.pan(MESSAGES_PER_KEY_PRESS);
     else if (key === '+' || key === '=') view.zoomBy(1);
     else if (key === '-' || key === '_') view.zoomBy(-1);
     else if (key === '0') view.update({ zoom: 0, lastStep: null });
-    else if (id === null || !handleKeyOnTarget(session, { kind: 'message', id }, event)) return;
+    else if (!handleKeyOnTarget(session, target, event)) return;
     event.preventDefault();
     event.stopPropagation();
   }
 
-  /** Prepares the menu of a message's actions, or of what-ifs for a past message or event. */
+  /** Prepares the menu for what is under the pointer or has the focus. */
   function onMenu(event: SyntheticEvent): void {
-    const [id, step] = [findArrowId(event.target), findStep(event.target)];
+    const [lane, step] = [findLane(event.target), findStep(event.target)];
+    const target = pointed.current;
     const subject: TimelineMenuSubject | null =
-      id !== null
-        ? { kind: 'message', target: id }
-        : isEventIndex(step)
-          ? { kind: 'event', target: step }
-          : null;
-    if (subject && !isTimelineMenuEmpty(session, subject)) setMenuSubject(subject);
+      target?.kind !== 'arrow' && isEventIndex(step)
+        ? { kind: 'event', step }
+        : (target ?? (lane === null ? null : { kind: 'server', server: lane }));
+    if (subject && (event.type === 'contextmenu' || isTouch(event))) setMenuSubject(subject);
     else if (event.type === 'contextmenu' || isTouch(event)) event.preventDefault();
   }
 
-  function onHover(target: EventTarget | null): void {
-    const id = findArrowId(target);
-    if (id !== null || session.store.getState().hover !== null)
-      session.hover(id === null ? null : { kind: 'message', id });
+  function onPoint(target: TimelineTarget | null): void {
+    pointed.current = target;
+    session.hover(target?.kind === 'arrow' ? { kind: 'message', id: target.id } : null);
   }
 
   return (
     <CommandContextMenu {...menu}>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble up from the diagram */}
-      <div
-        ref={containerRef}
-        className="timeline-panel"
-        onKeyDown={onKeyDown}
-        onContextMenuCapture={onMenu}
-        onPointerDownCapture={onMenu}
-        onPointerOver={(event) => isTouch(event) || onHover(event.target)}
-        onPointerLeave={() => onHover(null)}
-      >
-        <SessionTimeline view={view} width={width} />
+      <div ref={containerRef} className="timeline-panel">
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: handles events that bubble up from the diagram */}
+        <div onKeyDown={onKeyDown} onContextMenu={onMenu} onPointerDown={onMenu}>
+          <SessionTimeline view={view} rows={rows} width={width} onPoint={onPoint} />
+        </div>
       </div>
     </CommandContextMenu>
   );
 }
 
-interface SessionTimelineProps {
-  readonly view: TimelineView;
-  /** In pixels. */
-  readonly width: number;
+function findSelectable(element: EventTarget): SelectionTarget | null {
+  const [id, server] = [findArrowId(element), findLane(element)];
+  if (id !== null) return { kind: 'message', id };
+  return server === null ? null : { kind: 'server', server };
 }
 
-function SessionTimeline({ view, width }: SessionTimelineProps): ReactElement {
+interface SessionTimelineProps extends InteractiveTimelineProps {
+  /** In pixels. */
+  readonly width: number;
+  onPoint(target: TimelineTarget | null): void;
+}
+
+function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): ReactElement {
   const session = usePageSession();
+  const clicks = useTimelineClicks(true);
+  const hasDetails = useHasDetails();
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
   const { filter, zoom, spacing } = view;
   const lastStep =
     view.lastStep !== null && view.lastStep < source.eventIndex ? view.lastStep : undefined;
   // With Details open, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = useHasDetails() || zoom < 1;
+  const showsPast = hasDetails || zoom < 1;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const pinned = selection.messages;
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
@@ -130,13 +152,6 @@ function SessionTimeline({ view, width }: SessionTimelineProps): ReactElement {
     () => new Set([...hover.messages, ...selection.messages, ...selection.causes]),
     [hover, selection],
   );
-
-  function onArrowClick(id: number, withShift: boolean): void {
-    const drop = MESSAGE_COMMANDS.find((command) => command.id === 'drop');
-    if (!withShift && drop?.isEnabled(session.store.getState().snapshot, id))
-      drop.perform(session, id);
-    else session.select({ kind: 'message', id });
-  }
 
   function onStepClick(step: number | null): void {
     const violation = getMainViolation(
@@ -156,10 +171,13 @@ function SessionTimeline({ view, width }: SessionTimelineProps): ReactElement {
         spacing={spacing}
         zoom={zoom}
         emphasized={emphasized}
-        onArrowClick={onArrowClick}
+        rows={rows}
+        {...clicks}
+        onPoint={onPoint}
+        onArrowSelect={(id) => session.select({ kind: 'message', id })}
         onStepClick={onStepClick}
         onStepDoubleClick={(step) =>
-          session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
+          hasDetails && session.playback.seek(Math.min(Math.floor(step), source.eventIndex))
         }
         onLeaveView={view.pan}
       />

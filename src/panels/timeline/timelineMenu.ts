@@ -1,15 +1,28 @@
-import { MESSAGE_COMMANDS } from '../../page/commands/clusterCommands';
+import { clamp } from '../../lib/geometry';
+import type { ClickAction } from '../../page/clicks/clickActions';
+import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
+import { getWhatIfCommands } from '../../page/clicks/whatIfCommands';
+import {
+  MESSAGE_COMMANDS,
+  SELECT_COMMAND,
+  SERVER_COMMANDS,
+} from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
-import { getWhatIfCommands } from '../../page/commands/whatIfCommands';
-import type { PageSession } from '../../page/pageSession';
 import { renderPhrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
+import { getMessageFateAt } from '../../session/indexes/runTrace';
 import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';
+import type { SelectionTarget } from '../../session/queries/selectionTarget';
+import type { Session } from '../../session/session';
+import type { Address } from '../../sim/address';
+import { CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
+import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
 
-/** `target` is a message id or an event index. */
-export interface TimelineMenuSubject {
-  readonly kind: 'message' | 'event';
-  readonly target: number;
-}
+/** Besides an arrow or a moment on a lane: a note or marker, or a server's name. */
+export type TimelineMenuSubject =
+  | TimelineTarget
+  | { readonly kind: 'event'; readonly step: number }
+  | { readonly kind: 'server'; readonly server: Address };
 
 interface Menu {
   readonly title: string;
@@ -17,25 +30,81 @@ interface Menu {
   readonly target: number;
 }
 
-const EMPTY_MENU: Menu = { title: 'Message', actions: [], target: 0 };
+const createCommand = (
+  label: string,
+  hint: string,
+  perform: (session: Session) => void,
+): Command<number> => ({
+  id: label,
+  label,
+  hint,
+  isEnabled: () => true,
+  perform,
+});
 
-/** The commands for a message in flight, and the what-ifs for a past message or event. */
-export function getTimelineMenu(session: PageSession, subject: TimelineMenuSubject | null): Menu {
-  if (subject === null) return EMPTY_MENU;
-  const { kind, target } = subject;
-  const whatIfs = getWhatIfCommands(session, kind, target);
-  if (kind === 'event') {
-    const headline = session.record.narrationAt(target)?.headline ?? '';
-    return { title: `Event ${target}: ${headline}`, actions: whatIfs, target };
+const inspect = (target: SelectionTarget): Command<number> =>
+  createCommand(SELECT_COMMAND.label, SELECT_COMMAND.hint, (session) =>
+    SELECT_COMMAND.perform(session, target),
+  );
+
+const goTo = (eventIndex: number, hint: string): Command<number> =>
+  createCommand('Go to this moment', hint, ({ playback }) => playback.seek(eventIndex));
+
+/** What a click there does, its alternatives, and the ways to look at it instead. */
+export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
+  const { record, store } = session;
+  const { trace, preferences, eventIndex } = store.getState();
+  const offer = (action: ClickAction | null): readonly Command<number>[] =>
+    action
+      ? [
+          createCommand(
+            capitalize(action.label),
+            'The run goes on from there, on a new branch.',
+            action.perform,
+          ),
+        ]
+      : [];
+  if (subject?.kind === 'server') {
+    const { server } = subject;
+    return {
+      title: formatAddress(server),
+      actions: [...SERVER_COMMANDS, inspect(subject)],
+      target: server,
+    };
   }
-  const message = session.store.getState().trace.messages[target - 1];
-  const { words } = session.store.getState().preferences;
-  const title = message ? renderPhrase(getMessageTitleWithRoute(message), words) : EMPTY_MENU.title;
-  return { title, actions: [...MESSAGE_COMMANDS, ...whatIfs], target };
-}
-
-export function isTimelineMenuEmpty(session: PageSession, subject: TimelineMenuSubject): boolean {
-  const { snapshot } = session.store.getState();
-  const { actions, target } = getTimelineMenu(session, subject);
-  return !actions.some((action) => action.isEnabled(snapshot, target));
+  if (subject && subject.kind !== 'arrow') {
+    const step = clamp(Math.floor(subject.step), 0, eventIndex);
+    const whatIfs =
+      subject.kind === 'event'
+        ? getWhatIfCommands(session, 'event', step)
+        : offer(
+            subject.lane < CLERK_ADDRESS_BASE
+              ? SANDBOX_CLICKS.atMoment(record, subject.lane, step)
+              : null,
+          );
+    return {
+      title: `Event ${step}: ${record.narrationAt(step)?.headline ?? 'the beginning'}`,
+      actions: [
+        ...whatIfs,
+        goTo(step, 'Shows the run just after this event.'),
+        ...(step > 0 ? [inspect({ kind: 'event', depth: step })] : []),
+      ],
+      target: step,
+    };
+  }
+  const message = subject && trace.messages[subject.id - 1];
+  if (!message) return { title: 'Message', actions: [], target: 0 };
+  const { id, sentEventIndex } = message;
+  const isDropped = getMessageFateAt(message, eventIndex) === 'dropped';
+  return {
+    title: renderPhrase(getMessageTitleWithRoute(message), preferences.words),
+    actions: [
+      ...MESSAGE_COMMANDS,
+      ...offer(isDropped ? SANDBOX_CLICKS.atPastMessage(record, message) : null),
+      ...getWhatIfCommands(session, 'message', id),
+      goTo(sentEventIndex, 'Shows the run just after the message was sent.'),
+      inspect({ kind: 'message', id }),
+    ],
+    target: id,
+  };
 }

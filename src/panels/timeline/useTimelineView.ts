@@ -1,5 +1,6 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { findStepAfterMessages } from '../../diagram-models/timeline/visibleEvents';
+import { createKeptState } from '../../page/hooks/createKeptState';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { TimelineFilter } from '../../session/indexes/traceSelections';
 import type { Spacing } from '../../ui/diagrams/timeline/layout';
@@ -20,14 +21,15 @@ const ZOOM_LEVELS = [4, 2.5, 1.6, 1, 0.6, 0.35, 0.2, 0.1, 0];
 export const WHOLE_RUN_SCALE = 0.07;
 export const ZOOM_EXTENT: [min: number, max: number] = [WHOLE_RUN_SCALE, Math.max(...ZOOM_LEVELS)];
 
+const useViewState = createKeptState(INITIAL_VIEW);
+
 export type TimelineView = ReturnType<typeof useTimelineView>;
 
 /** Which part of the run the panel shows, and how. A step of the run does not change it. */
 export function useTimelineView() {
   const store = useSessionPart('store');
   const scenario = useSession((state) => state.scenario);
-  const [saved, setSaved] = useState({ scenario, view: INITIAL_VIEW });
-  const view = saved.scenario === scenario ? saved.view : INITIAL_VIEW;
+  const [view, update] = useViewState(scenario);
   const showsRoutine = useSession(({ preferences }) => preferences.heartbeats === 'full');
   const showsPolls = useSession(({ preferences }) => preferences.polls) && showsRoutine;
   const filter = useMemo<TimelineFilter>(
@@ -35,13 +37,6 @@ export function useTimelineView() {
     [view.slot, showsRoutine, showsPolls],
   );
   const isFollowing = useSession(({ eventIndex }) => (view.lastStep ?? eventIndex) >= eventIndex);
-  /** A gesture may change the view several times between two renders. */
-  const updateWith = (getChange: (current: ViewState) => Partial<ViewState>) =>
-    setSaved((old) => {
-      const current = old.scenario === scenario ? old.view : INITIAL_VIEW;
-      return { scenario, view: { ...current, ...getChange(current) } };
-    });
-  const update = (change: Partial<ViewState>) => updateWith(() => change);
   return {
     ...view,
     filter,
@@ -59,7 +54,8 @@ export function useTimelineView() {
     /** Moves the view by a number of messages; negative is back in time. */
     pan(messages: number): void {
       const { trace, eventIndex } = store.getState();
-      updateWith((current) => {
+      // A gesture may change the view several times between two renders.
+      update((current) => {
         const from = Math.min(current.lastStep ?? eventIndex, eventIndex);
         const step = findStepAfterMessages(trace, filter, from, messages);
         return { lastStep: step !== null && step < eventIndex ? step : null };

@@ -1,11 +1,11 @@
 import { type ReactElement, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
+import { ClickActionsContext } from '../../page/clicks/clickActions';
 import type { useLessonDraft } from '../../page/hooks/useLessonDraft';
 import { SessionProvider, usePageSession, useSession } from '../../page/hooks/useSession';
 import type { PageSession } from '../../page/pageSession';
 import { comparePositions, isDraftQuestion } from '../../session/drafts/lessonDraft';
 import type { SlideDiagram } from '../../session/lesson/slideOptions';
-import { ClickActionsContext } from '../../slides/clickActionsContext';
 import { SlideFigure } from '../../slides/SlideFigure';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 import { BREAKPOINTS } from '../../ui/breakpoints';

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { ClickAction, ClickActions } from '../../page/clicks/clickActions';
 import { useSession } from '../../page/hooks/useSession';
 import { getStopKeys, withStopKeys } from '../../session/drafts/draftDrawing';
 import type { DraftStop } from '../../session/drafts/lessonDraft';
@@ -7,8 +8,6 @@ import {
   isTargetHighlighted,
   toggleHighlightTarget,
 } from '../../session/queries/editHighlights';
-import type { ClickAction } from '../../slides/clickActions';
-import type { ClickActions } from '../../slides/clickActionsContext';
 import type { DraftDisplay } from '../../slides/useDraftDisplay';
 
 /** Click actions that add an item to the highlights of a slide or question, or remove it. */
@@ -31,8 +30,7 @@ export function useHighlightToggles(
     return {
       atServer: (_, server) => getToggleAction({ kind: 'server', server }),
       atMessage: (_, id) => getToggleAction({ kind: 'message', id }),
-      atPastMessage: (id) => getToggleAction({ kind: 'message', id }),
-      includesDropped: true,
+      atPastMessage: (_, { id }) => getToggleAction({ kind: 'message', id }),
       atCell: (server, seq) => getToggleAction({ kind: 'cell', server, seq }),
     };
   }, [snapshot, traced, stops, stop, write]);

@@ -8,6 +8,7 @@ import type { PageSession } from '../../page/pageSession';
 import { useClusterModel, useMessageMotion } from '../../panels/cluster/useClusterModel';
 import { useFocusedTimeline } from '../../panels/timeline/useFocusedTimeline';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
+import { findEnvelope } from '../../sim/world';
 import { ClusterDiagram } from '../../ui/diagrams/cluster/ClusterDiagram';
 import { LogGrid } from '../../ui/diagrams/log/LogGrid';
 import { Timeline } from '../../ui/diagrams/timeline/Timeline';
@@ -95,15 +96,19 @@ function LiveServers({ run }: LiveProps): ReactElement {
 }
 
 function LiveTimeline({ run }: LiveProps): ReactElement {
-  const model = useFocusedTimeline(useTimelineSource(), TIMELINE_OPTIONS);
+  const source = useTimelineSource();
+  const model = useFocusedTimeline(source, TIMELINE_OPTIONS);
   return (
     <section className="live-timeline" aria-label="Timeline">
       <Timeline
         model={model}
         density="compact"
         name="Space-time diagram of the latest request"
-        isArrowClickable={({ status }) => status === 'pending'}
-        onArrowClick={run.dropMessage}
+        getAction={(target) =>
+          target.kind === 'arrow' && findEnvelope(source.snapshot.world, target.id)
+            ? { label: 'drop it', perform: () => run.dropMessage(target.id) }
+            : null
+        }
       />
     </section>
   );

@@ -48,5 +48,5 @@ const isKeyboardFocusedArrow = (element: Element | null): boolean =>
 
 /** A button reached by keyboard, other than the click actions that change the run. */
 const isKeyboardFocusedButton = (element: Element | null): boolean =>
-  element?.matches('button:focus-visible:not(.presentation-offer)') === true &&
+  element?.matches('button:focus-visible:not(.click-action)') === true &&
   !isFocusedByPointer(element);

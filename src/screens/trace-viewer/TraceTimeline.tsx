@@ -69,7 +69,7 @@ export function TraceTimeline({
         description={model.markers.map(({ label }) => label).join('; ')}
         zoom={zoom}
         emphasized={emphasizedArrows}
-        onArrowClick={onSelect}
+        onArrowSelect={onSelect}
         onStepClick={(step) => step !== null && onSelect(step)}
       />
     </div>

@@ -4,8 +4,10 @@ import { type Deviation, findDeviation } from '../../scenario/sharing/deviations
 import type { RunPath } from '../../scenario/sharing/replay';
 import { createHistory, ROOT_SNAPSHOT_ID, type SnapshotId } from '../../sim/history';
 import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
+import type { EventSequence } from '../lesson/lessonCalls';
+import { continueWithoutScript } from '../lesson/lessonCalls';
 import { getQuestions, type QuizQuestion } from '../lesson/questions';
-import { createSlideTracker, getSlides, type Slide } from '../lesson/slides';
+import { createSlideTracker, getSlides, isLesson, type Slide } from '../lesson/slides';
 import { type EventSummary, summarizeEvent } from '../narration/eventSummary';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 import { isExternalEvent } from './externalEvents';
@@ -52,6 +54,13 @@ export interface Branch {
   /** The event that {@link forward} would apply. */
   upcoming(): ClusterEvent | null;
   /**
+   * The steps after an event: first the branch's, and then simulated ones, which are not recorded.
+   * @param lastRecorded the branch's events after this one are ignored
+   */
+  stepsAfter(eventIndex: number, lastRecorded?: number): Generator<BranchStep>;
+  /** Whether the script has nothing more to do here. A lesson's script ends where the user acts. */
+  isScriptOver(eventIndex: number, snapshot: Snapshot): boolean;
+  /**
    * Applies `event` at the cursor. Later events leave the branch but stay in the history.
    * @throws ImpossibleEvent
    */
@@ -63,6 +72,15 @@ export interface Branch {
   path(): readonly SnapshotId[];
   /** Switches to this path, with the cursor at `eventIndex`. */
   restore(path: readonly SnapshotId[], eventIndex: number): void;
+}
+
+/** An event with the states around it. */
+export interface BranchStep {
+  readonly eventIndex: number;
+  readonly event: ClusterEvent;
+  readonly outcome: ClusterOutcome;
+  readonly before: Snapshot;
+  readonly after: Snapshot;
 }
 
 /** Read-only access to any branch. */
@@ -103,6 +121,11 @@ export function createBranch(run: Run): Branch {
   };
 
   const idAt = (at: number) => path[at] as SnapshotId;
+  const stopsWithAction = isLesson(run.scenario);
+  const hasLeftLesson = (at: number): boolean =>
+    stopsWithAction && (departures[0] ?? Infinity) <= at;
+  const getEventsAfter = (at: number): EventSequence =>
+    hasLeftLesson(at) ? continueWithoutScript(branch, at) : run.next;
 
   /** Records the slides and questions reached at this event. */
   function trackSlides(at: number, { cue }: Snapshot): void {
@@ -145,7 +168,7 @@ export function createBranch(run: Run): Branch {
     const id = history.extend(idAt(eventIndex), event);
     if (isExternalEvent(event, before.world)) externalIds.add(id);
     if (isRoutineHeartbeat(event, history.recordOf(id) as ClusterOutcome)) routines.add(id);
-    const own = atTip() ? upcoming() : run.next(before);
+    const own = atTip() && !hasLeftLesson(eventIndex) ? upcoming() : run.next(before);
     const deviation = findDeviation(run, before, event, eventIndex, own);
     if (deviation) deviations.set(id, deviation);
     truncate();
@@ -188,11 +211,27 @@ export function createBranch(run: Run): Branch {
   function upcoming(): ClusterEvent | null {
     if (!atTip()) return history.eventOf(idAt(eventIndex + 1)) ?? null;
     if (nextEventCache.after !== snapshot)
-      nextEventCache = { after: snapshot, event: run.next(snapshot) };
+      nextEventCache = { after: snapshot, event: getEventsAfter(eventIndex)(snapshot) };
     return nextEventCache.event;
   }
 
-  return {
+  function* stepsAfter(from: number, lastRecorded = path.length - 1): Generator<BranchStep> {
+    let [at, before] = [from, history.stateAt(idAt(from))];
+    while (at < lastRecorded) {
+      const id = idAt(++at);
+      const [outcome, after] = [history.recordOf(id) as ClusterOutcome, history.stateAt(id)];
+      yield { eventIndex: at, event: history.eventOf(id) as ClusterEvent, outcome, before, after };
+      before = after;
+    }
+    const getNext = getEventsAfter(at);
+    for (let event = getNext(before); event; event = getNext(before)) {
+      const { state: after, record: outcome } = run.step(before, event);
+      yield { eventIndex: ++at, event, outcome, before, after };
+      before = after;
+    }
+  }
+
+  const branch: Branch = {
     run,
     get eventIndex() {
       return eventIndex;
@@ -226,6 +265,8 @@ export function createBranch(run: Run): Branch {
     prepareSeek: (at, hasTime) =>
       history.replayTowards(idAt(Math.max(0, Math.min(path.length - 1, at))), hasTime),
     upcoming,
+    stepsAfter,
+    isScriptOver: (at, state) => hasLeftLesson(at) || run.isFinished(state),
     forward() {
       if (!atTip()) {
         moveTo(eventIndex + 1);
@@ -250,4 +291,5 @@ export function createBranch(run: Run): Branch {
       moveTo(at);
     },
   };
+  return branch;
 }

@@ -13,12 +13,13 @@ import {
   countSharedEvents,
   createBranchTree,
   findBranchEntry,
-  forkBranch,
   normalizeBranchName,
   removeBranch,
   renameBranch,
   withCurrentPath,
 } from './branchTree';
+import type { LeftBehind, WhatIf } from './whatIf';
+import { applyWhatIf } from './whatIf';
 
 export interface BranchView extends Omit<BranchEntry, 'path' | 'name' | 'by'> {
   readonly name: string;
@@ -56,6 +57,7 @@ export function createBranchManager(branch: () => Branch) {
   let tree = createBranchTree(branch().path());
   let undoStack: UndoState[] = [];
   let redoStack: UndoState[] = [];
+  let keptAhead: { readonly eventIndex: number; readonly id: SnapshotId | undefined } | null = null;
 
   function captureState(): UndoState {
     return { tree: withCurrentPath(tree, branch().path()), eventIndex: branch().eventIndex };
@@ -67,13 +69,25 @@ export function createBranchManager(branch: () => Branch) {
     branch().restore((findBranchEntry(tree, tree.current) as BranchEntry).path, eventIndex);
   }
 
-  /** After an action before the tip, keeps the old branch and switches to a new one. */
-  function forkAt(before: UndoState, description: PhraseOrString): void {
-    const { eventIndex } = branch();
-    restoreState({
-      tree: forkBranch(before.tree, before.eventIndex, branch().path(), description),
-      eventIndex,
-    });
+  /** After a change before the tip, keeps the old branch and switches to a new one. */
+  function fork(before: UndoState, description: PhraseOrString, name?: PhraseOrString): void {
+    const [path, actionCount] = [branch().path(), branch().departures.length];
+    const add = (reuses: boolean): void => {
+      const named = name ?? `what if ${before.tree.nextId}`;
+      const tree = addBranchForPath(before.tree, path, named, description, reuses);
+      restoreState({ tree, eventIndex: path.length - 1 });
+    };
+    add(true);
+    // A branch that begins in the same way is reused, unless the user went on to act there.
+    if (branch().departures.length > actionCount) add(false);
+  }
+
+  /** The actions that the latest what-if has kept still count until the cursor has passed them. */
+  function findLastAction(): number {
+    const { eventIndex, idAt } = branch();
+    return keptAhead && idAt(keptAhead.eventIndex) === keptAhead.id
+      ? Math.max(eventIndex, keptAhead.eventIndex)
+      : eventIndex;
   }
 
   const pathOf = (id: number): readonly SnapshotId[] =>
@@ -85,6 +99,7 @@ export function createBranchManager(branch: () => Branch) {
       tree = createBranchTree(branch().path());
       undoStack = [];
       redoStack = [];
+      keptAhead = null;
     },
     /** @returns a function that brings back the branches and the undo history as they are now */
     save(): () => void {
@@ -93,20 +108,33 @@ export function createBranchManager(branch: () => Branch) {
         ({ tree, undoStack, redoStack } = saved);
       };
     },
-    /** @returns an error message, or null on success */
-    act(event: ClusterEvent, description: PhraseOrString): string | null {
+    /**
+     * Makes one undoable action, and puts the cursor just after it.
+     * @param name of the new branch, if there is one
+     * @returns an error message if the action is impossible
+     */
+    act(whatIf: WhatIf, description: PhraseOrString, name?: PhraseOrString): LeftBehind | string {
       const before = captureState();
-      const forks = branch().eventIndex < branch().length;
+      const forks = whatIf.eventIndex < branch().length;
+      let left: LeftBehind = { faults: [], requests: 0 };
       try {
-        branch().apply(event);
+        if (forks) left = applyWhatIf(branch(), whatIf, findLastAction());
+        else if (whatIf.action) branch().apply(whatIf.action);
       } catch (error) {
         if (!(error instanceof ImpossibleEvent)) throw error;
+        if (forks) restoreState(before);
         return error.message;
       }
-      if (forks) forkAt(before, description);
+      keptAhead = { eventIndex: branch().length, id: branch().idAt(branch().length) };
+      if (forks) fork(before, description, name);
+      branch().seek(whatIf.eventIndex + 1);
       undoStack = [...undoStack, before];
       redoStack = [];
-      return null;
+      return left;
+    },
+    /** Must be called when the cursor has moved. */
+    noteMove(): void {
+      if (keptAhead && branch().eventIndex >= keptAhead.eventIndex) keptAhead = null;
     },
     placeAt: (eventIndex: number): HistoryPoint => ({
       run: branch().run,

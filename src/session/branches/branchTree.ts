@@ -41,39 +41,21 @@ export function withCurrentPath(tree: BranchTree, path: readonly SnapshotId[]): 
 }
 
 /**
- * Records an action taken before the tip of the current branch. If another branch already has that
- * action, switches to it. Otherwise creates a new branch and keeps the old one.
- * @param path the current path, ending with the new snapshot
- */
-export function forkBranch(
-  tree: BranchTree,
-  eventIndex: number,
-  path: readonly SnapshotId[],
-  by: PhraseOrString,
-): BranchTree {
-  const made = path[eventIndex + 1];
-  const same = tree.entries.find((entry) => entry.path[eventIndex + 1] === made);
-  if (same) return { ...tree, current: same.id };
-  const parent = findOwningBranch(tree, eventIndex);
-  const name = `what if ${tree.nextId}`;
-  const entry = { id: tree.nextId, name, parent: parent.id, forkEventIndex: eventIndex, by, path };
-  return { entries: [...tree.entries, entry], current: entry.id, nextId: tree.nextId + 1 };
-}
-
-/**
  * Switches to an existing branch that contains `path`. Otherwise adds a branch that forks from the
  * one with the longest common prefix.
+ * @param reuses false adds a branch in any case
  */
 export function addBranchForPath(
   tree: BranchTree,
   path: readonly SnapshotId[],
   name: PhraseOrString,
   by: PhraseOrString,
+  reuses = true,
 ): BranchTree {
   const shared = tree.entries.map((entry) => countSharedEvents(entry.path, path));
   const forkEventIndex = Math.max(...shared);
   const along = tree.entries[shared.indexOf(forkEventIndex)] as BranchEntry;
-  if (forkEventIndex === path.length - 1) return { ...tree, current: along.id };
+  if (reuses && forkEventIndex === path.length - 1) return { ...tree, current: along.id };
   const parent = findOwningBranch({ ...tree, current: along.id }, forkEventIndex).id;
   const id = tree.nextId;
   const entry = { id, name, parent, forkEventIndex, by, path };

@@ -6,6 +6,7 @@ import type { ScriptVerb, Step, StepOf } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { getStepAction } from '../../scenario/stepEvents';
 import { formatAddress } from '../../sim/address';
+import { getManualEventTime } from '../../sim/manualEventTime';
 import { getNode } from '../../sim/world';
 import type { Branch } from '../branches/branch';
 import { isHeartbeat } from '../narration/messageTitles';
@@ -39,10 +40,11 @@ export interface LessonCalls {
 }
 
 /**
- * Derived from the events between `departure` and the cursor, so it needs no state of its own and is the same after a
+ * Derived from the events since the user's first action, so it needs no state of its own and is the same after a
  * reload. The calls are ordinary recorded actions: replaying a link does not involve this module.
  */
-export function getPendingLessonCalls(branch: Branch, firstUserAction: number): LessonCalls {
+export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIndex): LessonCalls {
+  const firstUserAction = Math.min(branch.departures[0] ?? Infinity, lastEvent + 1);
   const { cue } = branch.snapshotAt(firstUserAction - 1) as Snapshot;
   // A script that waits for an answer has already made the call under its cue.
   const first = cue.awaited === null ? cue.step : cue.step + 1;
@@ -51,7 +53,11 @@ export function getPendingLessonCalls(branch: Branch, firstUserAction: number): 
   );
   const madeAt: number[] = [];
   let lastIndex = first - 1;
-  for (let eventIndex = firstUserAction; eventIndex <= branch.eventIndex; eventIndex++) {
+  for (
+    let eventIndex = firstUserAction;
+    eventIndex <= lastEvent && pending.length > 0;
+    eventIndex++
+  ) {
     const event = branch.eventAt(eventIndex);
     if (event?.type !== 'call') continue;
     const before = branch.snapshotAt(eventIndex - 1) as Snapshot;
@@ -64,28 +70,48 @@ export function getPendingLessonCalls(branch: Branch, firstUserAction: number): 
   return { pending, madeAt, lastIndex, lastEventIndex: madeAt.at(-1) ?? firstUserAction };
 }
 
-/**
- * The call to make at the cursor, if any. Calls that the lesson makes back to back stay together; the others wait for
- * the cluster to settle. A call that nobody can take stays pending.
- * @param isIdle nothing else will happen
- */
-export function findDueCall(
-  branch: Branch,
-  calls: LessonCalls,
-  isIdle: boolean,
-): ClusterEvent | null {
-  const { snapshot, eventIndex, run } = branch;
-  for (const { step, index } of calls.pending) {
-    const event = callEventOf(step, snapshot);
-    if (!event || !isReadyFor(event, snapshot.world)) continue;
+/** Given each snapshot of a run in turn, returns the event that follows it. */
+export type EventSequence = (snapshot: Snapshot) => ClusterEvent | null;
+
+/** How a what-if goes on after an event. Of the script, only proposals and client calls still happen. */
+export function continueWithoutScript(branch: Branch, from: number): EventSequence {
+  let calls = getPendingLessonCalls(branch, from);
+  let eventIndex = from;
+  return (snapshot) => {
+    const natural = branch.run.nextUnscripted(snapshot) ?? nextManualEvent(snapshot);
+    const due = calls.pending.flatMap((call) => {
+      const event = callEventOf(call.step, snapshot);
+      return event && isReadyFor(event, snapshot.world) ? { call, event } : [];
+    })[0];
+    // Calls that the lesson makes back to back stay together. The others wait for the cluster to settle.
     const isDue =
-      isIdle ||
-      followsAtOnce(run.scenario.script, calls.lastIndex, index) ||
-      eventIndex - calls.lastEventIndex >= MAX_EVENTS_BETWEEN_CALLS ||
-      isSettled(snapshot);
-    return isDue ? event : null;
+      due &&
+      (natural === null ||
+        followsAtOnce(branch.run.scenario.script, calls.lastIndex, due.call.index) ||
+        eventIndex - calls.lastEventIndex >= MAX_EVENTS_BETWEEN_CALLS ||
+        isSettled(snapshot));
+    eventIndex++;
+    if (!isDue) return natural;
+    const pending = calls.pending.filter((one) => one !== due.call);
+    calls = { ...calls, pending, lastIndex: due.call.index, lastEventIndex: eventIndex };
+    return due.event;
+  };
+}
+
+/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
+export function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
+  const statusOf = (address: number) => getNode(world, address).status;
+  const [oldest] = world.wires
+    .filter(({ to }) => statusOf(to) !== 'paused')
+    .toSorted((a, b) => a.id - b.id);
+  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
+  if (oldest) {
+    const delivery = { type: 'deliver', wire: oldest.id } as const;
+    return { ...delivery, at: getManualEventTime(world, delivery) };
   }
-  return null;
+  if (!timer) return null;
+  // If the clock stood still, a short periodic timer would always come before an election timeout.
+  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
 }
 
 const isCallStep = (step: Step): step is CallStep =>

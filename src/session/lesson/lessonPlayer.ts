@@ -26,7 +26,7 @@ import { createWhatIfController, type WhatIfController } from './whatIf';
 
 /** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
 export interface LessonPlayer
-  extends Pick<WhatIfController, 'perform' | 'dropMessage' | 'describeActions' | 'ending'>,
+  extends Pick<WhatIfController, 'perform' | 'describeActions' | 'ending'>,
     Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
     Pick<TransitionPlayer, 'transition'> {
   next(): void;
@@ -201,13 +201,9 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     joinHostDeck(deck) {
       hostDeck = deck;
     },
-    perform(untimedEvent, description) {
+    perform(...action) {
       autoplay.stop();
-      return whatIf.perform(untimedEvent, description);
-    },
-    dropMessage(id) {
-      autoplay.stop();
-      whatIf.dropMessage(id);
+      return whatIf.perform(...action);
     },
     describeActions: whatIf.describeActions,
     ending: whatIf.ending,

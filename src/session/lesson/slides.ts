@@ -59,6 +59,10 @@ export function isOwnRun({ script, challenge, playback }: Scenario): boolean {
   return !challenge && (script.length === 0 || playback?.slideButtons === false);
 }
 
+/** Whether the scenario is told by slides. An exercise's script only sets the scene. */
+export const isLesson = (scenario: Scenario): boolean =>
+  !scenario.challenge && getDefaultSteppingMode(scenario) === 'beats';
+
 export function getDefaultSteppingMode(scenario: Scenario): SteppingMode {
   const wanted = scenario.playback?.step === 'beats' || scenario.challenge !== undefined;
   return wanted && scenario.script.some(({ verb }) => verb === 'say') ? 'beats' : 'events';

@@ -7,34 +7,25 @@ import {
   getSlotState,
 } from '../../cluster/serverQueries';
 import { type PhraseOrString, renderPhrase } from '../../paxos/phrase';
-import type {
-  ClusterCall,
-  ClusterEvent,
-  ClusterOutcome,
-  ServerData,
-} from '../../protocol-api/world';
+import type { ClusterEvent, ClusterOutcome, ServerData } from '../../protocol-api/world';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Run, Snapshot } from '../../scenario/run';
-import type { UntimedEvent } from '../../sim/events';
-import { getManualEventTime } from '../../sim/manualEventTime';
 import { findEnvelope, getNode } from '../../sim/world';
+import { createWhatIf } from '../branches/whatIf';
+import { describeLeftBehind } from '../narration/describeActions';
 import { describeChosenDelivery, describeWhatIfEvent } from '../narration/describeWhatIf';
 import { isHeartbeat } from '../narration/messageTitles';
 import { describeDecisions, describeOutcome } from '../narration/progress';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
+import type { PerformAction } from '../sandbox/userActions';
 import type { SessionCore } from '../sessionCore';
-import { findDueCall, getPendingLessonCalls, type LessonCalls } from './lessonCalls';
+import { continueWithoutScript, getPendingLessonCalls, nextManualEvent } from './lessonCalls';
 import { findFirstUserAction, type LessonStop } from './slides';
 
 /** Leaves a lesson to explore an alternative, and returns to it. */
 export interface WhatIfController {
-  /**
-   * Performs the action on a new branch, leaving the lesson's branch intact. Returns false if it is
-   * impossible.
-   */
-  perform(untimedEvent: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean;
-  /** Drops a message. If it has already arrived, first rewinds to just before it did. */
-  dropMessage(id: number): void;
+  /** The first action leaves the lesson's branch intact, even at its tip. */
+  readonly perform: PerformAction;
   /** The last point at which `stepForward` found that nothing more happens, and what came of the run. */
   readonly ending: StoreApi<{ readonly at: Snapshot; readonly outcome: PhraseOrString } | null>;
   /** Whether `stepForward` has found that nothing more happens after the cursor. */
@@ -84,56 +75,42 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     core.store.setState({ toast: null });
   }
 
-  function perform(untimedEvent: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean {
-    const { snapshot, eventIndex, length, run } = branch();
-    // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
-    const at = Math.max(getManualEventTime(snapshot.world, untimedEvent), snapshot.world.now + 1);
-    const event = { ...untimedEvent, at } as ClusterEvent;
+  const perform: PerformAction = (action, description, eventIndex = branch().eventIndex) => {
+    const { run, length, departures, snapshotAt } = branch();
     const origin = getOrigin();
+    const leavesLesson = (departures[0] ?? Infinity) > eventIndex;
     core.pause();
-    let error: string | null;
-    if (findFirstUserAction(branch()) !== null) error = branchManager.act(event, description);
+    if (leavesLesson && eventIndex === length && branch().forward()) branch().seek(eventIndex);
+    const name = `what if: ${renderPhrase(description, store.getState().preferences.words)}`;
+    // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
+    const earliest = (snapshotAt(eventIndex) as Snapshot).world.now + 1;
+    const whatIf = createWhatIf(branch(), action, eventIndex, earliest);
+    const left = branchManager.act(whatIf, description, leavesLesson ? name : undefined);
+    const [departure] = branch().departures;
+    if (departure === undefined) branch().seek(eventIndexOf(origin));
     else {
-      returnPoint = { run, departure: eventIndex + 1, stop: origin };
-      if (eventIndex === length) branch().forward();
-      branch().seek(eventIndex);
-      const name = `what if: ${renderPhrase(description, store.getState().preferences.words)}`;
-      const trial = { events: [event], leadUp: 1, name };
-      error = branchManager.applyAsBranch(branchManager.placeAt(eventIndex), trial, description);
+      returnPoint = { run, departure, stop: origin };
+      // An action that is taken back leaves the next one as the start of the what-if.
+      if (!action && branch().eventIndex < departure) branch().seek(departure);
     }
     publishMove(origin);
-    if (error !== null) core.showToast(`That cannot be done now: ${error}.`);
-    return error === null;
-  }
+    const notes =
+      typeof left === 'string' ? [`That cannot be done now: ${left}.`] : describeLeftBehind(left);
+    if (notes.length > 0) core.showToast(notes.join(' '));
+    return typeof left !== 'string';
+  };
 
-  function dropMessage(id: number): void {
-    const { eventIndex, trace } = branch();
-    const arrival = trace.messages[id - 1]?.endEventIndex ?? Number.POSITIVE_INFINITY;
-    if (arrival <= eventIndex) branch().seek(arrival - 1);
-    perform({ type: 'drop', wire: id }, 'Dropped a message.');
-  }
-
-  function lessonCalls(): LessonCalls {
-    return getPendingLessonCalls(
-      branch(),
-      findFirstUserAction(branch()) ?? branch().eventIndex + 1,
-    );
-  }
-
-  function step(calls: LessonCalls): boolean {
-    const { eventIndex, length, snapshot, run } = branch();
+  function step(): boolean {
+    const { eventIndex, length, snapshot } = branch();
     if (eventIndex < length) return branch().forward();
-    const natural = run.nextUnscripted(snapshot) ?? nextManualEvent(snapshot);
-    const event = findDueCall(branch(), calls, natural === null) ?? natural;
+    const event = continueWithoutScript(branch(), eventIndex)(snapshot);
     if (event) branch().apply(event);
     return event !== null;
   }
 
   function stepForward(): boolean {
     const from = branch().eventIndex;
-    // A call is always visible and ends the loop, so this stays current.
-    const calls = lessonCalls();
-    for (let i = 0; i < MAX_INVISIBLE_EVENTS && step(calls); i++) {
+    for (let i = 0; i < MAX_INVISIBLE_EVENTS && step(); i++) {
       if (!isVisibleAt(branch().eventIndex)) continue;
       publishMove();
       return true;
@@ -141,7 +118,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     branch().seek(from);
     // After a long search, the branch may have rebuilt the snapshot that is shown.
     const { snapshot: at, scenario } = store.getState();
-    const pending = calls.pending.map((call) => call.step);
+    const pending = getPendingLessonCalls(branch()).pending.map((call) => call.step);
     const outcome = isBeforePaxos(scenario) ? describeDecisions(at) : describeOutcome(at, pending);
     ending.setState({ at, outcome });
     return false;
@@ -220,7 +197,7 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
 
   function describeActions(): readonly string[] {
     const { departures, eventIndex } = branch();
-    const { madeAt } = lessonCalls();
+    const { madeAt } = getPendingLessonCalls(branch());
     return departures
       .filter((at) => at <= eventIndex && !madeAt.includes(at))
       .flatMap((at) => describeActionAt(at) ?? describeDeliveryAt(at) ?? []);
@@ -250,7 +227,6 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
 
   return {
     perform,
-    dropMessage,
     ending,
     hasEnded: () => ending.getState()?.at === store.getState().snapshot,
     stepForward,
@@ -259,26 +235,6 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     describeActions,
     isVisibleAt,
   };
-}
-
-/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
-function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
-  const statusOf = (address: number) => getNode(world, address).status;
-  const [oldest] = world.wires
-    .filter(({ to }) => statusOf(to) !== 'paused')
-    .toSorted((a, b) => a.id - b.id);
-  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
-  if (oldest) return manualEvent(world, { type: 'deliver', wire: oldest.id });
-  if (!timer) return null;
-  // If the clock stood still, a short periodic timer would always come before an election timeout.
-  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
-}
-
-function manualEvent(
-  world: Snapshot['world'],
-  untimedEvent: UntimedEvent<ClusterCall>,
-): ClusterEvent {
-  return { ...untimedEvent, at: getManualEventTime(world, untimedEvent) } as ClusterEvent;
 }
 
 /**

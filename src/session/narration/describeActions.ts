@@ -7,6 +7,7 @@ import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import { formatAddress } from '../../sim/address';
+import type { LeftBehind } from '../branches/whatIf';
 import type { RunExplanation } from '../explanation/explainRun';
 import type { Action } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
@@ -52,6 +53,17 @@ export function describeActions(
   if (!request?.choice || eventIndex > request.endedAt) return crashed;
   const when = eventIndex > request.choice.eventIndex ? 'after' : 'before';
   return phrase`${crashed} ${when} ${formatValue(request.value)} was chosen`;
+}
+
+/** The sentences on what a what-if could not keep of the user's later actions. */
+export function describeLeftBehind({ faults, requests }: LeftBehind): readonly string[] {
+  const lost = faults.map(({ event, message }) =>
+    message
+      ? `${nameMessage(message)} no longer occurs.`
+      : `Your later change${'node' in event ? ` to ${formatAddress(event.node)}` : ''} no longer applies.`,
+  );
+  const later = requests > 1 ? `${requests} later requests stay` : 'The later request stays';
+  return [...new Set(lost), ...(requests > 0 ? [`${later} on the old branch.`] : [])];
 }
 
 function describeEarlierFaults({ world }: Snapshot): string | null {

@@ -111,8 +111,8 @@ export function createAutoplayPacer(
 
   /** Spares a busy run from looking ahead after every event. */
   function hasWorkLeft(): boolean {
-    const { run, snapshot } = getBranch();
-    return !run.isFinished(snapshot) || hasBusyClient(snapshot.world);
+    const { isScriptOver, eventIndex, snapshot } = getBranch();
+    return !isScriptOver(eventIndex, snapshot) || hasBusyClient(snapshot.world);
   }
 
   return {

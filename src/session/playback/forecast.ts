@@ -1,14 +1,10 @@
+import type { BranchStep } from '../branches/branch';
 import { isExternalEvent } from '../branches/externalEvents';
 import type { RunSource } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
 import { createRunTraceBuilder } from '../indexes/runTrace';
 import type { CurrentBranchReader } from '../session';
-import {
-  type BranchStep,
-  hasMessageInFlight,
-  isCollection,
-  isVisibleChange,
-} from './visibleChanges';
+import { hasMessageInFlight, isCollection, isVisibleChange } from './visibleChanges';
 
 /** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
 export interface Forecast extends RunSource {
@@ -64,22 +60,19 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   const { run } = record.getCurrentRun();
   const quiet = QUIET_STEPS_PER_SERVER * start.snapshot.world.nodes.length;
   const steps: BranchStep[] = [];
-  let before = start.snapshot;
   let length = 0;
-  while (steps.length < length + quiet) {
+  for (const step of record.stepsAfter(start.eventIndex)) {
+    if (steps.length >= length + quiet) break;
     if (steps.length === MAX_STEPS) return { start, steps, forecast: null };
-    const eventIndex = start.eventIndex + steps.length + 1;
-    const event = record.eventAt(eventIndex) ?? run.next(before);
-    if (!event || isExternalEvent(event, before.world)) break;
-    const { state: after, record: outcome } = run.step(before, event);
+    const { event, outcome, before, after } = step;
     // The next request gets a picture of its own.
     if (after.facts.calls.length > before.facts.calls.length) break;
-    steps.push({ eventIndex, event, outcome, before, after });
+    if (isExternalEvent(event, before.world)) break;
+    steps.push(step);
     // As in autoplay, the run rests after its last change, once nothing is in flight.
     const isChange = isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome);
     const isArriving = length === steps.length - 1 && hasMessageInFlight(before.world);
     if (isChange || isArriving) length = steps.length;
-    before = after;
   }
   steps.length = length;
   const trace = createRunTraceBuilder(run, start);

@@ -20,6 +20,8 @@ export interface PlaybackControls {
   autoplay(): void;
   /** Autoplays, also through the garbage collection that a run rests before. False if nothing would change. */
   playOn(): boolean;
+  /** The user's next action will play by itself, unless they have paused or stepped. */
+  awaitAction(): void;
   /** Whether autoplay at the sandbox's speed leaves time to read each milestone. */
   setLingering(isWanted: boolean): void;
   /** The pointer has moved among the messages, so autoplay slows down for a moment. */
@@ -212,6 +214,9 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       startAutoplay();
       return true;
     },
+    awaitAction() {
+      if (!core.isPaused() && !store.getState().playing) store.setState({ autoplay: 'waiting' });
+    },
     setLingering: pacer.setLingering,
     noteAiming: pacer.noteAiming,
     pause,
@@ -297,11 +302,12 @@ export function playUntilReached(
 }
 
 export function playToEnd(core: SessionCore, drawn?: () => void, stop?: RequestedStop): void {
-  const { run } = core.branch();
   playUntilReached(core, {
     label: 'Going to the end',
-    isReached: () =>
-      core.branch().eventIndex === core.branch().length && run.isFinished(core.branch().snapshot),
+    isReached() {
+      const { eventIndex, length, snapshot, isScriptOver } = core.branch();
+      return eventIndex === length && isScriptOver(eventIndex, snapshot);
+    },
     arrived: (reason) => reason === null || core.showToast(reason),
     stop,
     onShown: drawn,

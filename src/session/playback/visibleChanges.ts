@@ -1,10 +1,9 @@
 import { ALL_PRESENTERS } from '../../cluster/presenters';
 import { isRoutineMark, type TraceMarkKind } from '../../paxos/presenter';
 import type { ClusterEvent, ClusterOutcome, ClusterWorld } from '../../protocol-api/world';
-import type { Snapshot } from '../../scenario/run';
 import type { Micros } from '../../sim/time';
 import { findServer } from '../../sim/world';
-import type { Branch } from '../branches/branch';
+import type { Branch, BranchStep } from '../branches/branch';
 import { isHeartbeat } from '../narration/messageTitles';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 
@@ -58,15 +57,6 @@ export const hasMessageInFlight = (
 export const hasBusyClient = ({ clerks }: ClusterWorld): boolean =>
   clerks.some(({ state }) => state && (state.context.operation || state.context.queue.size > 0));
 
-/** An event with the states around it. */
-export interface BranchStep {
-  readonly eventIndex: number;
-  readonly event: ClusterEvent;
-  readonly outcome: ClusterOutcome;
-  readonly before: Snapshot;
-  readonly after: Snapshot;
-}
-
 /** The step that led to the cursor; null at the start. */
 export function getCurrentStep(branch: Branch): BranchStep | null {
   const { eventIndex, snapshot: after } = branch;
@@ -78,13 +68,9 @@ export function getCurrentStep(branch: Branch): BranchStep | null {
 /** Simulates a limited number of steps after the cursor, without extending the branch. */
 export function* getUpcomingSteps(branch: Branch): Generator<BranchStep> {
   const last = branch.eventIndex + MAX_ROUTINE_EVENTS;
-  let before = branch.snapshot;
-  for (let eventIndex = branch.eventIndex + 1; eventIndex <= last; eventIndex++) {
-    const event = branch.eventAt(eventIndex) ?? branch.run.next(before);
-    if (!event) return;
-    const { state: after, record: outcome } = branch.run.step(before, event);
-    yield { eventIndex, event, outcome, before, after };
-    before = after;
+  for (const step of branch.stepsAfter(branch.eventIndex)) {
+    yield step;
+    if (step.eventIndex === last) return;
   }
 }
 
@@ -104,16 +90,16 @@ export function isCollection(
  * @param skipsCollection whether garbage collection counts as routine once the script has ended
  */
 export function findNextChange(branch: Branch, skipsCollection = false): UpcomingChange | null {
-  const { run, length } = branch;
+  const { isScriptOver, length } = branch;
   const last = branch.eventIndex + MAX_ROUTINE_EVENTS;
   for (const { eventIndex, event, outcome, before, after } of getUpcomingSteps(branch)) {
     const isChange =
       isVisibleChange(event, outcome, after.world) &&
-      !(skipsCollection && run.isFinished(before) && isCollection(event, outcome));
+      !(skipsCollection && isScriptOver(eventIndex - 1, before) && isCollection(event, outcome));
     const isNewCaption = after.cue.saying !== before.cue.saying;
     if (isChange || isNewCaption || after.violations.length > before.violations.length)
       return { eventIndex, startsAt: outcome.ended?.wire.sentAt ?? event.at };
-    if (eventIndex === last && (last < length || !run.isFinished(after)))
+    if (eventIndex === last && (last < length || !isScriptOver(eventIndex, after)))
       return { eventIndex, startsAt: after.world.now };
   }
   return null;

@@ -1,17 +1,27 @@
 import type { PhraseOrString } from '../../paxos/phrase';
-import type { ClusterCall, ClusterEvent } from '../../protocol-api/world';
+import { joinPhrases } from '../../paxos/phrase';
+import type { ClusterCall } from '../../protocol-api/world';
 import type { UntimedEvent } from '../../sim/events';
-import { getManualEventTime } from '../../sim/manualEventTime';
 import type { HistoryPoint, NewBranchOptions } from '../branches/branchManager';
+import { createWhatIf } from '../branches/whatIf';
+import { describeLeftBehind } from '../narration/describeActions';
 import type { PlaybackControls } from '../playback/playback';
 import type { SessionCore } from '../sessionCore';
 
+/**
+ * Makes the user's action after an event, by default the cursor's. In the past, that starts a branch
+ * with the user's other faults in the same request. Returns false if the action is impossible.
+ * @param action null takes back the user's action that follows the event
+ */
+export type PerformAction = (
+  action: UntimedEvent<ClusterCall> | null,
+  description: PhraseOrString,
+  eventIndex?: number,
+) => boolean;
+
 export interface UserActions {
-  /**
-   * Performs the action now, forking if the cursor is in the past. The description is shown in a
-   * toast.
-   */
-  perform(untimedEvent: UntimedEvent<ClusterCall>, description: PhraseOrString): boolean;
+  /** The description is shown in a toast. */
+  readonly perform: PerformAction;
   /** A reference to this point of the current branch, for use with `applyAsBranch`. */
   placeAt(eventIndex: number): HistoryPoint;
   /**
@@ -30,29 +40,33 @@ export function createUserActions(
   { play, autoplay }: Pick<PlaybackControls, 'play' | 'autoplay'>,
 ): UserActions {
   const { store, clock, branch, branchManager, publishMove, showToast } = cursor;
+
+  /** Autoplay stops, but still resumes with the user's next action. */
+  function showRestored(): void {
+    if (store.getState().autoplay) store.setState({ playing: false, autoplay: 'waiting' });
+    publishMove();
+  }
+
   return {
-    perform(untimedEvent, description) {
+    perform(action, description, eventIndex = branch().eventIndex) {
       if (store.getState().work) {
         showToast('The page is still busy. Stop the current operation first.');
         return false;
       }
       // A new run waits like one at rest, but a request or proposal decides for itself whether to play.
       const isFirstFault =
-        store.getState().captionTopic === 'newRun' && PLAYED_FAULTS.includes(untimedEvent.type);
-      const at = Math.max(
-        getManualEventTime(branch().snapshot.world, untimedEvent),
-        Math.floor(clock.now()),
-      );
-      const error = branchManager.act({ ...untimedEvent, at } as ClusterEvent, description);
-      if (error !== null) {
-        showToast(`That cannot be done now: ${error}.`);
+        store.getState().captionTopic === 'newRun' && PLAYED_FAULTS.includes(action?.type ?? '');
+      const now = eventIndex === branch().eventIndex ? Math.floor(clock.now()) : 0;
+      const left = branchManager.act(createWhatIf(branch(), action, eventIndex, now), description);
+      if (typeof left === 'string') {
+        showToast(`That cannot be done now: ${left}.`);
         return false;
       }
       // Any selection but a server would keep the panels on an earlier slot.
-      if (untimedEvent.type === 'call' && store.getState().selection?.kind !== 'server')
+      if (action?.type === 'call' && store.getState().selection?.kind !== 'server')
         store.setState({ selection: null });
       publishMove();
-      showToast(description, true);
+      showToast(joinPhrases([description, ...describeLeftBehind(left)], ' '), true);
       if (store.getState().autoplay || isFirstFault) autoplay();
       else if (store.getState().playing) play();
       return true;
@@ -68,14 +82,11 @@ export function createUserActions(
     },
     undo() {
       if (!branchManager.undo()) return;
-      if (store.getState().autoplay) cursor.pause();
-      publishMove();
+      showRestored();
       showToast('Undone.');
     },
     redo() {
-      if (!branchManager.redo()) return;
-      if (store.getState().autoplay) cursor.pause();
-      publishMove();
+      if (branchManager.redo()) showRestored();
     },
   };
 }

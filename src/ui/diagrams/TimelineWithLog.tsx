@@ -9,6 +9,8 @@ interface TimelineWithLogProps {
   readonly lanes: readonly number[];
   readonly serverCount: number;
   readonly log: LogMeasures;
+  /** In em, if the timeline needs more than a slide's. */
+  readonly timelineWidth?: number;
   renderTimeline(rows: SharedRows): ReactNode;
   renderLog(rows: SharedRows): ReactNode;
 }
@@ -25,11 +27,11 @@ export function TimelineWithLog(props: TimelineWithLogProps): ReactElement {
     size.height > 0 && probeSize.width > 0
       ? { ...size, em: probeSize.width / PROBE_WIDTH_EM }
       : UNMEASURED;
-  const { lanes, serverCount, log } = props;
+  const { lanes, serverCount, log, timelineWidth } = props;
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal lanes and measures keep the scale, and so the timeline's layout
   const { rows, logShare } = useMemo(
-    () => layoutSharedRows({ width, height }, em, lanes, serverCount, log),
-    [width, height, em, serverCount, JSON.stringify([lanes, log])],
+    () => layoutSharedRows({ width, height }, em, lanes, serverCount, log, timelineWidth),
+    [width, height, em, serverCount, timelineWidth, JSON.stringify([lanes, log])],
   );
   const minHeight = getMinRowsHeight(lanes.length, serverCount, log);
   return (

@@ -42,6 +42,7 @@ export const getMinRowsHeight = (
  * Divides a box between the timeline and the log, and gives every lane a band of the same height.
  * The clients' lanes share their height with the log's headings.
  * @param box in px, like `minFontSize`
+ * @param timelineWidth what the timeline gets, in em, before the log gets more than it needs
  */
 export function layoutSharedRows(
   box: Size,
@@ -49,6 +50,7 @@ export function layoutSharedRows(
   lanes: readonly number[],
   serverCount: number,
   log: LogMeasures,
+  timelineWidth = GOOD_TIMELINE_WIDTH,
 ): { readonly rows: SharedRows; readonly logShare: number } {
   const getBottom = (fontSize: number): number =>
     box.height / fontSize - Math.max(MIN_FOOTER_HEIGHT, log.footerHeight);
@@ -60,8 +62,7 @@ export function layoutSharedRows(
   const fontSize =
     TEXT_SCALES.map((scale) => scale * minFontSize).find(
       (size) =>
-        box.width / size >= log.width + GOOD_TIMELINE_WIDTH &&
-        getRowHeight(size) >= GOOD_ROW_HEIGHT,
+        box.width / size >= log.width + timelineWidth && getRowHeight(size) >= GOOD_ROW_HEIGHT,
     ) ?? minFontSize;
 
   const fitting = Math.max(1, getRowHeight(fontSize));
@@ -70,7 +71,7 @@ export function layoutSharedRows(
   const scale = scaleBand(lanes, [bottom - lanes.length * rowHeight, bottom]);
 
   const width = box.width / fontSize;
-  const wanted = Math.max(log.minWidth, Math.min(log.width, width - GOOD_TIMELINE_WIDTH));
+  const wanted = Math.max(log.minWidth, Math.min(log.width, width - timelineWidth));
   const logWidth = Math.min(wanted, Math.max(width / 2, width - MIN_TIMELINE_WIDTH));
   return { rows: { fontSize, scale }, logShare: logWidth / width };
 }

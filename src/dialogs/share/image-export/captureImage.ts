@@ -70,7 +70,7 @@ export function captureSlide(captions: ImageCaptions): Promise<SvgImage> {
   const { x, y, width } = slide.getBoundingClientRect();
   return captureElement(slide, captions, {
     area: new DOMRect(x, y, width, controls.getBoundingClientRect().top - y),
-    controls: 'dialog, .presentation-controls, .presentation-offer',
+    controls: 'dialog, .presentation-controls, .click-action',
   });
 }
 
@@ -115,7 +115,15 @@ function captureLog(
   part: (element: Element, area: DOMRect) => SvgFragment,
 ): SvgFragment | null {
   const sheet = panel.querySelector('.log-sheet');
-  return sheet && part(sheet, sheet.getBoundingClientRect());
+  if (!sheet) return null;
+  // Beside the timeline, the rows have no names of their own.
+  sheet.toggleAttribute('data-exporting', true);
+  const { x, y, right, height } = sheet.getBoundingClientRect();
+  const name = sheet.querySelector('.log-hidden-name')?.getBoundingClientRect();
+  const left = name ? name.x - name.width / 2 : x;
+  const fragment = part(sheet, new DOMRect(left, y, right - left, height));
+  sheet.removeAttribute('data-exporting');
+  return fragment;
 }
 
 function readImageTheme(theme: CSSStyleDeclaration): ImageTheme {

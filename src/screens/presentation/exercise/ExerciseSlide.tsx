@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
+import type { ClickActions } from '../../../page/clicks/clickActions';
+import { ClickActionsContext } from '../../../page/clicks/clickActions';
 import { useSession, useSessionPart } from '../../../page/hooks/useSession';
 import type { Attempt } from '../../../session/lesson/exercisePlayer';
-import { type ClickActions, ClickActionsContext } from '../../../slides/clickActionsContext';
 import type { SlideDiagramsProps } from '../../../slides/SlideDiagrams';
 import { SlideFigure } from '../../../slides/SlideFigure';
 import { BREAKPOINTS } from '../../../ui/breakpoints';

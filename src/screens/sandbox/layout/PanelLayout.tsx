@@ -1,17 +1,14 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { getAllLanes } from '../../../diagram-models/timeline/buildTimelineModel';
+import type { Size } from '../../../lib/geometry';
 import { panelSizeStorage } from '../../../page/browser';
 import { InViewContext } from '../../../page/components/ThrottledRender';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
+import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { getShownPanels, type PanelGroup, type PanelName } from '../../../page/layout';
 import { useIsOnScreen } from '../../../ui/useIsOnScreen';
-import {
-  arrangeColumns,
-  arrangePanels,
-  type ColumnWidths,
-  DEFAULT_WIDTHS,
-  listPanels,
-} from './arrangePanels';
+import type { ScreenShape } from './arrangePanels';
+import { arrangeColumns, arrangePanels, DEFAULT_DETAILS_WIDTH, listPanels } from './arrangePanels';
 import { SplitView } from './SplitView';
 import { TabbedPanels } from './TabbedPanels';
 import { useScreenShape } from './useScreenShape';
@@ -22,13 +19,14 @@ export function PanelLayout(): ReactElement {
   const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const layout = useStore(useSessionPart('layout'));
   const shape = useScreenShape();
-  const [widths] = useState(loadColumnWidths);
+  const [detailsWidth] = useState(loadDetailsWidth);
+  const picture = usePictureSize(shape);
   if (layout.full) return <TabbedPanels panels={[layout.full]} />;
   const shown = getShownPanels(layout, hasClerks);
   if (shape === 'narrow') return <PanelList shown={shown} />;
   const split = layout.columns
     ? arrangeColumns(layout.columns, shown)
-    : arrangePanels(shown, shape, layout.hasSideTabs, widths);
+    : arrangePanels(shown, layout.hasSideTabs, { shape, detailsWidth, picture });
   return <SplitView key={split.storageKey} split={split} />;
 }
 
@@ -74,8 +72,20 @@ function ListedPane({
   );
 }
 
-/** Earlier releases saved the widths of three columns. They apply until a divider is moved. */
-function loadColumnWidths(): ColumnWidths {
+/** More servers leave too little height for their rows, and for the cluster below them. */
+const MAX_JOINED_SERVERS = 5;
+
+/** The least size of the joined picture, in pixels; null if the window has no room for it. */
+function usePictureSize(shape: ScreenShape): Size | null {
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const laneCount = useSession(({ snapshot }) => getAllLanes(snapshot).length);
+  const hasDetails = useHasDetails();
+  if (serverCount > MAX_JOINED_SERVERS || (shape === 'medium' && hasDetails)) return null;
+  return { width: 700, height: 100 + 23 * Math.max(laneCount, serverCount + 1) };
+}
+
+/** Earlier releases saved the widths of three columns. The last applies until its divider is moved. */
+function loadDetailsWidth(): number {
   const saved = panelSizeStorage.getItem('react-resizable-panels:desk');
-  return { ...DEFAULT_WIDTHS, ...JSON.parse(saved ?? '{}') };
+  return JSON.parse(saved ?? '{}').right ?? DEFAULT_DETAILS_WIDTH;
 }

@@ -1,6 +1,7 @@
 import { Fragment, type ReactElement, useLayoutEffect, useRef } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, useGroupRef } from 'react-resizable-panels';
 import { panelSizeStorage } from '../../../page/browser';
+import { TimelineAndLogPanel } from '../../../panels/timeline/TimelineAndLogPanel';
 import type { SplitPane } from './arrangePanels';
 import { TabbedPanels } from './TabbedPanels';
 
@@ -36,10 +37,12 @@ export function SplitView({ split }: { readonly split: SplitPane }): ReactElemen
           <Panel
             id={pane.id}
             defaultSize={`${defaults[pane.id]}%`}
-            minSize={getMinSize(orientation)}
+            minSize={pane.minSize ?? getMinSize(orientation)}
           >
             {'panes' in pane ? (
               <SplitView key={pane.storageKey} split={pane} />
+            ) : pane.isJoined ? (
+              <TimelineAndLogPanel />
             ) : (
               <TabbedPanels panels={pane.panels} />
             )}

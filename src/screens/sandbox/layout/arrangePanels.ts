@@ -1,3 +1,4 @@
+import type { Size } from '../../../lib/geometry';
 import {
   DETAIL_PANELS,
   type PanelColumn,
@@ -12,6 +13,10 @@ export interface PanelPane {
   /** Relative to its siblings, until the user moves a divider. */
   readonly size: number;
   readonly panels: PanelGroup;
+  /** Its panels are the timeline and the log as one picture, and not tabs. */
+  readonly isJoined?: boolean;
+  /** In pixels, along its parent's direction. */
+  readonly minSize?: number;
 }
 
 /** Panes in a row or a column. The sizes that the user chooses are saved under `storageKey`. */
@@ -21,6 +26,7 @@ export interface SplitPane {
   readonly storageKey: string;
   readonly orientation: 'horizontal' | 'vertical';
   readonly panes: readonly Pane[];
+  readonly minSize?: number;
 }
 
 export type Pane = PanelPane | SplitPane;
@@ -31,14 +37,16 @@ export type Pane = PanelPane | SplitPane;
  */
 export type ScreenShape = 'wide' | 'medium' | 'low' | 'narrow';
 
-/** In percent. */
-export interface ColumnWidths {
-  readonly left: number;
-  readonly middle: number;
-  readonly right: number;
-}
+/** The share of the width that Details has, in percent. */
+export const DEFAULT_DETAILS_WIDTH = 28;
 
-export const DEFAULT_WIDTHS: ColumnWidths = { left: 30, middle: 42, right: 28 };
+/** What the arrangement has to fit into. */
+export interface Room {
+  readonly shape: Exclude<ScreenShape, 'narrow'>;
+  readonly detailsWidth: number;
+  /** The least size of the joined timeline and log; null if they are stacked instead. */
+  readonly picture: Size | null;
+}
 
 const pane = (id: string, size: number, ...panels: PanelName[]): PanelPane => ({
   id,
@@ -56,15 +64,16 @@ const split =
     panes,
   });
 
+const PICTURE: readonly PanelName[] = ['Timeline', 'Log'];
+
 const row = split('horizontal');
 const column = split('vertical');
 
 /** Where the shown panels go. The others take no room. */
 export function arrangePanels(
   shown: readonly PanelName[],
-  shape: Exclude<ScreenShape, 'narrow'>,
   hasSideTabs: boolean,
-  { left, middle, right }: ColumnWidths,
+  { shape, detailsWidth, picture }: Room,
 ): SplitPane {
   const hasDetails = DETAIL_PANELS.some((panel) => shown.includes(panel));
   if (shape === 'low')
@@ -78,13 +87,32 @@ export function arrangePanels(
       ]),
       shown,
     );
-  const [log, machines, client] = hasDetails ? [51, 29, 20] : [54, 28, 18];
-  const bottom = [
-    ...(shape === 'medium' && hasDetails
-      ? [pane('log', 42, 'Log', 'State machines')]
-      : [pane('log', log, 'Log'), pane('machines', machines, 'State machines')]),
-    pane('client', client, 'Key/value'),
-  ];
+  const client = pane('client', 19, 'Key/value');
+  const machines = pane('machines', 31, 'State machines');
+  const sharesLog = shape === 'medium' && hasDetails;
+  const pictured = PICTURE.filter((panel) => shown.includes(panel));
+  const diagrams: SplitPane = picture
+    ? {
+        ...column('diagrams', 100 - detailsWidth, 'details:rows', [
+          {
+            ...pane('top', 58, ...PICTURE),
+            isJoined: pictured.length > 1,
+            minSize: picture.height,
+          },
+          row('bottom', 42, 'below', [client, pane('cluster', 50, 'Cluster'), machines]),
+        ]),
+        minSize: picture.width,
+      }
+    : row('diagrams', 100 - detailsWidth, 'stacked', [
+        column('picture', 49, 'stacked:picture', [
+          pane('timeline', 52, 'Timeline'),
+          sharesLog ? pane('log', 48, 'Log', 'State machines') : pane('log', 48, 'Log'),
+        ]),
+        column('others', 51, 'stacked:others', [
+          pane('cluster', 56, 'Cluster'),
+          row('bottom', 44, 'stacked:bottom', sharesLog ? [client] : [client, machines]),
+        ]),
+      ]);
   const inspector = pane('inspector', 45, 'Inspector');
   const side = hasSideTabs
     ? [pane('tabs', 100, ...DETAIL_PANELS)]
@@ -93,14 +121,8 @@ export function arrangePanels(
       : [inspector, pane('events', 34, 'Events'), pane('safety', 38, 'Safety')];
   return keepShown(
     row('all', 100, 'details', [
-      column('diagrams', left + middle, 'details:rows', [
-        row('top', 55, 'details:top', [
-          pane('cluster', left, 'Cluster'),
-          pane('timeline', middle, 'Timeline'),
-        ]),
-        row('bottom', 45, `bottom:${bottom.length}`, bottom),
-      ]),
-      column('details', right, `side:${side.length}`, side),
+      diagrams,
+      column('details', detailsWidth, `side:${side.length}`, side),
     ]),
     shown,
   );
@@ -122,9 +144,9 @@ export function arrangeColumns(
 
 const toId = (panels: PanelGroup): string => panels.join('-').replaceAll(' ', '-');
 
-/** A scrolling list starts with Details, which the user asked for, and then the panels to act in. */
+/** A scrolling list starts with Details, which the user asked for, and then the main picture. */
 export function listPanels(shown: readonly PanelName[]): readonly PanelPane[] {
-  const order: readonly PanelName[] = ['Key/value', 'Cluster', 'Log', 'Timeline', 'State machines'];
+  const order: readonly PanelName[] = [...PICTURE, 'Key/value', 'Cluster', 'State machines'];
   const panes = [pane('details', 1, ...DETAIL_PANELS), ...order.map((one) => pane(one, 1, one))];
   return panes.map((one) => keepShownTabs(one, shown)).filter(({ panels }) => panels.length > 0);
 }

@@ -4,11 +4,23 @@ import { ValueChip } from '../../ValueChip';
 import { getTextWidth } from '../textWidth';
 import type { RowContext } from './LogRows';
 import { GAP, LINE, SPACE } from './layout';
+import type { LogNote } from './model';
 import { findBoundary } from './rowMarks';
 
+/** A note is lighter than the text that the estimate is for. */
+const NOTE_SHARE = 0.97;
+
+interface LogFooterProps {
+  readonly context: RowContext;
+  /** The footer cannot grow, so the notes without room are there only for screen readers. */
+  readonly isClipped: boolean;
+}
+
 /** The boundary's label, at the lower end of its line, and the notes. */
-export function LogFooter({ context }: { readonly context: RowContext }): ReactNode {
-  const label = placeLabel(context);
+export function LogFooter({ context, isClipped }: LogFooterProps): ReactNode {
+  const { notes } = context.model;
+  const shown = isClipped ? selectNotes(context) : notes;
+  const label = placeLabel(context, shown);
   return (
     <div className="log-footer">
       {label && (
@@ -20,8 +32,13 @@ export function LogFooter({ context }: { readonly context: RowContext }): ReactN
           {label.text}
         </b>
       )}
-      {context.model.notes.map(({ kind, value, text, isEmphasized }) => (
-        <p key={text} data-note={kind} data-emphasized={isEmphasized || undefined}>
+      {notes.map(({ kind, value, text, isEmphasized }, i) => (
+        <p
+          key={text}
+          className={i < shown.length ? undefined : 'visually-hidden'}
+          data-note={kind}
+          data-emphasized={isEmphasized || undefined}
+        >
           {value && <ValueChip {...value} />} {text}
         </p>
       ))}
@@ -29,9 +46,15 @@ export function LogFooter({ context }: { readonly context: RowContext }): ReactN
   );
 }
 
+function selectNotes({ model: { notes, footerLines }, layout }: RowContext): readonly LogNote[] {
+  const countLines = (some: readonly LogNote[]): number =>
+    sum(some, ({ text }) => Math.ceil((NOTE_SHARE * getTextWidth(text)) / layout.footerWidth));
+  return notes.filter((_, i) => i === 0 || countLines(notes.slice(0, i + 1)) <= footerLines);
+}
+
 /** The label is centred on the line where it can be. It gets shorter, or goes, to let the notes fit. */
-function placeLabel({ model, boundaryColumns, layout }: RowContext) {
-  const { boundaryLabel, boundaryRow, rows, notes } = model;
+function placeLabel({ model, boundaryColumns, layout }: RowContext, notes: readonly LogNote[]) {
+  const { boundaryLabel, boundaryRow, rows } = model;
   const { nameWidth, cellWidth, footerWidth, footerHeight } = layout;
   const column = findBoundary(boundaryColumns, boundaryRow ?? rows.length - 1);
   if (!boundaryLabel || column < 0) return null;

@@ -82,8 +82,20 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     reveal: props.revealColumn ?? null,
   });
   const { start } = view;
+  // The boundary of a long log takes the first place, unless that is needed or the user has scrolled.
+  const boundary = model.forgottenCount ?? 0;
+  const showsBoundary =
+    rows &&
+    actions &&
+    visible > 2 &&
+    boundary < start &&
+    view.isFollowing &&
+    !props.keptColumns?.includes(start);
+  const first = showsBoundary
+    ? { ...model.getColumn(boundary), precedesGap: true }
+    : getFirstColumn(model, start);
   const columns = Array.from({ length: visible }, (_, i) =>
-    i === 0 ? getFirstColumn(model, start) : model.getColumn(start + i),
+    i === 0 ? first : model.getColumn(start + i),
   );
   const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
   const fieldCount = layout.fields.length;
@@ -150,7 +162,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
             {renderHead(context)}
             {model.rows.map((row, i) => renderServerRow(context, row, i))}
           </div>
-          <LogFooter context={context} />
+          <LogFooter context={context} isClipped={rows !== undefined && density === 'compact'} />
         </div>
         {density === 'compact' && <i style={{ flex: `0 0 ${view.scrollRange}px` }} />}
       </div>

@@ -43,6 +43,7 @@ function renderHeadings(context: RowContext): ReactNode {
             <span className="log-term">{`${model.slotTerm}${column.heading ? 's' : ''} `}</span>
           )}
           {column.heading ?? column.slot}
+          {column.precedesGap && <span className="log-gap">⋯</span>}
         </div>
       ))}
       {fields.map(({ field, isShown, getProps }) => (

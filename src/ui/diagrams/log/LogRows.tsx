@@ -77,7 +77,7 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
       {...getRowProps(gridRow)}
     >
       <div
-        className={layout.nameWidth > 0 ? 'log-name' : 'visually-hidden'}
+        className={layout.nameWidth > 0 ? 'log-name' : 'log-hidden-name'}
         title={row.accessibleName}
         data-server={row.id}
         data-lit={row.highlight}

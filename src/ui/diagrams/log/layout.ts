@@ -1,7 +1,7 @@
 import { max, sum } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import { countLines, getTextWidth } from '../textWidth';
-import type { LogDensity, LogField, LogGridModel } from './model';
+import type { LogDensity, LogField, LogGridModel, LogShape } from './model';
 
 /** Lengths are in em. */
 export interface LogLayout {
@@ -87,17 +87,19 @@ const CELL_STRETCH = 1.2;
 const MAX_NAME_WIDTH = 15;
 /** Names are larger than other text. */
 const NAME_SIZE = 1.15;
+/** Covers the rounding of a width to whole pixels. */
+const SLACK = 0.2;
 /** Most notes fit on a line of this width. */
 const NOTE_WIDTH = 34;
 
-const getValueWidth = (model: LogGridModel): number => Math.min(model.valueWidth, MAX_VALUE_WIDTH);
+const getValueWidth = (model: LogShape): number => Math.min(model.valueWidth, MAX_VALUE_WIDTH);
 
 /**
  * The width that a cell needs, and the least that is accepted before a slot is left out.
  * @param besideValue less than a ballot's width leaves the ballot of a long value to the tooltip
  */
 function getCellWidths(
-  model: LogGridModel,
+  model: LogShape,
   isSingleLine = false,
   besideValue = BALLOT_WIDTH,
 ): readonly [number, number] {
@@ -110,10 +112,10 @@ function getCellWidths(
 const getFieldsWidth = (fields: readonly LogField[]): number =>
   sum(fields, ({ width }) => width + GAP);
 
-export const hasSecondHeadRow = ({ chosenHeading, fields }: LogGridModel): boolean =>
+export const hasSecondHeadRow = ({ chosenHeading, fields }: LogShape): boolean =>
   chosenHeading !== null || fields.some(({ subheadings }) => subheadings);
 
-const getHeadHeight = (model: LogGridModel): number =>
+const getHeadHeight = (model: LogShape): number =>
   LINE * (1 + (hasSecondHeadRow(model) ? 1 : 0) + (model.membersHeading ? 1 : 0));
 
 /** The room that the log needs beside a timeline's lanes, in em. */
@@ -125,7 +127,7 @@ export interface LogMeasures {
   readonly footerHeight: number;
 }
 
-export function measureLog(model: LogGridModel, columnCount: number): LogMeasures {
+export function measureLog(model: LogShape, columnCount: number): LogMeasures {
   const [cellWidth] = getCellWidths(model);
   const minWidth = columnCount * (cellWidth + GAP) - GAP + getFieldsWidth(model.fields);
   return {
@@ -136,6 +138,31 @@ export function measureLog(model: LogGridModel, columnCount: number): LogMeasure
   };
 }
 
+const getNarrowCellWidth = (model: LogShape): number =>
+  getCellWidths(model, false, VALUE_MARGIN)[1];
+
+/** For a log that scrolls: a few narrow slots with the essential fields, or more slots with all. */
+export function measureScrollingLog(model: LogShape, essential: readonly LogField[]): LogMeasures {
+  const getWidth = (columns: number, fields: readonly LogField[]): number =>
+    columns * (getNarrowCellWidth(model) + GAP) - GAP + getFieldsWidth(fields) + SLACK;
+  return {
+    ...measureLog(model, 0),
+    minWidth: getWidth(MIN_COLUMNS, essential),
+    width: getWidth(PANEL_COLUMNS + 1, model.fields),
+  };
+}
+
+/** Leaves out the least important fields for as long as the others crowd the slots. */
+function omitFields(
+  fields: readonly LogField[],
+  isCrowded: (fields: readonly LogField[]) => boolean,
+): readonly LogField[] {
+  let kept = fields;
+  for (const field of fields.toSorted((a, b) => a.priority - b.priority))
+    if (isCrowded(kept)) kept = kept.filter((other) => other !== field);
+  return kept;
+}
+
 /** For rows whose height is given. There are no names, and the first cell starts at the edge. */
 export function layoutSharedLog(
   model: LogGridModel,
@@ -144,9 +171,27 @@ export function layoutSharedLog(
   maxColumns: number | undefined,
 ): LogLayout {
   const isSingleLine = rowHeight < getMinHeight(TWO_LINES);
-  const fieldsWidth = getFieldsWidth(model.fields);
-  const room = width + GAP - fieldsWidth;
-  const visibleColumns = countColumns(room, getCellWidths(model), maxColumns);
+  const narrow = getNarrowCellWidth(model);
+  const getRoom = (fields: readonly LogField[]): number => width + GAP - getFieldsWidth(fields);
+  const countNarrow = (fields: readonly LogField[]): number =>
+    countColumns(getRoom(fields), [narrow, narrow], undefined);
+  // A slide has asked for its slots and fields. A log that scrolls takes as many as fit.
+  const kept =
+    maxColumns === undefined
+      ? omitFields(
+          model.fields,
+          (some) => countNarrow(some) < MIN_COLUMNS - Number(some.length <= 3),
+        )
+      : model.fields;
+  const visibleColumns =
+    maxColumns === undefined
+      ? countNarrow(kept)
+      : countColumns(getRoom(kept), getCellWidths(model), maxColumns);
+  const fields =
+    maxColumns === undefined
+      ? widenFields(kept, getRoom(kept) - visibleColumns * (narrow + GAP + CELL_COMFORT))
+      : kept;
+  const [room, fieldsWidth] = [getRoom(fields), getFieldsWidth(fields)];
   const { headHeight, footerHeight } = measureLog(model, visibleColumns);
   return {
     scale: 1,
@@ -156,7 +201,7 @@ export function layoutSharedLog(
     nameWidth: -GAP,
     visibleColumns,
     cellWidth: room / visibleColumns - GAP,
-    fields: model.fields,
+    fields,
     fieldsWidth,
     hasFieldsBelow: false,
     headHeight,
@@ -225,10 +270,8 @@ function arrange(
     const cell = prefersSlots || fields.length <= ESSENTIAL_FIELDS ? least : needed;
     return fields.length > 0 && getWidth(Math.min(wanted, MIN_COLUMNS), cell, fields) > width;
   };
-  let kept = model.fields;
-  if (!isPhone && density === 'compact')
-    for (const field of kept.toSorted((a, b) => a.priority - b.priority))
-      if (isCrowded(kept)) kept = kept.filter((other) => other !== field);
+  const kept =
+    !isPhone && density === 'compact' ? omitFields(model.fields, isCrowded) : model.fields;
   const getRoom = (fields: readonly LogField[]): number =>
     width - getWidth(0, 0, hasFieldsBelow ? [] : fields);
 

@@ -32,6 +32,11 @@ export interface LogGridModel {
   readonly hasLongNotes?: boolean;
 }
 
+export type LogShape = Pick<
+  LogGridModel,
+  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'footerLines'
+>;
+
 export type LogDensity = 'presentation' | 'compact';
 
 /** 'difference' marks what differs from a compared log. */
@@ -93,6 +98,8 @@ export interface LogColumn {
   readonly slot: number;
   /** In place of the slot's number. */
   readonly heading?: string;
+  /** The slots between this column and the next are out of view. */
+  readonly precedesGap?: boolean;
   readonly accessibleName: string;
   /** The acceptors that vote in this slot, such as "S3, S4, S5", or "?" if not known yet. */
   readonly members?: string | undefined;

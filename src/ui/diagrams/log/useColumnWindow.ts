@@ -61,6 +61,7 @@ export function useColumnWindow({ total, visible, focus, kept, reveal }: ColumnW
     start,
     /** The width to add to the scroller's content, in pixels. */
     scrollRange: hidden * step,
+    isFollowing: scrolledStart === null,
     isScrolledAway: scrolledStart !== null && start < defaultStart,
     show,
     follow: (): void => setScrolledStart(null),

@@ -1,12 +1,4 @@
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  memo,
-  type ReactNode,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useElementSize } from '../../useElementSize';
 import { useRecycledKeys } from '../../useRecycledKeys';
 import type { SharedRows } from '../rowScale';
@@ -18,10 +10,17 @@ import { getArrowTone, getText, type TimelineArrow, type TimelineModel } from '.
 import { getArrowPoints } from './paths';
 import { type RevealProgress, type RevealStop, useReveal } from './useReveal';
 import { useSlidingLayout } from './useSlidingLayout';
+import type { TimelinePointerProps } from './useTimelinePointer';
+import { findArrowId, useTimelinePointer } from './useTimelinePointer';
 import '../../badges.css';
 import './timeline.css';
 
-interface TimelineProps {
+export interface TimelineClickProps extends TimelinePointerProps {
+  /** Controls that are laid over a lane's name. */
+  renderLaneControls?(lane: number): ReactNode;
+}
+
+interface TimelineProps extends TimelineClickProps {
   readonly model: TimelineModel;
   /** Puts the lanes on the rows of a log to the right, into which they run. */
   readonly rows?: SharedRows | undefined;
@@ -40,16 +39,6 @@ interface TimelineProps {
   readonly revealProgress?: RevealProgress;
   /** The steps that must be uncovered by then, to keep pace with another diagram. */
   readonly revealStops?: readonly RevealStop[] | undefined;
-  /** Controls that are laid over a lane's name. */
-  renderLaneControls?(lane: number): ReactNode;
-  /** Defaults to all arrows if there is an `onArrowClick`. */
-  isArrowClickable?(arrow: TimelineArrow): boolean;
-  onArrowClick?(id: number, withShift: boolean): void;
-  /** A click on a note or marker, or with null on the background. */
-  onStepClick?(step: number | null): void;
-  onStepDoubleClick?(step: number): void;
-  /** The arrow keys have reached the first or last arrow in view. */
-  onLeaveView?(direction: -1 | 1): void;
 }
 
 /** The size of a slide, for a handout that stays hidden until it is printed. */
@@ -59,18 +48,9 @@ const MAX_STRETCH = 4;
 /** One for the hovered message and one for the selected. More would cover the diagram. */
 const MAX_EXTRA_LABELS = 2;
 
-function findData(target: EventTarget | null, name: 'arrow' | 'step'): number | null {
-  const element = target instanceof Element ? target.closest(`[data-${name}]`) : null;
-  return element ? Number(element.getAttribute(`data-${name}`)) : null;
-}
-
-/** The arrow, or the step of the note or marker, that an event happened on. */
-export const findArrowId = (target: EventTarget | null): number | null => findData(target, 'arrow');
-export const findStep = (target: EventTarget | null): number | null => findData(target, 'step');
-
 /** A sequence diagram that fills its container: a lane per server, an arrow per message. */
 export const Timeline = memo(function Timeline(props: TimelineProps) {
-  const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized, onArrowClick } = props;
+  const { model, density, spacing = 'even', zoom = 1, timeRange, emphasized } = props;
   const [containerRef, measured] = useElementSize<HTMLDivElement>();
   const [probeRef, probe] = useElementSize<HTMLSpanElement>();
   const svgRef = useRef<SVGSVGElement>(null);
@@ -111,8 +91,18 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     svgRef,
   );
 
-  const { isArrowClickable = () => onArrowClick !== undefined } = props;
-  const clickableIds = layout.model.arrows.filter(isArrowClickable).map(({ id }) => id);
+  const clickableIds = layout.model.arrows
+    .map(({ id }) => id)
+    .filter((id) => props.onArrowSelect || props.getAction?.({ kind: 'arrow', id }));
+  const isArrowClickable = ({ id }: TimelineArrow): boolean => clickableIds.includes(id);
+  const pointer = useTimelinePointer(props, {
+    layout,
+    svg: svgRef,
+    fontSize,
+    nameWidth,
+    plotWidth,
+    clickableIds,
+  });
   const tabStopId = clickableIds.find((id) => id === focusedId) ?? clickableIds.at(-1);
   const labelledIds = new Set(
     labels.flatMap(({ request }) => (request.kind === 'arrow' ? request.arrow?.id : [])),
@@ -137,37 +127,17 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
     'data-clickable': isArrowClickable(arrow) || undefined,
   });
 
-  function onClick({ target, shiftKey }: MouseEvent): void {
-    const id = findArrowId(target);
-    if (id === null) props.onStepClick?.(findStep(target));
-    else if (clickableIds.includes(id)) onArrowClick?.(id, shiftKey);
-  }
-
-  function onDoubleClick({ target, clientX, currentTarget }: MouseEvent): void {
-    const x = (clientX - currentTarget.getBoundingClientRect().left) / fontSize - nameWidth;
-    const step = findStep(target) ?? layout.findStepAt(x);
-    if (step !== null && findArrowId(target) === null) props.onStepDoubleClick?.(step);
-  }
-
-  function onKeyDown(event: KeyboardEvent): void {
-    const id = findArrowId(event.target);
-    if (id === null || event.ctrlKey || event.metaKey) return;
-    if (event.key === 'Enter') onArrowClick?.(id, event.shiftKey);
-    else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-      const direction = event.key === 'ArrowUp' ? -1 : 1;
-      const next = clickableIds[clickableIds.indexOf(id) + direction];
-      if (next === undefined) props.onLeaveView?.(direction);
-      else svgRef.current?.querySelector<SVGElement>(`[data-arrow="${next}"][role]`)?.focus();
-    } else return;
-    event.preventDefault();
-    event.stopPropagation();
-  }
-
   const { revealAfter, revealProgress, revealStops } = props;
   const reveal = useReveal(layout, plotWidth, px, revealAfter, revealProgress, revealStops);
 
   return (
-    <div ref={containerRef} className="timeline" data-density={density} translate="no">
+    <div
+      ref={containerRef}
+      className="timeline"
+      data-density={density}
+      translate="no"
+      {...pointer.containerProps}
+    >
       <span ref={probeRef} className="timeline-probe" style={{ width: `${PROBE_WIDTH_EM}em` }} />
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element */}
       <svg
@@ -180,9 +150,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
         aria-label={props.name}
         aria-description={props.description}
         tabIndex={props.description ? 0 : undefined}
-        onClick={onClick}
-        onDoubleClick={onDoubleClick}
-        onKeyDown={onKeyDown}
+        {...pointer.svgProps}
         onFocus={({ target }) => setFocusedId(findArrowId(target) ?? focusedId)}
       >
         <g transform={`translate(${px(nameWidth)})`} {...reveal?.groupProps}>
@@ -264,11 +232,18 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
           <div
             key={id}
             className="timeline-lane-controls"
-            style={{ top: px(layout.lanes.yOf(id) - 1), width: px(nameWidth), height: px(2) }}
+            data-lane={id}
+            style={{
+              top: px(layout.lanes.yOf(id) - 1),
+              width: px(nameWidth),
+              height: px(2),
+              fontSize,
+            }}
           >
             {props.renderLaneControls?.(id)}
           </div>
         ))}
+      {pointer.label}
     </div>
   );
 });

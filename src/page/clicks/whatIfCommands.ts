@@ -2,11 +2,13 @@ import type { TracedMessage } from '../../session/indexes/runTrace';
 import { getEventServer } from '../../session/queries/inspector';
 import type { Session } from '../../session/session';
 import { type Address, formatAddress } from '../../sim/address';
-import { MESSAGE_COMMANDS, SERVER_COMMANDS } from './clusterCommands';
-import type { Command } from './command';
+import { MESSAGE_COMMANDS, SERVER_COMMANDS } from '../commands/clusterCommands';
+import type { Command } from '../commands/command';
+import { getCommand } from '../commands/command';
+import { withPerform } from './clickActions';
 
 /**
- * A cluster command applied at an earlier snapshot. It moves the cursor there and creates a branch.
+ * A cluster command applied at an earlier snapshot. It creates a branch.
  * Only commands that were possible then are listed.
  */
 type WhatIfCommand = Command<number>;
@@ -86,23 +88,23 @@ function kill(
 function createWhatIf(
   session: Session,
   eventIndex: number,
-  command: WhatIfCommand | undefined,
+  command: WhatIfCommand,
   target: number,
   labels: Pick<WhatIfCommand, 'label' | 'hint'>,
 ): WhatIfCommand | false {
   const snapshot = session.record.snapshotAt(eventIndex);
-  if (!command || !snapshot || !command.isEnabled(snapshot, target)) return false;
+  if (!snapshot || !command.isEnabled(snapshot, target)) return false;
   return {
     id: `what-if-${command.id}`,
     ...labels,
     isEnabled: () => true,
     perform(present) {
-      present.playback.seek(eventIndex);
-      command.perform(present, target);
+      present.playback.awaitAction();
+      command.perform(withPerform(present, present.actions.perform, eventIndex), target);
     },
   };
 }
 
-const findMessageCommand = (id: string) => MESSAGE_COMMANDS.find((action) => action.id === id);
-const KILL = SERVER_COMMANDS.find(({ id }) => id === 'kill');
+const findMessageCommand = (id: string) => getCommand(MESSAGE_COMMANDS, id);
+const KILL = getCommand(SERVER_COMMANDS, 'kill');
 const isPossible = (row: WhatIfCommand | false): row is WhatIfCommand => row !== false;

@@ -1,0 +1,83 @@
+import type { MouseEvent, PointerEvent, ReactNode } from 'react';
+import { useContext, useState } from 'react';
+import { useStore } from 'zustand';
+import type { SelectionTarget } from '../../session/queries/selectionTarget';
+import { isSameTarget } from '../../session/queries/selectionTarget';
+import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
+import { isFocusedByPointer } from '../../ui/focusTracking';
+import { usePageSession, useSession } from '../hooks/useSession';
+import type { ClickAction } from './clickActions';
+import { ClickActionsContext } from './clickActions';
+import '../../ui/clickLabel.css';
+import './clickActionButton.css';
+
+interface ClickActionButtonProps {
+  readonly target: SelectionTarget;
+  readonly name: string;
+  readonly action: ClickAction;
+  /** Shift-click and Shift+Enter select the target instead. */
+  readonly canSelect?: boolean | undefined;
+}
+
+/**
+ * Overlays a server, message or cell and previews what a click will do: on hover, on keyboard
+ * focus, or on the first tap.
+ */
+export function ClickActionButton({ target, name, action, canSelect }: ClickActionButtonProps) {
+  const session = usePageSession();
+  const [isPointed, setPointed] = useState(false);
+  // A message has two buttons, which appear together. A server can be hovered in other diagrams too.
+  const isPreviewed =
+    useStore(session.store, ({ hover }) => isSameTarget(hover, target)) &&
+    (isPointed || target.kind === 'message');
+
+  function preview(isWanted: boolean): void {
+    setPointed(isWanted);
+    session.hover(isWanted ? target : null);
+  }
+
+  const onPointer = ({ type, pointerType }: PointerEvent): void => {
+    if (pointerType !== 'touch') preview(type === 'pointermove');
+  };
+
+  function onClick({ currentTarget, detail, shiftKey }: MouseEvent<HTMLButtonElement>): void {
+    if (canSelect && shiftKey) {
+      session.select(target);
+      return;
+    }
+    const isByKey = detail === 0 && !isFocusedByPointer(currentTarget);
+    const wasPreviewed = isPreviewed || (isByKey && currentTarget.matches(':focus-visible'));
+    preview(!wasPreviewed);
+    if (wasPreviewed) action.perform(session);
+  }
+
+  return (
+    <button
+      type="button"
+      className="click-action"
+      aria-label={`${name}: ${action.label}`}
+      data-offered={isPreviewed}
+      onPointerMove={onPointer}
+      onPointerLeave={onPointer}
+      onClick={onClick}
+    >
+      <span className="click-label">{action.label}</span>
+    </button>
+  );
+}
+
+interface ServerClickActionProps extends Pick<ClickActionButtonProps, 'canSelect'> {
+  readonly server: Address;
+  /** Tells this button from the one on the server's card. */
+  readonly place?: 'log' | 'timeline';
+}
+
+/** Overlays a server's card, or its name in the log or timeline. */
+export function ServerClickAction({ server, place, canSelect }: ServerClickActionProps): ReactNode {
+  const snapshot = useSession((state) => state.snapshot);
+  const action = useContext(ClickActionsContext).atServer(snapshot, server);
+  const target = { kind: 'server', server } as const;
+  const name = `${formatAddress(server)}${place ? ` in the ${place}` : ''}`;
+  return action && <ClickActionButton {...{ target, name, action, canSelect }} />;
+}

@@ -1,0 +1,55 @@
+import { useContext } from 'react';
+import { clamp } from '../../lib/geometry';
+import { getMessageFateAt } from '../../session/indexes/runTrace';
+import { CLERK_ADDRESS_BASE } from '../../sim/address';
+import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
+import type { TimelineClickProps } from '../../ui/diagrams/timeline/Timeline';
+import { usePageSession, useSession } from '../hooks/useSession';
+import { ServerClickAction } from './ClickActionButton';
+import type { ClickAction } from './clickActions';
+import { ClickActionsContext } from './clickActions';
+
+/**
+ * The props with which a timeline takes the clicks of the screen that it is on.
+ * @param canSelect whether Shift-click on a server's name selects it
+ */
+export function useTimelineClicks(canSelect = false): TimelineClickProps {
+  const session = usePageSession();
+  const actions = useContext(ClickActionsContext);
+  const snapshot = useSession((state) => state.snapshot);
+  const eventIndex = useSession((state) => state.eventIndex);
+  const { messages } = useSession((state) => state.trace);
+
+  function findAction(target: TimelineTarget): ClickAction | null | undefined {
+    if (target.kind === 'lane')
+      return target.lane < CLERK_ADDRESS_BASE
+        ? actions.atMoment?.(
+            session.record,
+            target.lane,
+            clamp(Math.floor(target.step), 0, eventIndex),
+          )
+        : null;
+    const message = messages[target.id - 1];
+    if (!message) return null;
+    if (getMessageFateAt(message, eventIndex) !== 'underWay')
+      return actions.atPastMessage?.(session.record, message);
+    // During playback, the message may have arrived since it was drawn.
+    const action = actions.atMessage(snapshot, target.id);
+    const live = session.store.getState();
+    const arrived = live.trace.messages[target.id - 1];
+    return arrived && getMessageFateAt(arrived, live.eventIndex) === 'received'
+      ? actions.atPastMessage?.(session.record, arrived)
+      : action;
+  }
+
+  return {
+    getAction(target) {
+      const label = findAction(target)?.label;
+      return label ? { label, perform: () => findAction(target)?.perform(session) } : null;
+    },
+    renderLaneControls: (lane) =>
+      lane < CLERK_ADDRESS_BASE && (
+        <ServerClickAction server={lane} place="timeline" canSelect={canSelect} />
+      ),
+  };
+}

@@ -1,0 +1,38 @@
+import type { ReactElement } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
+import { ThrottledRender } from '../../page/components/ThrottledRender';
+import { useSession } from '../../page/hooks/useSession';
+import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
+import { LogPanel, useLogMeasures } from '../log/LogPanel';
+import { TimelinePanel } from './TimelinePanel';
+import './timelineAndLogPanel.css';
+
+/** In em: room for the labels of a request that needs two rounds. */
+const TIMELINE_WIDTH = 50;
+
+/** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
+export function TimelineAndLogPanel(): ReactElement {
+  const lanes = useSession(useShallow(getFocusedLanes));
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  return (
+    <div className="timeline-and-log">
+      <TimelineWithLog
+        lanes={lanes}
+        serverCount={serverCount}
+        log={useLogMeasures()}
+        timelineWidth={TIMELINE_WIDTH}
+        renderTimeline={(rows) => (
+          <ThrottledRender pace="close">
+            <TimelinePanel rows={rows} />
+          </ThrottledRender>
+        )}
+        renderLog={(rows) => (
+          <ThrottledRender pace="close">
+            <LogPanel rows={rows} />
+          </ThrottledRender>
+        )}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+import { least } from 'd3-array';
+import type { Point } from '../../../lib/geometry';
+import { boxesOverlap, clamp } from '../../../lib/geometry';
+import type { Segment } from './geometry';
+import { getLoopHeight } from './geometry';
+import type { TimelineLayout } from './layout';
+
+/** A message, or the moment just after a step on a lane. */
+export type TimelineTarget =
+  | { readonly kind: 'arrow'; readonly id: number }
+  | { readonly kind: 'lane'; readonly lane: number; readonly step: number };
+
+/** A place in the plot, and how close to an arrow or a lane it has to be. All in em. */
+export interface Pointer extends Point {
+  readonly reach: number;
+}
+
+/** A label stands for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
+export function findTarget(
+  { labels, arrows, lanes, model, findStepAt }: TimelineLayout,
+  pointer: Pointer,
+  isClickable: (id: number) => boolean,
+): TimelineTarget | null {
+  const { x, y, reach } = pointer;
+  const label = labels.findLast(({ box }) => boxesOverlap(box, { x, y, width: 0, height: 0 }));
+  const named = label?.request.arrow?.id;
+  if (named !== undefined && isClickable(named)) return { kind: 'arrow', id: named };
+  const getDistance = ({ x1, y1, x2, y2 }: Segment): number => {
+    // A message to oneself is an arc above its lane.
+    const rise = y1 === y2 ? 0.8 * getLoopHeight(lanes) : 0;
+    return getDistanceToSegment(pointer, { x1, y1: y1 - rise, x2, y2: y2 - rise });
+  };
+  const near = arrows.filter((one) => getDistance(one) <= reach && isClickable(one.arrow.id));
+  const nearest = least(near, getDistance);
+  if (nearest) return { kind: 'arrow', id: nearest.arrow.id };
+  const lane = model.lanes.find(({ id }) => Math.abs(lanes.yOf(id) - y) <= reach);
+  if (!lane || x < 0) return null;
+  return { kind: 'lane', lane: lane.id, step: findStepAt(x) ?? model.firstStep - 1 };
+}
+
+function getDistanceToSegment({ x, y }: Point, { x1, y1, x2, y2 }: Segment): number {
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const along = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+  return Math.hypot(x - x1 - along * dx, y - y1 - along * dy);
+}
+
+/** Where a target that the keyboard has reached gets its label. */
+export function getTargetPoint(
+  { arrows, lanes, model, getEdgeAfter }: TimelineLayout,
+  target: TimelineTarget,
+): Point | null {
+  if (target.kind === 'lane') {
+    const x = target.step < model.firstStep ? 0 : getEdgeAfter(target.step);
+    return { x, y: lanes.yOf(target.lane) };
+  }
+  const placed = arrows.find(({ arrow }) => arrow.id === target.id);
+  return placed ? { x: (placed.x1 + placed.x2) / 2, y: (placed.y1 + placed.y2) / 2 } : null;
+}
