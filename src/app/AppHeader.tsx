@@ -1,8 +1,9 @@
 import { CircleHelp, type LucideIcon, Search, Share2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
-import { useSessionPart } from '../page/hooks/useSession';
+import { useSession, useSessionPart } from '../page/hooks/useSession';
 import { createHash } from '../page/url/urlOptions';
+import { isOwnRun } from '../session/lesson/slides';
 import { onPlainClick } from '../ui/onPlainClick';
 import { type ScreenName, useScreenName } from './Screen';
 import { WayBackButton } from './WayBackButton';
@@ -18,7 +19,11 @@ export function AppHeader(): ReactElement {
   const screen = useScreenName();
   // Home, Practice and the presentation have headings of their own.
   const Name = screen === 'sandbox' || screen === 'check' ? 'h1' : 'div';
-  const current = (name: ScreenName): 'page' | undefined => (screen === name ? 'page' : undefined);
+  const hasPlaylist = useStore(useSessionPart('order')) !== null;
+  const isOwn = useSession(({ scenario }) => isOwnRun(scenario)) && !hasPlaylist;
+  // A run of the user's own belongs to the sandbox even while it is presented.
+  const part = screen === 'presentation' && isOwn ? 'sandbox' : screen;
+  const current = (name: ScreenName): 'page' | undefined => (part === name ? 'page' : undefined);
 
   function closeImported(): void {
     layout.setState({ view: 'check' });

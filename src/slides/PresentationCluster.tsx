@@ -6,18 +6,16 @@ import type { DrawnMessage } from '../diagram-models/cluster/messageModels';
 import { ClickActionButton, ServerClickAction } from '../page/clicks/ClickActionButton';
 import { ClickActionsContext } from '../page/clicks/clickActions';
 import { useSession, useSessionPart } from '../page/hooks/useSession';
+import { useTransitionFrame } from '../page/hooks/useTransition';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
-import { explainRun } from '../session/explanation/explainRun';
 import { getMessageFateAt } from '../session/indexes/runTrace';
 import { resolveSlideOptions } from '../session/lesson/slideOptions';
-import { isOwnRun } from '../session/lesson/slides';
 import {
   getCurrentPhase,
   getPhaseProgress,
   type SlideTransition,
 } from '../session/lesson/slideTransition';
-import { getResultEvent } from '../session/narration/outcome';
 import { getPresentationMessageName } from '../session/queries/presentationViews';
 import {
   emphasizeOverlap,
@@ -36,7 +34,6 @@ import {
   selectSlideMessages,
 } from './slideMessages';
 import type { SlideDisplay } from './useSlideDisplay';
-import { useTransitionFrame } from './useTransition';
 import './presentationCluster.css';
 
 /** The cluster diagram of a slide. It fills its grid cell. */
@@ -172,23 +169,12 @@ function useSlideStep(): SlideStep {
   const record = useSessionPart('record');
   const trace = useSession((state) => state.trace);
   const to = useSession((state) => state.eventIndex);
-  const from = useSession(
-    ({ scenario, snapshot, captionTopic, lesson: { slide, isAtSlideStart, leftAtEvent } }) => {
-      // In an exercise, the room is for the messages that can still be delivered.
-      if (scenario.challenge) return to - 1;
-      // The user's own run is shown from the event that its caption describes.
-      if (leftAtEvent !== null && isOwnRun(scenario)) {
-        if (typeof captionTopic === 'object') return captionTopic.eventIndex - 1;
-        if (captionTopic !== 'outcome') return to - 1;
-        return (
-          (getResultEvent(explainRun({ trace, records: record, eventIndex: to, snapshot })) ?? to) -
-          1
-        );
-      }
-      if (leftAtEvent !== null) return leftAtEvent - 1;
-      return record.getSlideEventIndex(isAtSlideStart ? slide - 1 : slide) ?? -1;
-    },
-  );
+  const from = useSession(({ scenario, lesson: { slide, isAtSlideStart, leftAtEvent } }) => {
+    // In an exercise, the room is for the messages that can still be delivered.
+    if (scenario.challenge) return to - 1;
+    if (leftAtEvent !== null) return leftAtEvent - 1;
+    return record.getSlideEventIndex(isAtSlideStart ? slide - 1 : slide) ?? -1;
+  });
   return useMemo(() => ({ trace, from, to }), [trace, from, to]);
 }
 

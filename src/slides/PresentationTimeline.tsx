@@ -1,9 +1,8 @@
 import { type ReactElement, useMemo } from 'react';
-import { useStore } from 'zustand';
 import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
 import { usePageSession, useSession } from '../page/hooks/useSession';
+import { useTimelineReveal } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
-import { getArrivals } from '../session/lesson/slideTransition';
 import type { SharedRows } from '../ui/diagrams/rowScale';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
@@ -28,15 +27,9 @@ interface PresentationTimelineProps {
 
 /** The slide's sequence diagram. */
 export function PresentationTimeline({ model, rows }: PresentationTimelineProps): ReactElement {
-  const session = usePageSession();
   const clicks = useTimelineClicks();
   const snapshot = useSession((state) => state.snapshot);
-  const { transition } = session.lessonPlayer;
-  const phases = useStore(transition, (now) => now?.phases);
-  const progress = {
-    get: () => transition.getState()?.progress ?? 1,
-    subscribe: transition.subscribe,
-  };
+  const reveal = useTimelineReveal();
   return (
     <section className="slide-timeline" aria-label="Timeline" data-region="Timeline">
       <Timeline
@@ -44,9 +37,7 @@ export function PresentationTimeline({ model, rows }: PresentationTimelineProps)
         rows={rows}
         density="presentation"
         name={`Space-time diagram of ${snapshot.world.nodes.length} servers`}
-        revealAfter={phases?.[0]?.from}
-        revealProgress={progress}
-        revealStops={phases && getArrivals(phases)}
+        {...reveal}
         {...clicks}
       />
     </section>

@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
+import { useTransitionFrame } from '../page/hooks/useTransition';
 import { buildSlotVotesModel } from '../page/slotVotesModel';
 import { showsChosen } from '../session/lesson/slideOptions';
 import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getSlotVotes } from '../session/queries/slotVotes';
 import { VotesDiagram } from '../ui/diagrams/votes/VotesDiagram';
 import type { SlideDisplay } from './useSlideDisplay';
-import { useTransitionFrame } from './useTransition';
 
 /** There is room for them from the start, so that no cell moves when a ballot begins. */
 const ROWS = 5;

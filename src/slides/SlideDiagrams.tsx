@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode, useCallback, useMemo } from 'react';
 import { useSession } from '../page/hooks/useSession';
+import { useDiagramsFade } from '../page/hooks/useTransition';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import type { SlideTransition } from '../session/lesson/slideTransition';
 import { measureLog } from '../ui/diagrams/log/layout';
@@ -10,7 +11,6 @@ import { PresentationTimeline, useSlideTimeline } from './PresentationTimeline';
 import { PresentationVotes } from './PresentationVotes';
 import type { SlideDisplay } from './useSlideDisplay';
 import { useSlideLog } from './useSlideLog';
-import { useDiagramsFade } from './useTransition';
 import './slideLayout.css';
 
 export interface SlideDiagramsProps extends SlideDisplay {

@@ -1,10 +1,10 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSession } from '../page/hooks/useSession';
+import { useTransitionFrame } from '../page/hooks/useTransition';
 import { SlideDiagrams, type SlideDiagramsProps } from './SlideDiagrams';
 import { IdeaMark } from './SlideMarks';
 import { canViolate, getSlideBanner } from './slideBanner';
-import { useTransitionFrame } from './useTransition';
 import './slideFigure.css';
 
 /**

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import { buildLessonLog, type LessonLog } from '../diagram-models/log/buildLessonLog';
 import { useSession } from '../page/hooks/useSession';
+import { useTransitionFrame } from '../page/hooks/useTransition';
 import { useProtocolTerms } from '../page/hooks/useVocabulary';
 import type { Snapshot } from '../scenario/run';
 import { BREAKPOINTS } from '../ui/breakpoints';
 import type { LogGridModel } from '../ui/diagrams/log/model';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import type { SlideDisplay } from './useSlideDisplay';
-import { useTransitionFrame } from './useTransition';
 
 export interface SlideLog extends LessonLog {
   /** During a transition, what differs from this model has just changed. */

@@ -31,6 +31,9 @@ export interface FocusedTimelineOptions {
 /** A request that takes more messages than this loses its beginning. */
 const MAX_MESSAGES_PER_SERVER = { plain: 14, withFault: 20 };
 
+/** More labels than this would find no room. */
+const MAX_LANDMARKS = 30;
+
 /** The log beside the timeline shows the rest. */
 const NOTE_KINDS: readonly NoteKind[] = ['status', 'decision', 'chosen'];
 
@@ -72,6 +75,7 @@ export function buildFocusedTimeline(
   const limit =
     MAX_MESSAGES_PER_SERVER[clicks.length > 0 ? 'withFault' : 'plain'] *
     snapshot.world.nodes.length;
+  const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
   return buildTimelineModel(source, {
     filter,
@@ -79,7 +83,7 @@ export function buildFocusedTimeline(
     ...(zoom === 1 && span >= minMessages && span <= limit
       ? { firstStep, messageCount: 2 * limit }
       : { messageCount: Math.ceil(Math.max(1, minMessages, Math.min(span, limit)) / zoom) }),
-    pinned: [...pinned, ...focus.messages, ...(stepped ? [stepped.id] : [])],
+    pinned: [...pinned, ...landmarks, ...focus.messages, ...(stepped ? [stepped.id] : [])],
     ownVote: adoption && !adoption.promise && !scripted ? adoption : undefined,
     focusStep,
     keptStep:
@@ -92,6 +96,7 @@ export function buildFocusedTimeline(
           ),
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
+      if (landmarks.has(id)) return 'evidence';
       if (!focus.messages.has(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
@@ -119,6 +124,21 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   });
+}
+
+/** The messages that retell a whole run: each request, and each message that the user acted on. */
+function findLandmarks({ trace, records, eventIndex }: TimelineSource): readonly number[] {
+  const requests = trace.requests
+    .filter((one) => one.eventIndex <= eventIndex)
+    .slice(-MAX_LANDMARKS);
+  const actions = trace.actions
+    .filter((at) => at <= eventIndex)
+    .slice(-MAX_LANDMARKS)
+    .map(records.eventAt);
+  return [
+    ...requests.flatMap(({ messageId }) => messageId ?? []),
+    ...actions.flatMap((event) => (event && 'wire' in event ? event.wire : [])),
+  ];
 }
 
 type LaneSource = Pick<TimelineSource, 'scenario' | 'snapshot'>;

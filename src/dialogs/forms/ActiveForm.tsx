@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { OpenDialog } from '../../session/state';
 import { BreakpointForm } from './BreakpointForm';
 import { DoneForm } from './DoneForm';
@@ -9,11 +10,8 @@ import { ReconfigureForm } from './ReconfigureForm';
 import { StartForm } from './StartForm';
 import { WorkloadForm } from './WorkloadForm';
 
-export function ActiveForm({
-  form,
-}: {
-  form: Exclude<OpenDialog, { kind: 'goTo' | 'help' | 'share' | 'code' }>;
-}) {
+/** Renders nothing for a dialog that the screen or the app shows. */
+export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
   switch (form.kind) {
     case 'start':
       return <StartForm server={form.server} />;
@@ -33,5 +31,7 @@ export function ActiveForm({
       return <NetworkConditionsForm />;
     case 'workload':
       return <WorkloadForm />;
+    default:
+      return null;
   }
 }

@@ -80,13 +80,15 @@ export function handleGlobalKey(
 ): boolean {
   const commands = findCommandsForKey(session, PAGE_COMMANDS, press);
   const state = session.store.getState();
-  commands.find((one) => one.isEnabled(state, context))?.perform(session, context);
+  commands
+    .find((one) => one.isEnabled(state, context) && !one.yieldsKeys?.(context.layout))
+    ?.perform(session, context);
   // A page shortcut consumes its key even when its command is disabled.
   return commands.length > 0 || dispatchKey(session, NETWORK_COMMANDS, null, press);
 }
 
 /**
- * During a lesson, a clicker's Page Up and Page Down work wherever the focus is. Otherwise lists
+ * During a lesson or without Details, a clicker's Page Up and Page Down work wherever the focus is. Otherwise lists
  * and the log would handle them, and the slider would even move the opposite way.
  */
 export function handleClickerKey(
@@ -96,7 +98,7 @@ export function handleClickerKey(
 ): boolean {
   const isSteppingBySlides = session.store.getState().lesson.stepping === 'beats';
   return (
-    isSteppingBySlides &&
+    (isSteppingBySlides || context.layout.getState().view === 'sandbox') &&
     /^Page(Down|Up)$/.test(normalizeKeyPress(press) ?? '') &&
     handleGlobalKey(session, context, press)
   );

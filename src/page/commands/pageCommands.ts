@@ -14,7 +14,10 @@ export interface PageCommandContext {
   readonly panel: PanelName;
 }
 
-type PageCommand = Command<PageCommandContext, SessionState>;
+interface PageCommand extends Command<PageCommandContext, SessionState> {
+  /** Whether its keys go to the next command that has them. */
+  yieldsKeys?(layout: LayoutStore): boolean;
+}
 
 const always = () => true;
 const isFullPage = (_: SessionState, { layout }: PageCommandContext) =>
@@ -62,6 +65,24 @@ const COMMANDS = [
     isEnabled: ({ lesson, eventIndex }) =>
       lesson.slides > 0 && (eventIndex > 0 || lesson.slide > 0),
     perform: ({ lesson }) => lesson.previousSlide(),
+  },
+  {
+    id: 'next-phase',
+    label: 'Next phase',
+    hint: 'Next phase',
+    keys: { events: 'PageDown', beats: '' },
+    yieldsKeys: (layout) => !isDetailsClosed(layout),
+    isEnabled: always,
+    perform: ({ lessonPlayer }) => lessonPlayer.nextPhase(),
+  },
+  {
+    id: 'previous-phase',
+    label: 'Previous phase',
+    hint: 'Previous phase',
+    keys: { events: 'PageUp', beats: '' },
+    yieldsKeys: (layout) => !isDetailsClosed(layout),
+    isEnabled: ({ eventIndex }) => eventIndex > 0,
+    perform: ({ playback }) => playback.previousPhase(),
   },
   {
     id: 'step',
@@ -174,7 +195,7 @@ const COMMANDS = [
   {
     id: 'stage',
     label: 'Present',
-    hint: 'Present this run as a lesson, at the same event',
+    hint: 'Present this run at slide size, from the same event',
     keys: 'v',
     yieldsToFocus: true,
     isEnabled: isFullPage,

@@ -17,8 +17,8 @@ export interface PresentationUiState {
   readonly typedSlide: string | null;
   /** The open overlay: the slide overview, the printable handout or the slide's pseudo-code. */
   readonly sheet: 'overview' | 'hand-out' | 'pseudocode' | null;
-  /** The lecturer has switched to the timeline, whatever the slide asks for. */
-  readonly showsTimeline: boolean;
+  /** The lecturer has switched a slide to the timeline, or their own run to the cluster. */
+  readonly isSwitched: boolean;
 }
 
 export interface PresentationContext {
@@ -34,7 +34,7 @@ export const INITIAL_PRESENTATION_UI: PresentationUiState = {
   isBlank: false,
   typedSlide: null,
   sheet: null,
-  showsTimeline: false,
+  isSwitched: false,
 };
 
 interface PresentationCommand {
@@ -95,7 +95,7 @@ const COMMANDS = [
     id: 'timeline',
     hint: 'Switch the slide to or from a timeline',
     keys: 'l',
-    perform: (_, { ui }) => ui.setState({ showsTimeline: !ui.getState().showsTimeline }),
+    perform: (_, { ui }) => ui.setState({ isSwitched: !ui.getState().isSwitched }),
   },
   {
     id: 'pseudocode',
@@ -140,7 +140,7 @@ const COMMANDS = [
   },
   {
     id: 'bench',
-    hint: 'Open this lesson in the sandbox, at the same event',
+    hint: 'Open this run in the sandbox, at the same event',
     keys: 'v',
     needsFullPage: true,
     perform: (_, { layout }) => layout.setState({ view: 'sandbox' }),

@@ -5,19 +5,20 @@ import { usePageSession } from './useSession';
 const downloaded = new WeakMap<() => Promise<unknown>, unknown>();
 
 /**
- * The module of a dynamic import, or undefined until it has arrived. `load` must be a constant.
+ * The module of a dynamic import, or undefined until it has arrived. `load` must be a constant, or
+ * null while the module is not wanted.
  * @param onFailure undoes what asked for the module, before the error is reported
  */
 export function useDownload<Module>(
-  load: () => Promise<Module>,
+  load: (() => Promise<Module>) | null,
   onFailure: () => unknown,
 ): Module | undefined {
   const { reportError } = usePageSession();
-  const [code, setCode] = useState(downloaded.get(load) as Module | undefined);
+  const [code, setCode] = useState((load ? downloaded.get(load) : undefined) as Module | undefined);
   const latestOnFailure = useRef(onFailure);
   latestOnFailure.current = onFailure;
   useEffect(() => {
-    if (code) return;
+    if (code || !load) return;
     let isWanted = true;
     loadCode(load).then(
       (module) => {
@@ -34,5 +35,5 @@ export function useDownload<Module>(
       isWanted = false;
     };
   }, [code, load, reportError]);
-  return code;
+  return load ? code : undefined;
 }

@@ -5,6 +5,7 @@ import type { OperationKind } from '../../paxos/kv';
 import { formatAddress } from '../../sim/address';
 import { submitClerkCall, suggestRequestValue } from './clerkCalls';
 import type { RequestOptions } from './RequestOptionsMenu';
+import './keyValuePanel.css';
 
 const OPERATIONS: readonly { readonly op: OperationKind; readonly label: string }[] = [
   { op: 'put', label: 'Put' },
@@ -21,7 +22,7 @@ const useTypedFields = createKeptState<{ key: string; value: string | null }>({
 interface ClientCallFormProps {
   readonly options: RequestOptions;
   /** Shown below the buttons. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 /** Sends a single request. */

@@ -1,22 +1,37 @@
 import { useMemo } from 'react';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
+import { encodeOperation } from '../../paxos/kv/operation';
 import type { ClerkCall } from '../../protocol-api/clerkCalls';
 import type { Snapshot } from '../../scenario/run';
 import { formatClerkCall } from '../../session/queries/keyValue';
+import { getValueBadge } from '../../session/queries/valueBadges';
 import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
+import { ValueChip } from '../../ui/ValueChip';
 import { useHighlightedCall } from './useHighlightedCall';
 
 const MAX_RECENT = 8;
 
 /** The outstanding and the latest requests with their results, newest first. */
 export function RequestList() {
-  const select = useSessionPart('select');
+  const { select, playback, store } = usePageSession();
+  const hasDetails = useHasDetails();
+  const scenario = useSession((state) => state.scenario);
   const snapshot = useSession((state) => state.snapshot);
   const calls = useMemo(() => getListedCalls(snapshot), [snapshot]);
   const highlighted = useHighlightedCall();
   const { clerks, nodes } = snapshot.world;
   const queued = clerks.reduce((sum, { state }) => sum + (state?.context.queue.size ?? 0), 0);
+
+  /** With Details open, a click on the past selects it for the inspector. */
+  function show({ clerk, id }: ClerkCall): void {
+    const request = store
+      .getState()
+      .trace.requests.findLast(({ call }) => call?.clerk === clerk && call.id === id);
+    if (hasDetails || !request) select({ kind: 'call', clerk, id });
+    else playback.goToOutcome(request);
+  }
+
   return (
     <ul className="key-value-requests" aria-label="Requests">
       {queued > 0 && <li className="key-value-note">{queued} more queued</li>}
@@ -31,11 +46,14 @@ export function RequestList() {
             data-lit={
               (highlighted?.clerk === call.clerk && highlighted.id === call.id) || undefined
             }
-            onClick={() => select({ kind: 'call', clerk: call.clerk, id: call.id })}
+            onClick={() => show(call)}
           >
             <span translate="no">
               {clerks.length > 1 && `${formatAddress(call.clerk)}: `}
-              {formatClerkCall(call)}
+              <ValueChip
+                {...getValueBadge(scenario, encodeOperation(call))}
+                text={formatClerkCall(call)}
+              />
             </span>{' '}
             <b>
               {call.returnedAt === null ? describeWait(call, nodes.length) : describeResult(call)}

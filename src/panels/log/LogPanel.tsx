@@ -10,6 +10,7 @@ import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PageSession } from '../../page/pageSession';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
@@ -109,7 +110,8 @@ export function useLogMeasures(): LogMeasures {
 
 function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogPanelProps) {
   const session = usePageSession();
-  const snapshot = useSession((state) => state.snapshot);
+  // A cell changes as the message that changes it arrives.
+  const { snapshot } = useTransitionFrame();
   const scenario = useSession((state) => state.scenario);
   const showsChosen = useSession((state) => state.preferences.observer);
   const labels = useProtocolTerms();

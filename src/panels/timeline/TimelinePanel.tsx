@@ -14,6 +14,7 @@ import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { Panel } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
+import { useTimelineReveal } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
@@ -129,6 +130,7 @@ interface SessionTimelineProps extends InteractiveTimelineProps {
 function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): ReactElement {
   const session = usePageSession();
   const clicks = useTimelineClicks(true);
+  const reveal = useTimelineReveal();
   const hasDetails = useHasDetails();
   const source = useTimelineSource();
   const { hover, selection } = useHighlights();
@@ -173,6 +175,7 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
         emphasized={emphasized}
         rows={rows}
         {...clicks}
+        {...reveal}
         onPoint={onPoint}
         onArrowSelect={(id) => session.select({ kind: 'message', id })}
         onStepClick={onStepClick}

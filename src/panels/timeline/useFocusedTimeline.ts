@@ -21,8 +21,11 @@ export function useFocusedTimeline(
   options: FocusedTimelineOptions,
 ): TimelineModel {
   const record = useSessionPart('record');
-  const mayBegin = useSession(
-    ({ autoplay, speed }) => autoplay === 'playing' && speed <= MAX_FORECAST_SPEED,
+  const mayBegin = useSession(({ autoplay, speed, captionTopic, trace, eventIndex }) =>
+    autoplay === 'playing'
+      ? speed <= MAX_FORECAST_SPEED
+      : // Stepping by phase needs the room as well, from the request on.
+        typeof captionTopic === 'object' || trace.requests.at(-1)?.eventIndex === eventIndex,
   );
   // A script's captions decide for themselves what is in view.
   const isScripted = useSession(({ lesson }) => lesson.slides > 0 && lesson.leftAtSlide === null);

@@ -33,7 +33,7 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   const isTouch = useMediaQuery('(hover: none)');
   const [isPaused, setPaused] = useState(prefersStill);
   const isVisible = useIsPageVisible();
-  const sentence = useStore(run.sentence);
+  const sentence = useStore(run.session.store, run.getSentence);
   useEffect(() => {
     run.setRunning(isOnScreen && isVisible && !isPaused);
     return () => run.setRunning(false);

@@ -1,27 +1,15 @@
-import { createStore, type StoreApi } from 'zustand/vanilla';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import type { OperationKind } from '../../paxos/kv';
-import { renderPhrase } from '../../paxos/phrase';
 import type { Scenario } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
-import { explainRun } from '../../session/explanation/explainRun';
-import { describeRestingRun } from '../../session/narration/outcome';
+import { getCaption } from '../../session/narration/caption';
+import { findClusterObstacle } from '../../session/narration/obstacles';
 import type { FrameScheduler } from '../../session/playback/clock';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
-import { createSandboxScenario } from '../../session/sandbox/newRun';
+import { createSandboxScenario, SANDBOX_SPEED } from '../../session/sandbox/newRun';
 import { createSession, type Session } from '../../session/session';
+import type { SessionState } from '../../session/state';
 import { type Address, formatAddress } from '../../sim/address';
-import { findEnvelope } from '../../sim/world';
-import { createAnnouncer } from './announcer';
-import {
-  describeCrash,
-  describeDrop,
-  describeInterruption,
-  describeRestart,
-  findNews,
-  getCrashedServers,
-  hasMajority,
-} from './news';
 
 /** Each gets a different colour. */
 const REQUESTS: readonly (readonly [OperationKind, key: string, value: string])[] = [
@@ -39,13 +27,14 @@ const OPENING_REQUESTS = 2;
 const INTERRUPTED_REQUEST = 3;
 /** After this many events the run starts over, which bounds its memory. */
 export const MAX_LIVE_EVENTS = 2000;
-/** A message takes 0.8 s. */
-const SPEED = 0.0125;
+/** In real time: how long a milestone's caption stays at least, and an outcome. */
+const READING_MS = { milestone: 2000, outcome: 3500 };
 
 /** Home's cluster, which keeps serving requests whatever the visitor does to it. */
 export interface LiveRun {
   readonly session: Session;
-  readonly sentence: StoreApi<string>;
+  /** The sandbox's caption, for a visitor who knows nothing yet. */
+  getSentence(state: SessionState): string;
   setRunning(isRunning: boolean): void;
   /** Crashes the server, or restarts it. */
   toggleServer(server: Address): void;
@@ -60,14 +49,12 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     storage: { load: () => ({}), save: () => {} },
   });
   const { store, playback, actions } = session;
-  const sentence = createStore<string>(
-    () => 'Three servers agree on the order of a client’s requests.',
-  );
-  const announcer = createAnnouncer(sentence, frames.now);
   const getSnapshot = (): Snapshot => store.getState().snapshot;
   let sent = 0;
   let isRunning = false;
   let isActing = false;
+  /** The event of the first request that the visitor sees. */
+  let firstShown = 0;
   /** The proposer that is about to crash, and its instance. */
   let planned: { readonly server: Address; readonly slot: number } | null = null;
   /** The server that this run crashed, and so restarts. The visitor's crashes last. */
@@ -102,7 +89,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
       while (isClientWaiting(getSnapshot()) || getSnapshot().world.wires.length > 0)
         playback.step();
     }
-    playback.setSpeed(SPEED);
+    playback.setSpeed(SANDBOX_SPEED);
   }
 
   function startOver(): void {
@@ -112,15 +99,11 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     serveOpeningRequests();
     sendRequest();
     for (const server of crashed) crash(server);
-    if (hasMajority(getSnapshot()))
-      announcer.announceNow('The cluster starts over with a new log.');
-    playback.autoplay();
   }
 
   function restartInterrupted(): void {
     if (interrupted === null) return;
     restart(interrupted);
-    announcer.announce({ text: describeRestart(interrupted), isRoutine: false });
     interrupted = null;
   }
 
@@ -134,28 +117,47 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
       return;
     [planned, interrupted] = [null, server];
     crash(server);
-    announcer.announceNow(describeInterruption(server, slot));
   }
 
   /** Gives the cluster something to do, unless it can do nothing without the visitor. */
   function continueWhenIdle(): void {
-    if (interrupted !== null) restartInterrupted();
-    else if (!isClientWaiting(getSnapshot()) && hasMajority(getSnapshot())) {
-      sendRequest();
-    } else return;
+    if (store.getState().length > MAX_LIVE_EVENTS) startOver();
+    else if (interrupted !== null) restartInterrupted();
+    else if (!isClientWaiting(getSnapshot()) && !findClusterObstacle(getSnapshot())) sendRequest();
+    else return;
     playback.autoplay();
   }
 
-  /** Says what came of the faults in the request that has just ended. */
-  function announceOutcome(): void {
-    const state = store.getState();
-    const { actions: faults, requests } = explainRun({ ...state, records: session.record });
-    const outcome =
-      faults.length > 0 && requests.length > 0 && describeRestingRun(state, session.record);
-    if (outcome) announcer.announce({ text: renderPhrase(outcome), isRoutine: false });
+  /** Leaves time to read the outcome, unless the run is paused or goes on meanwhile. */
+  function continueAfterReading(): void {
+    const [resting, since] = [getSnapshot(), frames.now()];
+    frames.request(function wait() {
+      if (store.getState().autoplay !== 'waiting' || getSnapshot() !== resting) return;
+      if (frames.now() - since < READING_MS.outcome) frames.request(wait);
+      else act(continueWhenIdle);
+    });
   }
 
-  /** The run's own actions are announced where they are made, not as news. */
+  function getSentence(state: SessionState): string {
+    const { snapshot, eventIndex, captionTopic: topic } = state;
+    const obstacle = findClusterObstacle(snapshot);
+    if (obstacle) return `${obstacle.text} ${obstacle.remedy?.label}.`;
+    if (eventIndex === firstShown && sent === OPENING_REQUESTS + 1)
+      return 'Three servers agree on the order of a client’s requests.';
+    // The first request is told without a word about Min.
+    const parts =
+      typeof topic === 'object' && sent === OPENING_REQUESTS + 1
+        ? topic.parts.filter(({ kind }) => kind !== 'min')
+        : [];
+    const isAbridged =
+      typeof topic === 'object' && parts.length > 0 && parts.length < topic.parts.length;
+    return getCaption(
+      isAbridged ? { ...state, captionTopic: { ...topic, parts } } : state,
+      session.record,
+    );
+  }
+
+  /** The run's own actions must not set off further ones. */
   function act(action: () => void): void {
     isActing = true;
     action();
@@ -171,24 +173,17 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
 
   serveOpeningRequests();
   sendRequest();
-  session.clock.subscribe(announcer.flush);
-  store.subscribe(({ snapshot, autoplay, length }, before) => {
+  firstShown = store.getState().eventIndex;
+  playback.setLingering(READING_MS.milestone);
+  store.subscribe(({ autoplay }, before) => {
     if (isActing) return;
-    if (snapshot !== before.snapshot)
-      for (const news of findNews(before.snapshot, snapshot)) announcer.announce(news);
-    act(() => {
-      if (planned) interruptOnceAllPromised(planned);
-      if (length > MAX_LIVE_EVENTS) startOver();
-      else if (autoplay === 'waiting') {
-        if (before.autoplay !== 'waiting') announceOutcome();
-        continueWhenIdle();
-      }
-    });
+    if (planned) act(() => planned && interruptOnceAllPromised(planned));
+    if (autoplay === 'waiting' && before.autoplay !== 'waiting') continueAfterReading();
   });
 
   return {
     session,
-    sentence,
+    getSentence,
     setRunning(wanted: boolean): void {
       isRunning = wanted;
       if (wanted) playback.autoplay();
@@ -204,20 +199,15 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
           crash(server);
         }
         interrupted = null;
-        announcer.announceNow(
-          isCrashed && hasMajority(getSnapshot())
-            ? describeRestart(server)
-            : describeCrash(getSnapshot()),
-        );
       }),
     dropMessage: (id: number): void =>
       actForVisitor(() => {
-        const envelope = findEnvelope(getSnapshot().world, id);
-        if (!envelope) return;
         actions.perform({ type: 'drop', wire: id }, 'A message was dropped.');
-        announcer.announceNow(describeDrop(envelope));
       }),
   };
 }
 
 const isClientWaiting = ({ facts }: Snapshot): boolean => facts.calls.at(-1)?.returnedAt === null;
+
+const getCrashedServers = ({ world }: Snapshot): readonly Address[] =>
+  world.nodes.flatMap(({ address, status }) => (status === 'crashed' ? address : []));

@@ -8,8 +8,9 @@ import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
 import { useDownload } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { SlideDiagram } from '../../session/lesson/slideOptions';
+import { isOwnRun } from '../../session/lesson/slides';
 import { getExpandedServer } from '../../session/sandbox/expandRoles';
 import type { Address } from '../../sim/address';
 import { SlideFigure } from '../../slides/SlideFigure';
@@ -35,6 +36,9 @@ import '../../slides/presentation.css';
 const TIMELINE: readonly SlideDiagram[] = ['timeline'];
 const CLUSTER_AND_LOG: readonly SlideDiagram[] = ['cluster', 'log'];
 
+/** No lesson needs it, and the sandbox has usually downloaded most of it already. */
+const loadPresentedRun = () => import('./PresentedRun');
+
 /** The presentation screen: a caption, a diagram and the back and next controls. */
 export function Presentation() {
   const layout = useSessionPart('layout');
@@ -44,6 +48,9 @@ export function Presentation() {
   const { textSlide, isPending } = useDeckSlide();
   const hasRun = !textSlide && !isPending;
   const attempt = useAttempt();
+  const hasPlaylist = useStore(useSessionPart('order')) !== null;
+  const isOwn = useEmbeddedIn() !== 'deck' && hasRun && !hasPlaylist && isOwnRun(scenario);
+  const own = useDownload(isOwn ? loadPresentedRun : null, usePageSession().undoViewChange);
   const expandedServer = useSession(getExpandedServer);
   const isTall = useMediaQuery(BREAKPOINTS.portrait);
   // Such as an embed on a phone, which has no room for diagrams side by side either.
@@ -54,8 +61,8 @@ export function Presentation() {
     () => ({ ui: uiStore, layout, openSpeakerWindow }),
     [uiStore, layout, openSpeakerWindow],
   );
-  const showsTimeline = useStore(uiStore, (state) => state.showsTimeline);
-  const chosenDiagrams = showsTimeline ? TIMELINE : display.options.diagrams;
+  const isSwitched = useStore(uiStore, (state) => state.isSwitched);
+  const chosenDiagrams = isSwitched ? TIMELINE : display.options.diagrams;
   // The roles view takes the log's place in the layout.
   const diagrams = expandedServer === null ? chosenDiagrams : CLUSTER_AND_LOG;
   const isCodeOpen = useStore(uiStore, ({ sheet }) => sheet === 'pseudocode');
@@ -73,10 +80,16 @@ export function Presentation() {
         {textSlide && !textSlide.figure && (
           <PresentationTextSlide key={textSlide.heading + textSlide.text} slide={textSlide} />
         )}
-        {hasRun && <SlideHeading isTall={isTall} isExercise={attempt !== null} />}
+        {hasRun && (
+          <SlideHeading isTall={isTall} isExercise={attempt !== null}>
+            {isOwn ? own && <own.RunHeading /> : undefined}
+          </SlideHeading>
+        )}
       </SlideAnnouncer>
       <FigureSlide figure={textSlide?.figure} />
+      {own && <own.RunBody showsCluster={isSwitched} isTall={isTall || isNarrow} />}
       {hasRun &&
+        !isOwn &&
         (attempt ? (
           <ExerciseSlide attempt={attempt} {...diagramProps} />
         ) : (
@@ -84,7 +97,9 @@ export function Presentation() {
             <SlideFigure {...diagramProps} />
           </main>
         ))}
-      <PresentationControls presentation={presentation} options={options} />
+      <PresentationControls presentation={presentation} options={options} isOwnRun={isOwn}>
+        {own && <own.RunControls presentation={presentation} />}
+      </PresentationControls>
       <BlankScreen presentation={presentation} />
       {dialog === 'help' && (
         <PresentationHelp

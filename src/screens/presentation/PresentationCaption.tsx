@@ -4,14 +4,10 @@ import { TextWithTerms } from '../../dialogs/help/TextWithTerms';
 import { isRightToLeft } from '../../lib/textDirection';
 import { ValueText } from '../../page/components/ValueText';
 import { useAttempt } from '../../page/hooks/useAttempt';
-import { useDownload } from '../../page/hooks/useDownload';
-import { useLingering } from '../../page/hooks/useLingering';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
-import { isOwnRun } from '../../session/lesson/slides';
-import { getCaption } from '../../session/narration/caption';
 import { describeProgressObstacle } from '../../session/narration/obstacles';
 import { useEventNarration } from './useEventNarration';
 
@@ -22,9 +18,6 @@ export function PresentationCaption() {
   const scenario = useSession((state) => state.scenario);
   const { text, question, leftAtSlide } = useSession((state) => state.lesson);
   const isExercise = useAttempt() !== null;
-  const hasBegun = useSession(({ eventIndex }) => eventIndex > 0);
-  if (isOwnRun(scenario) && hasBegun && (text === null || leftAtSlide !== null))
-    return <OwnRunCaption />;
   if (leftAtSlide !== null && !isExercise) return <WhatIfCaption />;
   const caption = question?.question ?? text;
   const shown = caption ?? (scenario.summary || scenario.title);
@@ -49,25 +42,6 @@ export function PresentationCaption() {
 function getLengthClass({ length }: string): 'short' | 'long' | 'very-long' {
   if (length > 280) return 'very-long';
   return length > 230 ? 'long' : 'short';
-}
-
-/** No lesson needs it, and the sandbox has usually downloaded it already. */
-const loadHoldUpLine = () => import('../../page/components/HoldUpLine');
-
-/** The sandbox's own sentences. */
-function OwnRunCaption() {
-  useLingering(true);
-  const record = useSessionPart('record');
-  const text = useSession((state) => getCaption(state, record));
-  const code = useDownload(loadHoldUpLine, () => {});
-  return (
-    <p className="presentation-caption" role="status" aria-live="polite">
-      {code && <code.HoldUpLine />}
-      <span>
-        <ValueText text={text} />
-      </span>
-    </p>
-  );
 }
 
 /** With more, the latest action would be cut off. */

@@ -1,4 +1,5 @@
 import { ArrowLeft, Pause, Play, Undo2 } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import {
   formatPresentationTooltip,
@@ -8,7 +9,6 @@ import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { SlideOptions } from '../../session/lesson/slideOptions';
-import { isOwnRun } from '../../session/lesson/slides';
 import { GoToSlideForm } from './GoToSlideForm';
 import { PresentationNext } from './PresentationNext';
 import { PresentationNote } from './PresentationNote';
@@ -17,20 +17,22 @@ import { PresentationTools } from './PresentationTools';
 import { usePointerIdle } from './usePointerIdle';
 import { useSlideProgress } from './useSlideProgress';
 
-/** Back, next, the title and progress, the presenter’s tools and play. */
-export function PresentationControls({
-  presentation,
-  options,
-}: {
+interface PresentationControlsProps {
   readonly presentation: PresentationContext;
   readonly options: SlideOptions;
-}) {
+  /** A run of the user's own has no slides, and brings its own controls as children. */
+  readonly isOwnRun: boolean;
+  readonly children: ReactNode;
+}
+
+/** Back, next, the title and progress, the presenter’s tools and play. */
+export function PresentationControls(props: PresentationControlsProps) {
+  const { presentation, options, isOwnRun, children } = props;
   const { ui } = presentation;
   const { back, returnToLesson, toggleAutoplay, playing } = useSessionPart('lessonPlayer');
   const isPlaying = useStore(playing);
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
-  const isOwn = useSession(({ scenario }) => isOwnRun(scenario));
   const isExercise = useAttempt() !== null;
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
@@ -57,11 +59,11 @@ export function PresentationControls({
       <PresentationNext />
       <div className="presentation-progress">
         <PresentationTitle />
-        {typedSlide !== null ? (
+        {isOwnRun ? null : typedSlide !== null ? (
           <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
         ) : leftAtSlide === null || isExercise ? (
           <SlideDots />
-        ) : isOwn ? null : (
+        ) : (
           <div className="presentation-return">
             <button type="button" className="presentation-button" onClick={returnToLesson}>
               <Undo2 aria-hidden="true" /> Back to the lesson
@@ -69,8 +71,8 @@ export function PresentationControls({
           </div>
         )}
       </div>
-      <PresentationNote options={options} />
-      <PresentationTools presentation={presentation} />
+      {isOwnRun ? children : <PresentationNote options={options} />}
+      <PresentationTools presentation={presentation} isOwnRun={isOwnRun} />
       <button
         type="button"
         className="presentation-button presentation-play"

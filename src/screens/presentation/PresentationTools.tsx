@@ -17,12 +17,14 @@ import { FullPageLink } from './embed/FullPageLink';
 /** Code, the way out to the sandbox or the full page, and a menu of the presenter's tools. */
 export function PresentationTools({
   presentation,
+  isOwnRun,
 }: {
   readonly presentation: PresentationContext;
+  readonly isOwnRun: boolean;
 }): ReactElement {
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
-  const showsTimeline = useStore(presentation.ui, (state) => state.showsTimeline);
+  const isSwitched = useStore(presentation.ui, (state) => state.isSwitched);
   const quizMe = useSession((state) => state.preferences.quizMe);
   const hasOptionalQuestions = useSession(
     ({ scenario }) =>
@@ -45,8 +47,8 @@ export function PresentationTools({
   );
   return (
     <div className="presentation-tools">
-      {button('pseudocode', 'Code')}
-      {isEmbedded ? <FullPageLink /> : button('bench', 'Open in sandbox')}
+      {!isOwnRun && button('pseudocode', 'Code')}
+      {isEmbedded ? <FullPageLink /> : button('bench', isOwnRun ? 'Exit' : 'Open in sandbox')}
       <Menu
         trigger={
           <button type="button" className="button button-plain">
@@ -57,7 +59,7 @@ export function PresentationTools({
         <MenuItem
           label="Timeline"
           shortcut="L"
-          checked={showsTimeline}
+          checked={isSwitched !== isOwnRun}
           onSelect={() => perform('timeline')}
         />
         {hasOptionalQuestions && (

@@ -14,13 +14,15 @@ interface SlideHeadingProps {
   readonly isTall: boolean;
   /** An exercise has no questions, and needs their room for its controls. */
   readonly isExercise: boolean;
+  /** Replaces the slide's caption. */
+  readonly children?: ReactNode;
 }
 
 /**
  * The caption, or a question with its options, or the caption with an answer. It has one height
  * for the whole run, so that the diagrams below never move.
  */
-export function SlideHeading({ isTall, isExercise }: SlideHeadingProps): ReactNode {
+export function SlideHeading({ isTall, isExercise, children }: SlideHeadingProps): ReactNode {
   const scenario = useSession((state) => state.scenario);
   const quizMe = useSession((state) => state.preferences.quizMe);
   const ref = useRef<HTMLDivElement>(null);
@@ -33,7 +35,7 @@ export function SlideHeading({ isTall, isExercise }: SlideHeadingProps): ReactNo
       className="slide-heading"
       style={{ '--heading-height': height } as CSSProperties}
     >
-      <PresentationCaption />
+      {children ?? <PresentationCaption />}
       {!isExercise && (
         <div className="presentation-questions">
           <PresentationQuestion />

@@ -19,7 +19,9 @@ export function usePresentationKeys(presentation: PresentationContext): void {
 
   function onKeyDown(event: KeyboardEvent): void {
     handledSpace.current = false;
-    if (isInside(event.target, KEY_HANDLING_ELEMENTS)) return;
+    const isClicker =
+      /^Page(Up|Down)$/.test(event.key) && isInside(event.target, '.presentation-controls');
+    if (isInside(event.target, KEY_HANDLING_ELEMENTS) && !isClicker) return;
     if (event.key === ' ' && isKeyboardFocusedButton(document.activeElement)) return;
     if (/^Arrow(Up|Down)$/.test(event.key) && isKeyboardFocusedArrow(document.activeElement))
       return;
@@ -42,9 +44,10 @@ export function usePresentationKeys(presentation: PresentationContext): void {
   useWindowKeys(onKeyUp, { type: 'keyup', capture: true });
 }
 
-/** The timeline moves the focus between its arrows with the up and down keys. */
+/** The timeline moves between its arrows, or along a lane, with the up and down keys. */
 const isKeyboardFocusedArrow = (element: Element | null): boolean =>
-  element?.matches('[data-arrow]:focus-visible') === true && !isFocusedByPointer(element);
+  element?.matches(':is([data-arrow], [data-lane] *):focus-visible') === true &&
+  !isFocusedByPointer(element);
 
 /** A button reached by keyboard, other than the click actions that change the run. */
 const isKeyboardFocusedButton = (element: Element | null): boolean =>

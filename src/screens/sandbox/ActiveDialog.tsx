@@ -15,9 +15,6 @@ export function ActiveDialog() {
       return <HelpDialog onClose={close} />;
     case 'share':
       return <ShareDialog onClose={close} />;
-    case 'code':
-      // Rendered by `App`, so that it also appears over the presentation.
-      return null;
     case 'goTo':
       return <GoToForm />;
     default:

@@ -5,7 +5,7 @@ import { encodeOperation } from '../../paxos/kv';
 import type { Value } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getProtocol } from '../../protocols/registry';
-import type { TracedMessage } from '../indexes/runTrace';
+import type { TracedMessage, TraceMark } from '../indexes/runTrace';
 import { getCause, type RecentEvents } from './recentEvents';
 import {
   getLatestBroadcast,
@@ -128,17 +128,18 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
     (mark) =>
       mark.kind === 'decide' && slot !== null && mark.seq === slot && mark.eventIndex >= start,
   );
-  const announcements = [
-    ...ofCategory(about, 'decided').filter(({ fate }) => fate === 'underWay'),
-    ...decisions.flatMap((mark) => getCause(recent, mark.eventIndex) ?? []),
-  ];
   const filling = hole && slot !== null ? findChoice(recent, slot) : null;
   const retry = findRetry(request);
   const hasElection = elections.some(
     ({ messages: [one] }) => one && one.sentEventIndex > start && !one.view.routine,
   );
-  const isTakenOver = hole !== undefined || hasElection;
-  const isEventful = isTakenOver || failure.length > 0;
+  const course = hasElection
+    ? 'new leader'
+    : hole
+      ? 'hole'
+      : failure.length > 0
+        ? 'second round'
+        : 'direct';
   return {
     ...request,
     slot,
@@ -150,10 +151,9 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
       ...selectDelivery(request, [...(choice?.accepts ?? []), ...progress], messages),
       ...own.flatMap(({ accepts }) => accepts),
       ...(filling?.accepts ?? []),
-      ...(isTakenOver ? progress.filter((one) => isBackbone(one, progress)) : progress),
-      ...(hasElection && !failure.some(isDropped) ? [] : failure),
-      // A second round needs the room.
-      ...(isEventful ? [] : announcements),
+      ...selectRoundMessages(course, progress, failure),
+      // Any second round needs the room.
+      ...(course === 'direct' ? selectAnnouncements(recent, about, decisions) : []),
       ...request.replies.filter(
         (one) => isDropped(one) && (!answer || answer.view.routine === 'retry'),
       ),
@@ -162,6 +162,33 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
     endedAt: (attempts.length > 0 ? answer?.endEventIndex : decisions[0]?.eventIndex) ?? Infinity,
   };
 }
+
+/** How a request got through: in one round, after a failed one, once a hole was filled, or under a new leader. */
+type Course = 'direct' | 'second round' | 'hole' | 'new leader';
+
+function selectRoundMessages(course: Course, progress: Messages, failure: Messages): Messages {
+  const backbone = (): Messages => progress.filter((one) => isBackbone(one, progress));
+  switch (course) {
+    case 'direct':
+    case 'second round':
+      return [...progress, ...failure];
+    case 'hole':
+      return [...backbone(), ...failure];
+    case 'new leader':
+      // The election explains why the old leader's round failed, unless a loss does.
+      return [...backbone(), ...(failure.some(isDropped) ? failure : [])];
+  }
+}
+
+/** The messages from which servers learned the decision, or will. */
+const selectAnnouncements = (
+  recent: RecentEvents,
+  about: Messages,
+  decisions: readonly TraceMark[],
+): readonly TracedMessage[] => [
+  ...ofCategory(about, 'decided').filter(({ fate }) => fate === 'underWay'),
+  ...decisions.flatMap((mark) => getCause(recent, mark.eventIndex) ?? []),
+];
 
 /** A second round shares the picture with the first, so the copies that did not count stay pale. */
 function isBackbone(one: RecentMessage, round: Messages): boolean {

@@ -1,5 +1,5 @@
-import { getSlotFacts } from '../../check/recordFacts';
 import { getMessageCategory, getMessageSlots, isMessageAboutSlot } from '../../cluster/messages';
+import { isClerk } from '../../protocol-api/clerkCalls';
 import type { Snapshot } from '../../scenario/run';
 import type { TracedMessage, TraceMark } from '../indexes/runTrace';
 import { explainRequest, findLatestRequests, type RequestRoute } from './explainRequest';
@@ -7,6 +7,7 @@ import {
   type Action,
   getCause,
   getRecentEvents,
+  isMissed,
   isRepair,
   type RecentEvents,
   type RunSource,
@@ -30,6 +31,8 @@ export interface RunExplanation {
   readonly actions: readonly Action[];
   /** The requests that ran at the same time, with the last to end first. Empty once the run has moved on. */
   readonly requests: readonly RequestRoute[];
+  /** The one of them that the first action hit, or else the last to end. */
+  readonly request: RequestRoute | undefined;
   /** Where their values were first chosen, and what filled their holes. */
   readonly choices: readonly Choice[];
   readonly adoption: Adoption | null;
@@ -61,30 +64,65 @@ export function explainRun(source: RunSource, slot: number | null = null): RunEx
   return known;
 }
 
+/** What an explanation is about, apart from the messages that show it. */
+interface Subject extends Pick<RunExplanation, 'actions' | 'requests' | 'firstStep'> {
+  /** Phase 1 of an election that came after the requests. */
+  readonly election: Messages;
+  /** An `aftermath` is a repair or an election after the requests, which are then left out. */
+  readonly kind: 'requests' | 'aftermath';
+}
+
+function findSubject(
+  recent: RecentEvents,
+  routes: readonly RequestRoute[],
+  showsElections: boolean,
+): Subject {
+  const start = Math.min(...routes.map(({ first }) => first.sentEventIndex));
+  const end = routes[0]?.endedAt ?? -1;
+  const actions = selectActions(recent.actions, start, end);
+  const firstAction = actions[0]?.eventIndex ?? Infinity;
+  const findElection = (after: number): Messages =>
+    showsElections ? selectElection(recent.messages, after) : [];
+  const aboutRequests = {
+    kind: 'requests',
+    actions,
+    requests: routes,
+    firstStep: Math.min(start, firstAction),
+  } as const;
+
+  // The user acted during the requests.
+  if (firstAction <= end)
+    return { ...aboutRequests, election: findElection(routes[0]?.answer?.sentEventIndex ?? end) };
+  // The user has not acted. A campaign after an answer is no reason to leave it.
+  if (actions.length === 0) {
+    const election = routes.length > 0 ? [] : findElection(end);
+    return election.length > 0
+      ? { kind: 'aftermath', actions, requests: [], firstStep: end + 1, election }
+      : { ...aboutRequests, election };
+  }
+  // The user acted afterwards. A fault that nothing has come of yet leaves the requests in view.
+  const election = findElection(firstAction);
+  return election.length > 0 || actions.some(isRepair)
+    ? { kind: 'aftermath', actions, requests: [], firstStep: firstAction, election }
+    : { ...aboutRequests, election };
+}
+
 function explain(recent: RecentEvents, showsElections: boolean): RunExplanation {
   const routes = findLatestRequests(recent)
     .map((request) => explainRequest(recent, request))
     .reverse()
     .sort((a, b) => (a.endedAt === b.endedAt ? 0 : b.endedAt - a.endedAt));
-  const start = Math.min(...routes.map(({ first }) => first.sentEventIndex));
-  const end = routes[0]?.endedAt ?? -1;
-  const actions = selectActions(recent.actions, start, end);
-  const since = Math.min(start, ...actions.map(({ eventIndex }) => eventIndex));
-  const isAfterwards = (actions[0]?.eventIndex ?? Infinity) > end;
-
-  const after =
-    isAfterwards && actions[0] ? actions[0].eventIndex : (routes[0]?.answer?.sentEventIndex ?? end);
-  const election = showsElections ? selectElection(recent.messages, after) : [];
+  const { kind, actions, requests, election, firstStep } = findSubject(
+    recent,
+    routes,
+    showsElections,
+  );
+  const request = requests.find((one) => isHit(one, actions[0])) ?? requests[0];
   const catchUp = findCatchUp(recent, actions);
-  const aftermath = [...election, ...selectCatchUp(recent, catchUp, actions)];
-  const hasMovedOn = isAfterwards && (election.length > 0 || actions.some(isRepair));
-  const requests = hasMovedOn ? [] : routes;
-
-  const firstStep = hasMovedOn ? (actions[0]?.eventIndex ?? after + 1) : since;
   const choices = requests.flatMap(({ choice, filling }) => [choice ?? [], filling ?? []].flat());
   const adoptions = findAdoptions(recent, firstStep);
   const adoption =
-    adoptions.findLast(({ value }) => value === requests[0]?.value) ?? adoptions.at(-1) ?? null;
+    adoptions.findLast(({ value }) => value === request?.value) ?? adoptions.at(-1) ?? null;
   const evidence = [
     ...actions.flatMap(({ message }) => message ?? []),
     ...(adoption?.promise ? [adoption.promise] : []),
@@ -94,12 +132,13 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
   ];
   const selected = [
     ...requests.flatMap((one) => (requests.length > 1 ? abridge(one) : one.messages)),
-    ...aftermath,
+    ...election,
+    ...selectCatchUp(recent, catchUp, actions),
     ...(adoption ? selectAdoptionRound(recent, adoption, requests) : []),
     ...evidence,
   ];
   const messages =
-    selected.length > 0 || hasMovedOn ? selected : selectLatestRound(recent.messages);
+    selected.length === 0 && kind === 'requests' ? selectLatestRound(recent.messages) : selected;
   const lastSlot = messages
     .map(({ message }) => getMessageSlots(message)?.[1])
     .findLast(Number.isInteger);
@@ -110,15 +149,11 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
   );
   return {
     slot:
-      requests[0]?.slot ??
-      catchUp.at(-1)?.seq ??
-      adoption?.slot ??
-      lastSlot ??
-      routes[0]?.slot ??
-      null,
+      request?.slot ?? catchUp.at(-1)?.seq ?? adoption?.slot ?? lastSlot ?? routes[0]?.slot ?? null,
     firstStep: first,
     actions,
     requests,
+    request,
     choices,
     adoption,
     marks: recent.marks.filter(({ eventIndex }) => eventIndex >= first),
@@ -126,6 +161,29 @@ function explain(recent: RecentEvents, showsElections: boolean): RunExplanation 
     messages: new Set(messages.map(({ id }) => id)),
     evidence: new Set(evidence.map(({ id }) => id)),
   };
+}
+
+/** Whether the action was on a message of the request's slot or client, or on the server that it went to first. */
+export function isHit(
+  { first, slot, choice, attempts }: RequestRoute,
+  action: Action | undefined,
+): boolean {
+  if (!action?.message) {
+    const isOnlyServer = attempts.every(
+      ({ sentAt, to }) => sentAt > first.sentAt || to === first.to,
+    );
+    return (
+      action !== undefined &&
+      'node' in action.event &&
+      action.event.node === first.to &&
+      isOnlyServer
+    );
+  }
+  const { from, to, message } = action.message;
+  if (isClerk(from) || isClerk(to)) return [from, to].includes(first.from);
+  return [slot, choice?.slot].some(
+    (one) => typeof one === 'number' && isMessageAboutSlot(message, one),
+  );
 }
 
 /** Beside another request, a request's finished phases would make a tangle. */
@@ -162,18 +220,12 @@ function findCatchUp(
   { marks, snapshot }: RecentEvents,
   actions: readonly Action[],
 ): readonly TraceMark[] {
-  function isMissed({ server, seq, eventIndex }: TraceMark, action: Action): boolean {
-    const { event, message } = action;
-    const [chosen] = getSlotFacts(snapshot.facts, seq ?? -1).chosen;
-    if (!chosen || chosen.at > event.at || eventIndex < action.eventIndex) return false;
-    if (!message) return isRepair(action) && (!('node' in event) || event.node === server);
-    const category = getMessageCategory(message.message);
-    return (
-      event.type === 'drop' && message.to === server && ['decided', 'heartbeat'].includes(category)
-    );
-  }
   return marks.filter(
-    (mark) => mark.kind === 'decide' && actions.some((one) => isMissed(mark, one)),
+    ({ kind, server, seq, eventIndex }) =>
+      kind === 'decide' &&
+      actions.some(
+        (one) => eventIndex >= one.eventIndex && isMissed(snapshot, server, seq ?? -1, one),
+      ),
   );
 }
 

@@ -2,8 +2,10 @@ import { bisectRight } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
 import { isClerk } from '../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
 import type { BranchRecords } from '../indexes/branchRecords';
 import {
   getMessageFateAt,
@@ -102,5 +104,27 @@ export const getCause = (
   eventIndex: number,
 ): TracedMessage | undefined => getMessageEndedAt(trace, records.eventAt, eventIndex);
 
-export const isRepair = ({ event }: Action): boolean =>
+/** An action, with as much of its message as a step shows. */
+export interface PastAction extends Pick<Action, 'event'> {
+  readonly message: Pick<TracedMessage, 'to' | 'message'> | undefined;
+}
+
+export const isRepair = ({ event }: PastAction): boolean =>
   ['restart', 'resume', 'heal', 'mend', 'hear', 'release'].includes(event.type);
+
+/** Whether the action repaired or caused a server's ignorance of a slot that was already chosen. */
+export function isMissed(
+  { facts }: Snapshot,
+  server: Address,
+  slot: number,
+  action: PastAction,
+): boolean {
+  const { event, message } = action;
+  const [chosen] = getSlotFacts(facts, slot).chosen;
+  if (!chosen || chosen.at > event.at) return false;
+  if (!message) return isRepair(action) && (!('node' in event) || event.node === server);
+  const category = getMessageCategory(message.message);
+  return (
+    event.type === 'drop' && message.to === server && ['decided', 'heartbeat'].includes(category)
+  );
+}

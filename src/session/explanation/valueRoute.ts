@@ -1,10 +1,12 @@
 import { least } from 'd3-array';
 import { type ChosenValue, getSlotFacts } from '../../check/recordFacts';
 import { isMessageAboutSlot } from '../../cluster/messages';
+import type { Ballot } from '../../paxos/ballot';
 import { isSameBallot } from '../../paxos/ballot';
 import { readBallot } from '../../paxos/ruleText';
 import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
+import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
 import type { RecentEvents } from './recentEvents';
 import { type Messages, ofCategory, type RecentMessage } from './rounds';
@@ -47,13 +49,17 @@ export function findChoice({ snapshot, messages }: RecentEvents, slot: number): 
   return last ? { ...chosen, slot, eventIndex: last.endEventIndex, accepts } : null;
 }
 
+/** The ballot of the vote whose value a rule had to propose. */
+export const getAdoptedBallot = (because: RuleFacts): Ballot | null =>
+  (because.highest as Vote | undefined)?.ballot ?? readBallot(because.reported);
+
 /** The adoptions after this event, as the proposers' rules recorded them. */
 export function findAdoptions(recent: RecentEvents, since: number): readonly Adoption[] {
   const { records, messages } = recent;
   const all = ofCategory(messages, 'accept').filter(({ sentEventIndex }) => sentEventIndex > since);
   return [...new Set(all.map(({ sentEventIndex }) => sentEventIndex))].flatMap((eventIndex) =>
     (records.recordAt(eventIndex)?.explanations ?? []).flatMap(({ because }): Adoption | [] => {
-      const earlier = (because.highest as Vote | undefined)?.ballot ?? readBallot(because.reported);
+      const earlier = getAdoptedBallot(because);
       const slot = Number(because.seq ?? because.slot);
       const accepts = all.filter(
         (one) => one.sentEventIndex === eventIndex && isMessageAboutSlot(one.message, slot),

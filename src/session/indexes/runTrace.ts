@@ -1,7 +1,10 @@
 import { ALL_PRESENTERS } from '../../cluster/presenters';
 import { type Ballot, isSameBallot } from '../../paxos/ballot';
+import type { KvOperation } from '../../paxos/kv/operation';
+import { encodeOperation } from '../../paxos/kv/operation';
 import type { TraceMarkKind } from '../../paxos/presenter';
 import { readBallot as ballotIn } from '../../paxos/ruleText';
+import type { Value } from '../../paxos/value';
 import type {
   ClusterEvent,
   ClusterMessage,
@@ -51,6 +54,15 @@ export interface TraceMark {
   readonly ballot?: Ballot;
 }
 
+/** A client's call, or a value that was proposed directly at a server. */
+export interface TracedRequest {
+  readonly eventIndex: number;
+  readonly value: Value;
+  /** The operation of a client's call, and the id of its first message. */
+  readonly call?: KvOperation;
+  readonly messageId?: number;
+}
+
 /** From this event on, exactly these bugs are enabled. */
 export interface BugToggle {
   readonly eventIndex: number;
@@ -73,6 +85,7 @@ export interface RunTrace {
   readonly networkChanges: readonly number[];
   /** The indexes of all faults and repairs that the user or a script made. */
   readonly actions: readonly number[];
+  readonly requests: readonly TracedRequest[];
 }
 
 const NETWORK_EVENTS: ReadonlySet<string> = new Set([
@@ -111,6 +124,7 @@ export function createRunTraceBuilder(
   let rules: BugToggle[] = broken ? [{ eventIndex: 0, at: 0, broken }] : [];
   let networkChanges: number[] = [];
   let actions: number[] = [];
+  let requests: TracedRequest[] = [];
   let version = 0;
   const timers = createWaitTracer(run.initial.world);
   if (base) truncate(base.eventIndex, base.trace);
@@ -134,6 +148,8 @@ export function createRunTraceBuilder(
     if (event.type === 'rules') rules.push({ eventIndex, at: event.at, broken: event.broken });
     if (NETWORK_EVENTS.has(event.type)) networkChanges.push(eventIndex);
     if (!OTHER_EVENTS.includes(event.type)) actions.push(eventIndex);
+    const request = findRequest(eventIndex, event, outcome);
+    if (request) requests.push(request);
     version++;
   }
 
@@ -153,6 +169,7 @@ export function createRunTraceBuilder(
     timers.truncate(eventIndex, from.waits);
     networkChanges = from.networkChanges.filter((index) => index <= eventIndex);
     actions = from.actions.filter((index) => index <= eventIndex);
+    requests = from.requests.filter((request) => request.eventIndex <= eventIndex);
     version++;
   }
 
@@ -164,8 +181,27 @@ export function createRunTraceBuilder(
     rules,
     networkChanges,
     actions,
+    requests,
   });
   return { append, cutBack: truncate, snapshot };
+}
+
+function findRequest(
+  eventIndex: number,
+  event: ClusterEvent,
+  { posted, explanations }: ClusterOutcome,
+): TracedRequest | null {
+  if (event.type === 'call' && 'value' in event.request)
+    return { eventIndex, value: event.request.value };
+  const { id: messageId = 0, message } = posted[0]?.wire ?? {};
+  if (message?.kind !== 'request' || !explanations.some(({ rule }) => rule === 'clerk.call'))
+    return null;
+  return {
+    eventIndex,
+    value: encodeOperation(message.operation),
+    call: message.operation,
+    messageId,
+  };
 }
 
 type Fate = TracedMessage['fate'];

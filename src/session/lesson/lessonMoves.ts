@@ -9,7 +9,7 @@ export interface LessonSituation {
   /** The nearest questions to ask between the cursor and the adjacent slides. */
   readonly questionAhead: QuizQuestion | undefined;
   readonly questionBehind: QuizQuestion | undefined;
-  /** The user's own run is stepped through event by event, and has no lesson to return to. */
+  /** The user's own run is stepped through by phase, and has no lesson to return to. */
   readonly isOwnRun: boolean;
   /** Next has already found that nothing more happens in this what-if. */
   readonly hasWhatIfEnded: boolean;
@@ -65,7 +65,7 @@ export type LessonMove =
 
 /** The transition function of a presentation. A clicker's two keys reach every slide and solution. */
 export function getLessonMove(situation: LessonSituation, command: LessonCommand): LessonMove {
-  if (situation.isOwnRun) return getOwnRunMove(situation, command);
+  if (situation.isOwnRun) return getOwnRunMove(command);
   if (command === 'next') return getNextMove(situation);
   if (command === 'back') return getBackMove(situation);
   const attempt = getAttempt(situation);
@@ -83,8 +83,8 @@ export function isLessonOver(situation: LessonSituation): boolean {
 const getAttempt = ({ exercise }: LessonSituation): ExerciseSituation | null =>
   exercise === 'ahead' ? null : exercise;
 
-function getOwnRunMove({ isInTransition }: LessonSituation, command: LessonCommand): LessonMove {
-  if (command === 'next') return { type: isInTransition ? 'finishTransition' : 'stepOwnRun' };
+function getOwnRunMove(command: LessonCommand): LessonMove {
+  if (command === 'next') return { type: 'stepOwnRun' };
   return { type: command === 'back' ? 'stepOwnRunBack' : 'stay' };
 }
 

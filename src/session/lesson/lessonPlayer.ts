@@ -31,6 +31,8 @@ export interface LessonPlayer
     Pick<TransitionPlayer, 'transition'> {
   next(): void;
   back(): void;
+  /** Moves to the run's next stop as a slide does. Returns false if there is none. */
+  nextPhase(): boolean;
   /** Ends a what-if and returns to where the lesson was left. */
   returnToLesson(): void;
   /** Goes to a slide of the playlist or, without one, of the run. Also ends a what-if. */
@@ -57,7 +59,7 @@ export interface HostDeck {
 interface LessonPlayerOptions {
   readonly lesson: LessonNavigation;
   readonly exercise: ExercisePlayer;
-  readonly playback: Pick<PlaybackControls, 'stepToChange' | 'stepBackToChange'>;
+  readonly playback: Pick<PlaybackControls, 'nextPhase' | 'previousPhase' | 'goToStart' | 'finish'>;
   open(scenario: Scenario, id: string | null): void;
   prefersReducedMotion(): boolean;
 }
@@ -81,11 +83,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       lesson: state.lesson,
       questionAhead: findQuestionAhead(state, core.branch(), answers.getState()),
       questionBehind: findQuestionBehind(state),
-      isOwnRun:
-        !hostDeck &&
-        !playlist.getState() &&
-        isOwnRun(state.scenario) &&
-        (state.lesson.slides === 0 || core.branch().departures.length > 0),
+      isOwnRun: !hostDeck && !playlist.getState() && isOwnRun(state.scenario),
       hasWhatIfEnded: whatIf.hasEnded(),
       playlist: getPlaylistSituation(playlist.getState(), state),
       exercise: getExerciseSituation(state, playlist.getState(), exercise),
@@ -129,12 +127,9 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       case 'stepWhatIfBack':
         return whatIf.stepBack() || whatIf.returnToLesson();
       case 'stepOwnRun':
-        options.playback.stepToChange();
-        return core.branch().eventIndex > eventIndex
-          ? motion.start(core.branch().eventIndex - 1, origin)
-          : autoplay.stop();
+        return nextPhase() || autoplay.stop();
       case 'stepOwnRunBack':
-        return options.playback.stepBackToChange();
+        return options.playback.previousPhase();
       case 'returnToLesson':
         return whatIf.returnToLesson();
       case 'startExercise':
@@ -151,6 +146,13 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       case 'stepSolution':
         return exercise.stepSolution();
     }
+  }
+
+  function nextPhase(): boolean {
+    const { eventIndex, lesson: origin } = store.getState();
+    const hasMoved = options.playback.nextPhase();
+    if (hasMoved) motion.start(eventIndex, origin);
+    return hasMoved;
   }
 
   /** Back arrives at a figure as Next left it. */
@@ -185,9 +187,16 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     answers,
     isOver,
     next,
+    nextPhase,
     back: () => run('back'),
     returnToLesson: () => run('escape'),
-    goToSlide: (slide) => (playlist.getState() ? cursor.goTo(slide) : goToRunSlide(slide)),
+    goToSlide(slide) {
+      if (playlist.getState()) cursor.goTo(slide);
+      else if (store.getState().lesson.slides > 0 || !getSituation().isOwnRun) goToRunSlide(slide);
+      // A run without slides has only its two ends.
+      else if (slide === 0) options.playback.goToStart();
+      else options.playback.finish();
+    },
     toggleAutoplay() {
       const attempt = getSituation().exercise;
       // Autoplay would otherwise continue the attempt.

@@ -1,15 +1,14 @@
 import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
-import { explainRun } from '../explanation/explainRun';
-import { findLastChange, isCollection } from '../playback/visibleChanges';
+import { findLastChange } from '../playback/visibleChanges';
 import { getFollowedProposer } from '../queries/followedProposer';
 import { describeCluster } from '../sandbox/newRun';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { formatServerList } from './describeEnvironment';
-import { describeMilestone } from './milestones';
-import { describeRestingRun, getResultEvent } from './outcome';
+import { describeMilestone } from './describeMilestone';
+import { findOutcome } from './outcome';
 import { getLeaders } from './requestOutlook';
 
 /**
@@ -23,10 +22,17 @@ export function isScriptCaption(state: SessionState, record: CurrentBranchReader
   return findLastChange(record, eventIndex) <= (record.getSlideEventIndex(lesson.slide) ?? 0);
 }
 
-/** The sentence above the sandbox's diagrams. */
-export function getCaption(state: SessionState, record: CurrentBranchReader): string {
+/**
+ * The sentence above the sandbox's diagrams.
+ * @param describesRoutine whether a heartbeat that the user has stepped to gets its own sentence
+ */
+export function getCaption(
+  state: SessionState,
+  record: CurrentBranchReader,
+  describesRoutine = false,
+): string {
   if (isScriptCaption(state, record)) return state.lesson.text ?? '';
-  return describeTopic(state, record) ?? introduceRun(state);
+  return describeTopic(state, record, describesRoutine) ?? introduceRun(state);
 }
 
 /** The hint is not part of a new run's summary, which is also shown where there are no such buttons. */
@@ -49,20 +55,19 @@ function introduceRun({ scenario, scenarioId, snapshot, focus }: SessionState): 
     : `${about} Choose Propose… at a server. Then press Play.`;
 }
 
-function describeTopic(state: SessionState, record: CurrentBranchReader): string | undefined {
+function describeTopic(
+  state: SessionState,
+  record: CurrentBranchReader,
+  describesRoutine: boolean,
+): string | undefined {
   const { captionTopic, autoplay, eventIndex, narration, preferences } = state;
   if (captionTopic === 'newRun') return undefined;
+  const isStepped = captionTopic === 'event' && autoplay === null;
+  if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
+  const outcome = findOutcome(state, record);
+  if (outcome) return renderPhrase(outcome, preferences.words);
   if (typeof captionTopic === 'object') return describeMilestone(captionTopic, preferences.words);
-  const isAtRest = captionTopic === 'outcome' || autoplay === 'waiting';
-  if (!isAtRest && autoplay === null) return narration?.headline;
-  const [event, outcome] = [record.eventAt(eventIndex), record.recordAt(eventIndex)];
-  // Garbage collection is played only when the user asks for it.
-  if (isAtRest && !(event && outcome && isCollection(event, outcome))) {
-    const told = describeRestingRun(state, record);
-    if (told) return renderPhrase(told, preferences.words);
-    const result = getResultEvent(explainRun({ ...state, records: record }));
-    if (result !== undefined) return record.narrationAt(result)?.headline;
-  }
+  if (isStepped) return narration?.headline;
   // Heartbeats, polls and retransmissions do not replace the last real change.
   return record.narrationAt(findLastChange(record, eventIndex))?.headline;
 }

@@ -1,22 +1,25 @@
-import { max } from 'd3-array';
-import { getSlotFacts } from '../../check/recordFacts';
-import { getAcceptorsAt, getQuorumSizeAt } from '../../cluster/members';
-import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
+import { getQuorumSizeAt } from '../../cluster/members';
+import {
+  getMessageBallot,
+  getMessageCategory,
+  getMessageSlots,
+  isMessageAboutSlot,
+} from '../../cluster/messages';
 import { compareBallots, formatBallot } from '../../paxos/ballot';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
+import { getProtocol } from '../../protocols/registry';
 import type { Run } from '../../scenario/run';
-import { type Address, formatAddress } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
 import type { RequestRoute } from '../explanation/explainRequest';
 import type { RunExplanation } from '../explanation/explainRun';
 import { type Action, getCause, isRepair, type RunSource } from '../explanation/recentEvents';
 import type { Phase } from '../explanation/rounds';
 import type { BranchRecords } from '../indexes/branchRecords';
-import { getHighestSlot } from '../queries/logCells';
-import { getLogProgress } from '../queries/logMarkers';
 import { formatServerList } from './describeEnvironment';
-import { findClusterObstacle, getCutOffServers, isUp } from './obstacles';
+import { describeState, isBehind } from './describeState';
+import { canCall, getCutOffServers, isUp } from './obstacles';
 import { getProtocolLabels } from './protocolLabels';
 import { getLeaders, lookAhead } from './requestOutlook';
 
@@ -36,9 +39,9 @@ export interface Consequence {
 
 /** The most important first. */
 export function findConsequences(source: OutcomeSource): readonly Consequence[] {
-  const [request] = source.requests;
+  const { request, requests, actions } = source;
   const end = request?.endedAt ?? -1;
-  const met = request && (source.actions[0]?.eventIndex ?? 0) <= end ? request : undefined;
+  const met = request && (actions[0]?.eventIndex ?? 0) <= end ? request : undefined;
   const changes = [
     describeAdoption(source),
     met && describeNoOp(source, met),
@@ -55,10 +58,9 @@ export function findConsequences(source: OutcomeSource): readonly Consequence[] 
     !changes.some(({ at, isAside }) => at <= sentAt && !isAside);
   const reason = met && isUndisturbed ? describeWhyUndisturbed(source, met) : undefined;
   const all = [...(reason ? [reason] : []), ...changes];
-  const isOpen = met
-    ? !Number.isFinite(end) || !all.some(({ isFinal }) => isFinal)
-    : all.length === 0;
-  return isOpen ? [...all, describeState(source, met)] : all;
+  const open = requests.find(({ endedAt }) => !Number.isFinite(endedAt));
+  const isTold = !open && (met ? all.some(({ isFinal }) => isFinal) : all.length > 0);
+  return isTold ? all : [...all, describeState(source, open ?? met)];
 }
 
 /** `isAside` is true of what the answer did not wait for. */
@@ -103,11 +105,32 @@ function describeTakeover({ marks, snapshot, records, actions, firstStep }: Outc
   return { at: lead.eventIndex - 0.5, text: `${formatAddress(lead.server)} ${verb}` };
 }
 
-function describeRetry(
-  { records, snapshot }: OutcomeSource,
-  { retry, answer, value }: RequestRoute,
-): Change {
+/** Why the first attempt got no answer, if the network is the reason. The first sentence names other faults. */
+function describeRetryCause(
+  { records }: OutcomeSource,
+  { first, attempts }: RequestRoute,
+): string | null {
+  const [sent, failed] = [first, attempts.find(({ sentAt }) => sentAt > first.sentAt)].map(
+    (one) => one && records.snapshotAt(one.sentEventIndex),
+  );
+  if (!sent || !failed) return null;
+  const asked = attempts.flatMap(({ sentAt, to }) => (sentAt === first.sentAt ? to : []));
+  const servers = getProtocol(sent.protocol).hasLeader
+    ? getLeaders(sent.world).filter((one) => asked.includes(one))
+    : asked;
+  const cutOff = getCutOffServers(failed, servers);
+  if (cutOff.length > 0) return `${formatServerList(cutOff)} could not reach a majority`;
+  const unreached = servers.filter(
+    (one) => isUp(failed.world, one) && !canCall(failed.world, first.from, one),
+  );
+  return unreached.length > 0 ? `${formatServerList(unreached)} could not be reached` : null;
+}
+
+function describeRetry(source: OutcomeSource, request: RequestRoute): Change {
+  const { records, snapshot } = source;
+  const { retry, answer, value } = request;
   if (!retry || !answer) return undefined;
+  const cause = describeRetryCause(source, request);
   const [client, server] = [retry.from, retry.to].map(formatAddress);
   const isCached = records
     .recordAt(answer.sentEventIndex)
@@ -120,7 +143,7 @@ function describeRetry(
   return {
     at: answer.sentEventIndex,
     isFinal: true,
-    text: phrase`${client ?? ''} retried${hasBug ? '' : served}`,
+    text: phrase`${cause ? `${cause}, so ` : ''}${client ?? ''} retried${hasBug ? '' : served}`,
   };
 }
 
@@ -187,15 +210,6 @@ function describeCatchUp(source: OutcomeSource): Change {
   return { ...about, text: `${who} ${verb} on the missed decisions` };
 }
 
-function isBehind({ snapshot }: OutcomeSource, server: Address): boolean {
-  const getApplied = (one: Address): number => getLogProgress(snapshot, one).applied ?? -1;
-  const { learned } = getSlotFacts(snapshot.facts, getHighestSlot(snapshot));
-  return (
-    (learned.length > 0 && !learned.some((one) => one.server === server)) ||
-    getApplied(server) < (max(snapshot.world.nodes, ({ address }) => getApplied(address)) ?? -1)
-  );
-}
-
 /** Why a request went through as usual. Of several reasons, the majority is the one to name. */
 function describeWhyUndisturbed(
   source: OutcomeSource,
@@ -245,7 +259,7 @@ function describeHarmlessFault(
 }
 
 function describeMajority(
-  { snapshot, actions }: OutcomeSource,
+  { snapshot, actions, requests }: OutcomeSource,
   { round, slot }: RequestRoute,
   phase: 'phase1' | 'phase2',
 ): string | null {
@@ -254,17 +268,24 @@ function describeMajority(
   const size = getQuorumSizeAt(snapshot.world, slot);
   const members = others.size < size ? others.add(round.ballot.server) : others;
   if (members.size < size) return null;
-  return `${formatServerList([...members].sort())} were ${actions.some(isRepair) ? '' : 'still '}a majority`;
+  const isOnlySlot =
+    requests.length === 1 &&
+    actions.every(
+      ({ message }) =>
+        !message || !getMessageSlots(message.message) || isMessageAboutSlot(message.message, slot),
+    );
+  const place = isOnlySlot ? '' : ` in ${getProtocolLabels(snapshot.protocol).position} ${slot}`;
+  return `${formatServerList([...members].sort())} were ${actions.some(isRepair) ? '' : 'still '}a majority${place}`;
 }
 
 /** Plays the run again without the actions. With uneven delays, the same time would be a coincidence. */
 function isUndelayed(
-  { run, records, snapshot, actions }: OutcomeSource,
+  { run, records, snapshot, actions, requests }: OutcomeSource,
   { answer, endedAt }: RequestRoute,
 ): boolean {
   const since = actions[0]?.eventIndex;
   const before = since === undefined ? undefined : records.snapshotAt(since - 1);
-  if (!before || answer?.message.kind !== 'reply') return false;
+  if (!before || answer?.message.kind !== 'reply' || requests.length > 1) return false;
   const { weather, delivery } = before.world;
   const isEven = weather.delay[0] === weather.delay[1] && weather.loss + weather.replyLoss === 0;
   const hasOtherInput =
@@ -272,40 +293,4 @@ function isUndelayed(
   if (!isEven || hasOtherInput || delivery !== 'auto') return false;
   const { finishesAt } = lookAhead(run, before, { client: answer.to, id: answer.message.id });
   return finishesAt === records.eventAt(endedAt)?.at;
-}
-
-/** Where things stand if nothing else came of the actions, or if a request is still open. */
-function describeState(source: OutcomeSource, request: RequestRoute | undefined): Consequence {
-  const { snapshot, actions } = source;
-  const { world } = snapshot;
-  const at = Number.POSITIVE_INFINITY;
-  if (request) {
-    const value = formatValue(request.value);
-    const isOver = Number.isFinite(request.endedAt);
-    if (request.attempts.length === 0)
-      return {
-        at,
-        text: request.choice ? phrase`${value} is chosen` : phrase`${value} is not chosen`,
-      };
-    return {
-      at,
-      text: `${formatAddress(request.first.from)} ${isOver ? 'got its answer' : 'is still waiting'}`,
-    };
-  }
-  const obstacle = findClusterObstacle(snapshot);
-  if (obstacle) return { at, text: obstacle.text.replace(/\.$/, '') };
-  const event = actions.at(-1)?.event;
-  if (event?.type === 'restart')
-    return {
-      at,
-      text: `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`,
-    };
-  const up = getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((one) => isUp(world, one));
-  const cutOff = getCutOffServers(snapshot, up);
-  const connected = up.filter((one) => !cutOff.includes(one));
-  const text =
-    connected.length === world.nodes.length
-      ? 'Every server can reach a majority'
-      : `${formatServerList(connected)} can still reach a majority, which is enough to go on`;
-  return { at, text };
 }

@@ -1,4 +1,3 @@
-import { groups } from 'd3-array';
 import { describeMessage } from '../../cluster/presenters';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
@@ -13,7 +12,7 @@ import type { Action } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
 import type { TracedMessage } from '../indexes/runTrace';
 import { formatServerList } from './describeEnvironment';
-import { describeNetworkFault, isUp } from './obstacles';
+import { describeNetworkFault, isOrAre } from './obstacles';
 import { getLeaders } from './requestOutlook';
 
 const VERBS: Partial<Record<ClusterEvent['type'], string>> = {
@@ -33,20 +32,19 @@ const VERBS: Partial<Record<ClusterEvent['type'], string>> = {
   hear: 'could hear again',
 };
 
-/** More kinds of action than this are only counted. */
+/** More changes from one kind of action to another are only summed up. */
 const MAX_CLAUSES = 3;
 
 /** "S1 crashed after a=x was chosen", or "2 accepts were dropped and S3 crashed". Null without a fault. */
 export function describeActions(
-  { actions, requests }: RunExplanation,
+  { actions, request }: RunExplanation,
   records: BranchRecords,
   snapshot: Snapshot,
 ): PhraseOrString | null {
   const [first, second] = actions;
-  const [request] = requests;
   if (!first) return request ? describeEarlierFaults(snapshot) : null;
   const { event, eventIndex } = first;
-  if (second || event.type !== 'crash') return summarize(actions);
+  if (second || event.type !== 'crash') return capitalize(summarizeActions(actions));
   const before = records.snapshotAt(eventIndex - 1);
   const role = before && getLeaders(before.world).includes(event.node) ? 'The leader ' : '';
   const crashed = `${role}${formatAddress(event.node)} crashed`;
@@ -67,31 +65,41 @@ export function describeLeftBehind({ faults, requests }: LeftBehind): readonly s
 }
 
 function describeEarlierFaults({ world }: Snapshot): string | null {
-  const down = world.nodes.map(({ address }) => address).filter((one) => !isUp(world, one));
+  const describe = (status: string, word: string): readonly string[] => {
+    const servers = world.nodes.flatMap((node) => (node.status === status ? node.address : []));
+    return servers.length > 0
+      ? [`${formatServerList(servers)} ${isOrAre(servers.length)} ${word}`]
+      : [];
+  };
   const faults = [
-    ...(down.length > 0
-      ? [`${formatServerList(down)} ${down.length > 1 ? 'are' : 'is'} down`]
-      : []),
+    ...describe('crashed', 'down'),
+    ...describe('paused', 'paused'),
     ...[describeNetworkFault(world) ?? []].flat(),
   ];
   return faults.length > 0 ? capitalize(formatList(faults)) : null;
 }
 
-function summarize(actions: readonly Action[]): PhraseOrString {
-  // A kind of action comes where its last one did, so that the sentence ends on the present state.
-  const kinds = groups(actions.toReversed(), ({ event }) => getVerb(event)).reverse();
-  if (kinds.length > MAX_CLAUSES) return 'There were several faults and repairs';
+export function summarizeActions(actions: readonly Action[]): string {
+  // Only actions that follow each other share a verb, so that the sentence keeps their order.
+  const kinds: (readonly [verb: string, same: Action[]])[] = [];
+  for (const action of actions) {
+    const verb = getVerb(action.event);
+    if (kinds.at(-1)?.[0] !== verb) kinds.push([verb, []]);
+    kinds.at(-1)?.[1].push(action);
+  }
+  if (kinds.length > MAX_CLAUSES) return 'there were several faults and repairs';
   const clauses: { readonly subject: string; readonly verbs: string[] }[] = [];
   for (const [verb, same] of kinds) {
-    const subjects = getSubjects(same.toReversed());
+    const subjects = getSubjects(same);
     const subject = formatList(subjects);
-    if (clauses.at(-1)?.subject !== subject) clauses.push({ subject, verbs: [] });
+    if (clauses.at(-1)?.subject !== subject || /^\d/.test(subject))
+      clauses.push({ subject, verbs: [] });
     const isPlural = subjects.length > 1 || /^\d/.test(subject);
     clauses.at(-1)?.verbs.push(isPlural ? verb.replace('was', 'were') : verb);
   }
   const texts = clauses.map(({ subject, verbs }) => `${subject} ${formatList(verbs)}`);
   const last = texts.pop() ?? '';
-  return capitalize(texts.length > 0 ? `${texts.join(', ')}, and ${last}` : last);
+  return texts.length > 0 ? `${texts.join(', ')}, and ${last}` : last;
 }
 
 const getVerb = (event: ClusterEvent): string =>
@@ -105,21 +113,25 @@ function getSubjects(actions: readonly Action[]): readonly string[] {
     const isSame = messages.every((one) => getNoun(one) === getNoun(first));
     return [`${messages.length} ${isSame ? getNoun(first).replace(/y$/, 'ie') : 'message'}s`];
   }
+  const links = actions.flatMap(({ event }) => ('link' in event ? event.link : []));
+  const [link] = links;
+  if (links.length > 1) return [`${links.length} links`];
+  if (link) return [`the link from ${formatAddress(link.from)} to ${formatAddress(link.to)}`];
   const subjects = actions.flatMap(({ event }) => {
     if ('node' in event) return formatAddress(event.node);
     if ('nodes' in event) return event.nodes.map(formatAddress);
-    return 'link' in event ? 'a link' : 'the network';
+    return 'the network';
   });
   return [...new Set(subjects)].sort();
 }
 
 /** "Accepted" and "decided" are not nouns. */
-function getNoun({ message }: TracedMessage): string {
+function getNoun({ message }: Pick<TracedMessage, 'message'>): string {
   const { name } = describeMessage(message);
   return /(ed|^propose)$/.test(name) ? `“${name}” message` : name;
 }
 
-function nameMessage(message: TracedMessage): string {
+export function nameMessage(message: Pick<TracedMessage, 'from' | 'to' | 'message'>): string {
   const { category } = describeMessage(message.message);
   const hasOneReceiver = isClerk(message.to) || ['promise', 'accepted', 'ack'].includes(category);
   const name = `${formatAddress(message.from)}’s ${getNoun(message)}`;

@@ -1,4 +1,3 @@
-import { max } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { isLeading, isProposingInSlot } from '../../cluster/serverQueries';
 import { isSameBallot } from '../../paxos/ballot';
@@ -56,16 +55,6 @@ function findOpenProposal(snapshot: Snapshot): WaitingRequest | null {
     )
       return { slot };
   return null;
-}
-
-/** When the last of the waiting requests that can finish does: now if none waits, and null if none can. */
-export function findLastAnswerTime(run: Run, snapshot: Snapshot): Micros | null {
-  const calls = snapshot.world.clerks.flatMap(({ address, state }) =>
-    state?.context.operation ? { client: address, id: state.context.operation.id } : [],
-  );
-  const requests = calls.length > 0 ? calls : [findOpenProposal(snapshot) ?? []].flat();
-  if (requests.length === 0) return snapshot.world.now;
-  return max(requests, (request) => lookAhead(run, snapshot, request).finishesAt) ?? null;
 }
 
 /** A server can go on proposing for a client that already has its answer. */

@@ -54,7 +54,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     function play(speed, lingers) {
       const { session, put, playOut } = openTestSandbox({ protocol });
       session.playback.setSpeed(speed);
-      session.playback.setLingering(lingers);
+      session.playback.setLingering(lingers ? 1500 : 0);
       put();
       return playOut();
     }

@@ -1,14 +1,16 @@
 import { type Micros, msToMicros } from '../../sim/time';
 import type { Branch } from '../branches/branch';
-import type { Milestone } from '../narration/milestones';
 import { SANDBOX_SPEED } from '../sandbox/newRun';
 import type { SessionState } from '../state';
 import { createMilestonePacer } from './milestonePacer';
+import type { Milestone } from './milestones';
+import { hasPart, isUnaskedRetry } from './milestones';
+import { findNextStop } from './stops';
 import {
   findNextChange,
   hasBusyClient,
   hasMessageInFlight,
-  isCrashed,
+  isRunning,
   type UpcomingChange,
 } from './visibleChanges';
 
@@ -25,10 +27,10 @@ const READING_MS_PER_CHARACTER = 28;
 export interface AutoplayPacer {
   /**
    * Must be called when the run has changed other than by playing on.
-   * @param showsCollection whether to go on through garbage collection, instead of resting before it
+   * @param goesOn whether to go on through garbage collection and futile retries, instead of resting before them
    */
-  reset(showsCollection?: boolean): void;
-  setLingering(isWanted: boolean): void;
+  reset(goesOn?: boolean): void;
+  setLingering(ms: number): void;
   noteAiming(): void;
   /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
   getTarget(now: Micros, elapsedMs: number): Micros | null;
@@ -49,10 +51,12 @@ export function createAutoplayPacer(
 ): AutoplayPacer {
   let plan: { branch: Branch; from: Micros; change: UpcomingChange | null } | null = null;
   let reading: { slide: number; leftMs: number } | null = null;
-  let isCollecting = false;
-  let isLingeringWanted = false;
+  let isGoingOn = false;
+  /** The event of a stop that is known to lie ahead, and whether the retries have turned out futile instead. */
+  let retries = { leadTo: 0, areFutile: false };
+  let lingerMs = 0;
   let aimingMs = 0;
-  const milestones = createMilestonePacer(getBranch);
+  const milestones = createMilestonePacer(getBranch, () => lingerMs);
 
   function isNarrating(): boolean {
     const { slides, leftAtSlide } = getState().lesson;
@@ -65,13 +69,13 @@ export function createAutoplayPacer(
       plan = {
         branch,
         from: branch.snapshot.world.now,
-        change: findNextChange(branch, !isCollecting),
+        change: findNextChange(branch, !isGoingOn),
       };
     return plan;
   }
 
   const lingers = (): boolean =>
-    isLingeringWanted && getState().speed <= SANDBOX_SPEED && !isNarrating();
+    lingerMs > 0 && getState().speed <= SANDBOX_SPEED && !isNarrating();
 
   /** True until a script's caption that has just appeared, other than the last, has had time to be read. */
   function waitForReader(elapsedMs: number): boolean {
@@ -89,7 +93,7 @@ export function createAutoplayPacer(
     const { speed, hover } = getState();
     const isHovered = hover?.kind === 'message' && world.wires.some(({ id }) => id === hover.id);
     const target = now + msToMicros(elapsedMs * speed * (isHovered ? HOVER_SPEED_FACTOR : 1));
-    if (!change || isHovered || hasMessageInFlight(world, (to) => !isCrashed(world, to)))
+    if (!change || isHovered || hasMessageInFlight(world, (to) => isRunning(world, to)))
       return target;
     const skipped = now + ((change.startsAt - from) * elapsedMs) / IDLE_STRETCH_MS;
     return Math.max(target, Math.min(skipped, change.startsAt));
@@ -97,16 +101,16 @@ export function createAutoplayPacer(
 
   function isIdle(): boolean {
     const { world } = getBranch().snapshot;
+    if (retries.areFutile) return true;
     // With manual delivery, a message that the script leaves in flight never arrives.
     return (world.delivery === 'manual' || !hasMessageInFlight(world)) && getPlan().change === null;
   }
 
-  /** The outcome need not wait for an answer's caption that has not been drawn yet, or that it will repeat. */
-  function mayFollowAnswer(): boolean {
-    const { eventIndex, trace, snapshot } = getBranch();
-    const latest = milestones.getLatest();
-    const isPlain = trace.actions.length === 0 && snapshot.world.clerks.length === 1;
-    return latest?.kind === 'answered' && (latest.eventIndex === eventIndex || isPlain);
+  /** Must be called after a retry that may be futile. */
+  function checkRetries(): void {
+    if (isGoingOn || getBranch().eventIndex < retries.leadTo) return;
+    const stop = findNextStop(getBranch(), true);
+    retries = { leadTo: stop?.step.eventIndex ?? 0, areFutile: stop === null };
   }
 
   /** Spares a busy run from looking ahead after every event. */
@@ -116,12 +120,13 @@ export function createAutoplayPacer(
   }
 
   return {
-    reset(showsCollection = false) {
-      [plan, reading, isCollecting, aimingMs] = [null, null, showsCollection, 0];
+    reset(goesOn = false) {
+      [plan, reading, isGoingOn, aimingMs] = [null, null, goesOn, 0];
+      retries = { leadTo: 0, areFutile: false };
       milestones.reset(getState().captionTopic);
     },
-    setLingering(isWanted) {
-      isLingeringWanted = isWanted;
+    setLingering(ms) {
+      lingerMs = ms;
     },
     noteAiming() {
       aimingMs = AIMING.ms;
@@ -136,9 +141,17 @@ export function createAutoplayPacer(
         ? null
         : Math.min(limit, getFullSpeedTarget(now, elapsedMs));
     },
-    noteEvent: () => (milestones.noteEvent() && lingers()) || (!hasWorkLeft() && isIdle()),
-    getMilestone: () => (isCollecting ? null : milestones.getLatest()),
-    isOver: () => isIdle() && (!lingers() || milestones.isRead() || mayFollowAnswer()),
+    noteEvent() {
+      const found = milestones.noteEvent();
+      if (found === 'repeat' || (found && isUnaskedRetry(found))) checkRetries();
+      if (found && found !== 'repeat' && lingers()) return true;
+      return retries.areFutile || (!hasWorkLeft() && isIdle());
+    },
+    getMilestone: milestones.getLatest,
+    // An answer's caption is the outcome already.
+    isOver: () =>
+      isIdle() &&
+      (!lingers() || milestones.isRead() || hasPart(milestones.getLatest(), 'answered')),
     isIdle,
   };
 }

@@ -43,7 +43,7 @@ export function getForecast(
 
 function isOnCourse(
   { start, steps }: Attempt,
-  { eventIndex, snapshot, trace }: RunSource,
+  { eventIndex, snapshot, trace, records }: RunSource,
 ): boolean {
   if (eventIndex === start.eventIndex) return snapshot === start.snapshot;
   const expected = steps[eventIndex - start.eventIndex - 1]?.after;
@@ -52,7 +52,12 @@ function isOnCourse(
     expected.world.sent === snapshot.world.sent &&
     expected.facts.calls.length === snapshot.facts.calls.length &&
     start.trace.messages === trace.messages &&
-    !trace.actions.some((index) => index > start.eventIndex && index <= eventIndex)
+    !trace.actions.some(
+      (index) =>
+        index > start.eventIndex &&
+        index <= eventIndex &&
+        steps[index - start.eventIndex - 1]?.event !== records.eventAt(index),
+    )
   );
 }
 
@@ -67,7 +72,9 @@ function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
     const { event, outcome, before, after } = step;
     // The next request gets a picture of its own.
     if (after.facts.calls.length > before.facts.calls.length) break;
-    if (isExternalEvent(event, before.world)) break;
+    // A fault that a what-if has kept is part of it.
+    if (isExternalEvent(event, before.world) && !start.trace.actions.includes(step.eventIndex))
+      break;
     steps.push(step);
     // As in autoplay, the run rests after its last change, once nothing is in flight.
     const isChange = isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome);

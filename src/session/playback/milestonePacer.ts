@@ -1,19 +1,18 @@
 import type { Micros } from '../../sim/time';
-import type { Branch } from '../branches/branch';
-import { getMilestone, type Milestone } from '../narration/milestones';
+import type { Branch, BranchStep } from '../branches/branch';
 import type { CaptionTopic } from '../state';
-import { getCurrentStep, getUpcomingSteps } from './visibleChanges';
-
-/** How long a milestone's caption stays at least, in real time. */
-const LINGER_MS = 1500;
+import type { Milestone, MilestoneFinder } from './milestones';
+import { createMilestoneFinder, fallTogether } from './milestones';
+import { findNextStop, resumeMilestones } from './stops';
+import { getCurrentStep } from './visibleChanges';
 
 /** Follows the milestones that autoplay passes, and keeps each from coming too soon after the last. */
 export interface MilestonePacer {
   getLatest(): Milestone | null;
   /** @param shown what the caption describes so far. The latest milestone keeps the time it has left. */
   reset(shown: CaptionTopic): void;
-  /** Must be called after each event. Returns whether it is a milestone. */
-  noteEvent(): boolean;
+  /** Must be called after each event. Returns whether it completes a milestone, or repeats one. */
+  noteEvent(): ReturnType<MilestoneFinder>;
   /** Whether the latest milestone has had its time. */
   isRead(): boolean;
   /**
@@ -23,38 +22,52 @@ export interface MilestonePacer {
   spendFrame(now: Micros, elapsedMs: number): Micros | null;
 }
 
-export function createMilestonePacer(getBranch: () => Branch): MilestonePacer {
+/** @param getLingerMs how long a milestone's caption stays at least, in real time */
+export function createMilestonePacer(
+  getBranch: () => Branch,
+  getLingerMs: () => number,
+): MilestonePacer {
+  let find = createMilestoneFinder();
+  let steps: BranchStep[] = [];
   let latest: Milestone | null = null;
-  let leftMs = 0;
+  let readMs = 0;
   /** When the next milestone is due. It is simulated when first needed. */
   let nextAt: Micros | null = null;
-
-  function noteEvent(): boolean {
-    const step = getCurrentStep(getBranch());
-    const milestone = step && getMilestone(step, latest);
-    if (milestone) [latest, leftMs, nextAt] = [milestone, LINGER_MS, null];
-    return milestone !== null;
-  }
+  const getLeftMs = (): number => (latest ? getLingerMs() - readMs : 0);
 
   function findNextTime(): Micros {
-    for (const step of getUpcomingSteps(getBranch()))
-      if (getMilestone(step, latest)) return step.event.at;
-    return Number.POSITIVE_INFINITY;
+    const branch = getBranch();
+    const stop = findNextStop(branch, true);
+    if (stop?.milestone) return stop.step.event.at;
+    // An answer has no stop of its own before the run rests.
+    const { calls } = (stop?.step.after ?? branch.snapshot).facts;
+    const answers = calls.slice(-1).flatMap(({ returnedAt }) => returnedAt ?? []);
+    return answers.find((at) => at > branch.snapshot.world.now) ?? Number.POSITIVE_INFINITY;
   }
 
   return {
     getLatest: () => latest,
     reset(shown) {
+      const resumed = resumeMilestones(getBranch());
+      [find, steps, nextAt] = [resumed.find, [], null];
       if (shown === latest) return;
-      [latest, leftMs] = [null, 0];
-      if (shown === 'event') noteEvent();
+      latest = typeof shown === 'object' ? shown : shown === 'event' ? resumed.current : null;
+      // A milestone that the user has stepped to has been read.
+      readMs = typeof shown === 'object' ? Number.POSITIVE_INFINITY : 0;
     },
-    noteEvent,
-    isRead: () => leftMs <= 0,
+    noteEvent() {
+      const [step, next] = [getCurrentStep(getBranch()), getBranch().upcoming()];
+      if (step) steps.push(step);
+      if (step && next && fallTogether(step, next)) return null;
+      const found = find(steps.splice(0));
+      if (found && found !== 'repeat') [latest, readMs, nextAt] = [found, 0, null];
+      return found;
+    },
+    isRead: () => getLeftMs() <= 0,
     spendFrame(now, elapsedMs) {
-      const share = elapsedMs / leftMs;
-      leftMs -= elapsedMs;
-      if (leftMs <= 0) return Number.POSITIVE_INFINITY;
+      const share = elapsedMs / getLeftMs();
+      readMs += elapsedMs;
+      if (getLeftMs() <= 0) return Number.POSITIVE_INFINITY;
       nextAt ??= findNextTime();
       return nextAt <= now || share === 0 ? null : now + (nextAt - now) * share;
     },

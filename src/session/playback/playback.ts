@@ -2,8 +2,8 @@ import { binarySearchFirst } from '../../lib/binarySearch';
 import type { PhraseOrString } from '../../paxos/phrase';
 import type { Snapshot } from '../../scenario/run';
 import { msToMicros } from '../../sim/time';
+import type { TracedRequest } from '../indexes/runTrace';
 import type { RequestedStop } from '../lesson/slides';
-import { findLastAnswerTime } from '../narration/requestOutlook';
 import { simulateFirstElection } from '../sandbox/firstElection';
 import type { SessionCore } from '../sessionCore';
 import { createAutoplayPacer } from './autoplayPacer';
@@ -12,18 +12,26 @@ import { createGoalRunner, describeBreakpointHit } from './goalRunner';
 import { createPlaybackLoop } from './playbackLoop';
 import { getRunLimitWarning } from './runLimits';
 import { type Breakpoint, isSameBreakpoint, type RunGoal } from './stopConditions';
-import { findLastChange, findNextChange, hasBusyClient } from './visibleChanges';
+import type { Stop } from './stops';
+import {
+  findNextStop,
+  findPreviousStop,
+  getStops,
+  isCollectionStop,
+  resumeMilestones,
+} from './stops';
+import { findLastChange, findNextChange } from './visibleChanges';
 
 export interface PlaybackControls {
   play(): void;
   /** Plays until the cluster is idle, skipping waits. The user's next action resumes it. */
   autoplay(): void;
-  /** Autoplays, also through the garbage collection that a run rests before. False if nothing would change. */
+  /** Autoplays, also through the garbage collection or the futile retries that a run rests before. False if nothing would change. */
   playOn(): boolean;
   /** The user's next action will play by itself, unless they have paused or stepped. */
   awaitAction(): void;
-  /** Whether autoplay at the sandbox's speed leaves time to read each milestone. */
-  setLingering(isWanted: boolean): void;
+  /** How long autoplay at the sandbox's speed leaves to read each milestone; 0 for no time. */
+  setLingering(ms: number): void;
   /** The pointer has moved among the messages, so autoplay slows down for a moment. */
   noteAiming(): void;
   pause(): void;
@@ -32,6 +40,13 @@ export interface PlaybackControls {
   /** Like `step` and `stepBack`, but skips the events that change nothing visible. */
   stepToChange(): void;
   stepBackToChange(): void;
+  /** Go to the nearest stop, and show its caption. `nextPhase` returns false if there is none. */
+  nextPhase(): boolean;
+  previousPhase(): void;
+  /** Captions the event at the cursor with its milestone, if it has one. */
+  showMilestone(): void;
+  /** Goes to where a request has its answer or, without one, comes to rest. */
+  goToOutcome(request: TracedRequest): void;
   goToStart(): void;
   /** Goes to the end of the script and then calls `arrived`. */
   goToEnd(arrived?: () => void): void;
@@ -54,8 +69,7 @@ export interface PlaybackControls {
 
 /** Limits a run towards a condition that may never hold. */
 const MAX_EVENTS_UNTIL = 20_000;
-/** How far `finish` goes beyond the last answer in a cluster that never becomes idle. */
-const MAX_SETTLING_EVENTS = 500;
+const NOTHING_WILL_CHANGE = 'Nothing else will change until you do something.';
 
 export function createPlayback(core: SessionCore): PlaybackControls {
   const { store, branch, moveCursor, pause, violated } = core;
@@ -122,13 +136,53 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     const change = findNextChange(branch());
     if (!change) {
       pause();
-      core.showToast('Nothing else will change until you do something.');
+      core.showToast(NOTHING_WILL_CHANGE);
       return;
     }
     moveCursor(() => {
       while (branch().eventIndex < change.eventIndex) if (!branch().forward()) break;
     });
     if (justViolated()) violated();
+  }
+
+  function goToStop(stop: Stop | null): void {
+    const eventIndex = stop?.step.eventIndex ?? 0;
+    pause();
+    branch().seek(eventIndex);
+    while (branch().eventIndex < eventIndex) if (!branch().forward()) break;
+    core.clock.set(branch().snapshot.world.now);
+    core.show(undefined, stop ? (stop.milestone ?? 'outcome') : 'event');
+  }
+
+  function nextPhase(): boolean {
+    const stop = findNextStop(branch());
+    if (stop) goToStop(stop);
+    else {
+      pause();
+      core.showToast(NOTHING_WILL_CHANGE);
+    }
+    if (stop && justViolated()) violated();
+    return stop !== null;
+  }
+
+  function goToOutcome({ eventIndex, call }: TracedRequest): void {
+    const { eventAt, stepsAfter, isScriptOver, length } = branch();
+    const wasWaiting = !core.isPaused();
+    let found: Stop | null = null;
+    for (const stop of getStops({ eventIndex, eventAt, stepsAfter, isScriptOver, length })) {
+      if (stop.step.eventIndex < eventIndex) continue;
+      found = stop;
+      const { clerks } = stop.step.after.world;
+      const isOpen = call
+        ? clerks.some(
+            ({ address, state }) =>
+              address === call.clerk && state?.context.operation?.id === call.id,
+          )
+        : stop.milestone !== null;
+      if (!isOpen) break;
+    }
+    if (found) goToStop(found);
+    if (wasWaiting) core.rest('waiting');
   }
 
   /** Replays from the nearest cached snapshot, one chunk per frame. */
@@ -169,32 +223,22 @@ export function createPlayback(core: SessionCore): PlaybackControls {
 
   /** @param wasAutoplaying whether the user's next action should play by itself */
   function goToResult(wasAutoplaying: boolean): void {
-    const { run, departures, eventIndex: from } = branch();
     // A scenario that the user has not touched ends with its script.
-    if (departures.length === 0 || branch().snapshot.world.delivery === 'manual') return;
-    let answeredAt = -1;
-    let lastBusyEvent = from;
-    pacer.reset();
+    if (branch().departures.length === 0) return;
+    const stops = getStops(branch());
+    let target = 0;
     playUntilReached(core, {
       label: 'Going to the end',
       isReached() {
-        const { snapshot, eventIndex } = branch();
-        if (snapshot.world.now >= answeredAt) {
-          const time = findLastAnswerTime(run, snapshot);
-          if (time === null) return true;
-          answeredAt = time;
+        while (target <= branch().eventIndex) {
+          const { done, value } = stops.next();
+          if (done) return true;
+          if (!isCollectionStop(value)) target = value.step.eventIndex;
         }
-        if (snapshot.world.now < answeredAt || hasBusyClient(snapshot.world)) {
-          lastBusyEvent = eventIndex;
-          return false;
-        }
-        return pacer.isIdle() || eventIndex >= lastBusyEvent + MAX_SETTLING_EVENTS;
+        return false;
       },
       arrived: (reason) => reason === null || core.showToast(reason),
-      onShown() {
-        if (branch().eventIndex > from || (wasAutoplaying && pacer.isIdle()))
-          core.rest(wasAutoplaying ? 'waiting' : null);
-      },
+      onShown: () => core.rest(wasAutoplaying ? 'waiting' : null),
     });
   }
 
@@ -208,8 +252,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       startAutoplay();
     },
     playOn() {
-      pacer.reset();
-      if (pacer.isIdle()) pacer.reset(true);
+      pacer.reset(findNextStop(branch(), true) === null);
       if (pacer.isIdle()) return false;
       startAutoplay();
       return true;
@@ -225,6 +268,13 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     stepToChange,
     stepBackToChange: () =>
       moveCursor(() => branch().seek(findLastChange(branch(), branch().eventIndex - 1))),
+    nextPhase,
+    previousPhase: () => goToStop(findPreviousStop(branch())),
+    showMilestone() {
+      const { current } = resumeMilestones(branch());
+      if (current && store.getState().captionTopic === 'event') core.show(undefined, current);
+    },
+    goToOutcome,
     goToStart: () => moveCursor(() => branch().seek(0)),
     goToEnd: (arrived) => playToEnd(core, arrived),
     finish() {

@@ -8,7 +8,7 @@ import { isHeartbeat } from '../narration/messageTitles';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 
 /** After this many routine events in a row, the cluster counts as idle. */
-const MAX_ROUTINE_EVENTS = 400;
+export const MAX_ROUTINE_EVENTS = 400;
 
 const MARKS = new Map(ALL_PRESENTERS.flatMap(({ events }) => Object.entries(events.marks)));
 
@@ -40,18 +40,22 @@ export function isVisibleChange(
     return true;
   if (!ended && posted.length === 0) return marks.some((mark) => mark !== 'poll');
   return posted.some(
-    ({ wire, fate }) => !isHeartbeat(wire.message) && fate !== 'cut' && !isCrashed(world, wire.to),
+    ({ wire, fate }) => !isHeartbeat(wire.message) && fate !== 'cut' && isRunning(world, wire.to),
   );
 }
 
 export const isCrashed = (world: ClusterWorld, address: number): boolean =>
   findServer(world, address)?.status === 'crashed';
 
-/** Whether a message other than a heartbeat is in flight. */
+/** False for a server that is crashed or suspended. */
+export const isRunning = (world: ClusterWorld, address: number): boolean =>
+  (findServer(world, address)?.status ?? 'up') === 'up';
+
+/** Whether a message other than a heartbeat is in flight. One that waits at a suspended server is not. */
 export const hasMessageInFlight = (
-  { wires }: ClusterWorld,
-  isReceiver: (address: number) => boolean = () => true,
-): boolean => wires.some(({ message, to }) => !isHeartbeat(message) && isReceiver(to));
+  world: ClusterWorld,
+  isReceiver = (address: number): boolean => findServer(world, address)?.status !== 'paused',
+): boolean => world.wires.some(({ message, to }) => !isHeartbeat(message) && isReceiver(to));
 
 /** Whether a client has a call outstanding or queued. */
 export const hasBusyClient = ({ clerks }: ClusterWorld): boolean =>
@@ -65,15 +69,6 @@ export function getCurrentStep(branch: Branch): BranchStep | null {
   return event && outcome && before ? { eventIndex, event, outcome, before, after } : null;
 }
 
-/** Simulates a limited number of steps after the cursor, without extending the branch. */
-export function* getUpcomingSteps(branch: Branch): Generator<BranchStep> {
-  const last = branch.eventIndex + MAX_ROUTINE_EVENTS;
-  for (const step of branch.stepsAfter(branch.eventIndex)) {
-    yield step;
-    if (step.eventIndex === last) return;
-  }
-}
-
 /** Whether a heartbeat or a timer did nothing of note but garbage-collect slots. */
 export function isCollection(
   event: ClusterEvent,
@@ -84,23 +79,32 @@ export function isCollection(
   return marks.length > 0 && marks.every((mark) => mark === 'forget');
 }
 
+/** A branch, read from one of its events. */
+export interface RunCursor
+  extends Pick<Branch, 'eventIndex' | 'eventAt' | 'stepsAfter' | 'isScriptOver'> {
+  /** The events after this one are simulated. */
+  readonly length: number;
+}
+
 /**
  * Null if the cluster is idle. If the script or the recorded branch goes on after a long routine
  * stretch, returns the end of that stretch.
  * @param skipsCollection whether garbage collection counts as routine once the script has ended
  */
-export function findNextChange(branch: Branch, skipsCollection = false): UpcomingChange | null {
-  const { isScriptOver, length } = branch;
-  const last = branch.eventIndex + MAX_ROUTINE_EVENTS;
-  for (const { eventIndex, event, outcome, before, after } of getUpcomingSteps(branch)) {
+export function findNextChange(cursor: RunCursor, skipsCollection = false): UpcomingChange | null {
+  const { isScriptOver, length } = cursor;
+  const last = cursor.eventIndex + MAX_ROUTINE_EVENTS;
+  for (const step of cursor.stepsAfter(cursor.eventIndex, length)) {
+    const { eventIndex, event, outcome, before, after } = step;
     const isChange =
       isVisibleChange(event, outcome, after.world) &&
       !(skipsCollection && isScriptOver(eventIndex - 1, before) && isCollection(event, outcome));
     const isNewCaption = after.cue.saying !== before.cue.saying;
     if (isChange || isNewCaption || after.violations.length > before.violations.length)
       return { eventIndex, startsAt: outcome.ended?.wire.sentAt ?? event.at };
-    if (eventIndex === last && (last < length || !isScriptOver(eventIndex, after)))
-      return { eventIndex, startsAt: after.world.now };
+    if (eventIndex < last) continue;
+    const goesOn = last < length || !isScriptOver(eventIndex, after);
+    return goesOn ? { eventIndex, startsAt: after.world.now } : null;
   }
   return null;
 }

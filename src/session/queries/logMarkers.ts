@@ -59,3 +59,9 @@ export function formatLogMarkerLabel(
 ): string {
   return `${server}, ${name} ${value ?? 'none'}`;
 }
+
+/** The first slot that the server which has garbage-collected most still keeps. */
+export const getHighestMin = (snapshot: Snapshot): number =>
+  Math.max(
+    ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+  );

@@ -9,7 +9,7 @@ const MAX_FRAMES = 3000;
 export function openTestSandbox(options: Partial<NewRunOptions>) {
   const { session, state, frames } = createTestSession(createSandboxScenario());
   openNewRun(session, options);
-  session.playback.setLingering(true);
+  session.playback.setLingering(1500);
   const caption = (): string => getCaption(state(), session.record);
 
   function put(client = 0, called?: readonly number[]): void {

@@ -1,8 +1,13 @@
+import type { Json } from '../../lib/json';
+import { isJsonEqual } from '../../lib/json';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { joinPhrases } from '../../paxos/phrase';
 import type { ClusterCall } from '../../protocol-api/world';
+import type { Snapshot } from '../../scenario/run';
 import type { UntimedEvent } from '../../sim/events';
+import type { Branch } from '../branches/branch';
 import type { HistoryPoint, NewBranchOptions } from '../branches/branchManager';
+import type { WhatIf } from '../branches/whatIf';
 import { createWhatIf } from '../branches/whatIf';
 import { describeLeftBehind } from '../narration/describeActions';
 import type { PlaybackControls } from '../playback/playback';
@@ -35,9 +40,33 @@ export interface UserActions {
 
 const PLAYED_FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut', 'deaf'];
 
+const SETTINGS: readonly string[] = [
+  'weather',
+  'rules',
+  'partition',
+  'heal',
+  'cut',
+  'mend',
+  'deaf',
+  'hear',
+];
+
+/** Such an action would only use up an Undo. */
+function changesNothing({ run, snapshotAt }: Branch, { action, eventIndex }: WhatIf): boolean {
+  const before = snapshotAt(eventIndex);
+  if (!action || !before || !SETTINGS.includes(action.type)) return false;
+  const describe = ({ world: { weather, broken, cuts, nodes } }: Snapshot): Json => ({
+    ...weather,
+    broken: broken?.toSorted() ?? [],
+    cuts: cuts.map(({ from, to }) => `${from} ${to}`).sort(),
+    deaf: nodes.map(({ deaf }) => deaf),
+  });
+  return isJsonEqual(describe(before), describe(run.step(before, action, []).state));
+}
+
 export function createUserActions(
   cursor: SessionCore,
-  { play, autoplay }: Pick<PlaybackControls, 'play' | 'autoplay'>,
+  { play, autoplay, showMilestone }: Pick<PlaybackControls, 'play' | 'autoplay' | 'showMilestone'>,
 ): UserActions {
   const { store, clock, branch, branchManager, publishMove, showToast } = cursor;
 
@@ -54,10 +83,15 @@ export function createUserActions(
         return false;
       }
       // A new run waits like one at rest, but a request or proposal decides for itself whether to play.
-      const isFirstFault =
-        store.getState().captionTopic === 'newRun' && PLAYED_FAULTS.includes(action?.type ?? '');
+      const { captionTopic } = store.getState();
+      const isFirstFault = captionTopic === 'newRun' && PLAYED_FAULTS.includes(action?.type ?? '');
       const now = eventIndex === branch().eventIndex ? Math.floor(clock.now()) : 0;
-      const left = branchManager.act(createWhatIf(branch(), action, eventIndex, now), description);
+      const whatIf = createWhatIf(branch(), action, eventIndex, now);
+      if (changesNothing(branch(), whatIf)) {
+        showToast('That changes nothing.');
+        return true;
+      }
+      const left = branchManager.act(whatIf, description);
       if (typeof left === 'string') {
         showToast(`That cannot be done now: ${left}.`);
         return false;
@@ -69,6 +103,7 @@ export function createUserActions(
       showToast(joinPhrases([description, ...describeLeftBehind(left)], ' '), true);
       if (store.getState().autoplay || isFirstFault) autoplay();
       else if (store.getState().playing) play();
+      else if (captionTopic !== 'event') showMilestone();
       return true;
     },
     placeAt: branchManager.placeAt,

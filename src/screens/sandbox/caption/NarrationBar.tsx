@@ -10,8 +10,9 @@ import type { SessionState } from '../../../session/state';
 /** One sentence on what just happened and why, below whatever holds up a request. Also announced to screen readers. */
 export function NarrationBar(): ReactElement {
   const record = useSessionPart('record');
-  useLingering(!useHasDetails());
-  const text = useSession((state) => getCaption(withoutLessonText(state), record));
+  const hasDetails = useHasDetails();
+  useLingering(!hasDetails);
+  const text = useSession((state) => getCaption(withoutLessonText(state), record, hasDetails));
   const isScripted = useSession((state) => isScriptCaption(withoutLessonText(state), record));
   // Not announced during playback, where each event would interrupt the last, nor at the start of a
   // slide, where the lesson's caption is announced instead.

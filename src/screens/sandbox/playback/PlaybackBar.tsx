@@ -1,12 +1,12 @@
-import { ChevronFirst, ChevronLast } from 'lucide-react';
+import { ChevronFirst, ChevronLast, ChevronLeft } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
 import { CountersBar } from '../../../dialogs/compare/CountersBar';
+import { PositionSlider } from '../../../page/components/PositionSlider';
 import { useHasDetails, useSession } from '../../../page/hooks/useSession';
 import { NextActionHint } from './NextActionHint';
 import { PlaybackButton } from './PlaybackButton';
 import { PlaybackClock } from './PlaybackClock';
-import { PositionSlider } from './PositionSlider';
 import { RunUntilMenu } from './RunUntilMenu';
 import { SlideControls } from './SlideControls';
 import { SpeedSelect } from './SpeedSelect';
@@ -20,11 +20,11 @@ export function PlaybackBar(): ReactElement {
     <div className="playback" role="toolbar" aria-label="Playback">
       <div className="playback-buttons">
         <PlaybackButton command="step-back" text="Back" />
-        <PlaybackButton
-          command={playing ? 'pause' : 'play'}
-          text={playing ? 'Pause' : 'Play'}
-          primary
-        />
+        <PlaybackButton command={playing ? 'pause' : 'play'} text={playing ? 'Pause' : 'Play'} />
+        <div className="playback-phases">
+          <PlaybackButton command="previous-phase" icon={<ChevronLeft />} />
+          <PlaybackButton command="next-phase" text="Next phase" primary />
+        </div>
         <PlaybackButton command="step" text="Step" />
         <SpeedSelect />
       </div>

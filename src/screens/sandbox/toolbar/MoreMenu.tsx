@@ -45,7 +45,6 @@ export function MoreMenu(): ReactElement {
         <MenuItem label="New run…" onSelect={() => openForm({ kind: 'newRun' })} />
         <MenuItem label="Open a file…" onSelect={() => openFile.current?.click()} />
         <MenuItem label="Compare protocols on this run…" onSelect={compare} />
-        <CommandMenuItem command="stage" />
         <CommandMenuItem command="write" />
         <MenuItem label="View settings…" onSelect={() => setDialog('view')} />
       </Menu>

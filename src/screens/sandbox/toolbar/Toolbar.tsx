@@ -58,6 +58,7 @@ export function Toolbar(): ReactElement {
         <CommandButton command="undo">Undo</CommandButton>
         {isEmbedded ? <FullPageLink /> : <MoreMenu />}
         <DetailsToggle />
+        {!isEmbedded && <CommandButton command="stage">Present</CommandButton>}
       </div>
     </>
   );

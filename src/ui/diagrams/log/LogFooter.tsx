@@ -20,7 +20,7 @@ interface LogFooterProps {
 export function LogFooter({ context, isClipped }: LogFooterProps): ReactNode {
   const { notes } = context.model;
   const shown = isClipped ? selectNotes(context) : notes;
-  const label = placeLabel(context, shown);
+  const label = placeLabel(context, shown, isClipped);
   return (
     <div className="log-footer">
       {label && (
@@ -53,7 +53,11 @@ function selectNotes({ model: { notes, footerLines }, layout }: RowContext): rea
 }
 
 /** The label is centred on the line where it can be. It gets shorter, or goes, to let the notes fit. */
-function placeLabel({ model, boundaryColumns, layout }: RowContext, notes: readonly LogNote[]) {
+function placeLabel(
+  { model, boundaryColumns, layout }: RowContext,
+  notes: readonly LogNote[],
+  isClipped: boolean,
+) {
   const { boundaryLabel, boundaryRow, rows } = model;
   const { nameWidth, cellWidth, footerWidth, footerHeight } = layout;
   const column = findBoundary(boundaryColumns, boundaryRow ?? rows.length - 1);
@@ -61,8 +65,12 @@ function placeLabel({ model, boundaryColumns, layout }: RowContext, notes: reado
   const edge = nameWidth + GAP / 2 + column * (cellWidth + GAP);
   const notesWidth = sum(notes, ({ text }) => SPACE + getTextWidth(text));
   const hasOwnLine = footerHeight >= LINE * (1 + Math.ceil(notesWidth / footerWidth));
-  const room = footerWidth - (hasOwnLine ? 0 : notesWidth);
-  for (const text of [boundaryLabel.text, boundaryLabel.brief]) {
+  // In a clipped footer, the notes run on from the label into the next line.
+  const runsOn = isClipped && !hasOwnLine;
+  const room = hasOwnLine
+    ? footerWidth
+    : (runsOn ? NOTE_SHARE * model.footerLines : 1) * footerWidth - notesWidth;
+  for (const text of runsOn ? [boundaryLabel.brief] : [boundaryLabel.text, boundaryLabel.brief]) {
     const width = getTextWidth(text);
     const left = Math.max(0, Math.min(edge - width / 2, room - width));
     if (width <= room && left + width >= edge - GAP) return { text, left, hasOwnLine };

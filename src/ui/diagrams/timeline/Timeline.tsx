@@ -20,7 +20,15 @@ export interface TimelineClickProps extends TimelinePointerProps {
   renderLaneControls?(lane: number): ReactNode;
 }
 
-interface TimelineProps extends TimelineClickProps {
+export interface TimelineRevealProps {
+  /** Later steps are uncovered from left to right, as `revealProgress` goes to 1. */
+  readonly revealAfter?: number | undefined;
+  readonly revealProgress?: RevealProgress;
+  /** The steps that must be uncovered by then, to keep pace with another diagram. */
+  readonly revealStops?: readonly RevealStop[] | undefined;
+}
+
+interface TimelineProps extends TimelineClickProps, TimelineRevealProps {
   readonly model: TimelineModel;
   /** Puts the lanes on the rows of a log to the right, into which they run. */
   readonly rows?: SharedRows | undefined;
@@ -34,11 +42,6 @@ interface TimelineProps extends TimelineClickProps {
   readonly timeRange?: readonly [from: number, to: number];
   /** The ids of the arrows to draw with more weight, and with a label even if they are past. */
   readonly emphasized?: ReadonlySet<number>;
-  /** Later steps are uncovered from left to right, as `revealProgress` goes to 1. */
-  readonly revealAfter?: number | undefined;
-  readonly revealProgress?: RevealProgress;
-  /** The steps that must be uncovered by then, to keep pace with another diagram. */
-  readonly revealStops?: readonly RevealStop[] | undefined;
 }
 
 /** The size of a slide, for a handout that stays hidden until it is printed. */

@@ -115,7 +115,7 @@ function fitLinearly(whole: TimelineModel, lanes: LaneLayout, options: LayoutOpt
       ? (step) => timeScale(times.get(step) ?? 0)
       : (step) => stepScale(bisectLeft(steps, step));
   const requests = getLabelRequests({ ...model, slotNaming: undefined }, lanes, 'inline').filter(
-    ({ arrow }) => !arrow || steps.length <= MAX_LABELLED_STEPS,
+    ({ arrow }) => !arrow || arrow.focus === 'evidence' || steps.length <= MAX_LABELLED_STEPS,
   );
   return { model, requests, xOf, reserved: [] };
 }

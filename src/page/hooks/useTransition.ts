@@ -2,13 +2,15 @@ import { easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { useSession, useSessionPart } from '../page/hooks/useSession';
-import type { Snapshot } from '../scenario/run';
+import type { Snapshot } from '../../scenario/run';
 import {
+  getArrivals,
   getCurrentPhase,
   type SlideTransition,
   type TransitionPhase,
-} from '../session/lesson/slideTransition';
+} from '../../session/lesson/slideTransition';
+import type { TimelineRevealProps } from '../../ui/diagrams/timeline/Timeline';
+import { useSession, useSessionPart } from './useSession';
 
 /** What the cluster and the log draw at this point of a transition. */
 export interface TransitionFrame {
@@ -28,6 +30,20 @@ export function useTransitionFrame(): TransitionFrame {
   return phase.kind === 'arriving'
     ? { phase, snapshot: from, before: null }
     : { phase, snapshot: to, before: from };
+}
+
+/** The props with which a timeline uncovers the steps of a transition. */
+export function useTimelineReveal(): TimelineRevealProps {
+  const { transition } = useSessionPart('lessonPlayer');
+  const phases = useStore(transition, (now) => now?.phases);
+  return {
+    revealAfter: phases?.[0]?.from,
+    revealProgress: {
+      get: () => transition.getState()?.progress ?? 1,
+      subscribe: transition.subscribe,
+    },
+    revealStops: phases && getArrivals(phases),
+  };
 }
 
 /**

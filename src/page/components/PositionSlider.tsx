@@ -1,9 +1,11 @@
-import { useMemo, useRef, useState } from 'react';
-import { getMainViolationPerStep } from '../../../check/mainViolation';
-import { useSession, useSessionPart } from '../../../page/hooks/useSession';
-import { useBranchViolations } from '../../../page/hooks/useViolations';
+import { useRef, useState } from 'react';
+import { getMainViolationPerStep } from '../../check/mainViolation';
+import { useSession, useSessionPart } from '../hooks/useSession';
+import { useBranchViolations } from '../hooks/useViolations';
+import { RunMarks } from './RunMarks';
+import './positionSlider.css';
 
-/** A slider with one step per event, and marks for violations, crashes and the branch's fork. */
+/** A slider with one step per event, and marks for requests, faults, violations and the branch's fork. */
 export function PositionSlider() {
   const { seek } = useSessionPart('playback');
   const { markDragStep } = useSessionPart('renderScheduler');
@@ -15,7 +17,6 @@ export function PositionSlider() {
     const current = branches.find(({ isCurrent }) => isCurrent);
     return current && current.parent !== null ? current.forkEventIndex : null;
   });
-  const crashes = useCrashes();
   const max = Math.max(1, length);
   const slider = useRef<HTMLInputElement>(null);
   /** The thumb's position during a drag. It follows the pointer at once, even if rendering lags. */
@@ -55,15 +56,7 @@ export function PositionSlider() {
           )}
         </svg>
       )}
-      {crashes.length > 0 && (
-        <svg className="playback-crashes" aria-hidden="true">
-          {crashes.map((step) => (
-            <text key={step} x={`${(100 * step) / max}%`} y={7}>
-              ×
-            </text>
-          ))}
-        </svg>
-      )}
+      <RunMarks />
       {fork !== null && (
         // The Branches button says the same to screen readers.
         <svg className="playback-fork" aria-hidden="true">
@@ -74,18 +67,4 @@ export function PositionSlider() {
       )}
     </span>
   );
-}
-
-/** More crashes than this would run together. */
-const MAX_CRASH_MARKS = 20;
-
-/** The events at which a server crashed; none if there are too many to draw. */
-function useCrashes(): readonly number[] {
-  const trace = useSession((state) => state.trace);
-  return useMemo(() => {
-    const steps = trace.marks
-      .filter(({ kind }) => kind === 'crash')
-      .map(({ eventIndex }) => eventIndex);
-    return steps.length > MAX_CRASH_MARKS ? [] : steps;
-  }, [trace]);
 }

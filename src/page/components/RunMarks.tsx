@@ -1,0 +1,54 @@
+import type { ReactElement } from 'react';
+import { useMemo } from 'react';
+import { layoutRunMarks } from '../../diagram-models/timeline/runMarks';
+import { getValueBadge } from '../../session/queries/valueBadges';
+import { useElementSize } from '../../ui/useElementSize';
+import { ValueChip } from '../../ui/ValueChip';
+import { usePageSession, useSession } from '../hooks/useSession';
+
+/** The width of the slider's thumb, in em. */
+const THUMB = 1.2;
+
+/** The run's requests, faults and repairs along the slider. A click goes to a request's outcome, or to the action. */
+export function RunMarks(): ReactElement {
+  const { playback, record: records } = usePageSession();
+  const [ref, size] = useElementSize<HTMLSpanElement>();
+  const scenario = useSession((state) => state.scenario);
+  const trace = useSession((state) => state.trace);
+  const length = useSession((state) => state.length);
+  // The marks are twice as high as their text.
+  const width = size.height > 0 ? (2 * size.width) / size.height : 0;
+  const marks = useMemo(
+    () => (width > 0 ? layoutRunMarks({ trace, records, length }, width) : []),
+    [trace, records, length, width],
+  );
+  const thumb = useSession(({ eventIndex }) => {
+    const x = (width * eventIndex) / Math.max(1, length);
+    return marks.find((one) => one.left <= x - THUMB / 4 && x + THUMB / 4 <= one.left + one.width);
+  });
+  return (
+    <span ref={ref} className="run-marks" translate="no">
+      {marks.map((mark) => {
+        const { kind, text, name, eventIndex, request } = mark;
+        return (
+          <button
+            key={eventIndex}
+            type="button"
+            aria-label={name}
+            title={name}
+            data-kind={kind}
+            data-under-thumb={(mark === thumb && kind !== 'request') || undefined}
+            style={{ left: `${mark.left.toFixed(1)}em`, width: `${mark.width.toFixed(1)}em` }}
+            onClick={() => (request ? playback.goToOutcome(request) : playback.seek(eventIndex))}
+          >
+            {request && kind === 'request' ? (
+              <ValueChip {...getValueBadge(scenario, request.value)} />
+            ) : (
+              <b>{text}</b>
+            )}
+          </button>
+        );
+      })}
+    </span>
+  );
+}

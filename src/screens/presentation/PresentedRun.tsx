@@ -1,0 +1,96 @@
+import type { CSSProperties, ReactElement } from 'react';
+import { useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { ActiveForm } from '../../dialogs/forms/ActiveForm';
+import type { PresentationContext } from '../../page/commands/presentationCommands';
+import { HoldUpLine } from '../../page/components/HoldUpLine';
+import { PositionSlider } from '../../page/components/PositionSlider';
+import { RichText } from '../../page/components/RichText';
+import { RunCaption } from '../../page/components/RunCaption';
+import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
+import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
+import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
+import { DEFAULT_REQUEST_OPTIONS } from '../../panels/key-value/RequestOptionsMenu';
+import { LogPanel } from '../../panels/log/LogPanel';
+import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
+import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
+import { getCaption, isScriptCaption } from '../../session/narration/caption';
+import './presentedRun.css';
+
+// The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
+
+const WAITING_REQUESTS = { ...DEFAULT_REQUEST_OPTIONS, autoplay: false };
+
+export function RunHeading(): ReactElement {
+  const record = useSessionPart('record');
+  const text = useSession((state) => getCaption(state, record));
+  const isScripted = useSession((state) => isScriptCaption(state, record));
+  return (
+    <p className="presentation-caption" role="status" aria-live="polite">
+      <HoldUpLine />
+      <span>{isScripted ? <RichText text={text} /> : <RunCaption text={text} />}</span>
+    </p>
+  );
+}
+
+interface RunBodyProps {
+  readonly showsCluster: boolean;
+  /** The screen is in portrait, so the timeline and the log are stacked. */
+  readonly isTall: boolean;
+}
+
+export function RunBody({ showsCluster, isTall }: RunBodyProps): ReactElement {
+  const { store, playback } = usePageSession();
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const form = useSession((state) => state.form);
+  // Here, whatever the user does waits for Next.
+  useLayoutEffect(() => {
+    playback.pause();
+    playback.showMilestone();
+    return store.subscribe(({ playing, autoplay }) => (playing || autoplay) && playback.pause());
+  }, [store, playback]);
+  return (
+    <main
+      className="slide-body presented-run"
+      style={{ '--servers': serverCount } as CSSProperties}
+    >
+      {showsCluster ? (
+        <ClusterPanel />
+      ) : isTall ? (
+        <>
+          <TimelinePanel />
+          <LogPanel />
+        </>
+      ) : (
+        <TimelineAndLogPanel />
+      )}
+      {form && <ActiveForm form={form} />}
+    </main>
+  );
+}
+
+export function RunControls({
+  presentation,
+}: {
+  readonly presentation: PresentationContext;
+}): ReactElement {
+  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
+  const showsCluster = useStore(presentation.ui, (state) => state.isSwitched);
+  return (
+    <>
+      <div className="presented-run-slider">
+        <PositionSlider />
+      </div>
+      {hasClients && <ClientCallForm options={WAITING_REQUESTS} />}
+      <button
+        type="button"
+        className="presentation-button presented-run-cluster"
+        aria-pressed={showsCluster}
+        title="Show the cluster, where you can partition the network (L)"
+        onClick={() => presentation.ui.setState({ isSwitched: !showsCluster })}
+      >
+        Cluster
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,207 @@
+import { describeMessage } from '../../cluster/presenters';
+import { isHole, isProposingInSlot } from '../../cluster/serverQueries';
+import { formatBallot } from '../../paxos/ballot';
+import type { PhraseOrString } from '../../paxos/phrase';
+import { joinPhrases, phrase, renderPhrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
+import { formatValue } from '../../paxos/ruleText';
+import { NO_OP } from '../../paxos/value';
+import type { VocabularyName } from '../../paxos/vocabulary';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { ClusterMessage } from '../../protocol-api/world';
+import { getServerState } from '../../protocol-api/world';
+import { getProtocol } from '../../protocols/registry';
+import { formatAddress } from '../../sim/address';
+import type { Envelope } from '../../sim/world';
+import type { BranchStep } from '../branches/branch';
+import { getAdoptedBallot } from '../explanation/valueRoute';
+import type { Milestone, MilestonePart } from '../playback/milestones';
+import { formatServerList } from './describeEnvironment';
+import { describeEnvironment, summarizeEvent } from './eventSummary';
+import { describeSummaryItem } from './narrator';
+import { getProtocolLabels } from './protocolLabels';
+
+const MAX_WORDS = 20;
+
+/** A part's sentence, and a shorter one for a caption that it has to share. */
+type Wording = readonly [full: PhraseOrString, brief?: PhraseOrString];
+
+/** The caption is read on every change of the session's state. */
+const CAPTIONS = new WeakMap<Milestone, PhraseOrString>();
+
+/** What happened at a milestone. If its parts do not all fit, the least important go. */
+export function describeMilestone(milestone: Milestone, vocabulary: VocabularyName): string {
+  const caption = CAPTIONS.get(milestone) ?? fitParts(milestone.parts);
+  CAPTIONS.set(milestone, caption);
+  return shorten(renderPhrase(caption, vocabulary));
+}
+
+/** A rule's own sentence may be too long. It then ends with the last clause that fits. */
+function shorten(text: string): string {
+  if (fits(text)) return text;
+  const start = text.split(' ').slice(0, MAX_WORDS).join(' ');
+  const end = Math.max(...[...`${start} `.matchAll(/[:;.] /g)].map(({ index }) => index));
+  return end > 0 ? `${start.slice(0, end)}.` : text;
+}
+
+const fits = (text: PhraseOrString): boolean => renderPhrase(text).split(' ').length <= MAX_WORDS;
+
+function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
+  const [main, ...others] = parts as [MilestonePart, ...MilestonePart[]];
+  const [full, brief = full] = getWording(main) ?? [describeStep(main)];
+  const told = [{ part: main, text: brief }];
+  const join = (first: PhraseOrString): PhraseOrString =>
+    joinPhrases(
+      told
+        .toSorted((a, b) => a.part.step.eventIndex - b.part.step.eventIndex)
+        .map(({ part, text }) => (part === main ? first : text)),
+      ' ',
+    );
+  for (const part of others) {
+    const text = getWording(part)?.[1];
+    if (!text) continue;
+    told.push({ part, text });
+    if (!fits(join(brief))) told.pop();
+  }
+  return fits(join(full)) ? join(full) : join(brief);
+}
+
+/** The event's own sentence, with a message that it lost if that fits. */
+function describeStep({ kind, step }: MilestonePart): PhraseOrString {
+  const { event, outcome, before, after } = step;
+  // The headline is about the server's first move, which is soon out of date.
+  if (event.type === 'restart' && kind === 'action') return describeEnvironment(step);
+  const summary = summarizeEvent(event, outcome, before, after);
+  const loss = summary.details.find(({ rule }) => rule === 'network.lost');
+  const lost = loss && 'said' in loss ? loss.said : null;
+  if (lost && kind === 'lost') return lost;
+  const headline = describeSummaryItem(summary.headline);
+  if (lost)
+    return fits(phrase`${headline} ${lost}`)
+      ? phrase`${headline} ${lost}`
+      : phrase`${headline} The network loses it.`;
+  return headline;
+}
+
+/** Null where the rule that fired has to explain itself, as for a resend or under a bug. */
+function getWording(part: MilestonePart): Wording | null {
+  const { kind, step, slot = -1, sent } = part;
+  const { outcome, after } = step;
+  const server = formatAddress(outcome.node ?? 0);
+  const labels = getProtocolLabels(after.protocol);
+  const place = `${labels.position} ${slot}`;
+  const { chosen, learned } = getSlotFacts(after.facts, slot);
+  const [choice, decision] = [chosen[0], learned.at(-1)];
+  const hasBug = (after.world.broken ?? []).length > 0;
+  const isResend = sent && describeMessage(sent.message).routine === 'retry';
+  if (kind === 'reply' && sent) {
+    const replies = `${server} replies to ${formatAddress(sent.to)}.`;
+    const rules = outcome.explanations.map(({ rule }) => rule);
+    if (hasBug) return [replies, replies];
+    return rules.some((rule) => rule.endsWith('.duplicate'))
+      ? [
+          phrase`${server} has already applied the request, so it replies without applying it again.`,
+          replies,
+        ]
+      : [
+          phrase`${server} has applied the request, and replies to ${formatAddress(sent.to)}.`,
+          replies,
+        ];
+  }
+  if (kind === 'hole') {
+    const hole = `${capitalize(place)} is a hole`;
+    return [phrase`${hole}: a later ${labels.position} is decided, and it is not.`, `${hole}.`];
+  }
+  if (kind === 'catchUp' && decision)
+    return [
+      phrase`${server} catches up: it learns that ${formatValue(decision.value)} is decided in ${place}.`,
+      `${server} catches up.`,
+    ];
+  if (kind === 'min') {
+    const collects = `${server} garbage-collects ${labels.position} ${slot - 1}`;
+    const hasMin = !getProtocol(after.protocol).hasLeader;
+    const moves = hasMin ? `${server}’s Min moves to ${slot}.` : `${collects}.`;
+    if (hasBug) return [moves, moves];
+    return [
+      hasMin
+        ? `${moves} It garbage-collects ${labels.position} ${slot - 1}, which all are done with.`
+        : phrase`${collects}, which the replicas have applied.`,
+      moves,
+    ];
+  }
+  if (hasBug || isResend) return null;
+  if (kind === 'chosen' && choice) {
+    const isChosen = phrase`${formatValue(choice.value)} is now chosen in ${place}`;
+    const voters =
+      choice.acceptors.length > 3 ? 'a majority' : formatServerList(choice.acceptors.toSorted());
+    const unseen = learned.length === 0 ? ' No server knows that yet.' : '';
+    return [phrase`${isChosen}: ${voters} accepted it.${unseen}`, phrase`${isChosen}.`];
+  }
+  if (kind === 'decided' && decision) {
+    const isDecided = phrase`${formatValue(decision.value)} is decided in ${place}`;
+    return [
+      phrase`${server} has heard that a majority accepted, so ${isDecided}.`,
+      phrase`${isDecided}.`,
+    ];
+  }
+  if (kind === 'elected')
+    return [
+      phrase`${server} is elected leader: a majority has promised its ballot.`,
+      `${server} is elected leader.`,
+    ];
+  if (kind === 'prepare' && sent) return describePrepare(step, sent, place);
+  return kind === 'accept' && sent ? describeAccept(step, sent, place) : null;
+}
+
+function describePrepare(
+  { outcome, before, after }: BranchStep,
+  sent: Envelope<ClusterMessage>,
+  place: string,
+): Wording | null {
+  const { ballot, slots } = describeMessage(sent.message);
+  const [server, sends] = [
+    formatAddress(sent.from),
+    `sends prepare with ballot ${formatBallot(ballot)}`,
+  ];
+  if (!slots)
+    return [`${server} starts an election: it ${sends}.`, `${server} starts an election.`];
+  const [old, now] = [before, after].map(({ world }) => getServerState(world, sent.from));
+  if (old && isProposingInSlot(old, slots[0]))
+    return [`${server} tries again in ${place}: it ${sends}.`, `${server} tries again.`];
+  const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because
+    .value;
+  if (!now || typeof value !== 'string') return null;
+  const proposes = `${server} proposes ${formatValue(value)} ${value === NO_OP && isHole(now, slots[0]) ? 'for the hole ' : ''}in ${place}`;
+  return [`${proposes}: it ${sends}.`, `${proposes}.`];
+}
+
+function describeAccept(
+  { outcome, after }: BranchStep,
+  sent: Envelope<ClusterMessage>,
+  place: string,
+): Wording | null {
+  const [proposed] = describeMessage(sent.message).values;
+  if (!proposed) return null;
+  const [server, value] = [formatAddress(sent.from), formatValue(proposed.value)];
+  if (
+    outcome.explanations.some(
+      ({ because }) =>
+        getAdoptedBallot(because) && Number(because.seq ?? because.slot) === proposed.slot,
+    )
+  )
+    return [
+      phrase`${server} learns that ${value} was already accepted in ${place}, so it must propose that value.`,
+      `${server} must propose ${value} again.`,
+    ];
+  if (!getProtocol(after.protocol).hasLeader)
+    return [
+      `${server} has promises from a majority, so it sends accept for its own value, ${value}.`,
+      `${server} sends accept for ${value}.`,
+    ];
+  if (getSlotFacts(after.facts, proposed.slot).learned.length > 0) return null;
+  const proposes = `proposes ${value} in ${place}`;
+  return [
+    `${server} believes it leads, so it ${proposes} without another phase 1.`,
+    `${server} ${proposes}.`,
+  ];
+}

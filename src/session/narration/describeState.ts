@@ -1,0 +1,195 @@
+import { bisectRight, max } from 'd3-array';
+import { getAcceptorsAt } from '../../cluster/members';
+import { getMessageCategory } from '../../cluster/messages';
+import { getPresenter } from '../../cluster/presenters';
+import { isProposing } from '../../cluster/serverQueries';
+import type { PhraseOrString } from '../../paxos/phrase';
+import { phrase } from '../../paxos/phrase';
+import { formatValue } from '../../paxos/ruleText';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { ClusterWorld } from '../../protocol-api/world';
+import { getServerState } from '../../protocol-api/world';
+import { getProtocol, getProtocolOf } from '../../protocols/registry';
+import type { Run, Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
+import { formatAddress } from '../../sim/address';
+import { isLinkCut } from '../../sim/links';
+import type { RequestRoute } from '../explanation/explainRequest';
+import { isRepair } from '../explanation/recentEvents';
+import { hasBusyClient } from '../playback/visibleChanges';
+import { getHighestSlot } from '../queries/logCells';
+import { getHighestMin, getLogProgress } from '../queries/logMarkers';
+import { getServerContext } from '../queries/serverView';
+import type { Consequence, OutcomeSource } from './consequences';
+import { formatServerList } from './describeEnvironment';
+import { canCall, findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
+import { lookAhead } from './requestOutlook';
+
+const MAX_EVENTS_SINCE_REPAIR = 1000;
+const MAX_LATE_MESSAGES = 100;
+
+export function isBehind({ snapshot }: OutcomeSource, server: Address): boolean {
+  const getApplied = (one: Address): number => getLogProgress(snapshot, one).applied ?? -1;
+  const { learned } = getSlotFacts(snapshot.facts, getHighestSlot(snapshot));
+  return (
+    (learned.length > 0 && !learned.some((one) => one.server === server)) ||
+    getApplied(server) < (max(snapshot.world.nodes, ({ address }) => getApplied(address)) ?? -1)
+  );
+}
+
+export const describeAnswer = ({ first, endedAt }: RequestRoute): string =>
+  `${formatAddress(first.from)} ${Number.isFinite(endedAt) ? 'got its answer' : 'is still waiting'}`;
+
+/** Where things stand if nothing else came of the actions, or if a request is still open. */
+export function describeState(
+  source: OutcomeSource,
+  request: RequestRoute | undefined,
+): Consequence {
+  return {
+    at: Number.POSITIVE_INFINITY,
+    text: request ? describeRequest(request) : describeReadiness(source),
+  };
+}
+
+function describeRequest(request: RequestRoute): PhraseOrString {
+  if (request.attempts.length > 0) return describeAnswer(request);
+  const value = formatValue(request.value);
+  return request.choice ? phrase`${value} is chosen` : phrase`${value} is not chosen`;
+}
+
+function describeReadiness(source: OutcomeSource): string {
+  const { snapshot, actions } = source;
+  const { world } = snapshot;
+  const obstacle = findClusterObstacle(snapshot)?.text ?? describeStall(source);
+  if (obstacle) return obstacle.replace(/\.$/, '');
+  const event = actions.at(-1)?.event;
+  if (event?.type === 'restart')
+    return `${formatAddress(event.node)} ${isBehind(source, event.node) ? 'is still behind the others' : 'has no decision to catch up on'}`;
+  const up = getAcceptorsAt(world, getHighestSlot(snapshot) + 1).filter((one) => isUp(world, one));
+  const cutOff = getCutOffServers(snapshot, up);
+  const connected = up.filter((one) => !cutOff.includes(one));
+  if (connected.length === world.nodes.length) return 'Every server can reach a majority';
+  const promise = findIdleClient(world) ? ', which is enough to go on' : '';
+  return `${formatServerList(connected)} can still reach a majority${promise}`;
+}
+
+const findIdleClient = ({ clerks, delivery }: ClusterWorld): Address | undefined =>
+  delivery === 'auto'
+    ? clerks.find(({ state }) => state && !state.context.operation)?.address
+    : undefined;
+
+/** Tries a request, without recording it. Null if it would be answered, or if there is no client to try with. */
+function describeStall({ run, snapshot }: OutcomeSource): string | null {
+  const { world } = snapshot;
+  const node = findIdleClient(world);
+  if (node === undefined) return null;
+  const servers = world.nodes.map(({ address }) => address);
+  const call = { op: 'get', key: 'a', value: '', servers } as const;
+  const event = { type: 'call', node, request: { type: 'call', call }, at: world.now } as const;
+  const asked = run.step(snapshot, event, []).state;
+  const id = asked.facts.calls.at(-1)?.id ?? 0;
+  if (lookAhead(run, asked, { client: node, id }).finishesAt !== null) return null;
+  const disruptor = getCutOffServers(
+    snapshot,
+    servers.filter((one) => isTrying(world, one)),
+  ).find((from) =>
+    servers.some((to) => to !== from && isUp(world, to) && !isLinkCut(world.cuts, from, to)),
+  );
+  const cause = disruptor
+    ? `: ${formatAddress(disruptor)} can send its prepares, but cannot hear a majority`
+    : '';
+  return `No request would be answered${cause}`;
+}
+
+/** What is worth saying if there is room: what the user's faults do to Min, and who has not given up. */
+export const findRemarks = (source: OutcomeSource): readonly Consequence[] =>
+  [describeMovedMin(source) ?? describeHeldMin(source), describeStillTrying(source)].flatMap(
+    (text) => (text ? { text, at: Number.POSITIVE_INFINITY } : []),
+  );
+
+/** The servers that alone hold up garbage collection, if all of them are down or cut off. */
+function findAbsentBlockers(run: Run, snapshot: Snapshot): readonly Address[] {
+  const { world, protocol } = snapshot;
+  const min = getHighestMin(snapshot);
+  const { log } = getPresenter(protocol);
+  for (const { address, status } of world.nodes) {
+    if (status !== 'up' || getLogProgress(snapshot, address).firstKept < min) continue;
+    const { blockers } = log.describeGarbageCollection(
+      getServerContext(snapshot, address),
+      run.scenario.cluster,
+    );
+    const isAbsent = (one: Address): boolean => !canCall(world, address, one);
+    if (
+      blockers.length > 0 &&
+      blockers.every(isAbsent) &&
+      getCutOffServers(snapshot, [address]).length === 0
+    )
+      return blockers;
+  }
+  return [];
+}
+
+function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | null {
+  const blockers =
+    request && Number.isFinite(request.endedAt) ? findAbsentBlockers(run, snapshot) : [];
+  if (blockers.length === 0) return null;
+  const who = formatServerList(blockers);
+  return getProtocol(snapshot.protocol).hasLeader
+    ? `Garbage collection waits for ${who}`
+    : `Min stays at ${getHighestMin(snapshot)} without a new Done from ${who}`;
+}
+
+/** Only the first move after the repair is news. */
+function describeMovedMin({
+  run,
+  records,
+  trace,
+  snapshot,
+  eventIndex,
+  firstStep,
+}: OutcomeSource): string | null {
+  const repairedAt = trace.actions[bisectRight(trace.actions, eventIndex) - 1] ?? 0;
+  const event = records.eventAt(repairedAt);
+  if (
+    !event ||
+    !isRepair({ event, message: undefined }) ||
+    eventIndex - repairedAt > MAX_EVENTS_SINCE_REPAIR
+  )
+    return null;
+  const [broken, start] = [repairedAt, firstStep].map((at) =>
+    records.snapshotAt(Math.max(0, at - 1)),
+  );
+  if (!broken || !start) return null;
+  const [from, to] = [getHighestMin(broken), getHighestMin(snapshot)];
+  const blockers =
+    to > from && getHighestMin(start) === from ? findAbsentBlockers(run, broken) : [];
+  if (blockers.length === 0) return null;
+  const reason = `now that ${formatServerList(blockers)} ${isOrAre(blockers.length)} back`;
+  return getProtocol(snapshot.protocol).hasLeader
+    ? `Garbage collection goes on, ${reason}`
+    : `Min has moved from ${from} to ${to}, ${reason}`;
+}
+
+/** The servers that have begun yet another round since every client got its answer. */
+function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSource): string | null {
+  const { world, facts } = snapshot;
+  if (!last?.answer || hasBusyClient(world) || facts.calls.length === 0) return null;
+  const senders = trace.messages
+    .slice(Math.max(last.answer.id, world.sent - MAX_LATE_MESSAGES), world.sent)
+    .filter(
+      ({ sentEventIndex, message }) =>
+        sentEventIndex > last.endedAt && getMessageCategory(message) === 'prepare',
+    )
+    .map(({ from }) => from);
+  const trying = [...new Set(senders)].filter((one) => isTrying(world, one));
+  return trying.length > 0
+    ? `${formatServerList(trying.sort())} ${isOrAre(trying.length)} still trying`
+    : null;
+}
+
+/** Whether the server is a candidate for leader or, without leaders, has a proposal open. */
+function isTrying(world: ClusterWorld, server: Address): boolean {
+  const state = isUp(world, server) ? getServerState(world, server) : null;
+  const campaign = state && getProtocolOf(state).getCampaign(state);
+  return state !== null && (campaign ? !campaign.leads : isProposing(state));
+}
