@@ -3,6 +3,7 @@ import { explainRun, type RunExplanation } from '../../session/explanation/expla
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
+import { isHeartbeat } from '../../session/narration/messageTitles';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
@@ -138,7 +139,7 @@ function findLandmarks({ trace, records, eventIndex }: TimelineSource): readonly
   return [
     ...requests.flatMap(({ messageId }) => messageId ?? []),
     ...actions.flatMap((event) => (event && 'wire' in event ? event.wire : [])),
-  ];
+  ].filter((id) => !isHeartbeat((trace.messages[id - 1] as TracedMessage).message));
 }
 
 type LaneSource = Pick<TimelineSource, 'scenario' | 'snapshot'>;

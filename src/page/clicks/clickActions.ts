@@ -109,7 +109,7 @@ export const SANDBOX_CLICKS = createWhatIfClicks(({ playback, actions }) => {
   return actions.perform;
 });
 
-/** By default a click leaves the lesson, which waits on its own branch. */
-export const ClickActionsContext = createContext<ClickActions>(
-  createWhatIfClicks(({ lessonPlayer }) => lessonPlayer.perform),
-);
+/** A click leaves the lesson, which waits on its own branch. */
+export const SLIDE_CLICKS = createWhatIfClicks(({ lessonPlayer }) => lessonPlayer.perform);
+
+export const ClickActionsContext = createContext<ClickActions>(SLIDE_CLICKS);

@@ -80,9 +80,7 @@ export function handleGlobalKey(
 ): boolean {
   const commands = findCommandsForKey(session, PAGE_COMMANDS, press);
   const state = session.store.getState();
-  commands
-    .find((one) => one.isEnabled(state, context) && !one.yieldsKeys?.(context.layout))
-    ?.perform(session, context);
+  commands.find((one) => one.isEnabled(state, context))?.perform(session, context);
   // A page shortcut consumes its key even when its command is disabled.
   return commands.length > 0 || dispatchKey(session, NETWORK_COMMANDS, null, press);
 }

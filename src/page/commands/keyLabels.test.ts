@@ -18,7 +18,7 @@ describe('a button’s tooltip', () => {
 
   test('names the lesson shortcuts during a lesson, and no disabled letter', () => {
     const step = getPageCommand('step');
-    expect(formatCommandTooltip(step, 'events', SILENT)).toBe('Step forward (→ or PageDown)');
+    expect(formatCommandTooltip(step, 'events', SILENT)).toBe('Step forward (→ or Shift+→)');
     expect(formatCommandTooltip(step, 'beats', SILENT)).toBe('Step forward (Shift+→)');
     expect(formatCommandTooltip(getPageCommand('undo'), 'events', SILENT)).toBe(
       'Undo the last action (Ctrl+Z)',

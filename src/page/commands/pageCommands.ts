@@ -1,3 +1,4 @@
+import { isLesson } from '../../session/lesson/slides';
 import { getProtocol } from '../../session/narration/protocolLabels';
 import {
   canExpandRoles,
@@ -14,10 +15,7 @@ export interface PageCommandContext {
   readonly panel: PanelName;
 }
 
-interface PageCommand extends Command<PageCommandContext, SessionState> {
-  /** Whether its keys go to the next command that has them. */
-  yieldsKeys?(layout: LayoutStore): boolean;
-}
+type PageCommand = Command<PageCommandContext, SessionState>;
 
 const always = () => true;
 const isFullPage = (_: SessionState, { layout }: PageCommandContext) =>
@@ -55,7 +53,12 @@ const COMMANDS = [
     hint: 'Next slide of the lesson',
     keys: { events: '', beats: 'ArrowRight PageDown' },
     isEnabled: ({ lesson }) => lesson.slides > 0,
-    perform: ({ lesson }) => lesson.nextSlide(),
+    // As on a slide, the same key goes on through a what-if.
+    perform({ lesson, lessonPlayer, store }) {
+      const { scenario, lesson: position } = store.getState();
+      if (isLesson(scenario) && position.leftAtEvent !== null) lessonPlayer.nextPhase();
+      else lesson.nextSlide();
+    },
   },
   {
     id: 'previous-beat',
@@ -69,18 +72,14 @@ const COMMANDS = [
   {
     id: 'next-phase',
     label: 'Next phase',
-    hint: 'Next phase',
-    keys: { events: 'PageDown', beats: '' },
-    yieldsKeys: (layout) => !isDetailsClosed(layout),
+    hint: 'Go to the next milestone, as a clicker does',
     isEnabled: always,
     perform: ({ lessonPlayer }) => lessonPlayer.nextPhase(),
   },
   {
     id: 'previous-phase',
     label: 'Previous phase',
-    hint: 'Previous phase',
-    keys: { events: 'PageUp', beats: '' },
-    yieldsKeys: (layout) => !isDetailsClosed(layout),
+    hint: 'Go to the previous milestone',
     isEnabled: ({ eventIndex }) => eventIndex > 0,
     perform: ({ playback }) => playback.previousPhase(),
   },
@@ -88,7 +87,7 @@ const COMMANDS = [
     id: 'step',
     label: 'Step',
     hint: 'Step forward',
-    keys: { events: 'ArrowRight PageDown Shift+ArrowRight', beats: 'Shift+ArrowRight' },
+    keys: { events: 'ArrowRight Shift+ArrowRight', beats: 'Shift+ArrowRight' },
     isEnabled: always,
     perform: ({ playback }, { layout }) =>
       skipsRoutineEvents(layout) ? playback.stepToChange() : playback.step(),
@@ -97,10 +96,34 @@ const COMMANDS = [
     id: 'step-back',
     label: 'Step back',
     hint: 'Step back',
-    keys: { events: 'ArrowLeft PageUp Shift+ArrowLeft', beats: 'Shift+ArrowLeft' },
+    keys: { events: 'ArrowLeft Shift+ArrowLeft', beats: 'Shift+ArrowLeft' },
     isEnabled: ({ eventIndex }) => eventIndex > 0,
     perform: ({ playback }, { layout }) =>
       skipsRoutineEvents(layout) ? playback.stepBackToChange() : playback.stepBack(),
+  },
+  {
+    id: 'clicker-next',
+    label: 'Next',
+    hint: 'Next phase; with Details open, step forward',
+    keys: { events: 'PageDown', beats: '' },
+    isEnabled: always,
+    perform: (session, context): void =>
+      getPageCommand(isDetailsClosed(context.layout) ? 'next-phase' : 'step').perform(
+        session,
+        context,
+      ),
+  },
+  {
+    id: 'clicker-back',
+    label: 'Back',
+    hint: 'Previous phase; with Details open, step back',
+    keys: { events: 'PageUp', beats: '' },
+    isEnabled: ({ eventIndex }) => eventIndex > 0,
+    perform: (session, context): void =>
+      getPageCommand(isDetailsClosed(context.layout) ? 'previous-phase' : 'step-back').perform(
+        session,
+        context,
+      ),
   },
   {
     id: 'start',

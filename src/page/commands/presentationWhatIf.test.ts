@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { SLIDE_CLICKS } from '../clicks/clickActions';
 
 const start = (peer: string, value: string) => ({ start: { peer, seq: 0, value } });
 const LESSON = [
@@ -18,18 +19,19 @@ function openAtSlide(slide: number, cluster: object = { delivery: 'manual', edit
   const { session, state } = fixture;
   return {
     ...fixture,
-    lose: (envelope: number) => getMessageClickAction(state().snapshot, envelope)?.perform(session),
-    click: (server: number) => getServerClickAction(state().snapshot, server)?.perform(session),
+    lose: (envelope: number) =>
+      SLIDE_CLICKS.atMessage(state().snapshot, envelope)?.perform(session),
+    click: (server: number) => SLIDE_CLICKS.atServer(state().snapshot, server)?.perform(session),
     messages: () => state().snapshot.world.wires.map(({ message, to }) => `${message.kind} S${to}`),
   };
 }
 
 describe('an action in the presentation', () => {
   test('rewinds to drop a message that has arrived, and stays on its slide', () => {
-    const { telling, state, messages } = openAtSlide(2);
+    const { session, telling, state, messages } = openAtSlide(2);
     const before = state();
     const prepare = before.trace.messages.find(({ fate, to }) => fate === 'received' && to === 2);
-    telling.dropMessage(prepare.id);
+    SLIDE_CLICKS.atPastMessage(session.record, prepare).perform(session);
     expect(telling.describeActions()).toEqual(['the prepare from S1 to S2 is lost']);
     expect([messages(), state().lesson.slide, state().lesson.leftAtSlide]).toEqual([[], 2, 2]);
     telling.returnToLesson();
@@ -107,7 +109,7 @@ describe('an action in the presentation', () => {
       },
     );
     for (let i = 0; i < 2; i++) fixture.telling.next();
-    getServerClickAction(fixture.state().snapshot, 3)?.perform(fixture.session);
+    SLIDE_CLICKS.atServer(fixture.state().snapshot, 3)?.perform(fixture.session);
     expect(fixture.state().lesson.question).toBeNull();
     fixture.telling.back();
     expect(fixture.said()).toBe('Q');
@@ -158,7 +160,7 @@ describe('stepping in a what-if', () => {
     const [decision] = page
       .state()
       .snapshot.world.wires.filter(({ message }) => message.kind === 'decision');
-    getMessageClickAction(page.state().snapshot, decision?.id ?? 0)?.perform(page.session);
+    SLIDE_CLICKS.atMessage(page.state().snapshot, decision?.id ?? 0)?.perform(page.session);
     const { eventIndex } = page.state();
     lessonPlayer.next();
     expect(page.state().eventIndex).toBeGreaterThan(eventIndex + 1);

@@ -74,7 +74,8 @@ describe('the log', () => {
       ['ArrowRight', 'S1, instance 1, promised 1.S1'],
       ['ArrowDown', 'S2, instance 1, untouched'],
       ['Home', 'S2'],
-      ['End', 'S2, Done none'],
+      ['End', 'S2, Min 0'],
+      ['ArrowLeft', 'S2, Done none'],
       ['ArrowLeft', 'S2, Max none'],
       ['ArrowUp', 'S1, Max 1'],
       ['Home', 'S1'],
@@ -170,7 +171,7 @@ describe('the log of a stable leader', () => {
     expect(getByAccessibleName(page, 'Slot 1').dataset.focus).toBe('true');
     await act(() => getByAccessibleName(page, 'S2, slot 1, empty').focus());
     await act(() => pressKey('End'));
-    expect(active()).toBe('S2, nothing promised');
+    expect(active()).toBe('S2, first non-cleared 1');
   });
 
   test('distinguishes accepted, chosen, decided and garbage-collected', async () => {
@@ -189,9 +190,9 @@ describe('the log of a stable leader', () => {
     const go = (count: number) => act(() => stepTimes(session, count));
     await go(elected.length + 1);
     expect(row('S1')).toEqual([
-      'S1, first non-cleared 1',
       'S1, last non-empty 1',
       'S1, applied none',
+      'S1, first non-cleared 1',
       'S1, slot 1, accepted 1.S1: x',
     ]);
     expect(page.querySelector('[data-state="applied"]')).toBeNull();
@@ -201,13 +202,17 @@ describe('the log of a stable leader', () => {
     getByAccessibleName(page, 'S3, slot 1, empty, chosen but not known here');
     expect(page.querySelector('[aria-label^="slot 1, chosen x at 1.S1, "]')).not.toBeNull();
     await go(1);
-    expect(row('S1').slice(2)).toEqual(['S1, applied 1', 'S1, slot 1, decided: x, applied']);
+    expect(row('S1').slice(1)).toEqual([
+      'S1, applied 1',
+      'S1, first non-cleared 1',
+      'S1, slot 1, decided: x, applied',
+    ]);
     expect(page.querySelectorAll('[data-state="applied"]')).toHaveLength(1);
     await go(6);
     expect(row('S1')).toEqual([
-      'S1, first non-cleared 2',
       'S1, last non-empty 1',
       'S1, applied 1',
+      'S1, first non-cleared 2',
       'S1, slot 1, cleared',
     ]);
     expect(row('S2')[3]).toBe('S2, slot 1, decided: x, applied');
@@ -228,9 +233,9 @@ describe('the log of a stable leader', () => {
     ]);
     await act(() => stepTimes(session, elected.length + 4));
     expect(rowOf(page, 'S1', 2)).toEqual([
-      'S1, first non-cleared 1',
       'S1, last non-empty 2',
       'S1, applied none',
+      'S1, first non-cleared 1',
       'S1, slot 1, accepted 1.S1: x, hole',
       'S1, slot 2, decided: y',
     ]);
@@ -282,8 +287,9 @@ describe('the log of a stable leader', () => {
     ]);
     await act(() => session.updatePreferences({ words: 'dslabs' }));
     await act(() => stepTimes(session, elected.length + 3));
-    expect(rowOf(page, 'S1', 1).slice(2)).toEqual([
+    expect(rowOf(page, 'S1', 1).slice(1)).toEqual([
       'S1, executed 1',
+      'S1, first non-cleared 1',
       'S1, slot 1, chosen: x, executed',
     ]);
     getByAccessibleName(page, 'S2, slot 1, accepted 1.S1: x, majority-accepted but not known here');

@@ -3,13 +3,11 @@ import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useSession } from '../../page/hooks/useSession';
+import { WIDE_TIMELINE_WIDTH } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
 import './timelineAndLogPanel.css';
-
-/** In em: room for the labels of a request that needs two rounds. */
-const TIMELINE_WIDTH = 50;
 
 /** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
 export function TimelineAndLogPanel(): ReactElement {
@@ -21,7 +19,7 @@ export function TimelineAndLogPanel(): ReactElement {
         lanes={lanes}
         serverCount={serverCount}
         log={useLogMeasures()}
-        timelineWidth={TIMELINE_WIDTH}
+        timelineWidth={WIDE_TIMELINE_WIDTH}
         renderTimeline={(rows) => (
           <ThrottledRender pace="close">
             <TimelinePanel rows={rows} />

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
+import { buildLogModel } from '../../diagram-models/log/buildLogModel';
+import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { keyedHash } from '../../lib/random';
-import { getLogProgress } from '../../session/queries/logMarkers';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { getText } from '../../ui/diagrams/timeline/model';
 import { createLiveRun, MAX_LIVE_EVENTS } from './liveRun';
 
 const FRAME_MS = 50;
@@ -11,34 +14,86 @@ function start() {
   const requested = [];
   const run = createLiveRun({ request: (callback) => requested.push(callback), now: () => now });
   const sentences = [];
-  run.sentence.subscribe((text) => sentences.push(text));
   run.setRunning(true);
   const state = () => run.session.store.getState();
   const answered = () =>
     state().snapshot.facts.calls.filter(({ returnedAt }) => returnedAt !== null).length;
-  function play(seconds) {
+  const sentence = () => run.getSentence(state());
+  function play(seconds, onFrame = () => {}) {
     for (const end = now + 1000 * seconds; now < end; ) {
       now += FRAME_MS;
       for (const callback of requested.splice(0)) callback(now);
+      if (sentence() !== sentences.at(-1)?.text) sentences.push({ text: sentence(), at: now });
+      onFrame();
     }
   }
-  return { run, sentences, state, answered, play, isResting: () => requested.length === 0 };
+  return {
+    run,
+    sentences,
+    sentence,
+    state,
+    answered,
+    play,
+    isResting: () => requested.length === 0,
+  };
 }
 
-test('within half a minute, Min advances and a no-op fills a hole', () => {
+test('in the first minute, a request is told plainly, then Min moves and a no-op fills a hole', () => {
   const { sentences, state, play } = start();
-  const getMin = () => getLogProgress(state().snapshot, 2).firstKept;
-  const minAtStart = getMin();
-  play(30);
-  expect(getMin()).toBeGreaterThan(minAtStart);
+  play(60);
   expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');
-  expect(sentences).toEqual(
-    expect.arrayContaining([
-      expect.stringContaining('Min advances'),
-      expect.stringContaining('Instance 3 is a hole'),
-      expect.stringContaining('A no-op fills the hole in instance 3'),
-    ]),
-  );
+  const texts = sentences.map(({ text }) => text);
+  const firstAnswer = texts.findIndex((text) => text.endsWith('a+=z is done.'));
+  expect(firstAnswer).toBeGreaterThan(4);
+  expect(texts.findIndex((text) => text.includes('Min'))).toBeGreaterThan(firstAnswer);
+  expect(texts.join('\n')).toMatch(/Instance 3 is a hole.*A no-op filled the hole in instance 3/s);
+});
+
+test('in the first minute, each caption’s slots and values are drawn below it', () => {
+  const { run, sentence, state, play } = start();
+  const checked = new Set();
+  play(60, () => {
+    const { snapshot, scenario } = state();
+    const text = sentence();
+    const filter = { slot: null, showsRoutine: false, showsPolls: false };
+    const source = { ...state(), records: run.session.record, vocabulary: 'papers' };
+    const { arrows } = buildFocusedTimeline(source, { filter, isBare: true });
+    const labels = getProtocolLabels('basic');
+    const log = buildLogModel({
+      snapshot,
+      scenario,
+      labels,
+      fields: [],
+      showsChosen: true,
+      showsGarbageCollection: true,
+    });
+    // Home's log shows its last five columns.
+    const first = Math.max(0, log.columnCount - 5);
+    const columns = [0, 1, 2, 3, 4].map((i) => log.getColumn(first + i));
+    const strong = arrows
+      .filter(({ focus }) => focus !== 'past')
+      .map(({ lines }) => getText(lines));
+    for (const [value] of text.matchAll(/\b[ab]\+?=\w\b/g)) {
+      expect(strong.join(' '), text).toContain(value);
+      checked.add(value);
+    }
+    for (const [, slot] of text.matchAll(/nstance (\d+)/g)) {
+      expect(
+        columns.map((column) => column.slot),
+        text,
+      ).toContain(Number(slot));
+      checked.add(slot);
+    }
+  });
+  expect([...checked]).toEqual(expect.arrayContaining(['a+=z', 'b=3', '2', '3', '4']));
+});
+
+test('the run waits for the reader', () => {
+  const { sentences, play } = start();
+  play(60);
+  const durations = sentences.slice(1).map(({ at }, i) => at - sentences[i].at);
+  // The run's own crash interrupts one caption.
+  expect(durations.filter((ms) => ms < 1950).length).toBeLessThanOrEqual(1);
 });
 
 test.each([1, 2, 3])(
@@ -46,13 +101,13 @@ test.each([1, 2, 3])(
   { tags: ['slow'] },
   (server) => {
     for (const seconds of [0, 2, 5, 7]) {
-      const { run, state, answered, play } = start();
+      const { run, sentence, state, answered, play } = start();
       play(seconds);
       if (state().snapshot.world.nodes[server - 1].status === 'crashed') continue;
       run.toggleServer(server);
-      expect(run.sentence.getState()).toMatch(`S${server} has crashed. `);
+      expect(sentence()).toMatch(`S${server} crash`);
       const before = answered();
-      play(40);
+      play(70);
       expect(answered()).toBeGreaterThan(before + 1);
       expect(state().snapshot.world.nodes[server - 1].status).toBe('crashed');
     }
@@ -60,12 +115,12 @@ test.each([1, 2, 3])(
 );
 
 test('without a majority it says so, and answers nothing until a server is restarted', () => {
-  const { run, answered, play } = start();
+  const { run, sentence, answered, play } = start();
   run.toggleServer(2);
   run.toggleServer(3);
   const before = answered();
   play(60);
-  expect(run.sentence.getState()).toBe('No majority: only 1 of 3 servers is up. Restart S2.');
+  expect(sentence()).toBe('No majority: only 1 of 3 servers is up. Restart S2.');
   expect(answered()).toBe(before);
   run.toggleServer(3);
   play(30);
@@ -84,8 +139,10 @@ test('a paused run asks for no frames, and stays paused after a click', () => {
 test('random clicks never harm or stall it, and its history stays bounded', {
   tags: ['slow'],
 }, () => {
-  const { run, state, sentences, answered, play } = start();
-  for (let i = 0; i < 500; i++) {
+  const { run, state, answered, play } = start();
+  let restarts = 0;
+  run.session.onReplace(() => restarts++);
+  for (let i = 0; i < 1000; i++) {
     play(2);
     const random = keyedHash(7, i) >>> 0;
     const { wires } = state().snapshot.world;
@@ -94,7 +151,7 @@ test('random clicks never harm or stall it, and its history stays bounded', {
     expect(state().snapshot.violations).toEqual([]);
     expect(state().length).toBeLessThan(MAX_LIVE_EVENTS + 2);
   }
-  expect(sentences).toContain('The cluster starts over with a new log.');
+  expect(restarts).toBeGreaterThan(0);
   for (const { address, status } of state().snapshot.world.nodes)
     if (status === 'crashed') run.toggleServer(address);
   const before = answered();

@@ -99,6 +99,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     serveOpeningRequests();
     sendRequest();
     for (const server of crashed) crash(server);
+    playback.autoplay();
   }
 
   function restartInterrupted(): void {
@@ -121,8 +122,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
 
   /** Gives the cluster something to do, unless it can do nothing without the visitor. */
   function continueWhenIdle(): void {
-    if (store.getState().length > MAX_LIVE_EVENTS) startOver();
-    else if (interrupted !== null) restartInterrupted();
+    if (interrupted !== null) restartInterrupted();
     else if (!isClientWaiting(getSnapshot()) && !findClusterObstacle(getSnapshot())) sendRequest();
     else return;
     playback.autoplay();
@@ -140,9 +140,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
 
   function getSentence(state: SessionState): string {
     const { snapshot, eventIndex, captionTopic: topic } = state;
+    const describedAt = typeof topic === 'object' ? topic.eventIndex : eventIndex;
     const obstacle = findClusterObstacle(snapshot);
     if (obstacle) return `${obstacle.text} ${obstacle.remedy?.label}.`;
-    if (eventIndex === firstShown && sent === OPENING_REQUESTS + 1)
+    if (describedAt === firstShown && sent === OPENING_REQUESTS + 1)
       return 'Three servers agree on the order of a client’s requests.';
     // The first request is told without a word about Min.
     const parts =
@@ -175,10 +176,11 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   sendRequest();
   firstShown = store.getState().eventIndex;
   playback.setLingering(READING_MS.milestone);
-  store.subscribe(({ autoplay }, before) => {
+  store.subscribe(({ autoplay, length }, before) => {
     if (isActing) return;
     if (planned) act(() => planned && interruptOnceAllPromised(planned));
-    if (autoplay === 'waiting' && before.autoplay !== 'waiting') continueAfterReading();
+    if (length > MAX_LIVE_EVENTS) act(startOver);
+    else if (autoplay === 'waiting' && before.autoplay !== 'waiting') continueAfterReading();
   });
 
   return {

@@ -1,8 +1,6 @@
 // @vitest-environment happy-dom
 import { act as actAsync } from 'react';
 import { expect, test, vi } from 'vitest';
-import { createStore } from 'zustand';
-import { INITIAL_PRESENTATION_UI } from '../../page/commands/presentationCommands';
 import { renderWithSession } from '../../page/renderPage.testkit';
 import { submitClerkCall } from '../../panels/key-value/clerkCalls';
 import {
@@ -12,24 +10,10 @@ import {
 } from '../../session/experiments/experiments';
 import { getCaption } from '../../session/narration/caption';
 import { createSandboxScenario } from '../../session/sandbox/newRun';
-import { useSlideOptions } from '../../slides/useSlideDisplay';
-import { PresentationCaption } from './PresentationCaption';
-import { PresentationControls } from './PresentationControls';
-
-const presentation = { ui: createStore(() => INITIAL_PRESENTATION_UI) };
-const Controls = () => (
-  <PresentationControls presentation={presentation} options={useSlideOptions()} />
-);
+import { Presentation } from './Presentation';
 
 async function presentPut(open: (session) => void, crashed: readonly number[] = []) {
-  const { session, page, act } = await renderWithSession(
-    <>
-      <PresentationCaption />
-      <Controls />
-    </>,
-    {},
-    [],
-  );
+  const { session, page, act } = await renderWithSession(<Presentation />, {}, []);
   const call = { op: 'put', key: 'a', value: 'x', first: null, only: false, autoplay: false };
   await act(() => {
     open(session);
@@ -38,12 +22,8 @@ async function presentPut(open: (session) => void, crashed: readonly number[] = 
     submitClerkCall(session, { clerk: 101, ...call });
   });
   const state = () => session.store.getState();
-  /** The second press only ends the animation. */
-  const next = () =>
-    act(() => {
-      session.lessonPlayer.next();
-      if (session.lessonPlayer.transition.getState()) session.lessonPlayer.next();
-    });
+  await actAsync(vi.dynamicImportSettled);
+  const next = () => act(session.lessonPlayer.next);
   return { session, page, act, state, next };
 }
 
@@ -64,7 +44,7 @@ test.each([
 
   await act(session.lessonPlayer.back);
   expect(state().eventIndex).toBeLessThan(put);
-  for (let i = 0; i < 90; i++) await next();
+  for (let i = 0; i < 20; i++) await next();
   const { eventIndex } = state();
   await next();
   await act(session.lessonPlayer.returnToLesson);
@@ -74,7 +54,6 @@ test.each([
 
 test('a stuck run is presented with its cause and its remedy', async () => {
   const { page, act } = await presentPut(openEmpty, [2, 3]);
-  await actAsync(vi.dynamicImportSettled);
   expect(page.textContent).toContain('No majority: only 1 of 3 servers is up. Restart S2');
   await act(() => page.querySelector('.hold-up button').click());
   expect(page.textContent).not.toContain('No majority');

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
+  addBranchForPath,
   canRemoveBranch,
   countSharedEvents,
   createBranchTree,
   findBranchEntry,
-  forkBranch,
   MAX_BRANCH_NAME_LENGTH,
   removeBranch,
   renameBranch,
@@ -13,12 +13,11 @@ import {
 
 const MAIN = [0, 1, 2, 3, 4];
 
+const fork = (tree, path, by) => addBranchForPath(tree, path, `what if ${tree.nextId}`, by);
+
 /** Main has five snapshots; a fork at event 2 continues for two more. */
 const forked = () =>
-  withCurrentPath(
-    forkBranch(createBranchTree(MAIN), 2, [0, 1, 2, 5], 'Dropped it.'),
-    [0, 1, 2, 5, 6],
-  );
+  withCurrentPath(fork(createBranchTree(MAIN), [0, 1, 2, 5], 'Dropped it.'), [0, 1, 2, 5, 6]);
 
 describe('a fork', () => {
   test('keeps the old future, and records its fork point and cause', () => {
@@ -37,18 +36,18 @@ describe('a fork', () => {
 
   test('that repeats an earlier action follows the existing branch', () => {
     const onMain = { ...forked(), current: 0 };
-    const again = forkBranch(onMain, 2, [0, 1, 2, 5], 'Dropped it.');
+    const again = fork(onMain, [0, 1, 2, 5], 'Dropped it.');
     expect(again.current).toBe(1);
     expect(again.entries).toBe(onMain.entries);
-    expect(forkBranch(forked(), 2, [0, 1, 2, 3], 'Nothing.').current).toBe(0);
+    expect(fork(forked(), [0, 1, 2, 3], 'Nothing.').current).toBe(0);
   });
 
   test('before its branch’s own fork point attaches to the branch that owns that event', () => {
-    const tree = forkBranch(forked(), 1, [0, 1, 7], 'Killed S1.');
+    const tree = fork(forked(), [0, 1, 7], 'Killed S1.');
     expect(findBranchEntry(tree, 2)).toMatchObject({ parent: 0, forkEventIndex: 1 });
-    const sibling = forkBranch(forked(), 2, [0, 1, 2, 9], 'Held it.');
+    const sibling = fork(forked(), [0, 1, 2, 9], 'Held it.');
     expect(findBranchEntry(sibling, 2)).toMatchObject({ parent: 0, forkEventIndex: 2 });
-    const later = forkBranch(forked(), 3, [0, 1, 2, 5, 8], 'Killed S1.');
+    const later = fork(forked(), [0, 1, 2, 5, 8], 'Killed S1.');
     expect(findBranchEntry(later, 2)).toMatchObject({ parent: 1, forkEventIndex: 3 });
   });
 });
@@ -74,11 +73,11 @@ describe('a branch', () => {
   });
 
   test('passes its child branches to its parent when deleted', () => {
-    const three = forkBranch(forked(), 3, [0, 1, 2, 5, 8], 'Killed S1.');
+    const three = fork(forked(), [0, 1, 2, 5, 8], 'Killed S1.');
     const rest = removeBranch({ ...three, current: 0 }, 1);
     expect(findBranchEntry(rest, 2)).toMatchObject({ parent: 0, forkEventIndex: 2 });
     // Ids are never reused.
-    expect(forkBranch(rest, 0, [0, 9], 'x').entries.at(-1)?.id).toBe(3);
+    expect(fork(rest, [0, 9], 'x').entries.at(-1)?.id).toBe(3);
   });
 });
 

@@ -1,18 +1,40 @@
 import { describeMessage } from '../../cluster/presenters';
+import { getLogShape } from '../../diagram-models/log/buildLogModel';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
+import { measureScrollingLog } from '../../ui/diagrams/log/layout';
+import { layoutSharedRows, WIDE_TIMELINE_WIDTH } from '../../ui/diagrams/rowScale';
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
+import { getProtocolLabels } from '../narration/protocolLabels';
+import { findNextStop } from '../playback/stops';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
-/** The timeline's panel in a window of 1280×720. */
-const PANEL = { width: 700, height: 240, em: 13 };
+/** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks these sizes. */
+const PICTURE = { width: 1234, height: 263, em: 14 };
 
-export function layOut(model) {
-  const { fontSize, plotWidth: width } = measurePlot(PANEL, model.lanes, 'compact');
+export function layOut(model, { snapshot, scenario }) {
+  const shape = getLogShape({
+    snapshot,
+    scenario,
+    labels: getProtocolLabels(snapshot.protocol),
+    fields: ['done', 'applied', 'min', 'store'],
+    showsChosen: true,
+    showsGarbageCollection: true,
+  });
+  const { rows, logShare } = layoutSharedRows(
+    PICTURE,
+    PICTURE.em,
+    model.lanes.map(({ id }) => id),
+    snapshot.world.nodes.length,
+    measureScrollingLog(shape, shape.fields),
+    WIDE_TIMELINE_WIDTH,
+  );
+  const box = { ...PICTURE, width: PICTURE.width * (1 - logShare) };
   return layoutTimeline(model, {
-    width,
-    height: PANEL.height / fontSize,
+    width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
+    height: PICTURE.height / rows.fontSize,
+    laneScale: rows.scale,
     zoom: 1,
     maxStretch: 4,
     spacing: 'even',
@@ -52,7 +74,17 @@ export function openRun(options) {
       for (let i = 0; i < maxFrames && state().playing; i++) frames(1);
       return !state().playing;
     },
-    layout: () => layOut(buildFocusedTimeline(source(), { filter: FILTER })),
+    /** Presses Next phase until nothing more happens but garbage collection. Returns each stop. */
+    goByPhase(count = 100) {
+      const stops = [];
+      while (stops.length < count && findNextStop({ ...session.record, ...state() }, true)) {
+        session.playback.nextPhase();
+        const { eventIndex, captionTopic } = state();
+        stops.push({ eventIndex, topic: captionTopic, caption: sandbox.caption() });
+      }
+      return stops;
+    },
+    layout: () => layOut(buildFocusedTimeline(source(), { filter: FILTER }), state()),
   };
 }
 

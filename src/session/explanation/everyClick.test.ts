@@ -5,16 +5,22 @@ import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { findFalseSentences, observeRun } from '../narration/claims/outcome.testkit';
+import { describeMilestone } from '../narration/describeMilestone';
+import { findNextChange } from '../playback/visibleChanges';
 import { listClicks, openRun } from './clicks.testkit';
 
 /** The fast tier checks every so-manyth click. */
 const SAMPLE = 23;
 
 function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
-  const run = openRun({ protocol, peers });
-  run.call();
-  run.step(steps);
-  run.act(event);
+  function click() {
+    const run = openRun({ protocol, peers });
+    run.call();
+    run.step(steps);
+    run.act(event);
+    return run;
+  }
+  const run = click();
   const clickedAt = run.state().eventIndex;
   expect(run.rest()).toBe(true);
   const caption = run.caption();
@@ -33,6 +39,22 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
     snapshot.facts.calls[0].returnedAt === undisturbedAt,
   );
   expect(caption.split(' ').length, about).toBeLessThanOrEqual(28);
+
+  const byPhase = click();
+  for (const { topic } of byPhase.goByPhase())
+    if (typeof topic === 'object')
+      expect(describeMilestone(topic, 'papers').split(' ').length, about).toBeLessThanOrEqual(20);
+  expect(byPhase.caption(), `by phase, ${about}`).toBe(caption);
+  const stepped = click();
+  while (findNextChange({ ...stepped.session.record, ...stepped.state() }, true))
+    stepped.session.playback.stepToChange();
+  expect(stepped.caption(), `by step, ${about}`).toBe(caption);
+  const { eventIndex } = run.state();
+  for (const to of [0, eventIndex]) run.session.playback.seek(to);
+  expect([run.state().captionTopic, run.caption()], `by seeking, ${about}`).toEqual([
+    'event',
+    caption,
+  ]);
 
   const isClick = ({ request: { kind, arrow, note } }) =>
     event.wire
@@ -78,11 +100,27 @@ function improvise(protocol, seed) {
     const { nodes, wires, cuts } = run.state().snapshot.world;
     const { address: node, status } = nodes[pick(peers)];
     const others = nodes.map(({ address }) => address).filter((one) => one !== node);
-    const kind = pick(8);
+    const kind = pick(12);
+    const link = { from: others[pick(peers - 1)], to: node };
+    const isCut = cuts.some(({ from, to }) => from === link.from && to === link.to);
     if (kind < 3 && wires.length > 0) run.act({ type: 'drop', wire: wires[pick(wires.length)].id });
+    else if (status === 'paused') run.act({ type: 'resume', node });
     else if (kind < 7) run.act({ type: status === 'up' ? 'crash' : 'restart', node });
-    else
+    else if (kind === 7)
       run.act(cuts.length > 0 ? { type: 'heal' } : { type: 'partition', groups: [[node], others] });
+    else if (kind === 8 && status === 'up') run.act({ type: 'pause', node });
+    else if (kind < 11) run.act({ type: isCut ? 'mend' : 'cut', link });
+    // Several actions on one server.
+    else
+      for (const type of status === 'up' ? ['crash', 'restart'] : ['restart', 'crash'])
+        run.act({ type, node });
+  }
+  if (pick(4) === 0) {
+    const delay = 20 + pick(60);
+    run.act({
+      type: 'weather',
+      weather: { ...run.state().snapshot.world.weather, delay: [delay, delay] },
+    });
   }
   for (let round = 0; round < 4; round++) {
     const isWaiting = run
@@ -105,6 +143,8 @@ function improvise(protocol, seed) {
       return Math.max(...snapshot.facts.calls.map(({ returnedAt }) => returnedAt));
     }
     const caption = run.caption();
+    // Without a fault the caption is the answer's own, which the tests of the rules check.
+    if (/^C\d gets a reply/.test(caption) && run.state().trace.actions.length === 0) continue;
     expect(
       findFalseSentences(caption, observeRun(run, getUndisturbedAt)),
       `seed ${seed}, round ${round}: ${caption}`,

@@ -42,7 +42,9 @@ describe('the subject', () => {
       run.call(0, 'put', value);
       run.rest();
     }
-    expect(run.caption()).toBe('S3 is down. S1 and S2 were still a majority. C1 got its answer.');
+    expect(run.caption()).toBe(
+      'S3 is down. S1 and S2 were still a majority. C1 got its answer. Min stays at 0 without a new Done from S3.',
+    );
     run.act({ type: 'restart', node: 3 });
     run.rest();
     expect(run.caption()).toBe('S3 restarted. S3 caught up on the missed decisions.');
@@ -128,7 +130,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const forecast = getForecast(run.session.record, source, true);
     expect(forecast).not.toBeNull();
     const plan = buildFocusedTimeline({ ...source, ...forecast }, { filter: FILTER });
-    return layOut({ ...buildFocusedTimeline(source, { filter: FILTER }), plan });
+    return layOut({ ...buildFocusedTimeline(source, { filter: FILTER }), plan }, source);
   }
 
   test.each(['a Put', 'the recovery from a crash'])(

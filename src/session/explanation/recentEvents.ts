@@ -76,7 +76,13 @@ export function getRecentEvents(source: RunSource, slot: number | null): RecentE
     slot === null
       ? selectMessages(trace.messages)
       : select(trace, { slot, showsRoutine: false, showsPolls: false }).messages;
-  const sent = selection.latest(eventIndex, getLimit(source));
+  const latest = selection.latest(eventIndex, getLimit(source));
+  // On a slow network, much is sent while the answer is on its way.
+  const hasLostAnswer =
+    slot === null &&
+    (latest[0]?.sentAt ?? Infinity) <= (snapshot.facts.calls.at(-1)?.returnedAt ?? -1) &&
+    !latest.some(({ message }) => message.kind === 'reply');
+  const sent = hasLostAnswer ? selection.latest(eventIndex, 4 * getLimit(source)) : latest;
   const effects = new Set([
     ...sent.map(({ sentEventIndex }) => sentEventIndex),
     ...marks.flatMap((mark) => (mark.kind === 'stepDown' ? [] : mark.eventIndex)),

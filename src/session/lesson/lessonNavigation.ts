@@ -1,7 +1,8 @@
+import type { Snapshot } from '../../scenario/run';
 import { playToEnd, playUntilReached } from '../playback/playback';
 import type { SessionCore } from '../sessionCore';
 import type { QuizQuestion } from './questions';
-import { findPreviousSlide, type RequestedStop, type SteppingMode } from './slides';
+import { findPreviousSlide, isLesson, type RequestedStop, type SteppingMode } from './slides';
 
 /** Moves the cursor between slides. */
 export interface LessonNavigation {
@@ -15,6 +16,19 @@ export interface LessonNavigation {
   goToQuestion(question: QuizQuestion, onShown?: () => void): void;
   /** Changes what the arrow keys step by, without moving the cursor. */
   setSteppingMode(stepping: SteppingMode): void;
+}
+
+/** Switches to whichever branch continues as the script does where the user first acted. */
+export function returnToScript({ branch, branchManager }: SessionCore): void {
+  const { run, departures, snapshotAt } = branch();
+  if (departures[0] === undefined) return;
+  const next = run.next(snapshotAt(departures[0] - 1) as Snapshot);
+  const trial = { events: next ? [next] : [], leadUp: 0, name: 'the lesson' };
+  branchManager.applyAsBranch(
+    branchManager.placeAt(departures[0] - 1),
+    trial,
+    'Back to the lesson.',
+  );
 }
 
 export function createLessonNavigation(core: SessionCore): LessonNavigation {
@@ -32,6 +46,7 @@ export function createLessonNavigation(core: SessionCore): LessonNavigation {
     onShown?: () => void,
   ): void {
     const isReached = () => nth < branch()[list].length;
+    if (!isReached() && isLesson(branch().run.scenario)) returnToScript(core);
     playUntilReached(core, {
       label: 'Going to the next slide',
       isReached,

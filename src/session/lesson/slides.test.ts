@@ -231,7 +231,7 @@ describe('slides that start at the same event', () => {
 describe('a user action', () => {
   const kill = { type: 'crash', node: 3 } as const;
 
-  test('forks the lesson, which continues with its remaining slides', () => {
+  test('forks the lesson, and a later slide is shown on the lesson’s own branch', () => {
     const { session, state } = createTestSession(RACE);
     walk(session, session.lesson.nextSlide);
     session.lesson.goToSlide(1);
@@ -240,6 +240,7 @@ describe('a user action', () => {
     expect(state()).toMatchObject({ lesson: { slide: 1, text: 'B', isAtSlideStart: false } });
     session.lesson.nextSlide();
     expect(state()).toMatchObject({ lesson: { slide: 2, text: 'C', isAtSlideStart: true } });
+    expect([state().lesson.leftAtEvent, state().branches.length]).toEqual([null, 2]);
     session.lesson.previousSlide();
     expect(place(session)).toEqual(begin);
     session.lesson.previousSlide();

@@ -20,6 +20,7 @@ import { isRoutineHeartbeat } from '../queries/heartbeats';
 import type { PerformAction } from '../sandbox/userActions';
 import type { SessionCore } from '../sessionCore';
 import { continueWithoutScript, getPendingLessonCalls, nextManualEvent } from './lessonCalls';
+import { returnToScript } from './lessonNavigation';
 import { findFirstUserAction, type LessonStop } from './slides';
 
 /** Leaves a lesson to explore an alternative, and returns to it. */
@@ -170,19 +171,10 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   }
 
   function returnToLesson(): void {
-    const { run, snapshotAt } = branch();
-    const firstUserAction = findFirstUserAction(branch());
-    if (firstUserAction === null) return;
+    if (findFirstUserAction(branch()) === null) return;
     const stop = getOrigin();
-    const next = run.next(snapshotAt(firstUserAction - 1) as Snapshot);
-    // The lesson's branch is whichever one continues as the script does.
-    const trial = { events: next ? [next] : [], leadUp: 0, name: 'the lesson' };
     moveCursor(() => {
-      branchManager.applyAsBranch(
-        branchManager.placeAt(firstUserAction - 1),
-        trial,
-        'Back to the lesson.',
-      );
+      returnToScript(core);
       branch().seek(eventIndexOf(stop));
     }, stop);
     store.setState({ toast: null });

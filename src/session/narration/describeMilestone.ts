@@ -168,8 +168,7 @@ function describePrepare(
   const [old, now] = [before, after].map(({ world }) => getServerState(world, sent.from));
   if (old && isProposingInSlot(old, slots[0]))
     return [`${server} tries again in ${place}: it ${sends}.`, `${server} tries again.`];
-  const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because
-    .value;
+  const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because.own;
   if (!now || typeof value !== 'string') return null;
   const proposes = `${server} proposes ${formatValue(value)} ${value === NO_OP && isHole(now, slots[0]) ? 'for the hole ' : ''}in ${place}`;
   return [`${proposes}: it ${sends}.`, `${proposes}.`];

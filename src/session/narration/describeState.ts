@@ -1,6 +1,5 @@
 import { bisectRight, max } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
-import { getMessageCategory } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import { isProposing } from '../../cluster/serverQueries';
 import type { PhraseOrString } from '../../paxos/phrase';
@@ -23,10 +22,9 @@ import { getServerContext } from '../queries/serverView';
 import type { Consequence, OutcomeSource } from './consequences';
 import { formatServerList } from './describeEnvironment';
 import { canCall, findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
-import { lookAhead } from './requestOutlook';
+import { getLeaders, lookAhead } from './requestOutlook';
 
 const MAX_EVENTS_SINCE_REPAIR = 1000;
-const MAX_LATE_MESSAGES = 100;
 
 export function isBehind({ snapshot }: OutcomeSource, server: Address): boolean {
   const getApplied = (one: Address): number => getLogProgress(snapshot, one).applied ?? -1;
@@ -170,20 +168,14 @@ function describeMovedMin({
     : `Min has moved from ${from} to ${to}, ${reason}`;
 }
 
-/** The servers that have begun yet another round since every client got its answer. */
-function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSource): string | null {
-  const { world, facts } = snapshot;
-  if (!last?.answer || hasBusyClient(world) || facts.calls.length === 0) return null;
-  const senders = trace.messages
-    .slice(Math.max(last.answer.id, world.sent - MAX_LATE_MESSAGES), world.sent)
-    .filter(
-      ({ sentEventIndex, message }) =>
-        sentEventIndex > last.endedAt && getMessageCategory(message) === 'prepare',
-    )
-    .map(({ from }) => from);
-  const trying = [...new Set(senders)].filter((one) => isTrying(world, one));
+/** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */
+function describeStillTrying({ snapshot, requests: [last] }: OutcomeSource): string | null {
+  const { world } = snapshot;
+  if (!last?.answer || hasBusyClient(world)) return null;
+  const servers = world.nodes.flatMap(({ address }) => (isTrying(world, address) ? address : []));
+  const trying = getLeaders(world).length > 0 ? servers : getCutOffServers(snapshot, servers);
   return trying.length > 0
-    ? `${formatServerList(trying.sort())} ${isOrAre(trying.length)} still trying`
+    ? `${formatServerList(trying)} ${isOrAre(trying.length)} still trying`
     : null;
 }
 

@@ -26,13 +26,20 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
       expect(ANSWER.test(caption())).toBe(facts.calls[0].returnedAt !== null);
     });
     const phase1 = hasLeader ? [] : [/has promises from/];
+    const reply = hasLeader ? [] : [/replies to C1/];
     expect(captions.map(({ text }) => text)).toEqual(
-      [/sends the request/, /proposes a=x/, ...phase1, /is now chosen/, /is decided/, ANSWER].map(
-        (pattern) => expect.stringMatching(pattern),
-      ),
+      [
+        /sends the request/,
+        /proposes a=x/,
+        ...phase1,
+        /is now chosen/,
+        /is decided/,
+        ...reply,
+        ANSWER,
+      ].map((pattern) => expect.stringMatching(pattern)),
     );
     expect(getShortest(captions)).toBe(1500);
-    expect(getTotal(captions)).toBeLessThan(11_000);
+    expect(getTotal(captions)).toBeLessThan(12_000);
   });
 
   test('a crash, the retry and a restart are told, each for 1.5 s or more', () => {
@@ -79,13 +86,19 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     expect(new Set(rests).size).toBe(1);
   });
 
-  test('Go to end stays where it is if the request cannot finish', () => {
-    const { session, state, put } = openTestSandbox({ protocol });
-    for (const node of [2, 3]) session.actions.perform({ type: 'crash', node }, '');
-    put();
-    const { eventIndex } = state();
-    session.playback.finish();
-    expect(state()).toMatchObject({ eventIndex, playing: false, work: null });
+  test('Play and Go to end rest at the same event if the request cannot finish', () => {
+    const rests = [false, true].map((goesToEnd) => {
+      const { session, state, caption, put, playOut } = openTestSandbox({ protocol });
+      for (const node of [2, 3]) session.actions.perform({ type: 'crash', node }, '');
+      put();
+      if (goesToEnd) session.playback.finish();
+      playOut();
+      expect(caption()).toBe('S2 and S3 are down. C1 is still waiting.');
+      const { eventIndex } = state();
+      expect(session.playback.nextPhase()).toBe(false);
+      return eventIndex;
+    });
+    expect(rests[0]).toBe(rests[1]);
   });
 
   test('Go to end finishes one client’s queue although another client is stuck', () => {
@@ -129,17 +142,19 @@ test('Pause keeps the milestone, and Step explains a straggler', () => {
   put();
   frames(80);
   session.playback.pause();
-  expect(caption()).toContain('S1 has promises from 2 of 3');
+  expect(caption()).toContain('S1 has promises from a majority');
   session.playback.stepBackToChange();
   expect(caption()).toContain('S1 ignores S3’s promise');
 });
 
-test('milestones of the same instant are told one after the other', () => {
+test('milestones of the same instant are told together', () => {
   const { put, playOut } = openTestSandbox({ clerks: 2 });
   put(0, [1]);
   put(1, [3]);
   const captions = playOut();
-  expect(captions.map(({ text }) => text).join()).toMatch(/S1 proposes.*S3 proposes.*rejects/);
+  expect(captions.map(({ text }) => text).join()).toMatch(
+    /S1 proposes[^,]*\. S3 proposes.*rejects/,
+  );
   expect(getShortest(captions)).toBe(1500);
 });
 

@@ -4,7 +4,7 @@ import { SANDBOX_SPEED } from '../sandbox/newRun';
 import type { SessionState } from '../state';
 import { createMilestonePacer } from './milestonePacer';
 import type { Milestone } from './milestones';
-import { hasPart, isUnaskedRetry } from './milestones';
+import { hasPart } from './milestones';
 import { findNextStop } from './stops';
 import {
   findNextChange,
@@ -106,7 +106,7 @@ export function createAutoplayPacer(
     return (world.delivery === 'manual' || !hasMessageInFlight(world)) && getPlan().change === null;
   }
 
-  /** Must be called after a retry that may be futile. */
+  /** Must be called after the last answer, and after a retry that repeats another. */
   function checkRetries(): void {
     if (isGoingOn || getBranch().eventIndex < retries.leadTo) return;
     const stop = findNextStop(getBranch(), true);
@@ -143,7 +143,7 @@ export function createAutoplayPacer(
     },
     noteEvent() {
       const found = milestones.noteEvent();
-      if (found === 'repeat' || (found && isUnaskedRetry(found))) checkRetries();
+      if (found === 'repeat' || (hasPart(found, 'answered') && !hasWorkLeft())) checkRetries();
       if (found && found !== 'repeat' && lingers()) return true;
       return retries.areFutile || (!hasWorkLeft() && isIdle());
     },

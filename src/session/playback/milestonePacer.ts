@@ -2,7 +2,7 @@ import type { Micros } from '../../sim/time';
 import type { Branch, BranchStep } from '../branches/branch';
 import type { CaptionTopic } from '../state';
 import type { Milestone, MilestoneFinder } from './milestones';
-import { createMilestoneFinder, fallTogether } from './milestones';
+import { createMilestoneFinder, fallTogether, hasPart } from './milestones';
 import { findNextStop, resumeMilestones } from './stops';
 import { getCurrentStep } from './visibleChanges';
 
@@ -38,11 +38,12 @@ export function createMilestonePacer(
   function findNextTime(): Micros {
     const branch = getBranch();
     const stop = findNextStop(branch, true);
-    if (stop?.milestone) return stop.step.event.at;
+    if (!stop || (!stop.milestone && hasPart(latest, 'answered'))) return Number.POSITIVE_INFINITY;
     // An answer has no stop of its own before the run rests.
-    const { calls } = (stop?.step.after ?? branch.snapshot).facts;
-    const answers = calls.slice(-1).flatMap(({ returnedAt }) => returnedAt ?? []);
-    return answers.find((at) => at > branch.snapshot.world.now) ?? Number.POSITIVE_INFINITY;
+    const answeredAt = stop.step.after.facts.calls.at(-1)?.returnedAt ?? 0;
+    return !stop.milestone && answeredAt > branch.snapshot.world.now
+      ? answeredAt
+      : stop.step.event.at;
   }
 
   return {
@@ -53,7 +54,8 @@ export function createMilestonePacer(
       if (shown === latest) return;
       latest = typeof shown === 'object' ? shown : shown === 'event' ? resumed.current : null;
       // A milestone that the user has stepped to has been read.
-      readMs = typeof shown === 'object' ? Number.POSITIVE_INFINITY : 0;
+      readMs =
+        typeof shown === 'object' && !hasPart(shown, 'action') ? Number.POSITIVE_INFINITY : 0;
     },
     noteEvent() {
       const [step, next] = [getCurrentStep(getBranch()), getBranch().upcoming()];

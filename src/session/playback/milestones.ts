@@ -1,5 +1,5 @@
 import { getMessageSlots } from '../../cluster/messages';
-import { getPresenter } from '../../cluster/presenters';
+import { describeMessage, getPresenter } from '../../cluster/presenters';
 import { getTouchedSlots, isHole } from '../../cluster/serverQueries';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
@@ -124,9 +124,18 @@ export function createMilestoneFinder(): MilestoneFinder {
     const rank = ({ kind }: MilestonePart): number => MILESTONE_KINDS.indexOf(kind);
     const parts = all.filter(isNew).sort((a, b) => rank(a) - rank(b));
     if (parts[0]) return { eventIndex: parts[0].step.eventIndex, parts };
-    return all.some(({ kind }) => RETRIES.includes(kind)) ? 'repeat' : null;
+    const resends = steps.filter(isResend).map(({ outcome }) => `resend ${outcome.node}`);
+    const isRepeat =
+      all.some(({ kind }) => RETRIES.includes(kind)) || resends.some((key) => shown.has(key));
+    for (const key of resends) shown.add(key);
+    return isRepeat ? 'repeat' : null;
   };
 }
+
+/** Such as a decision that is sent until it is acknowledged, which is no milestone the first time either. */
+const isResend = ({ event, outcome, after }: BranchStep): boolean =>
+  outcome.posted.some(({ wire }) => describeMessage(wire.message).routine === 'retry') &&
+  isVisibleChange(event, outcome, after.world);
 
 function findParts(step: BranchStep, actions: readonly PastAction[]): readonly MilestonePart[] {
   const { event, outcome, before, after } = step;

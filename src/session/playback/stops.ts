@@ -76,7 +76,7 @@ export function resumeMilestones(cursor: RunCursor): {
 /**
  * The stops from shortly before the cursor to the run's end. They depend only on the run, so they are
  * the same in both directions. Retries that are futile end the run with the first that repeats
- * another, or with the first after the last answer.
+ * another, or with the last answer.
  */
 export function* getStops(cursor: RunCursor): Generator<Stop> {
   /** An answer and the retries after it. The answer's stop moves past its stragglers if nothing follows. */
@@ -86,12 +86,15 @@ export function* getStops(cursor: RunCursor): Generator<Stop> {
     const [answer, retry] = held;
     const isRetry = milestone !== null && isUnaskedRetry(milestone);
     if (hasEnded && (isRetry || !milestone)) continue;
-    const limit = MAX_LATE_EVENTS_PER_SERVER * step.after.world.nodes.length;
+    const { nodes, cuts } = step.after.world;
+    // After a fault, an election is what the user is waiting for.
+    const hasFault = cuts.length > 0 || nodes.some(({ status, deaf }) => deaf || status !== 'up');
+    const limit = hasFault ? Infinity : MAX_LATE_EVENTS_PER_SERVER * nodes.length;
     hasEnded = Boolean(
       retry && (isFutile || (isRetry && step.eventIndex > retry.step.eventIndex + limit)),
     );
     if (answer && retry && hasEnded) {
-      yield* [answer, { step: retry.step, milestone: null }];
+      yield answer;
       held = [];
     } else if (answer && isRetry) held = [...held, { step, milestone }];
     else {
@@ -107,9 +110,9 @@ export function* getStops(cursor: RunCursor): Generator<Stop> {
 function* scanRun(cursor: RunCursor): Generator<Stop & { readonly isFutile?: boolean }> {
   const { length } = cursor;
   const find = createMilestoneFinder();
-  let rest: BranchStep | null = null;
-  let isFutile = false;
-  let [stoppedAt, changedAt] = [findScanStart(cursor), findScanStart(cursor)];
+  /** The last change since the latest stop, and the first retry among them that repeats another. */
+  let [change, repeat]: (BranchStep | undefined)[] = [];
+  let stoppedAt = findScanStart(cursor);
 
   for (const steps of groupSteps(cursor.stepsAfter(stoppedAt, length))) {
     const [first, last] = [steps[0], steps.at(-1)] as [BranchStep, BranchStep];
@@ -117,32 +120,36 @@ function* scanRun(cursor: RunCursor): Generator<Stop & { readonly isFutile?: boo
     const milestone = find(steps);
     if (milestone && milestone !== 'repeat') {
       const isFreshStart = hasPart(milestone, 'action') || isCollectionStop({ milestone });
-      if (rest && isFreshStart && (isFutile || !hasMessageInFlight(first.before.world)))
-        yield { step: rest, milestone: null, isFutile };
+      if (change && isFreshStart && (change === repeat || !hasMessageInFlight(first.before.world)))
+        yield { step: change, milestone: null };
       yield { step: last, milestone };
-      [rest, isFutile, stoppedAt, changedAt] = [null, false, eventIndex, eventIndex];
+      [change, repeat, stoppedAt] = [undefined, undefined, eventIndex];
       continue;
     }
     for (const step of steps) {
       const { event, outcome, before } = step;
       const isChange =
         isVisibleChange(event, outcome, step.after.world) && !isCollection(event, outcome);
-      const isArriving = changedAt === step.eventIndex - 1 && hasMessageInFlight(before.world);
-      if (isChange || isArriving) changedAt = step.eventIndex;
-      if (changedAt === step.eventIndex && !isFutile) rest = step;
+      const follows = (change?.eventIndex ?? stoppedAt) === step.eventIndex - 1;
+      if (isChange || (follows && hasMessageInFlight(before.world))) change = step;
     }
-    if (milestone === 'repeat' && !isFutile) [rest, isFutile] = [last, true];
+    if (milestone === 'repeat') [change, repeat] = [last, repeat ?? last];
 
-    const mayProgress =
-      eventIndex < Math.min(stoppedAt + MAX_RETRYING_EVENTS, changedAt + MAX_ROUTINE_EVENTS) &&
-      (eventIndex < stoppedAt + MAX_ROUTINE_EVENTS ||
-        (hasBusyClient(after.world) && !findClusterObstacle(after)));
-    if (mayProgress || eventIndex < length) continue;
-    if (cursor.isScriptOver(eventIndex, after)) break;
+    const isQuiet = eventIndex >= (change?.eventIndex ?? stoppedAt) + MAX_ROUTINE_EVENTS;
+    const isAwaited = () => hasBusyClient(after.world) && !findClusterObstacle(after);
+    const isFutile =
+      change === last &&
+      eventIndex >= stoppedAt + MAX_ROUTINE_EVENTS &&
+      (eventIndex >= stoppedAt + MAX_RETRYING_EVENTS || !isAwaited());
+    if (!(isQuiet || isFutile) || eventIndex < length) continue;
+    if (cursor.isScriptOver(eventIndex, after)) {
+      if (change) yield { step: (isFutile && repeat) || change, milestone: null, isFutile };
+      return;
+    }
     yield { step: last, milestone: null };
-    [rest, stoppedAt, changedAt] = [null, eventIndex, eventIndex];
+    [change, repeat, stoppedAt] = [undefined, undefined, eventIndex];
   }
-  if (rest) yield { step: rest, milestone: null, isFutile };
+  if (change) yield { step: change, milestone: null };
 }
 
 /** Null if nothing more will happen. */

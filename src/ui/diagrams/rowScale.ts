@@ -17,6 +17,8 @@ export interface SharedRows {
 /** The widths of the timeline with its names, in em: the least, and enough for a labelled round. */
 const MIN_TIMELINE_WIDTH = 17.5;
 const GOOD_TIMELINE_WIDTH = 37;
+/** Enough for a request that needs two rounds. */
+export const WIDE_TIMELINE_WIDTH = 50;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const MAX_ROW_HEIGHT = 7.5;

@@ -92,9 +92,9 @@ describe('an attempt', () => {
 
   test('is not solved after a forbidden action in the sandbox', async () => {
     const { session, attempt, solve, onSolved } = await open(MANUAL_EXERCISE);
-    session.actions.perform({ type: 'heal' }, 'Healed.');
+    session.actions.perform({ type: 'cut', link: { from: 3, to: 2 } }, 'Cut.');
     solve();
-    expect(attempt().forbidden).toContain('"heal" is not allowed');
+    expect(attempt().forbidden).toContain('"cut" is not allowed');
     expect(onSolved).not.toHaveBeenCalled();
   });
 

@@ -26,7 +26,7 @@ export function observeRun({ session: { record }, state }, getUndisturbedAt) {
     .map((one) => ({ ...one, ...describeMessage(one.message) }));
   const slots = range(60).map((slot) => ({ slot, ...getSlotFacts(snapshot.facts, slot) }));
   const actions = steps.filter(
-    ({ event }) => !['deliver', 'fire', 'call', 'wait'].includes(event.type),
+    ({ event }) => !['deliver', 'fire', 'call', 'wait', 'weather'].includes(event.type),
   );
   const lastCrash = actions.findLast(({ event }) => event.type === 'crash');
   return {
@@ -99,7 +99,70 @@ const hasLearnedSince = (run, server, index) =>
   );
 
 const SERVERS = '((?:S\\d(?:, | and )?)+)';
-const VERB_TYPES = { crashed: 'crash', restarted: 'restart' };
+const VERB_TYPES = {
+  crashed: 'crash',
+  restarted: 'restart',
+  paused: 'pause',
+  resumed: 'resume',
+  dropped: 'drop',
+  cut: 'cut',
+  mended: 'mend',
+  partitioned: 'partition',
+  healed: 'heal',
+};
+
+/** Whether the sentence's actions are the run's last ones, in their order and with their servers. */
+function keepsOrder(sentence, run) {
+  const told = sentence.split(/, and |, (?=[SC]\d[’ ]\S+ (?!and)|\d|the )/).flatMap((clause) => {
+    const verbs =
+      clause.match(new RegExp(`\\b(${Object.keys(VERB_TYPES).join('|')})\\b`, 'g')) ?? [];
+    return verbs.map((verb) => ({ type: VERB_TYPES[verb], names: toAddresses(clause) }));
+  });
+  let end = run.actions.length;
+  return told.toReversed().every(({ type, names }) => {
+    const before = end;
+    const matches = (event) =>
+      event?.type === type && (!('node' in event) || names.includes(event.node));
+    while (matches(run.actions[end - 1]?.event)) end--;
+    return end < before;
+  });
+}
+
+/** Whether a request that the first client sent now would be answered within 30 seconds. */
+function wouldAnswer({ record, snapshot, world, facts }) {
+  const { run } = record.getCurrentRun();
+  const call = {
+    op: 'get',
+    key: 'a',
+    value: '',
+    servers: world.nodes.map(({ address }) => address),
+  };
+  let event = { type: 'call', node: 101, request: { type: 'call', call }, at: world.now };
+  let now = snapshot;
+  for (let count = 0; event && count < 6000 && event.at < world.now + 30e6; count++) {
+    now = run.step(now, event, []).state;
+    if (now.facts.calls[facts.calls.length].returnedAt !== null) return true;
+    event = run.next(now);
+  }
+  return false;
+}
+
+const hasCutAt = (run, server) =>
+  run.actions.some(
+    ({ event }) =>
+      event.type === 'partition' || [event.link?.from, event.link?.to].includes(server),
+  );
+const isAbsent = (run, server) =>
+  !isUp(run, server) || run.world.cuts.some(({ from, to }) => [from, to].includes(server));
+const getMin = ({ snapshot }) =>
+  Math.max(
+    ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+  );
+const isRepaired = (run, names) =>
+  ['restart', 'resume', 'heal', 'mend'].includes(run.last.event.type) &&
+  toAddresses(names).every(
+    (one) => isUp(run, one) && isAbsent(run.record.snapshotAt(run.last.index - 1), one),
+  );
 
 /** The clauses of the first sentence. */
 const ACTIONS = [
@@ -117,8 +180,11 @@ const ACTIONS = [
     },
   ],
   [
-    new RegExp(`${SERVERS} (?:is|are) down`),
-    (run, names) => toAddresses(names).every((one) => !isUp(run, one)),
+    new RegExp(`${SERVERS} (?:is|are) (down|paused)`),
+    (run, names, word) =>
+      toAddresses(names).every(
+        (one) => run.world.nodes[one - 1].status === (word === 'down' ? 'crashed' : word),
+      ),
   ],
   [
     new RegExp(`${SERVERS} (crashed|restarted)(?:(?:, | and )(crashed|restarted))?`),
@@ -144,6 +210,26 @@ const ACTIONS = [
     /[Tt]he network was (partition|heal)ed(?:(?:, | and )was (partition|heal)ed)?/,
     (run, ...types) =>
       types.every((type) => !type || run.actions.some(({ event }) => event.type === type)),
+  ],
+  [
+    /[Tt]he link from (S\d) to (S\d) was (cut|mend)/,
+    (run, from, to, type) =>
+      run.actions.some(
+        ({ event }) =>
+          event.type === type &&
+          event.link.from === toAddress(from) &&
+          event.link.to === toAddress(to),
+      ),
+  ],
+  [
+    /(\d+) links were (cut|mend)/,
+    (run, count, type) =>
+      run.actions.filter(({ event }) => event.type === type).length >= Number(count),
+  ],
+  [
+    new RegExp(`${SERVERS} (?:(?:was|were) (paused)|(resumed))`),
+    (run, names, ...verbs) =>
+      toAddresses(names).every((one) => hasDone(run, VERB_TYPES[verbs.find(Boolean)], one)),
   ],
   [/^There were several faults and repairs$/, (run) => run.actions.length > 3],
 ];
@@ -277,8 +363,8 @@ const CONSEQUENCES = [
     (run, value) => isChosen(run.record.snapshotAt(run.last.index), value, run.slots),
   ],
   [
-    new RegExp(`^${SERVERS} were (?:still )?a majority$`),
-    (run, names) => {
+    new RegExp(`^${SERVERS} were (?:still )?a majority(?: in \\w+ (\\d+))?$`),
+    (run, names, slot) => {
       const servers = toAddresses(names);
       const hasAnswered = (server, ballot, category) =>
         server === ballot.server ||
@@ -287,6 +373,7 @@ const CONSEQUENCES = [
             one.from === server &&
             one.category === category &&
             one.fate === 'received' &&
+            (!slot || !one.slots || one.slots[0] === Number(slot)) &&
             formatBallot(one.ballot) === formatBallot(ballot),
         );
       const ballots = run.slots.flatMap(({ chosen }) => chosen.map(({ ballot }) => ballot));
@@ -301,9 +388,11 @@ const CONSEQUENCES = [
     },
   ],
   [
-    new RegExp(`^${SERVERS} can still reach a majority, which is enough to go on$`),
-    (run, names) =>
-      isMajority(run, toAddresses(names)) && toAddresses(names).every((one) => isUp(run, one)),
+    new RegExp(`^${SERVERS} can still reach a majority(, which is enough to go on)?$`),
+    (run, names, promise) =>
+      (!promise || wouldAnswer(run)) &&
+      isMajority(run, toAddresses(names)) &&
+      toAddresses(names).every((one) => isUp(run, one)),
   ],
   [
     /^Every server can reach a majority$/,
@@ -315,6 +404,42 @@ const CONSEQUENCES = [
       !isMajority(
         run,
         range(1, run.world.nodes.length + 1).filter((one) => isUp(run, one)),
+      ),
+  ],
+  [
+    /^No request would be answered(?:: (S\d) can send its prepares, but cannot hear a majority)?$/,
+    (run, name) =>
+      !wouldAnswer(run) && (!name || run.world.cuts.some(({ to }) => to === toAddress(name))),
+  ],
+  [
+    new RegExp(
+      `^(?:Min stays at (\\d+) without a new Done from|Garbage collection waits for) ${SERVERS}$`,
+    ),
+    (run, min, names) =>
+      (!min || getMin(run) === Number(min)) &&
+      toAddresses(names).every((one) => isAbsent(run, one)),
+  ],
+  [
+    new RegExp(
+      `^(?:Min has moved from (\\d+) to (\\d+)|Garbage collection goes on), now that ${SERVERS} (?:is|are) back$`,
+    ),
+    (run, from, to, names) => {
+      const before = getMin({ snapshot: run.record.snapshotAt(run.last.index - 1) });
+      return (
+        isRepaired(run, names) &&
+        before < getMin(run) &&
+        (!from || `${from} ${to}` === `${before} ${getMin(run)}`)
+      );
+    },
+  ],
+  [
+    new RegExp(`^${SERVERS} (?:is|are) still trying$`),
+    (run, names) =>
+      toAddresses(names).every(
+        (server) =>
+          isUp(run, server) &&
+          !getLeaders(run.world).includes(server) &&
+          run.messages.some(({ from, category }) => from === server && category === 'prepare'),
       ),
   ],
   [/^No server can reach a majority: /, (run) => run.world.cuts.length > 0],
@@ -336,6 +461,8 @@ const CONSEQUENCES = [
   ],
 ];
 
+const ANSWER = CONSEQUENCES.at(-1);
+const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);
 const NO_DELAY = ', so the answer was not delayed';
 
 /** The sentences of a resting caption that are false, or that no claim covers. */
@@ -345,13 +472,25 @@ export function findFalseSentences(caption, run) {
     (sentence) =>
     ([pattern, check]) =>
       check(run, ...pattern.exec(sentence).slice(1));
-  const clauses = ACTIONS.filter(([pattern]) => pattern.test(first));
+  const clauses = [...ACTIONS, ANSWER].filter(([pattern]) => pattern.test(first));
+  const isInOrder = /^C\d got| (is|are) |several faults/.test(first) || keepsOrder(first, run);
   return [
-    ...(clauses.length > 0 && clauses.every(holds(first)) ? [] : [first]),
+    ...(clauses.length > 0 && clauses.every(holds(first)) && isInOrder ? [] : [first]),
     ...rest.filter((whole) => {
-      const sentence = whole.replace(NO_DELAY, '');
+      const [cause, names] = CAUSE.exec(whole) ?? [''];
+      // A server also fails to reach a majority if the others are down.
+      if (
+        names &&
+        !toAddresses(names).every(
+          (one) =>
+            hasCutAt(run, one) ||
+            run.actions.some(({ event }) => ['crash', 'pause'].includes(event.type)),
+        )
+      )
+        return true;
+      const sentence = whole.slice(cause.length).replace(NO_DELAY, '');
       const answeredAt = Math.max(...run.facts.calls.map(({ returnedAt }) => returnedAt));
-      if (sentence !== whole && answeredAt !== run.getUndisturbedAt()) return true;
+      if (whole.endsWith(NO_DELAY) && answeredAt !== run.getUndisturbedAt()) return true;
       return !CONSEQUENCES.filter(([pattern]) => pattern.test(sentence)).some(holds(sentence));
     }),
   ];

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { ThrottledRender } from '../../../page/components/ThrottledRender';
-import { getByAccessibleName, renderWithSession } from '../../../page/renderPage.testkit';
+import { getByAccessibleName, renderWithSession } from '../renderPage.testkit';
 import { PositionSlider } from './PositionSlider';
+import { ThrottledRender } from './ThrottledRender';
 
 test('the thumb follows a drag even while rendering lags', async () => {
   const script = [{ run: 5 }, { run: 5 }, { run: 5 }];

@@ -1,0 +1,91 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { openRun } from '../../session/explanation/clicks.testkit';
+import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { buildFocusedTimeline } from './focusedTimeline';
+import { layoutRunMarks } from './runMarks';
+
+function playDemo() {
+  const run = openRun({});
+  run.call(0, 'put', 'x');
+  run.goByPhase(5);
+  run.act({ type: 'drop', wire: run.state().snapshot.world.wires.find(({ to }) => to === 101).id });
+  for (const act of [
+    () => run.act({ type: 'crash', node: 3 }),
+    () => run.call(0, 'put', 'y'),
+    () => run.act({ type: 'restart', node: 3 }),
+    () => run.call(0, 'get'),
+  ]) {
+    run.rest();
+    act();
+  }
+  run.rest();
+  return run;
+}
+
+test('each request, fault and repair has a mark with a name', () => {
+  expect(
+    layoutRunMarks(playDemo().source(), 55).map(({ text, name }) => `${text}: ${name}`),
+  ).toEqual([
+    'a=x: Go to the outcome of a=x',
+    'drop: Go to where S1’s reply was dropped',
+    '✕ S3: Go to where S3 crashed',
+    'a=y: Go to the outcome of a=y',
+    '↻ S3: Go to where S3 restarted',
+    'get a: Go to the outcome of get a',
+  ]);
+});
+
+test('the whole run has a label for each of them', () => {
+  const filter = { slot: null, showsRoutine: false, showsPolls: false };
+  const model = buildFocusedTimeline(playDemo().source(), { filter, zoom: 0 });
+  const { labels } = layoutTimeline(model, {
+    width: 80,
+    height: 30,
+    zoom: 0,
+    maxStretch: 4,
+    spacing: 'even',
+  });
+  const texts = labels.map(({ request }) => getText(request.rows)).join('|');
+  for (const text of [
+    'request a=x',
+    'reply dropped',
+    'crashed',
+    'request a=y',
+    'restart',
+    'request get a',
+  ])
+    expect(texts).toContain(text);
+});
+
+test('marks never overlap or leave the slider, count every action once, and read few events', () => {
+  const gaps = fc.array(
+    fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 300 })),
+    { maxLength: 2000, size: 'max' },
+  );
+  fc.assert(
+    fc.property(gaps, fc.integer({ min: 10, max: 120 }), (steps, width) => {
+      let [length, reads] = [0, 0];
+      const actions = steps.map((gap) => {
+        length += gap;
+        return length;
+      });
+      function eventAt(at) {
+        reads++;
+        return Number.isFinite(at) ? { type: 'crash', node: 1 } : undefined;
+      }
+      const marks = layoutRunMarks(
+        { trace: { requests: [], actions }, records: { eventAt }, length },
+        width,
+      );
+      for (const [i, { left, width: own }] of marks.entries()) {
+        expect(left).toBeGreaterThanOrEqual(0);
+        expect(left + own).toBeLessThanOrEqual((marks[i + 1]?.left ?? width) + 1e-6);
+      }
+      const counts = marks.map(({ name }) => Number(/first of (\d+)/.exec(name)?.[1] ?? 1));
+      expect(counts.reduce((a, b) => a + b, 0)).toBe(actions.length);
+      expect(reads).toBeLessThan(width);
+    }),
+  );
+});

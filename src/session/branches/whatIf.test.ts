@@ -1,0 +1,219 @@
+import { describe, expect, test } from 'vitest';
+import { openTestPage } from '../../app/createPageSession.testkit';
+import { describeMessage } from '../../cluster/presenters';
+import { keyedHash, randomIntBetween } from '../../lib/random';
+import { SANDBOX_CLICKS } from '../../page/clicks/clickActions';
+import { PROTOCOL_NAMES } from '../../protocols/registry';
+import { digestSnapshot } from '../../scenario/sharing/digests';
+import { openRun } from '../explanation/clicks.testkit';
+
+function finishPut(options) {
+  const run = openRun(options);
+  const { session, state } = run;
+  run.call();
+  run.rest();
+  const { requests } = state().trace;
+  const nameOf = ({ from, to, message }) => `${describeMessage(message).category} ${from} ${to}`;
+  const clickArrow = (message) =>
+    SANDBOX_CLICKS.atPastMessage(session.record, message).perform(session);
+  return {
+    ...run,
+    clickArrow,
+    find: (name, fate = 'received') =>
+      state().trace.messages.find((one) => nameOf(one) === name && one.fate === fate),
+    nameOf,
+    clickLane: (server, at) => SANDBOX_CLICKS.atMoment(session.record, server, at).perform(session),
+    digest: () => digestSnapshot(state().snapshot),
+    getArrived: () =>
+      state().trace.messages.filter(
+        (one) =>
+          one.fate === 'received' &&
+          one.sentEventIndex >= requests[0].eventIndex &&
+          !describeMessage(one.message).routine,
+      ),
+    getFaults: () => state().trace.actions.map((at) => session.record.eventAt(at).type),
+  };
+}
+
+describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
+  function checkOrder(seed) {
+    const peers = seed % 3 === 0 ? 5 : 3;
+    const [first, second] = [0, 1].map(() => finishPut({ protocol, peers }));
+    const arrived = first.getArrived();
+    const names = [0, 1].map((i) =>
+      first.nameOf(arrived[randomIntBetween(keyedHash(seed, i), 0, arrived.length - 1)]),
+    );
+    const originals = names.map((name) => first.find(name).message);
+    for (const [run, order] of [
+      [first, [0, 1]],
+      [second, [1, 0]],
+    ])
+      for (const i of order) {
+        const message = run.find(names[i]);
+        // Only a message that still occurs can be clicked.
+        if (JSON.stringify(message?.message) !== JSON.stringify(originals[i])) return false;
+        run.clickArrow(message);
+        run.rest();
+      }
+    if (first.getFaults().length + second.getFaults().length < 4) return false;
+    expect(second.digest(), `${names}`).toBe(first.digest());
+    expect(second.session.record.getCurrentRun().path).toEqual(
+      first.session.record.getCurrentRun().path,
+    );
+    return true;
+  }
+  const checkSeeds = (count) => {
+    const compared = Array.from({ length: count }, (_, seed) => checkOrder(seed)).filter(Boolean);
+    expect(compared.length).toBeGreaterThan(count / 3);
+  };
+  test('two drops give the same run in either order', () => checkSeeds(12));
+  test('two drops give the same run in either order, for many pairs', { tags: ['slow'] }, () =>
+    checkSeeds(80),
+  );
+
+  test('a shared link replays several clicks', async () => {
+    const run = finishPut({ protocol });
+    for (const at of [-1, 1]) {
+      run.clickArrow(run.getArrived().at(at));
+      run.rest();
+    }
+    const { path } = run.session.record.getCurrentRun();
+    const sender = await openTestPage('view=sandbox');
+    await sender.session.openRunPath(run.state().scenario, null, path, path.length, null);
+    const { state } = await openTestPage(
+      `view=sandbox&run=${(await sender.session.sharing.share()).text}`,
+    );
+    expect(state().trace.actions).toHaveLength(2);
+    expect([digestSnapshot(state().snapshot), state().problem]).toEqual([run.digest(), null]);
+  });
+
+  test('a dropped message can be let through, and each click is one Undo', () => {
+    const run = finishPut({ protocol });
+    const digests = [run.digest()];
+    const name = run.nameOf(run.getArrived().findLast(({ to }) => to === 101));
+    for (const fate of ['received', 'dropped']) {
+      run.clickArrow(run.find(name, fate));
+      expect(run.state().autoplay).toBe('playing');
+      run.rest();
+      digests.push(run.digest());
+    }
+    expect([run.getFaults(), digests[2]]).toEqual([[], digests[0]]);
+    for (const digest of [digests[1], digests[0]]) {
+      run.session.actions.undo();
+      expect(run.digest()).toBe(digest);
+    }
+  });
+});
+
+test('a crash keeps its time under an earlier click, and a lane that is down restarts', () => {
+  const run = finishPut({});
+  run.clickLane(3, run.find('accept 1 3').endEventIndex);
+  run.rest();
+  const crashedAt = () => run.session.record.eventAt(run.state().trace.actions.at(-1)).at;
+  const at = crashedAt();
+  run.clickArrow(run.find('prepare 1 2'));
+  run.rest();
+  expect([run.getFaults(), crashedAt()]).toEqual([['drop', 'crash'], at]);
+  const later = run.state().trace.actions[1] + 1;
+  expect(SANDBOX_CLICKS.atMoment(run.session.record, 3, later).label).toBe('restart S3 here');
+});
+
+test('a drop that no longer occurs is named, and later requests stay on the old branch', () => {
+  const run = finishPut({});
+  run.clickArrow(run.find('reply 1 101'));
+  run.rest();
+  run.call(0, 'put', 'y');
+  run.rest();
+  const { length } = run.state();
+  run.clickLane(1, run.find('prepare 1 2').endEventIndex);
+  expect(run.state().toast.text).toBe(
+    'Crashed S1. S1’s reply no longer occurs. The later request stays on the old branch.',
+  );
+  run.rest();
+  expect([run.getFaults(), run.state().snapshot.facts.calls.length]).toEqual([['crash'], 1]);
+  expect(run.state().branches.map((one) => one.length)).toContain(length);
+});
+
+test('a racing request is kept, and so is one just after the click', () => {
+  const run = openRun({ clerks: 2 });
+  run.call(0, 'put', 'x');
+  run.step(2);
+  run.call(1, 'put', 'y');
+  run.rest();
+  SANDBOX_CLICKS.atMoment(run.session.record, 3, 0).perform(run.session);
+  run.rest();
+  expect(run.state().snapshot.facts.calls.map(({ value, result }) => [value, result])).toEqual([
+    ['x', ''],
+    ['y', ''],
+  ]);
+});
+
+test('after a step, a click waits, and the faults that are still ahead are kept', () => {
+  const run = finishPut({});
+  run.clickArrow(run.find('reply 1 101'));
+  run.rest();
+  run.session.playback.pause();
+  run.clickArrow(run.find('accept 1 3'));
+  expect(run.state()).toMatchObject({ playing: false, autoplay: null });
+  run.clickArrow(run.find('prepare 1 3'));
+  run.rest();
+  expect(run.getFaults()).toEqual(['drop', 'drop', 'drop']);
+});
+
+test('a fault that the user has gone back before is not kept', () => {
+  const run = finishPut({});
+  run.clickArrow(run.find('reply 1 101'));
+  run.rest();
+  run.session.playback.seek(2);
+  run.act({ type: 'crash', node: 3 });
+  run.rest();
+  expect(run.getFaults()).toEqual(['crash']);
+});
+
+test('an action that changes nothing is not recorded', () => {
+  const run = finishPut({});
+  const groups = [[1], [2, 3]];
+  run.act({ type: 'partition', groups });
+  const { undoable, snapshot } = run.state();
+  for (const action of [
+    { type: 'weather', weather: { ...snapshot.world.weather } },
+    { type: 'partition', groups: groups.toReversed() },
+    { type: 'cut', link: { from: 1, to: 2 } },
+    { type: 'hear', nodes: [2] },
+    { type: 'rules', broken: [] },
+  ])
+    run.act(action);
+  expect(run.state()).toMatchObject({ undoable, snapshot });
+});
+
+test('in the sandbox, a lesson’s faults stop once the user has acted, and its proposals do not', async () => {
+  const script = [
+    { say: 'A' },
+    { start: { peer: 'S1', seq: 0, value: 'x' } },
+    { run: 100 },
+    { kill: 'S2' },
+    { start: { peer: 'S1', seq: 1, value: 'y' } },
+    { run: 100 },
+    { say: 'B' },
+  ];
+  const getActions = async (step) => {
+    const { session, state } = await openTestPage('view=sandbox');
+    const file = {
+      format: 'paxoscope/1',
+      title: 'T',
+      cluster: { protocol: 'basic', peers: 5 },
+      playback: { speed: 1, step },
+      script,
+    };
+    await session.scenarios.openText(JSON.stringify(file));
+    session.actions.perform({ type: 'crash', node: 5 }, '');
+    session.playback.finish();
+    const { path } = session.record.getCurrentRun();
+    const digest = digestSnapshot(state().snapshot);
+    await session.openRunPath(state().scenario, null, path, path.length, null);
+    expect(digestSnapshot(state().snapshot)).toBe(digest);
+    return session.record.externalEvents().map(({ type, node }) => `${type} ${node}`);
+  };
+  expect(await getActions('beats')).toEqual(['crash 5', 'call 1', 'call 1']);
+  expect(await getActions('events')).toContain('crash 2');
+});
