@@ -217,8 +217,9 @@ describe('the log of a stable leader', () => {
     ]);
     expect(row('S2')[3]).toBe('S2, slot 1, decided: x, applied');
     await go(1);
-    expect(row('S3').slice(2)).toEqual([
+    expect(row('S3').slice(1)).toEqual([
       'S3, applied 1',
+      'S3, first non-cleared 1',
       'S3, slot 1, decided: x, server down, applied',
     ]);
   });

@@ -35,6 +35,8 @@ export interface Consequence {
   readonly at: number;
   /** It says how the request ended. */
   readonly isFinal?: boolean;
+  /** It is told however long the caption gets. */
+  readonly isRequired?: boolean;
 }
 
 /** The most important first. */

@@ -1,7 +1,10 @@
 import { bisectRight, max } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
+import { getMessageCategory } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import { isProposing } from '../../cluster/serverQueries';
+import type { Ballot } from '../../paxos/ballot';
+import { compareBallots } from '../../paxos/ballot';
 import type { PhraseOrString } from '../../paxos/phrase';
 import { phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
@@ -24,6 +27,7 @@ import { formatServerList } from './describeEnvironment';
 import { canCall, findClusterObstacle, getCutOffServers, isOrAre, isUp } from './obstacles';
 import { getLeaders, lookAhead } from './requestOutlook';
 
+const MAX_RECENT_MESSAGES = 100;
 const MAX_EVENTS_SINCE_REPAIR = 1000;
 
 export function isBehind({ snapshot }: OutcomeSource, server: Address): boolean {
@@ -99,11 +103,18 @@ function describeStall({ run, snapshot }: OutcomeSource): string | null {
   return `No request would be answered${cause}`;
 }
 
-/** What is worth saying if there is room: what the user's faults do to Min, and who has not given up. */
-export const findRemarks = (source: OutcomeSource): readonly Consequence[] =>
-  [describeMovedMin(source) ?? describeHeldMin(source), describeStillTrying(source)].flatMap(
-    (text) => (text ? { text, at: Number.POSITIVE_INFINITY } : []),
-  );
+/** What the user's faults do to Min, and who has not given up. */
+export function findRemarks(source: OutcomeSource): readonly Consequence[] {
+  const at = Number.POSITIVE_INFINITY;
+  const [min, trying] = [
+    describeMovedMin(source) ?? describeHeldMin(source),
+    describeStillTrying(source),
+  ];
+  return [
+    ...(min ? [{ at, text: min }] : []),
+    ...(trying ? [{ at, text: trying, isRequired: true }] : []),
+  ];
+}
 
 /** The servers that alone hold up garbage collection, if all of them are down or cut off. */
 function findAbsentBlockers(run: Run, snapshot: Snapshot): readonly Address[] {
@@ -169,11 +180,27 @@ function describeMovedMin({
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */
-function describeStillTrying({ snapshot, requests: [last] }: OutcomeSource): string | null {
+function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSource): string | null {
   const { world } = snapshot;
   if (!last?.answer || hasBusyClient(world)) return null;
-  const servers = world.nodes.flatMap(({ address }) => (isTrying(world, address) ? address : []));
-  const trying = getLeaders(world).length > 0 ? servers : getCutOffServers(snapshot, servers);
+  const getBallot = (server: Address): Ballot | null => {
+    const state = getServerState(world, server);
+    return (state && getProtocolOf(state).getCampaign(state)?.ballot) ?? null;
+  };
+  const leaders = getLeaders(world);
+  const isRival = (server: Address): boolean =>
+    leaders.length > 0 &&
+    leaders.every((one) => compareBallots(getBallot(server), getBallot(one)) > 0);
+  const recent = trace.messages.slice(Math.max(0, world.sent - MAX_RECENT_MESSAGES), world.sent);
+  const trying = world.nodes
+    .map(({ address }) => address)
+    .filter(
+      (one) =>
+        isTrying(world, one) && (isRival(one) || getCutOffServers(snapshot, [one]).length > 0),
+    )
+    .filter((one) =>
+      recent.some(({ from, message }) => from === one && getMessageCategory(message) === 'prepare'),
+    );
   return trying.length > 0
     ? `${formatServerList(trying)} ${isOrAre(trying.length)} still trying`
     : null;

@@ -91,7 +91,11 @@ function tell(opening: PhraseOrString, parts: readonly Consequence[]): PhraseOrS
   };
   const told: Consequence[] = [];
   for (const part of parts)
-    if (told.length === 0 || renderPhrase(join([...told, part])).split(' ').length <= MAX_WORDS)
+    if (
+      told.length === 0 ||
+      part.isRequired ||
+      renderPhrase(join([...told, part])).split(' ').length <= MAX_WORDS
+    )
       told.push(part);
   return join(told);
 }
