@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { beforeEach, describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
-import { COURSE_LESSONS } from '../../scenario/course/course';
+import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
 import { fakeHistory } from '../browser.testkit';
 import { getCourseSections } from './catalogueSections';
-import { estimateLessonMinutes, formatHours } from './courseLength';
+import { estimateLessonMinutes, estimatePlaylistMinutes, formatHours } from './courseLength';
 import { findPlaceToContinue } from './coursePlace';
 import { resetProgress } from './courseProgress';
 import { findWayToLink } from './wayBack';
@@ -97,7 +97,11 @@ test('the minutes of a lesson follow the slides of its deck', { tags: ['slow'] }
   for (const { id, beats } of getCourseSections(scenarios.catalogue).flatMap((s) => s.entries)) {
     await scenarios.openInView(id, 'stage');
     expect(order.getState().slides, id).toHaveLength(beats);
+    expect(estimateLessonMinutes(findLesson(id), scenarios.catalogue), id).toBe(
+      estimatePlaylistMinutes(order.getState().slides),
+    );
   }
-  expect([12, 24].map(estimateLessonMinutes)).toEqual([8, 13]);
+  // 29 slides, 12 steps of figures, 3 questions and 2 exercises.
+  expect(estimateLessonMinutes(COURSE_LESSONS[2], scenarios.catalogue)).toBe(17 + 3 + 6);
   expect([65, 112, 155].map(formatHours)).toEqual(['1 hour', '2 hours', '2½ hours']);
 });

@@ -16,6 +16,9 @@ export interface CatalogueEntry {
   /** Length: the number of slides for a lesson, otherwise the approximate number of events. */
   readonly beats?: number;
   readonly events?: number;
+  /** The number of questions that are always asked, if there are any. */
+  readonly questions?: number;
+  readonly isExercise?: true;
   /** The glossary terms that its captions and questions use, separated by commas. For search. */
   readonly terms?: string;
   /** The impact of the scenario's bug. */
@@ -79,6 +82,9 @@ export function buildCatalogue(
     const scenario = scenarioOf(id, files.get(id) ?? '');
     const terms = listTerms(getSlideText(scenario)).join(', ');
     const breaks = getBugImpact(id);
+    const questions = scenario.script.filter(
+      (step) => step.verb === 'ask' && step.arg.starred,
+    ).length;
     return {
       id,
       title: scenario.title,
@@ -87,6 +93,8 @@ export function buildCatalogue(
       ...(scenario.playback?.step === 'beats'
         ? { beats: scenario.script.filter(({ verb }) => verb === 'say').length }
         : { events: countEvents(scenario, id) }),
+      ...(questions > 0 && { questions }),
+      ...(scenario.challenge && { isExercise: true }),
       ...(terms && { terms }),
       ...(breaks && { breaks }),
     };

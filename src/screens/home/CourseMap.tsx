@@ -28,7 +28,7 @@ export function CourseMap(): ReactElement {
   const entries = getCourseSections(catalogue).flatMap((section) => section.entries);
   const countSlides = ({ number }: NumberedLesson): number => entries[number - 1]?.beats ?? 0;
   const formatLength = (lessons: readonly NumberedLesson[]): string =>
-    formatHours(lessons.reduce((sum, one) => sum + estimateLessonMinutes(countSlides(one)), 0));
+    formatHours(lessons.reduce((sum, one) => sum + estimateLessonMinutes(one, catalogue), 0));
   const shortPath = COURSE_LESSONS.filter(({ number }) => SHORT_PATH.includes(number));
   const parts = COURSE_PARTS.map((part) => (
     <div key={part.title}>
@@ -77,7 +77,7 @@ interface LessonCardProps {
 }
 
 function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
-  const { openInView } = useSessionPart('scenarios');
+  const { catalogue, openInView } = useSessionPart('scenarios');
   const { started, finished, solved } = getLessonProgress(lesson, useCourseProgress());
   const progress = [
     finished ? '✓ Finished' : started && 'Started',
@@ -98,7 +98,7 @@ function LessonCard({ lesson, slides }: LessonCardProps): ReactElement {
             {SHORT_PATH.includes(lesson.number) && (
               <Zap className="short-path" role="img" aria-label="Short path," />
             )}{' '}
-            {!solved && `${estimateLessonMinutes(slides)} min · `}
+            {!solved && `${estimateLessonMinutes(lesson, catalogue)} min · `}
             {progress.length > 0 ? <em>{progress.join(' · ')}</em> : `${slides} slides`}
           </small>
         </span>
