@@ -162,7 +162,7 @@ for (const theme of ['light', 'dark'])
     }
   });
 
-test('a phone shows all three slots of a reconfiguration, with the roles and the windows', async ({
+test('a phone shows all three slots of a reconfiguration, with the messages and the windows', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -173,6 +173,14 @@ test('a phone shows all three slots of a reconfiguration, with the roles and the
     /X/,
     /Y.*waits/,
   ]);
-  await expect(log.locator('.log-name').last()).toContainText('S6spare');
+  await expect(log.locator('[data-server="6"][data-seq]').first()).toHaveText('not a member');
+  await expect(
+    page
+      .getByRole('region', { name: 'Timeline' })
+      .getByRole('button', { name: /S1 to S5, slot 2/ }),
+  ).toBeInViewport();
   await expect(log.getByText('window: S1 slots 1–2, S2 slots 1–2')).toBeInViewport({ ratio: 1 });
+
+  await openSlide(page, 'course/13-pmmc-exercise');
+  await expect(log.locator('[data-server="1"][data-seq]')).toHaveText([/use S2/, /X/, /Y.*waits/]);
 });

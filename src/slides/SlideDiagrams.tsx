@@ -21,7 +21,7 @@ export interface SlideDiagramsProps extends SlideDisplay {
 }
 
 /** A phone has no room for more lanes above as many rows. */
-const MAX_STACKED_SERVERS = 5;
+const MAX_STACKED_SERVERS = 6;
 
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
@@ -58,7 +58,7 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
           <SlideTimelineWithLog {...display} />
         ) : (
           <>
-            {hasTimeline && <SlideTimeline {...display} />}
+            {hasTimeline && <SlideTimeline {...display} hidesRoles={hasLog} />}
             {hasLog && (logReplacement ?? <SlideLog {...display} options={drawn} />)}
           </>
         )}
@@ -68,8 +68,15 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
   );
 }
 
-function SlideTimeline(display: SlideDisplay): ReactNode {
-  return <PresentationTimeline model={useSlideTimeline(display)} />;
+/** Above a log, which names the acceptors, the lanes' roles would take half of a phone's width. */
+function SlideTimeline(props: SlideDisplay & { readonly hidesRoles: boolean }): ReactNode {
+  const { hidesRoles } = props;
+  const full = useSlideTimeline(props);
+  const model = useMemo(
+    () => (hidesRoles ? { ...full, lanes: full.lanes.map(({ roles: _, ...lane }) => lane) } : full),
+    [full, hidesRoles],
+  );
+  return <PresentationTimeline model={model} />;
 }
 
 function SlideLog(display: SlideDisplay): ReactNode {

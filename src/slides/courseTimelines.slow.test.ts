@@ -198,5 +198,9 @@ test('the lanes of a reconfiguration name the roles, as they change', () => {
     'acceptor',
     'spare',
   ]);
-  expect(roles.at(-1).at(-1)).toBe('acceptor');
+  // S6 is an acceptor as soon as slot 1 is applied, before any message reaches it.
+  expect(roles.map((lanes) => lanes.at(-1))).toEqual([
+    ...Array(3).fill('spare'),
+    ...Array(3).fill('acceptor'),
+  ]);
 });

@@ -117,7 +117,7 @@ function createHeardField({ label, name }: LogMarker, servers: number): FieldDef
     id: 'heard',
     heading: `${label} heard from`,
     subheadings: Array.from({ length: servers }, (_, i) => formatAddress(i + 1)),
-    shortHeading: 'heard',
+    shortHeading: `${label} heard`,
     accessibleName: `${name} values heard`,
     description: `The latest ${name} value that this server has heard from each server`,
     inlineWidth: servers * getTextWidth('S2: 0 '),

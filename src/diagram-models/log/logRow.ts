@@ -4,6 +4,7 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { LogRowView, ServerRole } from '../../paxos/viewModels';
 import type { ClusterSettings } from '../../protocol-api/settings';
 import type { Snapshot } from '../../scenario/run';
+import { getLatestConfiguration } from '../../session/queries/configurations';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { getServerRoles } from '../../session/queries/serverRoles';
 import { getServerContext } from '../../session/queries/serverView';
@@ -17,6 +18,14 @@ interface LogRowOptions {
 
 const holdsLog = (roles: readonly ServerRole[]): boolean => roles.some((role) => role !== 'leader');
 
+/** A spare is an acceptor once a configuration names it, although it starts that role only when a leader asks. */
+function getListedRoles(snapshot: Snapshot, server: Address): readonly ServerRole[] {
+  const roles = getServerRoles(snapshot, server);
+  const isNamed =
+    roles.length === 0 && getLatestConfiguration(snapshot)?.acceptors.includes(server);
+  return isNamed ? ['acceptor'] : roles;
+}
+
 export function getLogRow(
   snapshot: Snapshot,
   server: Address,
@@ -25,7 +34,7 @@ export function getLogRow(
   const { log, leader } = getPresenter(snapshot.protocol);
   const context = getServerContext(snapshot, server);
   const node = findServer(snapshot.world, server);
-  const roles = getServerRoles(snapshot, server);
+  const roles = getListedRoles(snapshot, server);
   return {
     server,
     status: context.status,

@@ -191,17 +191,15 @@ function arrange(
   const { density, maxColumns, isPhone = false, prefersSlots } = options;
   const shape = isSingleLine ? ONE_LINE : TWO_LINES;
   const rowCount = Math.max(1, model.rows.length);
-  // A change of acceptors shows only across several slots, so a phone's cells are as narrow as their values.
+  // A change of acceptors shows only across several slots, so a phone's cells are as narrow as a status.
   const isTight = isPhone && density === 'presentation' && model.membersHeading !== undefined;
   const padding = PADDING[density];
   const nameWidth = getNameWidth(model, isSingleLine, isPhone);
   const headHeight = getHeadHeight(model);
-  const widths = getCellWidths(
-    model,
-    isSingleLine,
-    isTight ? 0 : density === 'compact' ? VALUE_MARGIN : BALLOT_WIDTH,
-  );
-  const [needed, least] = widths;
+  const besideValue = density === 'compact' ? VALUE_MARGIN : BALLOT_WIDTH;
+  const [needed, narrow] = getCellWidths(model, isSingleLine, besideValue);
+  const least = isTight ? STATUS_WIDTH : narrow;
+  const widths = [needed, least] as const;
   const getWidth = (columns: number, cell: number, fields: readonly LogField[]): number =>
     2 * padding + nameWidth + columns * (cell + GAP) + getFieldsWidth(fields);
 
