@@ -102,9 +102,9 @@ const PREDICTIONS = {
   ],
   '13-change-after-window': [
     {
-      'Slot 2': firstWithNewAcceptors(2),
-      'Slot 3': firstWithNewAcceptors(3),
-      'Slot 4': firstWithNewAcceptors(4),
+      Neither: all(applied('S1', 0), applied('S2', 0)),
+      'Only S1': all(applied('S1', 1), applied('S2', 0), firstWithNewAcceptors(3)),
+      Both: all(applied('S1', 1), applied('S2', 1)),
     },
   ],
 };

@@ -202,7 +202,7 @@ export const STABLE_LEADER: CoursePart = {
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',
         'The lab folds them into one server, which waits for heartbeats to stop instead of retrying at once.',
-        'A reconfiguration takes effect WINDOW slots later, so everyone uses the same acceptors for each slot. No-ops can fill the slots in between.',
+        'A reconfiguration takes effect WINDOW slots later, so everyone uses the same acceptors for each slot.',
         'The lab never reconfigures, so it needs no WINDOW.',
       ],
       related: [

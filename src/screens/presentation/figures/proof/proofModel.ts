@@ -82,7 +82,7 @@ export function explainAttempt(ballots: readonly ProofBallot[], attempt: ProofAt
   const chosen = ballots.find(({ isChosen }) => isChosen);
   if (!chosen)
     return proposal === WANTED_VALUE
-      ? phrase`Missing ballot ${highest + 1} is safe: nothing was chosen in it, and now nothing can be.`
+      ? phrase`That is safe: ballot ${highest + 1} chose nothing, and now it never can.`
       : phrase`${proposal} is not chosen, but for all these three know, it could be.`;
   if (highest > chosen.ballot)
     return phrase`The highest vote is from ballot ${highest}, which had to adopt ${proposal} too.`;
