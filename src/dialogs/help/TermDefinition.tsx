@@ -1,17 +1,39 @@
+import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { usePhraseFormatter } from '../../page/hooks/useVocabulary';
+import { createHash } from '../../page/url/urlOptions';
 import { toPhrase } from '../../paxos/phrase';
+import { COURSE_LESSONS } from '../../scenario/course/course';
 import type { GlossaryEntry } from '../../scenario/course/glossary';
 import './glossary.css';
 
+interface TermDefinitionProps {
+  readonly entry: GlossaryEntry;
+  readonly linksToLesson?: boolean;
+}
+
 /** A term with its definition, its synonyms and the lesson that teaches it. */
-export function TermDefinition({ entry }: { readonly entry: GlossaryEntry }) {
+export function TermDefinition({ entry, linksToLesson = false }: TermDefinitionProps) {
+  // Following a link within an embed would replace the embedded slides.
+  const target = useEmbeddedIn() === null ? undefined : '_blank';
   const text = usePhraseFormatter();
   const { term, definition, synonyms, lesson } = entry;
+  const name = `Lesson\u00a0${lesson}`;
   return (
     <span className="term-definition">
       <dfn>{text(toPhrase(term))}</dfn>: {text(toPhrase(definition))}{' '}
       <span className="term-details">
-        {synonyms && `Also: ${synonyms.join(', ')}. `}Lesson&nbsp;{lesson}.
+        {synonyms && `Also: ${synonyms.join(', ')}. `}
+        {linksToLesson ? (
+          <a
+            href={createHash('stage', [`scenario=${COURSE_LESSONS[lesson - 1]?.id}`])}
+            target={target}
+          >
+            {name}
+          </a>
+        ) : (
+          name
+        )}
+        .
       </span>
     </span>
   );

@@ -81,7 +81,7 @@ function DefinitionCard({ match, anchor, onClose }: OpenTerm & { onClose(): void
       role="note"
       style={{ top: anchor.bottom, left: `min(${anchor.left}px, 100vw - var(--width) - 16px)` }}
     >
-      <TermDefinition entry={match.entry} />
+      <TermDefinition entry={match.entry} linksToLesson />
     </span>
   );
 }

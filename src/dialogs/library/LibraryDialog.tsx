@@ -12,7 +12,7 @@ import { useCourseProgress } from '../../page/course/useCourseProgress';
 import { useSessionPart } from '../../page/hooks/useSession';
 import type { LibraryMode } from '../../page/layout';
 import type { CatalogueEntry } from '../../page/scenarios/loadScenario';
-import { COURSE_LESSONS, findLesson } from '../../scenario/course/course';
+import { COURSE_LESSONS, findLesson, TOUR_ID } from '../../scenario/course/course';
 import { Dialog } from '../../ui/Dialog';
 import { useMediaQuery } from '../../ui/useMediaQuery';
 import { TermDefinition } from '../help/TermDefinition';
@@ -59,7 +59,7 @@ export function LibraryDialog({ from, onClose }: { readonly from: LibraryMode; o
   }, [from]);
 
   function choose({ id }: CatalogueEntry): void {
-    if (findLesson(id)) void openInView(id, 'stage');
+    if (findLesson(id) || id === TOUR_ID) void openInView(id, 'stage');
     else {
       addRecentScenario(id);
       void openById(id);

@@ -32,10 +32,11 @@ describe('the library', () => {
   });
 });
 
-test('Search lists the course and then the library', () => {
+test('Search lists the tour, the course and then the library', () => {
   expect(idsOf(getAllSections(catalogue, []))).toEqual([
+    'tour',
     ...COURSE_LESSONS.map(({ id }) => id),
-    ...idsOf(getLibrarySections(catalogue)),
+    ...idsOf(getLibrarySections(catalogue)).filter((id) => id !== 'tour'),
   ]);
 });
 
@@ -78,6 +79,10 @@ describe('search', () => {
     ['byzantine', 14],
   ])('for "%s" leads to lesson %i first', (text, number) => {
     expect(findLesson(search(text)[0])?.number).toBe(number);
+  });
+
+  test.each(['tour', 'ten minutes', 'introduction'])('for "%s" leads to the tour first', (text) => {
+    expect(search(text)[0]).toBe('tour');
   });
 
   test('finds a term that only a caption uses, by its synonym', () => {

@@ -5,6 +5,7 @@ import {
   formatPartTitle,
   listTexts,
   type NumberedLesson,
+  TOUR_ID,
 } from '../../scenario/course/course';
 import { listTerms } from '../../scenario/course/findTerms';
 import { UNLISTED_IDS } from '../../scenario/course/unlisted';
@@ -13,7 +14,7 @@ import type { CatalogueEntry } from '../scenarios/loadScenario';
 import { parseQuery, type SearchEntry, scoreEntry, splitWords } from './searchQuery';
 
 /** A search for a category's name lists its sections. */
-type CatalogueCategory = 'Course' | 'Recent' | 'More scenarios' | 'Bugs' | 'Lab tests';
+type CatalogueCategory = 'Tour' | 'Course' | 'Recent' | 'More scenarios' | 'Bugs' | 'Lab tests';
 
 /** A group of lessons or scenarios under one heading. */
 export interface CatalogueSection {
@@ -64,8 +65,10 @@ function toLessonEntry(lesson: NumberedLesson, catalogue: readonly CatalogueEntr
 export function getLibrarySections(catalogue: readonly CatalogueEntry[]): CatalogueSection[] {
   const listed = catalogue.filter(({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id));
   const tests = listed.filter(({ id }) => /^(mit-|dslabs)/.test(id));
-  const others = listed.filter((entry) => !entry.breaks && !tests.includes(entry));
+  const tour = findEntries(listed, [TOUR_ID]);
+  const others = listed.filter((entry) => !entry.breaks && ![...tour, ...tests].includes(entry));
   const sections: CatalogueSection[] = [
+    { category: 'Tour', title: 'Tour', entries: tour },
     { category: 'More scenarios', title: 'More scenarios', entries: others },
     ...Object.entries(BUG_SECTION_TITLES).map(([impact, title]) => ({
       category: 'Bugs' as const,
@@ -96,7 +99,12 @@ export function getAllSections(
     title: 'Recent',
     entries: findEntries(listed, recent),
   };
-  return [...(top.entries.length > 0 ? [top] : []), ...getCourseSections(catalogue), ...library];
+  return [
+    ...(top.entries.length > 0 ? [top] : []),
+    ...library.filter(({ category }) => category === 'Tour'),
+    ...getCourseSections(catalogue),
+    ...library.filter(({ category }) => category !== 'Tour'),
+  ];
 }
 
 /** The lessons and listed scenarios that match the text, the best first in each section. */

@@ -11,6 +11,9 @@ export const COURSE_PARTS: readonly CoursePart[] = [
   BEYOND_PAXOS,
 ];
 
+/** The scenario that shows the main ideas in one run. It is not a lesson of the course. */
+export const TOUR_ID = 'tour';
+
 /** The slides of a lesson, as they are now or as a release had them. */
 export interface LessonVersion extends LessonContent {
   /** Its name in playlists, embeds and progress: its first scenario that no earlier version has. */

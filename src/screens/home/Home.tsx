@@ -7,6 +7,8 @@ import { useContinue } from '../../page/course/useContinue';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { createHash } from '../../page/url/urlOptions';
+import { TOUR_ID } from '../../scenario/course/course';
+import { onPlainClick } from '../../ui/onPlainClick';
 import { CourseMap } from './CourseMap';
 import { LiveCluster } from './LiveCluster';
 import { createLiveRun } from './liveRun';
@@ -66,6 +68,13 @@ export function Home(): ReactElement {
               >
                 Open the sandbox
               </button>
+              <a
+                className="button button-large"
+                href={createHash('stage', [`scenario=${TOUR_ID}`])}
+                onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
+              >
+                Paxos in ten minutes
+              </a>
             </div>
             <small id="hero-note">
               {place?.description ?? 'For students and lecturers. Runs in your browser.'}

@@ -2,8 +2,8 @@ import { ArrowRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useReturnToLesson } from '../../page/course/useReturnToLesson';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
-import { useSessionPart } from '../../page/hooks/useSession';
-import { findLesson, findNextLesson } from '../../scenario/course/course';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { findLesson, findNextLesson, TOUR_ID } from '../../scenario/course/course';
 import { useIsLessonOver } from './useIsLessonOver';
 import './presentationNext.css';
 
@@ -56,6 +56,7 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const { goToSlide } = useSessionPart('lessonPlayer');
   const playlist = useStore(useSessionPart('order'));
   const isEmbedded = useEmbeddedIn() !== null;
+  const isTour = useSession(({ scenarioId }) => scenarioId === TOUR_ID);
   const wayBack = useReturnToLesson('link');
 
   const restart: NextOption = { label: 'From the beginning', go: () => goToSlide(0) };
@@ -65,6 +66,8 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
     go: () => showHome('course'),
   };
   if (wayBack) return [wayBack, all];
+  if (!playlist && isTour)
+    return [{ label: 'Continue in the sandbox', go: () => layout.setState({ view: 'sandbox' }) }];
   if (!playlist)
     return [all, { label: 'Library', go: () => layout.setState({ libraryMode: 'library' }) }];
   const lesson = findLesson(playlist.lesson);
