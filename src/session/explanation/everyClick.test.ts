@@ -147,7 +147,7 @@ function improvise(protocol, seed) {
     if (/^C\d gets a reply/.test(caption) && run.state().trace.actions.length === 0) continue;
     expect(
       findFalseSentences(caption, observeRun(run, getUndisturbedAt)),
-      `seed ${seed}, round ${round}: ${caption} ${JSON.stringify(run.session.record.externalEvents())}`,
+      `seed ${seed}, round ${round}: ${caption}`,
     ).toEqual([]);
     captions.push(caption);
   }

@@ -79,7 +79,14 @@ function findSubject(
 ): Subject {
   const start = Math.min(...routes.map(({ first }) => first.sentEventIndex));
   const end = routes[0]?.endedAt ?? -1;
-  const actions = selectActions(recent.actions, start, end);
+  // A long request may have begun before the recent messages, and so may the faults that it met.
+  const calls = routes.map(({ value, first }) =>
+    recent.trace.requests.findLast(
+      (one) => one.value === value && one.eventIndex <= first.sentEventIndex,
+    ),
+  );
+  const calledAt = Math.min(start, ...calls.map((call) => call?.eventIndex ?? start));
+  const actions = selectActions(recent.actions, calledAt, end);
   const firstAction = actions[0]?.eventIndex ?? Infinity;
   const findElection = (after: number): Messages =>
     showsElections ? selectElection(recent.messages, after) : [];
