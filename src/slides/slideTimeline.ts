@@ -22,7 +22,6 @@ import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 /** More than fit on a slide, even without labels. */
 const MAX_MESSAGES = 60;
 const MAX_PAST_MESSAGES = 24;
-const MAX_OLD_IN_FLIGHT = 12;
 
 /** The log shows each server's state in a slot. */
 const NOTES_BESIDE_LOG: readonly NoteKind[] = [
@@ -155,7 +154,6 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
   const stores = point?.flatMap((one) => ('part' in one && one.part === 'store' ? one.server : []));
   const pointedChoices = point?.flatMap((one) => ('chosen' in one ? one.chosen : []));
   return {
-    maxInFlight: MAX_OLD_IN_FLIGHT,
     idleClients: snapshot.world.clerks
       .map(({ address }) => address)
       .filter((id) => isIdleClient(id, slide)),
@@ -172,7 +170,6 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
     timers: timers === 'fired' ? 'brief' : timers === 'all' ? 'all strong' : 'normal',
     isBesideLog,
     ...(isBesideLog && { noteKinds: NOTES_BESIDE_LOG }),
-    notesQuietEvents: true,
     notesMissedHeartbeats: timers !== 'none',
     hiddenSlots: [...options.hiddenMessages, ...options.paleMessages].flatMap(({ seq, ...rest }) =>
       seq !== undefined && Object.keys(rest).length === 0 ? seq : [],

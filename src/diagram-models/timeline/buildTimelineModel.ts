@@ -68,6 +68,8 @@ interface Timeline extends TimelineSource, LabelContext, ReturnType<typeof getVi
   isInWindow(step: number): boolean;
 }
 
+/** Of messages in flight from before the window, so many are drawn. */
+const MAX_OLD_IN_FLIGHT = 12;
 const MAX_NETWORK_CHANGES = 30;
 /** Further clients share one lane. */
 const MAX_CLIENT_LANES = 3;
@@ -122,14 +124,14 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
   const style = { ...DEFAULT_STYLE, ...options.style };
   const pinned = new Set(options.pinned);
   const visible = getVisibleEvents(trace, records.eventAt, filter, options);
-  const inFlight = lastStep === eventIndex ? snapshot.world.wires.slice(-style.maxInFlight) : [];
+  const inFlight = lastStep === eventIndex ? snapshot.world.wires.slice(-MAX_OLD_IN_FLIGHT) : [];
   const lookUp = (id: number): TracedMessage | [] => trace.messages[id - 1] ?? [];
   const candidates = new Set([
     ...visible.messages,
     ...inFlight.flatMap(({ id }) => lookUp(id)).filter((one) => matchesFilter(one, filter)),
     ...[...pinned].flatMap(lookUp),
   ]);
-  if (style.drawsReplies && !visible.isSampled)
+  if (!visible.isSampled)
     for (const one of findHiddenReplies(trace, candidates, visible.firstStep, lastStep, filter))
       candidates.add(one);
   return {
@@ -231,9 +233,10 @@ function buildNotes(
 ): TimelineNote[] {
   const { records, snapshot, options, style, focusStep, drawn, marks, pinned } = timeline;
   const { lastStep, filter } = options;
-  const quiet = style.notesQuietEvents
-    ? range(Math.max(focusStep, lastStep - MAX_DESCRIBED_STEPS / 2), lastStep + 1)
-    : [];
+  const quiet =
+    style.notesEverything && options.focusStep !== undefined
+      ? range(Math.max(focusStep, lastStep - MAX_DESCRIBED_STEPS / 2), lastStep + 1)
+      : [];
   const steps = [
     ...new Set([...getArrowSteps(arrows), ...marks.map((mark) => mark.eventIndex), ...quiet]),
   ]
@@ -244,7 +247,7 @@ function buildNotes(
     (one) =>
       pinned.has(one.id) ||
       timeline.getEmphasis(one) !== 'pale' ||
-      (style.notesPast && (one.endEventIndex ?? 0) < focusStep),
+      (style.notesEverything && (one.endEventIndex ?? 0) < focusStep),
   );
   function hasCause(step: number): boolean {
     const event = records.eventAt(step);
@@ -271,7 +274,7 @@ function buildNotes(
       ({ kind, server, eventIndex: step }) =>
         (kind === 'lead' || !expiries.has(step)) &&
         (kind !== 'stepDown' ||
-          style.notesQuietEvents ||
+          style.notesEverything ||
           isProposerInFocus(server) ||
           hasStrongCause(step)) &&
         (kind !== 'missedHeartbeat' || style.notesMissedHeartbeats),

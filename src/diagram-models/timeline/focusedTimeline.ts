@@ -44,8 +44,7 @@ const STYLE: Partial<TimelineStyle> = {
   timers: 'brief',
   namesHoles: true,
   isBesideLog: true,
-  notesPast: false,
-  drawsReplies: true,
+  notesEverything: false,
 };
 
 /** The timeline of the sandbox and Home: what mattered is labelled, and the rest is pale. */

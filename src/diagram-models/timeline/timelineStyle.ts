@@ -11,14 +11,10 @@ export type NoteKind = 'status' | 'decision' | 'proposal' | 'chosen' | 'slot' | 
 
 /** How much a timeline says about the messages that it draws. */
 export interface TimelineStyle {
-  /** Of messages in flight from before the window, so many are drawn. */
-  readonly maxInFlight: number;
   /** These clients get a lane only if they have a message. */
   readonly idleClients: readonly Address[];
   /** What follows a server's name. */
   readonly laneRoles: Readonly<Record<Address, string>>;
-  /** Draws clients' retries and the replies to drawn messages, even if the filter hides them as routine. */
-  readonly drawsReplies: boolean;
   /** Draws the cross of a lost message as early as it can have been lost. */
   readonly shortensDrops: boolean;
   /** `first violation` explains only that one. `network` leaves out violations and bugs. */
@@ -45,10 +41,11 @@ export interface TimelineStyle {
   /** Notes leave to the log what it shows. */
   readonly isBesideLog: boolean;
   readonly noteKinds: readonly NoteKind[];
-  /** Whether messages from before the focus cause notes although they are pale. */
-  readonly notesPast: boolean;
-  /** Also notes what the focus changed without a message, and the preemption of a pale round. */
-  readonly notesQuietEvents: boolean;
+  /**
+   * Notes every change in view: also those that pale messages from before the focus caused, those that
+   * the focus made without a message, and the preemption of a pale round.
+   */
+  readonly notesEverything: boolean;
   readonly notesMissedHeartbeats: boolean;
   /** Slots that get no notes. */
   readonly hiddenSlots: readonly number[];
@@ -63,10 +60,8 @@ export interface TimelineStyle {
 }
 
 export const DEFAULT_STYLE: TimelineStyle = {
-  maxInFlight: 100,
   idleClients: [],
   laneRoles: {},
-  drawsReplies: false,
   shortensDrops: false,
   markers: 'all',
   hasFootnote: true,
@@ -80,8 +75,7 @@ export const DEFAULT_STYLE: TimelineStyle = {
   namesHoles: false,
   isBesideLog: false,
   noteKinds: ['status', 'decision', 'proposal', 'chosen', 'slot', 'progress'],
-  notesPast: true,
-  notesQuietEvents: false,
+  notesEverything: true,
   notesMissedHeartbeats: true,
   hiddenSlots: [],
   explainsChoices: false,
