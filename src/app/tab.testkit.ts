@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
 import { browserLayoutStorage } from '../page/browser';
 import { fakeDrafts, fakeHistory } from '../page/browser.testkit';
-import type { BrowserHistory } from '../page/url/navigation';
+import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
 import { parseUrlOptions } from '../page/url/urlHash';
 import { getFigureStep } from '../session/playlist/playlistPlayer';
 import {
@@ -22,6 +22,20 @@ export function openTab(hash: string): Promise<Tab> {
 export async function reload(tab: Tab): Promise<Tab> {
   await tab.rest();
   return loadPage(tab.history, 'reload');
+}
+
+/** Reloads a tab that another release left in this state. */
+export function reopenTab(left: {
+  hash: string;
+  historyState: HistoryEntry;
+  localStorage: Record<string, string>;
+  sessionStorage: Record<string, string>;
+}): Promise<Tab> {
+  for (const name of ['localStorage', 'sessionStorage'] as const)
+    for (const [key, value] of Object.entries(left[name])) window[name].setItem(key, value);
+  const history = fakeHistory('');
+  history.replace(left.hash, left.historyState);
+  return loadPage(history, 'reload');
 }
 
 /** What a reload would show. The tab and the storage stay as they are. */

@@ -8,6 +8,7 @@ import { runCli, runCliJson } from './runCli.testkit';
 const earlier = (name: string): string => `fixtures/releases/db9fe73e/commands/${name}`;
 const later = (name: string): string => `fixtures/releases/53b30a10/commands/${name}`;
 const from1e9776b0 = (name: string): string => `fixtures/releases/1e9776b0/commands/${name}`;
+const fromD78ffbb9 = (name: string): string => `fixtures/releases/d78ffbb9/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -23,6 +24,8 @@ const SENTENCES = [
   'readSummary',
   'cause',
   'exception',
+  'problem',
+  'advice',
 ];
 
 /** The recorded commands ran in their own folder. Windows may write either separator. */
@@ -123,6 +126,9 @@ test.each([
     [from1e9776b0(`${name}.${extension}`)],
     status,
   ]),
+  ...Object.entries({ 'all-votes-wrong-pick': 1, 'first-leader': 0, 'new-acceptor': 3 }).map(
+    ([name, status]) => ['check', fromD78ffbb9(name), [fromD78ffbb9(`${name}.jsonl`)], status],
+  ),
 ])('%s gives the same result for %s', async (command, name, args, status) => {
   expect(await runCliJson(command, ...args)).toMatchObject({
     status,

@@ -5,10 +5,12 @@ import attempts from '../../../fixtures/releases/2e93b16/attempts.json';
 import items from '../../../fixtures/releases/2e93b16/items.json';
 import slideKeys from '../../../fixtures/releases/53b30a10/commands/slide-keys.json';
 import items53b30a10 from '../../../fixtures/releases/53b30a10/items.json';
+import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
 import laterItems from '../../../fixtures/releases/db9fe73e/items.json';
 import places from '../../../fixtures/releases/lesson-links.json';
 import { browserSessionStorage } from '../../app/browserSessionStorage';
 import { openTestPage } from '../../app/createPageSession.testkit';
+import { reopenTab } from '../../app/tab.testkit';
 import { runCliJson } from '../../cli/runCli.testkit';
 import { findProblem } from '../../practice/problems';
 import { formatTable } from '../../practice/table';
@@ -26,8 +28,11 @@ import { browserLayoutStorage, browserPreferenceStorage } from '../browser';
 import { fakeDrafts } from '../browser.testkit';
 import { findPlaceToContinue } from '../course/coursePlace';
 import { getLessonProgress } from '../course/courseProgress';
+import { findPlaylistToContinue } from '../course/playlistProgress';
+import { findWayToSlide } from '../course/wayBack';
 import { loadScenarioFromText } from '../scenarios/loadScenario';
 import { getFullPageHash, getSlidesOption } from '../url/embedOptions';
+import { createPlace } from '../url/place';
 
 type Page = Awaited<ReturnType<typeof openTestPage>>;
 
@@ -228,11 +233,14 @@ describe('a playlist that names its figures', () => {
   });
 });
 
-test.each(items1e9776b0.lessonLinks)('a link from 1e9776b0 opens $shows', async (place) => {
-  const page = await openLink(place.hash);
-  expect(describePosition(page)).toBe(place.position);
-  if (place.lesson) expectPlace(page, place);
-});
+test.each([...items1e9776b0.lessonLinks, ...itemsD78ffbb9.slideLinks])(
+  'a link to a slide opens $shows',
+  async (place) => {
+    const page = await openLink(place.hash);
+    expect(describePosition(page)).toBe(place.position);
+    if (place.lesson) expectPlace(page, place);
+  },
+);
 
 test('the drawing keys of a slide keep their meaning', () => {
   const { scenario } = loadScenarioFromText(JSON.stringify(slideKeys));
@@ -302,6 +310,28 @@ describe('local storage', () => {
     const place = items1e9776b0.lessonLinks.find(({ lesson }) => lesson === 8);
     expectPlace(page, place);
     expect(describePosition(page)).toBe(place.position);
+  });
+
+  test('from d78ffbb9 continues its playlist, which is a draft', async () => {
+    const { session } = await openWithStorage('view=home', itemsD78ffbb9.localStorage);
+    const { all } = session.drafts.store.getState();
+    expect(all).toMatchObject([{ title: 'Week 5: a draft', slides: 91 }]);
+    await session.screens.goTo(createPlace({ view: 'stage', deck: findPlaylistToContinue(all) }));
+    const { at, slides, draftId } = session.order.getState();
+    expect([at, slides.length, draftId]).toEqual([1, 91, all[0].id]);
+    expect(slides[at]).toMatchObject({ heading: 'Plan for today' });
+  });
+
+  test('from d78ffbb9 keeps a tab in the sandbox, and its way back to the slide', async () => {
+    const tab = await reopenTab(itemsD78ffbb9.tabInSandbox);
+    const { screens } = tab.session;
+    expect(tab.shown()).toMatchObject({ view: 'sandbox', eventIndex: 31 });
+    const { label, place } = findWayToSlide(screens.wayBack.getState(), null);
+    expect(label).toBe('Back to slide 10');
+    await screens.goTo(place);
+    const link = itemsD78ffbb9.slideLinks.find(({ hash }) => hash.endsWith('min&slide=10'));
+    expectPlace(tab, link);
+    expect(describePosition(tab)).toBe(link.position);
   });
 
   test('keeps the slide to continue from, the answers in Practice and the sandbox', async () => {

@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import released from '../../../fixtures/releases/2e93b16/lessons.json';
 import addedIn53b30a10 from '../../../fixtures/releases/53b30a10/lessons.json';
+import itemsD78ffbb9 from '../../../fixtures/releases/d78ffbb9/items.json';
+import addedInD78ffbb9 from '../../../fixtures/releases/d78ffbb9/lessons.json';
 import addedInDb9fe73e from '../../../fixtures/releases/db9fe73e/lessons.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
@@ -41,16 +43,16 @@ describe.each(Object.entries(released))('%s', (lesson, runs) => {
   });
 });
 
-describe.each(Object.entries({ ...addedInDb9fe73e, ...addedIn53b30a10 }))(
+const describeSlides = ({ session, state }): string[] =>
+  session.order.getState().slides.map((slide, i) => {
+    if (!isRunSlide(slide)) return slide.kind;
+    session.lessonPlayer.goToSlide(i);
+    return `${slide.id} ${state().eventIndex}:${shortenDigest(digestSnapshot(state().snapshot))}`;
+  });
+
+describe.each(Object.entries({ ...addedInDb9fe73e, ...addedIn53b30a10, ...addedInD78ffbb9 }))(
   '%s',
   (lesson, slides) => {
-    const describeSlides = ({ session, state }): string[] =>
-      session.order.getState().slides.map((slide, i) => {
-        if (!isRunSlide(slide)) return slide.kind;
-        session.lessonPlayer.goToSlide(i);
-        return `${slide.id} ${state().eventIndex}:${shortenDigest(digestSnapshot(state().snapshot))}`;
-      });
-
     test('a playlist shows the same points of the same runs', async () => {
       const page = await openTestPage('view=stage', STILL);
       const playlist = { format: 'paxoscope-order/1', title: 'Lecture', beats: [{ lesson }] };
@@ -66,5 +68,12 @@ describe.each(Object.entries({ ...addedInDb9fe73e, ...addedIn53b30a10 }))(
       await openEmbed(page.session, range);
       expect(describeSlides(page)).toEqual(expected);
     });
+  },
+);
+
+test.each(Object.entries(itemsD78ffbb9.playlists))(
+  'the ready-made playlist %s keeps its slides',
+  async (name, slides) => {
+    expect(describeSlides(await openTestPage(`playlist=${name}`, STILL))).toEqual(slides);
   },
 );

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
+import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { digestScenario, digestSnapshot } from '../../scenario/sharing/digests';
 import { microsToMs } from '../../sim/time';
 
-const released = [...earlier, ...from53b30a10, ...from1e9776b0];
+const released = [...earlier, ...from53b30a10, ...from1e9776b0, ...fromD78ffbb9];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
 const SESSIONS = released.flatMap(({ session, ...kept }) =>
