@@ -6,8 +6,10 @@ import { getViolationKind } from '../trace-import/verdict/violationKinds';
 import type { CheckLine, RunLine } from './checkTraceFiles';
 import { escapeControls } from './escapeControls';
 
-const getLeadingViolation = ({ violations }: RunLine): ReportedViolation | undefined =>
-  violations.find(({ exception }) => exception === null) ?? violations[0];
+const isLeading = (
+  { leadingFinding }: RunLine,
+  { property, traceLine }: ReportedViolation,
+): boolean => leadingFinding?.property === property && leadingFinding.traceLine === traceLine;
 
 const formatViolation = ({ file, line, property, message }: ReportedViolation): string =>
   `${file}:${line}: ${property}: ${message}`;
@@ -15,12 +17,11 @@ const formatViolation = ({ file, line, property, message }: ReportedViolation): 
 /** The line for standard output. Scripts rely on its first fields. */
 export function formatCheckLine(line: CheckLine): string {
   if (line.verdict === 'invalid') return `invalid  ${line.file}  ${line.message}`;
-  const { verdict, run, title, summary, testResult } = line;
-  const leading = getLeadingViolation(line);
+  const { verdict, run, title, summary, leadingFinding, testResult } = line;
   return [
     verdict,
     `run ${run}${title === null ? '' : ` (${title})`}`,
-    leading ? formatViolation(leading) : summary,
+    verdict === 'violation' && leadingFinding ? formatViolation(leadingFinding) : summary,
     ...(testResult ? [`[test ${testResult}]`] : []),
   ].join('  ');
 }
@@ -31,7 +32,7 @@ function formatExplanation(line: RunLine): string[] {
   const { title, rule, exception, cause, lesson } = explanation;
   const harm = violations.find((it) => getViolationKind(it) === 'outcome');
   // The leading violation is already on standard output.
-  const isLater = harm && harm !== getLeadingViolation(line);
+  const isLater = harm && !isLeading(line, harm);
   return [
     isLater ? `${title}: ${harm.file}:${harm.line}: ${harm.message}` : `${title}.`,
     `${isLater ? VIOLATION_TITLES.rule : 'The rule'}: ${rule}${exception ? ` ${exception}` : ''}`,
@@ -45,7 +46,7 @@ function listCheckDetails(line: CheckLine): string[] {
   if (line.verdict === 'invalid') return [];
   const { violations, reasons, checkSummary, assumptions, notes } = line;
   const others = violations
-    .filter((it) => it !== getLeadingViolation(line))
+    .filter((it) => !isLeading(line, it))
     .map((it) => `${it.property} (${it.file}:${it.line})`);
   const details = [
     ...reasons.flatMap(({ problem, advice }, i) => [i > 0 && problem, `Next: ${advice}`]),

@@ -145,10 +145,14 @@ describe('nodes with different roles', () => {
   });
 
   test('--acceptors replaces the cluster line, and points out votes that no longer count', async () => {
-    expect(await check(fixture('one-promise.jsonl'), '--acceptors', '1')).toMatchObject({
+    expect(await check(fixture('counts-outsider.jsonl'), '--acceptors', '2')).toMatchObject({
       status: 3,
-      lines: [expect.stringContaining('S2 votes on line 4, but the declared acceptors are S1,')],
+      lines: [
+        expect.stringContaining('S4 votes on line 5, but the declared acceptors are S1 and S2,'),
+      ],
     });
+    expect((await check(fixture('one-promise.jsonl'))).status).toBe(1);
+    expect((await check(fixture('one-promise.jsonl'), '--acceptors', '1')).status).toBe(0);
   });
 
   test.each([

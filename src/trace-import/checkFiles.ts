@@ -1,8 +1,11 @@
 import { importTraceFiles } from './importTrace';
 import { LINE_RULE_PRESETS } from './lines/lineRulePresets';
-import { parseEntriesWithRules, parseLineRules } from './lines/lineRules';
+import { parseLineRules } from './lines/lineRules';
 import { mayHoldJson, type TextFile } from './lines/logEntries';
 import { type PatternGuard, probePatterns } from './lines/patternGuard';
+import { parseEntriesWithRules } from './lines/readLines';
+import { findSuspectLines } from './lines/suspectLines';
+import { isDslabsLog } from './lines/testOutput';
 import { type DeclaredAcceptors, parseAcceptorList } from './runs/declaredCluster';
 import { type ImportedRun, type ImportResult, parseLogFiles } from './runs/parseLog';
 import { MAX_IMPORTED_PEERS } from './runs/peers';
@@ -43,6 +46,33 @@ export function checkFiles(
   options: CheckOptions,
   guard: PatternGuard,
 ): CheckOutcome {
+  const outcome = checkAsWritten(files, options, guard);
+  if (
+    outcome.type !== 'checked' ||
+    !outcome.patterns ||
+    outcome.log.verdict.verdict !== 'violation'
+  )
+    return outcome;
+  const marked = files.map((file, i) => markSuspectLines(file, i, outcome.log));
+  if (marked.every(({ suspectLines }) => !suspectLines?.length)) return outcome;
+  return checkAsWritten(marked, { ...options, patterns: outcome.patterns }, guard);
+}
+
+/** A violation has to stand without the lines of its run that may be damaged. */
+function markSuspectLines(file: TextFile, index: number, log: CheckedLog): TextFile {
+  if (!isDslabsLog(file.text)) return file;
+  const before = log.files[index]?.before ?? 0;
+  const accused = log.runs.filter(({ checkResult }) => checkResult.violations.length > 0);
+  const isAccused = (line: number) =>
+    accused.some(({ trace }) => trace.steps.some((step) => step.line === line + before));
+  return { ...file, suspectLines: findSuspectLines(file.text).filter(isAccused) };
+}
+
+function checkAsWritten(
+  files: readonly TextFile[],
+  options: CheckOptions,
+  guard: PatternGuard,
+): CheckOutcome {
   const acceptors = parseAcceptorList(options.acceptors ?? '');
   if (options.acceptors !== undefined && acceptors === null) {
     const reason = `--acceptors: expected peers such as 2,3,4, or their number, 1 to ${MAX_IMPORTED_PEERS}`;
@@ -72,7 +102,9 @@ export function parseFilesWithPatterns(
 ): ImportResult {
   probePatterns(files, patterns, guard);
   const rules = parseLineRules(patterns);
-  return parseLogFiles(files, (text) => parseEntriesWithRules(text, rules), 'some', acceptors);
+  const read = (text: string, suspectLines?: readonly number[]) =>
+    parseEntriesWithRules(text, rules, suspectLines);
+  return parseLogFiles(files, read, 'some', acceptors);
 }
 
 interface ParsedFiles {

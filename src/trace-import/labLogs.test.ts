@@ -7,6 +7,7 @@ import { setMessageKind } from './lines/lineRules';
 // with a similar log that has a real bug.
 
 const fixture = (name) => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
+const HEADER = 'TEST 1: One client [RUN] (5pts)';
 const rowsOf = (name) => fixture(name).trimEnd().split('\n');
 const toText = (lines) =>
   `${lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line))).join('\n')}\n`;
@@ -751,7 +752,7 @@ describe('DSLabs', () => {
       'client1',
       'PaxosReply(result=AMOResult(result=KVStore.PutOk(), number=9))',
     );
-    expect(check([...rows, unmatched]).runs[0].notes).toEqual([
+    expect(check([HEADER, ...rows, unmatched]).runs[0].notes).toEqual([
       expect.stringContaining('were not checked'),
     ]);
   });
@@ -764,7 +765,7 @@ describe('DSLabs', () => {
       '\tat app//dslabs.paxos.PaxosTest.test02Basic(PaxosTest.java:405)',
       '[FINER  ] [2026-03-01 10:00:00] [java.io.serialization] Builtin factory: null -> new: null',
     ].flatMap(repeated);
-    expect(check([...rows, ...noise]).runs).toMatchObject([{ verdict: 'ok', notes: [] }]);
+    expect(check([HEADER, ...rows, ...noise]).runs).toMatchObject([{ verdict: 'ok', notes: [] }]);
     const broken = repeated(`${PREFIX} MessageSend(server1 -> server2, P2a(log=`);
     expect(outcomeOf([...rows, ...broken])).toEqual(['not-understood']);
   });

@@ -41,7 +41,7 @@ const DECIDED = [
 
 test.each([
   ['all-votes.jsonl', OK],
-  ['all-votes-dslabs.log', OK],
+  ['all-votes-dslabs.log', { verdict: 'ok', notes: [expect.stringContaining('test’s header')] }],
   ['all-votes-decided.jsonl', OK],
   ['all-votes-wrong-pick.jsonl', violates('SD-P2c', 10)],
   ['letters-missed.jsonl', violates('SD-accept-guard', 7)],

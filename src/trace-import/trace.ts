@@ -17,6 +17,8 @@ export interface ImportedTrace {
   readonly peers: number;
   readonly voters: TraceAcceptors;
   readonly shows: TraceCompleteness;
+  /** Every message between two peers is logged, though what a peer does for itself may not be. */
+  readonly hasAllMessages?: boolean;
   /**
    * The trace was merged from several clocks, so the order between different peers' lines is
    * unreliable.
@@ -60,6 +62,8 @@ export interface TraceAcceptors {
   readonly haveOwnRole?: boolean;
   /** Peers that neither reply nor are asked. Whether or not they are listed, that may be wrong. */
   readonly idle?: readonly Address[];
+  /** Other peers vote too, but no decision needs them, so the declaration is relied on. */
+  readonly haveSpareVotes?: boolean;
 }
 
 /**
@@ -132,6 +136,16 @@ export interface ImportedStep {
    * promise does not say.
    */
   readonly cleared: number | null;
+  /** The log entries in the message that its peer had not sent or received before. */
+  readonly entries?: readonly CarriedEntry[];
+}
+
+/** A part is null if it could not be read. */
+export interface CarriedEntry {
+  readonly position: number | null;
+  readonly ballot: ImportedBallot | null;
+  readonly value: Value | null;
+  readonly isDecided: boolean;
 }
 
 export interface ReportedVote {
@@ -208,10 +222,14 @@ export function isLoggedBySender({ peer, from, isReceipt }: ImportedStep): boole
 
 /** The first vote of a peer that is not among the declared acceptors. */
 export function findUndeclaredVote({ voters, steps }: ImportedTrace): ImportedStep | undefined {
-  if (!voters.isDeclared) return undefined;
-  return steps.find(
-    ({ act, from }) => act === 'accepted' && from !== null && !voters.acceptors.includes(from),
-  );
+  return voters.isDeclared ? steps.find((step) => isUndeclaredVote(voters, step)) : undefined;
+}
+
+export function isUndeclaredVote(
+  { acceptors }: TraceAcceptors,
+  { act, from }: ImportedStep,
+): boolean {
+  return act === 'accepted' && from !== null && !acceptors.includes(from);
 }
 
 export function isPhase2Step({ act }: ImportedStep): boolean {

@@ -1,3 +1,4 @@
+import { isFieldPart } from '../../trace-import/lines/fieldNames';
 import { MAPPABLE_KINDS, parseLineRules, setMessageKind } from '../../trace-import/lines/lineRules';
 import { normalizeTypeName } from '../../trace-import/lines/messageNames';
 
@@ -15,8 +16,9 @@ const MAX_NAMES = 40;
 
 /** The unknown names, and those that the patterns already map. */
 export function listMappableNames(patterns: string, unknownNames: readonly string[]): string[] {
-  const mapped = [...patterns.matchAll(/^[ \t]*\S+[ \t]+=(.*)$/gm)].flatMap(([, list = '']) =>
-    list.split(',').map((name) => name.trim()),
+  const mapped = [...patterns.matchAll(/^[ \t]*(\S+)[ \t]+=(.*)$/gm)].flatMap(
+    ([, word = '', list = '']) =>
+      isFieldPart(word) ? [] : list.split(',').map((name) => name.trim()),
   );
   const names = [...mapped, ...unknownNames.slice(0, MAX_NAMES)].filter(Boolean);
   return [...new Map(names.map((name) => [normalizeTypeName(name), name])).values()].sort();

@@ -1,4 +1,4 @@
-import { isValueField } from '../lines/messageNames';
+import { isValueField } from '../lines/fieldNames';
 import { isWellBracketed } from '../lines/printedStruct';
 import { MAX_VALUE_LENGTH, shortenValue } from '../lines/shortenValue';
 

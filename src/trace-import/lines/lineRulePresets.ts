@@ -44,7 +44,12 @@ export const LINE_RULE_PRESETS: readonly LineRulePreset[] = [
   },
 ];
 
-/** The patterns for rules that only map message names. */
-export const MESSAGE_PATTERNS: string = LINE_RULE_PRESETS.slice(0, 2)
-  .map(({ rules }) => rules)
-  .join('\n');
+const listPatterns = ({ rules }: LineRulePreset): string[] =>
+  rules.split('\n').filter((row) => row.startsWith('* '));
+
+/** What the user's rules add to. Those for DSLabs come first. */
+export const MESSAGE_PATTERNS: readonly string[] = LINE_RULE_PRESETS.slice(0, 2).flatMap(
+  listPatterns,
+);
+/** Also these, if the rules list the fields of a struct. */
+export const STRUCT_PATTERNS: readonly string[] = listPatterns(CUSTOM_STRUCTS_PRESET);

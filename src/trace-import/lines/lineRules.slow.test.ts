@@ -19,8 +19,9 @@ import {
   toLogFiles,
 } from '../studentLogs.testkit';
 import { LINE_RULE_PRESETS } from './lineRulePresets';
-import { findUnknownMessageNames, parseEntriesWithRules, parseLineRules } from './lineRules';
+import { parseLineRules } from './lineRules';
 import { guessKindFromName } from './messageNames';
+import { findUnknownMessageNames, parseEntriesWithRules } from './readLines';
 
 const entriesOf = (text, rules) =>
   [...parseEntriesWithRules(text, rules)].flatMap(({ line, entries = [] }) =>

@@ -2,6 +2,7 @@ import { JsonSyntaxError, parseJsonAt, parseJsonLineAt } from '../../lib/parseJs
 import { isObject } from '../../scenario/format/primitiveSchemas';
 
 import type { ClientEvent } from '../properties/clientHistory';
+import type { UnknownField } from './fieldNames';
 import { describesPaxosEvent, hasEventKey, hasMessageShape } from './messageShapes';
 import { parseTestOutput, type TestOutput } from './testOutput';
 
@@ -12,6 +13,8 @@ export interface TextFile {
   readonly undecodableLines?: readonly number[];
   /** Those of them that look like Paxos messages. */
   readonly undecodableMessages?: readonly number[];
+  /** Lines to treat as damaged, although they can be read. */
+  readonly suspectLines?: readonly number[];
   /** The file is being written, and its incomplete last line was held back. */
   readonly hasPendingLine?: boolean;
 }
@@ -30,10 +33,17 @@ export interface UnparsedLine {
   readonly reason: string;
   /** The line ends in the middle of an object. */
   readonly isTruncated?: boolean;
+  /** Other output has landed inside it. */
+  readonly isDamaged?: boolean;
+  /** It lacks a part that a field with an unknown name may hold. */
+  readonly field?: UnknownField | undefined;
 }
 
+/** Why a DSLabs log may not show every message: a receipt has no send, or a message is not read. */
+export type MessageGap = 'unsent' | 'skipped';
+
 /** What one non-empty line means. In JSON, each value counts as a line. */
-export type ClassifiedLine = { readonly line: number } & (
+export type ClassifiedLine = { readonly line: number; readonly gap?: MessageGap } & (
   | TestOutput
   | {
       readonly type: 'events';

@@ -1,8 +1,9 @@
 import { parseFilesWithPatterns } from '../checkFiles';
 import { LINE_RULE_PRESETS } from './lineRulePresets';
-import { findUnknownMessageNames, type LineRules, matchLine, parseLineRules } from './lineRules';
+import { type LineRules, matchLine, parseLineRules } from './lineRules';
 import type { UnparsedLine } from './logEntries';
 import type { PatternGuard } from './patternGuard';
+import { findUnknownMessageNames } from './readLines';
 
 /** Part of a line, and the named group that matched it; null for unmatched text. */
 export interface LineSegment {

@@ -101,14 +101,14 @@ function splitAt(body: string, separator: Separator): string[] {
   return parts;
 }
 
-const CLOSING_BRACKETS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
+const CLOSING_BRACKETS = { '(': ')', '[': ']', '{': '}' } as const;
 
 export function isWellBracketed(text: string): boolean {
   const expected: string[] = [];
-  for (const [bracket] of text.matchAll(/[()[\]{}]/g)) {
-    const closing = CLOSING_BRACKETS[bracket];
-    if (closing) expected.push(closing);
-    else if (expected.pop() !== bracket) return false;
+  for (let i = 0; i < text.length; i++) {
+    const it = text[i];
+    if (it === '(' || it === '[' || it === '{') expected.push(CLOSING_BRACKETS[it]);
+    else if ((it === ')' || it === ']' || it === '}') && expected.pop() !== it) return false;
   }
   return expected.length === 0;
 }
@@ -135,4 +135,10 @@ export function parsePrintedBallot(text: string): string | Record<string, string
   ]);
   const areNumbers = ordered.every(([, value]) => /^-?\d+$/.test(value));
   return areNumbers ? Object.fromEntries(ordered) : ordered.map(([, value]) => value).join('.');
+}
+
+/** The text that stands for the ballot in a trace. */
+export function formatPrintedBallot(text: string): string {
+  const printed = parsePrintedBallot(text);
+  return typeof printed === 'string' ? printed : Object.values(printed).join('.');
 }

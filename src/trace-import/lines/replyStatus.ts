@@ -1,5 +1,3 @@
-import type { PrintedStruct } from './printedStruct';
-
 /**
  * Detects whether a reply accepts or rejects. Labs often use one reply type for both, and
  * misreading a rejection would report a false violation.
@@ -24,8 +22,10 @@ function combine<T>(outcomes: readonly (T | boolean | null)[]): T | boolean | nu
 export const findOkInWords = (words: string) => combine<boolean>(words.split(' ').map(parseOkWord));
 
 /** Returns a string for a status code whose meaning is unknown. */
-export function findOkInStruct({ fields }: PrintedStruct): boolean | string | null {
-  return combine([...fields].map(([name, text]) => parseOkField(name.replaceAll('_', ''), text)));
+export function findOkInFields(
+  fields: readonly (readonly [string, string])[],
+): boolean | string | null {
+  return combine(fields.map(([name, text]) => parseOkField(name, text)));
 }
 
 const OK_FIELD = /^(is|prepare|accept)?(ok|success(ful)?|agreed?|granted|ack)$/;
@@ -33,6 +33,9 @@ const ERROR_FIELD = /^(is)?(err(or)?|reject(ed)?|refused?|nack|failed|denied)$/;
 const STATUS_FIELD = /^(status|state|result|res|reply|response|code)$/;
 /** Fields with these names may hold votes or a ballot instead of a flag. */
 const AMBIGUOUS_FIELD = /^(is)?(accept(ed)?|promised?|prepared)$/;
+
+export const isStatusField = (name: string): boolean =>
+  [OK_FIELD, ERROR_FIELD, STATUS_FIELD].some((names) => names.test(name));
 
 function parseOkField(name: string, text: string): boolean | string | null {
   if (OK_FIELD.test(name)) return /^[01]$/.test(text) ? text === '1' : parseOkWord(text);

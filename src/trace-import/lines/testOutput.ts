@@ -55,6 +55,14 @@ export function parseTestOutput(content: string): TestOutput | null {
   return IRRELEVANT.test(line) || GO_STACK.test(line) ? { type: 'irrelevant' } : null;
 }
 
+/** A DSLabs header still separates two tests if a print has landed before or inside its number. */
+export function parseDslabsOutput(content: string): TestOutput {
+  const title = content.trim();
+  if (/\[(RUN|SEARCH)\]/.test(title) && title.endsWith('pts)') && !DSLABS_TEST.test(title))
+    return { type: 'test', title, runner: 'dslabs' };
+  return parseTestOutput(content) ?? { type: 'irrelevant' };
+}
+
 export const isDslabsLog = (text: string): boolean => text.includes('[dslabs.framework.Node]');
 
 /** A DSLabs search test explores many executions and logs them all, interleaved. */

@@ -15,11 +15,18 @@ export interface UnreadSummary {
   readonly count: number;
   /** How many of them look like Paxos messages. */
   readonly messages: number;
-  /** The first of those, or else the first of all. */
+  /** The first with a known cause, or else the first of those, or else the first of all. */
   readonly first: UnreadLine | null;
   /** The message names that map to no kind. */
   readonly unknownNames: readonly string[];
 }
+
+/** Such a line can make others unreadable too. */
+export const hasKnownCause = ({ field, isDamaged = false }: UnparsedLine): boolean =>
+  isDamaged || field !== undefined;
+
+const findLeadingLine = (lines: readonly UnreadLine[]): UnreadLine | null =>
+  lines.find(hasKnownCause) ?? lines.find(({ isMessage }) => isMessage) ?? lines[0] ?? null;
 
 export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummary {
   const messages = lines.filter(({ isMessage }) => isMessage);
@@ -27,7 +34,7 @@ export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummar
   return {
     count: lines.length,
     messages: messages.length,
-    first: messages[0] ?? lines[0] ?? null,
+    first: findLeadingLine(lines),
     unknownNames: [...new Set(names)],
   };
 }
@@ -37,7 +44,7 @@ export function mergeUnreadSummaries(summaries: readonly UnreadSummary[]): Unrea
   return {
     count: summaries.reduce((sum, { count }) => sum + count, 0),
     messages: summaries.reduce((sum, { messages }) => sum + messages, 0),
-    first: firsts.find(({ isMessage }) => isMessage) ?? firsts[0] ?? null,
+    first: findLeadingLine(firsts),
     unknownNames: [...new Set(summaries.flatMap(({ unknownNames }) => unknownNames))],
   };
 }

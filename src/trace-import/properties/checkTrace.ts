@@ -1,5 +1,10 @@
 import { usesOneBallotForAllSlots } from '../lineKinds';
-import type { ImportedStep, ImportedTrace } from '../trace';
+import {
+  findUndeclaredVote,
+  type ImportedStep,
+  type ImportedTrace,
+  isUndeclaredVote,
+} from '../trace';
 import { agreementProperty } from './agreementProperties';
 import { checkClientCalls } from './clientHistory';
 import { findUnpreparedBallot } from './leaders';
@@ -33,6 +38,8 @@ export interface TraceCheckResult {
   readonly orderFindings: readonly OrderFinding[];
   /** Agreement could be checked only by counting each leader's vote for its own proposals. */
   readonly assumesOwnVotes: boolean;
+  /** An undeclared acceptor votes, and the run cannot be explained without it. */
+  readonly needsUndeclaredVote: boolean;
   /** The chosen values, with the line on which each became chosen. */
   readonly chosen: readonly (ImportedChoice & { readonly position: number })[];
 }
@@ -64,6 +71,29 @@ interface Tally {
  * Checks each line against the lines before it. Reports only the first violation of each property.
  */
 export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
+  if (!findUndeclaredVote(trace)) return checkProperties(trace);
+  const result = checkProperties({ ...trace, voters: { ...trace.voters, haveSpareVotes: true } });
+  return isJustifiedByDeclaredAcceptors(trace, result)
+    ? result
+    : { ...checkProperties(trace), needsUndeclaredVote: true };
+}
+
+/** Nothing is wrong, and wherever another peer votes, they alone have chosen what is decided. */
+function isJustifiedByDeclaredAcceptors(
+  { steps, voters }: ImportedTrace,
+  { violations, possibleViolations, chosen }: TraceCheckResult,
+): boolean {
+  const open = new Set(steps.filter((it) => isUndeclaredVote(voters, it)).map((it) => it.position));
+  for (const { position } of chosen) open.delete(position);
+  const decisions = steps.filter(({ act }) => act === 'decide' || act === 'decided');
+  return (
+    violations.length + possibleViolations.length === 0 &&
+    chosen.length + decisions.length > 0 &&
+    decisions.every(({ position }) => !open.has(position))
+  );
+}
+
+function checkProperties(trace: ImportedTrace): TraceCheckResult {
   const { tallies, chosen } = checkSteps(trace.isSearch ? { ...trace, steps: [] } : trace);
   const assumesOwnVotes = !trace.isSearch && recheckWithOwnVotes(trace, tallies);
   recheckWithoutIdlePeers(trace, tallies);
@@ -93,6 +123,7 @@ export function checkImportedTrace(trace: ImportedTrace): TraceCheckResult {
         : [],
     ),
     assumesOwnVotes,
+    needsUndeclaredVote: false,
     chosen,
   };
 }

@@ -4,6 +4,7 @@ import type { Value } from '../../paxos/value';
 import type { Address } from '../../sim/address';
 import { usesOneBallotForAllSlots } from '../lineKinds';
 import {
+  type CarriedEntry,
   findUndeclaredVote,
   formatImportedBallot,
   type ImportedStep,
@@ -38,7 +39,11 @@ export interface SeenPromise {
   votes: Map<number, SeenVote> | null;
   /** The highest slot that they declare as garbage-collected, or -1. */
   cleared: number;
+  /** It is a leader's promise to itself, which is not logged. */
+  readonly isAssumed?: boolean;
 }
+
+type HeldEntry = CarriedEntry & { readonly isOwn: boolean };
 
 /**
  * A value that a majority accepted in one ballot. It stays chosen whatever those acceptors vote for
@@ -115,6 +120,8 @@ export interface TraceLedger {
   votesAbove(acceptor: Address, cleared: number): readonly number[];
   /** The acceptor's votes in the slots that `known` does not show as decided. Only kept for Multi-Paxos. */
   undecidedVotes(acceptor: Address, known: TraceLedger): ReadonlyMap<number, SeenVote>;
+  /** The proposals and log entries that the peer has sent or received, and that may be for this slot. */
+  heldEntries(peer: Address, slot: number): readonly HeldEntry[];
   /** The highest slot the acceptor reported as garbage-collected, or -1. */
   clearedBy(acceptor: Address): number;
   /** The line on which the peer forgot the slot, if every peer had decided it by then. */
@@ -136,12 +143,13 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   const majority = majoritySize(voters.acceptors.length);
   const voting = new Set(voters.acceptors);
   const isMajorityKnown = voters.isDeclared
-    ? !findUndeclaredVote(trace)
+    ? voters.haveSpareVotes || !findUndeclaredVote(trace)
     : voters.isAssumed || voters.haveOwnRole || shows !== 'some';
   const bounds = createSlotTable<PromiseBound>();
   const highestBallots = createSlotTable<Ballot>();
   const ownVotes = createSlotTable<SeenVote, number>();
   const openVotes = createSlotTable<SeenVote, number>();
+  const held = createSlotTable<HeldEntry[]>();
   const cleared = new Map<Address, number>();
   const forgotten = createSlotTable<number>();
   const promises = createSlotTable<SeenPromise[]>();
@@ -174,6 +182,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   function note(step: ImportedStep): ImportedChoice | null {
     noteOwner(step);
     noteBound(step);
+    if (trace.hasAllMessages) noteEntries(step);
     switch (step.act) {
       case 'promise':
         notePromise(step);
@@ -193,6 +202,18 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
         return null;
       default:
         return null;
+    }
+  }
+
+  function noteEntries(step: ImportedStep): void {
+    const own = held(step.peer);
+    const { position, ballot, value } = step;
+    const proposals = value === null ? [] : [{ position, ballot, value, isDecided: false }];
+    for (const entry of [...(ballot ? proposals : []), ...(step.entries ?? [])]) {
+      const slot = entry.position ?? position;
+      const known = own.get(slot) ?? [];
+      known.push({ ...entry, isOwn: step.from === step.peer });
+      own.set(slot, known);
     }
   }
 
@@ -331,6 +352,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     reached,
     ownVotes,
     votesAbove,
+    heldEntries: (peer, slot) => [slot, null].flatMap((it) => held(peer).get(it) ?? []),
     undecidedVotes,
     lowestPromisedSlots,
     clearedBy: (acceptor) => cleared.get(acceptor) ?? -1,

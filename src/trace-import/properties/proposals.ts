@@ -1,7 +1,13 @@
 import { type Ballot, compareBallots, isSameBallot, maxBallot } from '../../paxos/ballot';
 import type { Address } from '../../sim/address';
-import { formatImportedBallot, isPhase2Step, isRoundZeroBallot } from '../trace';
+import {
+  formatImportedBallot,
+  type ImportedTrace,
+  isPhase2Step,
+  isRoundZeroBallot,
+} from '../trace';
 import type { BallotRecord, SeenPromise, SeenVote, TraceLedger } from './ledger';
+import { assumeOwnPromise } from './ownPromise';
 import type { LineCheckContext } from './property';
 
 // Lamport's condition for proposing v at ballot b (ShowsSafeAt): a majority has reached b, and none
@@ -28,11 +34,9 @@ export function findProposal(context: LineCheckContext): Proposal | null {
   return (act === 'accept' ? fromRequest : fromVote)(context, ballot, position);
 }
 
-function fromRequest(
-  { trace, step: { from, value }, ledger, coverage, fullLedger }: LineCheckContext,
-  ballot: Ballot,
-  position: number,
-): Proposal | null {
+function fromRequest(context: LineCheckContext, ballot: Ballot, position: number): Proposal | null {
+  const { trace, step, ledger, coverage, fullLedger } = context;
+  const { from, value } = step;
   const record = ledger.at(position).ballots.get(formatImportedBallot(ballot));
   if (value === null || record?.asked.has(value)) return null;
   const promises = (fullLedger ?? ledger).promises(ballot, position);
@@ -40,11 +44,24 @@ function fromRequest(
   const { acceptors, isDeclared } = trace.voters;
   // The proposer may also be an acceptor and promise to itself without a message.
   const mayVote = new Set([...acceptors, ...(isDeclared || from === null ? [] : [from])]);
+  if (assumesOwnPromise(trace) && from !== null) {
+    const proposal = { ballot, position, value, isFromVote: false };
+    const own =
+      mayVote.has(from) && !known.has(from) ? [assumeOwnPromise(context, from, proposal)] : [];
+    // The number in a promise may not be the only slot that it covers.
+    const elsewhere = [...(fullLedger ?? ledger).lowestPromisedSlots(ballot).keys()];
+    const unseen = elsewhere.filter((it) => it !== from && !known.has(it)).length;
+    return { ...proposal, promises: [...promises, ...own], unseen };
+  }
   const unseen = [...mayVote].filter(
     (it) => !known.has(it) && coverage.mayBeUnlogged('promise', it, from),
   );
   return { ballot, position, value, promises, unseen: unseen.length, isFromVote: false };
 }
+
+/** Whether a proposer's promise to itself is the only one that can be missing from the log. */
+export const assumesOwnPromise = ({ hasAllMessages = false, shows }: ImportedTrace): boolean =>
+  hasAllMessages && shows !== 'all';
 
 /** A vote does not show when its proposal was made, so promises count wherever they are logged. */
 function fromVote(context: LineCheckContext, ballot: Ballot, position: number): Proposal | null {
@@ -165,11 +182,11 @@ function weigh(
 
 function listReports({ trace, step }: LineCheckContext, { position, value, promises }: Proposal) {
   const reporters = promises.filter(({ votes }) => votes !== null);
-  const reports = reporters.flatMap(({ acceptor, votes, line }): ConflictingVote[] => {
+  const reports = reporters.flatMap(({ acceptor, votes, line, isAssumed }): ConflictingVote[] => {
     const vote = votes?.get(position);
     // The proposer may have acted on the acceptor's first promise, before another added this vote.
     const isAddedLater = vote && !trace.isMerged && line <= step.line && vote.line > step.line;
-    return vote && !isAddedLater ? [{ ...vote, acceptor, isReported: true }] : [];
+    return vote && !isAddedLater ? [{ ...vote, acceptor, isReported: !isAssumed }] : [];
   });
   const agreeing = reports.filter((it) => value === null || (it.value ?? value) === value);
   return { reporters, reports, agreeing };
@@ -197,7 +214,9 @@ export function findSupport(context: LineCheckContext, proposal: Proposal): Supp
     const promise = promises.find((it) => it.acceptor === acceptor);
     if (promise) return promise.votes === null;
     const hasMovedOn = compareBallots(known.reached(acceptor, position), ballot) > 0;
-    return hasMovedOn && !coverage.mayBeUnlogged('accepted', acceptor, null);
+    return (
+      hasMovedOn && (trace.hasAllMessages || !coverage.mayBeUnlogged('accepted', acceptor, null))
+    );
   });
   const support = weigh(
     context,

@@ -26,6 +26,7 @@ import {
   noteSkippedPhase,
 } from './proposalNotes';
 import {
+  assumesOwnPromise,
   findOverriddenVote,
   findProposal,
   findSupport,
@@ -85,6 +86,9 @@ export const oneValuePerBallotProperty: ImportedProperty = {
   },
 };
 
+const getFailure = (trace: ImportedTrace): typeof definiteFailure =>
+  assumesOwnPromise(trace) ? definiteFailure : failureIfComplete;
+
 export const promiseQuorumProperty: ImportedProperty = {
   id: 'SD-quorum-distinct',
   says: 'A proposer sends accept requests only after a majority of acceptors has promised its ballot.',
@@ -118,9 +122,11 @@ export const promiseQuorumProperty: ImportedProperty = {
         phrase`${sentence} ${getPeerName(trace, overridden.acceptor)} had accepted ${mentionVote(overridden)} ${citeLines(trace, overridden.line)}. The log has no promise at all, although it is declared complete.`,
         overridden.line,
       );
-    const failure = failureIfComplete(
-      phrase`${sentence}${hint}`,
-      ...promises.map(({ line }) => line),
+    const logged = promises.filter(({ isAssumed }) => !isAssumed);
+    const own = logged.length < promises.length ? ' That counts its own, unlogged promise.' : '';
+    const failure = getFailure(trace)(
+      phrase`${sentence}${hint}${own}`,
+      ...logged.map(({ line }) => line),
     );
     return { ...failure, ...findCoveringException(context, proposal) };
   },
@@ -172,7 +178,7 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
       reached < trace.voters.acceptors.length && reached - conflicts.length + 1 === ledger.majority;
     const verb = highest.isReported ? phrase`reported that it accepted` : phrase`accepted`;
     const shortfall = hasQuorum ? '' : ` The proposal ${describeShortfall(context, proposal)}.`;
-    const failure = failureIfComplete(
+    const failure = getFailure(trace)(
       phrase`${describeProposal(context, proposal)}, although ${getPeerName(trace, highest.acceptor)} ${verb} ${mentionVote(highest)} ${citeLines(trace, highest.line)}.${shortfall}${lacksOne ? hintAtOwnPromise(context, proposal) : ''}`,
       highest.line,
     );

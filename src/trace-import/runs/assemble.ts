@@ -1,10 +1,18 @@
 import { type Address, parseAddress } from '../../sim/address';
 import type { Micros } from '../../sim/time';
 import { usesOneBallotForAllSlots } from '../lineKinds';
+import { isPrintedNull, type PrintedEntry, parseEntryValue } from '../lines/printedEntries';
+import { formatPrintedBallot } from '../lines/printedStruct';
 import { isSearchTest } from '../lines/testOutput';
 import { toClientHistory } from '../properties/clientHistory';
 import { hasMissingLines } from '../properties/logCoverage';
-import type { ImportedBallot, ImportedStep, ImportedTrace, TraceCompleteness } from '../trace';
+import type {
+  CarriedEntry,
+  ImportedBallot,
+  ImportedStep,
+  ImportedTrace,
+  TraceCompleteness,
+} from '../trace';
 import { normalizeBallots, type RawBallot } from './ballots';
 import {
   type DeclaredAcceptors,
@@ -21,12 +29,16 @@ import {
   isRequest,
   type LogStatement,
   NO_VOTES,
+  NULL_VALUE,
 } from './statement';
 import { guessTimeUnit, type TimeUnit, toMicros } from './timestamps';
 
 export interface AssemblyOptions extends Pick<ImportedTrace, 'files' | 'isMerged'> {
   readonly completeness: TraceCompleteness;
   readonly hasInvalidLines: boolean;
+  /** Lines were left out that may be the only requests of their ballots. */
+  readonly mayLackRequests: boolean;
+  readonly hasAllMessages: boolean;
   readonly lateLines: readonly number[];
   /** Replaces what the log declares. */
   readonly acceptors: DeclaredAcceptors | null;
@@ -58,10 +70,10 @@ export function assembleTrace(
     owner: ownerIn(statements),
   });
   const logged = hasInvalidLines ? 'some' : completeness;
-  const resolved = logged === 'some' ? inferRejections(statements) : statements;
+  const resolved =
+    logged === 'some' ? inferRejections(statements, options.mayLackRequests) : statements;
   const normalized = normalizeBallots([...ballots.values()]);
-  const ballotOf = ({ text }: RawBallot) => normalized.get(text) as ImportedBallot;
-  const steps = stepsOf(resolved, peers, ballotOf, declared('unit'), logged);
+  const steps = stepsOf(resolved, peers, normalized, declared('unit'), logged);
   // Of several files, one without promises cannot tell that they name slots.
   const hasSlotsInP1b = parts.some((part) => part.hasSlotsInP1b);
   const written = statements.find(({ kind }) => kind.protocol)?.kind.protocol ?? 'basic';
@@ -83,6 +95,7 @@ export function assembleTrace(
       isAll: shows !== 'some',
     }),
     shows,
+    ...(options.hasAllMessages && { hasAllMessages: true }),
     isMerged,
     unit: 'line',
     files,
@@ -116,8 +129,12 @@ function ownerIn(statements: readonly LogStatement[]): readonly [number, Address
 /**
  * In many labs a reply carries the acceptor's current ballot instead of the one it answers. If it
  * is sent to anyone but that ballot's owner, it is a rejection.
+ * @param mayLackRequests then a reply is left out if the owner of its ballot is unknown
  */
-function inferRejections(statements: readonly LogStatement[]): readonly LogStatement[] {
+function inferRejections(
+  statements: readonly LogStatement[],
+  mayLackRequests: boolean,
+): readonly LogStatement[] {
   const keyOf = ({ kind, position: slot, ballot }: LogStatement) =>
     `${usesOneBallotForAllSlots(kind.protocol) ? '' : slot} ${ballot?.text}`;
   const owners = new Map<string, RawPeer>();
@@ -126,10 +143,11 @@ function inferRejections(statements: readonly LogStatement[]): readonly LogState
     const key = keyOf(statement);
     if (!owners.has(key)) owners.set(key, statement.from);
   }
-  return statements.map((statement) => {
-    const { kind, to, ballot } = statement;
-    const isReply = kind.act === 'promise' || kind.act === 'accepted';
-    const owner = isReply ? owners.get(keyOf(statement)) : undefined;
+  const isReply = ({ kind }: LogStatement) => kind.act === 'promise' || kind.act === 'accepted';
+  const isClear = (it: LogStatement) => !isReply(it) || it.ok !== null || owners.has(keyOf(it));
+  return (mayLackRequests ? statements.filter(isClear) : statements).map((statement) => {
+    const { to, ballot } = statement;
+    const owner = isReply(statement) ? owners.get(keyOf(statement)) : undefined;
     if (to === null || owner === undefined || owner === to) return statement;
     return { ...statement, ok: false, promised: ballot };
   });
@@ -138,15 +156,26 @@ function inferRejections(statements: readonly LogStatement[]): readonly LogState
 function stepsOf(
   statements: readonly LogStatement[],
   peers: PeerDirectory,
-  ballotOf: (raw: RawBallot) => ImportedBallot,
+  ballots: ReadonlyMap<string, ImportedBallot>,
   declared: TimeUnit | null,
   shows: TraceCompleteness,
 ): ImportedStep[] {
+  const ballotOf = ({ text }: RawBallot) => ballots.get(text) as ImportedBallot;
   const first = statements.find(({ time }) => time !== null)?.time ?? 0;
   const unit = declared ?? guessTimeUnit(first);
   // If any promise reports votes, assume that all do. If none does, votes may simply not be logged.
   const reportsVotes =
     shows !== 'some' && statements.some(({ votes }) => votes !== null && votes.length > 0);
+  function toCarriedEntry(entry: PrintedEntry): CarriedEntry | [] {
+    const value = parseEntryValue(entry);
+    if (value === undefined && isPrintedNull(entry.value ?? '')) return [];
+    return {
+      position: entry.slot === undefined ? null : Number(entry.slot),
+      ballot: ballots.get(formatPrintedBallot(entry.ballot ?? '')) ?? null,
+      value: value === null ? NULL_VALUE : (value?.normalize() ?? null),
+      isDecided: entry.status === 'CHOSEN',
+    };
+  }
   let at: Micros = 0;
   return statements.map((statement): ImportedStep => {
     const { line, kind, time, votes, position: slot, value, cleared, from, to } = statement;
@@ -181,6 +210,7 @@ function stepsOf(
       ...(superseded && { supersededVotes: superseded }),
       valueWithoutBallot: statement.valueWithoutBallot,
       cleared,
+      ...(statement.entries && { entries: statement.entries.flatMap(toCarriedEntry) }),
     };
   });
 }

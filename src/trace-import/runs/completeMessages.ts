@@ -1,34 +1,43 @@
 import type { UnparsedLine } from '../lines/logEntries';
 import type { RawPeer } from './peers';
 import { getPhase, getPhaseKey, isReply, isRequest, type LogStatement } from './statement';
+import { findUnknownField, screenUnknownFields, toUnparsedLine } from './unknownFields';
 
 // An RPC needs neither a sender in its request nor a ballot in its reply, so logs often lack them.
 
 export interface CompletedMessages {
   readonly statements: readonly LogStatement[];
-  /** The lines that remain incomplete, and are left out. */
+  /** The lines that remain incomplete. */
   readonly problems: readonly UnparsedLine[];
   readonly hasPairedReplies: boolean;
 }
 
 /** @param isOrdered whether the order between different peers' lines is reliable */
 export function completeMessages(
-  given: readonly LogStatement[],
+  all: readonly LogStatement[],
   isOrdered: boolean,
 ): CompletedMessages {
-  // If no line names an instance, all are about instance 0.
-  const hasSlots = given.some(({ kind, position }) => kind.hasSlot && position !== null);
-  const placed = hasSlots
-    ? given
-    : given.map((it) => (it.kind.hasSlot ? { ...it, position: 0 } : it));
+  const { statements: given, problems: unknown } = screenUnknownFields(all);
+  const hasSlots = all.some(({ kind, position }) => kind.hasSlot && position !== null);
+  // A promise or a vote may have other numbers, such as how far its log is applied.
+  const findSlotField = (it: LogStatement) =>
+    hasSlots || (getPhase(it) !== 1 && !isReply(it)) ? findUnknownField(it, 'slot') : undefined;
+  // If no line names an instance or may do so, all are about instance 0.
+  const placed =
+    hasSlots || all.some(findSlotField)
+      ? given
+      : given.map((it) => (it.kind.hasSlot ? { ...it, position: 0 } : it));
   const directed = resolveRequestDirection(placed);
   const paired = pairReplies(directed, isOrdered);
-  const problems = paired
-    .filter(isIncomplete)
-    .map((it) => ({ line: it.line, reason: describeGap(it) }));
+  const problems = paired.filter(isIncomplete).map((it) => {
+    const field = lacksSlot(it) ? findSlotField(it) : findUnknownField(it, 'ballot');
+    return field ? toUnparsedLine(it.line, field) : { line: it.line, reason: describeGap(it) };
+  });
   return {
     statements: problems.length === 0 ? paired : paired.filter((it) => !isIncomplete(it)),
-    problems,
+    problems: [...new Map([...unknown, ...problems].map((it) => [it.line, it])).values()].sort(
+      (a, b) => a.line - b.line,
+    ),
     hasPairedReplies: paired.some((it, i) => it !== directed[i]),
   };
 }

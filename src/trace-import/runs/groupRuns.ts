@@ -6,6 +6,7 @@ import type { RawRun } from './splitRuns';
 export interface RunPart extends Omit<RawRun, 'unread'> {
   readonly fileName: string;
   readonly hasSlotsInP1b: boolean;
+  readonly isDslabs: boolean;
   readonly unread: UnreadSummary;
   /** It is the file's last run, and the end of the file is missing. */
   readonly isTruncated: boolean;

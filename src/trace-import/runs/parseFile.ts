@@ -9,6 +9,7 @@ import {
   type UnparsedLine,
 } from '../lines/logEntries';
 import { isMeantAsEvent } from '../lines/messageShapes';
+import { isDslabsLog } from '../lines/testOutput';
 import { summarizeUnreadLines, type UnreadLine } from '../lines/unreadLines';
 import { parseDeclaredCluster } from './declaredCluster';
 import type { RunPart } from './groupRuns';
@@ -17,11 +18,13 @@ import { type ClusterMarker, type RunMarker, splitIntoRuns } from './splitRuns';
 import {
   forgetsNothing,
   getStatementBallots,
+  getUnknownFields,
   type LogStatement,
   parseClusterId,
   parseLogStatement,
   parsePeer,
 } from './statement';
+import { findUnknownField, toUnparsedLine } from './unknownFields';
 
 /** Line numbers include the offset of the file. */
 export interface ParsedFile {
@@ -74,6 +77,8 @@ export function parseFile(
   for (const item of items) {
     const line = item.line + offset;
     lines++;
+    if (item.gap && markers.at(-1)?.type !== 'gap')
+      markers.push({ line, type: 'gap', gap: item.gap });
     switch (item.type) {
       case 'events': {
         if (item.client) markers.push({ line, type: 'client', event: { ...item.client, line } });
@@ -89,9 +94,9 @@ export function parseFile(
         }
         eventLines++;
         if (reason === null || !fields) break;
+        const field = findUnknownField({ unknownFields: getUnknownFields(fields) }, 'ballot');
         unread.push({
-          line,
-          reason,
+          ...(field ? toUnparsedLine(line, field) : { line, reason }),
           isInvalid: true,
           isMessage: true,
           name: findUnknownKind(fields),
@@ -100,9 +105,16 @@ export function parseFile(
         break;
       }
       case 'invalid': {
-        const { reason, isTruncated = false, isDebugOutput } = item;
+        const { reason, isTruncated = false, isDamaged = false, isDebugOutput } = item;
         eventLines++;
-        unread.push({ line, reason, isTruncated, isInvalid: true, isMessage: !isDebugOutput });
+        unread.push({
+          line,
+          reason,
+          isTruncated,
+          isDamaged,
+          isInvalid: true,
+          isMessage: !isDebugOutput,
+        });
         break;
       }
       case 'unknown': {
@@ -146,9 +158,11 @@ export function parseFile(
   markers.sort((a, b) => a.line - b.line);
   const runs = splitIntoRuns(consistent, markers, offset);
   const isPerSlot = hasSlotsInP1b(statements);
+  const isDslabs = areNamesGuessed && isDslabsLog(file.text);
   const parts = runs.map((run, i) => ({
     ...run,
     hasSlotsInP1b: isPerSlot,
+    isDslabs,
     fileName: file.name,
     unread: summarizeUnreadLines(run.unread),
     isTruncated: isTruncated && i === runs.length - 1,

@@ -7,6 +7,7 @@ import {
 } from '../lines/logEntries';
 import type { TestResult } from '../lines/testOutput';
 import {
+  hasKnownCause,
   mergeUnreadSummaries,
   summarizeUnreadLines,
   type UnreadSummary,
@@ -25,6 +26,7 @@ import { groupRuns, type RunGroup } from './groupRuns';
 import { dropInitialVotes } from './initialVotes';
 import { findLateLines } from './lateLines';
 import { isChronological, mergeStatements } from './mergeStatements';
+import { findMessageGap, type MessageGapReason } from './messageGaps';
 import { type ParsedFile, parseFile } from './parseFile';
 import { countPeers, isNumbered, MAX_IMPORTED_PEERS, type RawPeer } from './peers';
 import type { LogStatement } from './statement';
@@ -51,6 +53,8 @@ export interface RunReading {
   readonly truncatedFiles: readonly string[];
   /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
   readonly isUnmatched: boolean;
+  /** Why a DSLabs log may not show every message between servers. */
+  readonly messageGap: MessageGapReason | null;
   readonly assumptions: readonly string[];
   /** The assumptions about how ballots compare. */
   readonly guessedOrder: readonly string[];
@@ -106,7 +110,10 @@ export type ImportResult =
  */
 export function parseLogFiles(
   texts: readonly TextFile[],
-  readItems: (text: string) => Iterable<ClassifiedLine> = readJsonItems,
+  readItems: (
+    text: string,
+    suspectLines?: readonly number[],
+  ) => Iterable<ClassifiedLine> = readJsonItems,
   completeness: TraceCompleteness = 'what is written',
   acceptors: DeclaredAcceptors | null = null,
 ): ImportResult {
@@ -116,7 +123,12 @@ export function parseLogFiles(
     const offset = before;
     files.push({ name: file.name, before });
     before += countNewlines(file.text) + 1;
-    return parseFile(file, readItems(file.text), offset, completeness === 'some');
+    return parseFile(
+      file,
+      readItems(file.text, file.suspectLines),
+      offset,
+      completeness === 'some',
+    );
   });
   const groups = groupRuns(parsed.map(({ parts }) => parts));
   for (const group of groups) {
@@ -135,7 +147,8 @@ export function parseLogFiles(
   );
   const nonEmpty = completed.filter(({ statements }) => statements.length > 0);
   const hasClients = groups.some(({ parts }) => parts.some((it) => it.clientEvents.length > 0));
-  if (nonEmpty.length === 0 && !hasClients) return describeFailure(parsed, lineStats);
+  const hasAdvice = groups.length > 0 && lineStats.unread.some(hasKnownCause);
+  if (nonEmpty.length === 0 && !hasClients && !hasAdvice) return describeFailure(parsed, lineStats);
   const unknown = Array.isArray(acceptors) && describeUnknownAcceptor(acceptors, nonEmpty);
   if (unknown) return { ok: false, line: 0, reason: unknown, isOptionWrong: true };
 
@@ -157,9 +170,13 @@ export function parseLogFiles(
     const previous = previousRuns.get(run);
     const follows =
       previous && previous.parts[0]?.fileName === parts[0]?.fileName && parts[0]?.mayHaveLateLines;
+    const isDslabs = parts.some((part) => part.isDslabs);
+    const messageGap = isDslabs ? findMessageGap(parts, statements, unread) : null;
     const trace = assembleTrace(parts, statements, {
       completeness,
       hasInvalidLines: unread.messages > 0,
+      mayLackRequests: unread.first !== null && hasKnownCause(unread.first),
+      hasAllMessages: isDslabs && messageGap === null,
       files: files.length > 1 ? files : [],
       isMerged,
       acceptors,
@@ -182,6 +199,7 @@ export function parseLogFiles(
       testResult: results.size === 1 ? ([...results][0] as TestResult) : null,
       truncatedFiles: allParts.filter((part) => part.isTruncated).map((part) => part.fileName),
       isUnmatched,
+      messageGap,
       assumptions,
       guessedOrder: describeBallotOrder(order),
     };

@@ -1,3 +1,4 @@
+import type { MessageGap } from '../lines/logEntries';
 import type { TestOutput, TestResult } from '../lines/testOutput';
 import type { UnreadLine } from '../lines/unreadLines';
 import type { ClientEvent } from '../properties/clientHistory';
@@ -24,6 +25,8 @@ export interface RawRun {
   readonly subtestLines: readonly number[];
   /** DSLabs waits for its nodes to stop, while goroutines may outlive their test. */
   readonly mayHaveLateLines: boolean;
+  /** The first sign that its lines do not show every message. */
+  readonly gap: { readonly line: number; readonly gap: MessageGap } | null;
 }
 
 /** A line other than a Paxos event that says something about runs. */
@@ -31,6 +34,7 @@ export type RunMarker = { readonly line: number } & (
   | Exclude<TestOutput, { type: 'irrelevant' }>
   | { readonly type: 'client'; readonly event: ClientEvent }
   | { readonly type: 'unread'; readonly unread: UnreadLine; readonly clusterId: string | null }
+  | { readonly type: 'gap'; readonly gap: MessageGap }
   | ClusterMarker
 );
 
@@ -96,6 +100,7 @@ export function splitIntoRuns(
       isDeclared,
       subtestLines: [],
       mayHaveLateLines: true,
+      gap: null,
       declaredBy: new Set(),
     };
     drafts.push(draft);
@@ -184,6 +189,9 @@ export function splitIntoRuns(
         subtestTitle = marker.title;
         if (current.statements.length === 0) current.title ??= marker.title;
         else current.subtestLines.push(marker.line);
+        return;
+      case 'gap':
+        current.gap ??= marker;
         return;
       case 'client':
         current.clientEvents.push(marker.event);

@@ -4,8 +4,9 @@ import { MAX_SEQ } from '../../scenario/format/limits';
 import { appendPointer, describeJsonValue, ParseError } from '../../scenario/format/parseError';
 import { isObject } from '../../scenario/format/primitiveSchemas';
 import { findLineKind, LINE_KINDS, type LineKind, usesOneBallotForAllSlots } from '../lineKinds';
+import { isValueField, type UnknownField } from '../lines/fieldNames';
 import { getLowercaseFields, type LogEntry } from '../lines/logEntries';
-import { isValueField } from '../lines/messageNames';
+import type { PrintedEntry } from '../lines/printedEntries';
 import { compareRawBallots, isInSameRound, parseRawBallot, type RawBallot } from './ballots';
 import type { RawPeer } from './peers';
 import { parseTimestamp } from './timestamps';
@@ -45,6 +46,10 @@ export interface LogStatement {
   /** A value that a promise reports with no ballot, so that it is not a vote. */
   readonly valueWithoutBallot: string | undefined;
   readonly cleared: number | null;
+  /** Fields of a printed message that may hold the parts that it lacks. */
+  readonly unknownFields: readonly UnknownField[] | undefined;
+  /** The log entries in the message that are new to its peer. */
+  readonly entries: readonly PrintedEntry[] | undefined;
 }
 
 type Fields = LogEntry['fields'];
@@ -88,8 +93,14 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
     votes,
     valueWithoutBallot: votes?.length === 0 ? findReportedValue(fields.get('vote')) : undefined,
     cleared: parseWholeNumber(fields, 'cleared'),
+    unknownFields: getUnknownFields(fields),
+    entries: fields.get('logEntries') as LogStatement['entries'],
   };
 }
+
+/** A JSON line cannot have this key, because its keys are lowercased. */
+export const getUnknownFields = (fields: Fields): LogStatement['unknownFields'] =>
+  fields.get('unknownFields') as LogStatement['unknownFields'];
 
 /** Every line has much the same keys. */
 const isValueKey = memoize(isValueField, 100);

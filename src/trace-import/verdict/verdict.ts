@@ -46,6 +46,8 @@ export interface RunVerdict {
   readonly verdict: Verdict;
   /** One sentence: the leading violation, the first reason for being inconclusive, or that all is well. */
   readonly summary: string;
+  /** The entry of `violations` or `possibleViolations` that `summary` describes, if any. */
+  readonly leadingFinding: ReportedViolation | null;
   /** What the test runner said; null if its output is not among the files. */
   readonly testResult: TestResult | null;
   /** What the log suggests about the leading violation, certain or possible. */
@@ -121,11 +123,14 @@ function getRunVerdict(
     violations.length > 0 ? [] : listInconclusiveReasons(run, gaps, isAgreementChecked);
   const finding = getFinding(checkResult);
   const leading = finding?.isCertain ? finding.violation : undefined;
+  const isSummarized = finding && (leading || reasons[0]?.code === 'possible-violation');
+  const findings = leading ? checkResult.violations : checkResult.possibleViolations;
   return {
     run: number,
     title,
     verdict: violations.length > 0 ? 'violation' : reasons.length > 0 ? 'inconclusive' : 'ok',
     summary: summarizeRun(trace, leading, reasons),
+    leadingFinding: isSummarized ? report(finding.violation, 0, findings) : null,
     testResult: run.reading?.testResult ?? null,
     likelyCause: finding ? findLikelyCause(run, finding.rule ?? finding.violation) : null,
     violations,

@@ -2,10 +2,13 @@ import { linearizableProperty } from '../../check/properties/linearizable';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
 import { usesOneBallotForAllSlots } from '../lineKinds';
+import { describeUnknownField, type UnknownField } from '../lines/fieldNames';
+import { MAPPABLE_KINDS } from '../lines/lineRules';
 import { guessKindFromName } from '../lines/messageNames';
-import type { UnreadSummary } from '../lines/unreadLines';
+import { hasKnownCause, type UnreadSummary } from '../lines/unreadLines';
 import type { TraceCheckResult } from '../properties/checkTrace';
 import type { ImportedViolation, PossibleViolation } from '../properties/property';
+import { adoptsHighestVoteProperty, promiseQuorumProperty } from '../properties/proposerProperties';
 import { formatPeerNames } from '../properties/sentenceParts';
 import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
 import { findUndeclaredVote, formatLineReference, getPeerName, type ImportedTrace } from '../trace';
@@ -93,17 +96,18 @@ export function listAssumptions({ trace, reading, checkResult }: CheckedRun): st
   ].filter((it) => typeof it === 'string');
 }
 
-export function listNotes(
-  { trace, reading, checkResult }: CheckedRun,
-  reasons: readonly InconclusiveReason[],
-): string[] {
+export function listNotes(run: CheckedRun, reasons: readonly InconclusiveReason[]): string[] {
+  const { trace, reading, checkResult } = run;
   const { clients } = trace;
   return [
     ...checkResult.notes,
-    checkResult.violations.length > 0 && describeUndeclaredVote(trace)?.problem,
+    !reasons.some(({ code }) => code === 'undeclared-acceptor') &&
+      describeUndeclaredVote(trace, checkResult)?.problem,
     reading?.unread.first &&
-      !reasons.some(({ code }) => code === 'not-understood') &&
+      !reasons.some(({ code }) => code === getUnreadCode(reading.unread)) &&
       `The verdict leaves out ${count(reading.unread.count, 'line')} that could not be understood, such as ${nameFirstUnread(trace, reading.unread)}.`,
+    (reasons.length === 0 || reading?.messageGap?.gap !== 'unread') &&
+      describeUncheckedLeaders(run),
     clients &&
       'problem' in clients &&
       `Client requests and replies were not checked, because ${clients.problem}.`,
@@ -114,14 +118,42 @@ export function listNotes(
   ].filter((it) => typeof it === 'string');
 }
 
+/** Only for DSLabs, whose users can expect these checks without declaring anything. */
+function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): string | null {
+  const gap = reading?.messageGap;
+  if ((!gap && !trace.hasAllMessages) || trace.shows === 'all') return null;
+  const isUnchecked = ({ id }: { id: string }) =>
+    checkResult.verdicts.some(({ property, untold }) => property === id && untold > 0);
+  const lacksQuorums = isUnchecked(promiseQuorumProperty);
+  if (!lacksQuorums && !isUnchecked(adoptsHighestVoteProperty)) return null;
+  const line = gap && 'line' in gap ? formatLineReference(trace, gap.line) : '';
+  const causes = {
+    unsent: `the message on ${line} has no send. Log with --log-level FINEST, and keep every line`,
+    skipped: `the message on ${line} is not read, and may carry a promise or a vote`,
+    unread: 'some messages were not understood',
+    'no-start': 'the log is not one file that begins with the test’s header',
+    filtered: 'the log shows no promise arriving',
+  };
+  const cause = gap
+    ? causes[gap.gap]
+    : 'the log does not show all acceptors, or their votes in each slot';
+  return `Whether each leader ${lacksQuorums ? 'had enough promises and ' : ''}adopted the reported votes was not checked, because ${cause}.`;
+}
+
 /** The acceptors change, or are declared wrongly, such as by counting peers from 1 instead of 0. */
-function describeUndeclaredVote(trace: ImportedTrace): InconclusiveReason | null {
+function describeUndeclaredVote(
+  trace: ImportedTrace,
+  { needsUndeclaredVote }: TraceCheckResult,
+): InconclusiveReason | null {
   const vote = findUndeclaredVote(trace);
   if (!vote?.from) return null;
+  const effect = needsUndeclaredVote
+    ? 'majorities could not be checked'
+    : 'that vote was not counted. No decision needs it';
   const numbering = trace.isFromZero ? ' Your peer 0 is S1 here.' : '';
   return {
     code: 'undeclared-acceptor',
-    problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but the declared acceptors are ${formatPeerNames(trace, trace.voters.acceptors)}, so majorities could not be checked.${numbering}`,
+    problem: `${getPeerName(trace, vote.from)} votes on ${formatLineReference(trace, vote.line)}, but the declared acceptors are ${formatPeerNames(trace, trace.voters.acceptors)}, so ${effect}.${numbering}`,
     advice:
       'Correct the declared acceptors. Changing them during a run is not supported, so check a test in which they stay the same.',
   };
@@ -144,7 +176,7 @@ export function listInconclusiveReasons(
     unread !== undefined &&
     (unread.messages > 0 || (unread.count > events && !reading?.isJsonDeclared));
   const possible = getLeadingDoubt(checkResult);
-  const undeclared = describeUndeclaredVote(trace);
+  const undeclared = checkResult.needsUndeclaredVote && describeUndeclaredVote(trace, checkResult);
   const calls = checkResult.verdicts.find(({ property }) => property === linearizableProperty.id);
   return [
     ...(truncations.length > 0
@@ -152,7 +184,9 @@ export function listInconclusiveReasons(
       : gaps
     ).map(describeGap),
     isUnread && describeUnreadLines(trace, unread, events === 0),
-    reading?.missingValue && describeMissingValue(trace, reading.missingValue),
+    reading?.missingValue &&
+      !unread?.first?.field &&
+      describeMissingValue(trace, reading.missingValue),
     !isUnread && lacksVotes(trace) && NO_VOTES,
     undeclared,
     reading?.isUnmatched && UNMATCHED_FILES,
@@ -225,13 +259,27 @@ function describeUnknownNames({ unknownNames }: UnreadSummary): string | null {
     const kind = guessKindFromName(/[12][ab]/i.exec(name)?.[0] ?? '');
     return kind ? [`"${kind} = ${name}"`] : [];
   });
-  const example = guesses.length > 0 ? guesses.join(', ') : `"promise = NAME" or "ignore = NAME"`;
+  const example =
+    guesses.length > 0
+      ? guesses.join(', ')
+      : `"KIND = NAME". The kinds are ${MAPPABLE_KINDS.join(', ')}`;
   return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}.`;
 }
 
 /** 'line 4 ("promised")' */
 function nameFirstUnread(trace: ImportedTrace, { first }: UnreadSummary): string {
-  return `${formatLineReference(trace, first?.line ?? 0)}${first?.name ? ` ("${first.name}")` : ''}`;
+  const detail = first && hasKnownCause(first) ? first.reason : first?.name && `"${first.name}"`;
+  return `${formatLineReference(trace, first?.line ?? 0)}${detail ? ` (${detail})` : ''}`;
+}
+
+const getUnreadCode = ({ first }: UnreadSummary): InconclusiveReason['code'] =>
+  first?.field?.part === 'value' ? 'missing-value' : 'not-understood';
+
+function adviseOnField({ part, candidates }: UnknownField): string {
+  const names = candidates.map(([name]) => name);
+  const parts = part === 'ok' ? ['ok', 'error'] : [part];
+  const lines = names.flatMap((name) => parts.map((it) => `"${it} = ${name}"`));
+  return `Add ${lines.join(' or ')} to your patterns (--patterns FILE, or Edit patterns… in the page). If that is wrong, add "ignore = ${names.join(', ')}".`;
 }
 
 function describeUnreadLines(
@@ -240,6 +288,20 @@ function describeUnreadLines(
   isAllUnread: boolean,
 ): InconclusiveReason {
   const { first, messages } = unread;
+  const place = formatLineReference(trace, first?.line ?? 0);
+  if (first?.field)
+    return {
+      code: getUnreadCode(unread),
+      problem: `On ${place}, ${describeUnknownField(first.field)}.`,
+      advice: adviseOnField(first.field),
+    };
+  if (first?.isDamaged)
+    return {
+      code: 'not-understood',
+      problem: `The message on ${place} is damaged: other output seems to have landed inside it.`,
+      advice:
+        'Remove your own prints, or send them to System.err as the log does, and run the test again.',
+    };
   const problem = isAllUnread
     ? 'Nothing could be checked, because no Paxos message was understood'
     : messages === 0
@@ -251,7 +313,7 @@ function describeUnreadLines(
     code: 'not-understood',
     problem: `${problem}${messages === 1 ? ':' : ', starting with'} ${nameFirstUnread(trace, unread)}.`,
     advice: first?.isInvalid
-      ? `Fix the lines like ${formatLineReference(trace, first.line)}: ${first.reason}.`
+      ? `Fix the lines like ${place}: ${first.reason}.`
       : ((first?.name ? describeUnknownNames(unread) : null) ??
         'Add patterns for these lines. If they are not about Paxos, remove them or add an "ignore" pattern.'),
   };

@@ -1,0 +1,77 @@
+import { isWellBracketed } from './printedStruct';
+
+// DSLabs logs to standard error, and a print to standard output can land inside one of its lines.
+
+const MESSAGE = /Message(Send|Receive)?\(([^\s,]+) -> (\[[^\]]*\]|[^\s,]+), (.*)\)\s*$/;
+const MESSAGE_LEVEL = /\[FINE(R |ST) \]/;
+const TIMER = /\bTimer(Set|Receive)?\(-> /;
+
+/** Whether a line that no pattern matches is what remains of a logged message. */
+export const isTornLine = (content: string): boolean =>
+  content.includes('[dslabs.framework.Node]') &&
+  !TIMER.test(content) &&
+  (MESSAGE_LEVEL.test(content) || content.includes('Message'));
+
+/** The indexes of the lines that do not agree with the other end of their message. */
+export interface Mismatches {
+  readonly damaged: ReadonlySet<number>;
+  /** Receipts of which no send is logged. */
+  readonly unsent: ReadonlySet<number>;
+}
+
+/** How far back the send of a receipt is looked for if its text differs, and how often in vain. */
+const MAX_DISTANCE = 5_000;
+const MAX_SEARCHES = 100;
+
+/**
+ * A line is damaged if its brackets do not match, or if it has the text of the other end with
+ * something inserted. Other differences are harmless: the receiver gets a copy, whose hash maps may
+ * print in another order.
+ */
+export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
+  const [damaged, unsent] = [new Set<number>(), new Set<number>()];
+  const sends: { index: number; text: string }[] = [];
+  /** Whether each text that was sent has arrived. */
+  const arrivals = new Map<string, boolean>();
+  const longerSends: typeof sends = [];
+  let [searches, wellFormed] = [0, ''];
+  for (const [index, content] of lines.entries()) {
+    const [, direction, from, to = '', message] = MESSAGE.exec(content) ?? [];
+    if (message === undefined) continue;
+    if (message !== wellFormed && !isWellBracketed(message)) {
+      damaged.add(index);
+      continue;
+    }
+    wellFormed = message;
+    for (const receiver of to.startsWith('[') ? to.slice(1, -1).split(', ') : [to]) {
+      const text = `${from} ${receiver} ${message}`;
+      if (direction === 'Send') {
+        sends.push({ index, text });
+        if (!arrivals.has(text)) arrivals.set(text, false);
+      } else if (arrivals.has(text)) arrivals.set(text, true);
+      else {
+        const recent = searches < MAX_SEARCHES ? sends.slice(-MAX_DISTANCE) : [];
+        if (recent.some((send) => isReordered(send.text, text))) continue;
+        searches++;
+        unsent.add(index);
+        if (recent.some((send) => hasInsertion(text, send.text))) damaged.add(index);
+        longerSends.push(...recent.filter((send) => hasInsertion(send.text, text)));
+      }
+    }
+  }
+  for (const { index, text } of longerSends) if (!arrivals.get(text)) damaged.add(index);
+  return { damaged, unsent };
+}
+
+const getHead = (text: string): string => text.slice(0, text.indexOf('(') + 1);
+
+const isReordered = (a: string, b: string): boolean =>
+  a.length === b.length && getHead(a) === getHead(b);
+
+/** Whether `text` is `original` with something inserted in one place. */
+function hasInsertion(text: string, original: string): boolean {
+  if (text.length <= original.length) return false;
+  let same = 0;
+  while (same < original.length && text[same] === original[same]) same++;
+  return text.endsWith(original.slice(same));
+}

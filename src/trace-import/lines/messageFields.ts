@@ -1,0 +1,155 @@
+import { findLineKind } from '../lineKinds';
+import {
+  BALLOT,
+  type Field,
+  type FieldMapping,
+  type FieldPart,
+  findCandidates,
+  findField,
+  listFields,
+  listUnknownFields,
+  SEQ,
+  SHAPES,
+  SLOT,
+  type UnknownField,
+  VALUE,
+  VOTED_BALLOT,
+  VOTED_VALUE,
+  VOTES,
+} from './fieldNames';
+import {
+  isPrintedNull,
+  type PrintedEntry,
+  parseEntries,
+  parseEntryValue,
+  parseLoggedValue,
+  withEntryFields,
+} from './printedEntries';
+import {
+  findUnprintedClass,
+  formatPrintedBallot,
+  type PrintedStruct,
+  parsePrintedBallot,
+} from './printedStruct';
+import { findOkInFields, parseOkWord } from './replyStatus';
+
+/** What a printed message says. */
+export interface MessageContent {
+  /** By the group names that line patterns use. */
+  readonly parts: ReadonlyMap<string, unknown>;
+  readonly ok: boolean | string | null;
+  /** The log entries in any of its fields. */
+  readonly entries: readonly PrintedEntry[];
+  /** Many DSLabs solutions announce decisions only by sending their log, for example in heartbeats. */
+  readonly decisions: readonly { readonly slot: string; readonly value: string | null }[];
+  readonly unknownFields: readonly UnknownField[];
+}
+
+const COMMAND = /Command\(|\b(Put|Get|Append)\(/;
+
+/** @param kind empty if it is unknown */
+export function readMessage(
+  struct: PrintedStruct,
+  kind: string,
+  mapping: FieldMapping,
+): MessageContent {
+  const act = findLineKind(kind)?.act;
+  // An entry in a promise is an earlier vote, so its ballot is not the promise's.
+  const fields = (act === 'promise' ? listFields : withEntryFields)(struct, mapping);
+  const parts = new Map<string, unknown>();
+  const set = (part: string, found: unknown) => found !== undefined && parts.set(part, found);
+  set('ballot', findField(fields, BALLOT));
+  set('seq', findField(fields, SLOT) ?? findField(fields, SEQ));
+  set('value', findField(fields, VALUE));
+  const logField = fields.find(([name, text]) => VOTES.test(name) && SHAPES.collection.test(text));
+  const log = logField ? parseEntries(logField[1], mapping) : [];
+  const others = fields.filter((it) => it !== logField && /[[{]/.test(it[1]));
+  const chosen = log.filter(({ status }) => status === 'CHOSEN');
+  const isReply = act === 'promise' || act === 'accepted';
+  const ok = isReply ? findOkInFields(listFields(struct, mapping)) : null;
+
+  const unknown = listUnknownFields(fields);
+  const unknownFields = (act === 'promise' ? log : chosen)
+    .flatMap((entry) => entry.unknownFields)
+    .filter(({ part }) =>
+      act === 'promise' ? part !== 'slot' || !parts.has('seq') : part !== 'ballot',
+    )
+    .slice(0, 1)
+    .map((field): UnknownField => ({ ...field, isInEntry: true }));
+  const lacks = (part: FieldPart, fits: { test(text: string): boolean }) =>
+    unknownFields.push(...findCandidates(part, struct.name, unknown, fits));
+  const hasPhase = isReply || act === 'prepare' || act === 'accept';
+  const isDecision = act === 'decided' || act === 'decide';
+  if (hasPhase && !parts.has('ballot')) lacks('ballot', SHAPES.ballot);
+  if ((hasPhase || isDecision) && !parts.has('seq')) lacks('slot', SHAPES.slot);
+  if (!parts.has('value') && (act === 'accept' || act === 'accepted' || isDecision)) {
+    // A vote or a decision may name its ballot instead of its value.
+    const isNeeded = act === 'accept' || (isDecision && !parts.has('ballot'));
+    lacks('value', isNeeded ? SHAPES.value : COMMAND);
+  }
+  if (isReply && ok === null) lacks('ok', { test: (text) => parseOkWord(text) !== null });
+  if (!logField) lacks('votes', /[[{].*\bCHOSEN\b/);
+  if (act === 'promise') {
+    const [ballot, value] = [findField(fields, VOTED_BALLOT), findField(fields, VOTED_VALUE)];
+    if (ballot !== undefined) {
+      set('vote', voteOf(ballot, value));
+      if (value === undefined && !parts.has('value')) lacks('vote-value', /^(?!(true|false|\d+)$)/);
+    } else if (logField) set('votes', votesIn(logField, log, parts.has('seq')));
+    else if (value !== undefined) lacks('vote-ballot', SHAPES.ballot);
+    else {
+      lacks('votes', /^(map)?[[{]|\(.*[[{(]/);
+      if (parts.has('seq') && unknown.length > 1) lacks('vote-ballot', SHAPES.ballot);
+    }
+  }
+  return {
+    parts,
+    ok,
+    entries: [...log, ...others.flatMap(([, text]) => parseEntries(text, mapping))],
+    decisions: chosen.flatMap((entry) => {
+      const [{ slot }, value] = [entry, parseEntryValue(entry)];
+      return slot === undefined || value === undefined ? [] : { slot, value };
+    }),
+    unknownFields,
+  };
+}
+
+/** A vote as the JSON format has it. */
+function voteOf(given: string, value: string | undefined): { ballot: unknown; value: unknown } {
+  const text = formatPrintedBallot(given);
+  const ballot = /\d/.test(text) ? parsePrintedBallot(given) : null;
+  // In later rounds a null may be a field that is not in use, so it says nothing about the value.
+  const isUnset = /^\D*0+(?!\d)/.test(text) && (value === '' || isPrintedNull(value ?? ''));
+  return { ballot, value: isUnset ? null : parseLoggedValue(value) };
+}
+
+/** Undefined if any of them cannot be read, which is not the same as having none. */
+function votesIn(
+  [, text]: Field,
+  log: readonly PrintedEntry[],
+  hasSlot: boolean,
+): object[] | undefined {
+  if (findUnprintedClass(text) || (log.length === 0 && !/\[\]|\{\}|\(\)/.test(text)))
+    return undefined;
+  const votes: object[] = [];
+  for (const entry of log) {
+    const { slot, ballot, status } = entry;
+    if (ballot === undefined && status !== undefined && status !== 'ACCEPTED') continue;
+    if (ballot === undefined || (slot === undefined && !hasSlot)) return undefined;
+    const vote = { slot, decided: status === 'CHOSEN', ...voteOf(ballot, entry.value) };
+    votes.push(parseEntryValue(entry) === null ? { ...vote, value: null } : vote);
+  }
+  return votes;
+}
+
+/** Whether a message of an unknown kind has a ballot, a slot and its command, or log entries. */
+export function hasPaxosFields(
+  { fields }: PrintedStruct,
+  { parts, entries }: MessageContent,
+): boolean {
+  const hasCommand = parts.has('value') || [...fields.values()].some((it) => /Command\(/.test(it));
+  return (
+    parts.has('ballot') ||
+    (parts.has('seq') && hasCommand) ||
+    entries.some(({ slot, value }) => slot !== undefined && value)
+  );
+}

@@ -1,0 +1,25 @@
+import type { MessageGap } from '../lines/logEntries';
+import type { UnreadSummary } from '../lines/unreadLines';
+import type { RunPart } from './groupRuns';
+import type { LogStatement } from './statement';
+
+export type MessageGapReason =
+  | { readonly gap: MessageGap; readonly line: number }
+  | { readonly gap: 'unread' | 'no-start' | 'filtered' };
+
+/**
+ * At its finest level, DSLabs logs every message at both ends. Returns null if this run is such a
+ * log from its start, and all of it was read.
+ */
+export function findMessageGap(
+  [part, other]: readonly RunPart[],
+  statements: readonly LogStatement[],
+  unread: UnreadSummary,
+): MessageGapReason | null {
+  if (unread.messages > 0) return { gap: 'unread' };
+  if (part?.gap) return part.gap;
+  // Only the header of a DSLabs test rules out late lines.
+  if (!part || other || part.mayHaveLateLines) return { gap: 'no-start' };
+  const hasPromise = statements.some(({ kind, peer, to }) => kind.act === 'promise' && peer === to);
+  return hasPromise ? null : { gap: 'filtered' };
+}
