@@ -2,7 +2,7 @@ import { isWellBracketed } from './printedStruct';
 
 // DSLabs logs to standard error, and a print to standard output can land inside one of its lines.
 
-const MESSAGE = /Message(Send|Receive)?\(([^\s,]+) -> (\[[^\]]*\]|[^\s,]+), (.*)\)\s*$/;
+const MESSAGE = /Message(Send|Receive)?\((([^\s,]+) -> (\[[^\]]*\]|[^\s,]+), (.*))\)\s*$/;
 const MESSAGE_LEVEL = /\[FINE(R |ST) \]/;
 const TIMER = /\bTimer(Set|Receive)?\(-> /;
 
@@ -19,6 +19,13 @@ export interface Mismatches {
   readonly unsent: ReadonlySet<number>;
 }
 
+interface Send {
+  readonly index: number;
+  /** As its receipt would print it. */
+  readonly text: string;
+  hasArrived: boolean;
+}
+
 /** How far back the send of a receipt is looked for if its text differs, and how often in vain. */
 const MAX_DISTANCE = 5_000;
 const MAX_SEARCHES = 100;
@@ -30,36 +37,40 @@ const MAX_SEARCHES = 100;
  */
 export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
   const [damaged, unsent] = [new Set<number>(), new Set<number>()];
-  const sends: { index: number; text: string }[] = [];
-  /** Whether each text that was sent has arrived. */
-  const arrivals = new Map<string, boolean>();
-  const longerSends: typeof sends = [];
+  const sends: Send[] = [];
+  const latestSends = new Map<string, Send>();
+  const longerSends: Send[] = [];
   let [searches, wellFormed] = [0, ''];
-  for (const [index, content] of lines.entries()) {
-    const [, direction, from, to = '', message] = MESSAGE.exec(content) ?? [];
+  for (let index = 0; index < lines.length; index++) {
+    const [, direction, whole = '', from, to = '', message] =
+      MESSAGE.exec(lines[index] ?? '') ?? [];
     if (message === undefined) continue;
-    if (message !== wellFormed && !isWellBracketed(message)) {
-      damaged.add(index);
-      continue;
-    }
-    wellFormed = message;
-    for (const receiver of to.startsWith('[') ? to.slice(1, -1).split(', ') : [to]) {
-      const text = `${from} ${receiver} ${message}`;
-      if (direction === 'Send') {
-        sends.push({ index, text });
-        if (!arrivals.has(text)) arrivals.set(text, false);
-      } else if (arrivals.has(text)) arrivals.set(text, true);
-      else {
-        const recent = searches < MAX_SEARCHES ? sends.slice(-MAX_DISTANCE) : [];
-        if (recent.some((send) => isReordered(send.text, text))) continue;
-        searches++;
-        unsent.add(index);
-        if (recent.some((send) => hasInsertion(text, send.text))) damaged.add(index);
-        longerSends.push(...recent.filter((send) => hasInsertion(send.text, text)));
+    const sent = direction === 'Send' ? undefined : latestSends.get(whole);
+    if (sent) sent.hasArrived = true;
+    else if (message !== wellFormed && !isWellBracketed(message)) damaged.add(index);
+    else if (direction !== 'Send') findCounterpart(index, whole);
+    else {
+      wellFormed = message;
+      const receivers = to.startsWith('[') ? to.slice(1, -1).split(', ') : null;
+      for (const text of receivers?.map((it) => `${from} -> ${it}, ${message}`) ?? [whole]) {
+        const send = { index, text, hasArrived: false };
+        sends.push(send);
+        latestSends.set(text, send);
       }
     }
   }
-  for (const { index, text } of longerSends) if (!arrivals.get(text)) damaged.add(index);
+
+  function findCounterpart(index: number, text: string): void {
+    const recent = searches < MAX_SEARCHES ? sends.slice(-MAX_DISTANCE) : [];
+    if (recent.findLast((send) => isReordered(send.text, text))) return;
+    searches++;
+    unsent.add(index);
+    if (recent.some((send) => hasInsertion(text, send.text))) damaged.add(index);
+    longerSends.push(...recent.filter((send) => hasInsertion(send.text, text)));
+  }
+
+  for (const { index, text } of longerSends)
+    if (!latestSends.get(text)?.hasArrived) damaged.add(index);
   return { damaged, unsent };
 }
 

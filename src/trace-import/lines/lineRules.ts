@@ -9,6 +9,7 @@ export interface LineRule {
   /** The kind of line; null if a group supplies it. */
   readonly kind: string | null;
   readonly pattern: RegExp;
+  readonly spansTwoLines?: boolean;
   /** What a built-in pattern assumes about the lines it matches. */
   readonly assumes?: string | undefined;
   /** It is a built-in pattern that was added after the user's own. */
@@ -88,7 +89,13 @@ export function parseLineRules(text: string): LineRules {
     const problem = kind === undefined ? `${JSON.stringify(name)} is not a kind of event` : null;
     const pattern = problem === null ? compiled(source) : problem;
     if (typeof pattern === 'string') problems.push(`line ${index + 1}: ${pattern}`);
-    else rules.push({ kind: kind ?? null, pattern, assumes: findAssumption(source) });
+    else
+      rules.push({
+        kind: kind ?? null,
+        pattern,
+        spansTwoLines: source.includes('\\n'),
+        assumes: findAssumption(source),
+      });
   }
   const isEmpty = rules.length + names.size + fields.size + structs.size === 0;
   if (!isEmpty && !LINE_RULE_PRESETS.some((preset) => preset.rules === text))
@@ -134,8 +141,7 @@ export function matchLine(
 ) {
   const line = normalizeLine(lines[at]).trimEnd();
   for (const rule of rules) {
-    const spansTwoLines = rule.pattern.source.includes('\\n');
-    const text = spansTwoLines ? `${line}\n${normalizeLine(lines[at + 1])}` : line;
+    const text = rule.spansTwoLines ? `${line}\n${normalizeLine(lines[at + 1])}` : line;
     const match = rule.pattern.exec(text);
     if (match) return { rule, match };
   }

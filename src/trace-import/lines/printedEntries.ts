@@ -70,11 +70,16 @@ function toEntry(struct: PrintedStruct, key: string | null, mapping: FieldMappin
   return { ...parts, status, unknownFields };
 }
 
+/** Saves parsing most ballots and commands. */
+const ENTRY_WORD = /entry|pvalue|proposal|ballot\w*[=:]/i;
+
 /** Replaces a nested log entry with its fields. They come last, so the message's own fields win. */
 export function withEntryFields(struct: PrintedStruct, mapping: FieldMapping): Field[] {
   const [own, nested] = [[] as Field[], [] as Field[]];
   for (const field of listFields(struct, mapping)) {
-    const inner = /[)}]$/.test(field[1]) && !VOTES.test(field[0]) ? parseStruct(field[1]) : null;
+    const [name, text] = field;
+    const mayBeEntry = /[)}]$/.test(text) && (mapping.size > 0 || ENTRY_WORD.test(text));
+    const inner = mayBeEntry && !VOTES.test(name) ? parseStruct(text) : null;
     if (inner && isLogEntry(inner, mapping)) nested.push(...listFields(inner, mapping));
     else own.push(field);
   }

@@ -115,6 +115,16 @@ type Groups = Readonly<Record<string, string | undefined>>;
 
 type Found = NonNullable<ReturnType<typeof matchLine>>;
 
+interface ParsedMessage {
+  readonly message: string;
+  readonly struct: PrintedStruct;
+  /** What it says as a message of the kind that it was last read as. */
+  readonly kind: string | null;
+  readonly content: MessageContent | null;
+  /** The peers whose lines have already listed its log entries. */
+  readonly holders: (string | undefined)[];
+}
+
 const CACHE_SIZE = 100;
 
 /**
@@ -124,17 +134,22 @@ const CACHE_SIZE = 100;
 function createMessageParser({ names, fields, structs }: LineRules) {
   const cached = <T>(parse: (text: string) => T) => memoize(parse, CACHE_SIZE);
   return {
-    getStruct: cached((message) => {
+    getStruct: cached((message): ParsedMessage | null => {
       const struct = structIn(message, structs);
-      if (!struct) return null;
-      const read = cached((kind) => {
-        const content = readMessage(struct, kind, fields);
+      return struct && { struct, message, kind: null, content: null, holders: [] };
+    }),
+    read(parsed: ParsedMessage, kind: string): MessageContent {
+      if (parsed.content && parsed.kind === kind) return parsed.content;
+      const { struct, message } = parsed;
+      let content = readMessage(struct, kind, fields);
+      if (content.unknownFields.length > 0) {
         // The user has named the fields of a listed struct, and left the others unnamed on purpose.
         const unknown = structs.has(normalizeTypeName(struct.name)) ? [] : content.unknownFields;
-        return { ...content, unknownFields: unknown.map((it) => spellAsIn(message, it)) };
-      });
-      return { ...struct, read, holders: new Set<string | undefined>() };
-    }),
+        content = { ...content, unknownFields: unknown.map((it) => spellAsIn(message, it)) };
+      }
+      Object.assign(parsed, { kind, content });
+      return content;
+    },
     /** Lets all lines share one copy of a peer's name. */
     getPeer: cached((name) => name),
     getKind: cached((name) => names.get(normalizeTypeName(name)) ?? guessKindFromName(name)),
@@ -167,17 +182,18 @@ function readMatch(
   const { message, sender } = groups;
   const clientItem = readClientMessage(groups, line, before, isNew);
   if (clientItem) return clientItem;
-  const struct = message === undefined ? null : parser.getStruct(message);
+  const parsed = message === undefined ? null : parser.getStruct(message);
+  const struct = parsed?.struct;
   const unprinted = findUnprintedClass(struct ? '' : (message ?? ''));
   const name = groups.kind ?? struct?.name ?? unprinted ?? '';
   const kind = rule.kind ?? parser.getKind(name);
   if (kind === undefined && isIrrelevantMessage(name)) {
-    const hasEntries = struct?.read('').entries.length;
+    const hasEntries = parsed && parser.read(parsed, '').entries.length > 0;
     return { line, type: 'irrelevant', ...(hasEntries && { gap: 'skipped' }) };
   }
   if (kind === undefined || kind === IGNORED_KIND) {
     // A message whose fields cannot be seen could be anything.
-    const isMessage = struct ? hasPaxosFields(struct, struct.read('')) : true;
+    const isMessage = parsed ? hasPaxosFields(parsed.struct, parser.read(parsed, '')) : true;
     const gap = isMessage || /ballot/i.test(message ?? '') ? ({ gap: 'skipped' } as const) : {};
     if (kind === IGNORED_KIND) return { line, type: 'irrelevant', ...gap };
     return { line, type: 'unknown', name, isMessage, ...gap };
@@ -191,7 +207,7 @@ function readMatch(
       type: 'invalid',
       reason: `this ${name} does not have the ${listed.length} fields listed for it`,
     };
-  const content = struct?.read(kind);
+  const content = parsed ? parser.read(parsed, kind) : undefined;
   const fields = fieldsIn(groups, content, kind, rule.kind === null, parser);
   const opaque = unprinted ?? findUnprintedClass(String(fields.get('ballot')));
   if (opaque)
@@ -200,8 +216,8 @@ function readMatch(
   const receivers = /^\[(.*)\]$/.exec(groups.to ?? '')?.[1]?.split(', ');
   const messages = receivers?.map((to) => new Map(fields).set('to', to)) ?? [fields];
   const peer = sender ?? groups.receiver;
-  if (content?.entries.length && !struct?.holders.has(peer)) {
-    struct?.holders.add(peer);
+  if (content?.entries.length && !parsed?.holders.includes(peer)) {
+    parsed?.holders.push(peer);
     const entries = content.entries.filter(({ slot, ballot, value, status }) =>
       isNew(`${peer} holds ${slot} ${ballot} ${status} ${value}`),
     );
@@ -271,14 +287,14 @@ function fieldsIn(
   );
   if (unknown?.length) entryFields.set('unknownFields', unknown);
   entryFields.set('kind', kind);
-  const setPeer = (key: string, name?: string) => entryFields.set(key, name && getPeer(name));
-  setPeer('from', groups.from ?? sender);
-  setPeer('to', groups.to ?? receiver);
-  setPeer('peer', groups.peer ?? sender ?? receiver ?? groups.from);
+  const [from, to] = [groups.from ?? sender, groups.to ?? receiver];
+  const peer = groups.peer ?? sender ?? receiver ?? from;
+  entryFields.set('from', from && getPeer(from)).set('to', to && getPeer(to));
+  entryFields.set('peer', peer && getPeer(peer));
   entryFields.set('received', receiver !== undefined);
   if (isReply(kind)) {
     // A catch-all pattern captures a reply's ok flag in the position where a request has its value.
-    const unnamed = isCatchAll ? findOkInWords(groups.value ?? '') : null;
+    const unnamed = isCatchAll && groups.value ? findOkInWords(groups.value) : null;
     if (unnamed !== null) entryFields.delete('value');
     const named = groups.ok ? (parseOkWord(groups.ok) ?? groups.ok) : content?.ok;
     entryFields.set('ok', named ?? unnamed);

@@ -13,7 +13,9 @@ const REPEATED = 0;
 type Occurrences = Map<string, number>;
 
 function add(found: Occurrences, text: string, line: number): void {
-  found.set(text, (found.get(text) ?? line) === line ? line : REPEATED);
+  const known = found.get(text);
+  if (known === undefined) found.set(text, line);
+  else if (known !== line && known !== REPEATED) found.set(text, REPEATED);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { memoize } from '../../lib/memoize';
 import type { Micros } from '../../sim/time';
 
 const MICROS = { ns: 0.001, us: 1, ms: 1_000, s: 1_000_000 } as const;
@@ -9,7 +10,7 @@ export function isTimeUnit(given: unknown): given is TimeUnit {
 
 /** A time with an optional date, as loggers write it. */
 const STAMP =
-  /(?:(\d{4})[-/](\d\d)[-/](\d\d)[T ]+)?(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d:?\d\d)?/;
+  /(?:(\d{4}[-/]\d\d[-/]\d\d)[T ]+)?(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d:?\d\d)?/;
 
 /**
  * Numbers keep their unknown unit. A date or time becomes milliseconds since 1970 or since
@@ -21,11 +22,16 @@ export function parseTimestamp(given: unknown): number | null {
   if (/^\d+(\.\d+)?$/.test(given)) return Number(given);
   const found = STAMP.exec(given);
   if (!found) return null;
-  const [, year, month, day, hours, minutes, seconds, fraction = ''] = found;
-  const days = year ? Date.UTC(Number(year), Number(month) - 1, Number(day)) : 0;
+  const [, date, hours, minutes, seconds, fraction] = found;
+  const days = date ? parseDate(date) : 0;
   const clock = (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);
-  return days + clock * 1_000 + Number(`0.${fraction || 0}`) * 1_000;
+  return days + clock * 1_000 + (fraction ? Number(`0.${fraction}`) * 1_000 : 0);
 }
+
+const parseDate = memoize((date) => {
+  const [year = 0, month = 0, day] = date.split(/\D/).map(Number);
+  return Date.UTC(year, month - 1, day);
+}, 10);
 
 /**
  * Guesses the unit of a Unix timestamp from its magnitude. Smaller numbers are taken as
