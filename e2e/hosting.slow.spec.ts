@@ -122,6 +122,29 @@ test('an update is still offered after a download has failed', async ({ page, ho
   await expect(new Paxoscope(page).button('Update')).toBeVisible({ timeout: 60_000 });
 });
 
+test('a tab that was opened by a hard reload is offered the next update', async ({
+  page,
+  context,
+  host,
+}) => {
+  const update = new Paxoscope(page).button('Update');
+  const browser = await context.newCDPSession(page);
+  const reloadHard = () =>
+    Promise.all([page.waitForEvent('load'), browser.send('Page.reload', { ignoreCache: true })]);
+  await visit(page, LESSON);
+  await reloadHard();
+  await expect(page.getByRole('list', { name: 'Slide 1 of' })).toBeVisible();
+  expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
+  await expect(update).toHaveCount(0);
+  host.redeploy('S4 leads again', 'S4 leads anew');
+  await expect(async () => {
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await expect(update).toBeVisible();
+  }).toPass({ timeout: 90_000 });
+  await Promise.all([page.waitForEvent('load'), update.click()]);
+  expect(await page.locator('script[type="module"]').getAttribute('src')).toContain('new-');
+});
+
 test('an offline copy that was made during a deployment is made again', async ({ page, host }) => {
   const restore = host.misplace(/^assets\/scenarios-/);
   await page.goto(LESSON);

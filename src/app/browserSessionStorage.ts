@@ -1,3 +1,4 @@
+import { isJsonEqual } from '../lib/json';
 import { randomId } from '../page/browser';
 import type { PlaylistStorage, SavedSessionStorage } from '../page/pageSession';
 import type { BrowserHistory, HistoryEntry } from '../page/url/navigation';
@@ -107,6 +108,7 @@ export const browserHistory: BrowserHistory = {
   newKey: randomId,
   push: (hash, entry) => setAddress('pushState', hash, entry),
   replace(hash, entry) {
+    if (hash === location.hash && isJsonEqual(entry, history.state)) return;
     const isOfSession = read(() => sessionStorage, TAB_HASH_KEY) === location.hash;
     setAddress('replaceState', hash, entry);
     // It is still the same run, so a reload still restores it.
@@ -129,7 +131,13 @@ const PLAYLIST_KEY = 'paxoscope.order';
 export const browserPlaylistStorage: PlaylistStorage = {
   load: () => parseSavedPlaylist(read(() => sessionStorage, PLAYLIST_KEY)),
   save: (playlist) =>
-    void write(() => sessionStorage, PLAYLIST_KEY, playlist && JSON.stringify(playlist)),
+    void write(
+      () => sessionStorage,
+      PLAYLIST_KEY,
+      playlist && JSON.stringify({ ...playlist, isMigrated: true }),
+    ),
+  isFromEarlierRelease: () =>
+    !read(() => sessionStorage, PLAYLIST_KEY)?.endsWith('"isMigrated":true}'),
 };
 
 /** Also true when the browser restores a closed or discarded tab. */

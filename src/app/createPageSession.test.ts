@@ -107,10 +107,7 @@ describe('a link', () => {
   test('that is followed later changes what is asked for', async () => {
     const { session, state } = await openTestPage('scenario=dslabs/d08-synchronous');
     await session.scenarios.follow(parseUrlOptions('#protocol=basic'));
-    expect([state().scenarioId, variantOf(state().scenario)]).toEqual([
-      'dslabs/d08-synchronous',
-      'basic wait',
-    ]);
+    expect([state().scenarioId, variantOf(state().scenario)]).toEqual(['opening', 'basic wait']);
     await session.scenarios.follow(
       parseUrlOptions('#scenario=multi/duel-wait&preemption=backoff&seed=4'),
     );

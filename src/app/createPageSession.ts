@@ -4,7 +4,7 @@ import { createLessonDecks } from '../page/course/lessonDecks';
 import { openPlaylistText } from '../page/course/playlists';
 import { createDrafts } from '../page/drafts/drafts';
 import { presentDraft } from '../page/drafts/recordDraft';
-import { rescueDrafts } from '../page/drafts/rescueDrafts';
+import { rescueDrafts, rescuePlaylist } from '../page/drafts/rescueDrafts';
 import { reportFailure } from '../page/failureReporter';
 import {
   createLayoutStore,
@@ -26,7 +26,13 @@ import type { CheckProgress } from '../page/trace/traceState';
 import { DEFAULT_SCENARIO_ID } from '../page/url/initialView';
 import { createNavigation } from '../page/url/navigation';
 import { type Enter, openPlace } from '../page/url/openPlace';
-import { createPlace, type Place, type RunPosition } from '../page/url/place';
+import {
+  createPlace,
+  type PageStores,
+  type Place,
+  type RunPosition,
+  type StoredPlace,
+} from '../page/url/place';
 import { createRunLinks } from '../page/url/runLinks';
 import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
@@ -35,10 +41,11 @@ import type { LessonDraft } from '../session/drafts/lessonDraft';
 import { toSavedPlaylist } from '../session/playlist/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';
-import { findFirstPlace, openFirstPlace } from './firstPlace';
+import { findFirstPlace } from './firstPlace';
 
 export async function createPageSession(options: PageOptions): Promise<PageSession> {
   const { link, lastSession, playlistStorage } = options;
+  if (playlistStorage) rescuePlaylist(playlistStorage, options.drafts);
   const first = findFirstPlace(options);
   options.prepare?.(first.view);
   let catalogue: readonly CatalogueEntry[] = [];
@@ -68,60 +75,40 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     originalCluster: originals.findCluster,
   });
 
-  /**
-   * Adds a history entry for content the user opens. A link already has an entry and names its
-   * view.
-   */
-  const openChosen: Session['open'] = (scenario, id) =>
-    navigation.visit(() => {
-      session.open(scenario, id);
-      imported.setState(null, true);
-      const isLesson = session.store.getState().lesson.stepping === 'beats';
-      const { view } = layout.getState();
-      // An author who begins an empty run goes on writing.
-      if (view === 'write' && scenario.script.length === 0) return;
-      if (view === 'home' || view === 'practice')
-        layout.setState({ view: isLesson ? 'stage' : 'sandbox' });
-      else if (view === 'check' || (!isLesson && view !== 'sandbox'))
-        layout.setState({ view: 'bench' });
-    });
   const openIn =
-    (view: PageView): Session['open'] =>
+    (view?: PageView): Session['open'] =>
     (scenario, id) =>
-      navigation.visit(() => {
-        session.playback.pause();
-        session.open(scenario, id);
-        imported.setState(null, true);
-        layout.setState({ view, columns: null, full: null });
-      });
+      void goTo({ kind: 'scenario', scenario, id, view });
   const openingBy = (open: Session['open']) =>
     createScenarioOpener({
       session: { ...session, open },
       catalogue: catalogueLoad,
       imported,
       loadScenario,
-      openPlaylist: (text) => openPlaylistText(page, text, navigation.visit),
+      openPlaylist: (text) => openPlaylistText(page, text),
       async openImported(files, scenarioProblem) {
         const { openImportedFiles } = await loadCode(() => import('../screens/trace-viewer'));
         await openImportedFiles(page, files, scenarioProblem);
       },
     });
-  const { openById, applyUrlVariant: _, ...opening } = openingBy(openChosen);
+  const opening = openingBy(openIn());
 
   function open(place: Place, visit?: Enter): Promise<void> {
-    const { fetchPlaylist } = options;
-    const sources = { loadScenario, fetchPlaylist, createOpener: openingBy, isBlank };
+    const { fetchPlaylist, prepare = () => {} } = options;
+    const sources = { loadScenario, fetchPlaylist, prepare, createOpener: openingBy, isBlank };
     return openPlace(stores, sources, place, visit);
   }
 
-  const goTo = (place: Partial<Place>): Promise<void> => open(createPlace(place), navigation.visit);
+  const goTo = (place: Place): Promise<void> => open(place, navigation.visit);
 
   /** After a reload, the user's run is only in storage. */
   async function openLastSandbox(): Promise<void> {
     const run = lastSession.loadSandbox?.() ?? null;
     if (run === null) return page.scenarios.openSandbox();
     const before = session.record.getCurrentRun().run;
-    await goTo({ view: 'sandbox', run, position: lastSession.loadPosition?.(run) ?? null });
+    await goTo(
+      createPlace({ view: 'sandbox', run, position: lastSession.loadPosition?.(run) ?? null }),
+    );
     if (session.record.getCurrentRun().run === before) {
       const { problem } = session.store.getState();
       await page.scenarios.openSandbox();
@@ -142,6 +129,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     runs,
     visit: navigation.visit,
     goTo,
+    open,
     wayBack: navigation.wayBack,
     openSandbox: openLastSandbox,
   });
@@ -154,7 +142,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       undo: () =>
         session.store.getState().undoable > 0 ? session.actions.undo() : screens.undoReplace(),
     },
-    open: openChosen,
+    open: openIn(),
     order: playlistStore,
     scenarios: {
       ...opening,
@@ -162,17 +150,18 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
         return catalogue;
       },
       load: loadScenario,
-      openById,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),
       openInView: (id, inView) => openingBy(openIn(inView)).openById(id),
       openLesson: ({ lesson, slide, version }) =>
-        goTo({
-          view: 'stage',
-          scenario: version ?? lesson.versions.at(-1)?.id ?? null,
-          slide: slide + 1,
-        }),
-      openPlaylist: (playlist) => goTo({ view: 'stage', playlist }),
-      follow: open,
+        goTo(
+          createPlace({
+            view: 'stage',
+            scenario: version ?? lesson.versions.at(-1)?.id ?? null,
+            slide: slide + 1,
+          }),
+        ),
+      openPlaylist: (playlist) => goTo(createPlace({ view: 'stage', playlist })),
+      follow: (link) => open({ ...link, kind: 'link' }),
     },
     sharing: {
       share: links.share,
@@ -181,7 +170,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
         lastSession.save(null);
         lastSession.saveSandbox?.(null);
         if (layout.getState().view === 'sandbox') await page.scenarios.openSandbox();
-        else await openById(DEFAULT_SCENARIO_ID);
+        else await opening.openById(DEFAULT_SCENARIO_ID);
       },
     },
     reportError: (error) => reportFailure(session, error),
@@ -190,7 +179,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     checkProgress: createStore<CheckProgress | null>(() => null),
     imported,
     draft,
-    drafts: { ...drafts, open: (id) => goTo({ draft: id }) },
+    drafts: { ...drafts, open: (id) => goTo(createPlace({ draft: id })) },
     safety: createPageSafetyStore(layout),
     layout,
     explorer: options.explorer,
@@ -199,12 +188,13 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
 
   playlistStore.subscribe((deck) => playlistStorage?.save(deck && toSavedPlaylist(deck)));
   const arrival = navigation.start(async () => {
-    await openFirstPlace(stores, options, first, open);
+    await open(first.place);
+    if (first.restored) adoptRestoredSession(stores, lastSession, first.restored);
     const { problem } = session.store.getState();
     if (problem && isBlank() && !playlistStore.getState() && showsRun(layout.getState().view))
       throw new Error(problem.reason);
     if (!playlistStore.getState()) playlistStorage?.save(null);
-    if (first.isRestored && !problem && !showsRun(first.view)) runs.adopt();
+    if (first.restored && !problem && !showsRun(first.view)) runs.adopt();
     // The run that the page starts with is not the user's, so its replacement cannot be undone.
     runs.forget();
     // Only now, because the slides that a replay passes must not move the reader's place.
@@ -230,6 +220,23 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   navigation.onArrive(saveAtAddress);
   notifyOfInvalidPreferences(session, options);
   return page;
+}
+
+/** From now on the session belongs to this tab. */
+function adoptRestoredSession(
+  { session: { store, notices }, layout }: PageStores,
+  lastSession: PageOptions['lastSession'],
+  { run, position }: StoredPlace,
+): void {
+  const { problem } = store.getState();
+  if (problem) {
+    notices.report({ ...problem, title: 'Your last session could not be fully restored' });
+    return;
+  }
+  lastSession.save(run, position ?? undefined);
+  // A reload in the presentation needs no notice, since the lesson simply continues.
+  if (layout.getState().view === 'bench')
+    notices.showToast('Your last session was restored. To start over, open Share….');
 }
 
 function createPageLayout(

@@ -7,12 +7,13 @@ import { findWayToSlide } from '../page/course/wayBack';
 import { openEditor } from '../page/layout';
 import { createPlace } from '../page/url/place';
 import { encodePlaceLink } from '../page/url/placeLink';
+import { showsRun } from '../page/url/urlOptions';
 import { COURSE_LESSONS, COURSE_PARTS } from '../scenario/course/course';
 import { setDraftSlide } from '../session/drafts/editDraft';
 import { getDraftSlides } from '../session/drafts/lessonDraft';
 import { getCaption } from '../session/narration/caption';
 import { openNewRun } from '../session/sandbox/newRun';
-import { openTab, previewReload, reload } from './tab.testkit';
+import { openTab, previewReload, reload, reopenTab } from './tab.testkit';
 
 const LESSON = COURSE_LESSONS[5].id;
 const PLAYLISTS = COURSE_PARTS.map(({ playlist }) => playlist);
@@ -166,6 +167,53 @@ describe('an edited playlist', () => {
     expect(other.shown()).toMatchObject({ view: 'stage', slide: ['Week 5', 0, 0] });
   });
 
+  test('is written to the history once, and by its id', async () => {
+    const tab = await lessonAt(5);
+    rename(tab, 'W');
+    const entry = tab.history.entry();
+    for (const title of ['We', 'Wee', 'Week']) rename(tab, title);
+    expect(tab.history.entry()).toBe(entry);
+    const slide = tab.shown();
+    openInSandbox(tab);
+    expect(JSON.stringify([entry, tab.history.entry()])).not.toContain('beats');
+
+    const again = await reload(tab);
+    await again.navigate(() => again.history.go(-1));
+    expect(again.shown()).toEqual(slide);
+  });
+
+  test('of a release that kept it only in its tab becomes a draft, once', async () => {
+    const tab = await lessonAt(5);
+    rename(tab, 'Week 5');
+    const [{ id, slides }] = getDrafts(tab);
+    const { file, at } = tab.session.order.getState();
+    await tab.rest();
+    localStorage.removeItem(`paxoscope.draft.${id}`);
+    const again = await reopenTab({
+      hash: '#view=stage',
+      historyState: { key: 'old', reopen: null },
+      localStorage: {},
+      sessionStorage: {
+        'paxoscope.order': JSON.stringify({ file, at }),
+        'paxoscope.session.address': '#view=stage',
+      },
+    });
+    expect(getDrafts(again)).toMatchObject([{ title: 'Week 5', slides, isSaved: true }]);
+    expect(again.shown()).toEqual({ ...tab.shown(), draft: getDrafts(again)[0].id });
+    rename(again, 'Week 6');
+    expect(getDrafts(await reload(again))).toMatchObject([{ title: 'Week 6' }]);
+  });
+
+  test('is told from a file that was only opened', async () => {
+    const tab = await lessonAt(1);
+    const beats = [{ scenario: 'introduction' }];
+    await tab.session.scenarios.openText(
+      JSON.stringify({ format: 'paxoscope-order/1', title: 'Theirs', beats }),
+    );
+    const again = await reload(tab);
+    expect([again.shown().slide[0], getDrafts(again)]).toEqual(['Theirs', []]);
+  });
+
   test('is not overwritten by another tab', async () => {
     const tab = await lessonAt(1);
     rename(tab, 'First');
@@ -228,6 +276,49 @@ test('#view=stage starts the course when it is typed on Home', async () => {
   const tab = await openTab('');
   await tab.navigate(() => tab.history.enter('#view=stage'));
   expect(tab.state().scenarioId).toBe(COURSE_LESSONS[0].id);
+});
+
+describe.each([
+  '#view=home',
+  '#view=practice',
+  '#view=sandbox',
+  '#scenario=try-it',
+  `#view=stage&scenario=${LESSON}&slide=4`,
+])('an address that is typed over %s', (start) => {
+  const describePage = ({ session, state, shown }) => {
+    const { scenario, scenarioId, playing } = state();
+    const { view, full } = session.layout.getState();
+    const run = { ...shown(), scenarioId, cluster: scenario.cluster };
+    return showsRun(view) ? { ...run, full, playing } : { view };
+  };
+
+  test.each([
+    '#protocol=multi',
+    '#protocol=multi&paused',
+    '#seed=3',
+    '#view=stage&protocol=pmmc',
+    '#full=timeline&paused',
+    '#view=bench&paused',
+    '#view=sandbox',
+    '#view=check',
+    '#scenario=opening',
+    '#scenario=course/10-takeover-no-op',
+    '#view=sandbox&scenario=course/10-takeover-no-op',
+    `#playlist=${PLAYLISTS[0]}&slide=3`,
+  ])(
+    'opens the same place as in a new tab: %s',
+    { tags: start === '#view=home' ? [] : ['slow'] },
+    async (hash) => {
+      const tab = await openTab(start);
+      if (showsRun(tab.shown().view)) await tab.session.sharing.saveNow();
+      const stored = Object.entries(localStorage);
+      await tab.navigate(() => tab.history.enter(hash));
+      const typed = describePage(tab);
+      localStorage.clear();
+      for (const [key, value] of stored) localStorage.setItem(key, value);
+      expect(typed).toEqual(describePage(await openTab(hash)));
+    },
+  );
 });
 
 describe('whatever the user does, a reload shows the same place and no edit is lost', () => {

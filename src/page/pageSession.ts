@@ -66,6 +66,8 @@ export interface SavedSessionStorage {
 export interface PlaylistStorage {
   load(): SavedPlaylist | null;
   save(playlist: SavedPlaylist | null): void;
+  /** Whether it was saved by a release that may not have kept its edits as a draft. */
+  isFromEarlierRelease?(): boolean;
 }
 
 /** A session extended with page-level features such as loading scenarios and following links. */

@@ -36,6 +36,8 @@ interface ScreenOptions extends Pick<ScreenActions, 'goTo' | 'wayBack'> {
   readonly page: PageStores;
   readonly runs: SandboxRuns;
   readonly visit: Navigation['visit'];
+  /** Opens a place in the current history entry. */
+  open(place: Place): Promise<void>;
   /** Opens the sandbox run of an earlier visit, or else a new one. */
   openSandbox(): Promise<void>;
 }
@@ -45,6 +47,7 @@ export function createScreenActions({
   runs,
   visit,
   goTo,
+  open,
   wayBack,
   openSandbox,
 }: ScreenOptions): ScreenActions {
@@ -56,23 +59,16 @@ export function createScreenActions({
     if (view === 'sandbox' || view === 'bench') sandboxView = view;
   });
 
-  function setView(view: PageView): void {
-    session.playback.pause();
-    if (session.lessonPlayer.playing.getState()) session.lessonPlayer.toggleAutoplay();
-    imported.setState(null, true);
-    layout.setState({ view, libraryMode: null });
-  }
-
   async function showSandbox(): Promise<void> {
     const { view } = layout.getState();
     const isInSandbox = isSandboxView(view) && view !== 'write';
     if (isInSandbox && imported.getState()) imported.setState(null, true);
     else if (runs.isOpen()) {
-      if (!isInSandbox) visit(() => setView(sandboxView));
+      if (!isInSandbox) await goTo({ kind: 'screen', view: sandboxView });
     } else if (session.store.getState().hasReplacedRun)
-      visit(() => {
+      await visit(() => {
         runs.restore();
-        setView(isInSandbox ? view : sandboxView);
+        return open({ kind: 'screen', view: isInSandbox ? view : sandboxView });
       });
     else await openSandbox();
   }
@@ -81,16 +77,13 @@ export function createScreenActions({
     homeRequest,
     showHome(part: HomePart): void {
       homeRequest.setState({ part }, true);
-      visit(() => setView('home'));
+      void goTo({ kind: 'screen', view: 'home' });
     },
     wayBack,
     goTo,
-    showCheck: (): void => visit(() => setView('check')),
+    showCheck: (): void => void goTo({ kind: 'screen', view: 'check' }),
     showPractice: (practice = layout.getState().practice): void =>
-      visit(() => {
-        layout.setState({ practice });
-        setView('practice');
-      }),
+      void goTo({ kind: 'screen', view: 'practice', practice }),
     showSandbox,
     async showEditor(): Promise<void> {
       if (layout.getState().view !== 'write') {

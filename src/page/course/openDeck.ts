@@ -10,16 +10,13 @@ import type { Problem } from '../../session/state';
 import { isPlaylistDraft } from '../drafts/draftStorage';
 import type { PageOptions } from '../pageSession';
 import type { Enter } from '../url/openPlace';
-import type { PageStores, Place } from '../url/place';
+import type { LinkPlace, PageStores, StoredPlace, WantedDeck } from '../url/place';
 import { encodeDeckFile } from './lessonDecks';
 import { loadPlaylist, serializePlaylist, toPlaylistProblem } from './playlists';
 
 export type DeckSources = Pick<PageOptions, 'loadScenario' | 'fetchPlaylist'>;
 
-interface WantedDeck extends SavedPlaylist {
-  /** The file is as its author wrote it, not as the page saves it. */
-  readonly isForeign?: boolean;
-}
+type DeckFile = WantedDeck & SavedPlaylist;
 
 type Failure = { readonly problem: Problem };
 
@@ -27,15 +24,19 @@ type Failure = { readonly problem: Problem };
 export async function findDeckOfPlace(
   { drafts }: PageStores,
   { fetchPlaylist }: DeckSources,
-  place: Place,
-): Promise<WantedDeck | Failure | null> {
-  const { deck, order, playlist, scenario, slide } = place;
-  const position = { at: deck?.at ?? (slide ?? 1) - 1, figureStep: place.step ?? 0 };
+  place: LinkPlace | StoredPlace,
+): Promise<DeckFile | Failure | null> {
+  const { order, playlist, scenario, slide } = place;
+  const deck = place.kind === 'stored' ? place.deck : null;
+  const position = {
+    at: deck?.at ?? (slide ?? 1) - 1,
+    figureStep: deck?.figureStep ?? place.step ?? 0,
+  };
   const draft = place.draft === null ? undefined : drafts.find(place.draft);
   if (draft && !isPlaylistDraft(draft)) return null;
   if (draft && draft.text !== deck?.file)
     return { ...position, file: draft.text, draftId: draft.id };
-  if (deck) return deck;
+  if (deck?.file !== undefined) return { ...deck, file: deck.file };
   if (order) {
     const decoded = await decodePlaylistLink(order);
     if (!decoded.ok) return toPlaylistProblem(decoded.pointer, decoded.reason);
@@ -59,7 +60,7 @@ export async function findDeckOfPlace(
 export async function openDeck(
   page: PageStores,
   sources: DeckSources,
-  wanted: WantedDeck | ActivePlaylist,
+  wanted: DeckFile | ActivePlaylist,
   hasRun: boolean,
   enter: Enter,
 ): Promise<void> {
@@ -85,7 +86,7 @@ export async function openDeck(
 async function loadDeck(
   { session, order }: PageStores,
   { loadScenario }: DeckSources,
-  { isForeign, ...saved }: WantedDeck,
+  { isForeign, ...saved }: DeckFile,
   hasRun: boolean,
 ): Promise<ActivePlaylist | Failure> {
   const open = order.getState();
@@ -111,7 +112,7 @@ async function loadDeck(
  * A lesson's own deck is saved as one entry, and any other playlist slide by slide. It remains that
  * lesson's deck even if an update has renamed or rewritten the lesson.
  */
-function findDeckId(file: string): string | null {
+export function findDeckId(file: string): string | null {
   const decoded = decodePlaylist(file);
   const [entry, other] = decoded.ok ? decoded.order.beats : [];
   return entry && !other && 'lesson' in entry && !entry.only ? entry.lesson : null;

@@ -23,6 +23,7 @@ import {
 import type { Problem } from '../../session/state';
 import type { PageSession } from '../pageSession';
 import { loadScenarioFromText, type ScenarioLoadResult } from '../scenarios/loadScenario';
+import { createPlace } from '../url/place';
 import { createDeck } from './lessonDecks';
 import { toTextSlide } from './playlistFigures';
 
@@ -258,12 +259,5 @@ const isSameSlide = (one: LoadedSlide, other: LoadedSlide | undefined): boolean 
     : one === other;
 
 /** An invalid playlist is reported and leaves the current run intact. */
-export async function openPlaylistText(
-  session: PageSession,
-  text: string,
-  visit = (open: () => void) => open(),
-): Promise<void> {
-  const read = await loadPlaylist(text, session.scenarios.load);
-  if ('problem' in read) session.notices.report(read.problem);
-  else visit(() => startPlaylist(session, read.programme));
-}
+export const openPlaylistText = ({ screens }: PageSession, file: string): Promise<void> =>
+  screens.goTo(createPlace({ view: 'stage', deck: { file, at: 0, isForeign: true } }));

@@ -1,7 +1,9 @@
 import { findLesson } from '../../scenario/course/course';
 import { isOwnRun } from '../../session/lesson/slides';
 import { isRunSlide } from '../../session/playlist/playlistSlides';
-import type { Place } from '../url/place';
+import type { LivePlace, StoredPlace } from '../url/place';
+
+type Place = LivePlace | StoredPlace;
 
 /** The places at which the presentation was left. */
 export interface WayBack {
@@ -17,13 +19,11 @@ export interface WayBackOffer {
 }
 
 /** The presentation of an experiment is part of an excursion, and does not count. */
-export function afterLeaving(wayBack: WayBack, place: Place): WayBack {
-  const { view, deck, live } = place;
-  if (view !== 'stage' || !live || live.imported) return wayBack;
+export function afterLeaving(wayBack: WayBack, place: LivePlace): WayBack {
+  const { view, deck, imported, lesson, scenario } = place;
+  if (view !== 'stage' || imported) return wayBack;
   if (deck) return { slide: place, deck: place };
-  return live.lesson.slides > 0 && !isOwnRun(live.scenario)
-    ? { ...wayBack, slide: place }
-    : wayBack;
+  return lesson.slides > 0 && !isOwnRun(scenario) ? { ...wayBack, slide: place } : wayBack;
 }
 
 /** The way back to the slide that was presented last. */

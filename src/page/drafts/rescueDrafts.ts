@@ -1,5 +1,7 @@
+import { decodePlaylist } from '../../scenario/format/playlist';
 import { decodeRunLink } from '../../scenario/sharing/link/codec';
-import type { SavedSessionStorage } from '../pageSession';
+import { findDeckId } from '../course/openDeck';
+import type { PlaylistStorage, SavedSessionStorage } from '../pageSession';
 import { selectionTargetSchema } from '../url/sessionLink';
 import { createDraftContent, type DraftEnvironment } from './drafts';
 
@@ -23,4 +25,27 @@ export async function rescueDrafts(
     if (!known?.isSaved && !storage.put(known?.id ?? newId(), content)) areAllSaved = false;
   }
   if (areAllSaved) sessions.markMigrated?.();
+}
+
+/** The same for the playlist of this tab, unless it is a lesson, ready-made or a draft already. */
+export function rescuePlaylist(
+  playlists: PlaylistStorage,
+  { storage, newId, now }: DraftEnvironment,
+): void {
+  const saved = playlists.isFromEarlierRelease?.() ? playlists.load() : null;
+  if (!saved || saved.draftId || saved.name || findDeckId(saved.file)) return;
+  const decoded = decodePlaylist(saved.file);
+  if (!decoded.ok) return;
+  const { title, beats } = decoded.order;
+  const known = storage.list().find(({ text }) => text === saved.file);
+  const draftId = known?.id ?? newId();
+  if (!known)
+    storage.put(draftId, {
+      title,
+      slides: beats.length,
+      events: 0,
+      editedAt: now(),
+      text: saved.file,
+    });
+  playlists.save({ ...saved, draftId });
 }

@@ -5,7 +5,7 @@ import { offlineStore } from './offlineStore';
  * some private windows and where storage is blocked. The page then works online only.
  */
 export async function startOfflineUse(buildId: string, makesCopy: boolean): Promise<void> {
-  await Promise.allSettled([holdBuild(buildId), makesCopy && registerServiceWorker()]);
+  await Promise.allSettled([holdBuild(buildId), makesCopy && registerServiceWorker(buildId)]);
 }
 
 /** While the lock is held, a service worker keeps this build's files, whichever page registered it. */
@@ -14,9 +14,8 @@ async function holdBuild(buildId: string): Promise<void> {
 }
 
 /** Stores the page and watches for updates. Only a tab that accepts one reloads. */
-async function registerServiceWorker(): Promise<void> {
+async function registerServiceWorker(buildId: string): Promise<void> {
   const { serviceWorker } = navigator;
-  const offerUpdate = (): void => offlineStore.setState({ applyUpdate });
   serviceWorker.ready.then(
     () => offlineStore.setState({ isAvailableOffline: true }),
     () => {},
@@ -24,7 +23,7 @@ async function registerServiceWorker(): Promise<void> {
   let { controller } = serviceWorker;
   serviceWorker.addEventListener('controllerchange', () => {
     // Another tab has accepted the update.
-    if (controller) offerUpdate();
+    void offerUpdate();
     controller = serviceWorker.controller;
   });
   const registration = await serviceWorker.register('service-worker.js');
@@ -33,17 +32,22 @@ async function registerServiceWorker(): Promise<void> {
   function watchDownload(): void {
     const worker = registration.installing;
     worker?.addEventListener('statechange', () => {
-      if (worker.state === 'installed' && controller) offerUpdate();
+      if (worker.state === 'installed') void offerUpdate();
     });
   }
 
   registration.addEventListener('updatefound', watchDownload);
   watchDownload();
-  if (registration.waiting && controller) offerUpdate();
+  if (registration.waiting) void offerUpdate();
   document.addEventListener('visibilitychange', () => {
     // Checking fails without a connection.
     if (!document.hidden) registration.update().catch(() => {});
   });
+
+  /** A tab has no controller on a first visit or after a hard reload, and may then be up to date. */
+  async function offerUpdate(): Promise<void> {
+    if (controller || !(await isLatestBuild(buildId))) offlineStore.setState({ applyUpdate });
+  }
 
   function applyUpdate(): void {
     if (!registration.waiting) location.reload();
@@ -52,4 +56,10 @@ async function registerServiceWorker(): Promise<void> {
       registration.waiting.postMessage({ type: 'SKIP_WAITING' });
     }
   }
+}
+
+/** The worker names each cache after its scope and build, and they are listed from the oldest. */
+async function isLatestBuild(buildId: string): Promise<boolean> {
+  const [{ scope }, names] = await Promise.all([navigator.serviceWorker.ready, caches.keys()]);
+  return names.findLast((name) => name.includes(` ${scope} `))?.endsWith(` ${buildId}`) ?? true;
 }

@@ -31,8 +31,6 @@ export interface ScenarioOpener
   extends Pick<ScenarioActions, 'openText' | 'openFiles' | 'switchProtocol'> {
   openById(id: string, seed?: number | null, urlOptions?: UrlOptions): Promise<void>;
   openSandbox(urlOptions?: UrlOptions): Promise<void>;
-  /** Reruns the current scenario with the protocol variant that the URL asks for. */
-  applyUrlVariant(urlOptions: UrlOptions): Promise<void>;
 }
 
 /**
@@ -91,12 +89,6 @@ export function createScenarioOpener(options: ScenarioOpenerOptions): ScenarioOp
     },
     switchProtocol: (protocol, preemption = 'wait') =>
       openWithVariant(getCurrent(), { protocol, preemption }),
-    async applyUrlVariant(urlOptions) {
-      const { scenario, id } = getCurrent();
-      const variant = getVariantFromUrl(urlOptions, scenario);
-      if (variant || urlOptions.seed !== null)
-        await openWithVariant({ scenario: withSeed(scenario, urlOptions.seed), id }, variant);
-    },
   };
 }
 

@@ -1,6 +1,6 @@
 import { COURSE_LESSONS } from '../../scenario/course/course';
 import type { PageView } from '../layout';
-import type { UrlOptions } from './urlHash';
+import { parseUrlOptions, type UrlOptions } from './urlHash';
 
 export const FIRST_LESSON_ID = COURSE_LESSONS[0]?.id as string;
 export const DEFAULT_SCENARIO_ID = 'opening';
@@ -32,6 +32,8 @@ export function getInitialView(visit: VisitInfo): PageView {
 }
 
 /** The theme does not count, because it selects no content. */
-function isBareUrl({ theme, paused, ...asked }: UrlOptions): boolean {
-  return !paused && Object.values(asked).every((part) => part === null);
+export function isBareUrl(link: UrlOptions): boolean {
+  return Object.entries(parseUrlOptions('')).every(
+    ([name, unset]) => name === 'theme' || link[name as keyof UrlOptions] === unset,
+  );
 }

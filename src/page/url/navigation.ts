@@ -1,18 +1,22 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClusterSettings } from '../../scenario/format';
-import { toSavedPlaylist } from '../../session/playlist/savedPlaylist';
+import { type SavedPlaylist, toSavedPlaylist } from '../../session/playlist/savedPlaylist';
 import { afterLeaving, type WayBack } from '../course/wayBack';
 import type { PageView } from '../layout';
 import {
   type Bookmark,
   capturePlace,
+  createPlace,
   getRunPosition,
+  type LinkPlace,
+  type LivePlace,
   type PageStores,
   type Place,
+  type StoredPlace,
   toPlace,
 } from './place';
 import { getPracticeUrlOptions } from './practiceLink';
-import { parseUrlOptions } from './urlHash';
+import { parseUrlOptions, type UrlOptions } from './urlHash';
 import {
   createHash,
   getDisplayUrlOptions,
@@ -68,12 +72,12 @@ export function createNavigation(options: NavigationOptions): Navigation {
   const { page, history, originalCluster } = options;
   const { session, layout, order, drafts } = page;
   /** The place of each history entry. Only their bookmarks survive a reload. */
-  const places = new Map<string, Place>();
+  const places = new Map<string, LivePlace>();
   let key = history.entry()?.key ?? history.newKey();
   /** False while the screen does not yet show the current entry. */
   let isSettled = false;
   let arrivals = Promise.resolve();
-  let lastLeft: Place | undefined;
+  let lastLeft: LivePlace | undefined;
   let slideBookmark = history.entry()?.wayBack ?? null;
   const wayBack = createStore<WayBack>(() => ({
     slide: slideBookmark && toPlace(slideBookmark),
@@ -108,12 +112,17 @@ export function createNavigation(options: NavigationOptions): Navigation {
     if (!showsRun(view)) return { reopen: address(view) };
     const deck = order.getState();
     const isNamed = contentOptions().length > 0;
+    const saved = deck && toSavedPlaylist(deck);
     return {
       reopen: isNamed ? address(view) : (sharedLinks.get(key) ?? null),
-      deck: deck && toSavedPlaylist(deck),
+      deck: saved && isOpenDraft(saved) ? withoutFile(saved) : saved,
       position: getRunPosition(session.store.getState()),
     };
   }
+
+  /** Its address names it, and its text is in storage. */
+  const isOpenDraft = (deck: SavedPlaylist | null): boolean =>
+    deck?.draftId === drafts.store.getState().openId;
 
   const entry = (view?: PageView): HistoryEntry => ({
     key,
@@ -140,7 +149,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
     if (isSettled) {
       lastLeft = { ...capturePlace(page), view };
       places.set(key, lastLeft);
-      wayBack.setState((before) => afterLeaving(before, lastLeft as Place), true);
+      wayBack.setState((before) => afterLeaving(before, lastLeft as LivePlace), true);
       if (wayBack.getState().slide === lastLeft) slideBookmark = bookmark(view);
     }
     isSettled = false;
@@ -211,7 +220,9 @@ export function createNavigation(options: NavigationOptions): Navigation {
   });
   layout.subscribe((now, before) => now.practice !== before.practice && replace(address()));
   order.subscribe((now, before) => {
-    if (now?.file !== before?.file) replace(address());
+    // Browsers limit how often the history is written, and a draft changes at every key.
+    const hasItsAddress = isOpenDraft(now) && address() === history.hash();
+    if (now?.file !== before?.file && !hasItsAddress) replace(address());
     else if (now?.at !== before?.at) forgetSlide();
   });
   session.store.subscribe(({ lesson }, before) => {
@@ -266,10 +277,15 @@ export function createNavigation(options: NavigationOptions): Navigation {
   };
 }
 
+const withoutFile = ({ file: _, ...deck }: SavedPlaylist): Omit<SavedPlaylist, 'file'> => deck;
+
 /** The place of a history entry with this URL; null if its content was only in memory. */
-export function getEntryPlace(link: Place, entry: HistoryEntry | null): Place | null {
-  if (!entry) return link;
+export function getEntryPlace(
+  link: UrlOptions,
+  entry: HistoryEntry | null,
+): LinkPlace | StoredPlace | null {
+  if (!entry) return { ...link, kind: 'link' };
   const { deck = null, position = null } = entry;
-  if (hasContentOption(link)) return { ...link, deck, position };
-  return entry.reopen === null && deck ? { ...link, deck } : toPlace(entry);
+  if (hasContentOption(link)) return createPlace({ ...link, deck, position });
+  return entry.reopen === null && deck ? createPlace({ ...link, deck }) : toPlace(entry);
 }

@@ -4,14 +4,25 @@ import type { Session } from '../../session/session';
 import { type DeckSources, findDeckOfPlace, openDeck } from '../course/openDeck';
 import { isPlaylistDraft } from '../drafts/draftStorage';
 import { lessonColumns, type PageView } from '../layout';
+import type { PageOptions } from '../pageSession';
 import type { ScenarioOpener } from '../scenarios/scenarioOpener';
 import { setLinkPatterns } from '../trace/savedPatterns';
-import { DEFAULT_SCENARIO_ID, FIRST_LESSON_ID, isBareStageUrl } from './initialView';
-import type { LiveRun, PageStores, Place } from './place';
+import { DEFAULT_SCENARIO_ID, FIRST_LESSON_ID, isBareStageUrl, isBareUrl } from './initialView';
+import {
+  createPlace,
+  type LinkPlace,
+  type LivePlace,
+  type PageStores,
+  type Place,
+  type RunPosition,
+  type ScenarioPlace,
+  type ScreenPlace,
+  type StoredPlace,
+} from './place';
 import { openSessionLink } from './sessionLink';
-import { hasContentOption, opensNewSandbox, showsRun } from './urlOptions';
+import { asksForRun, opensNewSandbox, showsRun } from './urlOptions';
 
-export interface PlaceSources extends DeckSources {
+export interface PlaceSources extends DeckSources, Pick<PageOptions, 'prepare'> {
   /** An opener that replaces the run by calling `open`. */
   createOpener(open: Session['open']): ScenarioOpener;
   /** True until the page has opened its first run. */
@@ -21,54 +32,157 @@ export interface PlaceSources extends DeckSources {
 /** Wraps a change of the page's content. */
 export type Enter = <T>(change: () => T) => T;
 
+type NamedPlace = LinkPlace | StoredPlace;
+
 /**
  * Shows a place, and reports what cannot be opened. The screen changes together with its content.
+ * A place that needs no loading is shown before this returns.
  * @param visit adds a history entry. Without it the place already has one, so its screen is shown
  * even if its content is missing.
  */
-export async function openPlace(
+export function openPlace(
   page: PageStores,
   sources: PlaceSources,
   place: Place,
   visit?: Enter,
 ): Promise<void> {
-  const { session, layout, imported, order } = page;
-  const view = getView(page, place);
+  if (place.kind === 'live') return openLivePlace(page, sources, place, visit);
+  if (place.kind === 'link' || place.kind === 'stored')
+    return openNamedPlace(page, sources, place, visit);
+  const show = () =>
+    place.kind === 'screen' ? showScreen(page, place) : showScenario(page, place);
+  if (visit) visit(show);
+  else show();
+  return Promise.resolve();
+}
+
+function showScreen({ session, layout, imported }: PageStores, place: ScreenPlace): void {
+  session.playback.pause();
+  if (session.lessonPlayer.playing.getState()) session.lessonPlayer.toggleAutoplay();
+  if (place.practice) layout.setState({ practice: place.practice });
+  imported.setState(null, true);
+  layout.setState({ view: place.view, libraryMode: null });
+}
+
+function showScenario({ session, layout, imported }: PageStores, place: ScenarioPlace): void {
+  if (place.view) session.playback.pause();
+  session.open(place.scenario, place.id);
+  imported.setState(null, true);
+  if (place.view) {
+    layout.setState({ view: place.view, columns: null, full: null });
+    return;
+  }
+  const isLesson = session.store.getState().lesson.stepping === 'beats';
+  const { view } = layout.getState();
+  // An author who begins an empty run goes on writing.
+  if (view === 'write' && place.scenario.script.length === 0) return;
+  if (view === 'home' || view === 'practice')
+    layout.setState({ view: isLesson ? 'stage' : 'sandbox' });
+  else if (view === 'check' || (!isLesson && view !== 'sandbox'))
+    layout.setState({ view: 'bench' });
+}
+
+/**
+ * Opens a place's deck, draft or run, and shows its screen with the first of them that loads.
+ * Returns null if the page has stayed where it was.
+ */
+async function openContent(
+  page: PageStores,
+  sources: PlaceSources,
+  place: NamedPlace,
+  { visit, show, hasRun, openRun }: ContentSteps,
+): Promise<{ readonly hasDeck: boolean } | null> {
   let hasEntered = false;
   const enter: Enter = (change) => {
     if (hasEntered) return change();
     hasEntered = true;
-    const show = () => {
-      showScreen(page, place, view);
+    const showAndChange = () => {
+      show();
       return change();
     };
-    return visit ? visit(show) : show();
+    return visit ? visit(showAndChange) : showAndChange();
   };
-
-  const before = session.record.getCurrentRun().run;
   const deck = await findDeckOfPlace(page, sources, place);
-  if (deck && 'problem' in deck) session.notices.report(deck.problem);
+  if (deck && 'problem' in deck) page.session.notices.report(deck.problem);
   else {
-    const hasRun = Boolean(place.live ?? place.run);
     // Otherwise a deck or a draft brings its own run.
-    if (hasRun || !(deck || place.draft)) await openRun(page, sources, place, enter);
-    if (!deck) await openLessonDraft(page, place, enter);
+    if (hasRun || !(deck || place.draft)) await openRun(enter);
+    if (!deck) await openLessonDraft(page, place.draft, hasRun, enter);
     else await openDeck(page, sources, deck, hasRun, enter);
   }
-  if (visit && !hasEntered) return;
+  if (visit && !hasEntered) return null;
   enter(() => {});
-  if (!place.live && !order.getState() && sources.isBlank() && showsRun(view))
+  return { hasDeck: deck !== null };
+}
+
+interface ContentSteps {
+  readonly visit: Enter | undefined;
+  show(): void;
+  /** The place has a run of its own, with the user's actions. */
+  readonly hasRun: boolean;
+  openRun(enter: Enter): Promise<void>;
+}
+
+async function openLivePlace(
+  page: PageStores,
+  sources: PlaceSources,
+  place: LivePlace,
+  visit?: Enter,
+): Promise<void> {
+  const { session, layout, imported, order } = page;
+  const { view, practice, deck, draft, columns, full } = place;
+  const opened = await openContent(page, sources, createPlace({ deck, draft }), {
+    visit,
+    show() {
+      if (view === 'stage' || !showsRun(view)) session.playback.pause();
+      imported.setState(place.imported, true);
+      layout.setState({ practice });
+      layout.setState({ view, libraryMode: null });
+    },
+    hasRun: true,
+    openRun: (enter) => enter(() => returnToRun(page, place)),
+  });
+  if (!opened || (session.store.getState().scenario !== place.scenario && draft === null)) return;
+  if (!opened.hasDeck) order.setState(null, true);
+  restorePosition(page, place);
+  layout.setState({ columns, full });
+}
+
+async function openNamedPlace(
+  page: PageStores,
+  sources: PlaceSources,
+  place: NamedPlace,
+  visit?: Enter,
+): Promise<void> {
+  const { session, layout, imported, order } = page;
+  const view = getView(page, place);
+  const before = session.record.getCurrentRun().run;
+  // The page may render during a replay, so the view changes as soon as the deck is known.
+  const stopWatching = order.subscribe((deck) => {
+    if (!deck || place.kind !== 'stored' || !place.presentsDeck) return;
+    sources.prepare?.('stage');
+    layout.setState({ view: 'stage' });
+  });
+  const opened = await openContent(page, sources, place, {
+    visit,
+    show() {
+      const { problem, table } = place;
+      if (place.paused || view === 'stage' || !showsRun(view)) session.playback.pause();
+      if (view !== 'check' && !isBareUrl(place)) imported.setState(null, true);
+      if (place.view === 'practice') layout.setState({ practice: { problem, table } });
+      if (!isBareUrl(place)) layout.setState({ view, libraryMode: null });
+    },
+    hasRun: place.run !== null,
+    openRun: (enter) => openRun(page, sources, place, view, enter),
+  }).finally(stopWatching);
+  if (!opened) return;
+  if (!order.getState() && sources.isBlank() && showsRun(view))
     await openDefault(page, sources, place);
 
-  if (place.live) {
-    if (session.store.getState().scenario !== place.live.scenario && place.draft === null) return;
-    if (!deck) order.setState(null, true);
-    restorePosition(page, place, place.live);
-    return layout.setState({ columns: place.regions, full: place.full });
-  }
-  if (session.record.getCurrentRun().run !== before) {
+  const isNewRun = session.record.getCurrentRun().run !== before;
+  if (isNewRun) {
     imported.setState(null, true);
-    if (deck) restoreCaption(session, place);
+    if (opened.hasDeck) restoreCaption(session, getPosition(place));
     else if (place.run) restoreSharedPosition(page, place);
     else goToFirstSlide(session, place, view);
     layout.setState({ columns: lessonColumns(session.store.getState()), full: null });
@@ -76,39 +190,47 @@ export async function openPlace(
   if (place.regions) layout.setState({ columns: place.regions });
   if (place.full) layout.setState({ full: place.full });
   applyPreferences(session, place);
+  if (isNewRun && place.kind === 'link') startLinkedRun(session, place, view);
 }
 
-function getView({ layout, drafts }: PageStores, place: Place): PageView {
+const getPosition = (place: NamedPlace): RunPosition | null =>
+  place.kind === 'stored' ? place.position : null;
+
+function getView({ layout, drafts, order }: PageStores, place: NamedPlace): PageView {
   if (place.view) return place.view;
-  if (!place.draft) return hasContentOption(place) ? 'bench' : layout.getState().view;
-  return isPlaylistDraft(drafts.find(place.draft)) ? 'stage' : 'write';
-}
-
-function showScreen({ session, layout, imported }: PageStores, place: Place, view: PageView): void {
-  const { live, problem, table } = place;
-  if (place.paused || view === 'stage' || !showsRun(view)) session.playback.pause();
-  if (live) imported.setState(live.imported, true);
-  else if (place.view === 'home' || place.view === 'practice') imported.setState(null, true);
-  if (live || place.view === 'practice') layout.setState({ practice: { problem, table } });
-  if (place.view || hasContentOption(place)) layout.setState({ view, libraryMode: null });
+  if (place.draft) return isPlaylistDraft(drafts.find(place.draft)) ? 'stage' : 'write';
+  if (isBareUrl(place)) return layout.getState().view;
+  // Other options apply to the open run, which a new tab would restore.
+  return order.getState() && !asksForRun(place) ? 'stage' : 'bench';
 }
 
 async function openRun(
-  page: PageStores,
+  { session }: PageStores,
   sources: PlaceSources,
-  place: Place,
+  place: NamedPlace,
+  view: PageView,
   enter: Enter,
 ): Promise<void> {
-  const { session } = page;
-  const { live, run, scenario } = place;
+  const { run, scenario, seed } = place;
   const opener = sources.createOpener((...args) => enter(() => session.open(...args)));
-  if (live) await enter(() => returnToRun(page, place, live));
-  else if (run) {
+  if (run) {
     const problem = await openSessionLink(entering(session, enter), run, sources.loadScenario);
     if (problem) session.notices.report(problem);
-  } else if (scenario) await opener.openById(scenario, place.seed, place);
+  } else if (scenario) await opener.openById(scenario, seed, place);
   else if (opensNewSandbox(place)) await opener.openSandbox(place);
-  else if (!sources.isBlank()) await opener.applyUrlVariant(place);
+  else if (asksForRun(place) && showsRun(view))
+    await opener.openById(DEFAULT_SCENARIO_ID, seed, place);
+}
+
+/** A shared run stands where it was left, and a lesson waits for its presenter. Others play. */
+function startLinkedRun({ store, playback }: Session, link: LinkPlace, view: PageView): void {
+  if (link.run || link.draft) return;
+  if (store.getState().lesson.stepping !== 'beats') {
+    if (!link.paused && (view === 'bench' || view === 'write')) playback.play();
+  }
+  // In the sandbox, a link to a scenario opens before the events of its first slide.
+  else if (link.scenario && !link.slide && (view === 'bench' || view === 'sandbox'))
+    playback.goToStart();
 }
 
 const entering = (session: Session, enter: Enter): Session => ({
@@ -122,26 +244,26 @@ const entering = (session: Session, enter: Enter): Session => ({
  */
 async function returnToRun(
   { session, drafts }: PageStores,
-  { view, draft }: Place,
-  { scenario, scenarioId, path, eventIndex, selection, run }: LiveRun,
+  { view, draft, scenario, scenarioId, path, eventIndex, selection, run }: LivePlace,
 ): Promise<void> {
   const now = session.record.getCurrentRun();
   const isUnchanged =
     isJsonEqual(now.path.deviations, path.deviations) && drafts.store.getState().openId === draft;
   if (now.run !== run || (view === 'stage' && !isUnchanged))
     await session.openRunPath(scenario, scenarioId, path, eventIndex, selection);
-  else if (isUnchanged && view && showsRun(view)) session.playback.seek(eventIndex);
+  else if (isUnchanged && showsRun(view)) session.playback.seek(eventIndex);
 }
 
 /** The stored draft wins over a run that is an older version of it. */
 async function openLessonDraft(
   { session, drafts }: PageStores,
-  { draft, run, live }: Place,
+  draft: string | null,
+  hasRun: boolean,
   enter: Enter,
 ): Promise<void> {
   if (draft === null) return;
   const { openRunPath } = entering(session, enter);
-  if (!run && !live) await drafts.open(draft, undefined, openRunPath);
+  if (!hasRun) await drafts.open(draft, undefined, openRunPath);
   else if (draft !== drafts.store.getState().openId && drafts.find(draft))
     await drafts.open(draft, session.store.getState().eventIndex, openRunPath);
 }
@@ -150,7 +272,7 @@ async function openLessonDraft(
 async function openDefault(
   { session }: PageStores,
   sources: PlaceSources,
-  place: Place,
+  place: NamedPlace,
 ): Promise<void> {
   const { problem } = session.store.getState();
   const opener = sources.createOpener(session.open);
@@ -161,30 +283,30 @@ async function openDefault(
 }
 
 /** A presentation opens at a slide, even if events come before it. */
-function goToFirstSlide({ store, lesson }: Session, place: Place, view: PageView): void {
+function goToFirstSlide({ store, lesson }: Session, place: NamedPlace, view: PageView): void {
   const { slide, slides } = store.getState().lesson;
-  const wanted = Math.max(0, place.slide ? place.slide - 1 : (place.position?.slide ?? 0));
+  const wanted = Math.max(0, place.slide ? place.slide - 1 : (getPosition(place)?.slide ?? 0));
   if ((view === 'stage' || place.slide) && slides > 0 && slide !== wanted) lesson.goToSlide(wanted);
 }
 
 /** A shared run opens at its event, not at the title of its lesson. */
-function restoreSharedPosition({ session, order }: PageStores, place: Place): void {
-  selectSlide(session, place.slide ? place.slide - 1 : place.position?.slide);
-  restoreCaption(session, place);
+function restoreSharedPosition({ session, order }: PageStores, place: NamedPlace): void {
+  selectSlide(session, place.slide ? place.slide - 1 : getPosition(place)?.slide);
+  restoreCaption(session, getPosition(place));
   const deck = order.getState();
   if (!deck?.lesson || deck.at > 0) return;
   order.setState({ ...deck, at: deck.slides.findIndex((slide) => 'scenario' in slide) }, true);
 }
 
-function restorePosition({ session }: PageStores, place: Place, live: LiveRun): void {
+function restorePosition({ session }: PageStores, place: LivePlace): void {
   const { store, lesson } = session;
-  const { stepping, question } = live.lesson;
-  const isPresented = place.view === 'stage' && store.getState().scenario === live.scenario;
+  const { stepping, question } = place.lesson;
+  const isPresented = place.view === 'stage' && store.getState().scenario === place.scenario;
   if (isPresented && stepping !== store.getState().lesson.stepping)
     lesson.setSteppingMode(stepping);
   if (isPresented && question) lesson.goToQuestion(question);
-  else if (!place.deck) selectSlide(session, place.position?.slide);
-  if (store.getState().eventIndex === live.eventIndex) restoreCaption(session, place);
+  else if (!place.deck) selectSlide(session, place.position.slide);
+  if (store.getState().eventIndex === place.eventIndex) restoreCaption(session, place.position);
 }
 
 /** Chooses among the slides that begin at the current event. */
@@ -194,12 +316,12 @@ function selectSlide({ store, record, lesson }: Session, slide = -1): void {
   if (beginsHere && now.slide !== slide) lesson.goToSlide(slide);
 }
 
-function restoreCaption({ store }: Session, { position }: Place): void {
+function restoreCaption({ store }: Session, position: RunPosition | null): void {
   if (position) store.setState({ captionTopic: position.caption });
 }
 
 /** Applies the theme of a link, and keeps its patterns for reading logs. */
-function applyPreferences({ store, notices }: Session, { theme, lines }: Place): void {
+function applyPreferences({ store, notices }: Session, { theme, lines }: NamedPlace): void {
   if (isTheme(theme))
     store.setState(({ preferences }) => ({ preferences: { ...preferences, theme } }));
   if (lines === null) return;

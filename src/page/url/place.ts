@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
+import type { Scenario } from '../../scenario/format';
 import type { Run } from '../../scenario/run';
 import type { RunPath } from '../../scenario/sharing/replay';
 import type { ActivePlaylist, PlaylistStore } from '../../session/playlist/playlistPlayer';
@@ -6,8 +7,9 @@ import type { SavedPlaylist } from '../../session/playlist/savedPlaylist';
 import type { Session } from '../../session/session';
 import type { CaptionTopic, SessionState } from '../../session/state';
 import type { Drafts } from '../drafts/drafts';
-import type { LayoutStore } from '../layout';
+import type { LayoutStore, PageLayout, PageView } from '../layout';
 import type { ImportedContent } from '../pageSession';
+import type { PracticeLink } from './practiceLink';
 import { parseUrlOptions, type UrlOptions } from './urlHash';
 
 /** The stores that determine the page's content. */
@@ -19,15 +21,50 @@ export interface PageStores {
   readonly drafts: Drafts;
 }
 
-/**
- * A screen and its content: a deck and slide, a run and event, or a draft. Every link is a place.
- * Storage and the history add what is too large for a link, and `openPlace` opens them all.
- */
-export interface Place extends UrlOptions {
-  readonly deck?: SavedPlaylist | ActivePlaylist | null;
-  readonly position?: RunPosition | null;
-  /** Set while the page that captured the place is open. */
-  readonly live?: LiveRun;
+/** A screen and its content. `openPlace` opens every kind. */
+export type Place = LinkPlace | StoredPlace | LivePlace | ScenarioPlace | ScreenPlace;
+
+/** An address, whether it is typed over the page or opens a new one. */
+export interface LinkPlace extends UrlOptions {
+  readonly kind: 'link';
+}
+
+/** A place that storage, the history or a button names. It adds what is too large for a link. */
+export interface StoredPlace extends UrlOptions {
+  readonly kind: 'stored';
+  readonly deck: WantedDeck | ActivePlaylist | null;
+  readonly position: RunPosition | null;
+  /** No screen was chosen, so a lesson or playlist is presented. */
+  readonly presentsDeck?: boolean;
+}
+
+/** A place that this page has left. It holds the run's actions, not its snapshots. */
+export interface LivePlace
+  extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'>,
+    Pick<PageLayout, 'view' | 'columns' | 'full' | 'practice'> {
+  readonly kind: 'live';
+  readonly draft: string | null;
+  readonly deck: ActivePlaylist | null;
+  readonly position: RunPosition;
+  readonly path: RunPath;
+  /** Tells whether this run is still the open one. */
+  readonly run: Run;
+  readonly imported: ImportedContent | null;
+}
+
+/** The start of a loaded scenario. Without a view, it gets the one that suits it. */
+export interface ScenarioPlace {
+  readonly kind: 'scenario';
+  readonly scenario: Scenario;
+  readonly id: string | null;
+  readonly view?: PageView | undefined;
+}
+
+/** Another screen, for the run that is open. */
+export interface ScreenPlace {
+  readonly kind: 'screen';
+  readonly view: PageView;
+  readonly practice?: PracticeLink;
 }
 
 /** What the event index leaves open: several slides and captions can share one event. */
@@ -36,42 +73,42 @@ export interface RunPosition {
   readonly caption: CaptionTopic;
 }
 
-/** It holds the run's actions, not its snapshots. */
-export interface LiveRun
-  extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'> {
-  readonly path: RunPath;
-  /** Tells whether this run is still the open one. */
-  readonly run: Run;
-  readonly imported: ImportedContent | null;
+export interface WantedDeck extends Omit<SavedPlaylist, 'file'> {
+  /** Absent if it is the text of the place's draft. */
+  readonly file?: string;
+  /** The file is as its author wrote it, not as the page saves it. */
+  readonly isForeign?: boolean;
 }
 
-export const createPlace = (options: Partial<Place>): Place => ({
+export const createPlace = (options: Partial<Omit<StoredPlace, 'kind'>>): StoredPlace => ({
   ...parseUrlOptions(''),
+  deck: null,
+  position: null,
   ...options,
+  kind: 'stored',
 });
 
-export function capturePlace({ session, layout, order, imported, drafts }: PageStores): Place {
+export function capturePlace({ session, layout, order, imported, drafts }: PageStores): LivePlace {
   const state = session.store.getState();
   const { scenario, scenarioId, eventIndex, selection, lesson } = state;
   const { view, columns, full, practice } = layout.getState();
-  return createPlace({
+  return {
+    kind: 'live',
     view,
-    regions: columns,
+    columns,
     full,
-    ...practice,
+    practice,
     draft: drafts.store.getState().openId,
     deck: order.getState(),
     position: getRunPosition(state),
-    live: {
-      scenario,
-      scenarioId,
-      eventIndex,
-      selection,
-      lesson,
-      ...session.record.getCurrentRun(),
-      imported: imported.getState(),
-    },
-  });
+    scenario,
+    scenarioId,
+    eventIndex,
+    selection,
+    lesson,
+    ...session.record.getCurrentRun(),
+    imported: imported.getState(),
+  };
 }
 
 export const getRunPosition = ({ lesson, captionTopic, autoplay }: SessionState): RunPosition => ({
@@ -83,12 +120,12 @@ export const getRunPosition = ({ lesson, captionTopic, autoplay }: SessionState)
 export interface Bookmark {
   /** A URL that opens the content; null if there is no such URL. */
   readonly reopen: string | null;
-  readonly deck?: SavedPlaylist | null;
+  readonly deck?: WantedDeck | null;
   readonly position?: RunPosition | null;
 }
 
 /** Null if the content was only in memory. */
-export function toPlace({ reopen, deck = null, position = null }: Bookmark): Place | null {
+export function toPlace({ reopen, deck = null, position = null }: Bookmark): StoredPlace | null {
   if (reopen === null && deck === null) return null;
-  return { ...parseUrlOptions(reopen ?? '#view=stage'), deck, position };
+  return createPlace({ ...parseUrlOptions(reopen ?? '#view=stage'), deck, position });
 }

@@ -12,6 +12,12 @@ export const hasContentOption = ({ scenario, run, order, playlist, draft }: UrlO
 export const opensNewSandbox = (link: UrlOptions): boolean =>
   link.view === 'sandbox' && !hasContentOption(link);
 
+/** Whether a link replaces the open or saved run. Settings alone apply to the default scenario. */
+export const asksForRun = (link: UrlOptions): boolean =>
+  hasContentOption(link) ||
+  opensNewSandbox(link) ||
+  (link.protocol ?? link.preemption ?? link.seed) !== null;
+
 /** The options that open a built-in scenario with this cluster. `original` is its cluster as shipped, if known. */
 export function getScenarioUrlOptions(
   id: string,
