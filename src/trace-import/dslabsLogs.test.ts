@@ -351,6 +351,10 @@ describe('the user’s patterns', () => {
     expect(check(IGNORED_VOTE, 'ignore value=elm').violations).toEqual([]);
   });
 
+  test('that match nothing do not make a DSLabs log damaged', () => {
+    expect(outline(check(CORRECT, 'promise ^(?<peer>\\d+) promised (?<ballot>\\d+)'))).toBe('ok');
+  });
+
   test('that were saved for another program leave a log to the built-in formats', () => {
     const files = [{ name: '', text: '0 -> 1 DecidedArgs {Seq:0 V:x}\npeer 1 has decided\n' }];
     const candidatePatterns = ['promise ^(?<peer>\\d+) promised (?<ballot>\\d+)'];

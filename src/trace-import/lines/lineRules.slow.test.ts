@@ -98,6 +98,25 @@ describe.each(Object.entries(LOG_FORMATTERS))('%s', (name, write) => {
   });
 });
 
+testCases('the simulator’s leaders pass in a whole DSLabs log', 150, (numRuns) => {
+  const name = 'DSLabs, --log-level FINEST';
+  let judged = 0;
+  fc.assert(
+    fc.property(servers, arbitraryDelayedTurns(30, 15), (cluster, turns) => {
+      const run = toRecordedRun(playInteractiveRun(scenarioWithCluster(cluster), turns));
+      const lines = runToLogLines(run).filter(isNetworkMessage).map(LOG_FORMATTERS[name]);
+      const read = readAs(name, `TEST 1: Any [RUN] (5pts)\n${lines.join('\n')}\n`);
+      for (const { trace } of read.ok ? read.runs : []) {
+        const { violations, verdicts } = checkImportedTrace(trace);
+        expect(violations).toEqual([]);
+        if (trace.hasAllMessages) judged += verdicts.find((it) => it.property === 'SD-P2c').judged;
+      }
+    }),
+    { numRuns },
+  );
+  expect(judged).toBeGreaterThan(numRuns / 5);
+});
+
 test('unnamed fields are parsed by position', () => {
   const text = `0 -> 1 paxos.PrepareArgs {0 3}
 1 -> 0 paxos.PrepareReply {0 3}

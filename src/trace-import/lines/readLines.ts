@@ -57,7 +57,9 @@ export function* parseEntriesWithRules(
         content.split(/[({]/).length > content.split(/[)}]/).length);
     const found = isCut ? null : matchLine(lines, index, rules);
     let item: ClassifiedLine;
-    if (!found) {
+    if (!found && mismatches && line !== lastLine && isTornLine(content))
+      item = { line, ...DAMAGED };
+    else if (!found) {
       const isLast = line === lastLine;
       const read = isContinuation ? null : readUnmatched(content, isLast, isDslabs, isProse);
       item = { line, ...(read ?? { type: 'irrelevant' }) };
@@ -99,10 +101,8 @@ function readUnmatched(
   isProse: boolean,
 ) {
   // DSLabs logs every message itself, so debug prints and stack traces cannot hide an event.
-  if (isDslabs && !isUnterminated) {
-    if (isTornLine(content)) return DAMAGED;
-    if (!mentionsDslabsMessage(content)) return parseDslabsOutput(content);
-  }
+  if (isDslabs && !isUnterminated && !mentionsDslabsMessage(content))
+    return parseDslabsOutput(content);
   const output = parseTestOutput(content);
   if (output) return output;
   if (isUnterminated)
