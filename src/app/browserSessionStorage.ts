@@ -64,7 +64,10 @@ export const browserSessionStorage: SavedSessionStorage = {
         if (end !== endOf(text) || !Number.isInteger(Number(slide))) continue;
         return {
           slide: Number(slide),
-          caption: caption === 'newRun' || caption === 'outcome' ? caption : 'event',
+          caption:
+            caption === 'newRun' || caption === 'outcome' || caption === 'milestone'
+              ? caption
+              : 'event',
         };
       }
     return null;
@@ -97,8 +100,11 @@ function writeRun(
   text: string | null,
   position?: RunPosition,
 ): boolean {
-  const caption = typeof position?.caption === 'string' ? position.caption : 'event';
-  write(storage, key + POSITION, position ? `${endOf(text)} ${position.slide} ${caption}` : null);
+  write(
+    storage,
+    key + POSITION,
+    position ? `${endOf(text)} ${position.slide} ${position.caption}` : null,
+  );
   return write(storage, key, text);
 }
 

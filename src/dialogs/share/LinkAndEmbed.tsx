@@ -1,3 +1,6 @@
+import { QrCode } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useCommand } from '../../page/hooks/useCommand';
 import { getPageUrl } from '../../page/url/pageUrl';
 import { EmbedSection } from './EmbedSection';
 import { LinkSection } from './LinkSection';
@@ -11,7 +14,9 @@ export function LinkAndEmbed() {
   return (
     <>
       {encoded.ok ? (
-        <LinkSection link={getPageUrl(encoded.hash)} />
+        <LinkSection link={getPageUrl(encoded.hash)}>
+          <FillScreenButton />
+        </LinkSection>
       ) : (
         <p className="form-error" role="alert">
           There is no link to this run: {encoded.reason}
@@ -19,5 +24,14 @@ export function LinkAndEmbed() {
       )}
       <EmbedSection />
     </>
+  );
+}
+
+function FillScreenButton(): ReactElement {
+  const { title, perform } = useCommand('code');
+  return (
+    <button type="button" className="button share-fill" title={title} onClick={perform}>
+      <QrCode size={16} aria-hidden="true" /> Fill the screen
+    </button>
   );
 }

@@ -1,7 +1,7 @@
-import { Check, Copy, QrCode as QrSign } from 'lucide-react';
+import { Check, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { FileLinkNote } from '../../page/components/FileLinkNote';
-import { useCommand } from '../../page/hooks/useCommand';
 import { getPageUrl, isLocalUrl, isOpenedFromFile } from '../../page/url/pageUrl';
 import { copyText } from '../../ui/copyText';
 import { encodeQrCode } from './encodeQrCode';
@@ -12,13 +12,14 @@ interface LinkSectionProps {
   readonly link: string;
   /** What the link opens. Without it, the link is to the current event. */
   readonly about?: string;
+  /** Shown below the QR code. */
+  readonly children?: ReactNode;
 }
 
 /** A link, as text and as a QR code. */
-export function LinkSection({ link, about }: LinkSectionProps) {
+export function LinkSection({ link, about, children }: LinkSectionProps) {
   const field = useRef<HTMLInputElement>(null);
   const code = useMemo(() => encodeQrCode(link), [link]);
-  const fill = useCommand('code');
   const [copied, setCopied] = useState<'yes' | 'no' | null>(null);
 
   async function copy() {
@@ -66,16 +67,7 @@ export function LinkSection({ link, about }: LinkSectionProps) {
       {code ? (
         <>
           <QrCode code={code} />
-          {!about && (
-            <button
-              type="button"
-              className="button share-fill"
-              title={fill.title}
-              onClick={fill.perform}
-            >
-              <QrSign size={16} aria-hidden="true" /> Fill the screen
-            </button>
-          )}
+          {children}
         </>
       ) : (
         <LinkTooLongNote link={link} />

@@ -316,8 +316,13 @@ function selectSlide({ store, record, lesson }: Session, slide = -1): void {
   if (beginsHere && now.slide !== slide) lesson.goToSlide(slide);
 }
 
-function restoreCaption({ store }: Session, position: RunPosition | null): void {
-  if (position) store.setState({ captionTopic: position.caption });
+function restoreCaption({ store, playback }: Session, position: RunPosition | null): void {
+  if (!position) return;
+  // The history entries of earlier releases hold the milestone itself.
+  const { caption } = position;
+  const isTopic = caption === 'event' || caption === 'newRun' || caption === 'outcome';
+  store.setState({ captionTopic: isTopic ? caption : 'event' });
+  if (!isTopic) playback.showMilestone();
 }
 
 /** Applies the theme of a link, and keeps its patterns for reading logs. */

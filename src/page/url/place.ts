@@ -70,7 +70,7 @@ export interface ScreenPlace {
 /** What the event index leaves open: several slides and captions can share one event. */
 export interface RunPosition {
   readonly slide: number;
-  readonly caption: CaptionTopic;
+  readonly caption: Extract<CaptionTopic, string> | 'milestone';
 }
 
 export interface WantedDeck extends Omit<SavedPlaylist, 'file'> {
@@ -113,7 +113,12 @@ export function capturePlace({ session, layout, order, imported, drafts }: PageS
 
 export const getRunPosition = ({ lesson, captionTopic, autoplay }: SessionState): RunPosition => ({
   slide: lesson.slide,
-  caption: autoplay === 'waiting' ? 'outcome' : captionTopic,
+  caption:
+    autoplay === 'waiting'
+      ? 'outcome'
+      : typeof captionTopic === 'string'
+        ? captionTopic
+        : 'milestone',
 });
 
 /** A place as a history entry stores it. */

@@ -2,7 +2,6 @@ import type { ComponentType, ReactNode } from 'react';
 import { useDownload } from '../../page/hooks/useDownload';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { BugList } from './bugs/BugList';
-import { CallHistoryTab } from './history/CallHistoryTab';
 import { PropertyList } from './PropertyList';
 import { SafetyTabLabel } from './SafetyTabLabel';
 
@@ -16,16 +15,26 @@ export interface SafetyTab {
 
 export const SAFETY_TABS: readonly [SafetyTab, ...SafetyTab[]] = [
   { id: 'properties', name: 'Properties', View: PropertyList, Label: SafetyTabLabel },
-  { id: 'history', name: 'History', View: CallHistoryTab },
+  { id: 'history', name: 'History', View: DownloadedHistoryTab },
   { id: 'bugs', name: 'Bugs', View: BugList },
   { id: 'explore', name: 'Explore', View: DownloadedExploreTab },
 ];
 
+const loadHistoryTab = () => import('./history/CallHistoryTab');
 const loadExploreTab = () => import('../explore/ExploreTab');
 
-/** Downloaded when it is first opened, like the worker that it needs. */
-function DownloadedExploreTab(): ReactNode {
+/** Downloads a tab when it is first opened. */
+function useTabDownload<Module>(load: () => Promise<Module>): Module | undefined {
   const safety = useSessionPart('safety');
-  const code = useDownload(loadExploreTab, () => safety.setState({ tab: 'properties' }));
+  return useDownload(load, () => safety.setState({ tab: 'properties' }));
+}
+
+function DownloadedHistoryTab(): ReactNode {
+  const code = useTabDownload(loadHistoryTab);
+  return code && <code.CallHistoryTab />;
+}
+
+function DownloadedExploreTab(): ReactNode {
+  const code = useTabDownload(loadExploreTab);
   return code && <code.ExploreTab />;
 }

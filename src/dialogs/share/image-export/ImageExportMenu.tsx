@@ -3,11 +3,12 @@ import { type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { useSessionPart } from '../../../page/hooks/useSession';
+import { loadCode } from '../../../page/loadCode';
 import { getProtocol } from '../../../session/narration/protocolLabels';
 import type { SessionState } from '../../../session/state';
 import { formatMs } from '../../../ui/formatMs';
 import type { ExportablePanel } from './captureImage';
-import { downloadElementImage, downloadPanelImage, type ImageFormat } from './downloadImage';
+import type { ImageFormat } from './downloadImage';
 import type { ImageCaptions } from './imageLayout';
 import type { OffscreenSlideProps } from './OffscreenSlide';
 import './imageExport.css';
@@ -42,7 +43,7 @@ export function ImageExportMenu() {
   async function onDrawn(sheet: HTMLElement): Promise<void> {
     if (!slide) return;
     const [what, format] = slide;
-    await attempt(() =>
+    await attempt(({ downloadElementImage }) =>
       downloadElementImage(sheet, what, format, getImageCaptions(store.getState())),
     );
     setSlide(null);
@@ -51,16 +52,18 @@ export function ImageExportMenu() {
   async function exportPanel(panel: ExportablePanel, format: ImageFormat) {
     flushSync(catchUp);
     let isVisible = true;
-    await attempt(async () => {
+    await attempt(async ({ downloadPanelImage }) => {
       isVisible = await downloadPanelImage(panel, format, getImageCaptions(store.getState()));
     });
     if (!isVisible) setStatus(`The ${panel} is hidden. Show it, then try again.`);
   }
 
-  async function attempt(draw: () => Promise<void>): Promise<void> {
+  async function attempt(
+    draw: (code: typeof import('./downloadImage')) => Promise<void>,
+  ): Promise<void> {
     setStatus('Drawing…');
     try {
-      await draw();
+      await draw(await loadCode(() => import('./downloadImage')));
       setStatus('Saved.');
     } catch (error) {
       setStatus(`It cannot be drawn: ${error instanceof Error ? error.message : String(error)}`);

@@ -1,12 +1,13 @@
+import type { ReactNode } from 'react';
 import { type ReactElement, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useCommand } from '../../../page/hooks/useCommand';
+import { useDownload } from '../../../page/hooks/useDownload';
 import { useSession } from '../../../page/hooks/useSession';
 import { useNarrationLookup, useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import type { ServerSlot } from '../../../session/queries/inspector';
 import { formatAddress } from '../../../sim/address';
 import { Dialog } from '../../../ui/Dialog';
-import { RoleCode } from './RoleCode';
 
 interface CodeDialogProps {
   readonly subject: ServerSlot;
@@ -15,12 +16,16 @@ interface CodeDialogProps {
   onClose(): void;
 }
 
+const loadRoleCode = () => import('./RoleCode');
+
 /** The charts and pseudo-code of a server in the sandbox, with buttons to step through the run. */
-export function CodeDialog({ subject, role, onClose }: CodeDialogProps): ReactElement {
+export function CodeDialog({ subject, role, onClose }: CodeDialogProps): ReactNode {
   const eventIndex = useSession((state) => state.eventIndex);
   const headline = useNarrationLookup()(eventIndex)?.headline ?? 'Nothing has happened yet.';
   const { position } = useProtocolTerms();
   const [picked, setPicked] = useState(role);
+  const code = useDownload(loadRoleCode, onClose);
+  if (!code) return null;
   // Outside the panel, whose styles are for dense controls.
   return createPortal(
     <Dialog title="Pseudo-code and statechart" className="pseudocode-dialog" onClose={onClose}>
@@ -31,7 +36,7 @@ export function CodeDialog({ subject, role, onClose }: CodeDialogProps): ReactEl
           <b>{`${formatAddress(subject.server)}, ${position} ${subject.seq}.`}</b> {headline}
         </p>
       </div>
-      <RoleCode subject={subject} eventIndex={eventIndex} picked={picked} onPick={setPicked} />
+      <code.RoleCode subject={subject} eventIndex={eventIndex} picked={picked} onPick={setPicked} />
     </Dialog>,
     document.body,
   );

@@ -9,15 +9,20 @@ import { getRunSlideAt } from '../../../session/playlist/playlistSlides';
 import { Handout, type HandoutOptions } from './Handout';
 import { HandoutDialog } from './HandoutDialog';
 import { SlideOverview } from './SlideOverview';
+import type { SpeakerWindowHandle } from './speaker/useSpeakerSync';
+import { useSpeakerSync } from './speaker/useSpeakerSync';
 
 const DEFAULT_OPTIONS: HandoutOptions = { isCompact: true, hasQuestions: true, hasNotes: false };
 
-/** The slide overview and the handout. */
+/** The slide overview, the handout and the connection to the speaker window. */
 export function LectureDialogs({
   presentation,
+  speaker,
 }: {
   readonly presentation: PresentationContext;
+  readonly speaker: SpeakerWindowHandle | null;
 }): ReactNode {
+  useSpeakerSync(presentation, speaker);
   const playlist = useCurrentPlaylist();
   const sheet = useStore(presentation.ui, (place) => place.sheet);
   const isPrinting = useIsPrinting();

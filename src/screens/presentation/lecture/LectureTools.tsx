@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { PresentationContext } from '../../../page/commands/presentationCommands';
 import { usePageSession } from '../../../page/hooks/useSession';
 import { loadCode } from '../../../page/loadCode';
-import { type SpeakerWindowHandle, useSpeakerSync } from './speaker/useSpeakerSync';
+import type { SpeakerWindowHandle } from './speaker/useSpeakerSync';
 
 interface LectureToolsProps {
   readonly presentation: PresentationContext;
@@ -14,14 +14,14 @@ const loadDialogs = () => loadCode(() => import('./index'));
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'];
 
 /**
- * The lecturer's tools around the presentation: slide overview, handout and speaker window. The
- * first two are downloaded at the first input, because the browser's Print command cannot wait.
+ * The lecturer's tools around the presentation: slide overview, handout and speaker window. They
+ * are downloaded at the first input, because the browser's Print command cannot wait.
  */
 export function LectureTools({ presentation, speaker }: LectureToolsProps): ReactNode {
-  useSpeakerSync(presentation, speaker);
   const { reportError } = usePageSession();
   const { ui } = presentation;
-  const isOpen = useStore(ui, ({ sheet }) => sheet === 'overview' || sheet === 'hand-out');
+  const hasSheet = useStore(ui, ({ sheet }) => sheet === 'overview' || sheet === 'hand-out');
+  const isOpen = hasSheet || speaker !== null;
   const [code, setCode] = useState<Awaited<ReturnType<typeof loadDialogs>>>();
   useEffect(() => {
     if (code) return;
@@ -39,5 +39,5 @@ export function LectureTools({ presentation, speaker }: LectureToolsProps): Reac
     if (isOpen) load();
     return () => listening.abort();
   }, [code, isOpen, ui, reportError]);
-  return code && <code.LectureDialogs presentation={presentation} />;
+  return code && <code.LectureDialogs presentation={presentation} speaker={speaker} />;
 }
