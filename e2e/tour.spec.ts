@@ -31,8 +31,9 @@ const DRAWN: readonly {
 }[] = [
   { fields: [/empty/] },
   { labels: [/request\s*a=x/] },
+  { labels: [/prepare\s*1.S1/, /dropped/] },
   {
-    labels: [/prepare\s*1.S1/, /promise\s*1.S1/],
+    labels: [/promise\s*1.S1\s*nothing accepted/],
     cells: [
       [1, 0, /promised/],
       [2, 0, /promised/],
@@ -47,9 +48,16 @@ const DRAWN: readonly {
       [3, 0, /^$/],
     ],
   },
+  { labels: [/accepted\s*1.S1/], cells: [[1, 0, /a=x[^✓]*$/]], fields: [/★/] },
   { labels: [/request\s*a=y/, /prepare/, /crashed/], cells: [[3, 1, /promised/]] },
-  { labels: [/retry\s*a=y/, /prepare\s*1.S3/], cells: [[3, 0, /promised/]] },
-  { labels: [/promise\s*1.S3\s*accepted\s*1.S1\s*a=x/, /accept\s*1.S3\s*a=x/] },
+  {
+    labels: [/retry\s*a=y/, /prepare\s*1.S3/],
+    cells: [
+      [2, 0, /1.S1/],
+      [3, 0, /promised/],
+    ],
+  },
+  { labels: [/retry\s*a=y/, /promise\s*1.S3\s*accepted\s*1.S1\s*a=x/, /accept\s*1.S3\s*a=x/] },
   {
     labels: [/accepted/, /decided\s*a=x/],
     cells: [
@@ -62,6 +70,7 @@ const DRAWN: readonly {
     cells: [
       [2, 0, /✓✓/],
       [3, 0, /✓✓/],
+      [3, 1, /promised/],
     ],
     fields: [/a: x/],
   },
@@ -71,9 +80,8 @@ const DRAWN: readonly {
       [3, 2, /a=y\s*✓(?!✓)/],
     ],
   },
-  { labels: [/nothing accepted/, /timed out/, /accept\s*1.S3\s*no-op/], cells: [[2, 1, /no-op/]] },
   {
-    labels: [/reply/],
+    labels: [/nothing accepted/, /timed out/, /proposes\s*no-op/, /reply/],
     cells: [
       [3, 1, /no-op\s*✓✓/],
       [3, 2, /a=y\s*✓✓/],
@@ -81,10 +89,9 @@ const DRAWN: readonly {
     fields: [/a: y/],
   },
   { labels: [/retry\s*a=x/, /already applied/, /reply/], fields: [/a: y/] },
-  { fields: [/Done/] },
-  { labels: [/crashed/], fields: [/Min = 0/] },
+  { labels: [/crashed/], fields: [/Min = 0 until all have called Done/] },
   {
-    labels: [/restarted/, /decided/],
+    labels: [/restarted/, /decided/, /Done 2/],
     cells: [
       [1, 0, /✓✓/],
       [1, 1, /✓✓/],
@@ -92,10 +99,11 @@ const DRAWN: readonly {
     ],
   },
   {
-    labels: [/get a/, /with\s*Done 2/],
+    labels: [/get a/, /with\s*Done 2/, /reply\s*“y”/],
     cells: [
       [1, 2, /forgotten/],
       [3, 2, /forgotten/],
+      [1, 3, /get a\s*✓✓/],
     ],
     fields: [/\+ 1 = 3/],
   },
@@ -126,7 +134,7 @@ for (const [width, height, tag] of [
     await expect(page.getByRole('toolbar', { name: 'Playback' })).toBeVisible();
     await expect(cell(page, 1, 3)).toContainText('get a');
     await new Paxoscope(page).button('Play').click();
-    await expect(cell(page, 1, 3)).toContainText('✓✓');
+    await expect(cell(page, 3, 3)).toContainText('✓✓');
   });
 
 test('the invited crash of S2 leaves S3 without a majority', async ({ page }) => {
