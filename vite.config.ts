@@ -42,8 +42,13 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
+            },
+            // A lesson and the sandbox both need all of these, and they compress better together.
+            {
+              name: 'commands',
+              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode)\.tsx?$/,
             },
           ],
         },

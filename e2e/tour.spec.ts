@@ -89,7 +89,7 @@ const DRAWN: readonly {
     fields: [/a: y/],
   },
   { labels: [/retry\s*a=x/, /already applied/, /reply/], fields: [/a: y/] },
-  { labels: [/crashed/], fields: [/Min = 0 until all have called Done/] },
+  { labels: [/crashed/], fields: [/Min = 0: not all have called Done/] },
   {
     labels: [/restarted/, /decided/, /Done 2/],
     cells: [

@@ -11,6 +11,7 @@ import { digestHistory } from './jepsen/digest.testkit';
 import { writeJepsenJson } from './jepsen/write';
 import { getFinalSnapshot } from './recordedRun';
 import { describeByRuleIds, getByteSize, recordRun } from './runs.testkit';
+import { WRITERS } from './writers';
 
 test('no two formats share an id, a title or an extension', () => {
   for (const key of ['id', 'title', 'extension'] as const)
@@ -22,7 +23,8 @@ describe.each(LESSON_IDS.filter((id) => !id.startsWith('bugs/')))('%s', (id) => 
   test('is written in every format', () => {
     const run = recordRun(loadBundled(id));
     expect(run.steps.length).toBeGreaterThan(0);
-    for (const { write, needsClerks } of EXPORT_FORMATS) {
+    for (const { id, needsClerks } of EXPORT_FORMATS) {
+      const write = WRITERS[id];
       if (needsClerks && run.scenario.cluster.clerks === 0) continue;
       const exported = write(run, describeByRuleIds);
       expect(exported.told).toBeGreaterThan(0);

@@ -1,14 +1,7 @@
-import type { ExportResult } from './boundedBuffer';
-import { writeChromeTrace } from './chromeTrace';
-import { writeEventLog } from './eventLog';
-import { writeItf } from './itf/write';
-import { writeJepsenEdn, writeJepsenJson } from './jepsen/write';
-import { writeMermaid } from './mermaid';
-import type { RecordedRun, StepDescriber } from './recordedRun';
-import { writeShiViz } from './shiviz';
+import type { WRITERS } from './writers';
 
 export interface ExportFormat {
-  readonly id: string;
+  readonly id: keyof typeof WRITERS;
   /** Menu label. */
   readonly title: string;
   /** One sentence on what the format is for. */
@@ -17,7 +10,6 @@ export interface ExportFormat {
   readonly type: string;
   /** Only available for runs with clerks. */
   readonly needsClerks?: true;
-  write(run: RecordedRun, describe: StepDescriber): ExportResult;
 }
 
 export const EXPORT_FORMATS: readonly ExportFormat[] = [
@@ -27,7 +19,6 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     summary: 'Every state of the run, for the viewers of TLA⁺ and Quint.',
     extension: '.itf.json',
     type: 'application/json',
-    write: (run) => writeItf(run),
   },
   {
     id: 'jepsen-json',
@@ -37,7 +28,6 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     extension: '.history.json',
     type: 'application/json',
     needsClerks: true,
-    write: (run) => writeJepsenJson(run),
   },
   {
     id: 'jepsen-edn',
@@ -46,7 +36,6 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     extension: '.history.edn',
     type: 'application/edn',
     needsClerks: true,
-    write: (run) => writeJepsenEdn(run),
   },
   {
     id: 'shiviz',
@@ -54,7 +43,6 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     summary: 'Every event with its vector clock, for ShiViz.',
     extension: '.shiviz.log',
     type: 'text/plain',
-    write: writeShiViz,
   },
   {
     id: 'chrome',
@@ -62,7 +50,6 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     summary: 'Servers as threads and messages as arrows, for Perfetto.',
     extension: '.trace.json',
     type: 'application/json',
-    write: (run) => writeChromeTrace(run),
   },
   {
     id: 'mermaid',
@@ -70,7 +57,6 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     summary: 'Text that GitHub and many editors draw as a sequence diagram.',
     extension: '.mmd',
     type: 'text/plain',
-    write: (run) => writeMermaid(run),
   },
   {
     id: 'log',
@@ -78,6 +64,5 @@ export const EXPORT_FORMATS: readonly ExportFormat[] = [
     summary: 'One sentence per event.',
     extension: '.log.txt',
     type: 'text/plain',
-    write: writeEventLog,
   },
 ];

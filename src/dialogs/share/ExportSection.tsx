@@ -2,6 +2,7 @@ import { Download } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { EXPORT_FORMATS } from '../../export/formats';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { loadCode } from '../../page/loadCode';
 import { createExportFileName, exportSession } from '../../page/saving/sessionExport';
 import { formatThousands } from '../../paxos/ruleText';
 import { downloadFile } from '../../ui/downloadFile';
@@ -12,14 +13,15 @@ export function ExportSection() {
   const hasClerks = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const title = useSession((state) => state.scenario.title);
   const formats = EXPORT_FORMATS.filter(({ needsClerks }) => hasClerks || !needsClerks);
-  const [id, setId] = useState(formats[0]?.id ?? '');
+  const [id, setId] = useState<string>(formats[0]?.id ?? '');
   const [status, setStatus] = useState<string | null>(null);
   const format = formats.find((one) => one.id === id);
 
-  function onExport(event: FormEvent<HTMLFormElement>) {
+  async function onExport(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault();
     if (!format) return;
-    const { text, told: included, of } = exportSession(session, format);
+    const { WRITERS } = await loadCode(() => import('../../export/writers'));
+    const { text, told: included, of } = exportSession(session, WRITERS[format.id]);
     downloadFile(createExportFileName(title, format.extension), format.type, text);
     setStatus(
       included < of
@@ -31,7 +33,10 @@ export function ExportSection() {
   return (
     <section className="share-part" aria-label="Export">
       <h3>Export</h3>
-      <form className="share-row" onSubmit={onExport}>
+      <form
+        className="share-row"
+        onSubmit={(event) => void onExport(event).catch(session.reportError)}
+      >
         <select
           className="select share-format"
           aria-label="Format"

@@ -1,6 +1,6 @@
 import type { ExportResult } from '../../export/boundedBuffer';
-import type { ExportFormat } from '../../export/formats';
 import type { RecordedRun, RecordedStep } from '../../export/recordedRun';
+import type { Writer } from '../../export/writers';
 import {
   type Recording,
   type RecordingOptions,
@@ -63,8 +63,8 @@ export function getRecordedRun(session: Session): RecordedRun {
 }
 
 /** Exports the current branch, using the narrator to describe each event. */
-export function exportSession(session: Session, format: ExportFormat): ExportResult {
-  return format.write(getRecordedRun(session), ({ event, outcome, before, after }) => {
+export function exportSession(session: Session, write: Writer): ExportResult {
+  return write(getRecordedRun(session), ({ event, outcome, before, after }) => {
     return narrateEvent(event, outcome, before, after).headline;
   });
 }
