@@ -188,19 +188,18 @@ function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSourc
     return (state && getProtocolOf(state).getCampaign(state)?.ballot) ?? null;
   };
   const leaders = getLeaders(world);
+  const recent = trace.messages.slice(Math.max(0, world.sent - MAX_RECENT_MESSAGES), world.sent);
+  const prepares = recent.filter(({ message }) => getMessageCategory(message) === 'prepare');
+  // A PMMC leader that lost an earlier election holds a higher ballot without using it.
   const isRival = (server: Address): boolean =>
     leaders.length > 0 &&
-    leaders.every((one) => compareBallots(getBallot(server), getBallot(one)) > 0);
-  const recent = trace.messages.slice(Math.max(0, world.sent - MAX_RECENT_MESSAGES), world.sent);
+    leaders.every((one) => compareBallots(getBallot(server), getBallot(one)) > 0) &&
+    prepares.some(({ from, sentEventIndex }) => from === server && sentEventIndex > last.eventIndex);
+  const isCutOff = (server: Address): boolean =>
+    getCutOffServers(snapshot, [server]).length > 0 && prepares.some(({ from }) => from === server);
   const trying = world.nodes
     .map(({ address }) => address)
-    .filter(
-      (one) =>
-        isTrying(world, one) && (isRival(one) || getCutOffServers(snapshot, [one]).length > 0),
-    )
-    .filter((one) =>
-      recent.some(({ from, message }) => from === one && getMessageCategory(message) === 'prepare'),
-    );
+    .filter((one) => isTrying(world, one) && (isRival(one) || isCutOff(one)));
   return trying.length > 0
     ? `${formatServerList(trying)} ${isOrAre(trying.length)} still trying`
     : null;

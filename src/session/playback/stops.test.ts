@@ -24,6 +24,7 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
         expect(countPresses(run)).toBeLessThanOrEqual(6);
         expect(run.state().snapshot.facts.calls.at(-1).returnedAt).not.toBeNull();
         expect(run.state().toast.text).toMatch('Nothing else will change');
+        expect(run.caption()).not.toMatch('still trying');
       }
     },
   );
