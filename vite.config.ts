@@ -45,10 +45,15 @@ export default defineConfig(({ mode }) => ({
               test: /(ValueChip|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
+            // Every screen with a run draws these.
+            {
+              name: 'diagrams',
+              test: /[\\/](Timeline|LogGrid|ClusterDiagram|useTimelineSource)\.tsx?$/,
+            },
             // A lesson and the sandbox both need all of these, and they compress better together.
             {
               name: 'commands',
-              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode)\.tsx?$/,
+              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode|slotVotes|slotVotesModel|TimelineWithLog|useTimelineClicks|useHighlightedCall|FullPageLink|ShortcutTable|CodeListing|useChartText|branchRecords|bugLesson|RichText|useSlideDisplay)\.tsx?$/,
             },
           ],
         },

@@ -117,7 +117,7 @@ for (const input of ['mouse', 'keyboard'] as const) {
 test('a double click crashes a server once, and its menu has no Done', async ({ page }) => {
   const user = await openSandbox(page, 'mouse');
   await user.server('S2, up').dblclick();
-  await user.playUntil(caption(user, 'S2 crashes'));
+  await user.playUntil(caption(user, 'S2 crashed'));
   await expect(user.position).toHaveValue('1');
   await user.server('S1, up').click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: 'Propose…' })).toBeVisible();

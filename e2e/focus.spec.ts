@@ -238,5 +238,5 @@ test('a control that goes away when it is used passes the focus on', async ({ pa
   for (const name of ['S2, up', 'S3, up']) await scope.server(name).press('Enter');
   await scope.button('Put').press('Enter');
   await scope.narration.getByRole('button', { name: /^Restart/ }).press('Enter');
-  await expect(page.getByRole('button', { name: /^(Play|Pause)$/ })).toBeFocused();
+  await expect(scope.button('Next phase')).toBeFocused();
 });

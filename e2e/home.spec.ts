@@ -30,8 +30,8 @@ for (const [input, viewport] of [
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('See how Paxos agrees');
       await expect(live.getByRole('button', { name: 'S3, up' })).toBeInViewport({ ratio: 1 });
       await visitor.activate(live.getByRole('button', { name: 'S3, up' }));
-      await expect(live).toContainText('S3 has crashed. S1 and S2 are still a majority');
-      await visitor.playUntil(live.getByText(/Even with S3 down, .* is chosen/));
+      await expect(live).toContainText('S3 crashes');
+      await visitor.playUntil(live.getByText(/S1 and S2 .* still a majority/));
       await visitor.expectAccessible();
       expect(await getStorage(page)).toEqual([]);
     });

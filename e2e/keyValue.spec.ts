@@ -64,7 +64,7 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
   await reply.click();
   await expect(reply).toHaveCount(0);
   await scope.stepUntil(/C2 has no reply from S1/);
-  await scope.stepUntil(/C2 gets a reply/);
+  await scope.stepUntil(/C2 retried/);
   await scope.step(12);
   for (const name of ['S1', 'S2', 'S3']) {
     await expect(service.replica(name)).not.toContainText('onceonce');

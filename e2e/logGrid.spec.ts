@@ -17,8 +17,8 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
     await expect(page.locator('.log-column[aria-selected="true"]')).toHaveCount(0);
     const names = scope.panel('Log').getByRole('rowheader', { name: /^S\d/ });
     for (const [servers, slots] of [
-      [3, 5],
-      [5, 4],
+      [3, protocol === 'basic' ? 4 : 3],
+      [5, protocol === 'basic' ? 4 : 3],
       [9, 4],
     ]) {
       await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
@@ -26,7 +26,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       await expect(names).toHaveCount(servers);
       await expect(page.locator('.log-column')).toHaveCount(slots);
       await expect(page.locator('.log-heading')).toHaveText(
-        protocol === 'basic' ? ['Min', 'Done', 'store'] : ['First kept', 'Applied', 'store'],
+        protocol === 'basic' ? ['Done', 'Min', 'store'] : ['Applied', 'First kept', 'store'],
       );
       for (const name of await names.all()) await expect(name).toBeInViewport({ ratio: 0.99 });
       await expect(scope.cell(/^S1, key\/value store/)).toBeInViewport({ ratio: 0.99 });

@@ -83,9 +83,9 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await user.server('S3, crashed').click();
     await user.playUntil(store(user, 'S3', 'a: x'));
     // Done values travel on Paxos messages, so it takes another request to spread them.
-    await user.send('Append', 'a+=x ok');
+    await user.send('Append', 'a+=y ok');
     await user.playUntil(min(user, 'S1', '[12]'));
     await expect(user.cell(/^S1, instances? 0\b.*, forgotten/)).toBeVisible();
-    for (const server of SERVERS) await user.playUntil(store(user, server, 'a: xx'));
+    for (const server of SERVERS) await user.playUntil(store(user, server, 'a: xy'));
   });
 });

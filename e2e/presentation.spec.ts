@@ -189,8 +189,7 @@ test('presentation and sandbox show the same snapshot, also after a reload', asy
   await expect(presentation.slide(4)).toBeVisible();
   await page.keyboard.press('v');
   await expect(page.getByText('Slide 4 of 8')).toBeVisible();
-  await presentation.button('More').click();
-  await page.getByRole('menuitem', { name: 'Present' }).click();
+  await presentation.button('Present').click();
   await expect(presentation.slide(4)).toBeVisible();
   await page.waitForFunction(() => sessionStorage.getItem('paxoscope.session') !== null);
   await page.reload();

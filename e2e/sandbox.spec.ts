@@ -33,7 +33,7 @@ for (const { input, viewport } of DEVICES)
       await user.activate(user.server('S3, crashed'));
       await user.playUntil(user.cell(/^S3, instance 1, decided/));
       // Done values travel on Paxos messages, so it takes another request to spread them.
-      await user.send('Append', 'a+=x ok');
+      await user.send('Append', 'a+=y ok');
       for (const server of ['S1', 'S2', 'S3'])
         await expect(user.cell(`${server}, instance 0, forgotten`)).toBeVisible();
     });
@@ -147,7 +147,7 @@ test('playback lingers on “chosen”, except with Details open', async ({ page
     for (let frame = 0; frame < 12; frame++) await page.clock.fastForward(100);
     await expect(chosen).toBeVisible({ visible: lingers });
     await user.button('Go to end').click();
-    await user.playUntil(user.narration.getByText('a=x is done'));
+    await user.playUntil(user.narration.getByText(`a=${lingers ? 'x' : 'y'} is done`));
     await user.button('Details').click();
   }
 });
@@ -160,11 +160,11 @@ test('the five panels are wholly visible and fill the window', async ({ page }) 
   ] as const) {
     await page.setViewportSize({ width, height });
     for (const name of PLAIN_PANELS) await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
-    const client = await scope.panel('Key/value').boundingBox();
+    const last = await scope.panel('State machines').boundingBox();
     const footer = await page.getByRole('contentinfo').boundingBox();
-    if (!client || !footer) throw new Error('not drawn');
-    expect(width - client.x - client.width).toBeLessThan(20);
-    expect(footer.y - client.y - client.height).toBeLessThan(20);
+    if (!last || !footer) throw new Error('not drawn');
+    expect(width - last.x - last.width).toBeLessThan(20);
+    expect(footer.y - last.y - last.height).toBeLessThan(20);
   }
 });
 
@@ -187,9 +187,9 @@ test('the released options for panels still apply', async ({ page }) => {
       .evaluateAll((all) => all.map((one) => one.getAttribute('data-region')));
   await scope.openPaused();
   expect(await shown()).toEqual([
-    'Cluster',
     'Timeline',
     'Log',
+    'Cluster',
     'State machines',
     'Inspector',
     'Events',
@@ -251,10 +251,10 @@ test('the keys step and play after a click on a list or the slider', async ({ pa
 test.describe('on a touch screen', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the hint says “Tap”, and the client and the cluster are in view', async ({ page }) => {
+  test('the hint says “Tap”, and the timeline and the log are in view', async ({ page }) => {
     const scope = await openSandbox(page);
     await expect(page.getByText('Tap a message to drop it')).toBeVisible();
-    for (const name of ['Key/value', 'Cluster'])
+    for (const name of ['Timeline', 'Log'])
       await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
   });
 });

@@ -8,19 +8,19 @@ test('panel splitters move by pointer and keyboard, and keep their position', as
   const scope = new Paxoscope(page);
   await scope.openPaused();
   const cluster = scope.panel('Cluster');
-  const edge = page.getByRole('separator', { name: 'Resize cluster and timeline' });
+  const edge = page.getByRole('separator', { name: 'Resize cluster and machines' });
   const before = await widthOf(cluster);
 
   await edge.press('ArrowRight');
-  await expect(edge).toHaveAttribute('aria-valuenow', /^4[67]\b/);
+  await expect(edge).toHaveAttribute('aria-valuenow', /^6[67]\b/);
   await edge.press('ArrowLeft');
-  await expect(edge).toHaveAttribute('aria-valuenow', /^4[12]\b/);
+  await expect(edge).toHaveAttribute('aria-valuenow', /^6[12]\b/);
 
   const { x = 0, y = 0 } = (await edge.boundingBox()) ?? {};
   // Slightly off the line, as a real pointer would be.
-  await page.mouse.move(x + 3, y + 200);
+  await page.mouse.move(x + 3, y + 100);
   await page.mouse.down();
-  await page.mouse.move(x + 103, y + 200, { steps: 4 });
+  await page.mouse.move(x + 103, y + 100, { steps: 4 });
   await page.mouse.up();
   await expect.poll(() => widthOf(cluster)).toBeCloseTo(before + 100, -1);
 
@@ -43,6 +43,6 @@ test('panel sizes saved by earlier releases are restored', async ({ page }) => {
     ),
   );
   await scope.openPaused();
-  // Half of the window, less the margins and the gaps between the panels.
-  await expect.poll(() => widthOf(scope.panel('Cluster'))).toBeCloseTo((1280 - 44) / 2, -1);
+  // Details has a fifth of the window, less the margins and the gap between the panels.
+  await expect.poll(() => widthOf(scope.panel('Inspector'))).toBeCloseTo((1280 - 34) / 5, -1);
 });

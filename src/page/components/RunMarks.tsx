@@ -6,9 +6,6 @@ import { useElementSize } from '../../ui/useElementSize';
 import { ValueChip } from '../../ui/ValueChip';
 import { usePageSession, useSession } from '../hooks/useSession';
 
-/** The width of the slider's thumb, in em. */
-const THUMB = 1.2;
-
 /** The run's requests, faults and repairs along the slider. A click goes to a request's outcome, or to the action. */
 export function RunMarks(): ReactElement {
   const { playback, record: records } = usePageSession();
@@ -22,10 +19,6 @@ export function RunMarks(): ReactElement {
     () => (width > 0 ? layoutRunMarks({ trace, records, length }, width) : []),
     [trace, records, length, width],
   );
-  const thumb = useSession(({ eventIndex }) => {
-    const x = (width * eventIndex) / Math.max(1, length);
-    return marks.find((one) => one.left <= x - THUMB / 4 && x + THUMB / 4 <= one.left + one.width);
-  });
   return (
     <span ref={ref} className="run-marks" translate="no">
       {marks.map((mark) => {
@@ -37,7 +30,6 @@ export function RunMarks(): ReactElement {
             aria-label={name}
             title={name}
             data-kind={kind}
-            data-under-thumb={(mark === thumb && kind !== 'request') || undefined}
             style={{ left: `${mark.left.toFixed(1)}em`, width: `${mark.width.toFixed(1)}em` }}
             onClick={() => (request ? playback.goToOutcome(request) : playback.seek(eventIndex))}
           >

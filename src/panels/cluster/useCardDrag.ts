@@ -58,7 +58,11 @@ export function useCardDrag(): CardDrag {
       const diagram = currentTarget.closest('.cluster-diagram');
       if (button !== 0 || !isPrimary || !diagram) return;
       const [card, hub] = [getCenter(currentTarget), getCenter(diagram)];
-      const home = { x: card.x - hub.x, y: card.y - hub.y };
+      const { width, height } = currentTarget.getBoundingClientRect();
+      const offset = { x: card.x - hub.x, y: card.y - hub.y };
+      // A card that covers the centre has no outwards.
+      const isCentral = Math.abs(offset.x) < width / 2 && Math.abs(offset.y) < height / 2;
+      const home = isCentral ? { x: 0, y: 0 } : offset;
       drag.current = { pointerId, start: { x: clientX, y: clientY }, home };
     },
     onPointerMove(event) {

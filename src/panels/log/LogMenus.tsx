@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode, SyntheticEvent } from 'react';
 import { useState } from 'react';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
-import { usePageSession } from '../../page/hooks/useSession';
+import { useHasDetails, usePageSession } from '../../page/hooks/useSession';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { isUp } from '../../session/narration/obstacles';
@@ -52,6 +52,8 @@ function offerProposal(
 /** The commands of the server whose row is right-clicked, and what a click on a cell or a store offers. */
 export function LogMenus({ children }: { readonly children: ReactNode }): ReactElement {
   const session = usePageSession();
+  // With Details open, a click on an empty cell selects it for the inspector.
+  const hasDetails = useHasDetails();
   const [server, setServer] = useState(1);
   const [opened, setOpened] = useState<(LogTarget & { row: Address; cell: HTMLElement }) | null>(
     null,
@@ -62,7 +64,7 @@ export function LogMenus({ children }: { readonly children: ReactNode }): ReactE
     const cell = (target as Element).closest<HTMLElement>('[role=gridcell]');
     if (row === null || !cell || shiftKey) return;
     const kind = slot !== null && findCellOffer(session.store.getState().snapshot, row, slot);
-    if (kind === 'propose') offerProposal(session, row, slot ?? 0);
+    if (kind === 'propose' && !hasDetails) offerProposal(session, row, slot ?? 0);
     else if (kind === 'fill' || cell.dataset.field === 'store') setOpened({ row, slot, cell });
   }
   function prepare(event: SyntheticEvent): void {

@@ -178,7 +178,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     const offer =
       hovered?.server === server && hovered.seq === seq && findCellOffer(snapshot, server, seq);
     return (
-      offer && (
+      offer &&
+      !(isDetailed && offer === 'propose') && (
         <span className="click-label" aria-hidden="true">
           {CELL_OFFER_LABELS[offer]}
         </span>

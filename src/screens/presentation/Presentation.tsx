@@ -32,6 +32,7 @@ import { usePresentationKeys } from './usePresentationKeys';
 import { useRestingPointer } from './useRestingPointer';
 import { useSpeakerWindow } from './useSpeakerWindow';
 import '../../slides/presentation.css';
+import './presentedRun.css';
 
 const TIMELINE: readonly SlideDiagram[] = ['timeline'];
 const CLUSTER_AND_LOG: readonly SlideDiagram[] = ['cluster', 'log'];

@@ -15,7 +15,6 @@ import { LogPanel } from '../../panels/log/LogPanel';
 import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
 import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
-import './presentedRun.css';
 
 // The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
 

@@ -16,14 +16,14 @@ import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder';
 export interface Experiment {
   readonly title: string;
   /** The diagram to watch. */
-  readonly panel: 'Cluster' | 'Log';
+  readonly panel: 'Timeline' | 'Log';
   readonly needsLeader?: true;
   adjustCluster?(cluster: ClusterSettings): ClusterSettings;
   write(script: ScriptBuilder): void;
 }
 
 const EXPERIMENTS: readonly Experiment[] = [
-  { title: 'Race two proposers', panel: 'Cluster', write: writeRace },
+  { title: 'Race two proposers', panel: 'Timeline', write: writeRace },
   { title: 'Make a hole', panel: 'Log', write: writeHole },
   {
     title: 'Block garbage collection',
@@ -31,7 +31,7 @@ const EXPERIMENTS: readonly Experiment[] = [
     adjustCluster: withBlockableGarbageCollection,
     write: writeBlockedGarbageCollection,
   },
-  { title: 'Crash the leader', panel: 'Cluster', needsLeader: true, write: writeLeaderCrash },
+  { title: 'Crash the leader', panel: 'Timeline', needsLeader: true, write: writeLeaderCrash },
 ];
 
 /** Fewer servers cannot go on without one of them. */

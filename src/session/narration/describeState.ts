@@ -194,7 +194,9 @@ function describeStillTrying({ trace, snapshot, requests: [last] }: OutcomeSourc
   const isRival = (server: Address): boolean =>
     leaders.length > 0 &&
     leaders.every((one) => compareBallots(getBallot(server), getBallot(one)) > 0) &&
-    prepares.some(({ from, sentEventIndex }) => from === server && sentEventIndex > last.eventIndex);
+    prepares.some(
+      ({ from, sentEventIndex }) => from === server && sentEventIndex > last.first.sentEventIndex,
+    );
   const isCutOff = (server: Address): boolean =>
     getCutOffServers(snapshot, [server]).length > 0 && prepares.some(({ from }) => from === server);
   const trying = world.nodes

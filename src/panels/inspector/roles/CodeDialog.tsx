@@ -1,13 +1,12 @@
-import type { ReactNode } from 'react';
 import { type ReactElement, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useCommand } from '../../../page/hooks/useCommand';
-import { useDownload } from '../../../page/hooks/useDownload';
 import { useSession } from '../../../page/hooks/useSession';
 import { useNarrationLookup, useProtocolTerms } from '../../../page/hooks/useVocabulary';
 import type { ServerSlot } from '../../../session/queries/inspector';
 import { formatAddress } from '../../../sim/address';
 import { Dialog } from '../../../ui/Dialog';
+import { RoleCode } from './RoleCode';
 
 interface CodeDialogProps {
   readonly subject: ServerSlot;
@@ -16,16 +15,12 @@ interface CodeDialogProps {
   onClose(): void;
 }
 
-const loadRoleCode = () => import('./RoleCode');
-
 /** The charts and pseudo-code of a server in the sandbox, with buttons to step through the run. */
-export function CodeDialog({ subject, role, onClose }: CodeDialogProps): ReactNode {
+export function CodeDialog({ subject, role, onClose }: CodeDialogProps): ReactElement {
   const eventIndex = useSession((state) => state.eventIndex);
   const headline = useNarrationLookup()(eventIndex)?.headline ?? 'Nothing has happened yet.';
   const { position } = useProtocolTerms();
   const [picked, setPicked] = useState(role);
-  const code = useDownload(loadRoleCode, onClose);
-  if (!code) return null;
   // Outside the panel, whose styles are for dense controls.
   return createPortal(
     <Dialog title="Pseudo-code and statechart" className="pseudocode-dialog" onClose={onClose}>
@@ -36,7 +31,7 @@ export function CodeDialog({ subject, role, onClose }: CodeDialogProps): ReactNo
           <b>{`${formatAddress(subject.server)}, ${position} ${subject.seq}.`}</b> {headline}
         </p>
       </div>
-      <code.RoleCode subject={subject} eventIndex={eventIndex} picked={picked} onPick={setPicked} />
+      <RoleCode subject={subject} eventIndex={eventIndex} picked={picked} onPick={setPicked} />
     </Dialog>,
     document.body,
   );

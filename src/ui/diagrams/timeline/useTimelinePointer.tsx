@@ -160,6 +160,8 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const [id, shown] = [findArrowId(target), aim.getState()];
     const focused =
       id !== null ? { kind: 'arrow' as const, id } : shown && 'step' in shown && shown;
+    // The key may open the menu.
+    if (id !== null) props.onPoint?.({ kind: 'arrow', id });
     if (ctrlKey || metaKey) return;
     if (key === 'Enter' && focused) activate(focused, event);
     else if (!/^Arrow(Up|Down)$/.test(key) || !move(target, key === 'ArrowUp' ? -1 : 1)) return;
