@@ -42,10 +42,11 @@ async function readRun(scope) {
 /** Steps through a new run, and makes each action when its turn has come. */
 function digestOfLiveRun({ scenario, actions, eventIndex }) {
   const { session, state } = createTestSession(scenario);
-  while (state().eventIndex < eventIndex) {
-    const due = actions.find(({ at }) => at === state().eventIndex + 1);
+  for (let next = 1; next <= eventIndex; next++) {
+    const due = actions.find(({ at }) => at === next);
     if (due) expect(session.actions.perform(due.event, '')).toBe(true);
     else session.playback.step();
+    expect(state().eventIndex).toBe(next);
   }
   return digestSnapshot(state().snapshot);
 }

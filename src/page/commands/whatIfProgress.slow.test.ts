@@ -5,13 +5,15 @@ import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
 import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
 import { describeProgressObstacle } from '../../session/narration/obstacles';
+import { SLIDE_CLICKS } from '../clicks/clickActions';
 
 function whatIfIn({ session, state }) {
   return {
     session,
     state,
     click(...servers) {
-      for (const server of servers) getServerClickAction(state().snapshot, server).perform(session);
+      for (const server of servers)
+        SLIDE_CLICKS.atServer(state().snapshot, server).perform(session);
     },
     next(times) {
       for (let i = 0; i < times; i++) session.lessonPlayer.next();
@@ -89,7 +91,7 @@ describe('a what-if ends with its outcome', () => {
   test('a dropped message delays the decision, and the scripted crash does not happen', async () => {
     const page = await lesson('introduction', 3);
     const { snapshot } = page.state();
-    getMessageClickAction(snapshot, snapshot.world.wires[0].id).perform(page.session);
+    SLIDE_CLICKS.atMessage(snapshot, snapshot.world.wires[0].id).perform(page.session);
     expect(page.finish()).toBe('“apple” is decided. Nothing is left to do.');
     expect(page.state().snapshot.world.nodes.map(({ status }) => status)).toEqual([
       'up',
@@ -201,7 +203,7 @@ test('a dropped message leaves the deck, which the speaker window shows, at its 
     const { snapshot } = state();
     const [wire] = snapshot.world.wires;
     if (!wire || state().scenario.challenge) continue;
-    getMessageClickAction(snapshot, wire.id).perform(session);
+    SLIDE_CLICKS.atMessage(snapshot, wire.id).perform(session);
     shown.push(session.order.getState().at);
     next(2);
     shown.push(session.order.getState().at);
