@@ -42,7 +42,7 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
             // Every screen with a run draws these.

@@ -67,9 +67,9 @@ test('a clerk retries after its reply is dropped, and the append happens once', 
   await scope.stepUntil(/C2 retried/);
   await scope.step(12);
   for (const name of ['S1', 'S2', 'S3']) {
-    await expect(service.replica(name)).not.toContainText('onceonce');
+    await expect(service.replica(name)).not.toHaveAccessibleName(/onceonce/);
   }
-  await expect(service.replica('S1')).toContainText('z: once');
+  await expect(service.replica('S1')).toHaveAccessibleName(/z: once/);
 });
 
 test('a server in a minority does not answer a get until it is healed', async ({ page }) => {

@@ -28,8 +28,8 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       await expect(page.locator('.log-heading')).toHaveText(
         protocol === 'basic' ? ['Done', 'Min', 'store'] : ['Applied', 'First kept', 'store'],
       );
-      for (const name of await names.all()) await expect(name).toBeInViewport({ ratio: 0.99 });
-      await expect(scope.cell(/^S1, key\/value store/)).toBeInViewport({ ratio: 0.99 });
+      for (let server = 1; server <= servers; server++)
+        await expect(scope.cell(`S${server}, key/value store`)).toBeInViewport({ ratio: 0.99 });
       await expect(scope.cell(/^S1, key\/value store/)).toHaveClass('log-field');
     }
   });

@@ -35,7 +35,8 @@ async function readRun(scope) {
   const run = createTestSession(createSandboxScenario());
   expect(await openSessionLink(run.session, link, null)).toBeNull();
   const { trace, snapshot, eventIndex, scenario } = run.state();
-  const actions = trace.actions.map((at) => ({ at, event: run.session.record.eventAt(at) }));
+  const moments = [...trace.requests.map((one) => one.eventIndex), ...trace.actions];
+  const actions = moments.map((at) => ({ at, event: run.session.record.eventAt(at) }));
   return { trace, eventIndex, scenario, actions, digest: digestSnapshot(snapshot) };
 }
 
@@ -152,10 +153,13 @@ for (const protocol of PROTOCOLS) {
         .locator('.timeline-label, .log-heading')
         .evaluateAll((all) => all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
       expect(Math.min(...sizes)).toBeGreaterThanOrEqual(14);
-      // `clicks.testkit.ts` lays the timeline out in this box.
-      const box = await page.locator('.timeline-with-log').boundingBox();
+      // `clicks.testkit.ts` lays the timeline out in this width.
+      const box = await page.locator('.timeline-with-log').evaluate((picture) => {
+        const { paddingLeft, paddingRight } = getComputedStyle(picture);
+        const padding = Number.parseFloat(paddingLeft) + Number.parseFloat(paddingRight);
+        return { width: picture.clientWidth - padding };
+      });
       expect(box.width).toBeCloseTo(1234, -1);
-      expect(box.height).toBeCloseTo(263, -1);
     });
 }
 

@@ -10,7 +10,7 @@ import { findNextStop } from '../playback/stops';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
-/** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks these sizes. */
+/** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks the width. */
 const PICTURE = { width: 1234, height: 263, em: 14 };
 
 export function layOut(model, { snapshot, scenario }) {

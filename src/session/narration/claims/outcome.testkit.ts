@@ -3,6 +3,7 @@ import { getSlotFacts } from '../../../check/recordFacts';
 import { describeMessage } from '../../../cluster/presenters';
 import { formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
+import { compareBallots } from '../../paxos/ballot';
 import { getLogProgress } from '../../queries/logMarkers';
 import { getLeaders } from '../requestOutlook';
 
@@ -255,7 +256,7 @@ const CONSEQUENCES = [
       hasProposed(run, toAddress(name), value, (accept, slot) =>
         run.slots[slot].ballots.some(
           (vote) =>
-            vote.ballot.server !== accept.from &&
+            compareBallots(vote.ballot, accept.ballot) < 0 &&
             vote.acceptors.includes(accept.from) &&
             formatValue(vote.value) === value,
         ),
