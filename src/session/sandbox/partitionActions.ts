@@ -37,7 +37,8 @@ export function partitionNetwork(
   groups: readonly (readonly Address[])[],
 ): boolean {
   const label = groups.map((group) => group.map(formatAddress).join(' ')).join(' | ');
-  return session.actions.perform({ type: 'partition', groups }, `Partition: ${label}.`);
+  const description = groups.length > 1 ? `Partition: ${label}.` : 'Reconnected all servers.';
+  return session.actions.perform({ type: 'partition', groups }, description);
 }
 
 function addressesOn(sides: readonly number[], side: number): Address[] {

@@ -1,9 +1,8 @@
 import { range } from 'd3-array';
 import { getSlotFacts } from '../../../check/recordFacts';
 import { describeMessage } from '../../../cluster/presenters';
-import { formatBallot } from '../../../paxos/ballot';
+import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
-import { compareBallots } from '../../paxos/ballot';
 import { getLogProgress } from '../../queries/logMarkers';
 import { getLeaders } from '../requestOutlook';
 
