@@ -19,7 +19,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
     for (const [servers, slots] of [
       [3, protocol === 'basic' ? 4 : 3],
       [5, protocol === 'basic' ? 4 : 3],
-      [9, 4],
+      [9, protocol === 'basic' ? 4 : 3],
     ]) {
       await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
       await scope.button('Put').click();

@@ -8,6 +8,7 @@ import type { Value } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
 import type { RuleFacts } from '../../sim/actor';
 import type { Address } from '../../sim/address';
+import { getLogCell } from '../queries/logCells';
 import type { RecentEvents } from './recentEvents';
 import { type Messages, ofCategory, type RecentMessage } from './rounds';
 
@@ -74,6 +75,9 @@ export function findAdoptions(recent: RecentEvents, since: number): readonly Ado
           isSameBallot(view.ballot, first.view.ballot) &&
           view.reports.some((vote) => vote.slot === slot && isSameBallot(vote.ballot, earlier)),
       );
+      // Without a promise that reports it, the vote has to be the proposer's own.
+      const before = !promise && records.snapshotAt(eventIndex - 1);
+      if (before && getLogCell(before, first.from, slot).state !== 'accepted') return [];
       return { slot, value, proposer: first.from, eventIndex, promise, accepts };
     }),
   );
