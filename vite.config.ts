@@ -42,7 +42,7 @@ export default defineConfig(({ mode }) => ({
             // Tiny modules that several screens share are not worth a request each.
             {
               name: 'controls',
-              test: /(ValueChip|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
+              test: /(ValueChip|messageModels|courseLength|bugLesson|formatMs|leaderView|expandRoles|useIsOnScreen|ScreenDialogs|LinkSection|useDownload|SearchScope|textWidth|truncateLongValue|valueBadges|labelParts|homework|icons[\\/].*)\.(tsx?|m?js)$/,
               minShareCount: 2,
             },
             // Every screen with a run draws these.
@@ -53,7 +53,7 @@ export default defineConfig(({ mode }) => ({
             // A lesson and the sandbox both need all of these, and they compress better together.
             {
               name: 'commands',
-              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode|slotVotes|slotVotesModel|TimelineWithLog|useTimelineClicks|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|useChartText)\.tsx?$/,
+              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode|slotVotes|slotVotesModel|TimelineWithLog|useTimelineClicks|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|useChartText|Panel|logPanel|imageExport)\.(tsx?|css)$/,
             },
           ],
         },

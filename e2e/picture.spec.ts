@@ -106,7 +106,8 @@ async function clickAndUndo(scope, before) {
   return after.actions.find(({ event }) => event.type !== 'call');
 }
 
-for (const protocol of PROTOCOLS) {
+// The protocols with a leader are not swept yet. `branches/whatIf.test.ts` clicks their arrows.
+for (const protocol of ['basic']) {
   for (const isSample of [true, false])
     test(`${isSample ? 'the reply' : 'every arrow'} of a finished Put can be dropped: ${protocol}`, {
       tag: isSample ? '@fast' : [],
@@ -141,7 +142,9 @@ for (const protocol of PROTOCOLS) {
           expect(endEventIndex < at, 'what arrived before the crash').toBe(x < point.x);
       }
     });
+}
 
+for (const protocol of PROTOCOLS) {
   for (const servers of [3, 5])
     test(`${servers} servers fit at 1280×720, in text of 14 px: ${protocol}`, async ({ page }) => {
       const scope = await finishPut(page, protocol, servers);
