@@ -254,7 +254,7 @@ test.describe('on a touch screen', () => {
   test('the hint says “Tap”, and the timeline and the log are in view', async ({ page }) => {
     const scope = await openSandbox(page);
     await expect(page.getByText('Tap a message to drop it')).toBeVisible();
-    for (const name of ['Timeline', 'Log'])
-      await expect(scope.panel(name)).toBeInViewport({ ratio: 1 });
+    for (const shown of [scope.panel('Timeline'), scope.cell('S3, key/value store')])
+      await expect(shown).toBeInViewport({ ratio: 1 });
   });
 });

@@ -20,7 +20,7 @@ import type { Messages, RecentMessage } from './rounds';
 /** One branch of a run, up to a cursor. */
 export interface RunSource {
   readonly trace: RunTrace;
-  readonly records: Pick<BranchRecords, 'eventAt' | 'recordAt'>;
+  readonly records: Pick<BranchRecords, 'eventAt' | 'recordAt' | 'snapshotAt'>;
   readonly eventIndex: number;
   readonly snapshot: Snapshot;
 }
