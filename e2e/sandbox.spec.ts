@@ -34,8 +34,10 @@ for (const { input, viewport } of DEVICES)
       await user.playUntil(user.cell(/^S3, instance 1, decided/));
       // Done values travel on Paxos messages, so it takes another request to spread them.
       await user.send('Append', 'a+=y ok');
+      // A phone's log shows only the latest instances.
+      await user.firstInstances();
       for (const server of ['S1', 'S2', 'S3'])
-        await expect(user.cell(`${server}, instance 0, forgotten`)).toBeVisible();
+        await user.playUntil(user.cell(`${server}, instance 0, forgotten`));
     });
 
     test('a Paxos round fills a hole', async ({ page }) => {
