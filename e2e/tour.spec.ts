@@ -26,6 +26,8 @@ async function openSlide(page: Page, words: string): Promise<void> {
 /** What each caption mentions. The script's `expect` conditions check the state behind it. */
 const DRAWN: readonly {
   readonly labels?: readonly RegExp[];
+  /** Left out on a phone, where they would cover arrows. */
+  readonly wideLabels?: readonly RegExp[];
   readonly cells?: readonly (readonly [server: number, instance: number, text: RegExp])[];
   readonly fields?: readonly RegExp[];
 }[] = [
@@ -66,7 +68,8 @@ const DRAWN: readonly {
     ],
   },
   {
-    labels: [/a=y\s*in instance 2/],
+    labels: [/prepare\s*1.S3/, /instance 2/],
+    wideLabels: [/a=y\s*in instance 2/],
     cells: [
       [2, 0, /✓✓/],
       [3, 0, /✓✓/],
@@ -81,7 +84,8 @@ const DRAWN: readonly {
     ],
   },
   {
-    labels: [/nothing accepted/, /timed out/, /proposes\s*no-op/, /reply/],
+    labels: [/nothing accepted/, /reply/],
+    wideLabels: [/timed out/, /proposes\s*no-op/],
     cells: [
       [3, 1, /no-op\s*✓✓/],
       [3, 2, /a=y\s*✓✓/],
@@ -120,10 +124,11 @@ for (const [width, height, tag] of [
     await page.goto('./');
     await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
     expect(DRAWN).toHaveLength(SLIDES.length);
-    for (const [i, { labels = [], cells = [], fields = [] }] of DRAWN.entries()) {
+    for (const [i, { labels = [], wideLabels = [], cells = [], fields = [] }] of DRAWN.entries()) {
       if (i > 0) await next(page);
       await expect(caption(page)).toHaveText(SLIDES[i].text.replaceAll('*', ''));
-      for (const label of labels) await expect(timeline(page)).toContainText(label, VISIBLE);
+      for (const label of width > 390 ? [...labels, ...wideLabels] : labels)
+        await expect(timeline(page)).toContainText(label, VISIBLE);
       for (const field of fields) await expect(log(page)).toContainText(field, VISIBLE);
       for (const [server, instance, text] of cells) {
         await expect(cell(page, server, instance)).toHaveText(text);

@@ -3,9 +3,11 @@ import { useTimelineClicks } from '../page/clicks/useTimelineClicks';
 import { usePageSession, useSession } from '../page/hooks/useSession';
 import { useTimelineReveal } from '../page/hooks/useTransition';
 import { useTimelineSource } from '../panels/timeline/useTimelineSource';
+import { BREAKPOINTS } from '../ui/breakpoints';
 import type { SharedRows } from '../ui/diagrams/rowScale';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
+import { useMediaQuery } from '../ui/useMediaQuery';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 
@@ -14,9 +16,10 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): Timeline
   const { record } = usePageSession();
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
   return useMemo(
-    () => buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent),
-    [source, focusStep, options, spotlight, leftAtEvent],
+    () => buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone),
+    [source, focusStep, options, spotlight, leftAtEvent, isPhone],
   );
 }
 

@@ -8,6 +8,7 @@ import type { Emphasis, NoteKind, TimelineStyle } from '../diagram-models/timeli
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
+import { matchesMessage } from '../scenario/stepEvents';
 import type { TracedMessage } from '../session/indexes/runTrace';
 import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
@@ -72,6 +73,7 @@ export function buildSlideTimeline(
   options: SlideOptions,
   highlight: SlideHighlight | null,
   leftAtEvent: number | null = null,
+  isPhone = false,
 ): TimelineModel {
   const { trace, eventIndex, snapshot } = source;
   const sent = trace.messages.slice(
@@ -124,7 +126,8 @@ export function buildSlideTimeline(
     style: getStyle(slide),
     getEmphasis: ({ id }) =>
       pointed.has(id) && drawn.has(id) ? 'pointed' : (drawn.get(id) ?? 'absent'),
-    showsNote: (note) => !isAboutPaleMessages(note, slide, drawn),
+    showsNote: (note) =>
+      !isAboutPaleMessages(note, slide, drawn) && !(isPhone && startsUnlabelledRound(note, slide)),
     showsWait({ node, ending }, kind, matters) {
       if (options.timers === 'all')
         return highlight?.servers.size && !isClerk(node) ? highlight.servers.has(node) : matters;
@@ -233,4 +236,18 @@ function isAboutPaleMessages(
   if (importance !== 'normal' || !options.diagrams.includes('log')) return false;
   const messages = sent.filter((one) => isInStep(one, at.step, at.step));
   return messages.length > 0 && messages.every(({ id }) => drawn.get(id) !== 'strong');
+}
+
+/** On a phone "proposes" may cover arrows, so hiding the labels of its prepares hides it too. */
+function startsUnlabelledRound(
+  { at, lines }: TimelineNote,
+  { sent, options }: TimelineSlide,
+): boolean {
+  const patterns = options.paleMessages.filter(({ kind }) => kind === 'prepare');
+  const messages = sent.filter(({ sentEventIndex }) => sentEventIndex === at.step);
+  return (
+    lines.flat().some(({ kind }) => kind === 'value') &&
+    messages.length > 0 &&
+    messages.every((one) => patterns.some((pattern) => matchesMessage(one, pattern)))
+  );
 }

@@ -354,6 +354,11 @@ test('marks the servers that are cut off, and says whose first slot the label is
   expect(logAt(lesson, -1).model.boundaryLabel?.text).toBe('first slot kept by S2, S3, S4 and S5');
 });
 
+test('names no first slot when every slot is cleared', () => {
+  const { boundaryLabel } = logAt('course/12-leader-garbage-collection-three', -1).model;
+  expect(boundaryLabel?.text).toBe('cleared up to slot 4');
+});
+
 describe('what a later slide introduces', () => {
   const listReserved = (lesson: string, slide: number) =>
     logAt(lesson, slide).model.fields.flatMap(({ id, isReserved }) => (isReserved ? id : []));

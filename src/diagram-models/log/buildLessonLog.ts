@@ -1,11 +1,13 @@
 import { clamp } from '../../lib/geometry';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import { getProtocol } from '../../protocols/registry';
 import type { Scenario, ScriptHighlightTarget } from '../../scenario/format';
 import type { Snapshot } from '../../scenario/run';
 import { type SlideOptions, showsChosen } from '../../session/lesson/slideOptions';
 import { getLogProgress } from '../../session/queries/logMarkers';
 import { type Address, formatAddress } from '../../sim/address';
 import type {
+  LogCell,
   LogColumn,
   LogGridModel,
   LogHighlight,
@@ -114,10 +116,31 @@ export function buildLessonLog(slide: Slide): LessonLog {
   const isDrawn = (id: string, i: number): boolean =>
     isIntroduced(id) ||
     (id === 'store' && model.rows.some(({ values }) => values[i]?.entries.length));
+  const columnCount = clamp(
+    planned,
+    hasTimeline && !hasBoundary && !scenario.challenge ? 1 : MIN_COLUMNS,
+    MAX_COLUMNS,
+  );
+  const hasNarrowCells = slide.isPhone
+    ? outline.reconfigures && columnCount > MIN_COLUMNS
+    : hasTimeline && columnCount >= WINDOW_COLUMNS;
+  const shorten = slide.isPhone ? shortenReconfiguration : balancePromisedHole;
+  // With every slot cleared, there is no first slot for the label to name.
+  const boundaryLabel =
+    model.boundaryLabel && getProtocol(snapshot.protocol).hasLeader && model.forgottenCount === used
+      ? {
+          text: `${labels.forgotten} up to ${labels.position} ${labels.first + used - 1}`,
+          brief: labels.forgotten,
+        }
+      : model.boundaryLabel;
   return {
     model: {
       ...model,
       rows,
+      getColumn(index) {
+        const column = model.getColumn(index);
+        return hasNarrowCells ? { ...column, cells: column.cells.map(shorten) } : column;
+      },
       fields: model.fields.map((field, i) => ({ ...field, isReserved: !isDrawn(field.id, i) })),
       // The lanes above it say enough about each server, and a phone needs the width for slots.
       ...(hasTimeline &&
@@ -127,9 +150,7 @@ export function buildLessonLog(slide: Slide): LessonLog {
         }),
       columnCount: used,
       boundaryLabel:
-        isAsking && model.boundaryLabel
-          ? { ...model.boundaryLabel, text: model.boundaryLabel.brief }
-          : model.boundaryLabel,
+        isAsking && boundaryLabel ? { ...boundaryLabel, text: boundaryLabel.brief } : boundaryLabel,
       notes: [
         ...model.notes.filter(isNoteShown),
         ...(hasWindowNote ? describeWindows(model, labels.first) : []),
@@ -138,13 +159,23 @@ export function buildLessonLog(slide: Slide): LessonLog {
       footerLines: Number(hasBoundary || hasLongNotes || outline.reconfigures) + Number(showsCalls),
       hasLongNotes: hasLongNotes || (outline.reconfigures && !hasWindowNote),
     },
-    columnCount: clamp(
-      planned,
-      hasTimeline && !hasBoundary && !scenario.challenge ? 1 : MIN_COLUMNS,
-      MAX_COLUMNS,
-    ),
+    columnCount,
     focusColumn,
   };
+}
+
+/** "promised, hole" fills a narrow cell, so it reads "promised" above "1.S1, hole" instead. */
+const balancePromisedHole = (cell: LogCell): LogCell =>
+  cell.kind === 'promised' && cell.isHole
+    ? { ...cell, detail: cell.status, status: cell.detail }
+    : cell;
+
+/** Keeps the new acceptors legible: "use" goes, and so does a status that has no brief form. */
+function shortenReconfiguration(cell: LogCell): LogCell {
+  const { value, briefStatus } = cell;
+  if (value?.styleIndex !== null || !value.text.startsWith('use ')) return cell;
+  const text = value.text.slice('use '.length);
+  return { ...cell, value: { ...value, text }, briefStatus: briefStatus || ' ' };
 }
 
 /** Outlines the entries of the row's "heard" field that the slide points at. */

@@ -9,7 +9,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   'apply-below-min-only': 'only instances below Min were applied',
   'apply-over-holes': 'holes were skipped',
   'ballot-reused': 'a restarted proposer reused its ballots',
-  'clear-at-majority': 'garbage collection waited only for a majority',
+  'clear-at-majority': 'a majority were enough to clear',
   'count-rejections': 'a rejection counted as a yes',
   'count-replies': 'duplicate replies counted twice',
   'decided-is-mine': 'a server assumed that its operation won',

@@ -156,7 +156,7 @@ export const STABLE_LEADER: CoursePart = {
         ],
       ],
       recap: [
-        'A slot may be cleared only when every server has applied it. A majority is not enough.',
+        'Without snapshots, a slot may be cleared only when every server has applied it. A majority is not enough.',
         'Heartbeat replies carry each follower’s last applied slot, and heartbeats carry the lowest one back.',
         'The same numbers tell the leader which decisions a follower is missing.',
         'One silent server stops garbage collection, but not progress.',
