@@ -151,8 +151,6 @@ test.describe('after a click, keys do not act on the invisibly focused element',
   test('after crashing a server, Space plays and does not restart it', async ({ page }) => {
     const scope = new Paxoscope(page);
     await scope.openPaused();
-    // After a step, a click does not start playback.
-    await scope.step();
     await scope.server('S2, up').click();
     await expect(scope.server('S2, crashed')).toBeVisible();
     await page.keyboard.press('Space');

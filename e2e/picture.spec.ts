@@ -106,8 +106,7 @@ async function clickAndUndo(scope, before) {
   return after.actions.find(({ event }) => event.type !== 'call');
 }
 
-// The protocols with a leader are not swept yet. `branches/whatIf.test.ts` clicks their arrows.
-for (const protocol of ['basic']) {
+for (const protocol of PROTOCOLS) {
   for (const isSample of [true, false])
     test(`${isSample ? 'the reply' : 'every arrow'} of a finished Put can be dropped: ${protocol}`, {
       tag: isSample ? '@fast' : [],

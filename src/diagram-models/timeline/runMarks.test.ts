@@ -89,3 +89,14 @@ test('marks never overlap or leave the slider, count every action once, and read
     }),
   );
 });
+
+test('what lies beyond the length of the run has no mark, in any width', () => {
+  const source = playDemo().source();
+  const moments = [...source.trace.requests.map((one) => one.eventIndex), ...source.trace.actions];
+  for (const width of [1, 8, 55])
+    for (let length = 0; length <= source.length; length++) {
+      const marks = layoutRunMarks({ ...source, length }, width);
+      const counts = marks.map(({ name }) => Number(/first of (\d+)/.exec(name)?.[1] ?? 1));
+      expect(counts.reduce((a, b) => a + b, 0)).toBe(moments.filter((at) => at <= length).length);
+    }
+});

@@ -54,6 +54,8 @@ export function layoutRunMarks(
   function describeNext(after: number): Omit<RunMark, 'left' | 'width'> | null {
     const request = requests[countRequests(after)];
     const eventIndex = actions[bisectRight(actions, after)] ?? Infinity;
+    // The records of a run that is being replayed are ahead of its published length.
+    if (Math.min(request?.eventIndex ?? Infinity, eventIndex) > length) return null;
     if (request && request.eventIndex < eventIndex) {
       const { text } = getLogEntryLabel(request.value);
       return {
@@ -93,7 +95,7 @@ export function layoutRunMarks(
     );
     // What would be pushed too far, or off the end, is merged with it.
     const isLast = left + own + GAP + MAX_WIDTH > width + 1;
-    const last = isLast ? length : Math.max(next.eventIndex, toX.invert(left + own - MAX_SHIFT));
+    const last = isLast ? length : clamp(toX.invert(left + own - MAX_SHIFT), next.eventIndex, length);
     const count =
       countRequests(last) -
       countRequests(next.eventIndex - 1) +

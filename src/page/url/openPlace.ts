@@ -226,7 +226,9 @@ async function openRun(
 function startLinkedRun({ store, playback }: Session, link: LinkPlace, view: PageView): void {
   if (link.run || link.draft) return;
   if (store.getState().lesson.stepping !== 'beats') {
-    if (!link.paused && (view === 'bench' || view === 'write')) playback.play();
+    if (view !== 'bench' && view !== 'write') return;
+    if (link.paused) playback.pause();
+    else playback.play();
   }
   // In the sandbox, a link to a scenario opens before the events of its first slide.
   else if (link.scenario && !link.slide && (view === 'bench' || view === 'sandbox'))
