@@ -43,7 +43,8 @@ async function readRun(scope) {
 /** Steps through a new run, and makes each action when its turn has come. */
 function digestOfLiveRun({ scenario, actions, eventIndex }) {
   const { session, state } = createTestSession(scenario);
-  for (let next = 1; next <= eventIndex; next++) {
+  session.playback.electFirstLeader();
+  for (let next = state().eventIndex + 1; next <= eventIndex; next++) {
     const due = actions.find(({ at }) => at === next);
     if (due) expect(session.actions.perform(due.event, '')).toBe(true);
     else session.playback.step();
@@ -94,6 +95,7 @@ async function pointAtLane(page, server, share) {
 
 /** Clicks where the mouse is, checks the run against a live one, and undoes it. Returns the fault. */
 async function clickAndUndo(scope, before) {
+  const arrows = await getArrows(scope.page);
   await scope.page.mouse.down();
   await scope.page.mouse.up();
   await scope.toEnd();
@@ -103,6 +105,7 @@ async function clickAndUndo(scope, before) {
   await scope.button('Undo').click();
   expect((await readRun(scope)).digest).toBe(before.digest);
   await scope.picture();
+  expect(await getArrows(scope.page)).toEqual(arrows);
   return after.actions.find(({ event }) => event.type !== 'call');
 }
 

@@ -56,7 +56,6 @@ export function PositionSlider() {
           )}
         </svg>
       )}
-      <RunMarks />
       {fork !== null && (
         // The Branches button says the same to screen readers.
         <svg className="playback-fork" aria-hidden="true">
@@ -65,6 +64,7 @@ export function PositionSlider() {
           </svg>
         </svg>
       )}
+      <RunMarks />
     </span>
   );
 }

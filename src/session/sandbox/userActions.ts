@@ -11,6 +11,7 @@ import type { WhatIf } from '../branches/whatIf';
 import { createWhatIf } from '../branches/whatIf';
 import { describeLeftBehind } from '../narration/describeActions';
 import type { PlaybackControls } from '../playback/playback';
+import { isAtRest } from '../playback/stops';
 import type { SessionCore } from '../sessionCore';
 
 /**
@@ -72,8 +73,13 @@ export function createUserActions(
 
   /** Autoplay stops, but still resumes with the user's next action. */
   function showRestored(): void {
-    if (store.getState().autoplay) store.setState({ playing: false, autoplay: 'waiting' });
+    const { autoplay, captionTopic } = store.getState();
+    if (autoplay) store.setState({ playing: false, autoplay: 'waiting' });
     publishMove();
+    if (captionTopic === 'event' && !autoplay) return;
+    // Unless the user is stepping, the picture is again the one that they acted on.
+    if (isAtRest(branch(), branch().snapshot)) cursor.show(undefined, 'outcome');
+    else showMilestone();
   }
 
   return {
