@@ -26,6 +26,23 @@ const min = (user: Visitor, server: string, value: string): Locator =>
   user.cell(new RegExp(`^${server}, Min ${value}\\b`));
 
 test.describe('in the sandbox', { tag: '@fast' }, () => {
+  test('a click on the reply of a finished Put drops it, and the retry is not applied again', async ({
+    page,
+  }) => {
+    const user = await openSandbox(page);
+    await user.send('Append', 'a+=x ok');
+    await user.pointAtArrow(/^reply C1\.1/);
+    await page.mouse.down();
+    await page.mouse.up();
+    await user.playUntil(user.narration.filter({ hasText: 'without applying a+=x again' }));
+    await expect(user.onTimeline(/^reply C1\.1, S1 to C1, dropped/)).toBeVisible();
+    for (const server of SERVERS) await expect(store(user, server, 'a: x')).toBeVisible();
+
+    await user.button('Undo').click();
+    await user.playUntil(user.narration.filter({ hasText: 'a+=x is done' }));
+    await expect(user.onTimeline(/dropped/)).toHaveCount(0);
+  });
+
   test('dropped prepares never arrive, and a higher ballot gets the Put through', async ({
     page,
   }) => {

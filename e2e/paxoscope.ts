@@ -82,6 +82,20 @@ export class Paxoscope {
     return this.panel('Timeline').getByRole('button', { name });
   }
 
+  /** Moves the mouse to the middle of a message's arrow, where it offers to drop the message. */
+  async pointAtArrow(name: RegExp): Promise<void> {
+    const id = await this.onTimeline(name).getAttribute('data-arrow');
+    const { x, y } = await this.page
+      .locator(`.timeline-arrow[data-arrow="${id}"] .timeline-line`)
+      .evaluate((line: SVGGeometryElement) => {
+        const middle = line.getPointAtLength(line.getTotalLength() / 2);
+        const { x, y } = middle.matrixTransform(line.getScreenCTM() ?? undefined);
+        return { x, y };
+      });
+    await this.page.mouse.move(x, y);
+    await expect(this.page.locator('.timeline-pointer')).toHaveText('drop it');
+  }
+
   /** A log cell by the start of its name, such as "S1, instance 0, decided". */
   cell(name: string | RegExp): Locator {
     return this.panel('Log').getByRole('gridcell', { name });

@@ -63,6 +63,7 @@ function buildChosen(
 
 /** A vote or promise has its ballot instead. */
 const BRIEF_STATUS: Partial<Record<LogCell['kind'], string>> = {
+  proposed: 'prop.',
   decided: '✓',
   applied: '✓✓',
   skipped: '✕',

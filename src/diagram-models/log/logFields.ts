@@ -30,7 +30,6 @@ const MARKER_IDS: Readonly<Record<LogMarker['of'], LogFieldId>> = {
 
 /** The inspector has the full store and duplicate table. */
 const MAX_ENTRIES = 4;
-const ALWAYS_SHOWN_KEYS = 2;
 const RECENT_CALLS = 10;
 const MAX_TEXT_LENGTH = 12;
 
@@ -190,9 +189,8 @@ function createWindowField({ snapshot, labels }: LogSource): FieldDefinition {
   };
 }
 
-/** Of a store with more keys than are always in view, those of the latest calls come first. */
+/** The keys of the latest calls come first, because a row may have room for only one. */
 function sortByUse({ database }: KvState, { calls }: Snapshot['facts']): KvState['database'] {
-  if (database.length <= ALWAYS_SHOWN_KEYS) return database;
   const used = calls.slice(-RECENT_CALLS).map(({ key }) => key);
   return database.toSorted(([a], [b]) => used.lastIndexOf(b) - used.lastIndexOf(a));
 }
@@ -201,6 +199,7 @@ function createListFields({ stores, snapshot }: LogSource): readonly FieldDefini
   function define(
     names: Omit<FieldDefinition, 'inlineWidth' | 'shortHeading' | 'read'>,
     list: (store: KvState) => readonly string[],
+    sort = (store: KvState): KvState => store,
   ): FieldDefinition {
     const widths = stores?.map((store) => list(store).map(getTextWidth));
     const onOneLine = (row: readonly number[]) => sum(row) + SPACE * (row.length - 1);
@@ -218,10 +217,9 @@ function createListFields({ stores, snapshot }: LogSource): readonly FieldDefini
       extraWidth: widths ? getWidest(onOneLine) - getWidest(onTwoLines) : LIST_EXTRA_WIDTH,
       read({ server, store }) {
         if (!store) return null;
-        const texts = list(store);
         return {
-          accessibleName: `${formatAddress(server)}, ${names.accessibleName}: ${texts.join(', ') || 'empty'}`,
-          entries: texts.map((text) => ({ text })),
+          accessibleName: `${formatAddress(server)}, ${names.accessibleName}: ${list(store).join(', ') || 'empty'}`,
+          entries: list(sort(store)).map((text) => ({ text })),
         };
       },
     };
@@ -234,12 +232,9 @@ function createListFields({ stores, snapshot }: LogSource): readonly FieldDefini
         accessibleName: 'key/value store',
         description: 'The key/value store: the result of applying the log so far',
       },
+      ({ database }) => listItems(database, ([key, value]) => `${shorten(key)}: ${shorten(value)}`),
       // A slide has room for its stores.
-      (store) =>
-        listItems(
-          stores ? store.database : sortByUse(store, snapshot.facts),
-          ([key, value]) => `${shorten(key)}: ${shorten(value)}`,
-        ),
+      (store) => (stores ? store : { ...store, database: sortByUse(store, snapshot.facts) }),
     ),
     define(
       {

@@ -272,3 +272,31 @@ test('finding the focus reads about as many messages in a long run as in a short
   const short = countReadsAfter(10);
   expect(countReadsAfter(30)).toBeLessThan(1.1 * short);
 });
+
+test.each(PROTOCOL_NAMES)(
+  'in %s, the message that a milestone tells of is labelled',
+  (protocol) => {
+    const run = open(protocol);
+    run.put();
+    const kinds = new Set();
+    for (let presses = 1; run.session.playback.nextPhase(); presses++) {
+      const { captionTopic: milestone, trace, snapshot } = run.state();
+      const { arrows } = run.model({ milestone: milestone.parts && milestone });
+      for (const { kind, sent } of milestone.parts ?? []) {
+        if (!sent) continue;
+        kinds.add(kind);
+        const alike = arrows.filter(({ id }) => {
+          const { sentAt, message } = trace.messages[id - 1];
+          return sentAt === sent.sentAt && message.kind === sent.message.kind;
+        });
+        expect(
+          alike.map(({ focus }) => focus),
+          run.state().eventIndex,
+        ).toContain('evidence');
+      }
+      if (presses === 2) run.act({ type: 'crash', node: snapshot.world.wires.at(-1).from });
+      run.session.playback.pause();
+    }
+    expect([...kinds]).toEqual(expect.arrayContaining(['accept', 'reply']));
+  },
+);

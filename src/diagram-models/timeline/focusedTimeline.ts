@@ -1,9 +1,12 @@
+import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
 import { isHeartbeat } from '../../session/narration/messageTitles';
+import type { Milestone, MilestonePart } from '../../session/playback/milestones';
+import { isRunning } from '../../session/playback/visibleChanges';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
@@ -27,6 +30,8 @@ export interface FocusedTimelineOptions {
   readonly slide?: { readonly point: readonly ScriptHighlightTarget[]; readonly at: number } | null;
   /** Labels the message of the event at the cursor, whether it mattered or not. */
   readonly isStepping?: boolean;
+  /** What the caption tells is drawn and labelled, whether it matters in the end or not. */
+  readonly milestone?: Milestone | undefined;
 }
 
 /** A request that takes more messages than this loses its beginning. */
@@ -63,7 +68,11 @@ export function buildFocusedTimeline(
   const scripted = applySlide(seen, explanation, options);
   const focus = scripted ?? explanation;
   const { actions, adoption, choices, evidence } = explanation;
-  const strong = [...focus.messages].flatMap((id) => trace.messages[id - 1] ?? []);
+  const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
+  const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
+  const strong = [...new Set([...focus.messages, ...told])].flatMap(
+    (id) => trace.messages[id - 1] ?? [],
+  );
   const stepped = options.isStepping && filter.slot === null ? findSteppedMessage(seen) : undefined;
   const sends = strong.map(({ sentEventIndex }) => sentEventIndex);
   const clicks = scripted ? [] : actions.map((action) => action.eventIndex);
@@ -83,7 +92,7 @@ export function buildFocusedTimeline(
     ...(zoom === 1 && span >= minMessages && span <= limit
       ? { firstStep, messageCount: 2 * limit }
       : { messageCount: Math.ceil(Math.max(1, minMessages, Math.min(span, limit)) / zoom) }),
-    pinned: [...pinned, ...landmarks, ...focus.messages, ...(stepped ? [stepped.id] : [])],
+    pinned: [...pinned, ...landmarks, ...focus.messages, ...told, ...(stepped ? [stepped.id] : [])],
     ownVote: adoption && !adoption.promise && !scripted ? adoption : undefined,
     focusStep,
     keptStep:
@@ -96,7 +105,7 @@ export function buildFocusedTimeline(
           ),
     getEmphasis({ id }) {
       if (id === stepped?.id) return 'pointed';
-      if (landmarks.has(id)) return 'evidence';
+      if (landmarks.has(id) || told.includes(id)) return 'evidence';
       if (!focus.messages.has(id)) return 'pale';
       if (!scripted && evidence.has(id)) return 'evidence';
       // The lines that mark a violation must not displace the labels of its evidence.
@@ -108,7 +117,12 @@ export function buildFocusedTimeline(
       unabridged: stepped?.id ?? null,
       // A script's caption says it instead.
       explainsChoices: !options.slide,
-      chosenSlots: scripted || choices.length === 0 ? 'all' : choices.map(({ slot }) => slot),
+      chosenSlots:
+        scripted || choices.length === 0
+          ? 'all'
+          : [...choices, ...parts.filter(({ kind }) => kind === 'chosen')].flatMap(
+              ({ slot }) => slot ?? [],
+            ),
       idleClients: getIdleClients(source),
       noteKinds: [
         ...NOTE_KINDS,
@@ -183,4 +197,18 @@ function findSteppedMessage(source: TimelineSource): TracedMessage | undefined {
   const latest = trace.messages[snapshot.world.sent - 1];
   const sent = latest?.sentEventIndex === eventIndex ? latest : undefined;
   return getMessageEndedAt(trace, records.eventAt, eventIndex) ?? sent;
+}
+
+/** The messages that a part of a milestone sent, or the one whose arrival brought it about. */
+function findToldMessages(
+  { trace, records, eventIndex }: TimelineSource,
+  { kind, step, sent }: MilestonePart,
+): readonly TracedMessage[] {
+  if (step.eventIndex > eventIndex) return [];
+  if (kind === 'catchUp')
+    return [getMessageEndedAt(trace, records.eventAt, step.eventIndex) ?? []].flat();
+  const alike = step.outcome.posted
+    .filter(({ wire }) => wire.message.kind === sent?.message.kind)
+    .flatMap(({ wire }) => trace.messages[wire.id - 1] ?? []);
+  return prefer(alike, ({ to }) => isClerk(to) || isRunning(step.after.world, to));
 }

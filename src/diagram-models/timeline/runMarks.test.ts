@@ -29,7 +29,7 @@ test('each request, fault and repair has a mark with a name', () => {
     layoutRunMarks(playDemo().source(), 55).map(({ text, name }) => `${text}: ${name}`),
   ).toEqual([
     'a=x: Go to the outcome of a=x',
-    'drop: Go to where S1’s reply was dropped',
+    '✕ reply: Go to where S1’s reply was dropped',
     '✕ S3: Go to where S3 crashed',
     'a=y: Go to the outcome of a=y',
     '↻ S3: Go to where S3 restarted',

@@ -1,9 +1,11 @@
 import { bisector, bisectRight } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
+import { describeMessage } from '../../cluster/presenters';
 import { clamp } from '../../lib/geometry';
+import { renderPhrase, toPhrase } from '../../paxos/phrase';
 import { getLogEntryLabel } from '../../paxos/valueLabels';
 import type { ClusterEvent } from '../../protocol-api/world';
-import { isRepair } from '../../session/explanation/recentEvents';
+import { type Action, isRepair } from '../../session/explanation/recentEvents';
 import type { BranchRecords } from '../../session/indexes/branchRecords';
 import type { RunTrace, TracedRequest } from '../../session/indexes/runTrace';
 import { summarizeActions } from '../../session/narration/describeActions';
@@ -33,13 +35,25 @@ interface MarkSource {
 const GAP = 0.2;
 const MAX_SHIFT = 4.5;
 const MIN_WIDTH = 2;
-const MAX_WIDTH = 5;
+const MAX_WIDTH = 6.5;
+const PADDING = 0.8;
 const MERGED_WIDTH = 2.8;
 
 const NETWORK_TEXTS: Partial<Record<ClusterEvent['type'], string>> = {
   partition: 'split',
   mend: 'heal',
 };
+
+function getActionText({ event, message }: Action): string {
+  if (event.type === 'crash') return `✕ ${formatAddress(event.node)}`;
+  if (event.type === 'restart') return `↻ ${formatAddress(event.node)}`;
+  const dropped =
+    event.type === 'drop' &&
+    message &&
+    `✕ ${renderPhrase(toPhrase(describeMessage(message.message).name))}`;
+  if (dropped && getTextWidth(dropped) + PADDING <= MAX_WIDTH) return dropped;
+  return NETWORK_TEXTS[event.type] ?? event.type;
+}
 
 /** The work depends on the width, in em, and not on the length of the run. */
 export function layoutRunMarks(
@@ -73,13 +87,9 @@ export function layoutRunMarks(
       event,
       message: 'wire' in event ? trace.messages[event.wire - 1] : undefined,
     };
-    const isGood = isRepair(action);
-    const isOnServer = event.type === 'crash' || event.type === 'restart';
     return {
-      kind: isGood ? 'repair' : 'fault',
-      text: isOnServer
-        ? `${isGood ? '↻' : '✕'} ${formatAddress(event.node)}`
-        : (NETWORK_TEXTS[event.type] ?? event.type),
+      kind: isRepair(action) ? 'repair' : 'fault',
+      text: getActionText(action),
       name: `Go to where ${summarizeActions([action])}`,
       eventIndex,
     };
@@ -88,14 +98,16 @@ export function layoutRunMarks(
   const marks: RunMark[] = [];
   let right = -GAP;
   for (let next = describeNext(0); next; ) {
-    const own = clamp(getTextWidth(next.text) + 0.8, MIN_WIDTH, MAX_WIDTH);
+    const own = clamp(getTextWidth(next.text) + PADDING, MIN_WIDTH, MAX_WIDTH);
     const left = Math.max(
       right + GAP,
       Math.min(toX(next.eventIndex) - own / 2, width - own - MERGED_WIDTH - 2),
     );
     // What would be pushed too far, or off the end, is merged with it.
     const isLast = left + own + GAP + MAX_WIDTH > width + 1;
-    const last = isLast ? length : clamp(toX.invert(left + own - MAX_SHIFT), next.eventIndex, length);
+    const last = isLast
+      ? length
+      : clamp(toX.invert(left + own - MAX_SHIFT), next.eventIndex, length);
     const count =
       countRequests(last) -
       countRequests(next.eventIndex - 1) +

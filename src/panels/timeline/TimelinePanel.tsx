@@ -144,11 +144,14 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));
   const at = useSession(({ lesson }) => session.record.getSlideEventIndex(lesson.slide));
   const isPaused = useSession(({ playing, captionTopic }) => !playing && captionTopic === 'event');
+  const milestone = useSession(({ captionTopic }) =>
+    typeof captionTopic === 'object' ? captionTopic : undefined,
+  );
   const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
     const isStepping = isPaused && lastStep === undefined;
-    return { filter, lastStep, zoom, minMessages, pinned, slide, isStepping };
-  }, [filter, lastStep, zoom, minMessages, pinned, point, at, isPaused]);
+    return { filter, lastStep, zoom, minMessages, pinned, slide, isStepping, milestone };
+  }, [filter, lastStep, zoom, minMessages, pinned, point, at, isPaused, milestone]);
   const model = useFocusedTimeline(source, options);
   const emphasized = useMemo(
     () => new Set([...hover.messages, ...selection.messages, ...selection.causes]),

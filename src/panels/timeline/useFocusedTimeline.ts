@@ -12,6 +12,9 @@ import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 /** At a higher speed, a request is over before anyone could follow it. */
 const MAX_FORECAST_SPEED = 5 * SANDBOX_SPEED;
 
+/** A fault can make a request so long that its beginning, on which a stepped run dwells, would be squeezed into a corner. */
+const MIN_SHARE_AFTER_FAULT = 0.65;
+
 /**
  * The sandbox's timeline, with the room reserved that it will need when autoplay comes to rest.
  * @param options must keep its identity while nothing in it changes
@@ -49,5 +52,11 @@ export function useFocusedTimeline(
     [forecast, scenario, vocabulary, filter, zoom, minMessages, isBare],
   );
   const model = useMemo(() => buildFocusedTimeline(source, options), [source, options]);
-  return useMemo(() => (plan ? { ...model, plan } : model), [model, plan]);
+  const isSteppingAfterFault = useSession(
+    ({ playing, trace }) =>
+      !playing && (trace.actions.at(-1) ?? 0) > (trace.requests.at(-1)?.eventIndex ?? 0),
+  );
+  const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
+  const hasPlan = plan !== null && model.arrows.length >= minShare * plan.arrows.length;
+  return useMemo(() => (hasPlan ? { ...model, plan } : model), [model, plan, hasPlan]);
 }

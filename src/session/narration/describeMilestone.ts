@@ -118,13 +118,13 @@ function getWording(part: MilestonePart): Wording | null {
       `${server} catches up.`,
     ];
   if (kind === 'min') {
-    const collects = `${server} garbage-collects ${labels.position} ${slot - 1}`;
+    const collects = `${server} garbage-collects up to ${labels.position} ${slot - 1}`;
     const hasMin = !getProtocol(after.protocol).hasLeader;
     const moves = hasMin ? `${server}’s Min moves to ${slot}.` : `${collects}.`;
     if (hasBug) return [moves, moves];
     return [
       hasMin
-        ? `${moves} It garbage-collects ${labels.position} ${slot - 1}, which all are done with.`
+        ? `${moves} It forgets every ${labels.position} below that, since all servers are done with them.`
         : phrase`${collects}, which the replicas have applied.`,
       moves,
     ];

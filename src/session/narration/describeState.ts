@@ -1,4 +1,4 @@
-import { bisectRight, max } from 'd3-array';
+import { bisectRight, greatest, max } from 'd3-array';
 import { getAcceptorsAt } from '../../cluster/members';
 import { getMessageCategory } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
@@ -138,6 +138,16 @@ function findAbsentBlockers(run: Run, snapshot: Snapshot): readonly Address[] {
   return [];
 }
 
+/** Each server has its own Min, and the log shows them all. */
+function nameHighestMin(snapshot: Snapshot, blockers: readonly Address[]): string {
+  const servers = snapshot.world.nodes.map(({ address }) => address);
+  const holder = greatest(
+    [...servers.filter((one) => !blockers.includes(one)), ...blockers],
+    (one) => getLogProgress(snapshot, one).firstKept,
+  );
+  return `${formatAddress(holder as Address)}’s Min`;
+}
+
 function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | null {
   const blockers =
     request && Number.isFinite(request.endedAt) ? findAbsentBlockers(run, snapshot) : [];
@@ -145,7 +155,7 @@ function describeHeldMin({ run, snapshot, request }: OutcomeSource): string | nu
   const who = formatServerList(blockers);
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection waits for ${who}`
-    : `Min stays at ${getHighestMin(snapshot)} without a new Done from ${who}`;
+    : `${nameHighestMin(snapshot, blockers)} stays at ${getHighestMin(snapshot)} without a new Done from ${who}`;
 }
 
 /** Only the first move after the repair is news. */
@@ -176,7 +186,7 @@ function describeMovedMin({
   const reason = `now that ${formatServerList(blockers)} ${isOrAre(blockers.length)} back`;
   return getProtocol(snapshot.protocol).hasLeader
     ? `Garbage collection goes on, ${reason}`
-    : `Min has moved from ${from} to ${to}, ${reason}`;
+    : `${nameHighestMin(snapshot, blockers)} has moved to ${to}, ${reason}`;
 }
 
 /** The servers that have not given up, although every client has its answer: they are cut off, or rival a leader. */

@@ -191,7 +191,7 @@ describe('the garbage collection that Multi-Paxos rests before', () => {
       playOut()
         .map(({ text }) => text)
         .join(),
-    ).not.toContain('garbage-collects slot 2');
+    ).not.toContain('garbage-collects up to slot 2');
     expect(session.playback.playOn()).toBe(true);
     expect(playOut().at(-1).text).toContain('garbage-collects');
     expect(getCellStates(state(), 2)).toEqual(CLEARED);

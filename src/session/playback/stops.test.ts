@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { NO_OP } from '../../paxos/value';
 import { PROTOCOL_NAMES } from '../../protocols/registry';
 import { openRun } from '../explanation/clicks.testkit';
 import { getLeaders } from '../narration/requestOutlook';
@@ -118,10 +119,10 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
   expect(say(() => run.call())).toMatch('replies to C1');
   crash(run, 3);
   expect(say(() => run.call(0, 'put', 'y'))).toMatch(
-    /Min stays at 0 without a new Done from S3\.$/,
+    /S1’s Min stays at 0 without a new Done from S3\.$/,
   );
   expect(say(() => run.act({ type: 'restart', node: 3 }))).toMatch(
-    /S3 catches up.*Min has moved from 0 to 1, now that S3 is back\.$/s,
+    /S3 catches up.*Min has moved to 1, now that S3 is back\.$/s,
   );
   expect(say(() => run.call(0, 'put', 'z'))).toMatch(/S1’s Min moves to 2\..*a=z is done\.$/s);
   expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is done\.$/);
@@ -213,4 +214,50 @@ describe('the outcome', () => {
       '2 links were cut. No request would be answered: S3 can send its prepares, but cannot hear a majority.',
     );
   });
+});
+
+test('five ordinary demos take at most 65 presses in all', () => {
+  let [run, presses] = [null, 0];
+  /** @param count the presses that the page needs for it */
+  function press(act, count = 1) {
+    act();
+    presses += count;
+  }
+  function goUntil(text) {
+    while (!run.caption().includes(text))
+      press(() => expect(run.session.playback.nextPhase(), text).toBe(true));
+  }
+  function begin(protocol = 'basic') {
+    run = openRun({ protocol });
+    press(() => run.call(), protocol === 'basic' ? 1 : 3);
+  }
+  const start = (seq, value) => () =>
+    run.act({ type: 'call', node: 2, request: { type: 'start', seq, value } });
+
+  begin();
+  goUntil('a=x is done');
+
+  begin();
+  goUntil('replies to C1');
+  const reply = run.state().snapshot.world.wires.find(({ to }) => to === 101);
+  press(() => run.act({ type: 'drop', wire: reply.id }));
+  goUntil('without applying a=x again');
+
+  begin();
+  goUntil('is now chosen');
+  press(() => crash(run, 1));
+  goUntil('had to propose it again');
+
+  run = openRun({});
+  press(start(1, 'pear'), 2);
+  goUntil('Instance 0 is a hole');
+  press(start(0, NO_OP), 2);
+  goUntil('no-op is decided in instance 0');
+
+  begin('multi');
+  goUntil('proposes a=x');
+  press(() => crash(run, getLeaders(run.state().snapshot.world)[0]));
+  goUntil('S3 took over');
+
+  expect(presses).toBeLessThanOrEqual(65);
 });

@@ -154,6 +154,11 @@ const hasCutAt = (run, server) =>
   );
 const isAbsent = (run, server) =>
   !isUp(run, server) || run.world.cuts.some(({ from, to }) => [from, to].includes(server));
+const hasHighestMin = (run, name, min) =>
+  [getMin(run), getLogProgress(run.snapshot, toAddress(name)).firstKept].every(
+    (one) => one === Number(min),
+  );
+
 const getMin = ({ snapshot }) =>
   Math.max(
     ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
@@ -413,22 +418,20 @@ const CONSEQUENCES = [
   ],
   [
     new RegExp(
-      `^(?:Min stays at (\\d+) without a new Done from|Garbage collection waits for) ${SERVERS}$`,
+      `^(?:(S\\d)’s Min stays at (\\d+) without a new Done from|Garbage collection waits for) ${SERVERS}$`,
     ),
-    (run, min, names) =>
-      (!min || getMin(run) === Number(min)) &&
+    (run, holder, min, names) =>
+      (!min || hasHighestMin(run, holder, min)) &&
       toAddresses(names).every((one) => isAbsent(run, one)),
   ],
   [
     new RegExp(
-      `^(?:Min has moved from (\\d+) to (\\d+)|Garbage collection goes on), now that ${SERVERS} (?:is|are) back$`,
+      `^(?:(S\\d)’s Min has moved to (\\d+)|Garbage collection goes on), now that ${SERVERS} (?:is|are) back$`,
     ),
-    (run, from, to, names) => {
+    (run, holder, to, names) => {
       const before = getMin({ snapshot: run.record.snapshotAt(run.last.index - 1) });
       return (
-        isRepaired(run, names) &&
-        before < getMin(run) &&
-        (!from || `${from} ${to}` === `${before} ${getMin(run)}`)
+        isRepaired(run, names) && before < getMin(run) && (!to || hasHighestMin(run, holder, to))
       );
     },
   ],

@@ -97,6 +97,9 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const action = target && !event.shiftKey && props.getAction?.(target);
     if (action) {
       point(null);
+      // A clicker's next key would draw a focus ring around what the mouse has focused.
+      const focused = document.activeElement as HTMLElement | null;
+      if (event.detail > 0) focused?.blur();
       action.perform();
     } else if (target?.kind === 'arrow') props.onArrowSelect?.(target.id);
     else

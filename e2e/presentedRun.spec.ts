@@ -1,0 +1,136 @@
+import { axe } from './axe';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+// Present, with a run of one's own.
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** A lecturer with a clicker and a mouse, who counts what they press. */
+class Lecturer extends Paxoscope {
+  presses = 0;
+
+  get caption() {
+    return this.page.locator('.presentation-caption');
+  }
+
+  async present(protocol = 'basic', servers = 3) {
+    await this.page.goto(`./#view=sandbox&protocol=${protocol}`);
+    await this.page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
+    await this.button('Present').click();
+    await expect(this.caption).toBeVisible();
+  }
+
+  async press(act) {
+    const before = await this.position.inputValue();
+    await act();
+    await expect(this.position).not.toHaveValue(before);
+    this.presses++;
+  }
+
+  send(operation) {
+    return this.press(() => this.button(operation).click());
+  }
+
+  /** Presses the clicker until the caption has the text. */
+  async nextUntil(text) {
+    for (let i = 0; i < 15 && !(await this.caption.textContent()).includes(text); i++)
+      await this.press(() => this.page.keyboard.press('PageDown'));
+    await expect(this.caption).toContainText(text);
+  }
+
+  clickName(server, action) {
+    return this.press(() => this.button(`${server} in the timeline: ${action}`).click());
+  }
+
+  async dropInFlight(name) {
+    await this.pointAtArrow(name);
+    await this.page.mouse.down();
+    await this.press(() => this.page.mouse.up());
+  }
+}
+
+test('a talk is given with a clicker, the request buttons and the picture', async ({ page }) => {
+  test.slow();
+  const talk = new Lecturer(page);
+  await talk.present();
+
+  await talk.send('Put');
+  await talk.nextUntil('a=x is done');
+  await expect(talk.cell('S1, key/value store: a: x')).toBeVisible();
+
+  await talk.send('Put');
+  await talk.nextUntil('replies to C1');
+  await talk.dropInFlight(/^reply C1\.2/);
+  await talk.nextUntil('C1 retried, and S2 answered without applying a=y again');
+
+  await talk.send('Put');
+  await talk.nextUntil('a=z is now chosen in instance 2');
+  await talk.clickName('S1', 'crash it');
+  await talk.nextUntil('already accepted in instance 2');
+  await talk.nextUntil('was served once');
+  await expect(talk.cell(/^S2, instance 2, decided: put\("a","z"\)/)).toBeVisible();
+  await talk.clickName('S1', 'restart it');
+  await talk.nextUntil('S1 caught up');
+
+  await talk.send('Put');
+  await talk.nextUntil('sends prepare');
+  await talk.clickName('S1', 'crash it');
+  await talk.nextUntil('Instance 4 is a hole');
+  await expect(talk.cell(/^S2, instance 4, .*hole/)).toBeVisible();
+  await talk.nextUntil('was served once');
+  await expect(talk.cell(/^S2, instance 4, decided: no-op/)).toBeVisible();
+
+  await talk.send('Put');
+  await talk.nextUntil('without a new Done from S1');
+  await talk.clickName('S1', 'restart it');
+  await talk.nextUntil('S2’s Min has moved to 5, now that S1 is back');
+  await expect(talk.cell(/^S2, Min 5/)).toBeVisible();
+  expect(talk.presses).toBeLessThanOrEqual(62);
+});
+
+test('a presented run survives a reload, blanks, and returns to the sandbox where it was', async ({
+  page,
+}) => {
+  const talk = new Lecturer(page);
+  await talk.present();
+  await talk.send('Put');
+  await talk.nextUntil('a=x is now chosen');
+  const position = await talk.position.inputValue();
+  await talk.sessionKept();
+  await page.reload();
+  await expect(talk.caption).toContainText('a=x is now chosen');
+  expect((await axe(page).analyze()).violations).toEqual([]);
+
+  await page.keyboard.press('b');
+  await talk.button('Blank screen: show the slide again').click();
+  await talk.button('Cluster').click();
+  await expect(talk.server('S3, up')).toBeVisible();
+  await talk.button('Exit').click();
+  await expect(talk.narration).toContainText('a=x is now chosen');
+  await expect(talk.position).toHaveValue(position);
+});
+
+for (const protocol of ['basic', 'multi', 'pmmc'])
+  for (const [servers, size] of [
+    [3, 18],
+    [5, 15],
+  ])
+    test(`${servers} servers are presented in text of ${size} px: ${protocol}`, async ({
+      page,
+    }) => {
+      const talk = new Lecturer(page);
+      await talk.present(protocol, servers);
+      await talk.send('Put');
+      await talk.nextUntil('a=x is done');
+      const getSmallest = (selector) =>
+        page
+          .locator(selector)
+          .evaluateAll((all) =>
+            Math.min(...all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize))),
+          );
+      expect(await getSmallest('.presentation-caption')).toBeGreaterThanOrEqual(30);
+      expect(await getSmallest('.timeline-label, .log-heading')).toBeGreaterThanOrEqual(size);
+      for (const part of await page.locator('.timeline-label, .log-heading, .log-cell').all())
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+    });
