@@ -392,6 +392,16 @@ test('_headers lets static hosts be embedded', () => {
   expect(headers).not.toMatch(/frame/i);
 });
 
+test('a slow device opens the same slide as a fast one', async ({ page }) => {
+  // Every frame's time for simulating is used up at once.
+  await page.addInitScript(() => {
+    let now = 0;
+    performance.now = () => (now += 20);
+  });
+  await page.goto(`./#embed&${LESSON}&slides=3-4`);
+  await expect(page.locator('.presentation-caption')).toContainText('S3 does learn instance 1');
+});
+
 test.describe('at 720x450', () => {
   test.use({ viewport: { width: 720, height: 450 } });
 

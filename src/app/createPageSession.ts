@@ -201,7 +201,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     trackLessonProgress(session, playlistStore, layout);
   });
   // Render without waiting for a long run to be restored, so that its progress is visible.
-  await Promise.all([catalogueLoad, Promise.race([arrival, whenBusy(session)])]);
+  const ready = options.isEmbedded ? arrival : Promise.race([arrival, whenBusy(session)]);
+  await Promise.all([catalogueLoad, ready]);
   presentDraftOnViewChange(layout, session, draft);
   const autosaveStorage = {
     ...lastSession,

@@ -67,6 +67,7 @@ async function main(root: HTMLElement): Promise<void> {
     layoutStorage: browserLayoutStorage,
     playlistStorage: browserPlaylistStorage,
     link: parseUrlOptions(isEmbedded ? getFullPageHash(location.hash) : location.hash),
+    isEmbedded,
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
     loadCatalogue: () => loadCatalogue(fetchText),

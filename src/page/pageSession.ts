@@ -21,6 +21,8 @@ import type { RunPosition } from './url/place';
 import type { UrlOptions } from './url/urlHash';
 
 export interface PageOptions extends SessionOptions {
+  /** An embed goes on to choose its slides, so its address must have been opened to the end. */
+  readonly isEmbedded?: boolean;
   readonly link: UrlOptions;
   /** With a digest, loads that version if it is still available. */
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
