@@ -18,6 +18,6 @@ function getHint(
   if (world.nodes.some(({ status }) => status === 'crashed'))
     return `${verb} a crashed server to restart it`;
   if (autoplay === 'waiting' && world.clerks.length > 0)
-    return `Send a request, or ask what if: ${verb.toLowerCase()} an arrow to drop it, or a lane to crash its server`;
+    return `${verb} an arrow to drop it, or a lane to crash its server there`;
   return `${verb} a message to drop it, a server to crash it`;
 }
