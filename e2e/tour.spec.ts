@@ -23,6 +23,9 @@ async function openSlide(page: Page, words: string): Promise<void> {
   await expect(caption(page)).toContainText(words.replaceAll('*', ''));
 }
 
+/** A phone has one line for a cell. */
+const promised = (ballot: string) => new RegExp(`promised? ${ballot}|${ballot}\\s*promised`);
+
 /** What each caption mentions. The script's `expect` conditions check the state behind it. */
 const DRAWN: readonly {
   readonly labels?: readonly RegExp[];
@@ -32,18 +35,17 @@ const DRAWN: readonly {
   readonly fields?: readonly RegExp[];
 }[] = [
   { fields: [/empty/] },
-  { labels: [/request\s*a=x/] },
-  { labels: [/prepare\s*1.S1/, /dropped/] },
+  { labels: [/request\s*a=x/, /prepare\s*1.S1/, /dropped/] },
   {
     labels: [/promise\s*1.S1\s*nothing accepted/],
     cells: [
-      [1, 0, /promised/],
-      [2, 0, /promised/],
+      [1, 0, promised('1.S1')],
+      [2, 0, promised('1.S1')],
     ],
   },
   { labels: [/promise\s*1.S1/, /accept\s*1.S1\s*a=x/], cells: [[1, 0, /a=x/]] },
   {
-    labels: [/★\s*chosen/],
+    labels: [/★\s*chosen/, /accept\s*1.S1\s*a=x/, /dropped/],
     cells: [
       [1, 0, /a=x/],
       [2, 0, /a=x/],
@@ -51,29 +53,30 @@ const DRAWN: readonly {
     ],
   },
   { labels: [/accepted\s*1.S1/], cells: [[1, 0, /a=x[^✓]*$/]], fields: [/★/] },
-  { labels: [/request\s*a=y/, /prepare/, /crashed/], cells: [[3, 1, /promised/]] },
+  { labels: [/request\s*a=y/, /prepare/, /crashed/], cells: [[3, 1, promised('1.S1')]] },
   {
     labels: [/retry\s*a=y/, /prepare\s*1.S3/],
     cells: [
       [2, 0, /1.S1/],
-      [3, 0, /promised/],
+      [3, 0, promised('1.S3')],
     ],
   },
-  { labels: [/retry\s*a=y/, /promise\s*1.S3\s*accepted\s*1.S1\s*a=x/, /accept\s*1.S3\s*a=x/] },
+  {
+    labels: [/retry\s*a=y/, /promise\s*1.S3\s*accepted\s*1.S1\s*a=x/],
+    cells: [
+      [1, 0, /a=x/],
+      [2, 0, /a=x/],
+    ],
+  },
+  {
+    labels: [/promise\s*1.S3\s*accepted\s*1.S1\s*a=x/, /accept\s*1.S3\s*a=x/],
+    cells: [[3, 0, /a=x.*1.S3/]],
+  },
   {
     labels: [/accepted/, /decided\s*a=x/],
     cells: [
-      [2, 0, /a=x\s*✓(?!✓)/],
-      [3, 0, /a=x\s*✓(?!✓)/],
-    ],
-  },
-  {
-    labels: [/prepare\s*1.S3/, /instance 2/],
-    wideLabels: [/a=y\s*in instance 2/],
-    cells: [
-      [2, 0, /✓✓/],
-      [3, 0, /✓✓/],
-      [3, 1, /promised/],
+      [2, 0, /a=x\s*✓✓/],
+      [3, 0, /a=x\s*✓✓/],
     ],
     fields: [/a: x/],
   },
@@ -84,7 +87,7 @@ const DRAWN: readonly {
     ],
   },
   {
-    labels: [/nothing accepted/, /reply/],
+    labels: [/nothing accepted/],
     wideLabels: [/timed out/, /proposes\s*no-op/],
     cells: [
       [3, 1, /no-op\s*✓✓/],
@@ -93,7 +96,15 @@ const DRAWN: readonly {
     fields: [/a: y/],
   },
   { labels: [/retry\s*a=x/, /already applied/, /reply/], fields: [/a: y/] },
-  { labels: [/crashed/], fields: [/Min = 0: not all have called Done/] },
+  {
+    labels: [/crashed/],
+    cells: [
+      [1, 0, /a=x[^✓]*$/],
+      [2, 0, /✓✓/],
+      [3, 2, /✓✓/],
+    ],
+    fields: [/Min/, /^(?!.*Done)/s],
+  },
   {
     labels: [/restarted/, /decided/, /Done 2/],
     cells: [
@@ -103,13 +114,17 @@ const DRAWN: readonly {
     ],
   },
   {
-    labels: [/get a/, /with\s*Done 2/, /reply\s*“y”/],
+    labels: [/get a/, /with\s*Done 2/],
     cells: [
       [1, 2, /forgotten/],
       [3, 2, /forgotten/],
-      [1, 3, /get a\s*✓✓/],
     ],
     fields: [/\+ 1 = 3/],
+  },
+  {
+    labels: [/reply\s*“y”/],
+    cells: [[1, 3, /get a\s*✓✓/]],
+    fields: [/★\s*no-op\s*★\s*a=y\s*★\s*get a/],
   },
 ];
 
