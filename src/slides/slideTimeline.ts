@@ -17,12 +17,15 @@ import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import type { SessionState } from '../session/state';
-import type { TimelineModel, TimelineNote } from '../ui/diagrams/timeline/model';
+import type { TimelineModel, TimelineNote, TimelineSpan } from '../ui/diagrams/timeline/model';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 
 /** More than fit on a slide, even without labels. */
 const MAX_MESSAGES = 60;
 const MAX_PAST_MESSAGES = 24;
+
+/** On a phone, a label fits between so many lanes. */
+const MAX_ROOMY_LANES = 5;
 
 /** The log shows each server's state in a slot. */
 const NOTES_BESIDE_LOG: readonly NoteKind[] = [
@@ -116,7 +119,7 @@ export function buildSlideTimeline(
     if (isCause && isRoutine(message)) causes.push(message.id);
   }
 
-  return buildTimelineModel(source, {
+  const model = buildTimelineModel(source, {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
     firstStep: findFirstStep(slide, drawn),
     lastStep: eventIndex,
@@ -134,6 +137,17 @@ export function buildSlideTimeline(
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
   });
+  return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
+}
+
+/** With many lanes, a message to the next lane is labelled where "leader" would be. */
+function fitSpan(span: TimelineSpan, { sent, pointed, snapshot }: TimelineSlide): TimelineSpan {
+  const { kind, lane } = span;
+  const isCrowded =
+    kind === 'leading' &&
+    snapshot.world.nodes.length > MAX_ROOMY_LANES &&
+    sent.some(({ id, from, to }) => pointed?.has(id) && from === lane && to === lane + 1);
+  return isCrowded ? { ...span, label: '' } : span;
 }
 
 /** Which servers are acceptors is the topic of a run that changes them. */

@@ -133,6 +133,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
           brief: labels.forgotten,
         }
       : model.boundaryLabel;
+  // The full label could give away an answer, or mention Done before a slide has introduced it.
+  const hasBriefBoundary = isAsking || (logParts.includes('done') && !isIntroduced('done'));
   return {
     model: {
       ...model,
@@ -150,7 +152,9 @@ export function buildLessonLog(slide: Slide): LessonLog {
         }),
       columnCount: used,
       boundaryLabel:
-        isAsking && boundaryLabel ? { ...boundaryLabel, text: boundaryLabel.brief } : boundaryLabel,
+        hasBriefBoundary && boundaryLabel
+          ? { ...boundaryLabel, text: boundaryLabel.brief }
+          : boundaryLabel,
       notes: [
         ...model.notes.filter(isNoteShown),
         ...(hasWindowNote ? describeWindows(model, labels.first) : []),

@@ -68,7 +68,10 @@ export function getLogShape(
     chosenHeading: source.showsChosen ? labels.chosen : null,
     membersHeading: hasMembers ? 'acceptors' : undefined,
     fields: getFieldReaders(source),
-    valueWidth: getWidestValue(scenario) + (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
+    valueWidth:
+      Math.max(getWidestValue(scenario), getChipWidth(formatValueLabel(NO_OP))) +
+      (source.showsRequestIds ? getTextWidth(' C1.1') : 0),
+    hasShortValues: getWidestValue(scenario) <= getChipWidth('W'),
     footerLines: source.showsGarbageCollection ? 2 : 1,
   };
 }
@@ -144,7 +147,7 @@ function getWidestValue(scenario: Scenario): number {
     const acceptors = step.arg.peers.flatMap((name) => parseAddress(name) ?? []);
     return formatValueLabel(encodeReconfiguration({ acceptors }));
   });
-  const width = max([formatValueLabel(NO_OP), ...labels], getChipWidth) ?? 0;
+  const width = max(labels, getChipWidth) ?? 0;
   valueWidths.set(scenario, width);
   return width;
 }

@@ -1,5 +1,5 @@
 import { countLines, getTextWidth } from '../textWidth';
-import { type LogLayout, SPACE } from './layout';
+import { type LogLayout, SPACE, STATUS_WIDTH } from './layout';
 import type { LogCell, LogFieldEntry } from './model';
 
 /** With its padding. */
@@ -24,9 +24,12 @@ export function fitCell(
   else if (kind === 'promised' && isSingleLine)
     wordings.unshift({ detail: '', status: `${status} ${detail}` });
   if (isSingleLine) {
+    // Only the ballot tells one promise from another.
+    if (kind === 'promised' && !isHole) wordings.push({ detail: '', status: `promise ${detail}` });
     wordings.push({ detail: '', status: isHole ? 'hole' : status });
     if (cell.briefStatus) wordings.push({ detail: '', status: cell.briefStatus });
-  }
+  } else if (cellWidth < STATUS_WIDTH && (kind === 'applied' || kind === 'decided'))
+    wordings.push({ detail, status: cell.briefStatus ?? status });
   const fits = (one: (typeof wordings)[number]): boolean => {
     const first =
       (value ? getChipWidth(value.text) : 0) +

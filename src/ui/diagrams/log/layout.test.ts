@@ -63,6 +63,20 @@ test('on a phone, only the rows that have fields need room for them', () => {
   expect(layoutLogGrid(model, box)).not.toMatchObject({ hasFieldsBelow: true, overflows: false });
 });
 
+test('on a phone, a slide with short values has narrow cells rather than omit a slot', () => {
+  const box = { width: 25.2, height: 21, density: 'presentation', isPhone: true } as const;
+  const count = (hasShortValues: boolean, maxColumns: number) =>
+    layoutLogGrid({ ...createModel(3), hasBareNames: true, hasShortValues }, { ...box, maxColumns })
+      .visibleColumns;
+  expect([count(true, 4), count(false, 4), count(true, 5)]).toEqual([4, 3, 3]);
+});
+
+test('a promise on one line keeps its ballot as long as it can', () => {
+  const cell = { kind: 'promised', detail: '1.S3', status: 'promised' } as LogCell;
+  const fit = (cellWidth: number) => fitCell(cell, { cellWidth, isSingleLine: true }).status;
+  expect([8, 6.7, 5].map(fit)).toEqual(['promised 1.S3', 'promise 1.S3', 'promised']);
+});
+
 test('uses single-line cells before it overflows, and never shrinks the text', () => {
   expect(layOutPanel(3, 50, 16)).toMatchObject({ isSingleLine: false, overflows: false });
   expect(layOutPanel(5, 50, 16)).toMatchObject({ isSingleLine: true, overflows: false });

@@ -76,8 +76,10 @@ const MIN_COLUMNS = 3;
 const ESSENTIAL_FIELDS = 2;
 
 /** Cells that hold "✓✓ applied", and "accepted 1.S1". */
-const STATUS_WIDTH = 5.9;
+export const STATUS_WIDTH = 5.9;
 const VOTE_WIDTH = 7.3;
+/** A cell that holds "forgotten", or a short value with its ballot or "✓✓". */
+const BRIEF_WIDTH = 4.8;
 const BALLOT_WIDTH = 2.4;
 const VALUE_MARGIN = 0.6;
 const MAX_VALUE_WIDTH = 9;
@@ -275,7 +277,15 @@ function arrange(
 
   const preferred = isSingleLine ? SINGLE_LINE_PANEL_COLUMNS : PANEL_COLUMNS;
   const minColumns = prefersSlots ? preferred : MIN_COLUMNS;
-  const visibleColumns = countColumns(getRoom(kept), widths, maxColumns, minColumns);
+  // A slide cannot scroll, so a phone shortens the statuses if all its slots then fit.
+  const fitsBriefly =
+    model.hasShortValues &&
+    isPhone &&
+    density === 'presentation' &&
+    getWidth(wanted, BRIEF_WIDTH, hasFieldsBelow ? [] : kept) <= width;
+  const visibleColumns = fitsBriefly
+    ? wanted
+    : countColumns(getRoom(kept), widths, maxColumns, minColumns);
   const fields = widenFields(kept, getRoom(kept) - visibleColumns * (needed + GAP));
   const beside = hasFieldsBelow ? [] : fields;
   const room = getRoom(fields);

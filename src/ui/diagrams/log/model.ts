@@ -18,6 +18,8 @@ export interface LogGridModel {
   readonly forgottenCount?: number;
   /** The room in em for a cell's value, and for what a row says below its name. */
   readonly valueWidth: number;
+  /** The script's values are single letters. */
+  readonly hasShortValues?: boolean;
   readonly detailWidth?: number;
   /** No row ever has a detail, so the names need no room for one. */
   readonly hasBareNames?: boolean;
