@@ -156,7 +156,7 @@ export const STABLE_LEADER: CoursePart = {
         ],
       ],
       recap: [
-        'Without snapshots, a slot may be cleared only when every server has applied it. A majority is not enough.',
+        'In the lab, a slot may be cleared only when every server has applied it. A majority is not enough.',
         'Heartbeat replies carry each follower’s last applied slot, and heartbeats carry the lowest one back.',
         'The same numbers tell the leader which decisions a follower is missing.',
         'One silent server stops garbage collection, but not progress.',
@@ -202,7 +202,7 @@ export const STABLE_LEADER: CoursePart = {
       recap: [
         'PMMC has separate replicas, leaders and acceptors. Scouts run phase 1, and commanders run phase 2.',
         'The lab folds them into one server, which waits for heartbeats to stop instead of retrying at once.',
-        'A reconfiguration takes effect WINDOW slots later, so everyone uses the same acceptors for each slot.',
+        'A replica proposes at most WINDOW slots ahead, and a reconfiguration takes effect WINDOW slots later. So everyone uses the same acceptors for each slot.',
         'The lab never reconfigures, so it needs no WINDOW.',
       ],
       related: [
