@@ -151,6 +151,8 @@ export function buildLessonLog(slide: Slide): LessonLog {
           hasBareNames: true,
         }),
       columnCount: used,
+      // Only garbage collection needs the first slot in view more than each status in full.
+      hasShortValues: hasBoundary && model.hasShortValues,
       boundaryLabel:
         hasBriefBoundary && boundaryLabel
           ? { ...boundaryLabel, text: boundaryLabel.brief }

@@ -18,8 +18,8 @@ export interface LogGridModel {
   readonly forgottenCount?: number;
   /** The room in em for a cell's value, and for what a row says below its name. */
   readonly valueWidth: number;
-  /** The script's values are single letters. */
-  readonly hasShortValues?: boolean;
+  /** The script's values are single letters, so a phone may make the cells narrow. */
+  readonly hasShortValues?: boolean | undefined;
   readonly detailWidth?: number;
   /** No row ever has a detail, so the names need no room for one. */
   readonly hasBareNames?: boolean;
@@ -36,7 +36,7 @@ export interface LogGridModel {
 
 export type LogShape = Pick<
   LogGridModel,
-  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'footerLines'
+  'chosenHeading' | 'membersHeading' | 'fields' | 'valueWidth' | 'hasShortValues' | 'footerLines'
 >;
 
 export type LogDensity = 'presentation' | 'compact';
