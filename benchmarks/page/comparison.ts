@@ -64,11 +64,17 @@ export async function comparePlayback(
   await onBoth((page) => page.click('Pause'));
   const played = await onBoth(async (page) => (await page.getEventIndex()) - middle);
 
+  await restAt(middle);
+  const pointerMove = await average(samples * FRAMES_PER_SAMPLE, (i) =>
+    onBoth((page) => page.pointAtTimeline((i / 60) % 1, 0.55 + 0.3 * Math.sin(i / 7))),
+  );
+
   return [
     { what: 'clicked step, ms', values: clickedStep },
     { what: 'clicked seek, ms', values: clickedSeek },
     { what: 'dragged seek, ms', values: draggedSeek },
     { what: 'frame at default speed, ms', values: frame },
+    { what: 'pointer move over the timeline, ms', values: pointerMove },
     // The sandbox shortens waits with no message in flight, which would show as a difference here.
     { what: 'events in those frames', values: played },
     { what: 'elements', values: elements },

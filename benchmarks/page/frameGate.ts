@@ -12,6 +12,8 @@ export interface FrameGate {
   hold(key: string): Promise<CpuMs>;
   /** Moves the sandbox's position slider and renders until that event is shown. */
   seek(eventIndex: number): Promise<CpuMs>;
+  /** Moves the mouse and renders a frame. */
+  point(x: number, y: number): Promise<CpuMs>;
   /** Returns the cost of each frame. */
   renderFrames(count: number): Promise<CpuMs[]>;
 }
@@ -122,6 +124,11 @@ export async function closeFrameGate(page: Page): Promise<FrameGate> {
           MAX_SEEK_FRAMES,
         ] as const),
       ),
+    point: (x, y) =>
+      cost(async () => {
+        await page.mouse.move(x, y);
+        await gated.evaluate((own) => own.press(null));
+      }),
     async renderFrames(count) {
       const costs: CpuMs[] = [];
       while (costs.length < count) costs.push(await press(null));

@@ -14,6 +14,8 @@ export interface PlaybackDriver {
   /** Moves the slider, and renders until the event is shown. */
   dragSlider(eventIndex: number): Promise<CpuMs>;
   renderFrame(): Promise<CpuMs>;
+  /** Renders a frame after moving the mouse to that share of the timeline's width and height. */
+  pointAtTimeline(across: number, down: number): Promise<CpuMs>;
   /** Renders until every panel has caught up. */
   rest(): Promise<unknown>;
   countElements(): Promise<number>;
@@ -65,6 +67,7 @@ export async function openPlaybackDriver(
   await gate.renderFrames(IDLE_FRAMES);
   const retainedBytes = (await memory()) - bytesAtStart;
 
+  const timeline = page.getByRole('region', { name: 'Timeline', exact: true });
   const settle = async (cost: CpuMs) =>
     (await gate.renderFrames(SETTLE_FRAMES)).reduce((sum, frame) => sum + frame, cost);
 
@@ -88,6 +91,11 @@ export async function openPlaybackDriver(
     },
     dragSlider: gate.seek,
     renderFrame: async () => (await gate.renderFrames(1))[0] as CpuMs,
+    async pointAtTimeline(across, down) {
+      const box = await timeline.boundingBox();
+      if (!box) throw new Error('The timeline is not visible.');
+      return gate.point(box.x + across * box.width, box.y + down * box.height);
+    },
     rest: () => gate.renderFrames(IDLE_FRAMES),
     countElements: () => page.evaluate(() => document.body.querySelectorAll('*').length),
     retainedBytes,
