@@ -158,6 +158,8 @@ export function explainRequest(recent: RecentEvents, request: Request): RequestR
         (one) => isDropped(one) && (!answer || answer.view.routine === 'retry'),
       ),
       ...[retry ?? [], answer ?? []].flat(),
+      // A retry that has set a server to work is why the run goes on after the value was chosen.
+      ...(choice && !answer ? attempts.filter(({ hadEffect }) => hadEffect).slice(-1) : []),
     ],
     endedAt: (attempts.length > 0 ? answer?.endEventIndex : decisions[0]?.eventIndex) ?? Infinity,
   };
