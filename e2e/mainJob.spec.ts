@@ -43,6 +43,16 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await expect(user.onTimeline(/dropped/)).toHaveCount(0);
   });
 
+  test('Next phase goes through a Put in six presses, and is then disabled', async ({ page }) => {
+    const user = await openSandbox(page);
+    const next = user.button('Next phase');
+    await expect(next).toBeDisabled();
+    await user.button('Put').click();
+    for (let press = 0; press < 6; press++) await next.click();
+    await expect(user.narration).toContainText('a=x is done');
+    await expect(next).toBeDisabled();
+  });
+
   test('dropped prepares never arrive, and a higher ballot gets the Put through', async ({
     page,
   }) => {

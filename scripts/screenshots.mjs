@@ -62,12 +62,13 @@ async function animateHome() {
   await page.close();
 }
 
-/** The sandbox at rest, after a click has crashed the proposer of a value that was just chosen. */
+/** The sandbox at rest, after a click has dropped the reply of a finished Put. */
 async function sandbox() {
   const page = await open('view=sandbox');
   await page.getByRole('button', { name: 'Put', exact: true }).click();
-  while (!(await page.getByText('is now chosen').isVisible())) await page.clock.runFor(100);
-  await page.getByRole('button', { name: /^S1, up/ }).click();
+  await page.clock.runFor(20_000);
+  const timeline = page.getByRole('region', { name: 'Timeline', exact: true });
+  await timeline.getByRole('button', { name: /^reply/ }).dispatchEvent('click');
   await page.mouse.move(0, 0);
   await page.clock.runFor(30_000);
   await page.screenshot({ path: join(docs, 'sandbox.png') });

@@ -21,9 +21,9 @@ export function HelpDialog({ onClose }: { onClose(): void }) {
   return (
     <HelpFrame shortcuts={shortcuts} onClose={onClose}>
       <p>
-        Every server is proposer, acceptor and learner. Click a message in flight to drop it, click
-        a server to crash or restart it; hold Shift to select instead. Whatever you do can be
-        undone, and time runs both ways.
+        Every server is proposer, acceptor and learner. Click an arrow to drop its message, even
+        after it has arrived, or a lane to crash its server at that moment. Hold Shift to select
+        instead. Whatever you do can be undone, and time runs both ways.
       </p>
     </HelpFrame>
   );

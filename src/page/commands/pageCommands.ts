@@ -1,5 +1,6 @@
 import { isLesson } from '../../session/lesson/slides';
 import { getProtocol } from '../../session/narration/protocolLabels';
+import { NOTHING_WILL_CHANGE } from '../../session/playback/playback';
 import {
   canExpandRoles,
   getDefaultServer,
@@ -35,7 +36,7 @@ const COMMANDS = [
       else {
         // The user's next action then plays by itself.
         store.setState({ autoplay: 'waiting' });
-        notices.showToast('Nothing else will change until you do something.');
+        notices.showToast(NOTHING_WILL_CHANGE);
       }
     },
   },

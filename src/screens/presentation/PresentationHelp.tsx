@@ -15,7 +15,7 @@ export function PresentationHelp({ showsMaps }: { readonly showsMaps: boolean })
     >
       <p>
         Most diagrams are running simulations. Click or tap a message to drop it, even one that has
-        arrived, or a server or its name to crash it; <b>Back to the lesson</b> undoes that. A word
+        arrived, or a server or its lane to crash it; <b>Back to the lesson</b> undoes that. A word
         with a dotted underline opens its definition, and <b>Code</b> shows the pseudo-code behind
         the slide.
       </p>

@@ -88,7 +88,7 @@ export interface RunTrace {
   readonly requests: readonly TracedRequest[];
 }
 
-const NETWORK_EVENTS: ReadonlySet<string> = new Set([
+export const NETWORK_EVENTS: ReadonlySet<string> = new Set([
   'partition',
   'heal',
   'cut',

@@ -69,7 +69,7 @@ export interface PlaybackControls {
 
 /** Limits a run towards a condition that may never hold. */
 const MAX_EVENTS_UNTIL = 20_000;
-const NOTHING_WILL_CHANGE = 'Nothing else will change until you do something.';
+export const NOTHING_WILL_CHANGE = 'Nothing else will change until you do something.';
 
 export function createPlayback(core: SessionCore): PlaybackControls {
   const { store, branch, moveCursor, pause, violated } = core;

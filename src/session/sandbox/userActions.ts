@@ -9,6 +9,7 @@ import type { Branch } from '../branches/branch';
 import type { HistoryPoint, NewBranchOptions } from '../branches/branchManager';
 import type { WhatIf } from '../branches/whatIf';
 import { createWhatIf } from '../branches/whatIf';
+import { NETWORK_EVENTS } from '../indexes/runTrace';
 import { describeLeftBehind } from '../narration/describeActions';
 import type { PlaybackControls } from '../playback/playback';
 import { isAtRest } from '../playback/stops';
@@ -41,16 +42,7 @@ export interface UserActions {
 
 const PLAYED_FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'cut', 'deaf'];
 
-const SETTINGS: readonly string[] = [
-  'weather',
-  'rules',
-  'partition',
-  'heal',
-  'cut',
-  'mend',
-  'deaf',
-  'hear',
-];
+const SETTINGS: readonly string[] = ['weather', 'rules', ...NETWORK_EVENTS];
 
 /** Such an action would only use up an Undo. */
 function changesNothing({ run, snapshotAt }: Branch, { action, eventIndex }: WhatIf): boolean {

@@ -1,9 +1,12 @@
 import { ChevronFirst, ChevronLast, ChevronLeft } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { useMemo } from 'react';
 import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
 import { CountersBar } from '../../../dialogs/compare/CountersBar';
 import { PositionSlider } from '../../../page/components/PositionSlider';
-import { useHasDetails, useSession } from '../../../page/hooks/useSession';
+import { useHasDetails, usePageSession, useSession } from '../../../page/hooks/useSession';
+import { NOTHING_WILL_CHANGE } from '../../../session/playback/playback';
+import { findNextStop } from '../../../session/playback/stops';
 import { NextActionHint } from './NextActionHint';
 import { PlaybackButton } from './PlaybackButton';
 import { PlaybackClock } from './PlaybackClock';
@@ -23,7 +26,7 @@ export function PlaybackBar(): ReactElement {
         <PlaybackButton command={playing ? 'pause' : 'play'} text={playing ? 'Pause' : 'Play'} />
         <div className="playback-phases">
           <PlaybackButton command="previous-phase" icon={<ChevronLeft />} />
-          <PlaybackButton command="next-phase" text="Next phase" primary />
+          <NextPhaseButton />
         </div>
         <PlaybackButton command="step" text="Step" />
         <SpeedSelect />
@@ -48,4 +51,21 @@ export function PlaybackBar(): ReactElement {
       </div>
     </div>
   );
+}
+
+/** A press while it is disabled says why, as the clicker's key does. */
+function NextPhaseButton(): ReactElement {
+  const { record, store } = usePageSession();
+  // Only the end of a run can be its last stop. Looking ahead is too slow for every single step.
+  const end = useSession(({ playing, eventIndex, length, captionTopic, lesson, snapshot }) => {
+    const isStep = captionTopic === 'event' && eventIndex > 0;
+    const isAtEnd = !playing && eventIndex === length && lesson.stepping === 'events';
+    return isAtEnd && !isStep ? snapshot : null;
+  });
+  const isOver = useMemo(
+    () => end !== null && findNextStop({ ...record, ...store.getState() }) === null,
+    [end, record, store],
+  );
+  const obstacle = isOver ? NOTHING_WILL_CHANGE : undefined;
+  return <PlaybackButton command="next-phase" text="Next phase" primary obstacle={obstacle} />;
 }

@@ -10,6 +10,8 @@ interface PlaybackButtonProps {
   readonly primary?: boolean;
   /** For toggle buttons. */
   readonly pressed?: boolean;
+  /** Disables the button, and replaces its tooltip. */
+  readonly obstacle?: string | undefined;
 }
 
 /** Uses `aria-disabled`, so that the button keeps focus at either end of the run. */
@@ -19,6 +21,7 @@ export function PlaybackButton({
   text,
   primary,
   pressed,
+  obstacle,
 }: PlaybackButtonProps): ReactElement {
   const { label, title, isPossible, perform } = useCommand(command);
   return (
@@ -26,9 +29,9 @@ export function PlaybackButton({
       type="button"
       className={`button${icon ? ' button-plain playback-icon' : ''}${primary ? ' button-primary' : ''}`}
       aria-label={label}
-      aria-disabled={!isPossible}
+      aria-disabled={!isPossible || obstacle !== undefined}
       aria-pressed={pressed}
-      title={title}
+      title={obstacle ?? title}
       onClick={() => isPossible && perform()}
     >
       {icon ?? text}
