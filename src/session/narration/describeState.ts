@@ -110,9 +110,15 @@ export function findRemarks(source: OutcomeSource): readonly Consequence[] {
     describeMovedMin(source) ?? describeHeldMin(source),
     describeStillTrying(source),
   ];
+  const { snapshot } = source;
+  // A server that is cut off goes on for ever, and a rival only until an election is settled.
+  const isRequired = snapshot.world.nodes.some(
+    ({ address }) =>
+      isTrying(snapshot.world, address) && getCutOffServers(snapshot, [address]).length > 0,
+  );
   return [
     ...(min ? [{ at, text: min }] : []),
-    ...(trying ? [{ at, text: trying, isRequired: true }] : []),
+    ...(trying ? [{ at, text: trying, isRequired }] : []),
   ];
 }
 
