@@ -176,12 +176,13 @@ const balancePromisedHole = (cell: LogCell): LogCell =>
     ? { ...cell, detail: cell.status, status: cell.detail }
     : cell;
 
-/** Keeps the new acceptors legible: "use" goes, and so does a status that has no brief form. */
+/** Keeps the new acceptors legible: the status goes, or "use" where the status is only a check mark. */
 function shortenReconfiguration(cell: LogCell): LogCell {
-  const { value, briefStatus } = cell;
+  const { value, kind } = cell;
   if (value?.styleIndex !== null || !value.text.startsWith('use ')) return cell;
-  const text = value.text.slice('use '.length);
-  return { ...cell, value: { ...value, text }, briefStatus: briefStatus || ' ' };
+  return kind === 'decided' || kind === 'applied'
+    ? { ...cell, value: { ...value, text: value.text.slice('use '.length) } }
+    : { ...cell, briefStatus: ' ' };
 }
 
 /** Outlines the entries of the row's "heard" field that the slide points at. */

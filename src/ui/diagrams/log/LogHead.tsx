@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { ValueChip } from '../../ValueChip';
+import { getTextWidth } from '../textWidth';
 import { getRowProps, named, type RowContext } from './LogRows';
 import { hasSecondHeadRow } from './layout';
 import type { LogChosen } from './model';
@@ -68,16 +69,20 @@ function renderMembers({ model, columns, layout }: RowContext): ReactNode {
   const starts = columns.flatMap(({ members }, i) =>
     members === columns[i - 1]?.members ? [] : i,
   );
+  // Bare names leave the heading no room, so it goes into the first band.
+  const hasHeading = layout.nameWidth <= 0 || !model.hasBareNames;
   return (
     <div className="log-row log-members" aria-hidden="true">
-      <div className="log-row-heading">
-        {(layout.nameWidth <= 0 || !model.hasBareNames) && model.membersHeading}
-      </div>
+      <div className="log-row-heading">{hasHeading && model.membersHeading}</div>
       {starts.map((first, i) => {
         const span = (starts[i + 1] ?? columns.length) - first;
+        const members = columns[first]?.members;
+        const named = `${model.membersHeading} ${members}`;
+        const isNamed =
+          !hasHeading && first === 0 && getTextWidth(named) <= span * layout.cellWidth;
         return (
           <b key={first} style={{ gridColumn: `span ${span}` }}>
-            {columns[first]?.members}
+            {isNamed ? named : members}
           </b>
         );
       })}
