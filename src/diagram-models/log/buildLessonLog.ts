@@ -176,13 +176,14 @@ const balancePromisedHole = (cell: LogCell): LogCell =>
     ? { ...cell, detail: cell.status, status: cell.detail }
     : cell;
 
-/** Keeps the new acceptors legible: the status goes, or "use" where the status is only a check mark. */
+/** Keeps the new acceptors legible: the status goes, and "use" beside a check mark or a list. */
 function shortenReconfiguration(cell: LogCell): LogCell {
   const { value, kind } = cell;
   if (value?.styleIndex !== null || !value.text.startsWith('use ')) return cell;
-  return kind === 'decided' || kind === 'applied'
-    ? { ...cell, value: { ...value, text: value.text.slice('use '.length) } }
-    : { ...cell, briefStatus: ' ' };
+  const hasCheckMark = kind === 'decided' || kind === 'applied';
+  const text =
+    hasCheckMark || value.text.includes(',') ? value.text.slice('use '.length) : value.text;
+  return { ...cell, value: { ...value, text }, briefStatus: hasCheckMark ? cell.briefStatus : ' ' };
 }
 
 /** Outlines the entries of the row's "heard" field that the slide points at. */

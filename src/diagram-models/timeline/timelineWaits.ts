@@ -161,6 +161,7 @@ export function findHoleWait(
       to: { step: sentEventIndex, time: microsToMs(sentAt) },
       status: 'expired',
       label: `hole in ${getProtocolLabels(snapshot.protocol, vocabulary).position} ${slot}`,
+      briefLabel: 'hole',
     };
   }
   return null;

@@ -16,6 +16,7 @@ import type { Envelope } from '../../sim/world';
 import type { BranchStep } from '../branches/branch';
 import { getAdoptedBallot } from '../explanation/valueRoute';
 import type { Milestone, MilestonePart } from '../playback/milestones';
+import { getLogCell } from '../queries/logCells';
 import { formatServerList } from './describeEnvironment';
 import { describeEnvironment, summarizeEvent } from './eventSummary';
 import { describeSummaryItem } from './narrator';
@@ -154,7 +155,7 @@ function getWording(part: MilestonePart): Wording | null {
 }
 
 function describePrepare(
-  { outcome, before, after }: BranchStep,
+  { event, outcome, before, after }: BranchStep,
   sent: Envelope<ClusterMessage>,
   place: string,
 ): Wording | null {
@@ -171,7 +172,12 @@ function describePrepare(
   const value = outcome.explanations.findLast(({ rule }) => rule === 'proposer.start')?.because.own;
   if (!now || typeof value !== 'string') return null;
   const proposes = `${server} proposes ${formatValue(value)} ${value === NO_OP && isHole(now, slots[0]) ? 'for the hole ' : ''}in ${place}`;
-  return [`${proposes}: it ${sends}.`, `${proposes}.`];
+  // A server takes the instance after the last that it knows of, even if that is undecided.
+  const previous = getLogCell(before, sent.from, slots[0] - 1).state;
+  const skips =
+    event.type !== 'call' && value !== NO_OP && ['promised', 'accepted'].includes(previous);
+  const reason = skips ? `Instance ${slots[0] - 1} is in use, so ` : '';
+  return [`${reason}${proposes}: it ${sends}.`, `${proposes}.`];
 }
 
 function describeAccept(

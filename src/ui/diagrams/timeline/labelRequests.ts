@@ -72,7 +72,9 @@ export function getLabelRequests(
       : item.lines;
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
-    ...(model.waits ?? []).flatMap((wait) => (wait.isPast ? [] : getWaitRequest(wait, lanes))),
+    ...(model.waits ?? []).flatMap((wait) =>
+      wait.isPast ? [] : getWaitRequest(wait, lanes, form),
+    ),
     ...arrows.map((arrow) => getArrowRequest(arrow, shorten(arrow), lanes, form)),
     ...notes.map((note) => getNoteRequest(note, shorten(note), lanes)),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
@@ -165,9 +167,9 @@ const WAIT_TONES: Readonly<Record<TimelineWait['status'], Tone>> = {
   expired: 'fault',
 };
 
-function getWaitRequest(wait: TimelineWait, lanes: LaneLayout): LabelRequest {
-  const { lane, from, to, status, label } = wait;
-  const rows = [[{ text: label }]];
+function getWaitRequest(wait: TimelineWait, lanes: LaneLayout, form: LabelForm): LabelRequest {
+  const { lane, from, to, status, label, briefLabel = label } = wait;
+  const rows = [[{ text: form === 'brief' ? briefLabel : label }]];
   return {
     key: `wait ${lane} ${from.step} ${to.step}`,
     kind: 'wait',

@@ -123,6 +123,8 @@ export interface TimelineWait {
   /** A past wait is pale and has no label. */
   readonly isPast?: boolean;
   readonly label: string;
+  /** For a crowded picture. */
+  readonly briefLabel?: string;
   /** Replaces the label if the bar begins before the visible part. */
   readonly endLabel?: string;
   /** Its length, if the label states it. A longer wait then gets a longer bar. */
