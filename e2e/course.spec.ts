@@ -182,5 +182,11 @@ test('a phone shows all three slots of a reconfiguration, with the messages and 
   await expect(log.getByText('window: S1 slots 1–2, S2 slots 1–2')).toBeInViewport({ ratio: 1 });
 
   await openSlide(page, 'course/13-pmmc-exercise');
-  await expect(log.locator('[data-server="1"][data-seq]')).toHaveText([/use S2/, /X/, /Y.*waits/]);
+  await expect(log.locator('[data-server="1"][data-seq]')).toHaveText([
+    /^S2,S3,S5/,
+    /X/,
+    /Y.*waits/,
+  ]);
+  const acceptors = log.locator('[data-server="1"][data-seq]').getByText('S2,S3,S5');
+  expect(await acceptors.evaluate((chip) => chip.scrollWidth - chip.clientWidth)).toBe(0);
 });
