@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
+import from0aefccf7 from '../../../fixtures/releases/0aefccf7/links.json';
+import firstTour from '../../../fixtures/releases/0aefccf7/tour.json';
 import from1e9776b0 from '../../../fixtures/releases/1e9776b0/links.json';
 import from53b30a10 from '../../../fixtures/releases/53b30a10/links.json';
 import fromD78ffbb9 from '../../../fixtures/releases/d78ffbb9/links.json';
 import earlier from '../../../fixtures/releases/links.json';
 import { openTestPage } from '../../app/createPageSession.testkit';
-import { digestScenario, digestSnapshot } from '../../scenario/sharing/digests';
+import { digestScenario, digestSnapshot, shortenDigest } from '../../scenario/sharing/digests';
 import { microsToMs } from '../../sim/time';
 
-const released = [...earlier, ...from53b30a10, ...from1e9776b0, ...fromD78ffbb9];
+const released = [...earlier, ...from53b30a10, ...from1e9776b0, ...fromD78ffbb9, ...from0aefccf7];
 
 const LINKS = released.flatMap(({ link, ...kept }) => (link ? [{ ...kept, link }] : []));
 const SESSIONS = released.flatMap(({ session, ...kept }) =>
@@ -52,3 +54,12 @@ test.each(['', 'view=sandbox&'])(
     expect([state().scenarioId, state().eventIndex]).toEqual(['course/10-takeover-no-op', 0]);
   },
 );
+
+test('the first tour keeps its slides', async () => {
+  const { session, state } = await openTestPage(`view=stage&scenario=${firstTour.id}`);
+  const slides = Array.from({ length: state().lesson.slides }, (_, slide) => {
+    session.lessonPlayer.goToSlide(slide);
+    return `${state().eventIndex}:${shortenDigest(digestSnapshot(state().snapshot))}`;
+  });
+  expect(slides).toEqual(firstTour.slides);
+});
