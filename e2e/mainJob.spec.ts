@@ -116,3 +116,33 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     for (const server of SERVERS) await user.playUntil(store(user, server, 'a: xy'));
   });
 });
+
+test('a hole is made and filled by clicks on the log, presented and reloaded', {
+  tag: '@fast',
+}, async ({ page }) => {
+  // A simulated clock would hide from the page that it was reloaded.
+  const user = new Visitor(page, 'mouse');
+  await page.goto('./#view=sandbox');
+  await user.button('Put').click();
+  await user.button('Go to end').click();
+  await user.cell(/^S2, instance 2,/).click();
+  await expect(page.getByRole('textbox', { name: 'Instance' })).toHaveValue('2');
+  await user.button('Propose').click();
+  await user.button('Go to end').click();
+  await user.cell(/^S2, instance 1, .*hole/).click();
+  await user.button('Fill with a no-op').click();
+  await user.button('Go to end').click();
+  await expect(user.button('Next phase')).toBeDisabled();
+  const event = await user.position.inputValue();
+
+  await user.button('Present').click();
+  await expect(user.button('Exit')).toBeVisible();
+  await user.sessionKept();
+  await page.reload();
+  await expect(user.button('Exit')).toBeVisible();
+  await expect(user.position).toHaveValue(event);
+  for (const server of SERVERS) {
+    await expect(user.cell(new RegExp(`^${server}, instance 1, decided: no-op`))).toBeVisible();
+    await expect(user.cell(new RegExp(`^${server}, instance 2, decided: pear`))).toBeVisible();
+  }
+});

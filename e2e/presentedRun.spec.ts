@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
@@ -134,3 +135,23 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       for (const part of await page.locator('.timeline-label, .log-heading, .log-cell').all())
         await expect(part).toBeInViewport({ ratio: 0.99 });
     });
+
+const LONG_RUN = JSON.parse(readFileSync('fixtures/releases/0aefccf7/links.json', 'utf8')).at(-1);
+
+for (const view of ['stage', 'sandbox', 'bench'])
+  test(`a run that takes many frames to replay opens whole by link, reload and Back: ${view}`, async ({
+    page,
+  }) => {
+    const talk = new Lecturer(page);
+    const expectWhole = () => expect(talk.position).toHaveValue(String(LONG_RUN.event));
+    await page.goto(`./#${LONG_RUN.link.replace('stage', view)}`);
+    await expectWhole();
+    await talk.sessionKept();
+    await page.reload();
+    await expectWhole();
+    await page.goto('./#view=stage&scenario=introduction');
+    await expect(talk.button('Slide 2')).toBeVisible();
+    await page.goBack();
+    await expectWhole();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });

@@ -32,9 +32,17 @@ export interface Problem {
   readonly recovery?: 'saving' | 'reloading';
 }
 
+export interface ProposalDialog {
+  readonly kind: 'start' | 'propose';
+  readonly server: number;
+  /** The slot of the cell that was clicked. */
+  readonly slot?: number;
+}
+
 export type OpenDialog =
   | { readonly kind: 'help' | 'share' | 'code' }
-  | { readonly kind: 'start' | 'done' | 'propose' | 'reconfigure'; readonly server: number }
+  | ProposalDialog
+  | { readonly kind: 'done' | 'reconfigure'; readonly server: number }
   | { readonly kind: 'partition' }
   | { readonly kind: 'goTo' }
   | { readonly kind: 'newRun' }

@@ -14,7 +14,7 @@ import { WorkloadForm } from './WorkloadForm';
 export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
   switch (form.kind) {
     case 'start':
-      return <StartForm server={form.server} />;
+      return <StartForm {...form} />;
     case 'done':
       return <DoneForm server={form.server} />;
     case 'propose':

@@ -1,5 +1,6 @@
-import { useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import { usePageSession } from '../../page/hooks/useSession';
+import type { ProposalDialog } from '../../session/state';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { ServerSelect } from './ServerSelect';
@@ -7,9 +8,10 @@ import { callStart, suggestInstance } from './serverCalls';
 import { ValueField } from './ValueField';
 
 /** Calls Start(instance, value) on a server. */
-export function StartForm({ server }: { server: number }) {
+export function StartForm({ server, slot }: ProposalDialog): ReactElement {
   const session = usePageSession();
   const [instance] = useState(() => {
+    if (slot !== undefined) return slot;
     const { snapshot, selection } = session.store.getState();
     return selection && 'seq' in selection ? selection.seq : suggestInstance(snapshot, server);
   });

@@ -34,7 +34,6 @@ export function findCellOffer(
   return isFree ? 'propose' : null;
 }
 
-/** Opens the form for a proposal, which takes its instance from the selected cell. */
 function offerProposal(
   { store, playback, openForm }: Session,
   server: Address,
@@ -46,6 +45,7 @@ function offerProposal(
   openForm({
     kind: commandRole === 'proposer' ? 'start' : 'propose',
     server: commandRole === 'leader' ? getFollowedProposer(snapshot, slot) : server,
+    slot,
   });
 }
 

@@ -44,8 +44,11 @@ export function RunBody({ showsCluster, isTall }: RunBodyProps): ReactElement {
   const form = useSession((state) => state.form);
   // Here, whatever the user does waits for Next.
   useLayoutEffect(() => {
-    playback.pause();
-    playback.showMilestone();
+    // Pausing would cut short a replay that is still under way.
+    if (!store.getState().work) {
+      playback.pause();
+      playback.showMilestone();
+    }
     return store.subscribe(({ playing, autoplay }) => (playing || autoplay) && playback.pause());
   }, [store, playback]);
   return (
