@@ -155,3 +155,69 @@ for (const view of ['stage', 'sandbox', 'bench'])
     await expectWhole();
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
+
+async function presentFinishedPuts(page, count = 1) {
+  const talk = new Lecturer(page);
+  await talk.present();
+  for (let i = 0; i < count; i++) {
+    await talk.send('Put');
+    await talk.press(() => page.keyboard.press('End'));
+    await expect(talk.caption).toContainText('is done');
+  }
+  return talk;
+}
+
+test('a what-if says what it leaves behind, and can be undone after a reload', async ({ page }) => {
+  const talk = await presentFinishedPuts(page, 2);
+  const laterRequest = talk.button('Go to the outcome of a=y');
+  await talk.press(() => talk.button('Go to the outcome of a=x').click());
+  await talk.dropInFlight(/^reply C1\.1/);
+  await expect(page.locator('.toast')).toContainText('The later request stays on the old branch.');
+  await page.keyboard.press('Control+z');
+  await expect(laterRequest).toBeVisible();
+  await page.keyboard.press('Control+y');
+  await talk.sessionKept();
+  await page.reload();
+  await expect(talk.button('Go to the outcome of a=x')).toBeVisible();
+  await expect(laterRequest).toBeHidden();
+  await talk.button('Undo').click();
+  await expect(laterRequest).toBeVisible();
+
+  for (const leave of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
+    await expect(talk.button('Exit')).toBeVisible();
+    await leave();
+    await expect(talk.narration).toContainText('a=x is done');
+    await expect(laterRequest).toBeVisible();
+    await talk.button('Present').click();
+  }
+});
+
+test('the clicker works after each use of the mouse, and the log keeps a keyboard’s arrows', async ({
+  page,
+}) => {
+  const talk = await presentFinishedPuts(page);
+  const getEvent = async () => Number(await talk.position.inputValue());
+  const store = talk.cell(/^S1, key\/value store/);
+  for (const [control, key] of [
+    [store, 'PageUp'],
+    [store, 'ArrowLeft'],
+    [talk.button('Present'), 'PageUp'],
+    [talk.position, 'ArrowUp'],
+    [page.getByRole('textbox', { name: 'Value' }), 'PageUp'],
+  ]) {
+    await control.click();
+    const before = await getEvent();
+    await page.keyboard.press(key);
+    await expect.poll(getEvent).toBeLessThan(before);
+    await expect(page.locator('.menu')).toBeHidden();
+  }
+  await page.getByRole('textbox', { name: 'Value' }).click();
+  await talk.press(() => page.keyboard.press('Enter'));
+  await page.keyboard.press('.');
+  await expect(talk.button('Blank screen: show the slide again')).toBeVisible();
+  await page.keyboard.press('.');
+
+  await talk.cell(/^S1, instance 0/).focus();
+  await page.keyboard.press('ArrowDown');
+  await expect(talk.cell(/^S2, instance 0/)).toBeFocused();
+});

@@ -7,6 +7,7 @@ import { useSession } from '../page/hooks/useSession';
 import { usePreferredTheme } from '../page/hooks/useTheme';
 import { UpdateOffer } from '../page/offline/UpdateOffer';
 import { recoverLostFocus } from '../ui/focusRecovery';
+import { ignoreMenuClicksOnDiagrams } from '../ui/popups';
 import { AppHeader } from './AppHeader';
 import { CheckProgressToast } from './notices/CheckProgressToast';
 import { FileDropTarget } from './notices/FileDropTarget';
@@ -22,6 +23,7 @@ import '../screens/presentation/embed/embed.css';
 export function App() {
   usePreferredTheme();
   useEffect(recoverLostFocus, []);
+  useEffect(ignoreMenuClicksOnDiagrams, []);
   const showsQrCode = useSession(({ form }) => form?.kind === 'code');
   const isEmbedded = useEmbeddedIn() !== null;
   const screen = useScreenName();

@@ -18,6 +18,8 @@ const TAB_HASH_KEY = 'paxoscope.session.address';
 const MIGRATED = 'paxoscope.session.migrated';
 /** Appended to a run's key. The value is the end of the run's text, its slide and its caption. */
 const POSITION = '.position';
+/** Likewise, with the runs from before its what-ifs after the end of the text. */
+const EARLIER_RUNS = '.earlier';
 const STORAGES = [() => localStorage, () => sessionStorage];
 const endOf = (text: string | null): string | null => text?.slice(-16) ?? null;
 
@@ -48,14 +50,15 @@ export const browserSessionStorage: SavedSessionStorage = {
     if (tabSession !== null && isSame && isReload()) return tabSession;
     return isAsked ? null : (tabSession ?? read(() => localStorage, SESSION));
   },
-  save(text, position) {
+  save(text, position, earlierRuns) {
     for (const storage of STORAGES)
-      if (writeRun(storage, SESSION, text, position)) write(storage, MIGRATED, endOf(text));
+      if (writeRun(storage, SESSION, text, position, earlierRuns))
+        write(storage, MIGRATED, endOf(text));
     write(() => sessionStorage, TAB_HASH_KEY, location.hash);
   },
   loadSandbox: () => read(() => sessionStorage, SANDBOX) ?? read(() => localStorage, SANDBOX),
-  saveSandbox(text, position) {
-    for (const storage of STORAGES) writeRun(storage, SANDBOX, text, position);
+  saveSandbox(text, position, earlierRuns) {
+    for (const storage of STORAGES) writeRun(storage, SANDBOX, text, position, earlierRuns);
   },
   loadPosition(text) {
     for (const storage of STORAGES.toReversed())
@@ -71,6 +74,13 @@ export const browserSessionStorage: SavedSessionStorage = {
         };
       }
     return null;
+  },
+  loadEarlierRuns(text) {
+    const prefix = `${endOf(text)} `;
+    const stored = STORAGES.toReversed().flatMap((storage) =>
+      [SESSION, SANDBOX].map((key) => read(storage, key + EARLIER_RUNS)),
+    );
+    return stored.find((one) => one?.startsWith(prefix))?.slice(prefix.length) ?? null;
   },
   fromEarlierRelease: () =>
     STORAGES.flatMap((storage) => {
@@ -99,13 +109,18 @@ function writeRun(
   key: string,
   text: string | null,
   position?: RunPosition,
+  earlierRuns?: string | null,
 ): boolean {
+  // If the storage is nearly full, the run itself matters most.
+  write(storage, key + EARLIER_RUNS, null);
   write(
     storage,
     key + POSITION,
     position ? `${endOf(text)} ${position.slide} ${position.caption}` : null,
   );
-  return write(storage, key, text);
+  const isSaved = write(storage, key, text);
+  if (isSaved && earlierRuns) write(storage, key + EARLIER_RUNS, `${endOf(text)} ${earlierRuns}`);
+  return isSaved;
 }
 
 export const browserHistory: BrowserHistory = {

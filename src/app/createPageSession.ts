@@ -18,10 +18,12 @@ import { loadCode } from '../page/loadCode';
 import type { ImportedContent, PageOptions, PageSession } from '../page/pageSession';
 import { createSafetyPanelStore, type SafetyPanelStore } from '../page/safetyPanelStore';
 import { startAutosave } from '../page/saving/autosave';
+import { encodeEarlierRuns, restoreEarlierRuns } from '../page/saving/earlierRuns';
 import { keepSandboxRuns } from '../page/saving/sandboxRuns';
 import type { CatalogueEntry } from '../page/scenarios/loadScenario';
 import { createScenarioOpener } from '../page/scenarios/scenarioOpener';
 import { createScreenActions } from '../page/screenActions';
+import { continueLessonsInSandbox, followScreenPolicy } from '../page/screenPlayback';
 import type { CheckProgress } from '../page/trace/traceState';
 import { DEFAULT_SCENARIO_ID } from '../page/url/initialView';
 import { createNavigation } from '../page/url/navigation';
@@ -38,6 +40,7 @@ import type { UrlOptions } from '../page/url/urlHash';
 import { showsRun } from '../page/url/urlOptions';
 import type { ClusterSettings, Scenario } from '../scenario/format';
 import type { LessonDraft } from '../session/drafts/lessonDraft';
+import { isOwnRun } from '../session/lesson/slides';
 import { toSavedPlaylist } from '../session/playlist/savedPlaylist';
 import { createSandboxScenario } from '../session/sandbox/newRun';
 import { createSession, type Session } from '../session/session';
@@ -113,7 +116,7 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       const { problem } = session.store.getState();
       await page.scenarios.openSandbox();
       session.notices.report(problem);
-    }
+    } else restoreEarlierRuns(session, lastSession, run);
     runs.forget();
     saveAtAddress();
   }
@@ -194,7 +197,8 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
     if (problem && isBlank() && !playlistStore.getState() && showsRun(layout.getState().view))
       throw new Error(problem.reason);
     if (!playlistStore.getState()) playlistStorage?.save(null);
-    if (first.restored && !problem && !showsRun(first.view)) runs.adopt();
+    const isPresentedRun = !playlistStore.getState() && isOwnRun(session.store.getState().scenario);
+    if (first.restored && !problem && (isPresentedRun || !showsRun(first.view))) runs.adopt();
     // The run that the page starts with is not the user's, so its replacement cannot be undone.
     runs.forget();
     // Only now, because the slides that a replay passes must not move the reader's place.
@@ -207,8 +211,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const autosaveStorage = {
     ...lastSession,
     save(text: string | null, position?: RunPosition): void {
-      lastSession.save(text, position);
-      if (runs.isOpen()) lastSession.saveSandbox?.(text, position);
+      // A draft is saved as a script of its own, which the earlier runs would not fit.
+      const isOwnWork = runs.isOpen() || isOwnRun(session.store.getState().scenario);
+      const earlier = isOwnWork && !draft.getState() ? encodeEarlierRuns(session) : null;
+      lastSession.save(text, position, earlier);
+      if (runs.isOpen()) lastSession.saveSandbox?.(text, position, earlier);
     },
   };
   const keep = startAutosave(
@@ -225,16 +232,18 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
 
 /** From now on the session belongs to this tab. */
 function adoptRestoredSession(
-  { session: { store, notices }, layout }: PageStores,
+  { session, layout }: PageStores,
   lastSession: PageOptions['lastSession'],
   { run, position }: StoredPlace,
 ): void {
+  const { store, notices } = session;
   const { problem } = store.getState();
   if (problem) {
     notices.report({ ...problem, title: 'Your last session could not be fully restored' });
     return;
   }
-  lastSession.save(run, position ?? undefined);
+  if (run !== null) restoreEarlierRuns(session, lastSession, run);
+  lastSession.save(run, position ?? undefined, encodeEarlierRuns(session));
   // A reload in the presentation needs no notice, since the lesson simply continues.
   if (layout.getState().view === 'bench')
     notices.showToast('Your last session was restored. To start over, open Share….');
@@ -254,6 +263,8 @@ function createPageLayout(
     view,
   });
   syncLayoutWithLesson(layout, session);
+  followScreenPolicy(session, layout);
+  continueLessonsInSandbox(session, layout);
   layout.subscribe(({ hidden, front, view }, before) => {
     if (hidden !== before.hidden || front !== before.front) storage?.save({ hidden, front });
     storage?.saveView(view);

@@ -3,7 +3,9 @@ import { DownloadError } from './loadCode';
 
 /** Reports an unexpected error, telling the user how to continue without losing the run. */
 export function reportFailure({ playback, notices }: Session, error: Error): void {
-  playback.pause();
+  // A failed download leaves a replay intact, but any other error may have ended it.
+  if (error instanceof DownloadError) playback.pause();
+  else playback.cancel();
   notices.report(
     error instanceof DownloadError
       ? {

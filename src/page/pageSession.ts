@@ -49,12 +49,14 @@ export interface SavedSessionStorage {
    * asks for something else.
    */
   load(urlHasContent: boolean): string | null;
-  save(text: string | null, position?: RunPosition): void;
+  save(text: string | null, position?: RunPosition, earlierRuns?: string | null): void;
   /** The position that was saved with this session or sandbox run. */
   loadPosition?(text: string): RunPosition | null;
+  /** Likewise the runs from before its what-ifs. */
+  loadEarlierRuns?(text: string): string | null;
   /** The last run in the sandbox, which outlives the lessons that are opened after it. */
   loadSandbox?(): string | null;
-  saveSandbox?(text: string | null, position?: RunPosition): void;
+  saveSandbox?(text: string | null, position?: RunPosition, earlierRuns?: string | null): void;
   /** The saved sessions that were written before drafts had their own storage. */
   fromEarlierRelease?(): readonly string[];
   markMigrated?(): void;

@@ -27,7 +27,7 @@ async function openSandbox(options = '') {
   function playOut() {
     let count = 0;
     for (; state().playing && count < 2000; count++) frames(1);
-    expect(state().autoplay).toBe('waiting');
+    expect(state().player).toBe('resting');
     return (count * FRAME_MS) / 1000;
   }
   const act = (type, node) => session.actions.perform({ type, node }, type);
@@ -113,7 +113,7 @@ describe('Play on an idle run', () => {
     run('play');
     playOut();
     run('play');
-    expect(state()).toMatchObject({ playing: true, autoplay: null });
+    expect(state()).toMatchObject({ playing: true, player: 'playing' });
     run('pause');
     session.updatePreferences({ heartbeats: 'hidden' });
     run('play');

@@ -2,19 +2,20 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { PhraseOrString } from '../paxos/phrase';
 import type { Scenario } from '../scenario/format';
 import type { Run } from '../scenario/run';
-import { type ReplayEnd, type RunPath, replayRunPath } from '../scenario/sharing/replay';
+import type { RunPath } from '../scenario/sharing/replay';
 import type { Address } from '../sim/address';
 import type { Branch, BranchReader } from './branches/branch';
+import type { EarlierRun } from './branches/branchManager';
 import type { CaptionedBranch } from './drafts/lessonDraft';
 import { findAdjacentMatch } from './indexes/eventSearch';
 import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlayer';
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
 import type { EventNarration } from './narration/narrator';
-import { runInFrameChunks } from './playback/chunkedWork';
 import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
+import { createRunLoader } from './playback/runLoader';
 import type { Preferences } from './preferences';
 import { isSameTarget, type SelectionTarget } from './queries/selectionTarget';
 import { createUserActions, type UserActions } from './sandbox/userActions';
@@ -49,6 +50,8 @@ export interface Session {
     eventIndex: number,
     selection: SelectionTarget | null,
   ): Promise<string | null>;
+  /** The run is only the beginning of a stored one, so it must not be saved in that one's place. */
+  isPartlyLoaded(): boolean;
   /** Calls back just before the run is replaced. */
   onReplace(listener: () => void): void;
   /** @returns a function that reopens the current run, with its branches and undo history */
@@ -70,6 +73,10 @@ export interface BranchActions {
   read(id: number): BranchReader | undefined;
   /** The index of the last event that two branches share. */
   sharedEventIndex(a: number, b: number): number;
+  /** The runs that the latest what-ifs have replaced, oldest first. */
+  getEarlierRuns(): readonly EarlierRun[];
+  /** After a reload, lets Undo bring those runs back. */
+  setEarlierRuns(runs: readonly EarlierRun[]): void;
 }
 
 export interface CurrentBranchReader
@@ -118,6 +125,7 @@ export function createSession(
   const core = createSessionCore(scenario, id, options);
   const { store, branch } = core;
   const playback = createPlayback(core);
+  const loader = createRunLoader(core);
   const lesson = createLessonNavigation(core);
   const exercise = createExercisePlayer(core);
   const { prefersReducedMotion = () => false } = options;
@@ -158,7 +166,7 @@ export function createSession(
       isScriptOver: (...at) => branch().isScriptOver(...at),
       isDeparture: (eventIndex) => branch().departures.includes(eventIndex),
       getCaptionedBranch: () => toCaptionedBranch(branch()),
-      getCurrentRun: () => ({ run: branch().run, path: branch().runPath() }),
+      getCurrentRun: () => ({ run: branch().run, path: loader.getPath() }),
     },
     search: createSearchActions(core),
     notices: {
@@ -167,9 +175,10 @@ export function createSession(
       dismissToast: () => store.setState({ toast: null }),
     },
     open,
-    openRunPath: (...path) => openRunPath(core, ...path),
+    openRunPath: loader.open,
+    isPartlyLoaded: loader.isPartlyLoaded,
     onReplace: core.onReplace,
-    keepRun: core.keepRun,
+    keepRun: loader.keepRun,
     select(selection) {
       store.setState({ selection, focus: core.getFocus(selection) });
     },
@@ -204,7 +213,12 @@ function toCaptionedBranch(branch: Branch): CaptionedBranch {
   return { run, slides: captioned, questions, idAt };
 }
 
-function createBranchActions({ branchManager, moveCursor, show }: SessionCore): BranchActions {
+function createBranchActions({
+  store,
+  branchManager,
+  moveCursor,
+  show,
+}: SessionCore): BranchActions {
   return {
     show(id) {
       if (branchManager.canShow(id)) moveCursor(() => branchManager.show(id));
@@ -216,6 +230,11 @@ function createBranchActions({ branchManager, moveCursor, show }: SessionCore): 
     remove(id) {
       branchManager.remove(id);
       show();
+    },
+    getEarlierRuns: branchManager.getEarlierRuns,
+    setEarlierRuns(runs) {
+      branchManager.setEarlierRuns(runs);
+      store.setState(branchManager.getState(store.getState().preferences.words));
     },
     read: branchManager.read,
     sharedEventIndex: branchManager.sharedEventIndex,
@@ -251,46 +270,4 @@ function createSearchActions({
       }
     },
   };
-}
-
-function openRunPath(
-  core: SessionCore,
-  scenario: Scenario,
-  id: string | null,
-  path: RunPath,
-  eventIndex: number,
-  selection: SelectionTarget | null,
-): Promise<string | null> {
-  core.pause();
-  core.begin(scenario, id);
-  const opened = core.branch();
-  const work = replayRunPath(opened.run, path, (_, event) => {
-    opened.apply(event);
-    return opened.snapshot;
-  });
-  let ending: ReplayEnd | null = null;
-  return new Promise((resolve) => {
-    runInFrameChunks(core, {
-      label: 'Replaying the actions',
-      last: path.length,
-      event: () => opened.eventIndex,
-      step() {
-        const { done, value } = work.next();
-        if (done) ending = value;
-        return done === true;
-      },
-      onEnd() {
-        if (core.branch() !== opened) return resolve(null);
-        core.branchManager.begin();
-        if (ending) opened.seek(eventIndex);
-        core.store.setState({ selection });
-        core.publishMove();
-        resolve(
-          ending
-            ? ending.stopped
-            : `you stopped it at event ${opened.eventIndex} of ${path.length}`,
-        );
-      },
-    });
-  });
 }

@@ -20,6 +20,7 @@ import { describeScriptRemark } from './narration/describeScriptRemark';
 import { type EventNarration, narrateSummary } from './narration/narrator';
 import { summarizeViolation } from './narration/violationSummaries';
 import { createVirtualClock, type FrameScheduler } from './playback/clock';
+import { createPlayer } from './playback/player';
 import type { MemoryCheck } from './playback/runLimits';
 import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
 import { getFocusedSlot } from './queries/focusedSlot';
@@ -46,8 +47,6 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   const preferences = { ...DEFAULT_PREFERENCES, ...options.storage.load() };
   const replaceListeners: (() => void)[] = [];
   let toasts = 0;
-  /** The user has paused or stepped since the run was opened or last came to rest. */
-  let isPaused = false;
   /** The toast's phrase, kept so that it can be rendered in another vocabulary. */
   let toastPhrase: PhraseOrString = '';
 
@@ -61,9 +60,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     lesson: getLessonPosition(branch, getDefaultSteppingMode(scenario)),
     ...branchManager.getState(preferences.words),
     hasReplacedRun: false,
+    player: 'ready',
     playing: false,
-    autoplay: null,
-    goal: null,
     work: null,
     breakpoints: [],
     search: EMPTY_EVENT_SEARCH,
@@ -76,6 +74,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     form: null,
     preferences,
   }));
+
+  const player = createPlayer(store);
 
   const searcher = createEventSearchController({
     frames: options.frames,
@@ -126,10 +126,9 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   }
 
   /** Ends playback, and lets the caption say what came of the run. */
-  function rest(autoplay: 'waiting' | null): void {
+  function rest(type: 'REST' | 'FINISH'): void {
     const focus = getFocus(store.getState().selection, 'outcome');
-    isPaused = false;
-    store.setState({ playing: false, autoplay, captionTopic: 'outcome', focus });
+    player.send({ type }, { captionTopic: 'outcome', focus });
   }
 
   /** Publishes the snapshot at the cursor. `stop` is the requested lesson stop. */
@@ -165,16 +164,17 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
   }
 
   function pause(): void {
-    const { playing, autoplay, work } = store.getState();
-    isPaused = true;
-    // Avoids a store update on every manual step.
-    if (playing || autoplay || work)
-      store.setState({ playing: false, autoplay: null, goal: null, work: null });
+    player.send({ type: 'PAUSE' });
+  }
+
+  /** Must be called before the cursor is moved by hand. False during a replay, which must not be disturbed. */
+  function beginMove(): boolean {
+    return player.send({ type: 'MOVE' }) !== 'loading';
   }
 
   /** A cursor move by the user: pauses, moves and publishes. */
   function moveCursor(move: () => void, stop?: RequestedStop): void {
-    pause();
+    if (!beginMove()) return;
     move();
     publishMove(stop);
   }
@@ -210,27 +210,25 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
 
   function showNewRun(next: Scenario, nextId: string | null): void {
     clock.set(0);
-    isPaused = false;
     const stepping = getDefaultSteppingMode(next);
-    const { playing, autoplay, goal, breakpoints, scenarioId, lesson } = store.getState();
-    store.setState({
-      scenario: next,
-      scenarioId: nextId,
-      speed: speedOf(next),
-      lesson: { ...lesson, stepping },
-      // Lessons do not autoplay.
-      playing: playing && autoplay === null && goal === null && stepping === 'events',
-      autoplay: null,
-      goal: null,
-      work: null,
-      // Breakpoints are kept when the same scenario is reopened.
-      breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
-      selection: null,
-      hover: null,
-      form: null,
-      problem: null,
-      toast: null,
-    });
+    const { breakpoints, scenarioId, lesson } = store.getState();
+    player.send(
+      { type: 'OPEN', isLesson: stepping === 'beats' },
+      {
+        scenario: next,
+        scenarioId: nextId,
+        speed: speedOf(next),
+        lesson: { ...lesson, stepping },
+        work: null,
+        // Breakpoints are kept when the same scenario is reopened.
+        breakpoints: nextId !== null && nextId === scenarioId ? breakpoints : [],
+        selection: null,
+        hover: null,
+        form: null,
+        problem: null,
+        toast: null,
+      },
+    );
     publishMove();
   }
 
@@ -249,7 +247,8 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     publishMove,
     moveCursor,
     pause,
-    isPaused: (): boolean => isPaused,
+    beginMove,
+    player,
     begin,
     keepRun,
     onReplace: (listener: () => void): void => void replaceListeners.push(listener),

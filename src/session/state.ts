@@ -9,7 +9,8 @@ import type { LessonPosition } from './lesson/slides';
 import type { EventNarration } from './narration/narrator';
 import type { WorkProgress } from './playback/chunkedWork';
 import type { Milestone } from './playback/milestones';
-import type { Breakpoint, RunGoal } from './playback/stopConditions';
+import type { PlayerState } from './playback/playerMachine';
+import type { Breakpoint } from './playback/stopConditions';
 import type { Preferences } from './preferences';
 import type { SelectionTarget } from './queries/selectionTarget';
 
@@ -68,11 +69,9 @@ export interface SessionState {
   readonly narration: EventNarration | null;
   readonly captionTopic: CaptionTopic;
   readonly lesson: LessonPosition;
+  /** The state of the player machine, and whether the clock runs in that state. */
+  readonly player: PlayerState;
   readonly playing: boolean;
-  /** Autoplay skips idle time, and is 'waiting' for the user's next action once the cluster is idle. */
-  readonly autoplay: 'playing' | 'waiting' | null;
-  /** The goal being run to at full speed; null during normal playback or when paused. */
-  readonly goal: RunGoal | null;
   /** Progress of a long seek or replay, whose result is shown at the end; null if there is none. */
   readonly work: WorkProgress | null;
   readonly breakpoints: readonly Breakpoint[];

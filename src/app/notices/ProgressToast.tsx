@@ -3,7 +3,7 @@ import './notices.css';
 
 /** Shows the progress of a long seek, with a Stop button. */
 export function ProgressToast() {
-  const { pause } = useSessionPart('playback');
+  const { cancel } = useSessionPart('playback');
   const work = useSession((state) => state.work);
   if (!work) return null;
   const { label, event, last } = work;
@@ -14,7 +14,7 @@ export function ProgressToast() {
         event {event}
         {last !== null && ` of ${last}`}
       </span>
-      <button type="button" className="button button-small" onClick={pause}>
+      <button type="button" className="button button-small" onClick={cancel}>
         Stop
       </button>
     </div>

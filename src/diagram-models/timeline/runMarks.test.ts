@@ -100,3 +100,8 @@ test('what lies beyond the length of the run has no mark, in any width', () => {
       expect(counts.reduce((a, b) => a + b, 0)).toBe(moments.filter((at) => at <= length).length);
     }
 });
+
+test('a restart is marked as a repair, and a drop or a crash as a fault', () => {
+  const kinds = layoutRunMarks(playDemo().source(), 55).map(({ kind }) => kind);
+  expect(kinds).toEqual(['request', 'fault', 'fault', 'request', 'repair', 'request']);
+});

@@ -1,11 +1,13 @@
 import type { MouseEvent, PointerEvent, ReactNode } from 'react';
-import { useContext, useState } from 'react';
+import { useContext, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import { isSameTarget } from '../../session/queries/selectionTarget';
 import type { Address } from '../../sim/address';
 import { formatAddress } from '../../sim/address';
 import { isFocusedByPointer } from '../../ui/focusTracking';
+import { isTouch } from '../../ui/isTouch';
+import { usePressOutside } from '../../ui/usePressOutside';
 import { usePageSession, useSession } from '../hooks/useSession';
 import type { ClickAction } from './clickActions';
 import { ClickActionsContext } from './clickActions';
@@ -37,9 +39,17 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
     session.hover(isWanted ? target : null);
   }
 
-  const onPointer = ({ type, pointerType }: PointerEvent): void => {
-    if (pointerType !== 'touch') preview(type === 'pointermove');
+  const onPointer = (event: PointerEvent): void => {
+    if (!isTouch(event)) preview(event.type === 'pointermove');
   };
+
+  usePressOutside('.click-action', isPreviewed && isPointed, () => preview(false));
+
+  // A press moves the focus, and the diagram that loses it clears the hover before the click comes.
+  const wasPreviewedAtPress = useRef(false);
+  function onPointerDown(): void {
+    wasPreviewedAtPress.current = isPreviewed;
+  }
 
   function onClick({ currentTarget, detail, shiftKey }: MouseEvent<HTMLButtonElement>): void {
     if (canSelect && shiftKey) {
@@ -47,7 +57,9 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
       return;
     }
     const isByKey = detail === 0 && !isFocusedByPointer(currentTarget);
-    const wasPreviewed = isPreviewed || (isByKey && currentTarget.matches(':focus-visible'));
+    const wasPreviewed =
+      (detail > 0 ? wasPreviewedAtPress.current : isPreviewed) ||
+      (isByKey && currentTarget.matches(':focus-visible'));
     preview(!wasPreviewed);
     if (wasPreviewed) action.perform(session);
   }
@@ -60,6 +72,7 @@ export function ClickActionButton({ target, name, action, canSelect }: ClickActi
       data-offered={isPreviewed}
       onPointerMove={onPointer}
       onPointerLeave={onPointer}
+      onPointerDown={onPointerDown}
       onClick={onClick}
     >
       <span className="click-label">{action.label}</span>

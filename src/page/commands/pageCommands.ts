@@ -33,11 +33,7 @@ const COMMANDS = [
       if (!isDetailsClosed(layout)) return playback.play();
       if (playback.playOn()) return;
       if (showsHeartbeats(store.getState())) playback.play();
-      else {
-        // The user's next action then plays by itself.
-        store.setState({ autoplay: 'waiting' });
-        notices.showToast(NOTHING_WILL_CHANGE);
-      }
+      else notices.showToast(NOTHING_WILL_CHANGE);
     },
   },
   {
@@ -223,11 +219,7 @@ const COMMANDS = [
     keys: 'v',
     yieldsToFocus: true,
     isEnabled: isFullPage,
-    perform({ playback, store }, { layout }) {
-      // The presentation's own controls could not stop it.
-      if (store.getState().playing) playback.pause();
-      layout.setState({ view: 'stage' });
-    },
+    perform: (_, { layout }) => layout.setState({ view: 'stage' }),
   },
   {
     id: 'write',

@@ -7,7 +7,7 @@ import {
 } from '../../session/sandbox/expandRoles';
 import type { Session } from '../../session/session';
 import type { LayoutStore } from '../layout';
-import { isCharacterKey, normalizeKeyPress } from './command';
+import { isCharacterKey, type KeyPress, normalizeKeyPress, withoutShift } from './command';
 
 /** Presentation state that is not part of the run. */
 export interface PresentationUiState {
@@ -55,9 +55,37 @@ const COMMANDS = [
   },
   {
     id: 'back',
-    hint: 'Go to the previous slide; in a “What if …”, one step back',
+    hint: 'Go to the previous slide; in a “What if …”, one phase back',
     keys: 'PageUp ArrowLeft ArrowUp',
     perform: ({ lessonPlayer }) => lessonPlayer.back(),
+  },
+  {
+    id: 'step',
+    hint: 'In a “What if …” or your own run, a single step',
+    keys: 'Shift+ArrowRight',
+    perform: ({ lessonPlayer }) => lessonPlayer.step(1),
+  },
+  {
+    id: 'step-back',
+    hint: 'Likewise, a single step back',
+    keys: 'Shift+ArrowLeft',
+    perform: ({ lessonPlayer }) => lessonPlayer.step(-1),
+  },
+  {
+    id: 'undo',
+    hint: 'Undo the last action in your own run',
+    keys: 'Ctrl+z u',
+    perform({ lessonPlayer, actions, store }) {
+      if (lessonPlayer.isOwnRun() && store.getState().undoable > 0) actions.undo();
+    },
+  },
+  {
+    id: 'redo',
+    hint: 'Redo it',
+    keys: 'Ctrl+y Ctrl+Shift+z',
+    perform({ lessonPlayer, actions }) {
+      if (lessonPlayer.isOwnRun()) actions.redo();
+    },
   },
   {
     id: 'first-beat',
@@ -161,9 +189,11 @@ const COMMANDS = [
   },
   {
     id: 'close',
-    hint: 'Close what is open; from a “What if …”, back to the lesson',
+    hint: 'Close what is open; otherwise leave a “What if …” or your own run',
     keys: 'Escape',
-    perform({ notices, lessonPlayer }) {
+    perform({ notices, lessonPlayer, store }, { layout }) {
+      const canExit = lessonPlayer.isOwnRun() && layout.getState().embeddedIn === null;
+      if (canExit && store.getState().problem === null) layout.setState({ view: 'sandbox' });
       notices.dismissToast();
       notices.report(null);
       lessonPlayer.returnToLesson();
@@ -171,14 +201,23 @@ const COMMANDS = [
   },
 ] as const satisfies readonly PresentationCommand[];
 
-/** None of these commands changes the run. */
 export const PRESENTATION_COMMANDS: readonly PresentationCommand[] = COMMANDS;
 
-/** Shift is ignored, because clickers do not have it. */
-type Press = Omit<Parameters<typeof normalizeKeyPress>[0], 'shiftKey'>;
+type Press = Omit<KeyPress, 'shiftKey'> & { readonly shiftKey?: boolean };
 
-const keyOfPress = ({ key, code = '', ctrlKey, metaKey, altKey }: Press) =>
-  normalizeKeyPress({ key, code, ctrlKey, metaKey, altKey, shiftKey: false });
+/** Shift counts only where a command asks for it. */
+function keyOfPress({
+  key,
+  code = '',
+  ctrlKey,
+  metaKey,
+  altKey,
+  shiftKey = false,
+}: Press): string | null {
+  const press = { key, code, ctrlKey, metaKey, altKey };
+  const exact = normalizeKeyPress({ ...press, shiftKey });
+  return exact && commandAt(exact) ? exact : normalizeKeyPress({ ...press, shiftKey: false });
+}
 
 const commandAt = (key: string) =>
   PRESENTATION_COMMANDS.find((one) => one.keys.split(' ').includes(key));
@@ -218,7 +257,7 @@ export type SpeakerCommandId = (typeof SPEAKER_COMMAND_IDS)[number];
 
 /** The command for a key pressed in the speaker window, or null. */
 export function findSpeakerCommand(press: Press): SpeakerCommandId | null {
-  const id = commandAt(keyOfPress(press) ?? '')?.id;
+  const id = commandAt(withoutShift(keyOfPress(press) ?? ''))?.id;
   return SPEAKER_COMMAND_IDS.find((one) => one === id) ?? null;
 }
 

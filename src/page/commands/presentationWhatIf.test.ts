@@ -73,16 +73,17 @@ describe('an action in the presentation', () => {
     expect([said(), state().lesson.leftAtSlide]).toEqual(['C', null]);
   });
 
-  test('goes back step by step, and from its start to the lesson', () => {
+  test('goes back by single steps, and from its start to the lesson', () => {
     const { click, lose, telling, state, messages } = openAtSlide(1);
     const before = state().lesson;
     click(3);
-    telling.next();
+    telling.step(1);
     lose(2);
     const seen = [messages()];
     for (let i = 0; i < 3; i++) {
       expect(state().lesson.leftAtSlide).toBe(1);
-      telling.back();
+      if (i < 2) telling.step(-1);
+      else telling.back();
       seen.push(messages());
     }
     expect(seen).toEqual([
@@ -126,17 +127,17 @@ describe('an action in the presentation', () => {
 });
 
 describe('stepping in a what-if', () => {
-  test('delivers the oldest message, or fires a timer if there is none', () => {
+  test('delivers the oldest message, and skips the retries that reach nobody', () => {
     const { click, telling, messages, state } = openAtSlide(1);
     click(3);
-    telling.next();
+    telling.step(1);
     expect(messages()).toEqual(['prepare S3', 'promise S1']);
-    telling.next();
+    telling.step(1);
     // A message to a crashed server is not visible, so the next visible event is the promise.
     expect(messages()).toEqual(['accept S2', 'accept S3']);
     click(2);
     telling.next();
-    expect(state().narration?.headline).toMatch(/S1 .*(tries|asks|again)/);
+    expect(telling.describeStop()).toBe('No majority: only 1 of 3 servers is up.');
   });
 
   test('follows the simulation and ignores the script', () => {

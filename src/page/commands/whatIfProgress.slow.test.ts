@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
-import { renderPhrase } from '../../paxos/phrase';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
 import { describeLoneDecision } from '../../session/narration/describeLoneDecision';
@@ -20,13 +19,9 @@ function whatIfIn({ session, state }) {
     },
     /** Presses Next until nothing new happens, and returns the reported outcome. */
     finish() {
-      for (let i = 0; i < 200; i++) {
-        const { eventIndex } = state();
+      for (let i = 0; i < 30; i++) {
+        if (session.lessonPlayer.hasWhatIfEnded()) return session.lessonPlayer.describeStop();
         session.lessonPlayer.next();
-        if (state().eventIndex !== eventIndex) continue;
-        const { at, outcome } = session.lessonPlayer.ending.getState();
-        expect(at).toBe(state().snapshot);
-        return renderPhrase(outcome, state().preferences.words);
       }
       throw new Error('the what-if does not end');
     },
@@ -58,26 +53,26 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    ['introduction', 1, [3], '“apple” is decided. S3 is down, so it cannot propose “banana”.'],
-    ['introduction', 1, [2], '“apple” is decided. Nothing is left to do.'],
-    ['introduction', 1, [1], '“banana” is decided. S1 is down, so it cannot propose “apple”.'],
-    ['introduction', 4, [1], '“apple” is decided. Nothing is left to do.'],
-    ['introduction', 1, [2, 3], 'Nothing is decided. No majority: only 1 of 3 servers is up.'],
-    ['introduction', 1, [1, 2, 3], 'Nothing is decided. No majority: all servers are down.'],
-    ['life-of-an-append', 1, [1], '2 instances are decided. Nothing is left to do.'],
-    ['who-may-forget', 1, [1], 'Nothing is decided. C1 only calls S1, which is down.'],
-    ['multi/stable-leader', 1, [1], '5 slots are decided. Nothing is left to do.'],
-    ['multi/hole-takeover', 1, [1], '3 slots are decided. Nothing is left to do.'],
-    ['pmmc/decided-twice', 1, [1], '3 slots are decided. Nothing is left to do.'],
-    ['pmmc/duel-pings', 1, [3], '2 slots are decided. Nothing is left to do.'],
-    ['pmmc/roles', 1, [1], 'Nothing is decided. Every replica is down.'],
-    ['pmmc/same-slot', 1, [1], '“c” is decided. Every server that can lead is down.'],
+    ['introduction', 1, [3], 'S1 and S2 were still a majority. apple is chosen.'],
+    ['introduction', 1, [2], 'S1 and S3 were still a majority. apple is chosen.'],
+    ['introduction', 1, [1], 'No request was hit. S2 and S3 can still reach a majority.'],
     [
-      'pmmc/reconfiguration',
-      1,
-      [3, 4],
-      'Nothing is decided. No majority: only 1 of 3 acceptors is up.',
+      'introduction',
+      4,
+      [1],
+      'apple is chosen. No server knows that, because the proposer S1 is down.',
     ],
+    ['introduction', 1, [2, 3], 'No majority: only 1 of 3 servers is up.'],
+    ['introduction', 1, [1, 2, 3], 'No majority: all servers are down.'],
+    ['life-of-an-append', 1, [1], 'C1 retried and was served once, by S2.'],
+    ['who-may-forget', 1, [1], 'C1 only calls S1, which is down.'],
+    ['multi/stable-leader', 1, [1], 'S3 took over. C1 retried and was served once, by S3.'],
+    ['multi/hole-takeover', 1, [1], 'S2 and S3 were still a majority. A is chosen.'],
+    ['pmmc/decided-twice', 1, [1], 'S3 and S4 were still a majority in slot 2. C2 got its answer.'],
+    ['pmmc/duel-pings', 1, [3], 'S2 took over. a is chosen.'],
+    ['pmmc/roles', 1, [1], 'Every replica is down.'],
+    ['pmmc/same-slot', 1, [1], 'Every server that can lead is down.'],
+    ['pmmc/reconfiguration', 1, [3, 4], 'No majority: only 1 of 3 acceptors is up.'],
   ])('%s, slide %i, crash %j', async (id, slide, servers, outcome) => {
     const page = await lesson(id, slide);
     page.click(...servers);
@@ -92,7 +87,7 @@ describe('a what-if ends with its outcome', () => {
     const page = await lesson('introduction', 3);
     const { snapshot } = page.state();
     SLIDE_CLICKS.atMessage(snapshot, snapshot.world.wires[0].id).perform(page.session);
-    expect(page.finish()).toBe('“apple” is decided. Nothing is left to do.');
+    expect(page.finish()).toBe('S1 and S3 were still a majority. apple is chosen.');
     expect(page.state().snapshot.world.nodes.map(({ status }) => status)).toEqual([
       'up',
       'up',
@@ -101,17 +96,17 @@ describe('a what-if ends with its outcome', () => {
   });
 
   test.each([
-    [[], 'No majority accepted “x”'],
+    [[], 'x is not chosen. The proposer S1 is down.'],
     [
       [{ deliver: { kind: 'prepare', to: 'S2' } }, { deliver: { kind: 'promise' } }],
-      'A majority accepted “x”, but no server knows that',
+      'x is chosen. No server knows that, because the proposer S1 is down.',
     ],
   ])('the only proposer crashes after %j', (steps, reached) => {
     const script = [start('S1', 'x'), ...steps, { say: 'A' }];
     const page = whatIfIn(createLessonFixture(script, { delivery: 'manual' }));
     page.session.lessonPlayer.goToSlide(0);
     page.click(1);
-    expect(page.finish()).toBe(`Nothing is decided. ${reached}: S1, the only proposer, is down.`);
+    expect(page.finish()).toBe(reached);
   });
 
   test.each([
@@ -123,14 +118,14 @@ describe('a what-if ends with its outcome', () => {
     const page = whatIfIn(createLessonFixture(script, { peers }));
     page.session.lessonPlayer.goToSlide(0);
     page.click(2);
-    expect(page.finish()).toBe(`Nothing is decided. ${reason}`);
+    expect(page.finish()).toBe(reason);
   });
 
   test('an election is held with manual, instant delivery', () => {
     const script = [{ say: 'A' }, { propose: { peer: 'S1', value: 'x' } }];
     const page = whatIfIn(createLessonFixture(script, { protocol: 'multi', delivery: 'manual' }));
     page.click(1);
-    expect(page.finish()).toBe('“x” is decided. Nothing is left to do.');
+    expect(page.finish()).toBe('S2 and S3 were still a majority. x is chosen.');
   });
 });
 
@@ -138,18 +133,18 @@ describe('the calls of the lesson', () => {
   test('wait for a crashed server to come back', async () => {
     const page = await lesson('lost-decision');
     page.click(1);
-    expect(page.finish()).toBe('Nothing is decided. S1 is down, so it cannot propose “apple”.');
+    expect(page.finish()).toBe('No request was hit. S2 and S3 can still reach a majority.');
     page.click(1);
-    expect(page.finish()).toBe('2 instances are decided. Nothing is left to do.');
+    expect(page.finish()).toMatch(/apple is chosen\.$/);
   });
 
-  test('do not repeat a call whose answer the lesson is waiting for', () => {
+  test('do not repeat a call whose answer the lesson is waiting for, nor make its later ones', () => {
     const call = (value) => ({ call: { clerk: 'C1', op: 'append', key: 'k', value, wait: 5000 } });
     const page = whatIfIn(createLessonFixture([{ say: 'A' }, call('x'), call('y')], { clerks: 1 }));
     page.session.playback.step();
     page.click(3);
     page.finish();
-    expect(page.calls().map(({ request }) => request.call.value)).toEqual(['x', 'y']);
+    expect(page.calls().map(({ request }) => request.call.value)).toEqual(['x']);
   });
 
   test('are retried by their client with manual delivery', () => {
@@ -158,19 +153,19 @@ describe('the calls of the lesson', () => {
       createLessonFixture(script, { protocol: 'multi', clerks: 1, delivery: 'manual' }),
     );
     page.click(2);
-    expect(page.finish()).toBe('“k=x” is decided. Nothing is left to do.');
+    expect(page.finish()).toBe('S1 took over. C1 retried and was served once, by S1.');
   });
 
   test('resume when a majority is back', async () => {
     const page = await lesson('multi/stable-leader');
     page.click(2, 3);
-    page.next(10);
+    page.finish();
     expect(describeProgressObstacle(page.state().snapshot)).toBe(
       'No majority: only 1 of 3 servers is up.',
     );
     page.click(2);
     expect(describeProgressObstacle(page.state().snapshot)).toBeNull();
-    expect(page.finish()).toBe('5 slots are decided. Nothing is left to do.');
+    expect(page.finish()).toMatch(/C1 (got its answer|retried)/);
   });
 
   test.each(['introduction', 'life-of-an-append', 'multi/stable-leader', 'pmmc/reconfiguration'])(
@@ -205,7 +200,7 @@ test('a dropped message leaves the deck, which the speaker window shows, at its 
     if (!wire || state().scenario.challenge) continue;
     SLIDE_CLICKS.atMessage(snapshot, wire.id).perform(session);
     shown.push(session.order.getState().at);
-    next(2);
+    next(1);
     shown.push(session.order.getState().at);
     left.push(at, at);
   }

@@ -31,7 +31,11 @@ export function RunMarks(): ReactElement {
             title={name}
             data-kind={kind}
             style={{ left: `${mark.left.toFixed(1)}em`, width: `${mark.width.toFixed(1)}em` }}
-            onClick={() => (request ? playback.goToOutcome(request) : playback.seek(eventIndex))}
+            onClick={() =>
+              request
+                ? playback.goToOutcome(request)
+                : playback.seek(eventIndex, playback.showPhaseCaption)
+            }
           >
             {request && kind === 'request' ? (
               <ValueChip {...getValueBadge(scenario, request.value)} />

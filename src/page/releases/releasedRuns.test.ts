@@ -63,3 +63,7 @@ test('the first tour keeps its slides', async () => {
   });
   expect(slides).toEqual(firstTour.slides);
 });
+
+test.each(LINKS)('a link that is presented: $about', async ({ link, ...kept }) => {
+  expectAt(await openTestPage(`view=stage&${link.replace(/view=\w+&?/, '')}`), kept);
+});

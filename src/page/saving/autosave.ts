@@ -27,13 +27,14 @@ export function startAutosave(
 
   async function save(): Promise<void> {
     const { work, scenario, length } = session.store.getState();
+    if (session.isPartlyLoaded()) return;
     // Long-running work is saved once it has finished.
     if (work || (tooLarge?.scenario === scenario && length >= tooLarge.length)) return;
     hasMoved = false;
     const mine = ++latest;
     const position = getRunPosition(session.store.getState());
     const encoded = await share();
-    if (mine !== latest) return;
+    if (mine !== latest || session.isPartlyLoaded()) return;
     tooLarge = encoded.ok ? null : { scenario, length };
     storage.save(encoded.ok ? encoded.text : null, position);
     if (isSaved && !encoded.ok)

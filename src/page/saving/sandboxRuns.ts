@@ -55,8 +55,9 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
     forget: (): void => setKept([]),
     restore(): boolean {
       const reopen = kept.at(-1);
-      setKept(kept.slice(0, -1));
+      const others = kept.slice(0, -1);
       reopen?.();
+      setKept(others);
       return reopen !== undefined;
     },
   };

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ClusterSettings } from '../../scenario/format';
+import { isOwnRun } from '../../session/lesson/slides';
 import { type SavedPlaylist, toSavedPlaylist } from '../../session/playlist/savedPlaylist';
 import { afterLeaving, type WayBack } from '../course/wayBack';
 import type { PageView } from '../layout';
@@ -32,6 +33,8 @@ export interface HistoryEntry extends Bookmark {
   readonly key: string;
   /** The slide that was presented last. */
   readonly wayBack?: Bookmark | null;
+  /** The entries that Present and Exit add share this key. Back and Forward among them keep the run as it is. */
+  readonly ownRun?: { readonly key: string; readonly view: PageView } | null;
 }
 
 export interface BrowserHistory {
@@ -74,6 +77,7 @@ export function createNavigation(options: NavigationOptions): Navigation {
   /** The place of each history entry. Only their bookmarks survive a reload. */
   const places = new Map<string, LivePlace>();
   let key = history.entry()?.key ?? history.newKey();
+  let runKey = history.entry()?.ownRun?.key ?? key;
   /** False while the screen does not yet show the current entry. */
   let isSettled = false;
   let arrivals = Promise.resolve();
@@ -124,10 +128,17 @@ export function createNavigation(options: NavigationOptions): Navigation {
   const isOpenDraft = (deck: SavedPlaylist | null): boolean =>
     deck?.draftId === drafts.store.getState().openId;
 
-  const entry = (view?: PageView): HistoryEntry => ({
+  const showsOwnRun = (view: PageView): boolean =>
+    showsRun(view) &&
+    !order.getState() &&
+    drafts.store.getState().openId === null &&
+    isOwnRun(session.store.getState().scenario);
+
+  const entry = (view = layout.getState().view): HistoryEntry => ({
     key,
     ...bookmark(view),
     wayBack: slideBookmark,
+    ownRun: showsOwnRun(view) ? { key: runKey, view } : null,
   });
 
   function replace(hash: string): void {
@@ -155,9 +166,10 @@ export function createNavigation(options: NavigationOptions): Navigation {
     isSettled = false;
   }
 
-  function push(hash: string): void {
+  function push(hash: string, keepsRun = false): void {
     isSettled = true;
     key = history.newKey();
+    if (!keepsRun) runKey = key;
     history.push(hash, entry());
   }
 
@@ -198,11 +210,14 @@ export function createNavigation(options: NavigationOptions): Navigation {
     const known = history.entry();
     if (known?.key === key) return;
     // Stops a long replay that the next arrival would have to wait for.
-    if (!isSettled) session.playback.pause();
+    if (!isSettled) session.playback.cancel();
+    const sameRun = isSettled && known?.ownRun?.key === runKey ? known.ownRun : null;
     leave();
     key = known?.key ?? history.newKey();
+    runKey = known?.ownRun?.key ?? key;
     if (!known) history.replace(history.hash(), { key, reopen: null });
-    void openLocation(() => reopen(known));
+    if (sameRun) void returnTo({ kind: 'screen', view: sameRun.view });
+    else void openLocation(() => reopen(known));
   });
 
   layout.subscribe(({ view }, before) => {
@@ -211,11 +226,13 @@ export function createNavigation(options: NavigationOptions): Navigation {
     undoViewChange = async () => (place ? returnTo(place) : layout.setState({ view: before.view }));
     // A URL without a hash is left unchanged, because people bookmark it for the page itself.
     const hash = history.hash() && setHashView(withoutSlide(history.hash()), view);
-    if (!isSettled || before.view !== 'stage') return replace(hash);
-    // However a slide is left, Back returns to it.
-    history.replace(history.hash(), entry('stage'));
-    leave('stage');
-    push(hash);
+    const keepsRun = showsOwnRun(before.view) && showsOwnRun(view);
+    // However a slide is left, Back returns to it. Back also leaves the presentation of one's own run.
+    const needsEntry = before.view === 'stage' || (view === 'stage' && keepsRun);
+    if (!isSettled || !needsEntry) return replace(hash);
+    history.replace(history.hash(), entry(before.view));
+    leave(before.view);
+    push(hash, keepsRun);
     onArrive();
   });
   layout.subscribe((now, before) => now.practice !== before.practice && replace(address()));

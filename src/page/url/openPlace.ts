@@ -1,4 +1,6 @@
 import { isJsonEqual } from '../../lib/json';
+import { isOwnRun } from '../../session/lesson/slides';
+import { isScriptCaption } from '../../session/narration/caption';
 import type { Preferences } from '../../session/preferences';
 import type { Session } from '../../session/session';
 import { type DeckSources, findDeckOfPlace, openDeck } from '../course/openDeck';
@@ -58,7 +60,6 @@ export function openPlace(
 
 function showScreen({ session, layout, imported }: PageStores, place: ScreenPlace): void {
   session.playback.pause();
-  if (session.lessonPlayer.playing.getState()) session.lessonPlayer.toggleAutoplay();
   if (place.practice) layout.setState({ practice: place.practice });
   imported.setState(null, true);
   layout.setState({ view: place.view, libraryMode: null });
@@ -251,9 +252,12 @@ async function returnToRun(
   const now = session.record.getCurrentRun();
   const isUnchanged =
     isJsonEqual(now.path.deviations, path.deviations) && drafts.store.getState().openId === draft;
-  if (now.run !== run || (view === 'stage' && !isUnchanged))
-    await session.openRunPath(scenario, scenarioId, path, eventIndex, selection);
-  else if (isUnchanged && showsRun(view)) session.playback.seek(eventIndex);
+  const isSlide = view === 'stage' && (draft !== null || !isOwnRun(scenario));
+  if (now.run !== run || (isSlide && !isUnchanged)) {
+    const reason = await session.openRunPath(scenario, scenarioId, path, eventIndex, selection);
+    if (reason !== null)
+      session.notices.report({ title: 'The run could not be fully replayed', reason });
+  } else if (isUnchanged && showsRun(view)) session.playback.seek(eventIndex);
 }
 
 /** The stored draft wins over a run that is an older version of it. */
@@ -292,9 +296,14 @@ function goToFirstSlide({ store, lesson }: Session, place: NamedPlace, view: Pag
 }
 
 /** A shared run opens at its event, not at the title of its lesson. */
-function restoreSharedPosition({ session, order }: PageStores, place: NamedPlace): void {
+function restoreSharedPosition({ session, order, layout }: PageStores, place: NamedPlace): void {
   selectSlide(session, place.slide ? place.slide - 1 : getPosition(place)?.slide);
   restoreCaption(session, getPosition(place));
+  // A link holds no caption. With Details open the run is stepped by events, and otherwise by phase.
+  const isSteppedByPhase =
+    layout.getState().view !== 'bench' && session.store.getState().lesson.stepping === 'events';
+  const isScripted = isScriptCaption(session.store.getState(), session.record);
+  if (!getPosition(place) && isSteppedByPhase && !isScripted) session.playback.showPhaseCaption();
   const deck = order.getState();
   if (!deck?.lesson || deck.at > 0) return;
   order.setState({ ...deck, at: deck.slides.findIndex((slide) => 'scenario' in slide) }, true);
@@ -324,7 +333,7 @@ function restoreCaption({ store, playback }: Session, position: RunPosition | nu
   const { caption } = position;
   const isTopic = caption === 'event' || caption === 'newRun' || caption === 'outcome';
   store.setState({ captionTopic: isTopic ? caption : 'event' });
-  if (!isTopic) playback.showMilestone();
+  if (!isTopic) playback.showPhaseCaption();
 }
 
 /** Applies the theme of a link, and keeps its patterns for reading logs. */

@@ -111,15 +111,9 @@ export function capturePlace({ session, layout, order, imported, drafts }: PageS
   };
 }
 
-export const getRunPosition = ({ lesson, captionTopic, autoplay }: SessionState): RunPosition => ({
-  slide: lesson.slide,
-  caption:
-    autoplay === 'waiting'
-      ? 'outcome'
-      : typeof captionTopic === 'string'
-        ? captionTopic
-        : 'milestone',
-});
+export function getRunPosition({ lesson: { slide }, captionTopic }: SessionState): RunPosition {
+  return { slide, caption: typeof captionTopic === 'string' ? captionTopic : 'milestone' };
+}
 
 /** A place as a history entry stores it. */
 export interface Bookmark {

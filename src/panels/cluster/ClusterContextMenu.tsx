@@ -28,9 +28,7 @@ export function ClusterContextMenu({ children }: { children: ReactElement }) {
   function onOpenChange(open: boolean): void {
     setTarget(open ? pressed.current : null);
     if (open && pressed.current) {
-      const { playing, autoplay } = store.getState();
-      resume.current = autoplay ? playback.autoplay : playing ? playback.play : null;
-      playback.pause();
+      resume.current = playback.suspend();
     } else if (!open && store.getState().form === null) {
       resume.current?.();
       resume.current = null;

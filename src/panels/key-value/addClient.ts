@@ -6,14 +6,14 @@ import type { Session } from '../../session/session';
  * cluster with one more, which has been idle so far.
  */
 export async function addClient(session: Session): Promise<void> {
-  const { scenario, eventIndex, selection, speed, autoplay, playing, work, captionTopic } =
-    session.store.getState();
+  const { scenario, eventIndex, selection, speed, work, captionTopic } = session.store.getState();
   const clerks = scenario.cluster.clerks + 1;
   if (work) return;
   if (clerks > MAX_CLERKS)
     return session.notices.showToast(`A cluster has at most ${MAX_CLERKS} clients.`);
   const { path } = session.record.getCurrentRun();
   const larger = { ...scenario, cluster: { ...scenario.cluster, clerks } };
+  const resume = session.playback.suspend();
   const stopped = await session.openRunPath(larger, null, path, eventIndex, selection);
   if (session.store.getState().scenario !== larger) return;
   session.playback.setSpeed(speed);
@@ -23,6 +23,5 @@ export async function addClient(session: Session): Promise<void> {
       reason: `${stopped}. Undo brings back the whole run.`,
     });
   if (captionTopic === 'newRun') session.store.setState({ captionTopic });
-  if (autoplay) session.playback.autoplay();
-  else if (playing) session.playback.play();
+  resume();
 }

@@ -45,13 +45,14 @@ export function submitClerkCall(session: Session, form: ClerkCallForm): string |
   const value = op === 'get' ? '' : form.value;
   const call = { op, key, value, servers: serversOf(session, form) };
   const label = formatOperation(encodeOperation({ ...call, clerk, id: 1 }));
+  const { eventIndex, length } = session.store.getState();
   const isSent = session.actions.perform(
     { type: 'call', node: clerk, request: { type: 'call', call } },
     `${formatAddress(clerk)} calls ${label}.`,
   );
   if (isSent && form.autoplay) {
-    // The request list already shows it.
-    session.notices.dismissToast();
+    // The request list already shows it. In the past, the notice also says what was left behind.
+    if (eventIndex === length) session.notices.dismissToast();
     session.playback.autoplay();
   }
   return null;

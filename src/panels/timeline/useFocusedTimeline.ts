@@ -24,8 +24,8 @@ export function useFocusedTimeline(
   options: FocusedTimelineOptions,
 ): TimelineModel {
   const record = useSessionPart('record');
-  const mayBegin = useSession(({ autoplay, speed, captionTopic, trace, eventIndex }) =>
-    autoplay === 'playing'
+  const mayBegin = useSession(({ player, speed, captionTopic, trace, eventIndex }) =>
+    player === 'autoplaying'
       ? speed <= MAX_FORECAST_SPEED
       : // Stepping by phase needs the room as well, from the request on.
         typeof captionTopic === 'object' || trace.requests.at(-1)?.eventIndex === eventIndex,

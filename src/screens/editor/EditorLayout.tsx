@@ -26,14 +26,10 @@ export function EditorLayout({ menu }: { readonly menu: ReactNode }): ReactEleme
   );
 }
 
-/** A caption belongs to one event, so the run never plays by itself and the keys step by events. */
+/** A caption belongs to one event, so the keys step by events. */
 function useStepByEvents(): void {
-  const { store, lesson, playback } = usePageSession();
+  const { store, lesson } = usePageSession();
   const scenario = useSession((state) => state.scenario);
-  const isAutoplaying = useSession((state) => state.autoplay !== null);
-  useEffect(() => {
-    if (isAutoplaying) playback.pause();
-  }, [playback, isAutoplaying]);
   useEffect(() => {
     const { stepping } = store.getState().lesson;
     lesson.setSteppingMode('events');

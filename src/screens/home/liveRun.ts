@@ -132,7 +132,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   function continueAfterReading(): void {
     const [resting, since] = [getSnapshot(), frames.now()];
     frames.request(function wait() {
-      if (store.getState().autoplay !== 'waiting' || getSnapshot() !== resting) return;
+      if (store.getState().player !== 'resting' || getSnapshot() !== resting) return;
       if (frames.now() - since < READING_MS.outcome) frames.request(wait);
       else act(continueWhenIdle);
     });
@@ -175,12 +175,16 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   serveOpeningRequests();
   sendRequest();
   firstShown = store.getState().eventIndex;
-  playback.setLingering(READING_MS.milestone);
-  store.subscribe(({ autoplay, length }, before) => {
+  playback.setPolicy({
+    afterAction: 'plays',
+    playDrives: 'clock',
+    readingMs: READING_MS.milestone,
+  });
+  store.subscribe(({ player, length }, before) => {
     if (isActing) return;
     if (planned) act(() => planned && interruptOnceAllPromised(planned));
     if (length > MAX_LIVE_EVENTS) act(startOver);
-    else if (autoplay === 'waiting' && before.autoplay !== 'waiting') continueAfterReading();
+    else if (player === 'resting' && before.player !== 'resting') continueAfterReading();
   });
 
   return {

@@ -1,11 +1,9 @@
 import { useMemo } from 'react';
-import { useStore } from 'zustand';
 import { TextWithTerms } from '../../dialogs/help/TextWithTerms';
 import { isRightToLeft } from '../../lib/textDirection';
 import { ValueText } from '../../page/components/ValueText';
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { renderPhrase } from '../../paxos/phrase';
 import { formatList } from '../../paxos/ruleText';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import { describeProgressObstacle } from '../../session/narration/obstacles';
@@ -47,13 +45,14 @@ function getLengthClass({ length }: string): 'short' | 'long' | 'very-long' {
 /** With more, the latest action would be cut off. */
 const MAX_WHAT_IF_ACTIONS = 2;
 
-/** What the user changed, what now blocks progress, and the last event or the outcome. */
+/** What the user changed, what now blocks progress, and the current phase or the outcome. */
 function WhatIfCaption() {
-  const { describeActions, ending } = useSessionPart('lessonPlayer');
+  const { describeActions, describeStop, hasWhatIfEnded } = useSessionPart('lessonPlayer');
   const snapshot = useSession((state) => state.snapshot);
   const narration = useEventNarration();
   const words = useSession(({ preferences }) => preferences.words);
-  const outcome = useStore(ending, (end) => (end?.at === snapshot ? end.outcome : null));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the branch up to the current snapshot
+  const phase = useMemo(describeStop, [describeStop, snapshot, words]);
   // Servers that decide alone need no majority.
   const needsMajority = useSession(({ scenario }) => !isBeforePaxos(scenario));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `whatIfs` reads the branch up to the current snapshot
@@ -64,9 +63,9 @@ function WhatIfCaption() {
   return (
     <p className="presentation-caption presentation-what-if" aria-atomic="true">
       <strong>What if</strong> {done.length > 0 ? formatList(done) : 'the run goes differently'}?{' '}
-      {needsMajority && outcome === null && describeProgressObstacle(snapshot)}{' '}
+      {needsMajority && !hasWhatIfEnded() && describeProgressObstacle(snapshot)}{' '}
       <span className="what-if-narration">
-        <ValueText text={outcome === null ? narration : renderPhrase(outcome, words)} />
+        <ValueText text={phase ?? narration} />
       </span>
     </p>
   );

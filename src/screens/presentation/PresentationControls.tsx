@@ -29,8 +29,8 @@ interface PresentationControlsProps {
 export function PresentationControls(props: PresentationControlsProps) {
   const { presentation, options, isOwnRun, children } = props;
   const { ui } = presentation;
-  const { back, returnToLesson, toggleAutoplay, playing } = useSessionPart('lessonPlayer');
-  const isPlaying = useStore(playing);
+  const { back, returnToLesson, toggleSlideshow } = useSessionPart('lessonPlayer');
+  const isPlaying = useSession(({ player }) => player === 'slideshow');
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
   const isExercise = useAttempt() !== null;
@@ -77,7 +77,7 @@ export function PresentationControls(props: PresentationControlsProps) {
         type="button"
         className="presentation-button presentation-play"
         aria-label={isPlaying ? 'Pause' : 'Play'}
-        onClick={() => toggleAutoplay()}
+        onClick={() => toggleSlideshow()}
       >
         {isPlaying ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
       </button>

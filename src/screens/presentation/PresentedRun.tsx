@@ -1,13 +1,13 @@
 import type { CSSProperties, ReactElement } from 'react';
-import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { ActiveForm } from '../../dialogs/forms/ActiveForm';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
+import { formatPresentationTooltip } from '../../page/commands/presentationCommands';
 import { HoldUpLine } from '../../page/components/HoldUpLine';
 import { PositionSlider } from '../../page/components/PositionSlider';
 import { RichText } from '../../page/components/RichText';
 import { RunCaption } from '../../page/components/RunCaption';
-import { usePageSession, useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { ClusterPanel } from '../../panels/cluster/ClusterPanel';
 import { ClientCallForm } from '../../panels/key-value/ClientCallForm';
 import { DEFAULT_REQUEST_OPTIONS } from '../../panels/key-value/RequestOptionsMenu';
@@ -17,8 +17,6 @@ import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
 
 // The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
-
-const WAITING_REQUESTS = { ...DEFAULT_REQUEST_OPTIONS, autoplay: false };
 
 export function RunHeading(): ReactElement {
   const record = useSessionPart('record');
@@ -39,18 +37,8 @@ interface RunBodyProps {
 }
 
 export function RunBody({ showsCluster, isTall }: RunBodyProps): ReactElement {
-  const { store, playback } = usePageSession();
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const form = useSession((state) => state.form);
-  // Here, whatever the user does waits for Next.
-  useLayoutEffect(() => {
-    // Pausing would cut short a replay that is still under way.
-    if (!store.getState().work) {
-      playback.pause();
-      playback.showMilestone();
-    }
-    return store.subscribe(({ playing, autoplay }) => (playing || autoplay) && playback.pause());
-  }, [store, playback]);
   return (
     <main
       className="slide-body presented-run"
@@ -76,14 +64,25 @@ export function RunControls({
 }: {
   readonly presentation: PresentationContext;
 }): ReactElement {
+  const { undo } = useSessionPart('actions');
+  const canUndo = useSession(({ undoable }) => undoable > 0);
   const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
   const showsCluster = useStore(presentation.ui, (state) => state.isSwitched);
   return (
     <>
       <div className="presented-run-slider">
         <PositionSlider />
+        <button
+          type="button"
+          className="button button-plain"
+          title={formatPresentationTooltip('undo')}
+          aria-disabled={!canUndo}
+          onClick={() => canUndo && undo()}
+        >
+          Undo
+        </button>
       </div>
-      {hasClients && <ClientCallForm options={WAITING_REQUESTS} />}
+      {hasClients && <ClientCallForm options={DEFAULT_REQUEST_OPTIONS} />}
       <button
         type="button"
         className="presentation-button presented-run-cluster"

@@ -5,6 +5,7 @@ import {
 } from '../../page/commands/presentationCommands';
 import { usePageSession } from '../../page/hooks/useSession';
 import { isFocusedByPointer, trackFocusOrigin } from '../../ui/focusTracking';
+import { closePopup, POPUP } from '../../ui/popups';
 import { isInside, useWindowKeys } from '../../ui/useWindowKeys';
 
 /** Dialogs, menus and form fields handle all keys themselves. */
@@ -19,12 +20,8 @@ export function usePresentationKeys(presentation: PresentationContext): void {
 
   function onKeyDown(event: KeyboardEvent): void {
     handledSpace.current = false;
-    const isClicker =
-      /^Page(Up|Down)$/.test(event.key) && isInside(event.target, '.presentation-controls');
-    if (isInside(event.target, KEY_HANDLING_ELEMENTS) && !isClicker) return;
-    if (event.key === ' ' && isKeyboardFocusedButton(document.activeElement)) return;
-    if (/^Arrow(Up|Down)$/.test(event.key) && isKeyboardFocusedArrow(document.activeElement))
-      return;
+    if (isKeyOfFocusedElement(event)) return;
+    if (isInside(event.target, POPUP)) closePopup();
     if (!handlePresentationKey(session, presentation, event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -38,18 +35,30 @@ export function usePresentationKeys(presentation: PresentationContext): void {
   /** Some browsers activate a button on keyup. */
   function onKeyUp(event: KeyboardEvent): void {
     if (handledSpace.current && event.key === ' ') event.preventDefault();
+    // Once a request is sent, the clicker's next key must not be typed into its field.
+    const field = document.activeElement;
+    const isClickedField = field instanceof HTMLInputElement && isFocusedByPointer(field);
+    if (event.key === 'Enter' && isClickedField && isInside(field, '.key-value-form')) field.blur();
   }
 
   useWindowKeys(onKeyDown, { capture: true });
   useWindowKeys(onKeyUp, { type: 'keyup', capture: true });
 }
 
-/** The timeline moves between its arrows, or along a lane, with the up and down keys. */
-const isKeyboardFocusedArrow = (element: Element | null): boolean =>
-  element?.matches(':is([data-arrow], [data-lane] *):focus-visible') === true &&
-  !isFocusedByPointer(element);
+/** What the mouse has focused yields to the clicker. What the keyboard has reached keeps the keys that it needs. */
+function isKeyOfFocusedElement({ key, target }: KeyboardEvent): boolean {
+  const focused = document.activeElement;
+  const isPageKey = /^Page(Up|Down)$/.test(key);
+  if (isPageKey && isInside(target, `.presentation-controls, ${POPUP}`))
+    return isInside(target, 'dialog');
+  const isSidewaysKey = /^Arrow(Left|Right)$/.test(key);
+  if (isSidewaysKey && isInside(target, '.cell-popover')) return false;
+  const isClickedSlider = isInside(target, '.playback-position') && isFocusedByPointer(focused);
+  if (isInside(target, KEY_HANDLING_ELEMENTS)) return !isClickedSlider;
 
-/** A button reached by keyboard, other than the click actions that change the run. */
-const isKeyboardFocusedButton = (element: Element | null): boolean =>
-  element?.matches('button:focus-visible:not(.click-action)') === true &&
-  !isFocusedByPointer(element);
+  if (!focused?.matches(':focus-visible') || isFocusedByPointer(focused)) return false;
+  // Space must not set off the click actions, which change the run.
+  if (key === ' ') return focused.matches('button:not(.click-action)');
+  if (isInside(focused, '.presented-run [role="grid"]')) return key.startsWith('Arrow');
+  return /^Arrow(Up|Down)$/.test(key) && focused.matches('[data-arrow], [data-lane] *');
+}

@@ -60,6 +60,10 @@ export interface Branch {
   stepsAfter(eventIndex: number, lastRecorded?: number): Generator<BranchStep>;
   /** Whether the script has nothing more to do here. A lesson's script ends where the user acts. */
   isScriptOver(eventIndex: number, snapshot: Snapshot): boolean;
+  /** Whether the user has ended the script by acting at or before this event. */
+  hasLeftLesson(eventIndex: number): boolean;
+  /** From now on the script ends where the user acts, as a lesson's always does. */
+  treatAsLesson(): void;
   /**
    * Applies `event` at the cursor. Later events leave the branch but stay in the history.
    * @throws ImpossibleEvent
@@ -81,6 +85,8 @@ export interface BranchStep {
   readonly outcome: ClusterOutcome;
   readonly before: Snapshot;
   readonly after: Snapshot;
+  /** The user's action has ended a lesson's script before this event. */
+  readonly hasLeftLesson: boolean;
 }
 
 /** Read-only access to any branch. */
@@ -121,7 +127,7 @@ export function createBranch(run: Run): Branch {
   };
 
   const idAt = (at: number) => path[at] as SnapshotId;
-  const stopsWithAction = isLesson(run.scenario);
+  let stopsWithAction = isLesson(run.scenario);
   const hasLeftLesson = (at: number): boolean =>
     stopsWithAction && (departures[0] ?? Infinity) <= at;
   const getEventsAfter = (at: number): EventSequence =>
@@ -220,13 +226,21 @@ export function createBranch(run: Run): Branch {
     while (at < lastRecorded) {
       const id = idAt(++at);
       const [outcome, after] = [history.recordOf(id) as ClusterOutcome, history.stateAt(id)];
-      yield { eventIndex: at, event: history.eventOf(id) as ClusterEvent, outcome, before, after };
+      yield {
+        eventIndex: at,
+        event: history.eventOf(id) as ClusterEvent,
+        outcome,
+        before,
+        after,
+        hasLeftLesson: hasLeftLesson(at - 1),
+      };
       before = after;
     }
     const getNext = getEventsAfter(at);
+    const hasLeft = hasLeftLesson(at);
     for (let event = getNext(before); event; event = getNext(before)) {
       const { state: after, record: outcome } = run.step(before, event);
-      yield { eventIndex: ++at, event, outcome, before, after };
+      yield { eventIndex: ++at, event, outcome, before, after, hasLeftLesson: hasLeft };
       before = after;
     }
   }
@@ -267,6 +281,11 @@ export function createBranch(run: Run): Branch {
     upcoming,
     stepsAfter,
     isScriptOver: (at, state) => hasLeftLesson(at) || run.isFinished(state),
+    hasLeftLesson,
+    treatAsLesson() {
+      stopsWithAction = true;
+      nextEventCache = { after: null, event: null };
+    },
     forward() {
       if (!atTip()) {
         moveTo(eventIndex + 1);

@@ -2,6 +2,7 @@ import { type PhraseOrString, renderPhrase } from '../../paxos/phrase';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Run } from '../../scenario/run';
+import { type RunPath, replayRunPath, runGeneratorToEnd } from '../../scenario/sharing/replay';
 import { ImpossibleEvent } from '../../sim/events';
 import type { SnapshotId } from '../../sim/history';
 import type { Branch, BranchReader } from './branch';
@@ -33,7 +34,26 @@ export interface BranchView extends Omit<BranchEntry, 'path' | 'name' | 'by'> {
 interface UndoState {
   readonly tree: BranchTree;
   readonly eventIndex: number;
+  readonly keptAhead: KeptAhead | null;
+  /** Set if the action that followed has replaced this branch by another. */
+  readonly replaced?: EarlierRun | undefined;
 }
+
+/** The last of the actions that a what-if has made again, until the cursor has reached it. */
+interface KeptAhead {
+  readonly eventIndex: number;
+  readonly id: SnapshotId | undefined;
+}
+
+/** A branch that a what-if has replaced, in a form that can be stored. */
+export interface EarlierRun {
+  readonly path: RunPath;
+  readonly cursor: number;
+}
+
+const MAX_EARLIER_RUNS = 20;
+/** Undo replays an earlier run within one frame, so a longer one would freeze the page. */
+const MAX_EARLIER_RUN_EVENTS = 20_000;
 
 /** A snapshot of a run, independent of the current branch. */
 export interface HistoryPoint {
@@ -57,14 +77,21 @@ export function createBranchManager(branch: () => Branch) {
   let tree = createBranchTree(branch().path());
   let undoStack: UndoState[] = [];
   let redoStack: UndoState[] = [];
-  let keptAhead: { readonly eventIndex: number; readonly id: SnapshotId | undefined } | null = null;
+  let keptAhead: KeptAhead | null = null;
+  /** They come from before a reload, so Undo reaches them once its stack is empty. */
+  let storedRuns: readonly EarlierRun[] = [];
 
   function captureState(): UndoState {
-    return { tree: withCurrentPath(tree, branch().path()), eventIndex: branch().eventIndex };
+    return {
+      tree: withCurrentPath(tree, branch().path()),
+      eventIndex: branch().eventIndex,
+      keptAhead,
+    };
   }
 
   /** Keeps branch names given since then. */
-  function restoreState({ tree: wanted, eventIndex }: UndoState): void {
+  function restoreState({ tree: wanted, eventIndex, keptAhead: kept }: UndoState): void {
+    keptAhead = kept;
     tree = copyBranchNames(wanted, tree);
     branch().restore((findBranchEntry(tree, tree.current) as BranchEntry).path, eventIndex);
   }
@@ -75,7 +102,7 @@ export function createBranchManager(branch: () => Branch) {
     const add = (reuses: boolean): void => {
       const named = name ?? `what if ${before.tree.nextId}`;
       const tree = addBranchForPath(before.tree, path, named, description, reuses);
-      restoreState({ tree, eventIndex: path.length - 1 });
+      restoreState({ tree, eventIndex: path.length - 1, keptAhead });
     };
     add(true);
     // A branch that begins in the same way is reused, unless the user went on to act there.
@@ -90,6 +117,32 @@ export function createBranchManager(branch: () => Branch) {
       : eventIndex;
   }
 
+  const captureRun = (): EarlierRun => ({ path: branch().runPath(), cursor: branch().eventIndex });
+
+  /** Replays the latest stored run as a branch, and puts it on the undo stack. */
+  function loadStoredRun(): void {
+    const replaced = storedRuns.at(-1);
+    if (!replaced) return;
+    storedRuns = storedRuns.slice(0, -1);
+    const current = captureState();
+    branch().restore(branch().path().slice(0, 1), 0);
+    runGeneratorToEnd(
+      replayRunPath(branch().run, replaced.path, (_, event) => {
+        branch().apply(event);
+        return branch().snapshot;
+      }),
+    );
+    undoStack = [
+      {
+        tree: createBranchTree(branch().path()),
+        eventIndex: replaced.cursor,
+        keptAhead: null,
+        replaced,
+      },
+    ];
+    restoreState(current);
+  }
+
   const pathOf = (id: number): readonly SnapshotId[] =>
     id === tree.current ? branch().path() : (findBranchEntry(tree, id)?.path ?? []);
 
@@ -100,12 +153,13 @@ export function createBranchManager(branch: () => Branch) {
       undoStack = [];
       redoStack = [];
       keptAhead = null;
+      storedRuns = [];
     },
     /** @returns a function that brings back the branches and the undo history as they are now */
     save(): () => void {
-      const saved = { tree, undoStack, redoStack };
+      const saved = { tree, undoStack, redoStack, keptAhead, storedRuns };
       return () => {
-        ({ tree, undoStack, redoStack } = saved);
+        ({ tree, undoStack, redoStack, keptAhead, storedRuns } = saved);
       };
     },
     /**
@@ -114,9 +168,9 @@ export function createBranchManager(branch: () => Branch) {
      * @returns an error message if the action is impossible
      */
     act(whatIf: WhatIf, description: PhraseOrString, name?: PhraseOrString): LeftBehind | string {
-      const before = captureState();
       const forks = whatIf.eventIndex < branch().length;
-      let left: LeftBehind = { faults: [], requests: 0 };
+      const before = forks ? { ...captureState(), replaced: captureRun() } : captureState();
+      let left: LeftBehind = { impossible: [], later: [] };
       try {
         if (forks) left = applyWhatIf(branch(), whatIf, findLastAction());
         else if (whatIf.action) branch().apply(whatIf.action);
@@ -162,16 +216,17 @@ export function createBranchManager(branch: () => Branch) {
         return error.message;
       }
       const tree = addBranchForPath(before.tree, branch().path(), name, description);
-      restoreState({ tree, eventIndex: path.length - 1 + leadUp });
+      restoreState({ tree, eventIndex: path.length - 1 + leadUp, keptAhead: null });
       undoStack = [...undoStack, before];
       redoStack = [];
       return null;
     },
     /** Restores the branch to its state before the last action. */
     undo(): boolean {
+      if (undoStack.length === 0) loadStoredRun();
       const last = undoStack[undoStack.length - 1];
       if (!last) return false;
-      redoStack = [...redoStack, captureState()];
+      redoStack = [...redoStack, { ...captureState(), replaced: last.replaced }];
       undoStack = undoStack.slice(0, -1);
       restoreState(last);
       return true;
@@ -179,7 +234,7 @@ export function createBranchManager(branch: () => Branch) {
     redo(): boolean {
       const last = redoStack[redoStack.length - 1];
       if (!last) return false;
-      undoStack = [...undoStack, captureState()];
+      undoStack = [...undoStack, { ...captureState(), replaced: last.replaced && captureRun() }];
       redoStack = redoStack.slice(0, -1);
       restoreState(last);
       return true;
@@ -192,7 +247,15 @@ export function createBranchManager(branch: () => Branch) {
       restoreState({
         tree: { ...kept, current: id },
         eventIndex: Math.min(eventIndex, entry.path.length - 1),
+        keptAhead,
       });
+    },
+    getEarlierRuns: (): readonly EarlierRun[] =>
+      [...storedRuns, ...undoStack.flatMap(({ replaced }) => replaced ?? [])]
+        .filter(({ path }) => path.length <= MAX_EARLIER_RUN_EVENTS)
+        .slice(-MAX_EARLIER_RUNS),
+    setEarlierRuns(runs: readonly EarlierRun[]): void {
+      storedRuns = runs;
     },
     canShow: (id: number) => id !== tree.current && findBranchEntry(tree, id) !== undefined,
     rename(id: number, name: string): void {
@@ -208,7 +271,7 @@ export function createBranchManager(branch: () => Branch) {
     /** The branch-related part of the session state. */
     getState: (vocabulary: VocabularyName) => ({
       branches: toBranchViews(tree, branch().length, vocabulary),
-      undoable: undoStack.length,
+      undoable: undoStack.length + storedRuns.length,
       redoable: redoStack.length,
     }),
   };

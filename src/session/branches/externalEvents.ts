@@ -2,8 +2,11 @@ import type { QueuedCall } from '../../paxos/kv';
 import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { ClusterSettings } from '../../scenario/format';
+import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
-import { findEnvelope, isHeld } from '../../sim/world';
+import { getManualEventTime } from '../../sim/manualEventTime';
+import { findEnvelope, getNode, isHeld } from '../../sim/world';
+import type { BranchStep } from './branch';
 
 /** Whether the event comes from a script or the user rather than from the simulation itself. */
 export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boolean {
@@ -22,6 +25,40 @@ export function isExternalEvent(event: ClusterEvent, world: ClusterWorld): boole
     default:
       return true;
   }
+}
+
+/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
+export function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
+  const statusOf = (address: number) => getNode(world, address).status;
+  const [oldest] = world.wires
+    .filter(({ to }) => statusOf(to) !== 'paused')
+    .toSorted((a, b) => a.id - b.id);
+  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
+  if (oldest) {
+    const delivery = { type: 'deliver', wire: oldest.id } as const;
+    return { ...delivery, at: getManualEventTime(world, delivery) };
+  }
+  if (!timer) return null;
+  // If the clock stood still, a short periodic timer would always come before an election timeout.
+  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
+}
+
+/**
+ * Whether somebody made the event happen. With manual delivery that is true of every event, until
+ * the user leaves the lesson: from then on its messages arrive in turn.
+ */
+export function isAction({
+  event,
+  before,
+  hasLeftLesson,
+}: Pick<BranchStep, 'event' | 'before' | 'hasLeftLesson'>): boolean {
+  if (!isExternalEvent(event, before.world)) return false;
+  const deliversInTurn = hasLeftLesson && before.world.delivery === 'manual';
+  const due = deliversInTurn ? nextManualEvent(before) : null;
+  if (event.type === 'deliver' && due?.type === 'deliver') return event.wire !== due.wire;
+  if (event.type === 'fire' && due?.type === 'fire')
+    return event.node !== due.node || event.timer !== due.timer;
+  return true;
 }
 
 /**

@@ -93,7 +93,7 @@ describe.each(PROTOCOL_NAMES)('after a Put in %s', (protocol) => {
     const name = run.nameOf(run.getArrived().findLast(({ to }) => to === 101));
     for (const fate of ['received', 'dropped']) {
       run.clickArrow(run.find(name, fate));
-      expect(run.state().autoplay).toBe('playing');
+      expect(run.state().player).toBe('autoplaying');
       run.rest();
       digests.push(run.digest());
     }
@@ -154,18 +154,19 @@ test('after a step, a click waits, and the faults that are still ahead are kept'
   run.rest();
   run.session.playback.pause();
   run.clickArrow(run.find('accept 1 3'));
-  expect(run.state()).toMatchObject({ playing: false, autoplay: null });
+  expect(run.state()).toMatchObject({ playing: false, player: 'paused' });
   run.clickArrow(run.find('prepare 1 3'));
   run.rest();
   expect(run.getFaults()).toEqual(['drop', 'drop', 'drop']);
 });
 
-test('a fault that the user has gone back before is not kept', () => {
+test('a fault that the user has gone back before is reported as left behind', () => {
   const run = finishPut({});
   run.clickArrow(run.find('reply 1 101'));
   run.rest();
   run.session.playback.seek(2);
   run.act({ type: 'crash', node: 3 });
+  expect(run.state().toast.text).toContain('The later action stays on the old branch.');
   run.rest();
   expect(run.getFaults()).toEqual(['crash']);
 });
@@ -186,7 +187,7 @@ test('an action that changes nothing is not recorded', () => {
   expect(run.state()).toMatchObject({ undoable, snapshot });
 });
 
-test('in the sandbox, a lesson’s faults stop once the user has acted, and its proposals do not', async () => {
+test('in the sandbox, a lesson’s script stops once the user has acted, apart from its first proposal', async () => {
   const script = [
     { say: 'A' },
     { start: { peer: 'S1', seq: 0, value: 'x' } },
@@ -214,6 +215,98 @@ test('in the sandbox, a lesson’s faults stop once the user has acted, and its 
     expect(digestSnapshot(state().snapshot)).toBe(digest);
     return session.record.externalEvents().map(({ type, node }) => `${type} ${node}`);
   };
-  expect(await getActions('beats')).toEqual(['crash 5', 'call 1', 'call 1']);
+  expect(await getActions('beats')).toEqual(['crash 5', 'call 1']);
   expect(await getActions('events')).toContain('crash 2');
+});
+
+describe('a click on the past makes again', () => {
+  /** Goes back to where a message is in flight, and returns its id. */
+  function goToSend(run, name) {
+    const { id, sentEventIndex } = run.find(name);
+    run.session.playback.seek(sentEventIndex);
+    return id;
+  }
+
+  test.each([
+    [
+      'a drop that is still ahead, after Undo and Redo',
+      ['drop', 'drop'],
+      (run) => {
+        run.clickArrow(run.find('reply 1 101'));
+        run.goByPhase();
+        run.clickArrow(run.find('accept 1 3'));
+        run.session.actions.undo();
+        run.session.actions.redo();
+      },
+    ],
+    [
+      'a crash that followed a queued request',
+      ['crash'],
+      (run) => {
+        goToSend(run, 'accept 1 3');
+        run.call(0, 'put', 'y');
+        run.act({ type: 'crash', node: 3 });
+      },
+    ],
+    [
+      'a timer that was fired early',
+      ['fire'],
+      (run) => {
+        goToSend(run, 'promise 3 1');
+        run.act({ type: 'fire', node: 1, timer: 'retry 0' });
+      },
+    ],
+    [
+      'an early delivery',
+      ['deliver'],
+      (run) => run.act({ type: 'deliver', wire: goToSend(run, 'accept 1 3') }),
+    ],
+    [
+      'the drop of a held message',
+      ['hold', 'drop'],
+      (run) => {
+        const wire = goToSend(run, 'accept 1 3');
+        run.act({ type: 'hold', wire });
+        run.act({ type: 'drop', wire });
+      },
+    ],
+  ])('%s', (_, kept, prepare) => {
+    const run = finishPut({});
+    prepare(run);
+    run.clickArrow(run.find('prepare 1 3'));
+    const { deviations } = run.session.record.getCurrentRun().path;
+    expect(deviations.map(({ happening }) => happening.type)).toEqual(['call', 'drop', ...kept]);
+  });
+
+  test('the drop of a resent message, and not that of the first one', () => {
+    const run = finishPut({});
+    const getDecisions = () =>
+      run.state().trace.messages.filter((one) => run.nameOf(one) === 'decided 1 3');
+    for (const pick of [
+      () => run.find('ack 3 1'),
+      () => getDecisions()[1],
+      () => run.find('prepare 1 2'),
+    ]) {
+      run.clickArrow(pick());
+      run.rest();
+    }
+    expect(getDecisions().map(({ fate }) => fate)).toEqual(['received', 'dropped', 'received']);
+  });
+
+  test('a crash, after the same events of its instant', () => {
+    const run = finishPut({});
+    run.clickLane(2, run.find('accept 1 2').endEventIndex);
+    run.rest();
+    run.clickArrow(run.find('prepare 1 3'));
+    run.rest();
+    expect(run.getFaults()).toEqual(['drop', 'crash']);
+    expect(run.find('accept 1 2')).toBeDefined();
+  });
+});
+
+test('a message that the script has dropped cannot be let through', async () => {
+  const { session, state } = await openTestPage('view=sandbox&scenario=tour');
+  session.playback.goToEnd();
+  const dropped = state().trace.messages.find(({ fate }) => fate === 'dropped');
+  expect(SANDBOX_CLICKS.atPastMessage(session.record, dropped)).toBeNull();
 });

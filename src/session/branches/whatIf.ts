@@ -2,14 +2,22 @@ import { describeMessage } from '../../cluster/presenters';
 import { formatBallot } from '../../paxos/ballot';
 import type { ClusterCall, ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
 import type { UntimedEvent } from '../../sim/events';
 import { ImpossibleEvent } from '../../sim/events';
 import { getManualEventTime } from '../../sim/manualEventTime';
+import { isHeld } from '../../sim/world';
 import type { Action } from '../explanation/recentEvents';
 import type { RunTrace, TracedMessage } from '../indexes/runTrace';
 import { getPendingLessonCalls } from '../lesson/lessonCalls';
-import { findLastChange, hasBusyClient, hasMessageInFlight } from '../playback/visibleChanges';
-import type { Branch } from './branch';
+import {
+  findLastChange,
+  getStep,
+  hasBusyClient,
+  hasMessageInFlight,
+} from '../playback/visibleChanges';
+import type { Branch, BranchStep } from './branch';
+import { isAction } from './externalEvents';
 
 /** What the user does differently, and where. */
 export interface WhatIf {
@@ -21,16 +29,19 @@ export interface WhatIf {
 
 /** What a what-if could not keep of the user's later actions. */
 export interface LeftBehind {
-  /** The faults and repairs that no longer occur, such as a drop of a message that is never sent. */
-  readonly faults: readonly Action[];
-  readonly requests: number;
+  /** The actions that have no place in the new run, such as a drop of a message that is never sent. */
+  readonly impossible: readonly Action[];
+  /** Those that were not tried, because they came after the cursor or belong to a later request. */
+  readonly later: readonly Action[];
 }
 
 /** One of the user's actions, and how to find its place in the new run. */
 interface KeptAction extends Action {
   /** For an action on a message: how many messages like it came first. */
   readonly rank: number;
-  /** For any other: the keys of the events that preceded it at the same instant. */
+  /** It met a message on its way, so it is made just before that arrives. Other actions keep their time. */
+  readonly interceptsMessage: boolean;
+  /** The keys of the events that preceded it at the same instant. */
   readonly preceding: readonly string[];
 }
 
@@ -55,7 +66,7 @@ export function createWhatIf(
 /**
  * Replaces the branch's events after `eventIndex`. The user's other actions in the same request are
  * made again, and the branch ends with the last of them.
- * @param lastEvent later actions are ignored
+ * @param lastEvent later actions are left behind
  * @throws ImpossibleEvent
  */
 export function applyWhatIf(
@@ -66,43 +77,80 @@ export function applyWhatIf(
   branch.seek(eventIndex);
   const { wires, held, sent } = branch.snapshot.world;
   const firstId = Math.min(sent + 1, ...[...wires, ...held].map(({ id }) => id));
-  const { kept, requests } = collectActions(branch, { eventIndex, action }, lastEvent, firstId);
+  // An action that is taken back is neither kept nor left behind.
+  const others = listUserActions(branch, action ? eventIndex : eventIndex + 1);
+  const later = selectLaterActions(branch, others, eventIndex, lastEvent);
+  const kept = others
+    .filter((one) => !later.includes(one))
+    .map((one) => locateAction(branch, one, eventIndex, firstId));
   branch.restore(branch.path().slice(0, eventIndex + 1), eventIndex);
   if (action) branch.apply(action);
-  const faults = replayActions(branch, kept, firstId);
+  const impossible = replayActions(branch, kept, firstId);
   if (branch.length === eventIndex) branch.forward();
-  return { faults, requests };
+  return { impossible, later };
 }
 
-function collectActions(
-  branch: Branch,
-  { eventIndex: fork, action }: WhatIf,
-  lastEvent: number,
-  firstId: number,
-): { readonly kept: readonly KeptAction[]; readonly requests: number } {
-  const { trace, eventAt, run } = branch;
-  const later = branch.departures.filter((at) => at > fork + (action ? 0 : 1) && at <= lastEvent);
-  // A lesson makes its own calls again.
-  const scripted =
-    later.length > 0 && run.scenario.script.length > 0
-      ? getPendingLessonCalls(branch, lastEvent).madeAt
-      : [];
-  const calls = later.filter((at) => eventAt(at)?.type === 'call' && !scripted.includes(at));
-  const nextRequest = calls.find((at) => !belongsToRequest(branch, at, fork)) ?? Infinity;
-  const kept = later.flatMap((eventIndex): KeptAction | [] => {
-    const event = eventAt(eventIndex) as ClusterEvent;
-    if (eventIndex >= nextRequest || scripted.includes(eventIndex) || isScheduled(event)) return [];
-    const message = 'wire' in event ? trace.messages[event.wire - 1] : undefined;
-    const preceding: string[] = [];
-    for (let at = eventIndex - 1; at > fork && eventAt(at)?.at === event.at; at--)
-      preceding.push(getEventKey(trace, eventAt(at) as ClusterEvent));
-    const rank = message ? getRank(trace, message, firstId) : 0;
-    return { eventIndex, event, message, rank, preceding };
+/** The user's actions after an event. What a lesson does by itself after they have left it is not among them. */
+export function listUserActions(branch: Branch, after: number): readonly Action[] {
+  const { departures, length, trace } = branch;
+  const lessonCalls = branch.hasLeftLesson(length)
+    ? getPendingLessonCalls(branch, length).madeAt
+    : [];
+  return departures.flatMap((eventIndex): Action | [] => {
+    if (eventIndex <= after || lessonCalls.includes(eventIndex)) return [];
+    const step = getStep(branch, eventIndex) as BranchStep;
+    if (!isAction(step)) return [];
+    const { event } = step;
+    return {
+      eventIndex,
+      event,
+      message: 'wire' in event ? trace.messages[event.wire - 1] : undefined,
+    };
   });
-  return { kept, requests: calls.filter((at) => at >= nextRequest).length };
 }
 
-const isScheduled = ({ type }: ClusterEvent): boolean => ['deliver', 'fire', 'wait'].includes(type);
+/** The later requests with the faults that they met, and everything after `lastEvent`. */
+function selectLaterActions(
+  branch: Branch,
+  actions: readonly Action[],
+  fork: number,
+  lastEvent: number,
+): readonly Action[] {
+  let firstLaterEvent = lastEvent + 1;
+  return actions.filter(({ event, eventIndex }) => {
+    if (eventIndex >= firstLaterEvent) return true;
+    if (event.type !== 'call' || belongsToRequest(branch, eventIndex, fork)) return false;
+    firstLaterEvent = Math.min(firstLaterEvent, findRequestStart(branch, eventIndex, event.node));
+    return true;
+  });
+}
+
+/** A busy client only queues a call. Until it has its answer, faults still concern the request before. */
+function findRequestStart(branch: Branch, callIndex: number, caller: Address): number {
+  const getOpenRequest = (eventIndex: number): number | undefined =>
+    branch.snapshotAt(eventIndex)?.world.clerks.find(({ address }) => address === caller)?.state
+      ?.context.operation?.id;
+  const open = getOpenRequest(callIndex - 1);
+  let start = callIndex;
+  while (open !== undefined && getOpenRequest(start) === open) start++;
+  return start;
+}
+
+function locateAction(
+  { trace, eventAt, snapshotAt }: Branch,
+  action: Action,
+  fork: number,
+  firstId: number,
+): KeptAction {
+  const { eventIndex, event, message } = action;
+  const preceding: string[] = [];
+  for (let at = eventIndex - 1; at > fork && eventAt(at)?.at === event.at; at--)
+    preceding.push(getEventKey(trace, eventAt(at) as ClusterEvent));
+  if (!message) return { ...action, preceding, rank: 0, interceptsMessage: false };
+  const wasHeld = isHeld((snapshotAt(eventIndex - 1) as Snapshot).world, message.id);
+  const interceptsMessage = !wasHeld && event.type !== 'deliver';
+  return { ...action, preceding, rank: getRank(trace, message, firstId), interceptsMessage };
+}
 
 /** Whether a call races with the request that is open, or is the first thing to happen after the fork. */
 function belongsToRequest(branch: Branch, callIndex: number, fork: number): boolean {
@@ -153,10 +201,10 @@ function replayActions(
   return [...impossible, ...pending];
 }
 
-/** An action on a message is due just before that arrives, and any other at its own time. */
+/** The action as an event of the new run; null if it is not due before `next`. */
 function getDueEvent(
   { trace, snapshot: { world } }: Branch,
-  { event, message, rank, preceding }: KeptAction,
+  { event, message, rank, preceding, interceptsMessage }: KeptAction,
   next: ClusterEvent | null,
   firstId: number,
 ): ClusterEvent | null {
@@ -168,7 +216,7 @@ function getDueEvent(
       getRank(trace, other, firstId) === rank
     );
   };
-  if ('wire' in event && event.type !== 'release')
+  if ('wire' in event && interceptsMessage)
     return next?.type === 'deliver' && isSame(next.wire)
       ? { ...event, wire: next.wire, at: world.now }
       : null;
@@ -178,8 +226,9 @@ function getDueEvent(
   if (isEarly) return null;
   const at = Math.max(event.at, world.now);
   if (!('wire' in event)) return { ...event, at };
-  const held = world.held.find(({ id }) => isSame(id));
-  return held ? { ...event, wire: held.id, at } : null;
+  const candidates = event.type === 'deliver' ? [...world.held, ...world.wires] : world.held;
+  const target = candidates.find(({ id }) => isSame(id));
+  return target ? { ...event, wire: target.id, at } : null;
 }
 
 /** The same in every run in which the message occurs, unlike its id. */

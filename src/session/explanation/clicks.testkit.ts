@@ -6,7 +6,7 @@ import { layoutSharedRows, WIDE_TIMELINE_WIDTH } from '../../ui/diagrams/rowScal
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getProtocolLabels } from '../narration/protocolLabels';
-import { findNextStop } from '../playback/stops';
+import { findStopToPlay } from '../playback/rest';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
@@ -77,7 +77,7 @@ export function openRun(options) {
     /** Presses Next phase until nothing more happens but garbage collection. Returns each stop. */
     goByPhase(count = 100) {
       const stops = [];
-      while (stops.length < count && findNextStop({ ...session.record, ...state() }, true)) {
+      while (stops.length < count && findStopToPlay({ ...session.record, ...state() })) {
         session.playback.nextPhase();
         const { eventIndex, captionTopic } = state();
         stops.push({ eventIndex, topic: captionTopic, caption: sandbox.caption() });

@@ -15,7 +15,7 @@ import type { SnapshotId } from '../../sim/history';
 import { getManualEventTime } from '../../sim/manualEventTime';
 import type { Branch } from '../branches/branch';
 import type { SessionCore } from '../sessionCore';
-import { createWhatIfController } from './whatIf';
+import { isExerciseMove } from './exerciseMoves';
 
 /** The part of an exercise's state that does not follow from the run. */
 export interface ExerciseUiState {
@@ -64,7 +64,6 @@ interface OpenExercise {
 
 export function createExercisePlayer(core: SessionCore): ExercisePlayer {
   const { store, branch } = core;
-  const { isVisibleAt } = createWhatIfController(core);
   const ui = createStore(() => INITIAL_UI);
   const listeners: (() => void)[] = [];
   const opened = new WeakMap<Branch, OpenExercise>();
@@ -130,7 +129,7 @@ export function createExercisePlayer(core: SessionCore): ExercisePlayer {
     const { eventIndex, eventAt, snapshotAt, run } = branch();
     const before = snapshotAt(eventIndex - 1) as Snapshot;
     const verb = getActionVerb(run, before, eventAt(eventIndex) as ClusterEvent);
-    return verb !== null || isVisibleAt(eventIndex);
+    return verb !== null || isExerciseMove(branch(), eventIndex);
   }
 
   /** Applies events up to the first stop or the goal. If there is neither, nothing changes. */

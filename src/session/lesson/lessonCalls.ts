@@ -1,20 +1,22 @@
-import { getSlotStatus, isLeading } from '../../cluster/serverQueries';
+import { isLeading } from '../../cluster/serverQueries';
 import { isJsonEqual, type Json } from '../../lib/json';
-import { type ClusterEvent, type ClusterWorld, getServerState } from '../../protocol-api/world';
+import type { ClusterEvent, ClusterWorld } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { ScriptVerb, Step, StepOf } from '../../scenario/format';
+import type { Scenario } from '../../scenario/format/types';
 import type { Snapshot } from '../../scenario/run';
 import { getStepAction } from '../../scenario/stepEvents';
 import { formatAddress } from '../../sim/address';
-import { getManualEventTime } from '../../sim/manualEventTime';
 import { getNode } from '../../sim/world';
 import type { Branch } from '../branches/branch';
+import { nextManualEvent } from '../branches/externalEvents';
 import { isHeartbeat } from '../narration/messageTitles';
 import { describeProgressObstacle } from '../narration/obstacles';
 import { getServerRoles } from '../queries/serverRoles';
 
-/** The steps of a lesson that still happen in a what-if. Its faults, repairs and message deliveries do not. */
-const CALL_ACTIONS = ['start', 'done', 'propose', 'reconfigure', 'call', 'workload'] as const;
+/** The steps of a lesson that can still happen in a what-if. Its faults, repairs and message deliveries do not. */
+const CALL_ACTIONS = ['start', 'propose', 'reconfigure', 'call', 'workload'] as const;
 type CallStep = Extract<Step, { verb: (typeof CALL_ACTIONS)[number] }>;
 type CallEvent = Extract<ClusterEvent, { type: 'call' }>;
 
@@ -30,7 +32,7 @@ interface PendingCall {
 }
 
 /** Which of a lesson's proposals and client calls a what-if has made so far. */
-export interface LessonCalls {
+interface LessonCalls {
   readonly pending: readonly PendingCall[];
   /** The depths at which the others were made, in ascending order. */
   readonly madeAt: readonly number[];
@@ -48,9 +50,7 @@ export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIn
   const { cue } = branch.snapshotAt(firstUserAction - 1) as Snapshot;
   // A script that waits for an answer has already made the call under its cue.
   const first = cue.awaited === null ? cue.step : cue.step + 1;
-  const pending = branch.run.scenario.script.flatMap((step, index) =>
-    index >= first && isCallStep(step) ? [{ step, index }] : [],
-  );
+  const pending = selectCalls(branch.run.scenario, first);
   const madeAt: number[] = [];
   let lastIndex = first - 1;
   for (
@@ -70,10 +70,22 @@ export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIn
   return { pending, madeAt, lastIndex, lastEventIndex: madeAt.at(-1) ?? firstUserAction };
 }
 
+/**
+ * A what-if is about the requests that are under way, so the script's later ones are left out. If
+ * there has been none yet, the first is still made. Servers that decide alone take no time for a
+ * request, so their lessons make them all.
+ * @param first the first step of the script that has not been played
+ */
+function selectCalls(scenario: Scenario, first: number): PendingCall[] {
+  const calls = scenario.script.flatMap((step, index) => (isCallStep(step) ? { step, index } : []));
+  const wanted = isBeforePaxos(scenario) ? calls : calls.slice(0, 1);
+  return wanted.filter(({ index }) => index >= first);
+}
+
 /** Given each snapshot of a run in turn, returns the event that follows it. */
 export type EventSequence = (snapshot: Snapshot) => ClusterEvent | null;
 
-/** How a what-if goes on after an event. Of the script, only proposals and client calls still happen. */
+/** How a what-if goes on after an event. Of the script, only the calls of `selectCalls` still happen. */
 export function continueWithoutScript(branch: Branch, from: number): EventSequence {
   let calls = getPendingLessonCalls(branch, from);
   let eventIndex = from;
@@ -81,7 +93,7 @@ export function continueWithoutScript(branch: Branch, from: number): EventSequen
     const natural = branch.run.nextUnscripted(snapshot) ?? nextManualEvent(snapshot);
     const due = calls.pending.flatMap((call) => {
       const event = callEventOf(call.step, snapshot);
-      return event && isReadyFor(event, snapshot.world) ? { call, event } : [];
+      return event ? { call, event } : [];
     })[0];
     // Calls that the lesson makes back to back stay together. The others wait for the cluster to settle.
     const isDue =
@@ -96,22 +108,6 @@ export function continueWithoutScript(branch: Branch, from: number): EventSequen
     calls = { ...calls, pending, lastIndex: due.call.index, lastEventIndex: eventIndex };
     return due.event;
   };
-}
-
-/** With manual delivery: delivers the oldest message or, if there is none, fires the next timer. */
-export function nextManualEvent({ world }: Snapshot): ClusterEvent | null {
-  const statusOf = (address: number) => getNode(world, address).status;
-  const [oldest] = world.wires
-    .filter(({ to }) => statusOf(to) !== 'paused')
-    .toSorted((a, b) => a.id - b.id);
-  const timer = world.timers.find(({ node }) => statusOf(node) === 'up');
-  if (oldest) {
-    const delivery = { type: 'deliver', wire: oldest.id } as const;
-    return { ...delivery, at: getManualEventTime(world, delivery) };
-  }
-  if (!timer) return null;
-  // If the clock stood still, a short periodic timer would always come before an election timeout.
-  return { type: 'fire', node: timer.node, timer: timer.name, at: Math.max(world.now, timer.at) };
 }
 
 const isCallStep = (step: Step): step is CallStep =>
@@ -139,13 +135,6 @@ function commandEventOf({ arg }: StepOf<'propose'>, snapshot: Snapshot): CallEve
   if (!taker) return null;
   const request = { type: 'propose', value: arg.value } as const;
   return { at: world.now, type: 'call', node: taker.address, request };
-}
-
-/** A client makes one call at a time, and an application calls Done only for an instance that it has seen decided. */
-function isReadyFor({ node, request }: CallEvent, world: ClusterWorld): boolean {
-  if (request.type !== 'done') return !isWaiting(world.clerks.find((one) => one.address === node));
-  const state = getServerState(world, node);
-  return state !== null && getSlotStatus(state, request.seq).fate !== 'pending';
 }
 
 const isWaiting = (clerk: ClusterWorld['clerks'][number] | undefined): boolean =>

@@ -11,7 +11,7 @@ export interface LessonSituation {
   readonly questionBehind: QuizQuestion | undefined;
   /** The user's own run is stepped through by phase, and has no lesson to return to. */
   readonly isOwnRun: boolean;
-  /** Next has already found that nothing more happens in this what-if. */
+  /** The what-if shows its outcome. */
   readonly hasWhatIfEnded: boolean;
   readonly playlist: PlaylistSituation | null;
   /** `ahead`: the script continues after its last slide, up to the start of the exercise. */

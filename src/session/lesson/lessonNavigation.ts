@@ -1,8 +1,8 @@
 import type { Snapshot } from '../../scenario/run';
-import { playToEnd, playUntilReached } from '../playback/playback';
+import { playToEnd, playUntilReached } from '../playback/moves';
 import type { SessionCore } from '../sessionCore';
 import type { QuizQuestion } from './questions';
-import { findPreviousSlide, isLesson, type RequestedStop, type SteppingMode } from './slides';
+import { findPreviousSlide, type RequestedStop, type SteppingMode } from './slides';
 
 /** Moves the cursor between slides. */
 export interface LessonNavigation {
@@ -45,8 +45,9 @@ export function createLessonNavigation(core: SessionCore): LessonNavigation {
     stop: RequestedStop,
     onShown?: () => void,
   ): void {
+    if (!core.beginMove()) return;
     const isReached = () => nth < branch()[list].length;
-    if (!isReached() && isLesson(branch().run.scenario)) returnToScript(core);
+    if (!isReached() && branch().hasLeftLesson(branch().length)) returnToScript(core);
     playUntilReached(core, {
       label: 'Going to the next slide',
       isReached,

@@ -4,7 +4,7 @@ import { openTestPage } from '../../app/createPageSession.testkit';
 async function openLesson(isCalm = false, scenario = 'introduction') {
   let waiting: ((now: number) => void)[] = [];
   let now = 0;
-  const page = await openTestPage(`scenario=${scenario}`, {
+  const page = await openTestPage(`view=stage&scenario=${scenario}`, {
     prefersReducedMotion: () => isCalm,
     frames: { request: (callback) => void waiting.push(callback), now: () => 0 },
   });
@@ -85,10 +85,10 @@ test('in a long step, what a message changes still waits for it to arrive', asyn
 
 test('autoplay stays on each slide long enough to read it, and stops at the last', async () => {
   const { telling, frames, state, at } = await openLesson();
-  telling.toggleAutoplay();
+  telling.toggleSlideshow();
   frames(30);
   expect(at()).toEqual([0, 1]);
-  for (let i = 0; i < 100 && telling.playing.getState(); i++) frames(50);
-  expect(telling.playing.getState()).toBe(false);
+  for (let i = 0; i < 100 && state().player === 'slideshow'; i++) frames(50);
+  expect(state().player).toBe('paused');
   expect(state().lesson.slide).toBe(state().lesson.slides - 1);
 });

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '../../scenario/format';
-import { type PlaybackControls, playToEnd } from '../playback/playback';
+import { playToEnd } from '../playback/moves';
+import type { PlaybackControls } from '../playback/playback';
 import {
   createPlaylistCursor,
   getPlaylistSituation,
@@ -9,7 +10,6 @@ import {
 import { countFigureSteps } from '../playlist/playlistSlides';
 import type { SessionCore } from '../sessionCore';
 import type { ExercisePlayer } from './exercisePlayer';
-import { createAutoplay } from './lessonAutoplay';
 import {
   getLessonMove,
   isLessonOver,
@@ -21,12 +21,13 @@ import type { LessonNavigation } from './lessonNavigation';
 import { findQuestionAhead, findQuestionBehind, getExerciseSituation } from './lessonSituation';
 import type { QuizAnswer, QuizAnswers, QuizQuestion } from './questions';
 import { isOwnRun } from './slides';
+import { createSlideshow } from './slideshow';
 import { createTransitionPlayer, type TransitionPlayer } from './slideTransition';
 import { createWhatIfController, type WhatIfController } from './whatIf';
 
 /** Presents a lesson or playlist by carrying out the moves that `getLessonMove` decides. */
 export interface LessonPlayer
-  extends Pick<WhatIfController, 'perform' | 'describeActions' | 'ending'>,
+  extends Pick<WhatIfController, 'perform' | 'describeActions' | 'describeStop'>,
     Pick<PlaylistCursor, 'playlist' | 'followDecks' | 'showFigureStep'>,
     Pick<TransitionPlayer, 'transition'> {
   next(): void;
@@ -39,10 +40,14 @@ export interface LessonPlayer
   goToSlide(slide: number): void;
   /** True after the last slide, its questions and its exercise. */
   isOver(): boolean;
-  /** Autoplay stays on each slide long enough to read it. */
-  toggleAutoplay(): void;
-  /** Whether autoplay is on. */
-  readonly playing: StoreApi<boolean>;
+  /** Whether a what-if shows its outcome, so that Next returns to the slide. */
+  hasWhatIfEnded(): boolean;
+  /** The slideshow stays on each slide long enough to read it. */
+  toggleSlideshow(): void;
+  /** Whether the run is the user's own, which has phases instead of slides. */
+  isOwnRun(): boolean;
+  /** Takes a single step in a what-if or in the user's own run. Elsewhere it is Next or Back. */
+  step(direction: 1 | -1): void;
   /** The selection can be changed until the lesson moves on. */
   selectAnswer(option: number): void;
   readonly answers: StoreApi<QuizAnswers>;
@@ -59,7 +64,7 @@ export interface HostDeck {
 interface LessonPlayerOptions {
   readonly lesson: LessonNavigation;
   readonly exercise: ExercisePlayer;
-  readonly playback: Pick<PlaybackControls, 'nextPhase' | 'previousPhase' | 'goToStart' | 'finish'>;
+  readonly playback: PlaybackControls;
   open(scenario: Scenario, id: string | null): void;
   prefersReducedMotion(): boolean;
 }
@@ -73,8 +78,14 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   const { playlist, ...cursor } = createPlaylistCursor(store, options.open, goToRunSlide);
   const isOver = (): boolean => isLessonOver(getSituation());
   const next = (): void => run('next');
-  const autoplay = createAutoplay(core, { transition, isOver, next });
+  const startSlideshow = createSlideshow(core, { transition, isOver, next });
   let hostDeck: HostDeck | null = null;
+
+  const showsOwnRun = (): boolean =>
+    !hostDeck && !playlist.getState() && isOwnRun(store.getState().scenario);
+  const isInWhatIf = (): boolean =>
+    store.getState().lesson.leftAtSlide !== null && !showsOwnRun() && !exercise.getAttempt();
+  const hasWhatIfEnded = (): boolean => isInWhatIf() && whatIf.hasEnded();
 
   function getSituation(): LessonSituation {
     const state = store.getState();
@@ -83,8 +94,8 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       lesson: state.lesson,
       questionAhead: findQuestionAhead(state, core.branch(), answers.getState()),
       questionBehind: findQuestionBehind(state),
-      isOwnRun: !hostDeck && !playlist.getState() && isOwnRun(state.scenario),
-      hasWhatIfEnded: whatIf.hasEnded(),
+      isOwnRun: showsOwnRun(),
+      hasWhatIfEnded: hasWhatIfEnded(),
       playlist: getPlaylistSituation(playlist.getState(), state),
       exercise: getExerciseSituation(state, playlist.getState(), exercise),
       hostDeck: hostDeck && { hasSlides: hostDeck.hasSlides() },
@@ -92,6 +103,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   }
 
   function run(command: LessonCommand): void {
+    if (store.getState().player === 'loading') return;
     const move = getLessonMove(getSituation(), command);
     const { question } = store.getState().lesson;
     if (question && command === 'next' && 'stop' in move)
@@ -121,13 +133,14 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       case 'showFigureStep':
         return cursor.showFigureStep(move.step);
       case 'stepWhatIf':
-        return whatIf.stepForward()
-          ? motion.start(core.branch().eventIndex - 1, origin)
-          : autoplay.stop();
+        whatIf.nextPhase();
+        // The outcome stays until the lecturer goes on.
+        if (whatIf.hasEnded()) core.pause();
+        return motion.start(eventIndex, origin);
       case 'stepWhatIfBack':
-        return whatIf.stepBack() || whatIf.returnToLesson();
+        return whatIf.previousPhase();
       case 'stepOwnRun':
-        return nextPhase() || autoplay.stop();
+        return nextPhase();
       case 'stepOwnRunBack':
         return options.playback.previousPhase();
       case 'returnToLesson':
@@ -183,25 +196,35 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     playlist,
     followDecks: cursor.followDecks,
     showFigureStep: cursor.showFigureStep,
-    playing: autoplay.playing,
+    isOwnRun: showsOwnRun,
+    step(direction) {
+      if (isInWhatIf()) whatIf.step(direction);
+      else if (!showsOwnRun()) run(direction === 1 ? 'next' : 'back');
+      else if (direction === 1) options.playback.stepToChange();
+      else options.playback.stepBackToChange();
+    },
     answers,
     isOver,
+    hasWhatIfEnded,
     next,
     nextPhase,
     back: () => run('back'),
     returnToLesson: () => run('escape'),
     goToSlide(slide) {
+      const followsScript =
+        store.getState().lesson.slides > 0 && core.branch().departures.length === 0;
       if (playlist.getState()) cursor.goTo(slide);
-      else if (store.getState().lesson.slides > 0 || !getSituation().isOwnRun) goToRunSlide(slide);
-      // A run without slides has only its two ends.
+      else if (followsScript || !showsOwnRun()) goToRunSlide(slide);
+      // The user's own run has only its two ends.
       else if (slide === 0) options.playback.goToStart();
       else options.playback.finish();
     },
-    toggleAutoplay() {
+    toggleSlideshow() {
+      if (store.getState().player === 'slideshow') return core.pause();
       const attempt = getSituation().exercise;
-      // Autoplay would otherwise continue the attempt.
+      // The slideshow would otherwise continue the attempt.
       if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();
-      autoplay.toggle();
+      startSlideshow();
     },
     selectAnswer(option) {
       const { question } = store.getState().lesson;
@@ -210,11 +233,8 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     joinHostDeck(deck) {
       hostDeck = deck;
     },
-    perform(...action) {
-      autoplay.stop();
-      return whatIf.perform(...action);
-    },
+    perform: whatIf.perform,
     describeActions: whatIf.describeActions,
-    ending: whatIf.ending,
+    describeStop: whatIf.describeStop,
   };
 }

@@ -1,55 +1,41 @@
-import { createStore, type StoreApi } from 'zustand/vanilla';
-import { getMessageSlots, isPaxosMessage } from '../../cluster/messages';
-import {
-  getFirstRetainedSlot,
-  getLastDecidedSlot,
-  getServerDataAt,
-  getSlotState,
-} from '../../cluster/serverQueries';
-import { type PhraseOrString, renderPhrase } from '../../paxos/phrase';
-import type { ClusterEvent, ClusterOutcome, ServerData } from '../../protocol-api/world';
+import { renderPhrase } from '../../paxos/phrase';
 import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
 import type { Run, Snapshot } from '../../scenario/run';
-import { findEnvelope, getNode } from '../../sim/world';
-import { createWhatIf } from '../branches/whatIf';
+import type { SnapshotId } from '../../sim/snapshotTree';
+import { createWhatIf, listUserActions } from '../branches/whatIf';
+import type { Action } from '../explanation/recentEvents';
 import { describeLeftBehind } from '../narration/describeActions';
-import { describeChosenDelivery, describeWhatIfEvent } from '../narration/describeWhatIf';
-import { isHeartbeat } from '../narration/messageTitles';
-import { describeDecisions, describeOutcome } from '../narration/progress';
-import { isRoutineHeartbeat } from '../queries/heartbeats';
+import { describeMilestone } from '../narration/describeMilestone';
+import { describeWhatIfEvent } from '../narration/describeWhatIf';
+import { describeWhatIfEnd } from '../narration/describeWhatIfEnd';
+import { hasPart } from '../playback/milestones';
+import { advanceTo, goToStop } from '../playback/moves';
+import type { Stop } from '../playback/stops';
+import { findLastChange, findNextChange } from '../playback/visibleChanges';
 import type { PerformAction } from '../sandbox/userActions';
 import type { SessionCore } from '../sessionCore';
-import { continueWithoutScript, getPendingLessonCalls, nextManualEvent } from './lessonCalls';
 import { returnToScript } from './lessonNavigation';
 import { findFirstUserAction, type LessonStop } from './slides';
+import { listWhatIfStops } from './whatIfStops';
 
 /** Leaves a lesson to explore an alternative, and returns to it. */
 export interface WhatIfController {
   /** The first action leaves the lesson's branch intact, even at its tip. */
   readonly perform: PerformAction;
-  /** The last point at which `stepForward` found that nothing more happens, and what came of the run. */
-  readonly ending: StoreApi<{ readonly at: Snapshot; readonly outcome: PhraseOrString } | null>;
-  /** Whether `stepForward` has found that nothing more happens after the cursor. */
+  /** Whether the cursor is at or after the what-if's last stop. */
   hasEnded(): boolean;
-  /**
-   * Advances to the next visible event. Of the script, only proposals and client calls still happen. When nothing new
-   * happens, sets `ending` and returns false.
-   */
-  stepForward(): boolean;
-  /**
-   * Goes to the previous visible event or user action. Returns false at the start of the what-if.
-   */
-  stepBack(): boolean;
+  nextPhase(): void;
+  /** From the user's first action, this returns to the lesson. */
+  previousPhase(): void;
+  /** Goes to the next or the previous change. */
+  step(direction: 1 | -1): void;
   /** Returns to the slide or question at which the lesson was left. */
   returnToLesson(): void;
   /** The user's actions since leaving the lesson, such as "S1 crashes". */
   describeActions(): readonly string[];
-  /** Whether the event is worth stopping at, unlike a routine heartbeat. */
-  isVisibleAt(eventIndex: number): boolean;
+  /** What happens at the cursor or, at the end, what came of the what-if. Null between two stops. */
+  describeStop(): string | null;
 }
-
-/** Limits how many events such as heartbeats are skipped to reach a visible one. */
-const MAX_INVISIBLE_EVENTS = 1000;
 
 export function createWhatIfController(core: SessionCore): WhatIfController {
   const { store, branch, branchManager, moveCursor } = core;
@@ -58,7 +44,12 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     readonly departure: number;
     readonly stop: LessonStop;
   } | null = null;
-  const ending: WhatIfController['ending'] = createStore(() => null);
+  /** The stops are simulated once for each sequence of actions. */
+  let known: {
+    readonly run: Run;
+    readonly lastAction: SnapshotId | undefined;
+    readonly stops: readonly Stop[];
+  } | null = null;
 
   /** The slide or question at which the lesson was left or, outside a what-if, the current one. */
   function getOrigin(): LessonStop {
@@ -80,7 +71,9 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     const { run, length, departures, snapshotAt } = branch();
     const origin = getOrigin();
     const leavesLesson = (departures[0] ?? Infinity) > eventIndex;
+    if (!core.beginMove()) return false;
     core.pause();
+    branch().treatAsLesson();
     if (leavesLesson && eventIndex === length && branch().forward()) branch().seek(eventIndex);
     const name = `what if: ${renderPhrase(description, store.getState().preferences.words)}`;
     // Uses a distinct time, so that the action is not mistaken for an identical one in the script.
@@ -101,73 +94,48 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
     return typeof left !== 'string';
   };
 
-  function step(): boolean {
-    const { eventIndex, length, snapshot } = branch();
-    if (eventIndex < length) return branch().forward();
-    const event = continueWithoutScript(branch(), eventIndex)(snapshot);
-    if (event) branch().apply(event);
-    return event !== null;
+  function getActions(): readonly Action[] {
+    // A what-if may also have come from a link or from the sandbox.
+    branch().treatAsLesson();
+    return listUserActions(branch(), 0);
   }
 
-  function stepForward(): boolean {
-    const from = branch().eventIndex;
-    for (let i = 0; i < MAX_INVISIBLE_EVENTS && step(); i++) {
-      if (!isVisibleAt(branch().eventIndex)) continue;
-      publishMove();
-      return true;
-    }
-    branch().seek(from);
-    // After a long search, the branch may have rebuilt the snapshot that is shown.
-    const { snapshot: at, scenario } = store.getState();
-    const pending = getPendingLessonCalls(branch()).pending.map((call) => call.step);
-    const outcome = isBeforePaxos(scenario) ? describeDecisions(at) : describeOutcome(at, pending);
-    ending.setState({ at, outcome });
-    return false;
+  function listStops(): readonly Stop[] {
+    const { run, idAt, departures } = branch();
+    const lastActionAt = getActions().at(-1)?.eventIndex ?? departures[0] ?? 0;
+    const lastAction = idAt(lastActionAt);
+    if (known?.run !== run || known.lastAction !== lastAction)
+      known = { run, lastAction, stops: listWhatIfStops(branch(), lastActionAt) };
+    return known.stops;
   }
 
-  /** Retries that reach nobody go on forever, so only the first of a series is shown. */
-  function isVisibleAt(eventIndex: number): boolean {
-    if (!hasEffectAt(eventIndex)) return false;
-    if (!isFutileAt(eventIndex)) return true;
-    let previous = eventIndex - 1;
-    while (previous > 0 && !hasEffectAt(previous) && !describeActionAt(previous)) previous--;
-    return !isFutileAt(previous);
+  const findStopAhead = (): Stop | undefined =>
+    listStops().find(({ step }) => step.eventIndex > branch().eventIndex);
+
+  function showStop(stop: Stop | undefined): void {
+    if (stop) goToStop(core, stop, { slide: getOrigin().slide, isWhatIf: true });
+    else returnToLesson();
+    store.setState({ toast: null });
   }
 
-  function isFutileAt(eventIndex: number): boolean {
-    const { eventAt, recordAt, snapshotAt } = branch();
-    if (eventAt(eventIndex)?.type !== 'fire') return false;
-    const { world } = snapshotAt(eventIndex) as Snapshot;
-    return (recordAt(eventIndex) as ClusterOutcome).posted.every(
-      ({ wire: envelope, fate }) =>
-        fate === 'cut' ||
-        fate === 'deaf' ||
-        isHeartbeat(envelope.message) ||
-        getNode(world, envelope.to).status === 'crashed',
-    );
-  }
-
-  function hasEffectAt(eventIndex: number): boolean {
-    const { eventAt, recordAt, snapshotAt } = branch();
-    const [before, after] = [snapshotAt(eventIndex - 1), snapshotAt(eventIndex)];
-    if (before && after && isLeftover(eventAt(eventIndex) as ClusterEvent, before, after))
-      return false;
-    return isVisibleEvent(
-      eventAt(eventIndex) as ClusterEvent,
-      recordAt(eventIndex) as ClusterOutcome,
-    );
-  }
-
-  function stepBack(): boolean {
-    const first = findFirstUserAction(branch()) ?? branch().eventIndex;
-    let eventIndex = branch().eventIndex - 1;
-    while (eventIndex > first && !describeActionAt(eventIndex) && !isVisibleAt(eventIndex))
-      eventIndex--;
-    if (eventIndex < first) return false;
-    core.pause();
-    branch().seek(eventIndex);
+  function step(direction: 1 | -1): void {
+    const { eventIndex, departures } = branch();
+    const target =
+      direction === 1
+        ? findNextChange(branch())?.eventIndex
+        : findLastChange(branch(), eventIndex - 1);
+    if (target === undefined || target < (departures[0] ?? 0) || !core.beginMove()) return;
+    advanceTo(branch(), target);
     publishMove();
-    return true;
+  }
+
+  function describeStop(): string | null {
+    const { words } = store.getState().preferences;
+    const { eventIndex, run } = branch();
+    if (!findStopAhead()) return renderPhrase(describeWhatIfEnd(branch(), getActions()), words);
+    const milestone = listStops().find(({ step }) => step.eventIndex === eventIndex)?.milestone;
+    if (!milestone || hasPart(milestone, 'action') || isBeforePaxos(run.scenario)) return null;
+    return describeMilestone(milestone, words);
   }
 
   function returnToLesson(): void {
@@ -188,76 +156,23 @@ export function createWhatIfController(core: SessionCore): WhatIfController {
   }
 
   function describeActions(): readonly string[] {
-    const { departures, eventIndex } = branch();
-    const { madeAt } = getPendingLessonCalls(branch());
-    return departures
-      .filter((at) => at <= eventIndex && !madeAt.includes(at))
-      .flatMap((at) => describeActionAt(at) ?? describeDeliveryAt(at) ?? []);
-  }
-
-  /** Null unless the user chose a message, instead of letting the next one arrive. */
-  function describeDeliveryAt(eventIndex: number): string | null {
-    const { eventAt, snapshotAt, run, departures } = branch();
-    const event = eventAt(eventIndex);
-    if (event?.type !== 'deliver') return null;
-    const before = snapshotAt(eventIndex - 1) as Snapshot;
-    const natural = run.nextUnscripted(before) ?? nextManualEvent(before);
-    const isNatural = natural?.type === 'deliver' && natural.wire === event.wire;
-    return isNatural && eventIndex !== departures[0]
-      ? null
-      : describeChosenDelivery(event.wire, before);
-  }
-
-  /** Null for an event that was not a user action. */
-  function describeActionAt(eventIndex: number): string | null {
-    const { eventAt, snapshotAt } = branch();
-    return describeWhatIfEvent(
-      eventAt(eventIndex) as ClusterEvent,
-      snapshotAt(eventIndex - 1) as Snapshot,
-    );
+    return getActions()
+      .filter(({ eventIndex }) => eventIndex <= branch().eventIndex)
+      .flatMap(
+        ({ event, eventIndex }) =>
+          describeWhatIfEvent(event, branch().snapshotAt(eventIndex - 1) as Snapshot) ?? [],
+      );
   }
 
   return {
     perform,
-    ending,
-    hasEnded: () => ending.getState()?.at === store.getState().snapshot,
-    stepForward,
-    stepBack,
+    hasEnded: () => findStopAhead() === undefined,
+    nextPhase: () => showStop(findStopAhead()),
+    previousPhase: () =>
+      showStop(listStops().findLast(({ step }) => step.eventIndex < branch().eventIndex)),
+    step,
     returnToLesson,
     describeActions,
-    isVisibleAt,
+    describeStop,
   };
-}
-
-/**
- * A late message between two servers that have both decided its slot. Lessons leave many of these
- * in flight and undrawn.
- */
-function isLeftover(event: ClusterEvent, before: Snapshot, after: Snapshot): boolean {
-  const envelope = event.type === 'deliver' ? findEnvelope(before.world, event.wire) : undefined;
-  if (!envelope || !isPaxosMessage(envelope.message)) return false;
-  if (after.violations.length > before.violations.length) return false;
-  const { from, to, message } = envelope;
-  const [sender, receiver] = [from, to].map((server) => getServerDataAt(before.world, server));
-  const received = getServerDataAt(after.world, to);
-  const slots = getMessageSlots(message);
-  if (!sender || !receiver || !received || !slots || slots[0] !== slots.at(-1)) return false;
-  const hasDecided = (server: ServerData): boolean =>
-    slots[0] < getFirstRetainedSlot(server) ||
-    (getSlotState(server, slots[0])?.decided ?? null) !== null;
-  return (
-    hasDecided(sender) &&
-    hasDecided(receiver) &&
-    getFirstRetainedSlot(received) === getFirstRetainedSlot(receiver) &&
-    getLastDecidedSlot(received) === getLastDecidedSlot(receiver)
-  );
-}
-
-/** A timer or a ping is visible only if it makes its server send something other than a heartbeat. */
-function isVisibleEvent(event: ClusterEvent, outcome: ClusterOutcome): boolean {
-  if (event.type === 'call') return true;
-  if (outcome.explanations.length === 0 || isRoutineHeartbeat(event, outcome)) return false;
-  const kind = outcome.ended?.wire.message.kind;
-  const isPeriodic = event.type === 'fire' || kind === 'ping' || kind === 'pong';
-  return !isPeriodic || outcome.posted.some(({ wire: envelope }) => !isHeartbeat(envelope.message));
 }

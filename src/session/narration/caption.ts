@@ -1,6 +1,7 @@
 import { renderPhrase } from '../../paxos/phrase';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
+import { isAutoplayOn } from '../playback/playerMachine';
 import { findLastChange } from '../playback/visibleChanges';
 import { getFollowedProposer } from '../queries/followedProposer';
 import { describeCluster } from '../sandbox/newRun';
@@ -16,9 +17,10 @@ import { getLeaders } from './requestOutlook';
  * first action. While paused, it gives way to the events that follow it, except in a lesson.
  */
 export function isScriptCaption(state: SessionState, record: CurrentBranchReader): boolean {
-  const { lesson, playing, autoplay, eventIndex } = state;
+  const { lesson, playing, player, eventIndex } = state;
   if (lesson.text === null || lesson.leftAtSlide !== null) return false;
-  if (lesson.stepping === 'beats' || lesson.isAtSlideStart || playing || autoplay) return true;
+  if (lesson.stepping === 'beats' || lesson.isAtSlideStart || playing || player === 'resting')
+    return true;
   return findLastChange(record, eventIndex) <= (record.getSlideEventIndex(lesson.slide) ?? 0);
 }
 
@@ -60,9 +62,9 @@ function describeTopic(
   record: CurrentBranchReader,
   describesRoutine: boolean,
 ): string | undefined {
-  const { captionTopic, autoplay, eventIndex, narration, preferences } = state;
+  const { captionTopic, player, eventIndex, narration, preferences } = state;
   if (captionTopic === 'newRun') return undefined;
-  const isStepped = captionTopic === 'event' && autoplay === null;
+  const isStepped = captionTopic === 'event' && !isAutoplayOn(player);
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
   const outcome = findOutcome(state, record);
   if (outcome) return renderPhrase(outcome, preferences.words);

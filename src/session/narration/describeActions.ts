@@ -1,7 +1,7 @@
 import { describeMessage } from '../../cluster/presenters';
 import { type PhraseOrString, phrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
-import { formatList, formatValue } from '../../paxos/ruleText';
+import { formatList, formatValue, pluralize } from '../../paxos/ruleText';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
@@ -54,14 +54,25 @@ export function describeActions(
 }
 
 /** The sentences on what a what-if could not keep of the user's later actions. */
-export function describeLeftBehind({ faults, requests }: LeftBehind): readonly string[] {
-  const lost = faults.map(({ event, message }) =>
+export function describeLeftBehind({ impossible, later }: LeftBehind): readonly string[] {
+  const sentences = impossible.map(({ event, message }) =>
     message
       ? `${nameMessage(message)} no longer occurs.`
       : `Your later change${'node' in event ? ` to ${formatAddress(event.node)}` : ''} no longer applies.`,
   );
-  const later = requests > 1 ? `${requests} later requests stay` : 'The later request stays';
-  return [...new Set(lost), ...(requests > 0 ? [`${later} on the old branch.`] : [])];
+  if (later.length > 0) sentences.push(describeLater(later));
+  return sentences;
+}
+
+function describeLater(actions: readonly Action[]): string {
+  const requests = actions.filter(({ event }) => event.type === 'call').length;
+  const others = actions.length - requests;
+  if (actions.length === 1)
+    return `The later ${requests > 0 ? 'request' : 'action'} stays on the old branch.`;
+  const counts: string[] = [];
+  if (requests > 0) counts.push(pluralize(requests, 'later request'));
+  if (others > 0) counts.push(pluralize(others, requests > 0 ? 'other action' : 'later action'));
+  return `${formatList(counts)} stay on the old branch.`;
 }
 
 function describeEarlierFaults({ world }: Snapshot): string | null {

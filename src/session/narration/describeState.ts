@@ -49,14 +49,19 @@ export function describeState(
 ): Consequence {
   return {
     at: Number.POSITIVE_INFINITY,
-    text: request ? describeRequest(request) : describeReadiness(source),
+    text: request ? describeRequest(source.snapshot, request) : describeReadiness(source),
   };
 }
 
-function describeRequest(request: RequestRoute): PhraseOrString {
+function describeRequest({ facts }: Snapshot, request: RequestRoute): PhraseOrString {
   if (request.attempts.length > 0) return describeAnswer(request);
   const value = formatValue(request.value);
-  return request.choice ? phrase`${value} is chosen` : phrase`${value} is not chosen`;
+  if (request.choice) return phrase`${value} is chosen`;
+  const [winner] = getSlotFacts(facts, request.slot ?? -1).chosen;
+  if (winner?.value === request.value) return phrase`${value} is chosen`;
+  return winner
+    ? phrase`${formatValue(winner.value)} is chosen instead of ${value}`
+    : phrase`${value} is not chosen`;
 }
 
 function describeReadiness(source: OutcomeSource): string {

@@ -7,8 +7,7 @@ import { findEnvelope } from '../../sim/world';
 import { formatServerList } from './describeEnvironment';
 
 /**
- * Completes “What if …” for a user action: "the accept from S1 to S3 is lost". Null for an event
- * that would have happened anyway.
+ * Completes “What if …” for a user action: "the accept from S1 to S3 is lost". Null for a timer.
  */
 export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): string | null {
   switch (event.type) {
@@ -49,15 +48,12 @@ export function describeWhatIfEvent(event: ClusterEvent, { world }: Snapshot): s
     case 'rules':
       return 'the enabled bugs change';
     case 'deliver':
+      return `${messageIn(world, event.wire)} arrives now`;
     case 'fire':
     case 'wait':
       return null;
   }
 }
-
-/** Completes “What if …” for a message that the user delivered out of turn. */
-export const describeChosenDelivery = (id: number, { world }: Snapshot): string =>
-  `${messageIn(world, id)} arrives now`;
 
 function messageIn(world: Snapshot['world'], id: number): string {
   const envelope = findEnvelope(world, id);

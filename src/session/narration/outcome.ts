@@ -5,7 +5,7 @@ import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import type { Snapshot } from '../../scenario/run';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
-import { isAtRest } from '../playback/stops';
+import { isAtRest } from '../playback/rest';
 import {
   findLastChange,
   hasBusyClient,
@@ -58,8 +58,7 @@ export function findOutcome(
   if (!isKnown) {
     // Routine events change nothing, so one look ahead serves them all.
     const changed = records.snapshotAt(changedAt) ?? snapshot;
-    const rests =
-      RESTS.get(changed) ?? isAtRest({ ...records, eventIndex, length: eventIndex }, snapshot);
+    const rests = RESTS.get(changed) ?? isAtRest({ ...records, eventIndex, length: eventIndex });
     RESTS.set(changed, rests);
     if (!rests) return null;
   }
@@ -75,19 +74,24 @@ export function findOutcome(
 function describeResult(source: OutcomeSource): PhraseOrString | null {
   const { records, snapshot, request } = source;
   const actions = describeActions(source, records, snapshot);
-  if (actions !== null) return tell(actions, [...findConsequences(source), ...findRemarks(source)]);
+  if (actions !== null)
+    return joinConsequences(actions, [...findConsequences(source), ...findRemarks(source)]);
   const remarks = findRemarks(source);
-  if (remarks.length > 0 && request?.answer) return tell(describeAnswer(request), remarks);
+  if (remarks.length > 0 && request?.answer)
+    return joinConsequences(describeAnswer(request), remarks);
   return describeRace(source);
 }
 
 /** @param parts the most important first */
-function tell(opening: PhraseOrString, parts: readonly Consequence[]): PhraseOrString {
+export function joinConsequences(
+  opening: PhraseOrString | null,
+  parts: readonly Consequence[],
+): PhraseOrString {
   const join = (some: readonly Consequence[]): PhraseOrString => {
     const sentences = some
       .toSorted((a, b) => (a.at === b.at ? 0 : a.at - b.at))
       .map(({ text }) => text);
-    return phrase`${joinPhrases([opening, ...sentences], '. ')}.`;
+    return phrase`${joinPhrases(opening ? [opening, ...sentences] : sentences, '. ')}.`;
   };
   const told: Consequence[] = [];
   for (const part of parts)

@@ -5,6 +5,7 @@ import { getProtocol, PROTOCOL_NAMES } from '../../protocols/registry';
 import { getFollowedProposer } from '../queries/followedProposer';
 import { getLogCell } from '../queries/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
+import { DEFAULT_POLICY } from './playerMachine';
 
 const ANSWER = /^C1 gets a reply from S\d: a=x is done\.$/;
 
@@ -61,7 +62,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
     function play(speed, lingers) {
       const { session, put, playOut } = openTestSandbox({ protocol });
       session.playback.setSpeed(speed);
-      session.playback.setLingering(lingers ? 1500 : 0);
+      session.playback.setPolicy({ ...DEFAULT_POLICY, readingMs: lingers ? 1500 : 0 });
       put();
       return playOut();
     }
@@ -77,7 +78,7 @@ describe.each(PROTOCOL_NAMES)('under %s', (protocol) => {
       else session.playback.setSpeed(speed);
       playOut();
       expect(getCellStates(state())).toEqual(['decided', 'decided', 'decided']);
-      expect([caption(), state().autoplay]).toEqual([expect.stringMatching(ANSWER), 'waiting']);
+      expect([caption(), state().player]).toEqual([expect.stringMatching(ANSWER), 'resting']);
       const { eventIndex } = state();
       session.playback.finish();
       expect(state().eventIndex).toBe(eventIndex);

@@ -5,7 +5,7 @@ import type { SessionState } from '../state';
 import { createMilestonePacer } from './milestonePacer';
 import type { Milestone } from './milestones';
 import { hasPart } from './milestones';
-import { findNextStop } from './stops';
+import { findStopToPlay } from './rest';
 import {
   findNextChange,
   hasBusyClient,
@@ -30,7 +30,6 @@ export interface AutoplayPacer {
    * @param goesOn whether to go on through garbage collection and futile retries, instead of resting before them
    */
   reset(goesOn?: boolean): void;
-  setLingering(ms: number): void;
   noteAiming(): void;
   /** The virtual time to advance to after `elapsedMs` of real time; null to stand still. */
   getTarget(now: Micros, elapsedMs: number): Micros | null;
@@ -48,15 +47,15 @@ export interface AutoplayPacer {
 export function createAutoplayPacer(
   getBranch: () => Branch,
   getState: () => Pick<SessionState, 'speed' | 'hover' | 'lesson' | 'captionTopic'>,
+  getReadingMs: () => number,
 ): AutoplayPacer {
   let plan: { branch: Branch; from: Micros; change: UpcomingChange | null } | null = null;
   let reading: { slide: number; leftMs: number } | null = null;
   let isGoingOn = false;
-  /** The event of a stop that is known to lie ahead, and whether the retries have turned out futile instead. */
-  let retries = { leadTo: 0, areFutile: false };
-  let lingerMs = 0;
+  /** The event of the next stop, as last looked up. Null once the run is known to rest. */
+  let nextStopAt: number | null = 0;
   let aimingMs = 0;
-  const milestones = createMilestonePacer(getBranch, () => lingerMs);
+  const milestones = createMilestonePacer(getBranch, getReadingMs);
 
   function isNarrating(): boolean {
     const { slides, leftAtSlide } = getState().lesson;
@@ -75,7 +74,7 @@ export function createAutoplayPacer(
   }
 
   const lingers = (): boolean =>
-    lingerMs > 0 && getState().speed <= SANDBOX_SPEED && !isNarrating();
+    getReadingMs() > 0 && getState().speed <= SANDBOX_SPEED && !isNarrating();
 
   /** True until a script's caption that has just appeared, other than the last, has had time to be read. */
   function waitForReader(elapsedMs: number): boolean {
@@ -100,33 +99,33 @@ export function createAutoplayPacer(
   }
 
   function isIdle(): boolean {
-    const { world } = getBranch().snapshot;
-    if (retries.areFutile) return true;
-    // With manual delivery, a message that the script leaves in flight never arrives.
-    return (world.delivery === 'manual' || !hasMessageInFlight(world)) && getPlan().change === null;
+    // Past the place where the run rests, there are no stops to go by.
+    if (isGoingOn) return !hasMessageInFlight(getBranch().snapshot.world) && !getPlan().change;
+    return nextStopAt === null;
   }
 
-  /** Must be called after the last answer, and after a retry that repeats another. */
-  function checkRetries(): void {
-    if (isGoingOn || getBranch().eventIndex < retries.leadTo) return;
-    const stop = findNextStop(getBranch(), true);
-    retries = { leadTo: stop?.step.eventIndex ?? 0, areFutile: stop === null };
+  /** Looking ahead is slow, so it is not repeated before the stop that it has found. */
+  function lookForRest(): void {
+    if (isGoingOn || nextStopAt === null || getBranch().eventIndex < nextStopAt) return;
+    nextStopAt = findStopToPlay(getBranch())?.step.eventIndex ?? null;
   }
 
-  /** Spares a busy run from looking ahead after every event. */
+  /** Spares a busy run from looking ahead: a script goes on, and a client retries until that is futile. */
   function hasWorkLeft(): boolean {
-    const { isScriptOver, eventIndex, snapshot } = getBranch();
+    const { isScriptOver, eventIndex, snapshot, upcoming } = getBranch();
+    if (upcoming() === null) return false;
     return !isScriptOver(eventIndex, snapshot) || hasBusyClient(snapshot.world);
   }
 
   return {
     reset(goesOn = false) {
-      [plan, reading, isGoingOn, aimingMs] = [null, null, goesOn, 0];
-      retries = { leadTo: 0, areFutile: false };
+      plan = null;
+      reading = null;
+      isGoingOn = goesOn;
+      aimingMs = 0;
+      nextStopAt = 0;
       milestones.reset(getState().captionTopic);
-    },
-    setLingering(ms) {
-      lingerMs = ms;
+      lookForRest();
     },
     noteAiming() {
       aimingMs = AIMING.ms;
@@ -136,6 +135,8 @@ export function createAutoplayPacer(
       const elapsedMs = aimingMs > 0 ? frameMs * AIMING.speedFactor : frameMs;
       aimingMs -= frameMs;
       if (waitForReader(elapsedMs)) return null;
+      // A client's retries are no change if they reach nobody.
+      if (nextStopAt !== null && !getPlan().change) lookForRest();
       const limit = lingers() ? milestones.spendFrame(now, elapsedMs) : Number.POSITIVE_INFINITY;
       return limit === null || isIdle()
         ? null
@@ -143,9 +144,11 @@ export function createAutoplayPacer(
     },
     noteEvent() {
       const found = milestones.noteEvent();
-      if (found === 'repeat' || (hasPart(found, 'answered') && !hasWorkLeft())) checkRetries();
+      const isAtKnownStop = getBranch().eventIndex === nextStopAt;
+      const mayRest = found === 'repeat' || !hasWorkLeft() || (isAtKnownStop && found === null);
+      if (mayRest) lookForRest();
       if (found && found !== 'repeat' && lingers()) return true;
-      return retries.areFutile || (!hasWorkLeft() && isIdle());
+      return mayRest && isIdle();
     },
     getMilestone: milestones.getLatest,
     // An answer's caption is the outcome already.

@@ -1,5 +1,4 @@
-import type { StoreApi } from 'zustand/vanilla';
-import type { SessionState } from '../state';
+import type { SessionCore } from '../sessionCore';
 import type { FrameScheduler } from './clock';
 
 /** The work budget per frame, after which the page renders and handles input. */
@@ -37,11 +36,11 @@ interface ChunkedTask {
 }
 
 /**
- * Runs the first chunk immediately and then one per frame, until the task finishes or the session's
- * `work` is replaced.
+ * Runs the first chunk immediately and then one per frame, until the task finishes, another
+ * begins or the player leaves its state.
  */
 export function runInFrameChunks(
-  { store, frames }: { readonly store: StoreApi<SessionState>; readonly frames: FrameScheduler },
+  { store, frames, player }: Pick<SessionCore, 'store' | 'frames' | 'player'>,
   { label, last, event, step, onEnd }: ChunkedTask,
 ): void {
   let shown: WorkProgress | null = null;
@@ -54,13 +53,13 @@ export function runInFrameChunks(
     const hasTime = startTimeBudget(frames);
     do {
       if (step()) {
-        if (shown) store.setState({ work: null });
+        if (shown) player.send({ type: 'ARRIVE' }, { work: null });
         onEnd(true);
         return;
       }
     } while (hasTime());
     shown = { label, event: event(), last };
-    store.setState({ work: shown });
+    player.send({ type: 'MOVE_IS_LONG' }, { work: shown });
     frames.request(frame);
   }
 

@@ -1,10 +1,10 @@
 import type { BranchStep } from '../branches/branch';
-import { isExternalEvent } from '../branches/externalEvents';
+import { isAction } from '../branches/externalEvents';
 import type { RunSource } from '../explanation/recentEvents';
 import type { BranchRecords } from '../indexes/branchRecords';
 import { createRunTraceBuilder } from '../indexes/runTrace';
 import type { CurrentBranchReader } from '../session';
-import { hasMessageInFlight, isCollection, isVisibleChange } from './visibleChanges';
+import { getStopsUntilRest } from './rest';
 
 /** The run as it will be at rest if the user does nothing. It is simulated, and never recorded. */
 export interface Forecast extends RunSource {
@@ -12,9 +12,9 @@ export interface Forecast extends RunSource {
 }
 
 /** A run that takes longer to rest has no forecast. */
-const MAX_STEPS = 500;
-/** After this many routine events per server, the run counts as resting. */
-const QUIET_STEPS_PER_SERVER = 20;
+const MAX_STEPS_TO_REST = 400;
+/** The further steps show whether it stays at rest. */
+const MAX_STEPS = MAX_STEPS_TO_REST + 100;
 
 interface Attempt {
   readonly start: RunSource;
@@ -61,26 +61,41 @@ function isOnCourse(
   );
 }
 
+/** The steps after the cursor that belong in the current picture. */
+function readAhead(record: CurrentBranchReader, start: RunSource): BranchStep[] {
+  const steps: BranchStep[] = [];
+  for (const step of record.stepsAfter(start.eventIndex)) {
+    // The next request gets a picture of its own, but a fault that a what-if has kept is part of this one.
+    const beginsRequest = step.after.facts.calls.length > step.before.facts.calls.length;
+    const isUnknownAction = isAction(step) && !start.trace.actions.includes(step.eventIndex);
+    if (beginsRequest || isUnknownAction || steps.length === MAX_STEPS) break;
+    steps.push(step);
+  }
+  return steps;
+}
+
+/** The event at which the run rests, if it ends with these steps. */
+function findRest(
+  record: CurrentBranchReader,
+  eventIndex: number,
+  ahead: readonly BranchStep[],
+): number {
+  function* stepsAfter(from: number): Generator<BranchStep> {
+    for (const step of record.stepsAfter(from)) {
+      if (step.eventIndex > eventIndex) break;
+      yield step;
+    }
+    yield* ahead;
+  }
+  const cursor = { ...record, eventIndex, stepsAfter, length: eventIndex + ahead.length + 1 };
+  return [...getStopsUntilRest(cursor)].at(-1)?.step.eventIndex ?? eventIndex;
+}
+
 function simulate(record: CurrentBranchReader, start: RunSource): Attempt {
   const { run } = record.getCurrentRun();
-  const quiet = QUIET_STEPS_PER_SERVER * start.snapshot.world.nodes.length;
-  const steps: BranchStep[] = [];
-  let length = 0;
-  for (const step of record.stepsAfter(start.eventIndex)) {
-    if (steps.length >= length + quiet) break;
-    if (steps.length === MAX_STEPS) return { start, steps, forecast: null };
-    const { event, outcome, before, after } = step;
-    // The next request gets a picture of its own.
-    if (after.facts.calls.length > before.facts.calls.length) break;
-    // A fault that a what-if has kept is part of it.
-    if (isExternalEvent(event, before.world) && !start.trace.actions.includes(step.eventIndex))
-      break;
-    steps.push(step);
-    // As in autoplay, the run rests after its last change, once nothing is in flight.
-    const isChange = isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome);
-    const isArriving = length === steps.length - 1 && hasMessageInFlight(before.world);
-    if (isChange || isArriving) length = steps.length;
-  }
+  const steps = readAhead(record, start);
+  const length = findRest(record, start.eventIndex, steps) - start.eventIndex;
+  if (length > MAX_STEPS_TO_REST) return { start, steps, forecast: null };
   steps.length = length;
   const trace = createRunTraceBuilder(run, start);
   for (const { eventIndex, event, outcome, after } of steps)

@@ -21,8 +21,8 @@ interface GoalRunnerOptions {
   readonly isMemoryTight: MemoryCheck;
   branch(): Branch;
   breakpoints(): readonly Breakpoint[];
-  /** The session's current goal. Changing or clearing it cancels the run. */
-  goal(): RunGoal | null;
+  /** False once the player has left the state for this. */
+  isRunning(): boolean;
   onMoved(): void;
   /** `reason` is empty if the run simply arrived. */
   onEnd(reason: PhraseOrString): void;
@@ -33,10 +33,12 @@ interface GoalRunnerOptions {
  * cancel.
  */
 export function createGoalRunner(options: GoalRunnerOptions) {
+  let latest: RunGoal | null = null;
   function run(goal: RunGoal): void {
+    latest = goal;
     let left = 'event' in goal || 'time' in goal ? Number.POSITIVE_INFINITY : options.max;
     function frame(): void {
-      if (options.goal() !== goal) return;
+      if (!options.isRunning() || latest !== goal) return;
       const before = options.branch().eventIndex;
       const reason = runChunk(options, goal, left);
       left -= options.branch().eventIndex - before;

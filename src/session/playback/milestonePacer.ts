@@ -2,9 +2,9 @@ import type { Micros } from '../../sim/time';
 import type { Branch, BranchStep } from '../branches/branch';
 import type { CaptionTopic } from '../state';
 import type { Milestone, MilestoneFinder } from './milestones';
-import { createMilestoneFinder, fallTogether, hasPart } from './milestones';
-import { findNextStop, resumeMilestones } from './stops';
-import { getCurrentStep } from './visibleChanges';
+import { createMilestoneFinder, fallTogether, hasPart, resumeMilestones } from './milestones';
+import { findStopToPlay } from './rest';
+import { getStep } from './visibleChanges';
 
 /** Follows the milestones that autoplay passes, and keeps each from coming too soon after the last. */
 export interface MilestonePacer {
@@ -37,7 +37,7 @@ export function createMilestonePacer(
 
   function findNextTime(): Micros {
     const branch = getBranch();
-    const stop = findNextStop(branch, true);
+    const stop = findStopToPlay(branch);
     if (!stop || (!stop.milestone && hasPart(latest, 'answered'))) return Number.POSITIVE_INFINITY;
     // An answer has no stop of its own before the run rests.
     const answeredAt = stop.step.after.facts.calls.at(-1)?.returnedAt ?? 0;
@@ -50,19 +50,27 @@ export function createMilestonePacer(
     getLatest: () => latest,
     reset(shown) {
       const resumed = resumeMilestones(getBranch());
-      [find, steps, nextAt] = [resumed.find, [], null];
+      find = resumed.find;
+      steps = [];
+      nextAt = null;
       if (shown === latest) return;
-      latest = typeof shown === 'object' ? shown : shown === 'event' ? resumed.current : null;
+      if (typeof shown === 'object') latest = shown;
+      else latest = shown === 'event' ? resumed.current : null;
       // A milestone that the user has stepped to has been read.
       readMs =
         typeof shown === 'object' && !hasPart(shown, 'action') ? Number.POSITIVE_INFINITY : 0;
     },
     noteEvent() {
-      const [step, next] = [getCurrentStep(getBranch()), getBranch().upcoming()];
+      const step = getStep(getBranch());
+      const next = getBranch().upcoming();
       if (step) steps.push(step);
       if (step && next && fallTogether(step, next)) return null;
       const found = find(steps.splice(0));
-      if (found && found !== 'repeat') [latest, readMs, nextAt] = [found, 0, null];
+      if (found && found !== 'repeat') {
+        latest = found;
+        readMs = 0;
+        nextAt = null;
+      }
       return found;
     },
     isRead: () => getLeftMs() <= 0,

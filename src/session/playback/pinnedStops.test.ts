@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { keyedHash, randomIntBetween } from '../../lib/random';
 import { openRun } from '../explanation/clicks.testkit';
+import { getStopsUntilRest } from './rest';
 
 // Lecturers rehearse with these stops, so a change to them has to be deliberate. Each line of the
 // files in `pinned` is one generated run: its actions, and the event and the kind of each stop.
@@ -46,7 +47,10 @@ function describeRun(protocol, seed) {
   press(40);
   session.playback.seek(eventIndex);
   run.call(0, 'get');
+  const stops = [...getStopsUntilRest({ ...session.record, ...state() })];
+  const restsAt = stops.at(-1)?.step.eventIndex ?? state().eventIndex;
   run.rest();
+  expect(state().eventIndex, `Play and Next phase end together, with seed ${seed}`).toBe(restsAt);
   return `${seed}: ${told.join(' ')} | played to ${state().eventIndex}\n`;
 }
 

@@ -1,40 +1,46 @@
 import { binarySearchFirst } from '../../lib/binarySearch';
 import type { PhraseOrString } from '../../paxos/phrase';
-import type { Snapshot } from '../../scenario/run';
 import { msToMicros } from '../../sim/time';
 import type { TracedRequest } from '../indexes/runTrace';
-import type { RequestedStop } from '../lesson/slides';
 import { simulateFirstElection } from '../sandbox/firstElection';
 import type { SessionCore } from '../sessionCore';
 import { createAutoplayPacer } from './autoplayPacer';
 import { runInFrameChunks, startTimeBudget } from './chunkedWork';
 import { createGoalRunner, describeBreakpointHit } from './goalRunner';
+import { resumeMilestones } from './milestones';
+import { advanceTo, describeIdleRun, goToStop, playToEnd, playUntilReached } from './moves';
 import { createPlaybackLoop } from './playbackLoop';
+import {
+  isAutoplayOn,
+  isClockRunning,
+  type PlaybackPolicy,
+  type PlayerState,
+} from './playerMachine';
+import { findStopToPlay, getStopsUntilRest } from './rest';
 import { getRunLimitWarning } from './runLimits';
 import { type Breakpoint, isSameBreakpoint, type RunGoal } from './stopConditions';
 import type { Stop } from './stops';
-import {
-  findNextStop,
-  findPreviousStop,
-  getStops,
-  isCollectionStop,
-  resumeMilestones,
-} from './stops';
-import { findLastChange, findNextChange } from './visibleChanges';
+import { findCurrentStop, findNextStop, findPreviousStop, getStops } from './stops';
+import { cursorAt, findLastChange, findNextChange } from './visibleChanges';
 
 export interface PlaybackControls {
   play(): void;
   /** Plays until the cluster is idle, skipping waits. The user's next action resumes it. */
   autoplay(): void;
-  /** Autoplays, also through the garbage collection or the futile retries that a run rests before. False if nothing would change. */
+  /** Autoplays, also through the garbage collection or the futile retries that a run rests before. If nothing would change, it rests and returns false. */
   playOn(): boolean;
   /** The user's next action will play by itself, unless they have paused or stepped. */
   awaitAction(): void;
-  /** How long autoplay at the sandbox's speed leaves to read each milestone; 0 for no time. */
-  setLingering(ms: number): void;
+  /** Each screen declares how it plays. Whatever the new policy does not allow stops. */
+  setPolicy(policy: PlaybackPolicy): void;
   /** The pointer has moved among the messages, so autoplay slows down for a moment. */
   noteAiming(): void;
+  /** Has no effect on the replay of a stored run. */
   pause(): void;
+  /** Pauses, and also gives up a replay. That is for the user to decide. */
+  cancel(): void;
+  /** Pauses, and returns a function that goes on as before. */
+  suspend(): () => void;
   step(): void;
   stepBack(): void;
   /** Like `step` and `stepBack`, but skips the events that change nothing visible. */
@@ -43,8 +49,8 @@ export interface PlaybackControls {
   /** Go to the nearest stop, and show its caption. `nextPhase` returns false if there is none. */
   nextPhase(): boolean;
   previousPhase(): void;
-  /** Captions the event at the cursor with its milestone, if it has one. */
-  showMilestone(): void;
+  /** Shows the caption that stepping by phase shows at the cursor, if it has one there. */
+  showPhaseCaption(): void;
   /** Goes to where a request has its answer or, without one, comes to rest. */
   goToOutcome(request: TracedRequest): void;
   goToStart(): void;
@@ -54,7 +60,7 @@ export interface PlaybackControls {
   finish(): void;
   /** Advances a run that has just been created to where it has a leader, if its protocol has one. */
   electFirstLeader(): void;
-  seek(eventIndex: number): void;
+  seek(eventIndex: number, onShown?: () => void): void;
   /** Virtual seconds per real second. */
   setSpeed(speed: number): void;
   /**
@@ -72,12 +78,13 @@ const MAX_EVENTS_UNTIL = 20_000;
 export const NOTHING_WILL_CHANGE = 'Nothing else will change until you do something.';
 
 export function createPlayback(core: SessionCore): PlaybackControls {
-  const { store, branch, moveCursor, pause, violated } = core;
+  const { store, branch, moveCursor, pause, violated, player } = core;
+  const getMode = (): PlayerState => store.getState().player;
 
-  const pacer = createAutoplayPacer(branch, store.getState);
-  const isAutoplaying = () => store.getState().autoplay === 'playing';
+  const pacer = createAutoplayPacer(branch, store.getState, () => player.getPolicy().readingMs);
+  const isAutoplaying = (): boolean => getMode() === 'autoplaying';
 
-  const player = createPlaybackLoop({
+  const loop = createPlaybackLoop({
     frames: core.frames,
     clock: core.clock,
     branch,
@@ -89,9 +96,9 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     },
     onEvent: () => isAutoplaying() && pacer.noteEvent(),
     onFrameEnd() {
-      if (isAutoplaying() && pacer.isOver()) core.rest('waiting');
+      if (isAutoplaying() && pacer.isOver()) core.rest('REST');
     },
-    isPlaying: () => store.getState().playing && store.getState().goal === null,
+    isPlaying: () => getMode() === 'playing' || isAutoplaying(),
     stopsAtViolations: () => !(isAutoplaying() && pacer.isNarrating()),
     onMoved: () => core.show(undefined, (isAutoplaying() && pacer.getMilestone()) || 'event'),
     onViolation: violated,
@@ -107,7 +114,7 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     isMemoryTight: core.isMemoryTight,
     branch,
     breakpoints: () => store.getState().breakpoints,
-    goal: () => store.getState().goal,
+    isRunning: () => getMode() === 'runningToGoal',
     onMoved: () => core.publishMove(),
     onEnd: stopped,
   });
@@ -139,24 +146,13 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       core.showToast(NOTHING_WILL_CHANGE);
       return;
     }
-    moveCursor(() => {
-      while (branch().eventIndex < change.eventIndex) if (!branch().forward()) break;
-    });
+    moveCursor(() => advanceTo(branch(), change.eventIndex));
     if (justViolated()) violated();
-  }
-
-  function goToStop(stop: Stop | null): void {
-    const eventIndex = stop?.step.eventIndex ?? 0;
-    pause();
-    branch().seek(eventIndex);
-    while (branch().eventIndex < eventIndex) if (!branch().forward()) break;
-    core.clock.set(branch().snapshot.world.now);
-    core.show(undefined, stop ? (stop.milestone ?? 'outcome') : 'event');
   }
 
   function nextPhase(): boolean {
     const stop = findNextStop(branch());
-    if (stop) goToStop(stop);
+    if (stop) goToStop(core, stop);
     else {
       pause();
       core.showToast(NOTHING_WILL_CHANGE);
@@ -166,10 +162,9 @@ export function createPlayback(core: SessionCore): PlaybackControls {
   }
 
   function goToOutcome({ eventIndex, call }: TracedRequest): void {
-    const { eventAt, stepsAfter, isScriptOver, length } = branch();
-    const wasWaiting = !core.isPaused();
+    const wasWaiting = getMode() !== 'paused';
     let found: Stop | null = null;
-    for (const stop of getStops({ eventIndex, eventAt, stepsAfter, isScriptOver, length })) {
+    for (const stop of getStops(cursorAt(branch(), eventIndex))) {
       if (stop.step.eventIndex < eventIndex) continue;
       found = stop;
       const { clerks } = stop.step.after.world;
@@ -181,27 +176,30 @@ export function createPlayback(core: SessionCore): PlaybackControls {
         : stop.milestone !== null;
       if (!isOpen) break;
     }
-    if (found) goToStop(found);
-    if (wasWaiting) core.rest('waiting');
+    if (found) goToStop(core, found);
+    if (wasWaiting) player.send({ type: 'REST' });
   }
 
   /** Replays from the nearest cached snapshot, one chunk per frame. */
-  function seek(eventIndex: number): void {
+  function seek(eventIndex: number, onShown?: () => void): void {
     const shown = branch();
-    pause();
+    if (!core.beginMove()) return;
     runInFrameChunks(core, {
       label: `Going to event ${eventIndex}`,
       last: null,
       event: () => shown.eventIndex,
       step: () => shown.prepareSeek(eventIndex, startTimeBudget(core.frames)),
-      onEnd: (completed) =>
-        completed && branch() === shown && moveCursor(() => shown.seek(eventIndex)),
+      onEnd(completed) {
+        if (!completed || branch() !== shown) return;
+        shown.seek(eventIndex);
+        core.publishMove();
+        onShown?.();
+      },
     });
   }
 
   function runUntil(goal: RunGoal): void {
-    store.setState({ playing: true, autoplay: null, goal, work: null });
-    runner.run(goal);
+    if (player.send({ type: 'RUN_TO_GOAL' }) === 'runningToGoal') runner.run(goal);
   }
 
   function jumpTo(goal: Extract<RunGoal, { event: number } | { time: number }>): void {
@@ -215,17 +213,32 @@ export function createPlayback(core: SessionCore): PlaybackControls {
     if (!isThere) runUntil(goal);
   }
 
+  function play(): void {
+    if (player.send({ type: 'PLAY' }) === 'playing') loop.start();
+  }
+
   function startAutoplay(): void {
     const captionTopic = pacer.getMilestone() ?? store.getState().captionTopic;
-    store.setState({ playing: true, autoplay: 'playing', captionTopic, goal: null, work: null });
-    player.start();
+    if (player.send({ type: 'AUTOPLAY' }, { captionTopic }) === 'autoplaying') loop.start();
+  }
+
+  function autoplay(): void {
+    pacer.reset();
+    startAutoplay();
+  }
+
+  function showPhaseCaption(): void {
+    if (getMode() === 'loading' || store.getState().captionTopic !== 'event') return;
+    const { current } = resumeMilestones(branch());
+    if (current) core.show(undefined, current);
+    else if (findCurrentStop(branch())) core.show(undefined, 'outcome');
   }
 
   /** @param wasAutoplaying whether the user's next action should play by itself */
   function goToResult(wasAutoplaying: boolean): void {
     // A scenario that the user has not touched ends with its script.
     if (branch().departures.length === 0) return;
-    const stops = getStops(branch());
+    const stops = getStopsUntilRest(cursorAt(branch(), branch().eventIndex));
     let target = 0;
     playUntilReached(core, {
       label: 'Going to the end',
@@ -233,52 +246,51 @@ export function createPlayback(core: SessionCore): PlaybackControls {
         while (target <= branch().eventIndex) {
           const { done, value } = stops.next();
           if (done) return true;
-          if (!isCollectionStop(value)) target = value.step.eventIndex;
+          target = value.step.eventIndex;
         }
         return false;
       },
       arrived: (reason) => reason === null || core.showToast(reason),
-      onShown: () => core.rest(wasAutoplaying ? 'waiting' : null),
+      onShown: () => core.rest(wasAutoplaying ? 'REST' : 'FINISH'),
     });
   }
 
   return {
-    play() {
-      store.setState({ playing: true, autoplay: null, goal: null, work: null });
-      player.start();
-    },
-    autoplay() {
-      pacer.reset();
-      startAutoplay();
-    },
+    play,
+    autoplay,
     playOn() {
-      pacer.reset(findNextStop(branch(), true) === null);
-      if (pacer.isIdle()) return false;
-      startAutoplay();
-      return true;
+      pacer.reset(findStopToPlay(branch()) === null);
+      const canPlay = !pacer.isIdle();
+      if (canPlay) startAutoplay();
+      else player.send({ type: 'REST' });
+      return canPlay;
     },
-    awaitAction() {
-      if (!core.isPaused() && !store.getState().playing) store.setState({ autoplay: 'waiting' });
-    },
-    setLingering: pacer.setLingering,
+    awaitAction: () => void player.send({ type: 'EXPECT_ACTION' }),
+    setPolicy: player.setPolicy,
     noteAiming: pacer.noteAiming,
     pause,
+    cancel: () => void player.send({ type: 'CANCEL' }),
+    suspend() {
+      const before = getMode();
+      pause();
+      return () => {
+        if (isAutoplayOn(before)) autoplay();
+        else if (isClockRunning(before)) play();
+      };
+    },
     step,
     stepBack: () => moveCursor(() => branch().seek(branch().eventIndex - 1)),
     stepToChange,
     stepBackToChange: () =>
       moveCursor(() => branch().seek(findLastChange(branch(), branch().eventIndex - 1))),
     nextPhase,
-    previousPhase: () => goToStop(findPreviousStop(branch())),
-    showMilestone() {
-      const { current } = resumeMilestones(branch());
-      if (current && store.getState().captionTopic === 'event') core.show(undefined, current);
-    },
+    previousPhase: () => goToStop(core, findPreviousStop(branch())),
+    showPhaseCaption,
     goToOutcome,
     goToStart: () => moveCursor(() => branch().seek(0)),
     goToEnd: (arrived) => playToEnd(core, arrived),
     finish() {
-      const wasAutoplaying = store.getState().autoplay !== null;
+      const wasAutoplaying = isAutoplayOn(getMode());
       playToEnd(core, () => goToResult(wasAutoplaying));
     },
     electFirstLeader() {
@@ -300,66 +312,4 @@ export function createPlayback(core: SessionCore): PlaybackControls {
         breakpoints: breakpoints.filter((other) => !isSameBreakpoint(other, breakpoint)),
       })),
   };
-}
-
-function describeIdleRun({ world }: Snapshot): string {
-  return world.delivery === 'manual'
-    ? 'From here on nothing happens by itself: deliver a message, or let a server’s timer fire.'
-    : 'Nothing is left to happen by itself.';
-}
-
-interface PlayTarget {
-  /** Progress label, such as "Going to the end". */
-  readonly label: string;
-  isReached(): boolean;
-  /**
-   * Called before the result is shown. `reason` says why the target could not be reached, or is
-   * null.
-   */
-  arrived(reason: string | null): void;
-  /** The requested lesson stop. */
-  readonly stop?: RequestedStop | undefined;
-  readonly onShown?: (() => void) | undefined;
-}
-
-/** Extends the branch, one chunk per frame, until the target is reached. */
-export function playUntilReached(
-  core: SessionCore,
-  { label, isReached, arrived, stop, onShown }: PlayTarget,
-): void {
-  const shown = core.branch();
-  let reason: string | null = null;
-  core.pause();
-  if (!isReached()) shown.seek(shown.length);
-  runInFrameChunks(core, {
-    label,
-    last: null,
-    event: () => shown.eventIndex,
-    step() {
-      if (isReached()) return true;
-      if (shown.forward())
-        reason = isReached() ? null : getRunLimitWarning(shown, core.isMemoryTight);
-      else reason = describeIdleRun(shown.snapshot);
-      return reason !== null;
-    },
-    onEnd(completed) {
-      if (core.branch() !== shown) return;
-      if (completed) arrived(reason);
-      core.publishMove(completed ? stop : undefined);
-      if (completed) onShown?.();
-    },
-  });
-}
-
-export function playToEnd(core: SessionCore, drawn?: () => void, stop?: RequestedStop): void {
-  playUntilReached(core, {
-    label: 'Going to the end',
-    isReached() {
-      const { eventIndex, length, snapshot, isScriptOver } = core.branch();
-      return eventIndex === length && isScriptOver(eventIndex, snapshot);
-    },
-    arrived: (reason) => reason === null || core.showToast(reason),
-    stop,
-    onShown: drawn,
-  });
 }

@@ -39,10 +39,10 @@ const isNewCaption = (now: SessionState, before: SessionState): boolean =>
   now.captionTopic !== before.captionTopic && now.speed <= READING_SPEED;
 
 function shouldFastForward(now: SessionState, before: SessionState): boolean {
-  const { playing, goal, speed, eventIndex, snapshot } = now;
+  const { playing, player, speed, eventIndex, snapshot } = now;
   if (!playing) return Math.abs(eventIndex - before.eventIndex) > LEAP_EVENTS;
   return (
-    goal !== null ||
+    player === 'runningToGoal' ||
     (speed >= FAST_FORWARD_SPEED && speed * FRAME_MS > snapshot.world.weather.delay[1])
   );
 }
@@ -109,7 +109,7 @@ export function createRenderScheduler(
 
   const isPlaying = () => session.store.getState().playing;
   const isHurried = () => frameCount < hurriedUntil;
-  const isRunningToGoal = () => session.store.getState().goal !== null;
+  const isRunningToGoal = () => session.store.getState().player === 'runningToGoal';
 
   function draw(subscriber: Subscriber): void {
     subscriber.due = frameCount + FRAMES_BETWEEN_RENDERS[subscriber.pace];

@@ -46,7 +46,7 @@ describe('run until', () => {
   test('stops at the first hole', () => {
     const { state } = until(HOLE, 'hole');
     expect(state().toast?.text).toMatch(/: S2 has a hole in instance 0\.$/);
-    expect(state()).toMatchObject({ playing: false, goal: null });
+    expect(state()).toMatchObject({ playing: false, player: 'paused' });
   });
 
   test('stops at each leader change after the cursor', () => {
@@ -101,7 +101,12 @@ describe('run until', () => {
     expect(state()).toMatchObject({ playing: true, eventIndex: 12 });
     session.playback.pause();
     frames(3);
-    expect(state()).toMatchObject({ playing: false, goal: null, eventIndex: 12, toast: null });
+    expect(state()).toMatchObject({
+      playing: false,
+      player: 'paused',
+      eventIndex: 12,
+      toast: null,
+    });
   });
 
   test('gives up after a bounded number of events', { tags: ['slow'] }, () => {
@@ -209,7 +214,7 @@ describe('a jump', () => {
     frames(3);
     expect(state()).toMatchObject({ eventIndex: 40, length: 40, playing: false });
     session.playback.jumpTo({ event: 7 });
-    expect(state()).toMatchObject({ eventIndex: 7, length: 40, playing: false, goal: null });
+    expect(state()).toMatchObject({ eventIndex: 7, length: 40, playing: false, player: 'paused' });
   });
 
   test('goes beyond the limit of run until', { tags: ['slow'] }, () => {

@@ -261,3 +261,23 @@ test('five ordinary demos take at most 65 presses in all', () => {
 
   expect(presses).toBeLessThanOrEqual(65);
 });
+
+test('a chip shows its request’s answer, also if another request was queued behind it', () => {
+  const run = openRun({});
+  run.call();
+  run.call(0, 'put', 'y');
+  run.rest();
+  run.session.playback.goToOutcome(run.state().trace.requests[0]);
+  expect([run.caption(), run.state().player]).toEqual([
+    expect.stringContaining('a=x is done'),
+    'resting',
+  ]);
+});
+
+test('a leader’s garbage collection names the slot that it forgets', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.call();
+  run.rest();
+  run.session.playback.nextPhase();
+  expect(run.caption()).toContain('S2 garbage-collects up to slot 1,');
+});

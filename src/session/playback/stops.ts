@@ -1,201 +1,259 @@
-import type { Snapshot } from '../../scenario/run';
+/*
+ * Where Next phase stops. The stops depend only on the run, so they are the same forwards,
+ * backwards and during autoplay. They are found in four steps:
+ *
+ * 1. `groupSteps` (milestones.ts) joins events that happen at one instant, such as the arrivals of a
+ *    broadcast. A milestone's stop comes after the whole group.
+ * 2. A `MilestoneFinder` (milestones.ts) says whether a group achieves something new, only repeats a
+ *    retry that has been shown, or neither.
+ * 3. `findCandidates` makes a stop of each milestone. It adds a stop without a milestone where the
+ *    run comes to rest, if anything has changed since the last milestone.
+ * 4. `trimAfterAnswers` leaves out the stops that would distract from a client's answer.
+ *
+ * For example, a Put in Multi-Paxos with three servers, of which S2 leads:
+ *
+ *   events  what happens                          step 3      step 4
+ *   10      the user presses Put                  action      stop
+ *   11-13   the request arrives; S2 sends accept  accept      stop
+ *   14-16   the others accept                     chosen      stop
+ *   17-19   S2 hears that, and replies            decided     stop
+ *   20-22   the client gets its answer            answered    left out, since only the rest follows
+ *   23-27   the last messages arrive              rest        stop, with the outcome as its caption
+ *   28-29   heartbeats let S2 forget the slot     min         stop, but Play pauses before it (rest.ts)
+ *
+ * If the other two servers were down, the client would retry for ever. Its first retry is a
+ * milestone. The second only repeats it, and nothing comes of those after it, so the run's last stop
+ * is at the second.
+ */
+
 import type { BranchStep } from '../branches/branch';
 import { findClusterObstacle } from '../narration/obstacles';
-import type { Milestone, MilestoneFinder } from './milestones';
-import { createMilestoneFinder, fallTogether, hasPart, isUnaskedRetry } from './milestones';
-import type { RunCursor } from './visibleChanges';
 import {
-  findNextChange,
+  createMilestoneFinder,
+  findScanStart,
+  groupSteps,
+  hasPart,
+  isUnaskedRetry,
+  type Milestone,
+} from './milestones';
+import {
+  cursorAt,
   hasBusyClient,
   hasMessageInFlight,
   isCollection,
-  isRunning,
   isVisibleChange,
   MAX_ROUTINE_EVENTS,
+  type RunCursor,
 } from './visibleChanges';
 
-/** Where a run stands still when it is stepped by phase: after a milestone, or where it comes to rest. */
 export interface Stop {
-  /** The last of the steps that fall together there. */
+  /** The cursor stands just after this step. */
   readonly step: BranchStep;
-  /** Null at rest, and at the end of a long routine stretch. */
+  /** Null where the run rests, and at the end of a long wait in a script. */
   readonly milestone: Milestone | null;
 }
 
-/** So many events before the cursor tell which retries have been shown. */
-const MAX_EARLIER_EVENTS = 250;
+interface Candidate extends Stop {
+  /** The run ends here although it is not quiet, because its retries lead nowhere. */
+  readonly isFutile?: boolean;
+}
+
 /** Retries that achieve nothing within this many events are futile, even if a client waits for them. */
 const MAX_RETRYING_EVENTS = 3000;
 
-/** Retries that go on for longer after the last answer would push it out of the picture. */
+/** Retries that go on for longer after the last answer would push that answer out of the picture. */
 const MAX_LATE_EVENTS_PER_SERVER = 40;
 
-/** Garbage collection by heartbeats. A run rests before it, so that its log can be read. */
-export const isCollectionStop = ({ milestone }: Pick<Stop, 'milestone'>): boolean =>
-  milestone?.parts.every(
+/** The stops from shortly before the cursor to the run's end. Events after the branch's last are simulated. */
+export function getStops(cursor: RunCursor): Generator<Stop> {
+  return trimAfterAnswers(findCandidates(cursor));
+}
+
+/** Whether all that happens there is garbage collection, set off by heartbeats. */
+export function isCollectionStop({ milestone }: Pick<Stop, 'milestone'>): boolean {
+  if (!milestone) return false;
+  return milestone.parts.every(
     ({ kind, step }) => kind === 'min' && isCollection(step.event, step.outcome),
-  ) ?? false;
-
-/** The event after which the milestones at the cursor have to be looked for: the one before the latest call. */
-function findScanStart({ eventIndex, eventAt }: RunCursor): number {
-  let start = eventIndex;
-  while (start > 0 && start > eventIndex - MAX_EARLIER_EVENTS && eventAt(start)?.type !== 'call')
-    start--;
-  return Math.max(0, start - 1);
+  );
 }
 
-function* groupSteps(steps: Iterable<BranchStep>): Generator<readonly BranchStep[]> {
-  let group: BranchStep[] = [];
-  for (const step of steps) {
-    const last = group.at(-1);
-    if (last && !fallTogether(last, step.event)) {
-      yield group;
-      group = [];
+/** The events since the latest stop, none of which was a milestone. */
+interface Stretch {
+  /** The event of that stop. */
+  readonly start: number;
+  /** The run rests here if nothing but heartbeats follows. */
+  lastChange: BranchStep | null;
+  /** The run rests here if its retries turn out to be futile. */
+  firstRepeat: BranchStep | null;
+}
+
+const beginStretch = (start: number): Stretch => ({ start, lastChange: null, firstRepeat: null });
+
+const getLastActivity = ({ lastChange, start }: Stretch): number => lastChange?.eventIndex ?? start;
+
+function* findCandidates(cursor: RunCursor): Generator<Candidate> {
+  const findMilestone = createMilestoneFinder();
+  let stretch = beginStretch(findScanStart(cursor));
+
+  for (const group of groupSteps(cursor.stepsAfter(stretch.start, cursor.length))) {
+    const last = group.at(-1) as BranchStep;
+    const found = findMilestone(group);
+    if (found !== null && found !== 'repeat') {
+      const rest = findRestBefore(found, group, stretch);
+      if (rest) yield { step: rest, milestone: null };
+      yield { step: last, milestone: found };
+      stretch = beginStretch(last.eventIndex);
+      continue;
     }
-    group.push(step);
+
+    extendStretch(stretch, group, found === 'repeat');
+    // The user may have acted later on, so recorded events are always read to their end.
+    if (last.eventIndex < cursor.length) continue;
+    const isQuiet = last.eventIndex >= getLastActivity(stretch) + MAX_ROUTINE_EVENTS;
+    const isFutile = isRetryingInVain(stretch, last);
+    if (!isQuiet && !isFutile) continue;
+
+    if (!cursor.isScriptOver(last.eventIndex, last.after)) {
+      // A script may wait for very long, and one press should not have to simulate all of that.
+      yield { step: last, milestone: null };
+      stretch = beginStretch(last.eventIndex);
+    } else if (isFutile) {
+      yield { step: stretch.firstRepeat ?? last, milestone: null, isFutile };
+      return;
+    } else break;
   }
-  if (group.length > 0) yield group;
+  if (stretch.lastChange) yield { step: stretch.lastChange, milestone: null };
 }
 
-/** A finder that has seen the run up to the cursor, and what it made of the cursor's own step. */
-export function resumeMilestones(cursor: RunCursor): {
-  readonly find: MilestoneFinder;
-  readonly current: Milestone | null;
-} {
-  const find = createMilestoneFinder();
-  const steps: BranchStep[] = [];
-  if (cursor.eventIndex > 0)
-    for (const step of cursor.stepsAfter(findScanStart(cursor))) {
-      steps.push(step);
-      if (step.eventIndex === cursor.eventIndex) break;
-    }
-  const current = [...groupSteps(steps)].map(find).at(-1) ?? null;
-  return { find, current: current === 'repeat' ? null : current };
+function extendStretch(stretch: Stretch, group: readonly BranchStep[], isRepeat: boolean): void {
+  for (const step of group) {
+    const { event, outcome, before, after } = step;
+    const isChange = isVisibleChange(event, outcome, after.world) && !isCollection(event, outcome);
+    // A run does not rest with an arrow half drawn, even if its arrival will change nothing.
+    const followsActivity = step.eventIndex === getLastActivity(stretch) + 1;
+    const awaitsArrival = followsActivity && hasMessageInFlight(before.world);
+    if (isChange || awaitsArrival) stretch.lastChange = step;
+  }
+  if (isRepeat) {
+    stretch.lastChange = group.at(-1) ?? null;
+    stretch.firstRepeat ??= stretch.lastChange;
+  }
 }
 
 /**
- * The stops from shortly before the cursor to the run's end. They depend only on the run, so they are
- * the same in both directions. Retries that are futile end the run with the first that repeats
- * another, or with the last answer.
+ * An action or a garbage collection can wake a run that had come to rest. That place stays a stop,
+ * so that the outcome of each request can be visited again. Null if the run was still busy.
  */
-export function* getStops(cursor: RunCursor): Generator<Stop> {
-  /** An answer and the retries after it. The answer's stop moves past its stragglers if nothing follows. */
-  let held: readonly Stop[] = [];
-  let hasEnded = false;
-  for (const { step, milestone, isFutile } of scanRun(cursor)) {
-    const [answer, retry] = held;
-    const isRetry = milestone !== null && isUnaskedRetry(milestone);
-    if (hasEnded && (isRetry || !milestone)) continue;
-    const { nodes, cuts } = step.after.world;
-    // After a fault, an election is what the user is waiting for.
-    const hasFault = cuts.length > 0 || nodes.some(({ status, deaf }) => deaf || status !== 'up');
-    const limit = hasFault ? Infinity : MAX_LATE_EVENTS_PER_SERVER * nodes.length;
-    hasEnded = Boolean(
-      retry && (isFutile || (isRetry && step.eventIndex > retry.step.eventIndex + limit)),
-    );
-    if (answer && retry && hasEnded) {
-      yield answer;
-      held = [];
-    } else if (answer && isRetry) held = [...held, { step, milestone }];
-    else {
-      if (milestone || retry) yield* held;
-      held = hasPart(milestone, 'answered') ? [{ step, milestone }] : [];
-      if (held.length === 0) yield { step, milestone };
-    }
-  }
-  yield* held;
+function findRestBefore(
+  milestone: Milestone,
+  group: readonly BranchStep[],
+  { lastChange, firstRepeat }: Stretch,
+): BranchStep | null {
+  const canWakeRun = hasPart(milestone, 'action') || isCollectionStop({ milestone });
+  if (!canWakeRun) return null;
+  const wasQuiet = !hasMessageInFlight((group[0] as BranchStep).before.world);
+  const wasAtFutileRetry = lastChange === firstRepeat;
+  return wasQuiet || wasAtFutileRetry ? lastChange : null;
 }
 
-/** Each milestone, and each place where the run rests if that comes after its last milestone. */
-function* scanRun(cursor: RunCursor): Generator<Stop & { readonly isFutile?: boolean }> {
-  const { length } = cursor;
-  const find = createMilestoneFinder();
-  /** The last change since the latest stop, and the first retry among them that repeats another. */
-  let [change, repeat]: (BranchStep | undefined)[] = [];
-  let stoppedAt = findScanStart(cursor);
+/** Whether the servers are still busy at this step, long after they last achieved anything. */
+function isRetryingInVain(stretch: Stretch, step: BranchStep): boolean {
+  const isBusy = stretch.lastChange === step;
+  const eventsSinceStop = step.eventIndex - stretch.start;
+  if (!isBusy || eventsSinceStop < MAX_ROUTINE_EVENTS) return false;
+  if (eventsSinceStop >= MAX_RETRYING_EVENTS) return true;
+  // An obstacle, such as a missing majority, lasts until the user repairs it.
+  const mayStillAnswer = hasBusyClient(step.after.world) && !findClusterObstacle(step.after);
+  return !mayStillAnswer;
+}
 
-  for (const steps of groupSteps(cursor.stepsAfter(stoppedAt, length))) {
-    const [first, last] = [steps[0], steps.at(-1)] as [BranchStep, BranchStep];
-    const { eventIndex, after } = last;
-    const milestone = find(steps);
-    if (milestone && milestone !== 'repeat') {
-      const isFreshStart = hasPart(milestone, 'action') || isCollectionStop({ milestone });
-      if (change && isFreshStart && (change === repeat || !hasMessageInFlight(first.before.world)))
-        yield { step: change, milestone: null };
-      yield { step: last, milestone };
-      [change, repeat, stoppedAt] = [undefined, undefined, eventIndex];
-      continue;
-    }
-    for (const step of steps) {
-      const { event, outcome, before } = step;
-      const isChange =
-        isVisibleChange(event, outcome, step.after.world) && !isCollection(event, outcome);
-      const follows = (change?.eventIndex ?? stoppedAt) === step.eventIndex - 1;
-      if (isChange || (follows && hasMessageInFlight(before.world))) change = step;
-    }
-    if (milestone === 'repeat') [change, repeat] = [last, repeat ?? last];
+/**
+ * What becomes of an answer's stop depends on what follows it, so the answer is held back, together
+ * with the retries that servers make afterwards although no client waits.
+ *
+ * - If the run simply comes to rest, that stop replaces the answer's: both have the same caption.
+ * - If the retries are futile or drag on, they are left out, and the run ends with the answer.
+ * - Otherwise all of them are stops.
+ */
+function* trimAfterAnswers(candidates: Iterable<Candidate>): Generator<Stop> {
+  let answer: Stop | null = null;
+  let retries: Stop[] = [];
+  let isSkippingRetries = false;
 
-    const isQuiet = eventIndex >= (change?.eventIndex ?? stoppedAt) + MAX_ROUTINE_EVENTS;
-    const isAwaited = () => hasBusyClient(after.world) && !findClusterObstacle(after);
-    const isFutile =
-      change === last &&
-      eventIndex >= stoppedAt + MAX_ROUTINE_EVENTS &&
-      (eventIndex >= stoppedAt + MAX_RETRYING_EVENTS || !isAwaited());
-    if (!(isQuiet || isFutile) || eventIndex < length) continue;
-    if (cursor.isScriptOver(eventIndex, after)) {
-      if (change) yield { step: (isFutile && repeat) || change, milestone: null, isFutile };
-      return;
+  for (const candidate of candidates) {
+    const { milestone } = candidate;
+    const isRest = milestone === null;
+    const isRetry = !isRest && isUnaskedRetry(milestone);
+    if (isSkippingRetries && (isRetry || isRest)) continue;
+    isSkippingRetries = false;
+
+    if (answer) {
+      const [firstRetry] = retries;
+      if (firstRetry)
+        isSkippingRetries = isRetry ? dragsOn(firstRetry, candidate) : candidate.isFutile === true;
+      if (isRetry && !isSkippingRetries) {
+        retries.push(candidate);
+        continue;
+      }
+      const isReplacedByRest = isRest && !firstRetry;
+      if (!isReplacedByRest) yield answer;
+      if (!isSkippingRetries) yield* retries;
+      answer = null;
+      retries = [];
     }
-    yield { step: last, milestone: null };
-    [change, repeat, stoppedAt] = [undefined, undefined, eventIndex];
+
+    if (hasPart(milestone, 'answered')) answer = candidate;
+    else if (!isSkippingRetries) yield candidate;
   }
-  if (change) yield { step: change, milestone: null };
+  if (answer) yield* [answer, ...retries];
+}
+
+function dragsOn(firstRetry: Stop, { step }: Stop): boolean {
+  const { nodes, cuts } = step.after.world;
+  // After a fault, the election is what the user is waiting for, however long it takes.
+  const hasFault = cuts.length > 0 || nodes.some(({ status, deaf }) => deaf || status !== 'up');
+  if (hasFault) return false;
+  return step.eventIndex - firstRetry.step.eventIndex > MAX_LATE_EVENTS_PER_SERVER * nodes.length;
 }
 
 /** Null if nothing more will happen. */
-export function findNextStop(cursor: RunCursor, skipsCollection = false): Stop | null {
-  for (const stop of getStops(cursor))
-    if (stop.step.eventIndex > cursor.eventIndex && !(skipsCollection && isCollectionStop(stop)))
-      return stop;
+export function findNextStop(cursor: RunCursor): Stop | null {
+  for (const stop of getStops(cursor)) if (stop.step.eventIndex > cursor.eventIndex) return stop;
   return null;
 }
 
-/** Null if there is none after the start of the run. */
+/** Null if the cursor is between two stops. */
+export function findCurrentStop(cursor: RunCursor): Stop | null {
+  const stop = findNextStop(cursorAt(cursor, Math.max(0, cursor.eventIndex - 1)));
+  return stop?.step.eventIndex === cursor.eventIndex ? stop : null;
+}
+
+/** Null if there is none after the start of the run. Stops are found forwards, so this scans ever earlier parts of the run. */
 export function findPreviousStop(cursor: RunCursor): Stop | null {
-  const { eventIndex, eventAt, stepsAfter, isScriptOver, length } = cursor;
-  // The first stops of a scan may depend on what came before it, so the next scan overlaps them.
-  for (let from = eventIndex - 1; from > 0; ) {
-    const earlier = { eventIndex: from, eventAt, stepsAfter, isScriptOver, length };
-    let found: Stop | null = null;
-    for (const stop of getStops(earlier)) {
-      if (stop.step.eventIndex >= eventIndex) break;
-      found = stop;
+  let scanEnd = cursor.eventIndex - 1;
+  while (scanEnd > 0) {
+    const earlier = cursorAt(cursor, scanEnd);
+    const scanStart = findScanStart(earlier);
+    const stop = findLastStopBefore(earlier, cursor.eventIndex);
+    if (!stop) {
+      scanEnd = scanStart;
+      continue;
     }
-    const start = findScanStart(earlier);
-    if (
-      found &&
-      (start === 0 ||
-        eventAt(start + 1)?.type === 'call' ||
-        found.step.eventIndex > (start + from) / 2)
-    )
-      return found;
-    from = found ? Math.floor((start + from) / 2) : start;
+    // A scan that begins in the middle of a request may take a repeated retry for a new one. Only
+    // the second half of such a scan is trusted.
+    const beginsAfresh = scanStart === 0 || cursor.eventAt(scanStart + 1)?.type === 'call';
+    const middle = (scanStart + scanEnd) / 2;
+    if (beginsAfresh || stop.step.eventIndex > middle) return stop;
+    scanEnd = Math.floor(middle);
   }
   return null;
 }
 
-/** Whether nothing of note would follow the cursor. What the user went on to do is ignored. */
-export function isAtRest(cursor: RunCursor, { world }: Snapshot): boolean {
-  const { eventIndex, eventAt, stepsAfter, isScriptOver } = cursor;
-  const now = { eventIndex, eventAt, stepsAfter, isScriptOver, length: eventIndex };
-  const isQuiet = !hasMessageInFlight(world, (to) => isRunning(world, to));
-  if (isQuiet && !findNextChange(now, true)) return true;
-  // Only a timer can begin a retry that repeats another.
-  if (eventAt(eventIndex)?.type !== 'fire') return false;
-  let lastStop = -1;
-  for (const stop of getStops(now)) {
-    if (!isCollectionStop(stop)) lastStop = stop.step.eventIndex;
-    if (lastStop > eventIndex) break;
+function findLastStopBefore(cursor: RunCursor, eventIndex: number): Stop | null {
+  let last: Stop | null = null;
+  for (const stop of getStops(cursor)) {
+    if (stop.step.eventIndex >= eventIndex) break;
+    last = stop;
   }
-  return lastStop === eventIndex;
+  return last;
 }

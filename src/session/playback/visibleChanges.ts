@@ -7,18 +7,12 @@ import type { Branch, BranchStep } from '../branches/branch';
 import { isHeartbeat } from '../narration/messageTitles';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 
-/** After this many routine events in a row, the cluster counts as idle. */
+/** Heartbeats never end, so a search for a change gives up after this many routine events in a row. */
 export const MAX_ROUTINE_EVENTS = 400;
 
 const MARKS = new Map(ALL_PRESENTERS.flatMap(({ events }) => Object.entries(events.marks)));
 
 export const getMark = (rule: string): TraceMarkKind | undefined => MARKS.get(rule);
-
-export interface UpcomingChange {
-  readonly eventIndex: number;
-  /** When there is first something to see: for a delivery, when the message was sent. */
-  readonly startsAt: Micros;
-}
 
 /**
  * False for routine heartbeats, polls that find nothing, and retransmissions that cannot arrive.
@@ -61,13 +55,18 @@ export const hasMessageInFlight = (
 export const hasBusyClient = ({ clerks }: ClusterWorld): boolean =>
   clerks.some(({ state }) => state && (state.context.operation || state.context.queue.size > 0));
 
-/** The step that led to the cursor; null at the start. */
-export function getCurrentStep(branch: Branch): BranchStep | null {
-  const { eventIndex, snapshot: after } = branch;
-  const [event, outcome] = [branch.eventAt(eventIndex), branch.recordAt(eventIndex)];
-  const before = branch.snapshotAt(eventIndex - 1);
-  return event && outcome && before ? { eventIndex, event, outcome, before, after } : null;
+/** The step that led to an event index, by default the cursor's. Null at the start. */
+export function getStep(branch: Branch, eventIndex = branch.eventIndex): BranchStep | null {
+  if (eventIndex === 0) return null;
+  const [step] = branch.stepsAfter(eventIndex - 1);
+  return step ?? null;
 }
+
+export const showsNewCaption = ({ before, after, hasLeftLesson }: BranchStep): boolean =>
+  !hasLeftLesson && after.cue.saying !== before.cue.saying;
+
+export const causesViolation = ({ before, after }: BranchStep): boolean =>
+  after.violations.length > before.violations.length;
 
 /** Whether a heartbeat or a timer did nothing of note but garbage-collect slots. */
 export function isCollection(
@@ -86,8 +85,22 @@ export interface RunCursor
   readonly length: number;
 }
 
+/** The same branch, read from another event. */
+export function cursorAt(
+  { eventAt, stepsAfter, isScriptOver, length }: RunCursor,
+  eventIndex: number,
+): RunCursor {
+  return { eventAt, stepsAfter, isScriptOver, length, eventIndex };
+}
+
+export interface UpcomingChange {
+  readonly eventIndex: number;
+  /** When there is first something to see: for a delivery, when the message was sent. */
+  readonly startsAt: Micros;
+}
+
 /**
- * Null if the cluster is idle. If the script or the recorded branch goes on after a long routine
+ * The next event that is not routine, or null. If the script or the recorded branch goes on after a long routine
  * stretch, returns the end of that stretch.
  * @param skipsCollection whether garbage collection counts as routine once the script has ended
  */
@@ -99,8 +112,7 @@ export function findNextChange(cursor: RunCursor, skipsCollection = false): Upco
     const isChange =
       isVisibleChange(event, outcome, after.world) &&
       !(skipsCollection && isScriptOver(eventIndex - 1, before) && isCollection(event, outcome));
-    const isNewCaption = after.cue.saying !== before.cue.saying;
-    if (isChange || isNewCaption || after.violations.length > before.violations.length)
+    if (isChange || showsNewCaption(step) || causesViolation(step))
       return { eventIndex, startsAt: outcome.ended?.wire.sentAt ?? event.at };
     if (eventIndex < last) continue;
     const goesOn = last < length || !isScriptOver(eventIndex, after);

@@ -1,4 +1,5 @@
 import { getCaption } from '../narration/caption';
+import { DEFAULT_POLICY } from '../playback/playerMachine';
 import { createTestSession } from '../session.testkit';
 import { createSandboxScenario, type NewRunOptions, openNewRun } from './newRun';
 
@@ -9,7 +10,7 @@ const MAX_FRAMES = 3000;
 export function openTestSandbox(options: Partial<NewRunOptions>) {
   const { session, state, frames } = createTestSession(createSandboxScenario());
   openNewRun(session, options);
-  session.playback.setLingering(1500);
+  session.playback.setPolicy({ ...DEFAULT_POLICY, readingMs: 1500 });
   const caption = (): string => getCaption(state(), session.record);
 
   function put(client = 0, called?: readonly number[]): void {

@@ -12,7 +12,8 @@ import { createWhatIf } from '../branches/whatIf';
 import { NETWORK_EVENTS } from '../indexes/runTrace';
 import { describeLeftBehind } from '../narration/describeActions';
 import type { PlaybackControls } from '../playback/playback';
-import { isAtRest } from '../playback/stops';
+import { isAutoplayOn } from '../playback/playerMachine';
+import { isAtRest } from '../playback/rest';
 import type { SessionCore } from '../sessionCore';
 
 /**
@@ -59,19 +60,21 @@ function changesNothing({ run, snapshotAt }: Branch, { action, eventIndex }: Wha
 
 export function createUserActions(
   cursor: SessionCore,
-  { play, autoplay, showMilestone }: Pick<PlaybackControls, 'play' | 'autoplay' | 'showMilestone'>,
+  { autoplay, showPhaseCaption }: Pick<PlaybackControls, 'autoplay' | 'showPhaseCaption'>,
 ): UserActions {
   const { store, clock, branch, branchManager, publishMove, showToast } = cursor;
 
   /** Autoplay stops, but still resumes with the user's next action. */
   function showRestored(): void {
-    const { autoplay, captionTopic } = store.getState();
-    if (autoplay) store.setState({ playing: false, autoplay: 'waiting' });
+    const { player, captionTopic } = store.getState();
+    const isStepping = captionTopic === 'event' && !isAutoplayOn(player);
+    if (isAutoplayOn(player)) cursor.player.send({ type: 'REST' });
+    else if (player === 'goingToStop' || player === 'slideshow') cursor.pause();
     publishMove();
-    if (captionTopic === 'event' && !autoplay) return;
-    // Unless the user is stepping, the picture is again the one that they acted on.
-    if (isAtRest(branch(), branch().snapshot)) cursor.show(undefined, 'outcome');
-    else showMilestone();
+    if (isStepping) return;
+    // The picture is again the one that the user acted on.
+    if (isAtRest(branch())) cursor.show(undefined, 'outcome');
+    else showPhaseCaption();
   }
 
   return {
@@ -99,14 +102,14 @@ export function createUserActions(
         store.setState({ selection: null });
       publishMove();
       showToast(joinPhrases([description, ...describeLeftBehind(left)], ' '), true);
-      if (store.getState().autoplay || isFirstFault) autoplay();
-      else if (store.getState().playing) play();
-      else if (captionTopic !== 'event') showMilestone();
+      const { player, playing } = store.getState();
+      if (isAutoplayOn(player) || isFirstFault) autoplay();
+      else if (!playing && captionTopic !== 'event') showPhaseCaption();
       return true;
     },
     placeAt: branchManager.placeAt,
     applyAsBranch(place, trial, description) {
-      cursor.pause();
+      if (!cursor.beginMove()) return false;
       const error = branchManager.applyAsBranch(place, trial, description);
       publishMove();
       if (error === null) showToast(description, true);

@@ -70,15 +70,11 @@ export function encodeLinkBody<S>({
   selection,
   check,
 }: RunLink<S>): unknown {
-  const { deviations, length } = path;
-  const gaps = deviations.map(({ eventIndex, ...rest }, i): Gap => {
-    return { gap: eventIndex - ((deviations[i - 1]?.eventIndex ?? -1) + 1), ...rest };
-  });
   return {
     scenario: 'id' in source ? [source.id, source.digest] : scenarioToJson(source.scenario),
     ...(Object.keys(setUp).length > 0 && { setUp }),
-    deviations: deviationListCodec.write(gaps),
-    events: length,
+    deviations: writeDeviations(path.deviations),
+    events: path.length,
     cursor,
     ...(selection !== null && { selection }),
     check,
@@ -123,7 +119,15 @@ function rejectRepeats({ script }: Readonly<Record<string, unknown>>): void {
     );
 }
 
-function readDeviations(raw: readonly unknown[], length: number): Deviation[] {
+export function writeDeviations(deviations: readonly Deviation[]): unknown {
+  const gaps = deviations.map(({ eventIndex, ...rest }, i): Gap => {
+    return { gap: eventIndex - ((deviations[i - 1]?.eventIndex ?? -1) + 1), ...rest };
+  });
+  return deviationListCodec.write(gaps);
+}
+
+/** @throws ParseError */
+export function readDeviations(raw: readonly unknown[], length: number): Deviation[] {
   const gaps = deviationListCodec.read(raw, '/deviations') as readonly Gap[];
   let eventIndex = -1;
   return gaps.map(({ gap, ...rest }, i) => {

@@ -26,7 +26,7 @@ describe('the caption', () => {
     const { session, page, act } = await renderWithSession(<LessonCaption />, {}, script);
     await act(() => session.lesson.setSteppingMode('beats'));
     await act(() => session.actions.perform({ type: 'crash', node: 2 }, ''));
-    expect(caption(page)?.textContent).toContain('You have left the lesson’s script');
+    expect(caption(page)).toBeNull();
     await act(() => session.actions.undo());
     expect(caption(page)?.textContent).toBe('Here it begins.');
   });

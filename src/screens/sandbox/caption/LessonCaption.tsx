@@ -5,15 +5,14 @@ import { useSession } from '../../../page/hooks/useSession';
 import { getSlides } from '../../../session/lesson/slides';
 import './lessonCaption.css';
 
-const LEFT_SCRIPT = 'You have left the lesson’s script, so its captions have stopped.';
-
 /** The author's text for a lesson's slide. Its space is reserved from the start, so that the layout does not shift. */
 export function LessonCaption() {
   const scenario = useSession((state) => state.scenario);
   const longest = useMemo(() => getLongestCaptions(getSlides(scenario)), [scenario]);
-  const text =
-    useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.text : LEFT_SCRIPT)) ?? '';
-  const isLesson = useSession((state) => state.lesson.stepping === 'beats');
+  const text = useSession(({ lesson }) => lesson.text) ?? '';
+  const isLesson = useSession(
+    ({ lesson }) => lesson.stepping === 'beats' && lesson.leftAtEvent === null,
+  );
   const caption = useRef<HTMLParagraphElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls to the top when the text changes
   useLayoutEffect(() => {

@@ -2,7 +2,6 @@ import type { ReactElement } from 'react';
 import { HoldUpLine } from '../../../page/components/HoldUpLine';
 import { RichText } from '../../../page/components/RichText';
 import { RunCaption } from '../../../page/components/RunCaption';
-import { useLingering } from '../../../page/hooks/useLingering';
 import { useHasDetails, useSession, useSessionPart } from '../../../page/hooks/useSession';
 import { getCaption, isScriptCaption } from '../../../session/narration/caption';
 import type { SessionState } from '../../../session/state';
@@ -11,7 +10,6 @@ import type { SessionState } from '../../../session/state';
 export function NarrationBar(): ReactElement {
   const record = useSessionPart('record');
   const hasDetails = useHasDetails();
-  useLingering(!hasDetails);
   const text = useSession((state) => getCaption(withoutLessonText(state), record, hasDetails));
   const isScripted = useSession((state) => isScriptCaption(withoutLessonText(state), record));
   // Not announced during playback, where each event would interrupt the last, nor at the start of a
@@ -19,7 +17,9 @@ export function NarrationBar(): ReactElement {
   const silent = useSession(
     ({ playing, lesson }) => playing || (lesson.stepping === 'beats' && lesson.isAtSlideStart),
   );
-  const isLesson = useSession(({ lesson }) => lesson.stepping === 'beats');
+  const isLesson = useSession(
+    ({ lesson }) => lesson.stepping === 'beats' && lesson.leftAtEvent === null,
+  );
   return (
     <p
       className={isScripted ? 'narration caption' : 'narration'}

@@ -10,14 +10,14 @@ export function NextActionHint(): ReactElement {
 }
 
 function getHint(
-  { snapshot: { world }, autoplay, eventIndex, length }: SessionState,
+  { snapshot: { world }, player, eventIndex, length }: SessionState,
   verb: string,
 ): string {
-  if (eventIndex < length && autoplay !== 'playing')
+  if (eventIndex < length && player !== 'autoplaying')
     return 'Acting here starts a new branch and keeps this one';
   if (world.nodes.some(({ status }) => status === 'crashed'))
     return `${verb} a crashed server to restart it`;
-  if (autoplay === 'waiting' && world.clerks.length > 0)
+  if (player === 'resting' && world.clerks.length > 0)
     return `${verb} an arrow to drop it, or a lane to crash its server there`;
   return `${verb} a message to drop it, a server to crash it`;
 }

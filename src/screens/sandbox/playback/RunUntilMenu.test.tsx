@@ -31,7 +31,7 @@ describe('the Run until menu', () => {
   test('runs until the selected condition holds', async () => {
     const { session, act } = await opened();
     await act(() => item('A hole in a log')?.click());
-    expect(session.store.getState()).toMatchObject({ playing: true, goal: { condition: 'hole' } });
+    expect(session.store.getState()).toMatchObject({ playing: true, player: 'runningToGoal' });
   });
 
   test('lists the breakpoints and removes one', async () => {

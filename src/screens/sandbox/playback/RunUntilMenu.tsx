@@ -11,7 +11,7 @@ export function RunUntilMenu() {
   const openForm = useSessionPart('openForm');
   const playback = useSessionPart('playback');
   const breakpoints = useSession((state) => state.breakpoints);
-  const running = useSession((state) => state.goal !== null);
+  const running = useSession((state) => state.player === 'runningToGoal');
   const snapshot = useSession((state) => state.snapshot);
   const terms = useProtocolTerms();
   const text = usePhraseFormatter();

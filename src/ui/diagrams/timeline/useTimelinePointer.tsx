@@ -9,8 +9,9 @@ import type {
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { StoreApi } from 'zustand';
 import { createStore, useStore } from 'zustand';
-import type { Point } from '../../../lib/geometry';
+import { isJsonEqual } from '../../../lib/json';
 import { isTouch } from '../../isTouch';
+import { usePressOutside } from '../../usePressOutside';
 import { useWindowKeys } from '../../useWindowKeys';
 import type { Pointer, TimelineTarget } from './findTarget';
 import { findTarget, getTargetPoint } from './findTarget';
@@ -48,8 +49,15 @@ interface Plot {
   readonly clickableIds: readonly number[];
 }
 
-/** The pointer is kept rather than its target, because the picture may change beneath it. */
-type Aim = Pointer | TimelineTarget | null;
+/**
+ * What the next click acts on. A mouse aims at a position, because the picture may change beneath
+ * it. A finger has left the screen by then, so it aims at what it has tapped, as the keyboard does.
+ */
+type Aim =
+  | { readonly by: 'mouse'; readonly at: Pointer }
+  | { readonly by: 'tap'; readonly at: Pointer; readonly target: TimelineTarget }
+  | { readonly by: 'keyboard'; readonly target: TimelineTarget }
+  | null;
 
 /** In em. */
 const REACH = { mouse: 0.45, touch: 0.9 };
@@ -76,8 +84,18 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   const [aim] = useState(() => createStore<Aim>(() => null));
   const press = useRef({ x: 0, y: 0, isTouch: false });
 
-  const resolve = (one: Aim): TimelineTarget | null =>
-    !one || 'kind' in one ? one : findTarget(layout, one, (id) => clickableIds.includes(id));
+  const findTargetAt = (at: Pointer): TimelineTarget | null =>
+    findTarget(layout, at, (id) => clickableIds.includes(id));
+
+  function resolve(one: Aim): TimelineTarget | null {
+    return one?.by === 'mouse' ? findTargetAt(one.at) : (one?.target ?? null);
+  }
+
+  /** The moment on a lane that the arrow keys have reached. */
+  function getFocusedMoment(): Extract<TimelineTarget, { kind: 'lane' }> | null {
+    const shown = aim.getState();
+    return shown?.by === 'keyboard' && shown.target.kind === 'lane' ? shown.target : null;
+  }
 
   function point(next: Aim): void {
     aim.setState(next, true);
@@ -117,13 +135,13 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
 
   function clickAtPointer(event: MouseEvent): void {
     const pointer = toPointer(event, press.current.isTouch);
-    const [shown, target] = [aim.getState(), resolve(pointer)];
-    const isShown =
-      shown &&
-      'x' in shown &&
-      Math.hypot(shown.x - pointer.x, shown.y - pointer.y) < 2 * pointer.reach;
-    if (isShown) activate(resolve(shown), event);
-    else if (target && !event.shiftKey && props.getAction?.(target)) point(pointer);
+    const shown = aim.getState();
+    const target = findTargetAt(pointer);
+    if (confirms(shown, pointer, target)) activate(resolve(shown), event);
+    else if (target && !event.shiftKey && props.getAction?.(target))
+      point(
+        press.current.isTouch ? { by: 'tap', at: pointer, target } : { by: 'mouse', at: pointer },
+      );
     else {
       point(null);
       activate(target, event);
@@ -132,14 +150,15 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
 
   function onDoubleClick(event: MouseEvent): void {
     const pointer = toPointer(event, false);
-    const target = resolve(pointer);
+    const target = findTargetAt(pointer);
     const step = findStep(event.target) ?? layout.findStepAt(pointer.x);
     if (step !== null && target?.kind !== 'arrow') props.onStepDoubleClick?.(step);
   }
 
   /** Up and down go to the earlier and the later arrow or, from a lane's name, moment. */
   function move(from: EventTarget, direction: -1 | 1): boolean {
-    const [id, lane, shown] = [findArrowId(from), findLane(from), aim.getState()];
+    const id = findArrowId(from);
+    const lane = findLane(from);
     if (id !== null) {
       const next = clickableIds[clickableIds.indexOf(id) + direction];
       if (next === undefined) props.onLeaveView?.(direction);
@@ -152,17 +171,17 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
     const steps = [model.firstStep - 1, ...getMoments(model).map(({ step }) => step)].filter(
       (step) => Number.isInteger(step) && step < model.currentStep,
     );
-    const at = shown && 'step' in shown ? steps.indexOf(shown.step) : steps.length;
+    const moment = getFocusedMoment();
+    const at = moment ? steps.indexOf(moment.step) : steps.length;
     const step = steps[Math.max(0, at + direction)];
-    point(step === undefined ? null : { kind: 'lane', lane, step });
+    point(step === undefined ? null : { by: 'keyboard', target: { kind: 'lane', lane, step } });
     return true;
   }
 
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target, ctrlKey, metaKey } = event;
-    const [id, shown] = [findArrowId(target), aim.getState()];
-    const focused =
-      id !== null ? { kind: 'arrow' as const, id } : shown && 'step' in shown && shown;
+    const id = findArrowId(target);
+    const focused = id !== null ? { kind: 'arrow' as const, id } : getFocusedMoment();
     // The key may open the menu.
     if (id !== null) props.onPoint?.({ kind: 'arrow', id });
     if (ctrlKey || metaKey) return;
@@ -173,34 +192,58 @@ export function useTimelinePointer(props: TimelinePointerProps, plot: Plot) {
   }
 
   // After a key has changed the picture, something else may be under a pointer that rests.
-  useWindowKeys(() => 'x' in (aim.getState() ?? {}) && aim.setState(null, true), { capture: true });
+  useWindowKeys(() => aim.getState()?.by !== 'keyboard' && aim.setState(null, true), {
+    capture: true,
+  });
 
   return {
-    label: <PointerLabel {...{ aim, plot, resolve }} getAction={props.getAction} />,
+    label: (
+      <PointerLabel
+        {...{ aim, plot, resolve, findTargetAt, activate }}
+        onCancel={() => point(null)}
+        getAction={props.getAction}
+      />
+    ),
     containerProps: {
       onKeyDown,
       onFocus({ target }: FocusEvent<Element>): void {
         const id = findArrowId(target);
-        if (id !== null && target.matches(':focus-visible')) point({ kind: 'arrow', id });
+        if (id !== null && target.matches(':focus-visible'))
+          point({ by: 'keyboard', target: { kind: 'arrow', id } });
       },
-      onBlur: () => 'kind' in (aim.getState() ?? {}) && point(null),
+      onBlur: () => aim.getState()?.by === 'keyboard' && point(null),
     },
     svgProps: {
       onClick,
       onDoubleClick,
       onPointerDown(event: PointerEvent): void {
         press.current = { x: event.clientX, y: event.clientY, isTouch: isTouch(event) };
-        props.onPoint?.(resolve(toPointer(event, isTouch(event))));
+        props.onPoint?.(findTargetAt(toPointer(event, isTouch(event))));
       },
       onPointerMove(event: PointerEvent): void {
-        if (!isTouch(event)) point(event.buttons && isDrag(event) ? null : toPointer(event, false));
+        if (!isTouch(event))
+          point(
+            event.buttons && isDrag(event) ? null : { by: 'mouse', at: toPointer(event, false) },
+          );
       },
       onPointerLeave: (event: PointerEvent) => isTouch(event) || point(null),
     },
   };
 }
 
+/** Whether a click is meant for what the label offers. A finger cannot hit the same moment of a lane twice, so near is enough there. */
+function confirms(aim: Aim, click: Pointer, clicked: TimelineTarget | null): boolean {
+  if (!aim || aim.by === 'keyboard') return false;
+  const isNear = Math.hypot(aim.at.x - click.x, aim.at.y - click.y) < 2 * click.reach;
+  if (aim.by === 'mouse') return isNear;
+  if (aim.target.kind === 'arrow') return isJsonEqual(aim.target, clicked);
+  return isNear && clicked?.kind === 'lane' && clicked.lane === aim.target.lane;
+}
+
 interface PointerLabelProps {
+  findTargetAt(at: Pointer): TimelineTarget | null;
+  activate(target: TimelineTarget, event: MouseEvent): void;
+  onCancel(): void;
   readonly aim: StoreApi<Aim>;
   readonly plot: Plot;
   resolve(aim: Aim): TimelineTarget | null;
@@ -208,7 +251,8 @@ interface PointerLabelProps {
 }
 
 /** The only part that renders while the pointer moves. */
-function PointerLabel({ aim, plot, resolve, getAction }: PointerLabelProps): ReactNode {
+function PointerLabel(props: PointerLabelProps): ReactNode {
+  const { aim, plot, resolve, findTargetAt, getAction } = props;
   const { layout, svg, fontSize, nameWidth, plotWidth } = plot;
   const shown = useStore(aim);
   const target = resolve(shown);
@@ -223,8 +267,14 @@ function PointerLabel({ aim, plot, resolve, getAction }: PointerLabelProps): Rea
       for (const part of parts) part.removeAttribute('data-pointed');
     };
   }, [svg, id, layout]);
-  const at: Point | null = shown && ('x' in shown ? shown : getTargetPoint(layout, shown));
-  if (!target || !action || !at) return null;
+  usePressOutside('.timeline > svg, .timeline-pointer', shown?.by === 'tap', props.onCancel);
+  if (!shown || !target || !action) return null;
+  // A tapped message takes its label along when the picture changes.
+  const isUnderPointer =
+    shown.by === 'mouse' || (shown.by === 'tap' && isJsonEqual(findTargetAt(shown.at), target));
+  const at = isUnderPointer ? shown.at : getTargetPoint(layout, target);
+  if (!at) return null;
+  const isAnnounced = shown.by === 'keyboard' && target.kind === 'lane';
   const y = target.kind === 'lane' ? layout.lanes.yOf(target.lane) : at.y;
   return (
     <span
@@ -234,12 +284,20 @@ function PointerLabel({ aim, plot, resolve, getAction }: PointerLabelProps): Rea
       data-at-end={at.x > plotWidth - LABEL_ROOM.beside || undefined}
       style={{ fontSize, translate: `${at.x + nameWidth}em ${y}em` }}
     >
-      <span className="click-label" role={shown && 'step' in shown ? 'alert' : undefined}>
-        {action.label}
-        {shown && 'step' in shown && (
-          <span className="visually-hidden">, after event {shown.step}</span>
-        )}
-      </span>
+      {shown.by === 'tap' ? (
+        <button
+          type="button"
+          className="click-label"
+          onClick={(event) => props.activate(target, event)}
+        >
+          {action.label}
+        </button>
+      ) : (
+        <span className="click-label" role={isAnnounced ? 'alert' : undefined}>
+          {action.label}
+          {isAnnounced && <span className="visually-hidden">, after event {target.step}</span>}
+        </span>
+      )}
     </span>
   );
 }

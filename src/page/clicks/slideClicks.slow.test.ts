@@ -1,0 +1,59 @@
+import { median } from 'd3-array';
+import { expect, test } from 'vitest';
+import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
+import { TOUR_ID } from '../../scenario/course/course';
+import { digestSnapshot } from '../../scenario/sharing/digests';
+import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
+import { isHeartbeat } from '../../session/narration/messageTitles';
+import { SLIDE_CLICKS } from './clickActions';
+
+/** A drop of the latest message, and a crash of a server that changes from slide to slide. */
+function listClicks({ session, state }, slide) {
+  const { snapshot, trace, eventIndex } = state();
+  const up = snapshot.world.nodes.filter(({ status }) => status === 'up');
+  const inFlight = snapshot.world.wires.findLast(({ message }) => !isHeartbeat(message));
+  const arrived = trace.messages.findLast(
+    ({ fate, endEventIndex, message }) =>
+      fate === 'received' && endEventIndex <= eventIndex && !isHeartbeat(message),
+  );
+  return [
+    inFlight
+      ? SLIDE_CLICKS.atMessage(snapshot, inFlight.id)
+      : arrived && SLIDE_CLICKS.atPastMessage(session.record, arrived),
+    up.length > 0 && SLIDE_CLICKS.atServer(snapshot, up[slide % up.length].address),
+  ].filter(Boolean);
+}
+
+function* tryEverySlide(id) {
+  const lesson = createLessonFixture(loadBundled(id));
+  const { session, state, telling } = lesson;
+  for (let slide = 0; slide < state().lesson.slides; slide++) {
+    telling.goToSlide(slide);
+    if (session.exercise.getAttempt()) continue;
+    const digest = digestSnapshot(state().snapshot);
+    for (const click of listClicks(lesson, slide)) {
+      click.perform(session);
+      const name = `${id}, slide ${slide + 1}: ${telling.describeActions()}`;
+      const captions = [];
+      while (state().lesson.leftAtSlide !== null && captions.length < 100) {
+        captions.push(telling.describeStop());
+        telling.next();
+      }
+      expect([state().lesson.slide, digestSnapshot(state().snapshot)], name).toEqual([
+        slide,
+        digest,
+      ]);
+      expect(captions.at(-1), name).toMatch(/\w.*\.$/);
+      yield { name, presses: captions.length, captions };
+    }
+  }
+}
+
+test('from every slide, a drop and a crash end with an outcome and return to the slide', () => {
+  const whatIfs = [...new Set([TOUR_ID, ...LESSON_IDS])].flatMap((id) => [...tryEverySlide(id)]);
+  require('node:fs').writeFileSync('/tmp/wi.json', JSON.stringify(whatIfs));
+  expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
+  const long = whatIfs.filter(({ presses }) => presses > 12);
+  expect(long.length / whatIfs.length).toBeLessThan(0.02);
+  expect(long.filter(({ presses }) => presses > 18)).toEqual([]);
+}, 600_000);

@@ -1,0 +1,70 @@
+import { isBeforePaxos } from '../../scenario/course/isBeforePaxos';
+import type { Branch } from '../branches/branch';
+import { isAction } from '../branches/externalEvents';
+import { describeLoneDecision } from '../narration/describeLoneDecision';
+import { describeProgressObstacle } from '../narration/obstacles';
+import { hasPart, isRetry } from '../playback/milestones';
+import { getStopsUntilRest } from '../playback/rest';
+import type { Stop } from '../playback/stops';
+import { cursorAt, type RunCursor } from '../playback/visibleChanges';
+import { isLeftover } from './exerciseMoves';
+
+/** Bounds the simulation of a what-if in which something new happens for ever. */
+const MAX_STOPS_AFTER_ACTION = 60;
+
+/**
+ * The stops of a what-if on a slide, from the user's first action on. They are the sandbox's, and
+ * end where the run rests, where safety is violated, or where the clients that were waiting have their answers.
+ */
+export function listWhatIfStops(branch: Branch, lastActionAt: number): readonly Stop[] {
+  const firstActionAt = branch.departures[0] ?? lastActionAt;
+  const cursor = { ...cursorAt(branch, firstActionAt - 1), length: lastActionAt };
+  if (isBeforePaxos(branch.run.scenario)) return listLoneDecisions(cursor);
+  const stops: Stop[] = [];
+  let stopsLeft = MAX_STOPS_AFTER_ACTION;
+  let awaitedCalls = branch.snapshotAt(lastActionAt)?.facts.calls.length ?? 0;
+  for (const stop of getStopsUntilRest(cursor)) {
+    const { step, milestone } = stop;
+    if (!isLateRejection(stop)) stops.push(stop);
+    if (step.eventIndex <= lastActionAt) continue;
+    const { calls } = step.after.facts;
+    awaitedCalls ||= calls.length;
+    const isAnswered =
+      hasPart(milestone, 'answered') &&
+      calls.slice(0, awaitedCalls).every(({ returnedAt }) => returnedAt !== null);
+    const isHarmed = step.after.violations.some(
+      ({ kind, step: at }) => kind === 'outcome' && at > lastActionAt,
+    );
+    stopsLeft--;
+    if (isAnswered || isHarmed || stopsLeft === 0) break;
+  }
+  return skipFutileRetries(stops);
+}
+
+/** If the what-if ends blocked, the attempts before its end have achieved nothing. One of them is enough to show that. */
+function skipFutileRetries(stops: readonly Stop[]): readonly Stop[] {
+  const end = stops.at(-1);
+  if (!end || describeProgressObstacle(end.step.after) === null) return stops;
+  const firstRetry = stops.findLastIndex(({ milestone }) => milestone && !isRetry(milestone)) + 1;
+  return stops.filter((stop, index) => index <= firstRetry || stop === end);
+}
+
+/** Lessons leave messages of finished rounds in flight and undrawn, and their fate is beside the point. */
+function isLateRejection({ milestone }: Stop): boolean {
+  if (!milestone) return false;
+  return milestone.parts.every(
+    ({ kind, step }) => kind === 'rejected' && isLeftover(step.event, step.before, step.after),
+  );
+}
+
+/** Servers that decide alone have no phases, so each decision that is made or heard of is a stop. */
+function listLoneDecisions(cursor: RunCursor): readonly Stop[] {
+  const end = [...getStopsUntilRest(cursor)].at(-1)?.step.eventIndex ?? 0;
+  const stops: Stop[] = [];
+  for (const step of cursor.stepsAfter(cursor.eventIndex, cursor.length)) {
+    if (step.eventIndex > end) break;
+    const isTold = describeLoneDecision(step.outcome, step.before, step.after) !== '';
+    if (isTold || isAction(step)) stops.push({ step, milestone: null });
+  }
+  return stops;
+}

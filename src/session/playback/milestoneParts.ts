@@ -1,0 +1,126 @@
+import { getMessageSlots } from '../../cluster/messages';
+import { getPresenter } from '../../cluster/presenters';
+import { getTouchedSlots, isHole } from '../../cluster/serverQueries';
+import { isClerk } from '../../protocol-api/clerkCalls';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { ClusterMessage, ClusterWorld } from '../../protocol-api/world';
+import { getServerState } from '../../protocol-api/world';
+import { getProtocol } from '../../protocols/registry';
+import type { Address } from '../../sim/address';
+import type { Envelope } from '../../sim/world';
+import type { BranchStep } from '../branches/branch';
+import { isAction } from '../branches/externalEvents';
+import type { PastAction } from '../explanation/recentEvents';
+import { isMissed } from '../explanation/recentEvents';
+import { isHeartbeat } from '../narration/messageTitles';
+import { getHighestMin } from '../queries/logMarkers';
+import { causesViolation, getMark, isVisibleChange, showsNewCaption } from './visibleChanges';
+
+/** In order of importance: a caption that is too long leaves out the later ones. */
+export const MILESTONE_KINDS = [
+  'violation', // A safety property fails.
+  'action', // The user or a script does something, such as a request or a crash.
+  'answered', // A client gets its answer.
+  'request', // A client sends a request that was queued, or retries one.
+  'chosen', // A majority has accepted a slot's value.
+  'decided', // The first server learns that.
+  'hole', // A server has decided a slot, but not the one before it.
+  'elected', // A server becomes leader.
+  'accept', // Phase 2 begins.
+  'prepare', // Phase 1 begins.
+  'reply', // A server replies to a client that is waiting.
+  'lost', // The network loses a message by itself.
+  'rejected', // A ballot meets a higher one.
+  'catchUp', // A server learns a decision that a fault had kept from it.
+  'min', // Slots are garbage-collected.
+  'caption', // A script shows its next caption.
+] as const;
+
+export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
+
+/** One thing that a step achieved. */
+export interface MilestonePart {
+  readonly kind: MilestoneKind;
+  readonly step: BranchStep;
+  /** For `min`, the new first slot. */
+  readonly slot?: number | undefined;
+  /** The message that was sent, for the kinds that are about one. */
+  readonly sent?: Envelope<ClusterMessage> | undefined;
+}
+
+/** What one step achieves, whether or not that has been shown before. */
+export function findParts(
+  step: BranchStep,
+  actions: readonly PastAction[],
+): readonly MilestonePart[] {
+  const { event, outcome, after } = step;
+  if (causesViolation(step)) return [{ kind: 'violation', step }];
+  if (isAction(step)) return [{ kind: 'action', step }];
+  const parts: Omit<MilestonePart, 'step'>[] = [];
+  if (showsNewCaption(step)) parts.push({ kind: 'caption' });
+  if (outcome.node !== null && isVisibleChange(event, outcome, after.world))
+    parts.push(...findSends(step), ...findLogChanges(step, outcome.node, actions));
+  return parts.map((part) => ({ ...part, step }));
+}
+
+function findSends({ outcome, before, after }: BranchStep): Omit<MilestonePart, 'step'>[] {
+  const rules = outcome.explanations.map(({ rule }) => rule);
+  const posted = outcome.posted.filter(({ wire }) => !isHeartbeat(wire.message));
+  const findSent = (kind: string | undefined) =>
+    posted.find(({ wire }) => wire.message.kind === kind)?.wire;
+  if (rules.includes('clerk.return')) return [{ kind: 'answered' }];
+  if (rules.includes('clerk.call') || rules.includes('clerk.retry'))
+    return [{ kind: 'request', sent: findSent('request') }];
+
+  const parts: Omit<MilestonePart, 'step'>[] = [];
+  if (rules.some((rule) => getMark(rule) === 'lead')) parts.push({ kind: 'elected' });
+  const { promised, voted } = getProtocol(after.protocol).phaseMessageKinds;
+  for (const [kind, sent] of [
+    ['prepare', findSent(promised[0])],
+    ['accept', findSent(voted[0])],
+  ] as const)
+    if (sent) parts.push({ kind, sent, slot: getMessageSlots(sent.message)?.[0] });
+  const reply = findSent('reply');
+  if (reply && isAwaited(reply, before.world)) parts.push({ kind: 'reply', sent: reply });
+  if (parts.length > 0) return parts;
+  if (posted.some(({ fate }) => fate === 'lost')) return [{ kind: 'lost' }];
+  const { conflictRules } = getPresenter(after.protocol).events;
+  return rules.some((rule) => conflictRules.includes(rule)) ? [{ kind: 'rejected' }] : [];
+}
+
+const isAwaited = ({ to, message }: Envelope<ClusterMessage>, { clerks }: ClusterWorld): boolean =>
+  message.kind === 'reply' &&
+  clerks.some(
+    ({ address, state }) => address === to && state?.context.operation?.id === message.id,
+  );
+
+function findLogChanges(
+  { event, outcome, before, after }: BranchStep,
+  node: Address,
+  actions: readonly PastAction[],
+): Omit<MilestonePart, 'step'>[] {
+  const state = isClerk(node) ? null : getServerState(after.world, node);
+  if (!state) return [];
+  const parts: Omit<MilestonePart, 'step'>[] = [];
+  const touched =
+    before.facts.instances === after.facts.instances
+      ? []
+      : getTouchedSlots({ event, outcome, before: before.world, after: after.world }, node);
+  for (const slot of touched) {
+    const [old, now] = [before, after].map(({ facts }) => getSlotFacts(facts, slot));
+    if (!old || !now) continue;
+    if (old.chosen.length === 0 && now.chosen.length > 0) parts.push({ kind: 'chosen', slot });
+    if (now.learned.length === old.learned.length) continue;
+    if (old.learned.length === 0) {
+      parts.push({ kind: 'decided', slot });
+      if (isHole(state, slot - 1) && slot > getProtocol(after.protocol).first)
+        parts.push({ kind: 'hole', slot: slot - 1 });
+    } else if (actions.some((action) => isMissed(after, node, slot, action)))
+      parts.push({ kind: 'catchUp', slot });
+  }
+  if (outcome.explanations.some(({ rule }) => getMark(rule) === 'forget')) {
+    const slot = getHighestMin(after);
+    if (slot > getHighestMin(before)) parts.push({ kind: 'min', slot });
+  }
+  return parts;
+}

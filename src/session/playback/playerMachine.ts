@@ -1,0 +1,118 @@
+import { type EventFrom, type StateValueFrom, setup } from 'xstate';
+
+/** How a screen wants its run to be played. */
+export interface PlaybackPolicy {
+  /** Whether the run plays on by itself after the user's action, or waits for Next. */
+  readonly afterAction: 'plays' | 'waits';
+  /** What Play drives: the simulation's clock, or the Next button of a presentation. */
+  readonly playDrives: 'clock' | 'next';
+  /** How long autoplay leaves to read each milestone's caption, in real time. */
+  readonly readingMs: number;
+}
+
+export const DEFAULT_POLICY: PlaybackPolicy = {
+  afterAction: 'plays',
+  playDrives: 'clock',
+  readingMs: 0,
+};
+
+type Event =
+  /** Another run is opened. */
+  | { type: 'OPEN'; isLesson: boolean }
+  /** The replay of a stored run begins. */
+  | { type: 'LOAD' }
+  /** The cursor is moved, as by Step, Next or the slider. */
+  | { type: 'MOVE' }
+  /** A move has turned out to need more than one frame. */
+  | { type: 'MOVE_IS_LONG' }
+  /** A replay or a long move is complete. */
+  | { type: 'ARRIVE' }
+  /** Go to end has finished a run that was not playing. */
+  | { type: 'FINISH' }
+  /** Nothing more will happen until the user acts. */
+  | { type: 'REST' }
+  /** The user has clicked on a diagram, and expects to see the result. */
+  | { type: 'EXPECT_ACTION' }
+  /** The user gives up on whatever is running. Unlike PAUSE, this also ends a replay. */
+  | { type: 'CANCEL' }
+  | { type: 'PAUSE' | 'PLAY' | 'AUTOPLAY' | 'START_SLIDESHOW' | 'RUN_TO_GOAL' }
+  /** Another screen is shown. Its policy is in the context already. */
+  | { type: 'NEW_POLICY' };
+
+/**
+ * The mode of playback, on every screen. The machine only decides what may happen. The work of
+ * each frame is done by loops that run for as long as the machine stays in their state.
+ */
+export const playerMachine = setup({
+  types: {} as { context: { policy: PlaybackPolicy }; events: Event },
+  guards: {
+    actionsPlay: ({ context }) => context.policy.afterAction === 'plays',
+    actionsWait: ({ context }) => context.policy.afterAction === 'waits',
+    playDrivesClock: ({ context }) => context.policy.playDrives === 'clock',
+    playDrivesNext: ({ context }) => context.policy.playDrives === 'next',
+  },
+}).createMachine({
+  id: 'player',
+  context: { policy: DEFAULT_POLICY },
+  initial: 'ready',
+  on: {
+    OPEN: '.ready',
+    LOAD: '.loading',
+    CANCEL: '.paused',
+    PAUSE: '.paused',
+    MOVE: '.paused',
+    REST: [{ guard: 'actionsPlay', target: '.resting' }, { target: '.paused' }],
+    PLAY: { guard: 'playDrivesClock', target: '.playing' },
+    AUTOPLAY: { guard: 'actionsPlay', target: '.autoplaying' },
+    START_SLIDESHOW: { guard: 'playDrivesNext', target: '.slideshow' },
+    RUN_TO_GOAL: '.runningToGoal',
+  },
+  states: {
+    /** A stored run is being replayed. An interruption would lose the rest of it, so these events are ignored. */
+    loading: {
+      on: {
+        ARRIVE: 'ready',
+        PAUSE: {},
+        MOVE: {},
+        REST: {},
+        PLAY: {},
+        AUTOPLAY: {},
+        START_SLIDESHOW: {},
+        RUN_TO_GOAL: {},
+      },
+    },
+    /** The run stands still, although the user has neither paused nor stepped it. */
+    ready: { on: { EXPECT_ACTION: { guard: 'actionsPlay', target: 'resting' } } },
+    /** The user is stepping, so their actions wait too. */
+    paused: { on: { MOVE_IS_LONG: 'goingToStop', FINISH: 'ready' } },
+    /** A distant event or slide is being simulated, and is shown on arrival. */
+    goingToStop: { on: { ARRIVE: 'paused' } },
+    /** The clock runs at the chosen speed, also while nothing happens. */
+    playing: {
+      on: {
+        NEW_POLICY: { guard: 'playDrivesNext', target: 'paused' },
+        OPEN: { guard: ({ event }) => !event.isLesson },
+      },
+    },
+    /** The clock skips waits and lingers at milestones, until the run rests. */
+    autoplaying: { on: { NEW_POLICY: { guard: 'actionsWait', target: 'paused' } } },
+    /** The user's next action starts autoplay again. */
+    resting: { on: { NEW_POLICY: { guard: 'actionsWait', target: 'paused' } } },
+    /** Next is pressed at reading speed. That moves the cursor, and may open a lesson's next run. */
+    slideshow: {
+      on: { NEW_POLICY: { guard: 'playDrivesClock', target: 'paused' }, MOVE: {}, OPEN: {} },
+    },
+    /** Run until: the run advances at full speed until a condition holds. */
+    runningToGoal: { on: { NEW_POLICY: { guard: 'playDrivesNext', target: 'paused' } } },
+  },
+});
+
+export type PlayerState = StateValueFrom<typeof playerMachine>;
+export type PlayerEvent = EventFrom<typeof playerMachine>;
+
+export const isClockRunning = (state: PlayerState): boolean =>
+  state === 'playing' || state === 'autoplaying' || state === 'runningToGoal';
+
+/** Whether the user's next action will play by itself. */
+export const isAutoplayOn = (state: PlayerState): boolean =>
+  state === 'autoplaying' || state === 'resting';

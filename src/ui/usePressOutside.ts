@@ -1,0 +1,15 @@
+import { useEffect, useEffectEvent } from 'react';
+import { isInside } from './useWindowKeys';
+
+/** While `isActive`, calls back when a pointer is pressed anywhere but in an element that matches the selector. */
+export function usePressOutside(selector: string, isActive: boolean, callback: () => void): void {
+  const onPress = useEffectEvent(({ target }: PointerEvent) => {
+    if (!isInside(target, selector)) callback();
+  });
+  useEffect(() => {
+    if (!isActive) return;
+    const listener = (event: PointerEvent): void => onPress(event);
+    window.addEventListener('pointerdown', listener, { capture: true });
+    return () => window.removeEventListener('pointerdown', listener, { capture: true });
+  }, [isActive]);
+}
