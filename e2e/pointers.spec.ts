@@ -15,15 +15,13 @@ async function finishPut(page) {
 }
 
 const findPoint = (user, name) =>
-  user
-    .onTimeline(name)
-    .locator('.timeline-hit')
-    .evaluate((line) => {
-      const { x, y } = line
-        .getPointAtLength(0.75 * line.getTotalLength())
-        .matrixTransform(line.getScreenCTM());
-      return [x, y];
-    });
+  user.onTimeline(name).evaluate(({ dataset }) => {
+    const line = document.querySelector(`[data-arrow="${dataset.arrow}"] .timeline-hit`);
+    const { x, y } = line
+      .getPointAtLength(0.75 * line.getTotalLength())
+      .matrixTransform(line.getScreenCTM());
+    return [x, y];
+  });
 
 const getFaults = (page) => page.locator('.run-marks [data-kind="fault"]');
 

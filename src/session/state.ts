@@ -38,6 +38,8 @@ export interface ProposalDialog {
   readonly server: number;
   /** The slot of the cell that was clicked. */
   readonly slot?: number;
+  /** The proposal is made after this event of the past, instead of at the cursor. */
+  readonly eventIndex?: number;
 }
 
 export type OpenDialog =

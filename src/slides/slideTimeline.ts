@@ -2,13 +2,17 @@ import { formatLogRoles } from '../diagram-models/log/buildLogModel';
 import { getLogRow } from '../diagram-models/log/logRow';
 import {
   buildTimelineModel,
+  type TimelineOptions,
   type TimelineSource,
 } from '../diagram-models/timeline/buildTimelineModel';
+import { buildContestTimeline } from '../diagram-models/timeline/contestTimeline';
 import type { Emphasis, NoteKind, TimelineStyle } from '../diagram-models/timeline/timelineStyle';
 import { findStepAfterMessages } from '../diagram-models/timeline/visibleEvents';
 import { isRoutineMark } from '../paxos/presenter';
 import { isClerk } from '../protocol-api/clerkCalls';
+import { isBeforePaxos } from '../scenario/course/isBeforePaxos';
 import { matchesMessage } from '../scenario/stepEvents';
+import { type Contest, findContest, findLatestContest } from '../session/explanation/contest';
 import type { TracedMessage } from '../session/indexes/runTrace';
 import { isRoutine } from '../session/indexes/traceSelections';
 import type { SlideOptions } from '../session/lesson/slideOptions';
@@ -119,7 +123,7 @@ export function buildSlideTimeline(
     if (isCause && isRoutine(message)) causes.push(message.id);
   }
 
-  const model = buildTimelineModel(source, {
+  const timeline = {
     filter: { slot: null, showsRoutine, showsPolls: showsRoutine },
     firstStep: findFirstStep(slide, drawn),
     lastStep: eventIndex,
@@ -136,8 +140,25 @@ export function buildSlideTimeline(
         return highlight?.servers.size && !isClerk(node) ? highlight.servers.has(node) : matters;
       return options.timers === 'fired' && matters && (ending === 'expired' || kind === 'backoff');
     },
-  });
+  } satisfies TimelineOptions;
+  const contest = findSlideContest(slide, highlight);
+  if (contest) return buildContestTimeline(source, contest, timeline);
+  const model = buildTimelineModel(source, timeline);
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
+}
+
+/** A slide has marks if it asks for them. A what-if also gets them once a rival ballot begins, as the sandbox does. */
+function findSlideContest(slide: TimelineSlide, highlight: SlideHighlight | null): Contest | null {
+  const { options, departure, scenario, snapshot } = slide;
+  if (options.showsMarks)
+    return findContest(
+      slide,
+      highlight?.seq ?? findLatestContest(slide)?.slot ?? getHighestSlot(snapshot),
+      1,
+    );
+  const isWhatIf = Number.isFinite(departure) && !scenario.challenge && !isBeforePaxos(scenario);
+  const contest = isWhatIf ? findLatestContest(slide) : null;
+  return contest?.ballots.some(({ startedAt }) => startedAt >= departure) ? contest : null;
 }
 
 /** With many lanes, a message to the next lane is labelled where "leader" would be. */

@@ -41,7 +41,7 @@ export interface TimelineSource {
   readonly vocabulary: VocabularyName;
 }
 
-interface TimelineOptions extends EventWindow {
+export interface TimelineOptions extends EventWindow {
   readonly filter: TimelineFilter;
   /** Messages to draw whatever the filter says. */
   readonly pinned?: Iterable<number>;
@@ -167,7 +167,10 @@ function buildArrow(
   const arrow = createArrow(withMessageAsRead(message, snapshot.world), timeline, isVerbose);
   const focus = FOCUS[timeline.getEmphasis(message)];
   const isShort =
-    style.labels === 'by round' && focus !== 'past' && message.id !== style.unabridged;
+    style.labels === 'by round' &&
+    focus !== 'past' &&
+    message.id !== style.unabridged &&
+    !style.doneCarriers.includes(message.id);
   const hasForcingPromise =
     arrow.category === 'promise' &&
     strong.some(

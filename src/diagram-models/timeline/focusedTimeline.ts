@@ -1,17 +1,26 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
+import { type Contest, findContest, findLatestContest } from '../../session/explanation/contest';
 import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
 import { isHeartbeat } from '../../session/narration/messageTitles';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import type { MilestonePart } from '../../session/playback/milestoneParts';
 import type { Milestone } from '../../session/playback/milestones';
 import { isRunning } from '../../session/playback/visibleChanges';
+import { getHighestSlot } from '../../session/queries/logCells';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
-import { buildTimelineModel, getAllLanes, type TimelineSource } from './buildTimelineModel';
+import {
+  buildTimelineModel,
+  getAllLanes,
+  type TimelineOptions,
+  type TimelineSource,
+} from './buildTimelineModel';
+import { buildContestTimeline } from './contestTimeline';
 import { getAccepts } from './focusLabels';
 import type { NoteKind, TimelineStyle } from './timelineStyle';
 import { countMessages } from './visibleEvents';
@@ -33,6 +42,8 @@ export interface FocusedTimelineOptions {
   readonly isStepping?: boolean;
   /** What the caption tells is drawn and labelled, whether it matters in the end or not. */
   readonly milestone?: Milestone | undefined;
+  /** The slot whose promises and votes are marks if it has several ballots. By default it is the one that the run is about. */
+  readonly markedSlot?: number | 'none' | undefined;
 }
 
 /** A request that takes more messages than this loses its beginning. */
@@ -87,7 +98,7 @@ export function buildFocusedTimeline(
     snapshot.world.nodes.length;
   const landmarks = new Set(zoom === 0 ? findLandmarks(seen) : []);
   const hasNewLeader = explanation.marks.some(({ kind }) => kind === 'lead');
-  return buildTimelineModel(source, {
+  const timeline = {
     filter,
     lastStep,
     ...(zoom === 1 && span >= minMessages && span <= limit
@@ -115,6 +126,9 @@ export function buildFocusedTimeline(
     style: {
       ...STYLE,
       ...(options.isBare && { markers: 'network', hasFootnote: false }),
+      doneCarriers: parts
+        .filter(({ kind }) => kind === 'min')
+        .flatMap((part) => findToldMessages(seen, part).map(({ id }) => id)),
       unabridged: stepped?.id ?? null,
       // A script's caption says it instead.
       explainsChoices: !options.slide,
@@ -138,7 +152,20 @@ export function buildFocusedTimeline(
         );
       return matters && sends.includes(endEventIndex);
     },
-  });
+  } satisfies TimelineOptions;
+  const contest = findMarkedContest(seen, options);
+  if (!contest) return buildTimelineModel(source, timeline);
+  return buildContestTimeline(source, contest, { ...timeline, ownVote: undefined });
+}
+
+/** A view that is zoomed, or is filled up with the past, is about messages rather than about one slot. */
+function findMarkedContest(
+  source: TimelineSource,
+  { filter, markedSlot, zoom = 1, minMessages = 0 }: FocusedTimelineOptions,
+): Contest | null {
+  if (markedSlot === 'none' || zoom !== 1 || minMessages > 0) return null;
+  const slot = filter.slot ?? markedSlot;
+  return slot === undefined ? findLatestContest(source) : findContest(source, slot);
 }
 
 /** The messages that retell a whole run: each request, and each message that the user acted on. */
@@ -158,14 +185,13 @@ function findLandmarks({ trace, records, eventIndex }: TimelineSource): readonly
 
 type LaneSource = Pick<TimelineSource, 'scenario' | 'snapshot'>;
 
-/** A script that calls no client has no use for their lanes. */
-const getIdleClients = ({
-  scenario,
-  snapshot: { facts, world },
-}: LaneSource): readonly Address[] =>
-  scenario.script.length > 0 && facts.calls.length === 0
-    ? world.clerks.map(({ address }) => address)
-    : [];
+/** Once a run has begun without the clients, their lanes would only take room. */
+function getIdleClients({ scenario, snapshot }: LaneSource): readonly Address[] {
+  const { facts, world, protocol } = snapshot;
+  const hasProposal = getHighestSlot(snapshot) >= getProtocolLabels(protocol).first;
+  const hasBegun = scenario.script.length > 0 || hasProposal;
+  return hasBegun && facts.calls.length === 0 ? world.clerks.map(({ address }) => address) : [];
+}
 
 /** The lanes that `buildFocusedTimeline` will draw. */
 export const getFocusedLanes = (source: LaneSource): readonly Address[] =>
@@ -206,7 +232,7 @@ function findToldMessages(
   { kind, step, sent }: MilestonePart,
 ): readonly TracedMessage[] {
   if (step.eventIndex > eventIndex) return [];
-  if (kind === 'catchUp')
+  if (kind === 'catchUp' || kind === 'min')
     return [getMessageEndedAt(trace, records.eventAt, step.eventIndex) ?? []].flat();
   const alike = step.outcome.posted
     .filter(({ wire }) => wire.message.kind === sent?.message.kind)

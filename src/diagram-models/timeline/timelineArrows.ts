@@ -52,7 +52,7 @@ export function createArrow(
     formatValue: (value) => getValuePart(value, context),
     formatSlots: (first, last) => formatSlots(first, last, context),
     isVerbose,
-    showsPiggyback: piggyback !== 'hidden',
+    showsPiggyback: piggyback !== 'hidden' || context.style.doneCarriers.includes(id),
     showsRequestIds,
     hiddenSlots,
   });

@@ -31,6 +31,8 @@ export interface TimelineStyle {
   readonly unabridged: number | null;
   /** What rides along on a message. It can replace the message's slot, which it does not concern. */
   readonly piggyback: 'hidden' | 'shown' | 'replaces slot';
+  /** The ids of the messages that show it in any case, because it has moved Min. */
+  readonly doneCarriers: readonly number[];
   readonly showsRequestIds: boolean;
 
   /** `brief` leaves out how long a timer ran. `all strong` keeps those of the past strong. */
@@ -70,6 +72,7 @@ export const DEFAULT_STYLE: TimelineStyle = {
   labels: 'normal',
   unabridged: null,
   piggyback: 'hidden',
+  doneCarriers: [],
   showsRequestIds: false,
   timers: 'normal',
   namesHoles: false,

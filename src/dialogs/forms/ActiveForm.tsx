@@ -18,7 +18,7 @@ export function ActiveForm({ form }: { readonly form: OpenDialog }): ReactNode {
     case 'done':
       return <DoneForm server={form.server} />;
     case 'propose':
-      return <ProposeForm server={form.server} />;
+      return <ProposeForm {...form} />;
     case 'reconfigure':
       return <ReconfigureForm server={form.server} />;
     case 'partition':

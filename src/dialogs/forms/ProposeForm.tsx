@@ -1,21 +1,24 @@
-import { useState } from 'react';
-import { usePageSession, useSession } from '../../page/hooks/useSession';
+import { type ReactElement, useState } from 'react';
+import { withPerform } from '../../page/clicks/clickActions';
+import { usePageSession } from '../../page/hooks/useSession';
 import { useProtocolTraits } from '../../page/hooks/useVocabulary';
 import { getActiveLeaders } from '../../session/queries/leaderView';
+import type { ProposalDialog } from '../../session/state';
 import { formatAddress } from '../../sim/address';
 import { ActionFormDialog } from './ActionFormDialog';
 import { pickCommandServer } from './commandServer';
 import { ServerSelect } from './ServerSelect';
 import { callPropose } from './serverCalls';
+import { useSnapshotAt } from './useSnapshotAt';
 import { ValueField } from './ValueField';
 
 /** Proposes a command at a server, for the next free slot. */
-export function ProposeForm({ server: preferred }: { server: number }) {
-  const server = useSession(({ snapshot }) => pickCommandServer(snapshot, preferred));
-  const session = usePageSession();
-  const leaders = useSession(({ snapshot }) =>
-    getActiveLeaders(snapshot).map(formatAddress).join(', '),
-  );
+export function ProposeForm({ server: preferred, eventIndex }: ProposalDialog): ReactElement {
+  const page = usePageSession();
+  const session = withPerform(page, page.actions.perform, eventIndex);
+  const snapshot = useSnapshotAt(eventIndex);
+  const server = pickCommandServer(snapshot, preferred);
+  const leaders = getActiveLeaders(snapshot).map(formatAddress).join(', ');
   const { commandRole } = useProtocolTraits();
   const [error, setError] = useState<string | null>(null);
   return (
@@ -39,7 +42,7 @@ export function ProposeForm({ server: preferred }: { server: number }) {
           Now: {leaders || 'none'}.
         </p>
       )}
-      <ServerSelect server={server} />
+      <ServerSelect server={server} eventIndex={eventIndex} />
       <ValueField />
     </ActionFormDialog>
   );

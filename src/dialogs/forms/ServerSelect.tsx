@@ -1,10 +1,17 @@
-import { useSession } from '../../page/hooks/useSession';
+import type { ReactElement } from 'react';
 import { formatAddress } from '../../sim/address';
 import { acceptsCommands } from './commandServer';
+import { useSnapshotAt } from './useSnapshotAt';
 
 /** Lists only the servers that accept commands. */
-export function ServerSelect({ server }: { server: number }) {
-  const snapshot = useSession((state) => state.snapshot);
+export function ServerSelect({
+  server,
+  eventIndex,
+}: {
+  readonly server: number;
+  readonly eventIndex?: number | undefined;
+}): ReactElement {
+  const snapshot = useSnapshotAt(eventIndex);
   const nodes = snapshot.world.nodes.filter(({ address }) => acceptsCommands(snapshot, address));
   return (
     <label>

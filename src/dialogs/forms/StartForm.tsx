@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from 'react';
+import { withPerform } from '../../page/clicks/clickActions';
 import { usePageSession } from '../../page/hooks/useSession';
 import type { ProposalDialog } from '../../session/state';
 import { formatAddress } from '../../sim/address';
@@ -8,11 +9,13 @@ import { callStart, suggestInstance } from './serverCalls';
 import { ValueField } from './ValueField';
 
 /** Calls Start(instance, value) on a server. */
-export function StartForm({ server, slot }: ProposalDialog): ReactElement {
+export function StartForm({ server, slot, eventIndex }: ProposalDialog): ReactElement {
   const session = usePageSession();
   const [instance] = useState(() => {
     if (slot !== undefined) return slot;
     const { snapshot, selection } = session.store.getState();
+    if (eventIndex !== undefined)
+      return suggestInstance(session.record.snapshotAt(eventIndex) ?? snapshot, server);
     return selection && 'seq' in selection ? selection.seq : suggestInstance(snapshot, server);
   });
   const [error, setError] = useState<string | null>(null);
@@ -24,14 +27,14 @@ export function StartForm({ server, slot }: ProposalDialog): ReactElement {
       setError={setError}
       submit={(data) => {
         return callStart(
-          session,
+          withPerform(session, session.actions.perform, eventIndex),
           Number(data.get('server')),
           String(data.get('seq')),
           String(data.get('value')),
         );
       }}
     >
-      <ServerSelect server={server} />
+      <ServerSelect server={server} eventIndex={eventIndex} />
       <label>
         Instance
         <input name="seq" inputMode="numeric" defaultValue={instance} autoComplete="off" />

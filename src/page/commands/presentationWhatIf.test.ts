@@ -128,7 +128,7 @@ describe('an action in the presentation', () => {
 
 describe('stepping in a what-if', () => {
   test('delivers the oldest message, and skips the retries that reach nobody', () => {
-    const { click, telling, messages, state } = openAtSlide(1);
+    const { click, telling, messages } = openAtSlide(1);
     click(3);
     telling.step(1);
     expect(messages()).toEqual(['prepare S3', 'promise S1']);

@@ -30,7 +30,7 @@ function whatIfIn({ session, state }) {
 }
 
 const open = async (address) =>
-  whatIfIn(await openTestPage(address, { prefersReducedMotion: () => true }));
+  whatIfIn(await openTestPage(`view=stage&${address}`, { prefersReducedMotion: () => true }));
 
 async function lesson(id, slide = 1) {
   const page = await open(`scenario=${id}`);

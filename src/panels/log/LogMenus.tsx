@@ -1,8 +1,10 @@
 import type { ReactElement, ReactNode, SyntheticEvent } from 'react';
 import { useState } from 'react';
+import { isProposingInSlot } from '../../cluster/serverQueries';
 import { SERVER_COMMANDS } from '../../page/commands/clusterCommands';
 import { CommandContextMenu } from '../../page/components/CommandContextMenu';
 import { useHasDetails, usePageSession } from '../../page/hooks/useSession';
+import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
 import { isUp } from '../../session/narration/obstacles';
@@ -17,9 +19,13 @@ import { isTouch } from '../../ui/isTouch';
 import { HoleOffer, StoreContents } from './cellPopovers';
 import '../../ui/clickLabel.css';
 
-export const CELL_OFFER_LABELS = { fill: 'fill it…', propose: 'propose…' } as const;
+export const CELL_OFFER_LABELS = {
+  fill: 'fill it…',
+  propose: 'propose…',
+  rival: 'propose a rival…',
+} as const;
 
-/** What a click on a cell offers: a no-op for a hole, or a proposal where there is nothing yet. */
+/** What a click on a cell offers: a no-op for a hole, or a proposal where nothing is decided yet. */
 export function findCellOffer(
   snapshot: Snapshot,
   server: Address,
@@ -28,10 +34,14 @@ export function findCellOffer(
   const { hole, state } = getLogCell(snapshot, server, slot);
   if (hole) return 'fill';
   // A leader fills its slots in order, so only a slot beyond the log can get a command.
-  const isFree = getProtocol(snapshot.protocol).hasLeader
-    ? slot > getHighestSlot(snapshot)
-    : state === 'untouched' && isUp(snapshot.world, server);
-  return isFree ? 'propose' : null;
+  if (getProtocol(snapshot.protocol).hasLeader)
+    return slot > getHighestSlot(snapshot) ? 'propose' : null;
+  if (!isUp(snapshot.world, server)) return null;
+  if (state === 'untouched') return 'propose';
+  // A server makes only one proposal at a time in an instance.
+  const data = getServerState(snapshot.world, server);
+  const isUndecided = state === 'promised' || state === 'accepted';
+  return isUndecided && data && !isProposingInSlot(data, slot) ? 'rival' : null;
 }
 
 function offerProposal(
@@ -64,7 +74,8 @@ export function LogMenus({ children }: { readonly children: ReactNode }): ReactE
     const cell = (target as Element).closest<HTMLElement>('[role=gridcell]');
     if (row === null || !cell || shiftKey) return;
     const kind = slot !== null && findCellOffer(session.store.getState().snapshot, row, slot);
-    if (kind === 'propose' && !hasDetails) offerProposal(session, row, slot ?? 0);
+    if ((kind === 'propose' || kind === 'rival') && !hasDetails)
+      offerProposal(session, row, slot ?? 0);
     else if (kind === 'fill' || cell.dataset.field === 'store') setOpened({ row, slot, cell });
   }
   function prepare(event: SyntheticEvent): void {

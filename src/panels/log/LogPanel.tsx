@@ -90,7 +90,7 @@ const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 't
 });
 
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
-export function useLogMeasures(): LogMeasures {
+export function useLogMeasures(maxUsedColumns: number): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
   return useSession(
@@ -103,7 +103,8 @@ export function useLogMeasures(): LogMeasures {
         ...getFieldOptions(choice),
       });
       const essential = shape.fields.filter(({ id }: FieldReader) => isEssentialField(id, choice));
-      return measureScrollingLog(shape, essential);
+      const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
+      return measureScrollingLog(shape, essential, Math.min(usedColumns, maxUsedColumns));
     }),
   );
 }
@@ -179,7 +180,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       hovered?.server === server && hovered.seq === seq && findCellOffer(snapshot, server, seq);
     return (
       offer &&
-      !(isDetailed && offer === 'propose') && (
+      !(isDetailed && offer !== 'fill') && (
         <span className="click-label" aria-hidden="true">
           {CELL_OFFER_LABELS[offer]}
         </span>

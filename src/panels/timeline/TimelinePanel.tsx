@@ -147,11 +147,38 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
   const milestone = useSession(({ captionTopic }) =>
     typeof captionTopic === 'object' ? captionTopic : undefined,
   );
+  const column = useSession((state) =>
+    state.selection?.kind === 'instance' && !hasDetails ? state.selection.seq : null,
+  );
   const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
     const isStepping = isPaused && lastStep === undefined;
-    return { filter, lastStep, zoom, minMessages, pinned, slide, isStepping, milestone };
-  }, [filter, lastStep, zoom, minMessages, pinned, point, at, isPaused, milestone]);
+    // Marks need room, which an axis that is to scale cannot give.
+    const markedSlot = spacing === 'time' ? ('none' as const) : undefined;
+    return {
+      filter: { ...filter, slot: filter.slot ?? column },
+      lastStep,
+      zoom,
+      minMessages,
+      pinned,
+      slide,
+      isStepping,
+      milestone,
+      markedSlot,
+    };
+  }, [
+    filter,
+    lastStep,
+    zoom,
+    minMessages,
+    pinned,
+    point,
+    at,
+    isPaused,
+    milestone,
+    spacing,
+    column,
+  ]);
   const model = useFocusedTimeline(source, options);
   const emphasized = useMemo(
     () => new Set([...hover.messages, ...selection.messages, ...selection.causes]),

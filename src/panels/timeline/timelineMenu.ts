@@ -8,8 +8,10 @@ import {
   SERVER_COMMANDS,
 } from '../../page/commands/clusterCommands';
 import type { Command } from '../../page/commands/command';
+import { getCommand } from '../../page/commands/command';
 import { renderPhrase } from '../../paxos/phrase';
 import { capitalize } from '../../paxos/protocolLabels';
+import { getProtocol } from '../../protocols/registry';
 import { getMessageFateAt } from '../../session/indexes/runTrace';
 import { getMessageTitleWithRoute } from '../../session/narration/messageTitles';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
@@ -50,6 +52,27 @@ const inspect = (target: SelectionTarget): Command<number> =>
 const goTo = (eventIndex: number, hint: string): Command<number> =>
   createCommand('Go to this moment', hint, ({ playback }) => playback.seek(eventIndex));
 
+function offerProposal(
+  { record }: Session,
+  server: Address,
+  eventIndex: number,
+): readonly Command<number>[] {
+  const snapshot = record.snapshotAt(eventIndex);
+  if (!snapshot || server >= CLERK_ADDRESS_BASE) return [];
+  const kind = getProtocol(snapshot.protocol).commandRole === 'proposer' ? 'start' : 'propose';
+  if (!getCommand(SERVER_COMMANDS, kind).isEnabled(snapshot, server)) return [];
+  return [
+    createCommand(
+      'Propose here…',
+      'Proposes a value at this moment, on a new branch.',
+      ({ playback, openForm }) => {
+        playback.awaitAction();
+        openForm({ kind, server, eventIndex });
+      },
+    ),
+  ];
+}
+
 /** What a click there does, its alternatives, and the ways to look at it instead. */
 export function getTimelineMenu(session: Session, subject: TimelineMenuSubject | null): Menu {
   const { record, store } = session;
@@ -86,6 +109,7 @@ export function getTimelineMenu(session: Session, subject: TimelineMenuSubject |
       title: `Event ${step}: ${record.narrationAt(step)?.headline ?? 'the beginning'}`,
       actions: [
         ...whatIfs,
+        ...(subject.kind === 'lane' ? offerProposal(session, subject.lane, step) : []),
         goTo(step, 'Shows the run just after this event.'),
         ...(step > 0 ? [inspect({ kind: 'event', depth: step })] : []),
       ],

@@ -42,21 +42,23 @@ export function useFocusedTimeline(
     () => (isLive ? getForecast(record, source, mayBegin) : null),
     [isLive, record, source, mayBegin],
   );
+  const model = useMemo(() => buildFocusedTimeline(source, options), [source, options]);
+  // A plan is of use only to a picture of its own kind.
+  const markedSlot = model.contest?.slot ?? 'none';
   const plan = useMemo(
     () =>
       forecast &&
       buildFocusedTimeline(
         { ...forecast, scenario, vocabulary },
-        { filter, zoom, minMessages, isBare },
+        { filter, zoom, minMessages, isBare, markedSlot },
       ),
-    [forecast, scenario, vocabulary, filter, zoom, minMessages, isBare],
+    [forecast, scenario, vocabulary, filter, zoom, minMessages, isBare, markedSlot],
   );
-  const model = useMemo(() => buildFocusedTimeline(source, options), [source, options]);
   const isSteppingAfterFault = useSession(
     ({ playing, trace }) =>
       !playing && (trace.actions.at(-1) ?? 0) > (trace.requests.at(-1)?.eventIndex ?? 0),
   );
-  const minShare = isSteppingAfterFault ? MIN_SHARE_AFTER_FAULT : 0;
+  const minShare = isSteppingAfterFault && !model.contest ? MIN_SHARE_AFTER_FAULT : 0;
   const hasPlan = plan !== null && model.arrows.length >= minShare * plan.arrows.length;
   return useMemo(() => (hasPlan ? { ...model, plan } : model), [model, plan, hasPlan]);
 }

@@ -170,6 +170,7 @@ export const DRAW_NAMES = [
   'timers',
   'slots',
   'piggyback',
+  'marks',
   'ids',
   'chosen',
   'bug',

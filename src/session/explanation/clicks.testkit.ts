@@ -2,18 +2,21 @@ import { describeMessage } from '../../cluster/presenters';
 import { getLogShape } from '../../diagram-models/log/buildLogModel';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { measureScrollingLog } from '../../ui/diagrams/log/layout';
-import { layoutSharedRows, WIDE_TIMELINE_WIDTH } from '../../ui/diagrams/rowScale';
+import { layoutSharedRows, SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
 import { measurePlot } from '../../ui/diagrams/timeline/geometry';
 import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getProtocolLabels } from '../narration/protocolLabels';
 import { findStopToPlay } from '../playback/rest';
+import { getHighestSlot } from '../queries/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 /** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks the width. */
 const PICTURE = { width: 1234, height: 263, em: 14 };
 
-export function layOut(model, { snapshot, scenario }) {
+export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
+  const room = SANDBOX_ROOM[model.contest ? 'contest' : 'request'];
+  const usedColumns = getHighestSlot(snapshot) - getProtocolLabels(snapshot.protocol).first + 1;
   const shape = getLogShape({
     snapshot,
     scenario,
@@ -23,17 +26,17 @@ export function layOut(model, { snapshot, scenario }) {
     showsGarbageCollection: true,
   });
   const { rows, logShare } = layoutSharedRows(
-    PICTURE,
-    PICTURE.em,
+    picture,
+    picture.em,
     model.lanes.map(({ id }) => id),
     snapshot.world.nodes.length,
-    measureScrollingLog(shape, shape.fields),
-    WIDE_TIMELINE_WIDTH,
+    measureScrollingLog(shape, shape.fields, Math.min(room.usedColumns, usedColumns)),
+    room.timelineWidth,
   );
-  const box = { ...PICTURE, width: PICTURE.width * (1 - logShare) };
+  const box = { ...picture, width: picture.width * (1 - logShare) };
   return layoutTimeline(model, {
     width: measurePlot(box, model.lanes, 'compact', rows.fontSize).plotWidth,
-    height: PICTURE.height / rows.fontSize,
+    height: picture.height / rows.fontSize,
     laneScale: rows.scale,
     zoom: 1,
     maxStretch: 4,

@@ -25,7 +25,7 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   expect(run.rest()).toBe(true);
   const caption = run.caption();
   const { snapshot, trace } = run.state();
-  const { labels } = run.layout();
+  const { labels, model } = run.layout();
   const texts = labels.map(({ request }) => getText(request.rows));
   const about = `${JSON.stringify(event)} after ${steps} steps: ${caption} [${texts.join(' | ')}]`;
 
@@ -64,14 +64,26 @@ function checkClick({ protocol, peers, steps, event, undisturbedAt }) {
   const choices = [0, 1, 2].flatMap((slot) => getSlotFacts(snapshot.facts, slot).chosen);
   const [first] = choices.filter(({ value }) => value !== 'no-op').sort((a, b) => a.at - b.at);
   const voters = first.acceptors.toSorted().map(formatAddress).join(', ');
-  expect(texts.join('|'), about).toMatch(new RegExp(`★ (a=x )?chosen (in inst. 0 )?by ${voters}`));
+  const starred = labels.flatMap(({ request: { note } }) =>
+    note?.mark?.isChosen ? note.lane : [],
+  );
+  if (model.contest) {
+    const [choice] = getSlotFacts(snapshot.facts, model.contest.slot).chosen;
+    expect(starred.sort(), about).toEqual(choice.acceptors.toSorted());
+    expect(texts.join('|'), about).toContain('a=x ★');
+  } else
+    expect(texts.join('|'), about).toMatch(
+      new RegExp(`★ (a=x )?chosen (in inst. 0 )?by ${voters}`),
+    );
   const adopting = ['proposer.adoptHighest', 'leader.adopt', 'leader.respect'];
   if (
     observed.steps.some(({ explanations }) =>
       explanations.some(({ rule }) => adopting.includes(rule)),
     )
   )
-    expect(texts.join('|'), about).toMatch(/(promise [^|]*|own vote )a=x/);
+    expect(texts.join('|'), about).toMatch(
+      model.contest ? /adopts a=x from/ : /(promise [^|]*|own vote )a=x/,
+    );
 }
 
 describe.each(PROTOCOL_NAMES.flatMap((protocol) => [3, 5].map((peers) => [protocol, peers])))(

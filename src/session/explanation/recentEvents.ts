@@ -6,6 +6,8 @@ import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
+import { isLinkCut } from '../../sim/links';
+import type { CutLink } from '../../sim/world';
 import type { BranchRecords } from '../indexes/branchRecords';
 import {
   getMessageFateAt,
@@ -31,6 +33,8 @@ export interface Action {
   readonly event: ClusterEvent;
   /** The message that was dropped, held, released or duplicated. */
   readonly message: TracedMessage | undefined;
+  /** For a repair of the network, the links that were cut until then. */
+  readonly cuts?: readonly CutLink[] | undefined;
 }
 
 /** The end of a run, oldest first. An explanation reads nothing older, which bounds its work. */
@@ -99,7 +103,9 @@ export function getRecentEvents(source: RunSource, slot: number | null): RecentE
   const actions = trace.actions.slice(Math.max(0, end - MAX_ACTIONS), end).flatMap((index) => {
     const event = records.eventAt(index);
     const message = event && 'wire' in event ? trace.messages[event.wire - 1] : undefined;
-    return event ? { eventIndex: index, event, message } : [];
+    const mendsLinks = event?.type === 'heal' || event?.type === 'mend';
+    const cuts = mendsLinks ? records.snapshotAt(index - 1)?.world.cuts : undefined;
+    return event ? { eventIndex: index, event, message, cuts } : [];
   });
   return { trace, records, eventIndex, snapshot, messages, marks, actions };
 }
@@ -111,7 +117,7 @@ export const getCause = (
 ): TracedMessage | undefined => getMessageEndedAt(trace, records.eventAt, eventIndex);
 
 /** An action, with as much of its message as a step shows. */
-export interface PastAction extends Pick<Action, 'event'> {
+export interface PastAction extends Pick<Action, 'event' | 'cuts'> {
   readonly message: Pick<TracedMessage, 'to' | 'message'> | undefined;
 }
 
@@ -128,6 +134,10 @@ export function isMissed(
   const { event, message } = action;
   const [chosen] = getSlotFacts(facts, slot).chosen;
   if (!chosen || chosen.at > event.at) return false;
+  // A server on the proposer's side has missed nothing, although the decision may still be on its way.
+  if (event.type === 'heal' || event.type === 'mend')
+    return isLinkCut(action.cuts ?? [], chosen.ballot.server, server);
+  if (event.type === 'hear') return event.nodes.includes(server);
   if (!message) return isRepair(action) && (!('node' in event) || event.node === server);
   const category = getMessageCategory(message.message);
   return (

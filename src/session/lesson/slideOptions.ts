@@ -36,6 +36,8 @@ export interface SlideOptions {
   readonly namesSlots: boolean;
   /** A message's label has what rides along on it: Done, or how far the log is decided or applied. */
   readonly showsPiggyback: boolean;
+  /** The timeline has the promises and votes of the slide's slot as marks on its lanes. */
+  readonly showsMarks: boolean;
   readonly showsRequestIds: boolean;
   /** The slots whose chosen value is marked. */
   readonly chosenSlots: 'all' | readonly number[];
@@ -95,6 +97,7 @@ export function resolveSlideOptions(
     ),
     namesSlots: draws('slots'),
     showsPiggyback: draws('piggyback'),
+    showsMarks: draws('marks'),
     showsRequestIds:
       logParts.includes('duplicates') || stops.some((one) => one.draw?.includes('ids')),
     chosenSlots: hidesChosen ? (pointedChosen ?? []) : 'all',

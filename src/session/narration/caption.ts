@@ -7,6 +7,7 @@ import { getFollowedProposer } from '../queries/followedProposer';
 import { describeCluster } from '../sandbox/newRun';
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
+import { describeHighestVote } from './describeContest';
 import { formatServerList } from './describeEnvironment';
 import { describeMilestone } from './describeMilestone';
 import { findOutcome } from './outcome';
@@ -68,7 +69,11 @@ function describeTopic(
   if (isStepped && describesRoutine && record.isRoutineAt(eventIndex)) return narration?.headline;
   const outcome = findOutcome(state, record);
   if (outcome) return renderPhrase(outcome, preferences.words);
-  if (typeof captionTopic === 'object') return describeMilestone(captionTopic, preferences.words);
+  if (typeof captionTopic === 'object')
+    return (
+      describeHighestVote(captionTopic, { ...state, records: record }) ??
+      describeMilestone(captionTopic, preferences.words)
+    );
   if (isStepped) return narration?.headline;
   // Heartbeats, polls and retransmissions do not replace the last real change.
   return record.narrationAt(findLastChange(record, eventIndex))?.headline;

@@ -9,7 +9,7 @@ import { NO_OP } from '../../paxos/value';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterMessage } from '../../protocol-api/world';
-import { getServerState } from '../../protocol-api/world';
+import { type ClusterOutcome, getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
 import { formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
@@ -50,6 +50,8 @@ const fits = (text: PhraseOrString): boolean => renderPhrase(text).split(' ').le
 
 function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
   const [main, ...others] = parts as [MilestonePart, ...MilestonePart[]];
+  const takeover = main.kind === 'elected' ? describeTakeover(main.step) : null;
+  if (takeover) return takeover;
   const [full, brief = full] = getWording(main) ?? [describeStep(main)];
   const told = [{ part: main, text: brief }];
   const join = (first: PhraseOrString): PhraseOrString =>
@@ -67,6 +69,38 @@ function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
   }
   return fits(join(full)) ? join(full) : join(brief);
 }
+
+/** What a new leader adopts and what it fills with a no-op. Null if it does neither. */
+function describeTakeover({ outcome, before }: BranchStep): string | null {
+  if ((before.world.broken ?? []).length > 0) return null;
+  const { position } = getProtocolLabels(before.protocol);
+  const accepts = outcome.posted
+    .map(({ wire }) => describeMessage(wire.message))
+    .filter(({ category }) => category === 'accept');
+  const proposals = new Map(
+    accepts.flatMap(({ values }) => values.map(({ slot, value }) => [slot, value] as const)),
+  );
+  const slots = [...proposals.keys()];
+  const adopted = slots.filter((slot) => isAdopted(outcome, slot));
+  const filled = slots.filter((slot) => proposals.get(slot) === NO_OP && !adopted.includes(slot));
+  const name = (some: readonly number[]): string =>
+    some.length === 1 ? `${position} ${some[0]}` : `${some.length} ${position}s`;
+  const deeds: string[] = [];
+  const [only, second] = adopted;
+  if (only !== undefined) {
+    const votes = second === undefined ? formatValue(proposals.get(only) ?? '') : 'earlier votes';
+    deeds.push(`adopts ${votes} in ${name(adopted)}`);
+  }
+  if (filled.length > 0) deeds.push(`fills ${name(filled)} with a no-op`);
+  return deeds.length > 0
+    ? `${formatAddress(outcome.node ?? 0)} is elected leader. It ${deeds.join(', and ')}.`
+    : null;
+}
+
+const isAdopted = ({ explanations }: ClusterOutcome, slot: number): boolean =>
+  explanations.some(
+    ({ because }) => getAdoptedBallot(because) && Number(because.seq ?? because.slot) === slot,
+  );
 
 /** The event's own sentence, with a message that it lost if that fits. */
 function describeStep({ kind, step }: MilestonePart): PhraseOrString {
@@ -111,6 +145,11 @@ function getWording(part: MilestonePart): Wording | null {
         ];
   }
   if (kind === 'hole') {
+    if (learned.length > 0)
+      return [
+        phrase`${server} has a hole in ${place}: it knows a later decision, but has missed this one.`,
+        `${server} has a hole in ${place}.`,
+      ];
     const hole = `${capitalize(place)} is a hole`;
     return [phrase`${hole}: a later ${labels.position} is decided, and it is not.`, `${hole}.`];
   }
@@ -189,12 +228,7 @@ function describeAccept(
   const [proposed] = describeMessage(sent.message).values;
   if (!proposed) return null;
   const [server, value] = [formatAddress(sent.from), formatValue(proposed.value)];
-  if (
-    outcome.explanations.some(
-      ({ because }) =>
-        getAdoptedBallot(because) && Number(because.seq ?? because.slot) === proposed.slot,
-    )
-  )
+  if (isAdopted(outcome, proposed.slot))
     return [
       phrase`${server} learns that ${value} was already accepted in ${place}, so it must propose that value.`,
       `${server} must propose ${value} again.`,

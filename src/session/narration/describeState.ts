@@ -49,6 +49,7 @@ export function describeState(
 ): Consequence {
   return {
     at: Number.POSITIVE_INFINITY,
+    isFinal: true,
     text: request ? describeRequest(source.snapshot, request) : describeReadiness(source),
   };
 }

@@ -14,7 +14,7 @@ import type { TracedMessage } from '../indexes/runTrace';
 import { findConsequences } from './consequences';
 import { describeState } from './describeState';
 import { describeProgressObstacle, isOrAre, isUp } from './obstacles';
-import { joinConsequences } from './outcome';
+import { findRivalry, joinConsequences } from './outcome';
 import { describeViolation } from './violationSummaries';
 /** The answer to a slide's "What if …?". The question names the actions, so this is the rest of the sandbox's outcome. */
 export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): PhraseOrString {
@@ -37,11 +37,14 @@ export function describeWhatIfEnd(branch: Branch, actions: readonly Action[]): P
   )?.message;
   if (lostDecision && !hit) return describeLostDecision(snapshot, lostDecision);
 
+  const rivalry = hit ? findRivalry(source) : [];
+  if (rivalry.length > 0) return joinConsequences(rivalry);
   const consequences = findConsequences(source).filter(({ at }) => at >= leftAt);
   if (consequences.length === 0) consequences.push(describeState(source, hit));
   const standstill = hit && describeStandstill(snapshot, hit);
   if (standstill) consequences.push({ at: Infinity, text: standstill, isRequired: true });
-  return joinConsequences(hit ? null : 'No request was hit', consequences);
+  if (!hit) consequences.push({ at: 0, text: 'No request was hit', isRequired: true });
+  return joinConsequences(consequences);
 }
 
 /** Why a proposal stays undecided although a majority is up. */

@@ -1,10 +1,14 @@
+import { group } from 'd3-array';
 import { getSlotFacts } from '../../check/recordFacts';
 import { formatBallot } from '../../paxos/ballot';
 import { joinPhrases, type PhraseOrString, phrase, renderPhrase } from '../../paxos/phrase';
+import { capitalize } from '../../paxos/protocolLabels';
 import { formatList, formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import type { Snapshot } from '../../scenario/run';
+import { findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
+import type { Action } from '../explanation/recentEvents';
 import { isAtRest } from '../playback/rest';
 import {
   findLastChange,
@@ -16,7 +20,8 @@ import {
 import type { CurrentBranchReader } from '../session';
 import type { SessionState } from '../state';
 import { type Consequence, findConsequences, type OutcomeSource } from './consequences';
-import { describeActions } from './describeActions';
+import { describeActions, summarizeActions } from './describeActions';
+import { describeContest, hasRivalValues } from './describeContest';
 import { describeAnswer, findRemarks } from './describeState';
 import { getProtocolLabels } from './protocolLabels';
 
@@ -73,38 +78,80 @@ export function findOutcome(
 /** Null for a run without a fault, a race or anything else to remark on. */
 function describeResult(source: OutcomeSource): PhraseOrString | null {
   const { records, snapshot, request } = source;
-  const actions = describeActions(source, records, snapshot);
-  if (actions !== null)
-    return joinConsequences(actions, [...findConsequences(source), ...findRemarks(source)]);
+  const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
+  const hasFaults = describeActions(source, records, snapshot) !== null;
+  if (rivalry.length > 0) return joinConsequences(rivalry, describeFaults(source, rivalry));
+  if (hasFaults) {
+    const consequences = [...findConsequences(source), ...remarks];
+    return joinConsequences(consequences, describeFaults(source, consequences), 'first');
+  }
   if (remarks.length > 0 && request?.answer)
-    return joinConsequences(describeAnswer(request), remarks);
+    return joinConsequences([
+      ...remarks,
+      { at: 0, text: describeAnswer(request), isRequired: true },
+    ]);
   return describeRace(source);
 }
 
-/** @param parts the most important first */
+/** Who won and why, if rival values have competed for a slot and the user has not moved on since. */
+export function findRivalry(source: OutcomeSource): readonly Consequence[] {
+  const contest = findLatestContest(source);
+  if (!contest || !hasRivalValues(contest)) return [];
+  const endedAt = Math.max(contest.lastEvent, ...source.requests.map((one) => one.endedAt));
+  const hasMovedOn = (source.actions[0]?.eventIndex ?? 0) > endedAt;
+  return hasMovedOn ? [] : describeContest(contest, source);
+}
+
+/** One sentence for the actions between any two consequences, so that the caption keeps the order of events. */
+function describeFaults(
+  source: OutcomeSource,
+  consequences: readonly Consequence[],
+): readonly Consequence[] {
+  const { actions, records, snapshot } = source;
+  const firstAt = actions[0]?.eventIndex ?? -1;
+  const countEarlier = ({ eventIndex }: Action): number =>
+    consequences.filter(({ at }) => at > firstAt && at < eventIndex).length;
+  const groups = [...group(actions, countEarlier).values()];
+  if (groups.length > 1)
+    return groups.map((some) => ({
+      at: (some[0] as Action).eventIndex - 0.75,
+      text: capitalize(summarizeActions(some)),
+    }));
+  const text = describeActions(source, records, snapshot);
+  return text === null ? [] : [{ at: firstAt - 0.75, text }];
+}
+
+/**
+ * Tells as much as fits, in the order of events. The first consequence and the result are always
+ * told. The faults are told all or not at all, since the picture shows them too.
+ * @param consequences the most important first
+ * @param faultsRank whether the faults are worth more than the remaining consequences
+ */
 export function joinConsequences(
-  opening: PhraseOrString | null,
-  parts: readonly Consequence[],
+  consequences: readonly Consequence[],
+  faults: readonly Consequence[] = [],
+  faultsRank: 'first' | 'last' = 'last',
 ): PhraseOrString {
-  const join = (some: readonly Consequence[]): PhraseOrString => {
-    const sentences = some
-      .toSorted((a, b) => (a.at === b.at ? 0 : a.at - b.at))
+  function join(told: readonly Consequence[]): PhraseOrString {
+    const sentences = [...faults, ...consequences]
+      .filter((one) => told.includes(one))
+      .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at))
       .map(({ text }) => text);
-    return phrase`${joinPhrases(opening ? [opening, ...sentences] : sentences, '. ')}.`;
-  };
-  const told: Consequence[] = [];
-  for (const part of parts)
-    if (
-      told.length === 0 ||
-      part.isRequired ||
-      renderPhrase(join([...told, part])).split(' ').length <= MAX_WORDS
-    )
-      told.push(part);
+    return phrase`${joinPhrases(sentences, '. ')}.`;
+  }
+  const told = consequences.filter(
+    ({ isRequired, isFinal }, i) => i === 0 || isRequired || isFinal,
+  );
+  const others = consequences.filter((one) => !told.includes(one)).map((one) => [one]);
+  for (const more of faultsRank === 'first' ? [faults, ...others] : [...others, faults]) {
+    const words = renderPhrase(join([...told, ...more])).split(' ').length;
+    if (words <= MAX_WORDS) told.push(...more);
+  }
   return join(told);
 }
 
-/** Says who won a slot in which several values were proposed. */
+/** Says who won a slot in which several values were proposed, but only one ballot was active. */
 function describeRace({ snapshot, requests }: OutcomeSource): PhraseOrString | null {
   const { position } = getProtocolLabels(snapshot.protocol);
   for (const { slot, attempts } of requests) {

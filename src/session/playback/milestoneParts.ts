@@ -6,6 +6,7 @@ import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterMessage, ClusterWorld } from '../../protocol-api/world';
 import { getServerState } from '../../protocol-api/world';
 import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
 import type { Address } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
 import type { BranchStep } from '../branches/branch';
@@ -13,7 +14,7 @@ import { isAction } from '../branches/externalEvents';
 import type { PastAction } from '../explanation/recentEvents';
 import { isMissed } from '../explanation/recentEvents';
 import { isHeartbeat } from '../narration/messageTitles';
-import { getHighestMin } from '../queries/logMarkers';
+import { getHighestMin, getLogProgress } from '../queries/logMarkers';
 import { causesViolation, getMark, isVisibleChange, showsNewCaption } from './visibleChanges';
 
 /** In order of importance: a caption that is too long leaves out the later ones. */
@@ -101,6 +102,7 @@ function findLogChanges(
 ): Omit<MilestonePart, 'step'>[] {
   const state = isClerk(node) ? null : getServerState(after.world, node);
   if (!state) return [];
+  const { first, hasLeader } = getProtocol(after.protocol);
   const parts: Omit<MilestonePart, 'step'>[] = [];
   const touched =
     before.facts.instances === after.facts.instances
@@ -111,16 +113,31 @@ function findLogChanges(
     if (!old || !now) continue;
     if (old.chosen.length === 0 && now.chosen.length > 0) parts.push({ kind: 'chosen', slot });
     if (now.learned.length === old.learned.length) continue;
-    if (old.learned.length === 0) {
-      parts.push({ kind: 'decided', slot });
-      if (isHole(state, slot - 1) && slot > getProtocol(after.protocol).first)
-        parts.push({ kind: 'hole', slot: slot - 1 });
-    } else if (actions.some((action) => isMissed(after, node, slot, action)))
+    const isFirstToLearn = old.learned.length === 0;
+    const wasKeptFromIt = actions.some((action) => isMissed(after, node, slot, action));
+    if (isFirstToLearn) parts.push({ kind: 'decided', slot });
+    else if (wasKeptFromIt || hasMissedSlot(before, node, slot))
       parts.push({ kind: 'catchUp', slot });
+
+    const followsHole = slot > first && isHole(state, slot - 1);
+    if (followsHole && (isFirstToLearn || hasMissedSlot(after, node, slot - 1)))
+      parts.push({ kind: 'hole', slot: slot - 1 });
   }
   if (outcome.explanations.some(({ rule }) => getMark(rule) === 'forget')) {
-    const slot = getHighestMin(after);
-    if (slot > getHighestMin(before)) parts.push({ kind: 'min', slot });
+    // A leader's followers forget a heartbeat later, together. Without a leader, each server's Min
+    // moves in the course of some later round, and only the first of them is news.
+    const getMin = (snapshot: Snapshot): number =>
+      hasLeader ? getLogProgress(snapshot, node).firstKept : getHighestMin(snapshot);
+    if (getMin(after) > getMin(before)) parts.push({ kind: 'min', slot: getMin(after) });
   }
   return parts;
+}
+
+/** Whether the server has a hole only because it has missed a decision: the slots were chosen in order. */
+function hasMissedSlot({ world, facts }: Snapshot, server: Address, slot: number): boolean {
+  const state = getServerState(world, server);
+  const [choice] = getSlotFacts(facts, slot).chosen;
+  const [nextChoice] = getSlotFacts(facts, slot + 1).chosen;
+  if (!state || !choice || !nextChoice) return false;
+  return choice.at <= nextChoice.at && isHole(state, slot);
 }

@@ -113,7 +113,10 @@ export function createMilestoneFinder(): MilestoneFinder {
     const all = group.flatMap((step) => {
       const { event, outcome } = step;
       if (event.type !== 'call' && isAction(step))
-        actions = [...actions.slice(-MAX_ACTIONS), { event, message: outcome.ended?.wire }];
+        actions = [
+          ...actions.slice(-MAX_ACTIONS),
+          { event, message: outcome.ended?.wire, cuts: step.before.world.cuts },
+        ];
       return findParts(step, actions);
     });
     const parts = all.filter(isNew).sort((a, b) => getRank(a) - getRank(b));

@@ -281,3 +281,54 @@ test('a leader’s garbage collection names the slot that it forgets', () => {
   run.session.playback.nextPhase();
   expect(run.caption()).toContain('S2 garbage-collects up to slot 1,');
 });
+
+test('Next phase stops at a follower’s hole and at its repair', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.call();
+  run.goByPhase(3);
+  const { id } = run
+    .state()
+    .snapshot.world.wires.find(({ to, message }) => to === 1 && message.kind === 'decision');
+  run.act({ type: 'drop', wire: id });
+  run.goByPhase(1);
+  run.call(0, 'append', 'y');
+  expect(getCaptions(run.goByPhase()).join(' ')).toMatch(/S1 has a hole in slot 1.*S1 catches up/);
+});
+
+test('Next phase goes on until the followers have garbage-collected too', () => {
+  const run = openRun({ protocol: 'multi' });
+  run.call();
+  countPresses(run);
+  expect(run.caption()).toMatch(
+    /^S1 garbage-collects up to slot 1.* S3 garbage-collects up to slot 1/,
+  );
+});
+
+test('a crash that came after a retry is told after it', () => {
+  const run = openRun({});
+  run.call();
+  run.goByPhase(2);
+  for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'drop', wire: id });
+  run.goByPhase(5);
+  crash(run, 1);
+  run.rest();
+  expect(run.caption()).toMatch(/S1 tried again.* S1 crashed/);
+});
+
+test('after a heal, only the servers that were cut off catch up', () => {
+  const run = openRun({ protocol: 'multi', peers: 5 });
+  run.act({
+    type: 'partition',
+    groups: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  });
+  run.rest();
+  run.call();
+  run.goByPhase(3);
+  run.act({ type: 'heal' });
+  const told = getCaptions(run.goByPhase()).join(' ');
+  expect(told).toMatch('S1 and S2 caught up');
+  expect(told).not.toMatch(/S[345] catches up/);
+});

@@ -1,6 +1,7 @@
 import { isLeading } from '../../cluster/serverQueries';
 import type { ClusterWorld } from '../../protocol-api/world';
 import { type Address, formatAddress } from '../../sim/address';
+import { isLinkCut } from '../../sim/links';
 import { getPartitionGroups } from '../queries/partitionGroups';
 import type { Session } from '../session';
 
@@ -23,10 +24,32 @@ export function suggestPartitionSides(world: ClusterWorld): readonly number[] {
   return world.nodes.map((node) => Number(minority.includes(node)));
 }
 
-/** Returns an error message if all servers are on one side, otherwise null. */
-export function submitPartition(session: Session, sides: readonly number[]): string | null {
-  const groups = [...new Set(sides)].sort().map((side) => addressesOn(sides, side));
-  if (groups.length === 1)
+/** The side of the only servers that a client can reach; null if it reaches several sides. */
+export function findClientSide(
+  { nodes, cuts }: ClusterWorld,
+  sides: readonly number[],
+  client: Address,
+): number | null {
+  const reached = nodes.filter(({ address }) => !isLinkCut(cuts, client, address));
+  const [side = null, other] = new Set(reached.map(({ address }) => sides[address - 1]));
+  return other === undefined ? side : null;
+}
+
+/**
+ * Returns an error message if all servers are on one side, otherwise null.
+ * @param clientSides a client without a side reaches every server
+ */
+export function submitPartition(
+  session: Session,
+  sides: readonly number[],
+  clientSides: ReadonlyMap<Address, number> = new Map(),
+): string | null {
+  const getClients = (side: number): Address[] =>
+    [...clientSides.keys()].filter((client) => clientSides.get(client) === side);
+  const groups = [...new Set([...sides, ...clientSides.values()])]
+    .sort()
+    .map((side) => [...addressesOn(sides, side), ...getClients(side)]);
+  if (new Set(sides).size === 1)
     return 'Move at least one server to another side. To reconnect them, heal the network.';
   partitionNetwork(session, groups);
   return null;

@@ -17,8 +17,14 @@ export interface SharedRows {
 /** The widths of the timeline with its names, in em: the least, and enough for a labelled round. */
 const MIN_TIMELINE_WIDTH = 17.5;
 const GOOD_TIMELINE_WIDTH = 37;
-/** Enough for a request that needs two rounds. */
-export const WIDE_TIMELINE_WIDTH = 50;
+/**
+ * How the sandbox divides its width, in em and in the log's columns. A request may need two rounds.
+ * A contest needs more, and is about only one slot.
+ */
+export const SANDBOX_ROOM = {
+  request: { timelineWidth: 50, usedColumns: 3 },
+  contest: { timelineWidth: 70, usedColumns: 2 },
+} as const;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const MAX_ROW_HEIGHT = 7.5;

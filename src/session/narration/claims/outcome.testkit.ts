@@ -5,6 +5,7 @@ import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
 import { getLogProgress } from '../../queries/logMarkers';
 import { getLeaders } from '../requestOutlook';
+import { CONTEST_CLAIMS } from './contest.testkit';
 
 // Each sentence of a resting caption, and what must be true of the run when it appears. The claims
 // read the whole record of the run, and nothing of the explanation.
@@ -464,21 +465,28 @@ const CONSEQUENCES = [
   ],
 ];
 
-const ANSWER = CONSEQUENCES.at(-1);
 const CAUSE = new RegExp(`^${SERVERS} could not (?:reach a majority|be reached), so `);
 const NO_DELAY = ', so the answer was not delayed';
 
 /** The sentences of a resting caption that are false, or that no claim covers. */
 export function findFalseSentences(caption, run) {
-  const [first, ...rest] = caption.slice(0, -1).split('. ');
+  const sentences = caption.slice(0, -1).split('. ');
+  const claims = [...CONSEQUENCES, ...CONTEST_CLAIMS];
   const holds =
     (sentence) =>
     ([pattern, check]) =>
       check(run, ...pattern.exec(sentence).slice(1));
-  const clauses = [...ACTIONS, ANSWER].filter(([pattern]) => pattern.test(first));
-  const isInOrder = /^C\d got| (is|are) |several faults/.test(first) || keepsOrder(first, run);
+  const isAboutActions = (sentence) =>
+    ACTIONS.some(([pattern]) => pattern.test(sentence)) &&
+    !claims.some(([pattern]) => pattern.test(sentence.replace(CAUSE, '').replace(NO_DELAY, '')));
+  const rest = sentences.filter((sentence) => !isAboutActions(sentence));
+  function isTrueOfActions(sentence) {
+    const clauses = ACTIONS.filter(([pattern]) => pattern.test(sentence));
+    const isInOrder = / (is|are) |several faults/.test(sentence) || keepsOrder(sentence, run);
+    return clauses.every(holds(sentence)) && isInOrder;
+  }
   return [
-    ...(clauses.length > 0 && clauses.every(holds(first)) && isInOrder ? [] : [first]),
+    ...sentences.filter(isAboutActions).filter((sentence) => !isTrueOfActions(sentence)),
     ...rest.filter((whole) => {
       const [cause, names] = CAUSE.exec(whole) ?? [''];
       // A server also fails to reach a majority if the others are down.
@@ -494,7 +502,7 @@ export function findFalseSentences(caption, run) {
       const sentence = whole.slice(cause.length).replace(NO_DELAY, '');
       const answeredAt = Math.max(...run.facts.calls.map(({ returnedAt }) => returnedAt));
       if (whole.endsWith(NO_DELAY) && answeredAt !== run.getUndisturbedAt()) return true;
-      return !CONSEQUENCES.filter(([pattern]) => pattern.test(sentence)).some(holds(sentence));
+      return !claims.filter(([pattern]) => pattern.test(sentence)).some(holds(sentence));
     }),
   ];
 }

@@ -13,7 +13,7 @@ import type { SharedRows } from '../rowScale';
 import { LogFooter } from './LogFooter';
 import { renderHead } from './LogHead';
 import { type LogOverlays, type PlacedField, type RowContext, renderServerRow } from './LogRows';
-import { type LogLayout, layoutLogGrid, layoutSharedLog } from './layout';
+import { EMPTY_COLUMNS, type LogLayout, layoutLogGrid, layoutSharedLog } from './layout';
 import { getFirstColumn } from './mergeForgotten';
 import type { LogDensity, LogGridModel, LogTarget } from './model';
 import { createSlotScale, type SlotScale } from './slotScale';
@@ -70,7 +70,9 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       });
 
   // One empty column after the last shows where the log continues, if it can be spared.
-  const hasSpareColumn = model.isOpenEnded && actions && layout.visibleColumns > 3;
+  const narrowCount = layout.emptyWidth === undefined ? 0 : EMPTY_COLUMNS;
+  const hasSpareColumn =
+    model.isOpenEnded && actions && narrowCount === 0 && layout.visibleColumns > 3;
   const used = model.columnCount + (hasSpareColumn ? 1 : 0);
   const total = model.isOpenEnded ? Math.max(used, layout.visibleColumns) : used;
   const visible = Math.min(total, layout.visibleColumns);
@@ -82,6 +84,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     reveal: props.revealColumn ?? null,
   });
   const { start } = view;
+  const narrowShown = start + visible === total ? narrowCount : 0;
+  const slotCount = total + narrowCount;
   // The boundary of a long log takes the first place, unless that is needed or the user has scrolled.
   const boundary = model.forgottenCount ?? 0;
   const showsBoundary =
@@ -94,14 +98,14 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const first = showsBoundary
     ? { ...model.getColumn(boundary), precedesGap: true }
     : getFirstColumn(model, start);
-  const columns = Array.from({ length: visible }, (_, i) =>
+  const columns = Array.from({ length: visible + narrowShown }, (_, i) =>
     i === 0 ? first : model.getColumn(start + i),
   );
   const rowCount = model.rows.length + (model.chosenHeading ? 2 : 1);
   const fieldCount = layout.fields.length;
   const chosenRow = model.chosenHeading ? 1 : null;
   const focus = useGridFocus(
-    { rowCount, slotCount: total, fieldCount, start, visible, chosenRow },
+    { rowCount, slotCount, fieldCount, start, visible: columns.length, chosenRow },
     view.show,
   );
   const columnKeys = useRecycledKeys(
@@ -109,7 +113,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     focus.grid,
   );
 
-  const scale = createSlotScale(layout, start);
+  const scale = createSlotScale(layout, start, narrowShown);
   const getCellProps = actions ? focus.getCellProps : getStaticCellProps;
   const context: RowContext = {
     model,
@@ -120,7 +124,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     columnKeys,
     start,
     scale,
-    fields: placeFields(model, layout, total + 1, getCellProps, actions !== undefined),
+    fields: placeFields(model, layout, slotCount + 1, getCellProps, actions !== undefined),
     layout,
     overlays: props,
     getCellProps,
@@ -147,7 +151,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         {...(isScrollStop && { role: 'group', 'aria-label': 'Scrollable log', tabIndex: 0 })}
         onScroll={density === 'compact' ? view.onScroll : undefined}
       >
-        <div className="log-sheet" style={getSheetStyle(layout, scale, top)}>
+        <div className="log-sheet" style={getSheetStyle(layout, scale, narrowShown, top)}>
           <div
             ref={focus.grid}
             className="log-grid"
@@ -155,7 +159,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
               role: actions ? 'grid' : 'table',
               'aria-label': `Log: server by ${model.slotTerm}`,
               'aria-rowcount': rowCount,
-              'aria-colcount': 1 + total + model.fields.length,
+              'aria-colcount': 1 + slotCount + model.fields.length,
             }}
             {...(actions && getGridHandlers(actions, focus))}
           >
@@ -196,11 +200,17 @@ function placeFields(
 }
 
 /** @param top of the head, if the rows are shared */
-function getSheetStyle(layout: LogLayout, scale: SlotScale, top?: number): CSSProperties {
+function getSheetStyle(
+  layout: LogLayout,
+  scale: SlotScale,
+  narrowColumns: number,
+  top?: number,
+): CSSProperties {
   const toEm = (length: number): string => `${length.toFixed(3)}em`;
   const columns = [
     ...(layout.nameWidth > 0 ? [toEm(layout.nameWidth)] : []),
     `repeat(${layout.visibleColumns}, ${scale.cellWidth})`,
+    ...Array<string>(narrowColumns).fill(toEm(layout.emptyWidth ?? 0)),
     ...(layout.hasFieldsBelow ? [] : layout.fields.map(({ width }) => toEm(width))),
   ];
   return {

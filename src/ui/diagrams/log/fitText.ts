@@ -26,8 +26,11 @@ export function fitCell(
   if (isSingleLine) {
     // Only the ballot tells one promise from another.
     if (kind === 'promised' && !isHole) wordings.push({ detail: '', status: `promise ${detail}` });
-    wordings.push({ detail: '', status: isHole ? 'hole' : status });
-    if (cell.briefStatus) wordings.push({ detail: '', status: cell.briefStatus });
+    if (kind === 'promised')
+      wordings.push({ detail: '', status: `${isHole ? 'hole' : 'P'} ${detail}` });
+    else wordings.push({ detail: '', status: isHole ? 'hole' : status });
+    if (cell.briefStatus && kind !== 'promised')
+      wordings.push({ detail: '', status: cell.briefStatus });
   } else if (cellWidth < STATUS_WIDTH && (kind === 'applied' || kind === 'decided'))
     wordings.push({ detail, status: cell.briefStatus ?? status });
   const fits = (one: (typeof wordings)[number]): boolean => {

@@ -15,6 +15,8 @@ export interface LogLayout {
   readonly nameWidth: number;
   readonly visibleColumns: number;
   readonly cellWidth: number;
+  /** The width of the two empty columns that follow the visible ones. Absent if there is room for full ones. */
+  readonly emptyWidth?: number | undefined;
   /** Those that there is room for. */
   readonly fields: readonly LogField[];
   /** Of the fields beside the cells, with the gap before each. */
@@ -72,8 +74,13 @@ const PANEL_COLUMNS = 5;
 const SINGLE_LINE_PANEL_COLUMNS = 4;
 /** A panel omits fields, and a phone moves them below the cells, to show this many slots. */
 const MIN_COLUMNS = 3;
-/** For its last fields, a panel makes its cells narrow first. */
-const ESSENTIAL_FIELDS = 2;
+/** The store, Done and Min go last: a panel would rather show fewer slots. */
+const ESSENTIAL_FIELDS = 3;
+
+/** Beside the timeline, so many empty columns remain to be clicked on, however narrow. */
+export const EMPTY_COLUMNS = 2;
+const MIN_EMPTY_WIDTH = 1.75;
+const MIN_EMPTY_ROOM = EMPTY_COLUMNS * (MIN_EMPTY_WIDTH + GAP);
 
 /** Cells that hold "✓✓ applied", and "accepted 1.S1". */
 export const STATUS_WIDTH = 5.9;
@@ -143,13 +150,20 @@ export function measureLog(model: LogShape, columnCount: number): LogMeasures {
 const getNarrowCellWidth = (model: LogShape): number =>
   getCellWidths(model, false, VALUE_MARGIN)[1];
 
-/** For a log that scrolls: a few narrow slots with the essential fields, or more slots with all. */
-export function measureScrollingLog(model: LogShape, essential: readonly LogField[]): LogMeasures {
+/**
+ * For a log that scrolls: a few narrow slots with the essential fields, or more slots with all.
+ * @param usedColumns how many slots have something to show
+ */
+export function measureScrollingLog(
+  model: LogShape,
+  essential: readonly LogField[],
+  usedColumns: number,
+): LogMeasures {
   const getWidth = (columns: number, fields: readonly LogField[]): number =>
     columns * (getNarrowCellWidth(model) + GAP) - GAP + getFieldsWidth(fields) + SLACK;
   return {
     ...measureLog(model, 0),
-    minWidth: getWidth(MIN_COLUMNS, essential),
+    minWidth: getWidth(clamp(usedColumns, 1, MIN_COLUMNS), essential) + MIN_EMPTY_ROOM,
     width: getWidth(PANEL_COLUMNS + 1, model.fields),
   };
 }
@@ -173,38 +187,19 @@ export function layoutSharedLog(
   maxColumns: number | undefined,
 ): LogLayout {
   const isSingleLine = rowHeight < getMinHeight(TWO_LINES);
-  const narrow = getNarrowCellWidth(model);
-  const getRoom = (fields: readonly LogField[]): number => width + GAP - getFieldsWidth(fields);
-  const countNarrow = (fields: readonly LogField[]): number =>
-    countColumns(getRoom(fields), [narrow, narrow], undefined);
-  // A slide has asked for its slots and fields. A log that scrolls takes as many as fit.
-  const kept =
+  const columns =
     maxColumns === undefined
-      ? omitFields(
-          model.fields,
-          (some) => countNarrow(some) < MIN_COLUMNS - Number(some.length <= 3),
-        )
-      : model.fields;
-  const visibleColumns =
-    maxColumns === undefined
-      ? countNarrow(kept)
-      : countColumns(getRoom(kept), getCellWidths(model), maxColumns);
-  const fields =
-    maxColumns === undefined
-      ? widenFields(kept, getRoom(kept) - visibleColumns * (narrow + GAP + CELL_COMFORT))
-      : kept;
-  const [room, fieldsWidth] = [getRoom(fields), getFieldsWidth(fields)];
-  const { headHeight, footerHeight } = measureLog(model, visibleColumns);
+      ? fitScrollingColumns(model, width)
+      : fitSlideColumns(model, width, maxColumns);
+  const { headHeight, footerHeight } = measureLog(model, columns.visibleColumns);
   return {
     scale: 1,
     padding: 0,
     gridWidth: width,
     footerWidth: width,
     nameWidth: -GAP,
-    visibleColumns,
-    cellWidth: room / visibleColumns - GAP,
-    fields,
-    fieldsWidth,
+    ...columns,
+    fieldsWidth: getFieldsWidth(columns.fields),
     hasFieldsBelow: false,
     headHeight,
     rowHeight,
@@ -213,6 +208,43 @@ export function layoutSharedLog(
     isSingleLine,
     overflows: false,
   };
+}
+
+type Columns = Pick<LogLayout, 'visibleColumns' | 'cellWidth' | 'emptyWidth' | 'fields'>;
+
+/** A slide has asked for its slots and fields. */
+function fitSlideColumns(model: LogGridModel, width: number, maxColumns: number): Columns {
+  const room = width + GAP - getFieldsWidth(model.fields);
+  const visibleColumns = countColumns(room, getCellWidths(model), maxColumns);
+  return { visibleColumns, cellWidth: room / visibleColumns - GAP, fields: model.fields };
+}
+
+/** A log that scrolls shows as many slots as fit. Its empty columns give way first, and its fields last. */
+function fitScrollingColumns(model: LogGridModel, width: number): Columns {
+  const narrow = getNarrowCellWidth(model);
+  const used = Math.max(1, model.columnCount);
+  const getRoom = (fields: readonly LogField[]): number => width + GAP - getFieldsWidth(fields);
+  const count = (room: number): number => Math.floor(room / (narrow + GAP) + 0.01);
+  const kept = omitFields(model.fields, (some) => {
+    const wanted = some.length <= ESSENTIAL_FIELDS ? 1 : Math.min(used, MIN_COLUMNS);
+    return count(getRoom(some) - MIN_EMPTY_ROOM) < wanted;
+  });
+  const hasFullEmptyColumns = count(getRoom(kept)) >= used + EMPTY_COLUMNS;
+  const emptyRoom = hasFullEmptyColumns ? 0 : MIN_EMPTY_ROOM;
+  const visibleColumns = clamp(
+    count(getRoom(kept) - emptyRoom),
+    1,
+    hasFullEmptyColumns ? Infinity : used,
+  );
+  const fields = widenFields(
+    kept,
+    getRoom(kept) - emptyRoom - visibleColumns * (narrow + GAP + CELL_COMFORT),
+  );
+  const widest = (getRoom(fields) - emptyRoom) / visibleColumns - GAP;
+  if (hasFullEmptyColumns) return { visibleColumns, cellWidth: widest, fields };
+  const cellWidth = Math.min(widest, getCellWidths(model)[0] + CELL_STRETCH);
+  const emptyWidth = (getRoom(fields) - visibleColumns * (cellWidth + GAP)) / EMPTY_COLUMNS - GAP;
+  return { visibleColumns, cellWidth, emptyWidth, fields };
 }
 
 /** Two-line cells if all servers fit that way, in the largest font that leaves them room. */
@@ -267,8 +299,14 @@ function arrange(
   const [width, height] = [options.width / scale, options.height / scale];
 
   const isCrowded = (fields: readonly LogField[]): boolean => {
-    const cell = prefersSlots || fields.length <= ESSENTIAL_FIELDS ? least : needed;
-    return fields.length > 0 && getWidth(Math.min(wanted, MIN_COLUMNS), cell, fields) > width;
+    const isEssential = fields.length <= ESSENTIAL_FIELDS;
+    const cell = prefersSlots || isEssential ? least : needed;
+    const columns = Math.min(
+      wanted,
+      MIN_COLUMNS,
+      isEssential ? clamp(model.columnCount, 1, 2) : Infinity,
+    );
+    return fields.length > 0 && getWidth(columns, cell, fields) > width;
   };
   const kept =
     !isPhone && density === 'compact' ? omitFields(model.fields, isCrowded) : model.fields;

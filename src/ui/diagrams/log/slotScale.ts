@@ -1,5 +1,6 @@
 import { range } from 'd3-array';
 import { scaleBand } from 'd3-scale';
+import { clamp } from '../../../lib/geometry';
 import { GAP, type LogLayout } from './layout';
 
 /** Where slots are in a row of the log, as CSS lengths. Columns are numbered from the log's first. */
@@ -16,20 +17,28 @@ export interface SlotScale {
  * One band per visible column, which includes half of the gap on either side. The range is the
  * share of the room that names and fields leave, so it holds when a scrollbar narrows the row.
  */
-export function createSlotScale(layout: LogLayout, start: number): SlotScale {
-  const { visibleColumns, nameWidth, fieldsWidth } = layout;
+export function createSlotScale(layout: LogLayout, start: number, emptyColumns = 0): SlotScale {
+  const { visibleColumns, nameWidth, fieldsWidth, emptyWidth = 0 } = layout;
   const end = start + visibleColumns;
   const band = scaleBand(range(start, end), [0, 1]);
   const getShare = (column: number) => band(column) ?? (column < start ? 0 : 1);
+  // The narrow, empty columns after the visible ones have a fixed width.
+  const getEmptyRoom = (column: number): number =>
+    clamp(column - end, 0, emptyColumns) * (emptyWidth + GAP);
+  const fixedWidth = nameWidth + fieldsWidth + getEmptyRoom(Infinity);
   const toLength = (share: number, em: number) =>
-    `calc(${(100 * share).toFixed(3)}% + ${(em - share * (nameWidth + fieldsWidth)).toFixed(3)}em)`;
-  const getEdge = (column: number) => toLength(getShare(column), nameWidth + GAP / 2);
+    `calc(${(100 * share).toFixed(3)}% + ${(em - share * fixedWidth).toFixed(3)}em)`;
+  const getEdge = (column: number) =>
+    toLength(getShare(column), nameWidth + GAP / 2 + getEmptyRoom(column));
   return {
     cellWidth: toLength(band.bandwidth(), -GAP),
     getEdge,
     getSpan: (first, last) => ({
       left: getEdge(first),
-      width: toLength(getShare(last + 1) - getShare(first), 0),
+      width: toLength(
+        getShare(last + 1) - getShare(first),
+        getEmptyRoom(last + 1) - getEmptyRoom(first),
+      ),
     }),
   };
 }

@@ -30,7 +30,9 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
   );
   const axisY = px(lanes.bottom + 0.6 + BASELINE);
   const hasTicks = ticks.length > 0;
-  const caption = [hasTicks ? '' : 'time →', model.footnote].filter(Boolean).join(' · ');
+  const caption = [hasTicks || model.contest ? '' : 'time →', model.footnote]
+    .filter(Boolean)
+    .join(' · ');
   const axisEnd = width - getTextWidth(caption) - 1;
   return (
     <>
@@ -102,7 +104,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         const key = `note ${i}`;
         // In a diagram with a focus, a dot without its label would only puzzle.
         const isUnlabelled = model.focusStep !== undefined && !labelledNotes.has(note);
-        if (span || (isUnlabelled && !isCrash)) return null;
+        if (span || note.mark || (isUnlabelled && !isCrash)) return null;
         return isCrash ? (
           <polyline
             key={key}

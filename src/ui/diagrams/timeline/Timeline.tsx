@@ -4,6 +4,7 @@ import { useRecycledKeys } from '../../useRecycledKeys';
 import type { SharedRows } from '../rowScale';
 import { END_MARGIN, measurePlot } from './geometry';
 import { createToPixels, LabelText } from './LabelText';
+import { LaneMarkBox, NoteStem } from './LaneMarkBox';
 import { Lanes } from './Lanes';
 import { layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, getText, type TimelineArrow, type TimelineModel } from './model';
@@ -14,6 +15,7 @@ import type { TimelinePointerProps } from './useTimelinePointer';
 import { findArrowId, useTimelinePointer } from './useTimelinePointer';
 import '../../badges.css';
 import './timeline.css';
+import './contest.css';
 
 export interface TimelineClickProps extends TimelinePointerProps {
   /** Controls that are laid over a lane's name. */
@@ -138,6 +140,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
       ref={containerRef}
       className="timeline"
       data-density={density}
+      data-contest={model.contest ? true : undefined}
       translate="no"
       {...pointer.containerProps}
     >
@@ -199,7 +202,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             );
           })}
           {labels.map((label, i) => {
-            const { kind, tone, step, arrow, rows } = label.request;
+            const { kind, tone, step, arrow, rows, note } = label.request;
             return (
               <g
                 key={labelKeys[i]}
@@ -209,11 +212,19 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 {...reveal?.getLabelProps(label)}
                 data-kind={kind}
                 data-tone={tone}
-                {...(arrow ? getArrowProps(arrow) : { 'data-step': step })}
+                {...(arrow ? getArrowProps(arrow) : kind !== 'mark' && { 'data-step': step })}
+                {...(note?.mark && { role: 'img', 'aria-label': note.mark.name })}
                 {...(arrow && kind === 'arrow' && getRole(arrow))}
               >
                 {arrow?.tooltip && <title>{arrow.tooltip}</title>}
-                <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
+                {kind === 'mark' ? (
+                  <LaneMarkBox label={label} fontSize={fontSize} />
+                ) : (
+                  <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
+                )}
+                {model.contest && kind === 'note' && (
+                  <NoteStem label={label} layout={layout} fontSize={fontSize} />
+                )}
               </g>
             );
           })}

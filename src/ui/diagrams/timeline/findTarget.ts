@@ -15,7 +15,7 @@ export interface Pointer extends Point {
   readonly reach: number;
 }
 
-/** A label stands for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
+/** A mark stands for its moment, and a label for its arrow. Otherwise the nearest arrow wins, and a lane comes last. */
 export function findTarget(
   { labels, arrows, lanes, model, findStepAt }: TimelineLayout,
   pointer: Pointer,
@@ -23,6 +23,8 @@ export function findTarget(
 ): TimelineTarget | null {
   const { x, y, reach } = pointer;
   const label = labels.findLast(({ box }) => boxesOverlap(box, { x, y, width: 0, height: 0 }));
+  const note = label?.request.note;
+  if (note?.mark) return { kind: 'lane', lane: note.lane, step: note.at.step };
   const named = label?.request.arrow?.id;
   if (named !== undefined && isClickable(named)) return { kind: 'arrow', id: named };
   const getDistance = ({ x1, y1, x2, y2 }: Segment): number => {

@@ -47,7 +47,12 @@ export function hasRoomForTwoRows({ lane }: TimelineNote, lanes: LaneLayout): bo
 }
 
 /** The tops of a label above and below a lane, the outer side first. */
-function getSides(lane: number, height: number, offset: number, lanes: LaneLayout): number[] {
+export function getSides(
+  lane: number,
+  height: number,
+  offset: number,
+  lanes: LaneLayout,
+): number[] {
   const y = lanes.yOf(lane);
   const sides = [y - offset - height, y + offset];
   return y === lanes.ys.at(-1) && lanes.ys.length > 1 ? sides.reverse() : sides;

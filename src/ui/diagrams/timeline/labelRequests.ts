@@ -26,7 +26,7 @@ import {
 /** A piece of text that needs a place in the diagram. */
 export interface LabelRequest {
   readonly key: string;
-  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker';
+  readonly kind: 'arrow' | 'drop' | 'note' | 'wait' | 'marker' | 'mark';
   /** The last step that its position depends on. */
   readonly step: number;
   readonly rows: readonly Label[];
@@ -121,9 +121,10 @@ const MARKER_TONES: Readonly<Record<TimelineMarker['kind'], Tone>> = {
   bug: 'fault',
   rule: 'warning',
   violation: 'fault',
+  fold: 'strong',
 };
 
-function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelRequest {
+export function getMarkerRequest(marker: TimelineMarker, lanes: LaneLayout): LabelRequest {
   const { kind, at, label, detail } = marker;
   const rows = (detail ? [label, detail] : [label]).map((text) => [{ text }]);
   return {
@@ -167,7 +168,11 @@ const WAIT_TONES: Readonly<Record<TimelineWait['status'], Tone>> = {
   expired: 'fault',
 };
 
-function getWaitRequest(wait: TimelineWait, lanes: LaneLayout, form: LabelForm): LabelRequest {
+export function getWaitRequest(
+  wait: TimelineWait,
+  lanes: LaneLayout,
+  form: LabelForm,
+): LabelRequest {
   const { lane, from, to, status, label, briefLabel = label } = wait;
   const rows = [[{ text: form === 'brief' ? briefLabel : label }]];
   return {

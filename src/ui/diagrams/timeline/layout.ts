@@ -1,6 +1,7 @@
 import { bisectLeft } from 'd3-array';
 import { type ScaleBand, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../textWidth';
+import { fitContest } from './fitContest';
 import { fitToPlan } from './fitToPlan';
 import { type LaneLayout, layoutLanes } from './geometry';
 import type { StepScale } from './labelCandidates';
@@ -61,22 +62,9 @@ const DOT_ROOM = 0.5;
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const whole = options.spacing === 'even' ? moveCursorToFootnote(given) : given;
   const lanes = layoutLanes(whole.lanes, options.height, options.laneScale);
-  const isPacked =
-    options.spacing === 'even' &&
-    options.zoom > 0 &&
-    getMoments(whole).length <= MAX_LABELLED_STEPS;
-  const fitSteps = isPacked ? fitToPlan : fitLinearly;
-  const { model, requests, reserved, xOf } = fitSteps(whole, lanes, options);
-  const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
-  const area = {
-    arrows,
-    markerXs: model.markers.map(({ at }) => xOf(at.step)),
-    width: options.width + 0.01,
-    height: lanes.bottom,
-    avoidsNeighbours: true,
-    hasFocus: model.focusStep !== undefined,
-  };
-  const labels = placeLabels(requests, reserved, xOf, area);
+  const marked = whole.contest && fitContest(whole, lanes, options.width);
+  const { model, arrows, labels, xOf } = marked ?? fitMessages(whole, lanes, options);
+  const area = getLabelArea({ model, arrows, xOf }, lanes, options);
   const moments = getMoments(model);
   return {
     model,
@@ -99,6 +87,43 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
       return all.slice(labels.length);
     },
     findStepAt: (x) => moments.findLast(({ step }) => xOf(step) <= x)?.step ?? null,
+  };
+}
+
+/** Lays out a timeline whose story is told by the labels of its messages. */
+function fitMessages(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  options: LayoutOptions,
+): Pick<TimelineLayout, 'model' | 'arrows' | 'labels' | 'xOf'> {
+  const isPacked =
+    options.spacing === 'even' &&
+    options.zoom > 0 &&
+    getMoments(whole).length <= MAX_LABELLED_STEPS;
+  const fitSteps = isPacked ? fitToPlan : fitLinearly;
+  const { model, requests, reserved, xOf } = fitSteps(whole, lanes, options);
+  const arrows = model.arrows.map((arrow) => placeArrow(arrow, xOf, lanes));
+  const labels = placeLabels(
+    requests,
+    reserved,
+    xOf,
+    getLabelArea({ model, arrows, xOf }, lanes, options),
+  );
+  return { model, arrows, labels, xOf };
+}
+
+function getLabelArea(
+  { model, arrows, xOf }: Pick<TimelineLayout, 'model' | 'arrows' | 'xOf'>,
+  lanes: LaneLayout,
+  options: LayoutOptions,
+): Parameters<typeof placeLabels>[3] {
+  return {
+    arrows,
+    markerXs: model.markers.map(({ at }) => xOf(at.step)),
+    width: options.width + 0.01,
+    height: lanes.bottom,
+    avoidsNeighbours: true,
+    hasFocus: model.focusStep !== undefined,
   };
 }
 

@@ -30,6 +30,18 @@ export interface TimelineModel {
   readonly plan?: TimelineModel;
   /** Says what the diagram leaves out. */
   readonly footnote?: string;
+  /** With this, one slot's promises and votes are marks on the lanes, and only arrows with a `label` are labelled. */
+  readonly contest?: TimelineContest;
+}
+
+export interface TimelineContest {
+  readonly slot: number;
+  /** Such as "instance 0". Empty if slots need no mention. */
+  readonly slotName: string;
+  /** The parts of the key, from the most important on. `letters` is needed only if marks are abbreviated. */
+  readonly key: { readonly letters: string; readonly symbols: readonly string[] };
+  /** The ballots that may be left out if there is no room for all, in that order. */
+  readonly foldable: readonly string[];
 }
 
 export interface Moment {
@@ -80,6 +92,9 @@ export interface TimelineArrow {
   readonly category: MessageCategory;
   /** Its lines, which share a row if there is room. */
   readonly lines: readonly Label[];
+  /** In a contest: the ballot with which it is folded away, and what it says beyond the marks. */
+  readonly ballot?: string | undefined;
+  readonly label?: Label | undefined;
   /** Why it was dropped. */
   readonly dropLabel?: string;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */
@@ -98,10 +113,25 @@ export interface TimelineNote {
   readonly at: Moment;
   readonly lines: readonly Label[];
   readonly isCrash?: boolean;
+  /** Makes it a box on the lane itself. */
+  readonly mark?: LaneMark;
+  /** In a contest: the ballot with which it is folded away, and its lines for a crowded picture. */
+  readonly ballot?: string;
+  readonly briefLines?: readonly Label[];
+  /** It is left out if its lane has said the same before. */
+  readonly isSaidOnce?: boolean;
   /** The span that it names. It then has no dot. */
   readonly span?: TimelineSpan;
   /** Which labels go first if there is no room for all. */
   readonly importance?: Importance;
+}
+
+export interface LaneMark {
+  readonly state: 'promised' | 'accepted';
+  /** It is one of the votes that first chose the value. */
+  readonly isChosen: boolean;
+  /** The accessible name. */
+  readonly name: string;
 }
 
 /** A period in the life of a server or client. `to` is null while it lasts. */
@@ -133,7 +163,7 @@ export interface TimelineWait {
 
 /** A line across all lanes. */
 export interface TimelineMarker {
-  readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation';
+  readonly kind: 'cursor' | 'network' | 'bug' | 'rule' | 'violation' | 'fold';
   readonly at: Moment;
   readonly label: string;
   readonly importance?: Importance;

@@ -26,6 +26,8 @@ export interface PlacedLabel {
 export interface Obstacles {
   readonly labels: readonly PlacedLabel[];
   readonly arrows: readonly PlacedArrow[];
+  /** Further places that no label may cover. */
+  readonly crosses?: readonly Box[];
   /** Where the vertical lines of markers are. */
   readonly markerXs?: readonly number[];
   /** Also keeps a label away from what it could be taken to belong to. Worth it only for final positions. */
@@ -78,6 +80,7 @@ export function findPosition(
     if (box.x < 0 || box.x + box.width > obstacles.width) continue;
     if (box.y < 0 || box.y + box.height > obstacles.height) continue;
     if (overlapsAny(box, labels)) continue;
+    if (obstacles.crosses?.some((cross) => boxesOverlap(box, cross))) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
@@ -108,7 +111,7 @@ function sumCosts(
 }
 
 /** Labels side by side need a gap, or they would read as one. */
-function overlapsAny({ x, y, width, height }: Box, labels: readonly PlacedLabel[]): boolean {
+export function overlapsAny({ x, y, width, height }: Box, labels: readonly PlacedLabel[]): boolean {
   const widened = { x: x - 0.4, y, width: width + 0.8, height };
   for (const { box } of labels) if (boxesOverlap(widened, box)) return true;
   return false;

@@ -1,0 +1,198 @@
+import { getAcceptorsAt } from '../../cluster/members';
+import { getMessageCategory } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
+import { formatBallot } from '../../paxos/ballot';
+import { NO_OP } from '../../paxos/value';
+import { isSameVote } from '../../paxos/vote';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import type { Snapshot } from '../../scenario/run';
+import { type AcceptorChange, getPromisedBallot } from '../../session/explanation/acceptorChanges';
+import type { Contest, ContestBallot, ContestProposal } from '../../session/explanation/contest';
+import { listDecisions } from '../../session/explanation/contest';
+import type { TracedMessage } from '../../session/indexes/runTrace';
+import { getLogCell } from '../../session/queries/logCells';
+import { type Address, formatAddress } from '../../sim/address';
+import type { Label, TimelineArrow, TimelineNote } from '../../ui/diagrams/timeline/model';
+import type { TimelineSource } from './buildTimelineModel';
+import { createLabel, getValuePart, type LabelContext } from './labelParts';
+
+type Context = TimelineSource & LabelContext;
+
+/** A mark for each promise and vote. Under a leader, the lanes begin with the promises that stand already. */
+export function getMarks(contest: Contest, context: Context): readonly TimelineNote[] {
+  const { slot, firstEvent, changes } = contest;
+  const before = context.records.snapshotAt(firstEvent - 1) as Snapshot;
+  const standing = getAcceptorsAt(before.world, slot).flatMap((acceptor): AcceptorChange | [] => {
+    const ballot = getPromisedBallot(before, acceptor, slot);
+    return ballot ? { acceptor, ballot, value: null, eventIndex: firstEvent - 0.25 } : [];
+  });
+  return [...standing, ...changes].map((change) => createMark(change, contest, context));
+}
+
+function createMark(
+  change: AcceptorChange,
+  { slot, choices }: Contest,
+  context: Context,
+): TimelineNote {
+  const { acceptor, value, eventIndex } = change;
+  const { terms } = context;
+  const ballot = formatBallot(change.ballot);
+  const place = { lane: acceptor, at: context.getMoment(eventIndex), ballot };
+  const owner = `${formatAddress(acceptor)} in ${terms.position} ${slot}`;
+  if (value === null)
+    return {
+      ...place,
+      lines: [createLabel([terms.promised, ballot])],
+      briefLines: [createLabel(['P']), createLabel([ballot])],
+      mark: { state: 'promised', isChosen: false, name: `${owner}: ${terms.promised} ${ballot}` },
+    };
+  const isChosen = choices.some(
+    (choice) =>
+      isSameVote(choice, { ballot: change.ballot, value }) && choice.acceptors.includes(acceptor),
+  );
+  const chip = getValuePart(value, context);
+  const vote: Label = isChosen ? [chip, { text: '★', tone: 'chosen' }] : [chip];
+  const name = `${owner}: ${terms.accepted} ${chip.text} at ${ballot}${isChosen ? `, ${terms.chosen} by this vote` : ''}`;
+  return {
+    ...place,
+    lines: [createLabel([terms.accepted, ballot]), vote],
+    briefLines: [createLabel(['A', ballot]), vote],
+    mark: { state: 'accepted', isChosen, name },
+  };
+}
+
+/** What a ballot's proposer wanted, why its phase 2 has its value, and why it was rejected. */
+export function getBallotNotes(
+  { ballot, startedAt, ownValue, proposal, rejection }: ContestBallot,
+  slot: number,
+  context: Context,
+): readonly TimelineNote[] {
+  const name = formatBallot(ballot);
+  const createNote = (
+    lane: Address,
+    step: number,
+    [full, brief = full]: Wording,
+  ): TimelineNote => ({
+    lane,
+    at: context.getMoment(step),
+    ballot: name,
+    lines: [full],
+    briefLines: [brief],
+    importance: 'evidence',
+  });
+  const notes: TimelineNote[] = [];
+  if (ownValue !== null) {
+    const chip = getValuePart(ownValue, context);
+    const start = ownValue === NO_OP ? context.records.snapshotAt(startedAt - 1) : undefined;
+    const fillsHole = start !== undefined && getLogCell(start, ballot.server, slot).hole;
+    const label = createLabel(
+      [fillsHole ? 'hole:' : '', `${formatAddress(ballot.server)}’s own value`, chip],
+      'strong',
+    );
+    const brief = createLabel([fillsHole ? 'hole: own' : 'own value', chip], 'strong');
+    notes.push({ ...createNote(ballot.server, startedAt, [label, brief]), isSaidOnce: true });
+  }
+  if (proposal)
+    notes.push(
+      createNote(
+        ballot.server,
+        proposal.eventIndex,
+        describeReason(formatAddress(ballot.server), proposal, context),
+      ),
+    );
+  if (rejection) {
+    const { request, reply, promised } = rejection;
+    const kind = getMessageCategory(request.message);
+    const full = createLabel(
+      [
+        `${formatAddress(reply.from)} rejects ${kind} ${name}: ${context.terms.promised} ${formatBallot(promised)}`,
+      ],
+      'fault',
+    );
+    const brief = createLabel([`rejects ${name}: P ${formatBallot(promised)}`], 'fault');
+    notes.push(createNote(reply.from, reply.sentEventIndex, [full, brief]));
+  }
+  return notes;
+}
+
+type Wording = readonly [full: Label, brief?: Label];
+
+/** The full wording names the proposer, because a note between two lanes could belong to either. */
+function describeReason(
+  proposer: string,
+  { basis, value, highest, beaten }: ContestProposal,
+  context: Context,
+): Wording {
+  if (basis === 'againstRule') return [createLabel(['rule broken'], 'warning')];
+  if (!highest) {
+    const result = value === NO_OP ? 'no-op' : 'own value';
+    return [
+      createLabel([`no vote reported: ${result}`], 'strong'),
+      createLabel([`no vote: ${result}`], 'strong'),
+    ];
+  }
+  const chip = getValuePart(value, context);
+  const origin = formatBallot(highest.ballot);
+  if (!beaten) {
+    const adopts = ['adopts', chip, 'from', origin];
+    return [createLabel([proposer, ...adopts], 'strong'), createLabel(adopts, 'strong')];
+  }
+  return [
+    createLabel(
+      [
+        chip,
+        'at',
+        origin,
+        'beats',
+        getValuePart(beaten.value, context),
+        'at',
+        formatBallot(beaten.ballot),
+      ],
+      'strong',
+    ),
+  ];
+}
+
+export function getDecisionNote({ slot }: Contest, context: Context): readonly TimelineNote[] {
+  return listDecisions(context, slot)
+    .slice(0, 1)
+    .map(({ server, eventIndex }) => ({
+      lane: server,
+      at: context.getMoment(eventIndex),
+      lines: [createLabel([context.terms.decided], 'decided')],
+    }));
+}
+
+/** The rounds of other slots are pale, so each is named once, with its value if it has one yet. */
+export function getOtherSlotNotes(
+  contest: Contest,
+  arrows: readonly TimelineArrow[],
+  context: Context,
+): readonly TimelineNote[] {
+  const notes = new Map<number, TimelineNote>();
+  for (const { id, from, sent, category } of arrows) {
+    const { slots, values, routine } = describeMessage(
+      (context.trace.messages[id - 1] as TracedMessage).message,
+    );
+    const slot = slots?.[0] ?? contest.slot;
+    const beginsPhase = (category === 'prepare' || category === 'accept') && routine === null;
+    if (slot === contest.slot || !beginsPhase) continue;
+    const [proposed] = values;
+    const { chosen } = getSlotFacts(context.snapshot.facts, slot);
+    const isChosen = chosen.some(({ value }) => value === proposed?.value);
+    const chip = proposed ? getValuePart(proposed.value, context) : '';
+    const describe = (word: string): Label => [
+      ...createLabel([`${word} ${slot}${proposed ? ':' : ''}`, chip]),
+      ...createLabel([isChosen ? '★' : ''], 'chosen'),
+    ];
+    const { position, shortPosition } = context.terms;
+    notes.set(slot, {
+      lane: from,
+      at: sent,
+      lines: [describe(position)],
+      briefLines: [describe(shortPosition)],
+      importance: 'essential',
+    });
+  }
+  return [...notes.values()];
+}

@@ -1,0 +1,189 @@
+import { describe, expect, test } from 'vitest';
+import { getServerDataAt, getSlotState } from '../../cluster/serverQueries';
+import { boxesOverlap } from '../../lib/geometry';
+import { formatBallot } from '../../paxos/ballot';
+import { formatValue } from '../../paxos/ruleText';
+import { getSlotFacts } from '../../protocol-api/historyVariables';
+import { getProtocolOf } from '../../protocols/registry';
+import { FILTER, layOut, openRun } from '../../session/explanation/clicks.testkit';
+import { getStatedOrigin } from '../../session/narration/claims/contest.testkit';
+import { findFalseMilestoneSentences } from '../../session/narration/claims/milestones.testkit';
+import { findFalseSentences, observeRun } from '../../session/narration/claims/outcome.testkit';
+import { findOutcome } from '../../session/narration/outcome';
+import { findTarget } from '../../ui/diagrams/timeline/findTarget';
+import { getText } from '../../ui/diagrams/timeline/model';
+import { playContest } from './contests.testkit';
+import { buildFocusedTimeline } from './focusedTimeline';
+
+/** The joined picture in windows of 1280×720 and 1024×768. `e2e/contest.spec.ts` checks the widths. */
+const PICTURES = [
+  { width: 1234, height: 263, em: 14 },
+  { width: 978, height: 263, em: 14 },
+];
+
+const getMarks = ({ labels }) => labels.filter(({ request }) => request.kind === 'mark');
+const getTexts = ({ labels }) => labels.map(({ request }) => getText(request.rows));
+
+/** Each lane must read as the history of its acceptor's state. */
+function checkMarks({ session, state }, { notes, contest: { slot } }) {
+  const marks = notes.filter(({ mark }) => mark);
+  for (let at = Math.ceil(marks[0]?.at.step ?? Infinity); at <= state().eventIndex; at++) {
+    const { world } = session.record.snapshotAt(at);
+    for (const { address } of world.nodes) {
+      const data = getServerDataAt(world, address);
+      const drawn = marks.filter((note) => note.lane === address && note.at.step <= at);
+      const promise = getProtocolOf(data)
+        .getPromises(data)
+        .find(([of]) => of === slot || of === null);
+      expect(drawn.at(-1)?.ballot, `S${address} at ${at}`).toBe(
+        promise && formatBallot(promise[1]),
+      );
+      const { vote, decided } = getSlotState(data, slot) ?? {};
+      const drawnVote = drawn.findLast(({ mark }) => mark.state === 'accepted');
+      if (vote)
+        expect(getText(drawnVote.lines)).toContain(
+          `accepted ${formatBallot(vote.ballot)} ${formatValue(vote.value)}`,
+        );
+      else if (!decided) expect(drawnVote).toBeUndefined();
+    }
+  }
+  const [choice] = getSlotFacts(state().snapshot.facts, slot).chosen;
+  expect(
+    marks
+      .filter(({ mark }) => mark.isChosen)
+      .map(({ lane, ballot }) => `${lane} ${ballot}`)
+      .sort(),
+  ).toEqual(
+    (choice?.acceptors ?? []).map((lane) => `${lane} ${formatBallot(choice.ballot)}`).sort(),
+  );
+}
+
+/** Each phase 2 must have the reason that its proposer gave. */
+function checkReasons({ session, state }, { notes, contest: { slot } }) {
+  for (const { ballot, value } of getSlotFacts(state().snapshot.facts, slot).asked) {
+    const note = notes.find(
+      (one) =>
+        one.ballot === formatBallot(ballot) && /no vote|adopts|beats/.test(getText(one.lines)),
+    );
+    const origin = getStatedOrigin(session.record, note.at.step, slot);
+    const reason = origin
+      ? `adopts ${formatValue(value)} from ${origin}|^${formatValue(value)} at ${origin} beats`
+      : '^no vote reported';
+    expect([note.lane, getText(note.lines)]).toEqual([
+      ballot.server,
+      expect.stringMatching(reason),
+    ]);
+  }
+}
+
+function checkLayout(model, layout) {
+  const foldedCount = Number(/(\d+) more ballot/.exec(getTexts(layout).join())?.[1] ?? 0);
+  const folded = model.contest.foldable.slice(0, foldedCount);
+  const due = model.notes.filter(
+    ({ ballot, isSaidOnce }) => ballot && !folded.includes(ballot) && !isSaidOnce,
+  );
+  const missing = due.filter((note) => !layout.labels.some(({ request }) => request.note === note));
+  expect(missing.map(({ lines }) => getText(lines))).toEqual([]);
+
+  const crosses = [
+    ...layout.arrows
+      .filter(({ arrow }) => arrow.status === 'dropped')
+      .map(({ x2, y2 }) => [x2, y2]),
+    ...layout.model.notes
+      .filter(({ isCrash }) => isCrash)
+      .map(({ at, lane }) => [layout.xOf(at.step), layout.lanes.yOf(lane)]),
+  ].map(([x, y]) => ({ x: x - 0.32, y: y - 0.32, width: 0.64, height: 0.64 }));
+  for (const { box, request } of getMarks(layout)) {
+    const others = [...layout.labels.map((label) => label.box), ...crosses].filter(
+      (one) => one !== box,
+    );
+    expect(others.filter((other) => boxesOverlap(box, other))).toEqual([]);
+    const corner = { x: box.x + 0.1, y: box.y + 0.1, reach: 0.45 };
+    expect(findTarget(layout, corner, () => true)).toEqual({
+      kind: 'lane',
+      lane: request.note.lane,
+      step: request.step,
+    });
+  }
+}
+
+function checkCaption(run) {
+  const { captionTopic } = run.state();
+  const caption = run.caption();
+  const observed = observeRun(run, () => null);
+  if (findOutcome(run.state(), run.session.record))
+    expect(findFalseSentences(caption, observed), caption).toEqual([]);
+  else expect(findFalseMilestoneSentences(caption, captionTopic, observed), caption).toEqual([]);
+}
+
+describe.each([
+  ['basic', 80],
+  ['multi', 30],
+  ['pmmc', 30],
+])('a contest in %s', (protocol, seeds) => {
+  for (let seed = 0; seed < seeds; seed++)
+    test(`is drawn and told truly at every stop: seed ${seed}`, {
+      tags: seed < 4 ? [] : ['slow'],
+    }, () => {
+      let hadMarks = false;
+      playContest(protocol, seed, (run) => {
+        checkCaption(run);
+        const model = buildFocusedTimeline(run.source(), { filter: FILTER });
+        if (hadMarks) expect(model.contest, 'the picture changes only once').toBeDefined();
+        if (!model.contest) return;
+        hadMarks = true;
+        checkMarks(run, model);
+        checkReasons(run, model);
+        for (const picture of PICTURES) checkLayout(model, layOut(model, run.state(), picture));
+      });
+      expect(hadMarks).toBe(true);
+    });
+});
+
+test.each(['basic', 'multi', 'pmmc'])(
+  'requests with one ballot each have no marks in %s, even after a restart',
+  (protocol) => {
+    const run = openRun({ protocol });
+    for (const act of [
+      run.call,
+      () => run.act({ type: 'crash', node: protocol === 'basic' ? 3 : 1 }),
+      run.call,
+      () => run.act({ type: 'restart', node: protocol === 'basic' ? 3 : 1 }),
+    ]) {
+      act();
+      while (run.goByPhase(1).length > 0) expect(getMarks(run.layout())).toEqual([]);
+    }
+  },
+);
+
+test('ballots that do not fit are folded, but not one that a reason names', () => {
+  const run = openRun({});
+  const dropAll = () => {
+    for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'drop', wire: id });
+  };
+  run.act({ type: 'call', node: 1, request: { type: 'start', seq: 0, value: 'X' } });
+  run.goByPhase(1);
+  for (let i = 0; i < 20; i++) {
+    dropAll();
+    run.goByPhase(1);
+  }
+  run.goByPhase();
+  expect(getTexts(run.layout())).toEqual(
+    expect.arrayContaining(
+      [/^\d+ more ballots$/, /^A 1\.S1 X$/, /adopts X from 1\.S1$/, /^A 21\.S1 X ★$/].map(
+        expect.stringMatching,
+      ),
+    ),
+  );
+});
+
+test('where Min moves, the message that brought the Done is labelled with it', () => {
+  const run = openRun({});
+  run.call();
+  run.rest();
+  run.call(0, 'put', 'y');
+  const [, { topic: milestone, caption }] = run.goByPhase(2);
+  expect(caption).toContain('Min moves to 1');
+  const model = buildFocusedTimeline(run.source(), { filter: FILTER, milestone });
+  expect(getTexts(layOut(model, run.state())).join('|')).toMatch(/promise[^|]*Done 0/);
+});

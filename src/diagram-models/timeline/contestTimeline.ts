@@ -1,0 +1,266 @@
+import { greatest } from 'd3-array';
+import { getMessageCategory } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
+import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
+import type { ProtocolLabels } from '../../paxos/protocolLabels';
+import type { Vote } from '../../paxos/vote';
+import type { ClusterEvent } from '../../protocol-api/world';
+import type { Contest, ContestBallot } from '../../session/explanation/contest';
+import { findChoiceEvent, listDecisions } from '../../session/explanation/contest';
+import { getCause } from '../../session/explanation/recentEvents';
+import { getMessageFateAt } from '../../session/indexes/runTrace';
+import { isRoutine } from '../../session/indexes/traceSelections';
+import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { microsToMs } from '../../sim/time';
+import {
+  getParts,
+  getText,
+  type Label,
+  type TimelineArrow,
+  type TimelineContest,
+  type TimelineModel,
+} from '../../ui/diagrams/timeline/model';
+import {
+  buildTimelineModel,
+  type TimelineOptions,
+  type TimelineSource,
+} from './buildTimelineModel';
+import { getBallotNotes, getDecisionNote, getMarks, getOtherSlotNotes } from './contestNotes';
+import { createLabel, getValuePart, type LabelContext } from './labelParts';
+import { DEFAULT_STYLE } from './timelineStyle';
+
+/** The options of the timeline that a contest replaces. Its emphasis still decides about the clients' messages. */
+type ContestOptions = TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis'>>;
+
+/** With more actions, an arrow's colour has to tell which kind of message was hit. */
+const MAX_NAMED_ACTIONS = 2;
+/** With more ballots, their order would not fit in the key. */
+const MAX_ORDERED_BALLOTS = 5;
+
+/** A timeline in which the promises and votes of one slot are marks on the lanes. */
+export function buildContestTimeline(
+  source: TimelineSource,
+  contest: Contest,
+  options: ContestOptions,
+): TimelineModel {
+  const { records, snapshot, vocabulary } = source;
+  const firstStep = findFirstStep(source, contest);
+  const story = selectStory(source, contest);
+  const acted = findActedMessages(source, firstStep, options.lastStep);
+  const model = buildTimelineModel(source, {
+    ...options,
+    firstStep,
+    focusStep: firstStep,
+    messageCount: Infinity,
+    pinned: [...(options.pinned ?? []), ...story, ...acted.keys()],
+    style: {
+      ...options.style,
+      noteKinds: ['status'],
+      shortensDrops: true,
+      labels: 'normal',
+      namesHoles: false,
+    },
+    getEmphasis(traced) {
+      const given = options.getEmphasis(traced);
+      const { category } = describeMessage(traced.message);
+      if (given === 'pointed') return given;
+      if (traced.sentEventIndex < firstStep) return 'absent';
+      if (story.has(traced.id)) return 'strong';
+      if (given === 'absent') return given;
+      if (acted.has(traced.id)) return 'evidence';
+      const isOfPhase = ['prepare', 'promise', 'accept', 'accepted', 'reject', 'decided'].includes(
+        category,
+      );
+      return isOfPhase && given !== 'evidence' ? 'pale' : given;
+    },
+  });
+
+  const context = {
+    ...source,
+    eventIndex: options.lastStep,
+    terms: getProtocolLabels(snapshot.protocol, vocabulary),
+    namesSlots: options.style?.slotNaming !== 'never',
+    style: { ...DEFAULT_STYLE, ...options.style },
+    getMoment: (step: number) => ({
+      step,
+      time: microsToMs(records.eventAt(Math.floor(step))?.at ?? 0),
+    }),
+  };
+  const marks = getMarks(contest, context);
+  const notes = [
+    ...marks,
+    ...contest.ballots.flatMap((ballot) => getBallotNotes(ballot, contest.slot, context)),
+    ...model.notes,
+    ...getDecisionNote(contest, context),
+    ...getOtherSlotNotes(contest, model.arrows, context),
+  ].sort((a, b) => a.at.step - b.at.step);
+  const arrows = labelArrows(model.arrows, contest, acted, context);
+  return {
+    ...model,
+    firstStep: Math.min(firstStep, marks[0]?.at.step ?? firstStep),
+    arrows,
+    notes,
+    contest: {
+      slot: contest.slot,
+      slotName: context.namesSlots ? `In ${context.terms.position} ${contest.slot}` : '',
+      key: getKey(contest, arrows, context.terms),
+      foldable: listFoldable(contest),
+    },
+  };
+}
+
+/** The picture begins with the client's request, if one set off the first ballot. */
+function findFirstStep(source: TimelineSource, { firstEvent }: Contest): number {
+  const cause = getCause(source, firstEvent);
+  return cause && getMessageCategory(cause.message) === 'request'
+    ? cause.sentEventIndex
+    : firstEvent;
+}
+
+/** The ids of the messages that left a mark, moved a proposer on, or are still on their way. */
+function selectStory(source: TimelineSource, contest: Contest): ReadonlySet<number> {
+  const { slot, ballots, changes } = contest;
+  const decisions = listDecisions(source, slot);
+  const chosenAt = findChoiceEvent(contest) ?? Infinity;
+  // A retry that begins after the choice and proposes nothing changes no outcome.
+  const isIdle = ({ startedAt, proposal }: ContestBallot): boolean =>
+    !proposal &&
+    decisions.length > 0 &&
+    startedAt > chosenAt &&
+    source.records.eventAt(startedAt)?.type === 'fire';
+  const idle = new Set(ballots.filter(isIdle).flatMap(({ messages }) => messages));
+  const story = [...changes, ...decisions].flatMap(
+    ({ eventIndex }) => getCause(source, eventIndex) ?? [],
+  );
+  for (const { messages, proposal, rejection } of ballots) {
+    if (rejection) story.push(rejection.request, rejection.reply);
+    for (const one of messages) {
+      const category = getMessageCategory(one.message);
+      const fate = getMessageFateAt(one, source.eventIndex);
+      const phaseEnd = (category === 'promise' ? proposal : decisions[0])?.eventIndex ?? Infinity;
+      const isReply = category === 'promise' || category === 'accepted';
+      const isCounted = isReply && fate === 'received' && (one.endEventIndex ?? 0) <= phaseEnd;
+      const isOnItsWay = fate === 'underWay' && phaseEnd === Infinity && !isRoutine(one);
+      if (isCounted || isOnItsWay) story.push(one);
+    }
+  }
+  return new Set(story.filter((one) => !idle.has(one)).map(({ id }) => id));
+}
+
+const ACTION_WORDS: Readonly<Partial<Record<ClusterEvent['type'], string>>> = {
+  drop: 'dropped',
+  hold: 'held',
+  release: 'delayed',
+  duplicate: 'duplicated',
+};
+
+/** What was last done to each message on which the user or the script has acted, by its id. */
+function findActedMessages(
+  { trace, records }: TimelineSource,
+  firstStep: number,
+  lastStep: number,
+): ReadonlyMap<number, string> {
+  const acted = new Map<number, string>();
+  for (const eventIndex of trace.actions.filter((at) => at >= firstStep && at <= lastStep)) {
+    const event = records.eventAt(eventIndex);
+    if (event && 'wire' in event) acted.set(event.wire, ACTION_WORDS[event.type] ?? '');
+  }
+  return acted;
+}
+
+/** Gives a label only to the arrows that say more than the marks do, and one label to a broadcast. */
+function labelArrows(
+  arrows: readonly TimelineArrow[],
+  { ballots }: Contest,
+  acted: ReadonlyMap<number, string>,
+  context: LabelContext,
+): readonly TimelineArrow[] {
+  const owners = new Map(
+    ballots.flatMap((ballot) => ballot.messages.map(({ id }) => [id, ballot] as const)),
+  );
+  const written = new Set<string>();
+
+  function getLabel({
+    id,
+    lines,
+    focus,
+    category,
+    status,
+    dropLabel,
+  }: TimelineArrow): Label | undefined {
+    const owner = owners.get(id);
+    const [heading = []] = lines;
+    const name = heading[0]?.text ?? '';
+    const action = acted.get(id);
+    if (action) return createLabel([acted.size <= MAX_NAMED_ACTIONS ? name : '', action]);
+    if (focus === 'past') return undefined;
+    if (status === 'dropped') return createLabel([dropLabel ?? '']);
+    if (context.style.doneCarriers.includes(id)) return getParts(lines);
+    const reported = owner?.proposal?.report?.id === id ? owner.proposal.highest : null;
+    if (reported) return createLabel(['reports', getValuePart(reported.value, context)]);
+    const isOfClient = category === 'request' || category === 'reply';
+    if (!owner) return isOfClient || focus !== undefined ? getParts(lines) : undefined;
+    // Until a message arrives, no mark says what it is.
+    const isOpenRequest = status === 'pending' && (category === 'prepare' || category === 'accept');
+    return isOpenRequest || (focus === 'pointed' && category !== 'reject')
+      ? createLabel([name])
+      : undefined;
+  }
+
+  return arrows.map((arrow) => {
+    const owner = owners.get(arrow.id);
+    const label = getLabel(arrow);
+    const broadcast = `${arrow.sent.step} ${getText([label ?? []])}`;
+    const isWritten = written.has(broadcast);
+    written.add(broadcast);
+    const isDecidingReport = owner?.proposal?.report?.id === arrow.id;
+    const focus = acted.has(arrow.id) ? 'evidence' : arrow.focus;
+    return {
+      ...arrow,
+      ballot: owner && formatBallot(owner.ballot),
+      label: isWritten ? undefined : label,
+      focus: isDecidingReport ? 'pointed' : focus,
+    };
+  });
+}
+
+function getKey(
+  { ballots, choices }: Contest,
+  arrows: readonly TimelineArrow[],
+  terms: ProtocolLabels,
+): TimelineContest['key'] {
+  const symbols: string[] = [];
+  if (choices.length > 0) symbols.push(`★ ${terms.chosen} by these votes`);
+  if (arrows.some(({ status }) => status === 'dropped')) symbols.push('✕ lost');
+  const order = ballots
+    .map(({ ballot }) => ballot)
+    .sort(compareBallots)
+    .map(formatBallot);
+  if (order.length > 1)
+    symbols.push(
+      `ballots ${order.slice(-MAX_ORDERED_BALLOTS).join(' < ')}`,
+      'a ballot is round.server',
+    );
+  return { letters: `P ${terms.promised} · A ${terms.accepted}`, symbols };
+}
+
+/** The oldest first. The ballot that chose and the current one stay, and so does any that a visible reason names. */
+function listFoldable({ ballots, choices }: Contest): readonly string[] {
+  const highest = greatest(ballots, (a, b) => compareBallots(a.ballot, b.ballot));
+  const kept = new Set(ballots);
+  function mustStay(one: ContestBallot): boolean {
+    const isThis = (vote: Vote | null | undefined): boolean =>
+      isSameBallot(vote?.ballot ?? null, one.ballot);
+    const isNamed = [...kept].some(
+      ({ proposal }) => isThis(proposal?.highest) || isThis(proposal?.beaten),
+    );
+    return one === highest || one === ballots.at(-1) || choices.some(isThis) || isNamed;
+  }
+  const foldable: string[] = [];
+  for (;;) {
+    const next = [...kept].find((one) => !mustStay(one));
+    if (!next) return foldable;
+    kept.delete(next);
+    foldable.push(formatBallot(next.ballot));
+  }
+}

@@ -1,0 +1,277 @@
+import { bisector, group, max } from 'd3-array';
+import { getQuorumSizeAt } from '../../cluster/members';
+import { getMessageBallot, getMessageCategory } from '../../cluster/messages';
+import { describeMessage } from '../../cluster/presenters';
+import { type Ballot, compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
+import type { Value } from '../../paxos/value';
+import { isSameVote, type Vote } from '../../paxos/vote';
+import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
+import { getProtocol } from '../../protocols/registry';
+import type { Snapshot } from '../../scenario/run';
+import { createAppendOnlyIndex, getItemsAt } from '../indexes/appendOnlyIndex';
+import { getMessageFateAt, type TracedMessage, type TraceMark } from '../indexes/runTrace';
+import { getHighestSlot } from '../queries/logCells';
+import { type BallotProposal, getSlotVotes } from '../queries/slotVotes';
+import { type AcceptorChange, listAcceptorChanges } from './acceptorChanges';
+import { explainRun } from './explainRun';
+import { isRepair, type RunSource } from './recentEvents';
+
+/** How the ballots of one slot competed. The marks on the lanes and the caption both read this. */
+export interface Contest {
+  readonly slot: number;
+  /** The first and the last event at which a prepare or an accept for the slot was sent or arrived. */
+  readonly firstEvent: number;
+  readonly lastEvent: number;
+  /** In the order in which they began. */
+  readonly ballots: readonly ContestBallot[];
+  readonly changes: readonly AcceptorChange[];
+  /** The first choice of each value. Only a bug makes that more than one. */
+  readonly choices: readonly ChosenValue[];
+}
+
+export interface ContestBallot {
+  readonly ballot: Ballot;
+  readonly startedAt: number;
+  /** What its proposer set out to propose. Null for a leader, whose phase 1 is not about one value. */
+  readonly ownValue: Value | null;
+  /** Its prepares and accepts, and the replies to them. */
+  readonly messages: readonly TracedMessage[];
+  /** Null until phase 2. */
+  readonly proposal: ContestProposal | null;
+  /** The first of its messages that an acceptor refused. */
+  readonly rejection: Rejection | null;
+}
+
+export interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
+  readonly eventIndex: number;
+  /** The highest vote that phase 1 found, and the highest one for another value. */
+  readonly highest: Vote | null;
+  readonly beaten: Vote | null;
+  /** The promise that reported the highest vote; undefined if that was the proposer's own. */
+  readonly report: TracedMessage | undefined;
+}
+
+export interface Rejection {
+  readonly request: TracedMessage;
+  readonly reply: TracedMessage;
+  readonly promised: Ballot;
+}
+
+/** Bounds the work for a duel that never ends. */
+const MAX_CONTEST_EVENTS = 3000;
+/** Only so many of the latest slots can be what a run is about. */
+const MAX_RECENT_SLOTS = 6;
+
+/** Prepares and accepts by their slot. A leader's prepares are for all slots. */
+const indexRequests = createAppendOnlyIndex(({ message }: TracedMessage) => {
+  const { category, slots, coversAllSlots } = describeMessage(message);
+  if (category !== 'prepare' && category !== 'accept') return null;
+  return coversAllSlots ? 'all' : (slots?.[0] ?? null);
+});
+
+const indexDecisions = createAppendOnlyIndex(({ kind, seq }: TraceMark) =>
+  kind === 'decide' ? seq : null,
+);
+
+const bySend = bisector(({ sentEventIndex }: TracedMessage) => sentEventIndex);
+
+const getBallotName = ({ message }: TracedMessage): string =>
+  formatBallot(getMessageBallot(message));
+
+function listRequests(
+  { trace, eventIndex }: RunSource,
+  key: number | 'all',
+): readonly TracedMessage[] {
+  const all = getItemsAt(trace.messages, indexRequests(trace.messages).get(key) ?? []);
+  return all.slice(0, bySend.right(all, eventIndex));
+}
+
+/** Where servers have learned the slot's decision, in order. */
+export function listDecisions(
+  { trace, eventIndex }: RunSource,
+  slot: number,
+): readonly TraceMark[] {
+  const all = getItemsAt(trace.marks, indexDecisions(trace.marks).get(slot) ?? []);
+  return all.filter((mark) => mark.eventIndex <= eventIndex);
+}
+
+/** A snapshot has only one past. */
+const LATEST_CONTESTS = new WeakMap<Snapshot, Contest | null>();
+
+/**
+ * The contest that the run is about, if any. It stays the subject while its loser tries another
+ * slot, so that the picture does not change back and forth.
+ */
+export function findLatestContest(source: RunSource): Contest | null {
+  if (!LATEST_CONTESTS.has(source.snapshot))
+    LATEST_CONTESTS.set(source.snapshot, searchRecentSlots(source));
+  return LATEST_CONTESTS.get(source.snapshot) ?? null;
+}
+
+function searchRecentSlots(source: RunSource): Contest | null {
+  const { trace, eventIndex, snapshot } = source;
+  const { slot, requests, actions } = explainRun(source);
+  const highest = getHighestSlot(snapshot);
+  const recent = Array.from({ length: MAX_RECENT_SLOTS }, (_, back) => highest - back);
+  const requestedAt = trace.requests.findLast((one) => one.eventIndex <= eventIndex)?.eventIndex;
+  // A repair after the last request is a new subject, unless it lets a late message of the contest through.
+  const repair =
+    requests.length === 0 ? actions.find((one) => isRepair(one) && !one.message) : undefined;
+  const since = repair?.eventIndex ?? requestedAt ?? 0;
+  for (const candidate of new Set([...recent, slot ?? highest])) {
+    const contest = findContest(source, candidate);
+    if (!contest) continue;
+    const isOpen = candidate === slot && contest.choices.length === 0;
+    if (isOpen || contest.lastEvent >= since) return contest;
+  }
+  return null;
+}
+
+/** Null if fewer than `minBallots` were active while the slot was in play. */
+export function findContest(source: RunSource, slot: number, minBallots = 2): Contest | null {
+  const { records, eventIndex, snapshot } = source;
+  const own = listRequests(source, slot);
+  const firstEvent = own[0]?.sentEventIndex;
+  if (firstEvent === undefined || eventIndex - firstEvent > MAX_CONTEST_EVENTS) return null;
+
+  // Once a majority knows the decision, a further round only helps a server to catch up.
+  const majority = getQuorumSizeAt(snapshot.world, slot);
+  const settledAt = listDecisions(source, slot)[majority - 1]?.eventIndex ?? Infinity;
+  const isInPlay = ({ sentEventIndex: sent }: TracedMessage): boolean =>
+    sent >= firstEvent && (sent <= settledAt || records.eventAt(sent)?.type === 'call');
+  const elections = listRequests(source, 'all');
+  const active = new Set([...own, ...elections].filter(isInPlay).map(getBallotName));
+  if (active.size < minBallots) return null;
+
+  const named = new Set([...active, ...own.map(getBallotName)]);
+  const requests = [...elections.filter((one) => named.has(getBallotName(one))), ...own].sort(
+    (a, b) => a.id - b.id,
+  );
+  const ballots = [...group(requests, getBallotName).values()].map((sent) =>
+    explainBallot(source, slot, sent),
+  );
+  // A leader goes on resending its prepare to a server that is down, which is no part of the contest.
+  const lastEvent =
+    max([...own, ...elections.filter(isInPlay)], (one) =>
+      hasArrived(source, one) ? one.endEventIndex : one.sentEventIndex,
+    ) ?? firstEvent;
+  const { chosen } = getSlotFacts(snapshot.facts, slot);
+  return {
+    slot,
+    firstEvent,
+    lastEvent,
+    ballots,
+    changes: listAcceptorChanges(records, slot, firstEvent, eventIndex),
+    choices: chosen.filter((one) => chosen.find(({ value }) => value === one.value) === one),
+  };
+}
+
+const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>
+  getMessageFateAt(message, eventIndex) === 'received';
+
+/** @param requests the ballot's prepares and accepts */
+function explainBallot(
+  source: RunSource,
+  slot: number,
+  requests: readonly TracedMessage[],
+): ContestBallot {
+  const first = requests[0] as TracedMessage;
+  const ballot = getMessageBallot(first.message) as Ballot;
+  const messages = [...requests];
+  let rejection: Rejection | null = null;
+  for (const request of requests) {
+    const reply = findReply(source, request);
+    if (!reply) continue;
+    messages.push(reply);
+    const promised = describeMessage(reply.message).higherBallot;
+    if (promised && getMessageCategory(reply.message) === 'reject')
+      rejection ??= { request, reply, promised };
+  }
+  messages.sort((a, b) => a.id - b.id);
+  return {
+    ballot,
+    startedAt: first.sentEventIndex,
+    ownValue: findOwnValue(source, slot, first),
+    messages,
+    proposal: explainProposal(source, slot, ballot, messages),
+    rejection,
+  };
+}
+
+function findReply(source: RunSource, request: TracedMessage): TracedMessage | undefined {
+  if (!hasArrived(source, request)) return undefined;
+  const { messages } = source.trace;
+  const arrival = request.endEventIndex as number;
+  return messages
+    .slice(bySend.left(messages, arrival), bySend.right(messages, arrival))
+    .find(
+      ({ to, message }) =>
+        to === request.from &&
+        ['promise', 'accepted', 'reject'].includes(getMessageCategory(message)),
+    );
+}
+
+/** By a ballot's first prepare. Reading an old event may replay it, so that is done once. */
+const OWN_VALUES = new WeakMap<TracedMessage, Value | null>();
+
+/** Only a proposer's first ballot states its value, so a retry has that of the ballot before. */
+function findOwnValue(source: RunSource, slot: number, prepare: TracedMessage): Value | null {
+  if (getProtocol(source.snapshot.protocol).hasLeader) return null;
+  if (OWN_VALUES.has(prepare)) return OWN_VALUES.get(prepare) ?? null;
+  const stated = source.records
+    .recordAt(prepare.sentEventIndex)
+    ?.explanations.find(({ rule, because }) => rule === 'proposer.start' && because.seq === slot)
+    ?.because.own;
+  const earlier = listRequests(source, slot).findLast(
+    (one) => one.from === prepare.from && one.sentEventIndex < prepare.sentEventIndex,
+  );
+  const inherit = (): Value | null => (earlier ? findOwnValue(source, slot, earlier) : null);
+  const value = typeof stated === 'string' ? stated : inherit();
+  OWN_VALUES.set(prepare, value);
+  return value;
+}
+
+function explainProposal(
+  { snapshot, eventIndex, records }: RunSource,
+  slot: number,
+  ballot: Ballot,
+  messages: readonly TracedMessage[],
+): ContestProposal | null {
+  const accept = messages.find(({ message }) => getMessageCategory(message) === 'accept');
+  if (!accept) return null;
+  const position = { snapshot, eventIndex, trace: { messages }, snapshotAt: records.snapshotAt };
+  const votes = getSlotVotes(position, slot).ballots.find((one) =>
+    isSameBallot(one.ballot, ballot),
+  );
+  const proposal = votes?.proposals[0];
+  if (!votes || !proposal) return null;
+
+  const highest = votes.highestReport;
+  const counted = votes.promises.filter(({ fate }) => fate === 'counted');
+  const [beaten = null] = counted
+    .flatMap(({ vote }) => (vote && vote.value !== highest?.value ? vote : []))
+    .sort((a, b) => compareBallots(b.ballot, a.ballot));
+  const reporter = counted.find(
+    ({ vote }) => vote && highest && isSameVote(vote, highest),
+  )?.acceptor;
+  const report = messages.find(
+    ({ from, fate, message }) =>
+      from === reporter && fate === 'received' && getMessageCategory(message) === 'promise',
+  );
+  return {
+    value: proposal.value,
+    basis: proposal.basis,
+    eventIndex: accept.sentEventIndex,
+    highest,
+    beaten,
+    report,
+  };
+}
+
+/** The event of the vote that first chose a value. */
+export function findChoiceEvent({ changes, choices: [choice] }: Contest): number | undefined {
+  return changes.findLast(
+    ({ acceptor, ballot, value }) =>
+      value !== null && choice?.acceptors.includes(acceptor) && isSameBallot(ballot, choice.ballot),
+  )?.eventIndex;
+}

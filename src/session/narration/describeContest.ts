@@ -1,0 +1,146 @@
+import { getMessageCategory } from '../../cluster/messages';
+import { formatBallot, isSameBallot } from '../../paxos/ballot';
+import { phrase } from '../../paxos/phrase';
+import { formatValue } from '../../paxos/ruleText';
+import { NO_OP } from '../../paxos/value';
+import type { Vote } from '../../paxos/vote';
+import type { ChosenValue } from '../../protocol-api/historyVariables';
+import { formatAddress } from '../../sim/address';
+import {
+  type Contest,
+  type ContestBallot,
+  type ContestProposal,
+  findChoiceEvent,
+  findLatestContest,
+} from '../explanation/contest';
+import type { RunSource } from '../explanation/recentEvents';
+import type { Milestone } from '../playback/milestones';
+import type { Consequence, OutcomeSource } from './consequences';
+import { formatServerList } from './describeEnvironment';
+import { describeAnswer } from './describeState';
+import { getProtocolLabels } from './protocolLabels';
+
+/** Whether proposers set out with different values. Otherwise one request has merely needed several ballots. */
+export function hasRivalValues({ ballots }: Contest): boolean {
+  const values = new Set(ballots.map(({ ownValue, proposal }) => ownValue ?? proposal?.value));
+  values.delete(undefined);
+  values.delete(NO_OP);
+  return values.size > 1;
+}
+
+/** Who won a slot and why, the most important first. Empty until a value is chosen. */
+export function describeContest(contest: Contest, source: OutcomeSource): readonly Consequence[] {
+  const [choice] = contest.choices;
+  if (!choice) return [];
+  const { position } = getProtocolLabels(source.snapshot.protocol);
+  const result = {
+    at: findChoiceEvent(contest) ?? contest.lastEvent,
+    text: `${formatValue(choice.value)} won ${position} ${contest.slot} at ${formatBallot(choice.ballot)}`,
+    isRequired: true,
+  };
+  return [
+    result,
+    describeDecidingProposal(contest, choice),
+    ...describeClients(contest, source),
+    describePreemption(contest, choice),
+  ].filter((one) => one !== null);
+}
+
+/** The last proposer that had to give up its own value, or else the one that got the value chosen. */
+function describeDecidingProposal({ ballots }: Contest, choice: ChosenValue): Consequence | null {
+  const gaveUp = ballots.findLast(
+    ({ ownValue, proposal }) =>
+      proposal?.value === choice.value && ownValue !== null && ownValue !== choice.value,
+  );
+  const chooser = ballots.find(({ ballot }) => isSameBallot(ballot, choice.ballot));
+  const told = chooser?.proposal?.beaten ? chooser : (gaveUp ?? chooser);
+  if (!told?.proposal) return null;
+  return {
+    at: told.proposal.eventIndex - 0.5,
+    text: describeReason(told, told.proposal),
+    isRequired: true,
+  };
+}
+
+function describeReason(
+  { ballot, ownValue }: ContestBallot,
+  { basis, value, highest, beaten }: ContestProposal,
+): string {
+  const proposer = formatAddress(ballot.server);
+  const proposed = formatValue(value);
+  if (basis === 'againstRule') return `${proposer} proposed ${proposed} against the rule`;
+  if (!highest) return `${proposer}’s majority reported no vote, so it proposed ${proposed}`;
+  if (beaten)
+    return `${describeHigherVote(highest, beaten)}, so ${proposer} had to propose ${proposed}`;
+  const instead =
+    ownValue === null || ownValue === value ? '' : ` instead of ${formatValue(ownValue)}`;
+  return `${proposer} had to adopt ${proposed} from ${formatBallot(highest.ballot)}${instead}`;
+}
+
+/** The caption for the start of a phase 2 whose proposer has heard of votes for different values; otherwise null. */
+export function describeHighestVote(
+  { eventIndex, parts }: Milestone,
+  source: RunSource,
+): string | null {
+  if (parts[0]?.kind !== 'accept') return null;
+  const told = findLatestContest(source)?.ballots.find(
+    ({ proposal }) => proposal?.eventIndex === eventIndex,
+  );
+  const { highest, beaten, basis } = told?.proposal ?? {};
+  if (!told || !highest || !beaten || basis !== 'forced') return null;
+  return `${describeHigherVote(highest, beaten)}, so ${formatAddress(told.ballot.server)} must propose ${formatValue(highest.value)}.`;
+}
+
+const describeHigherVote = (highest: Vote, beaten: Vote): string =>
+  `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
+
+function describePreemption({ ballots }: Contest, choice: ChosenValue): Consequence | null {
+  const rejected = ballots.flatMap(({ rejection, ...rest }) =>
+    rejection ? { ...rest, ...rejection } : [],
+  );
+  for (const first of rejected) {
+    const proposer = first.ballot.server;
+    const rival = first.promised.server;
+    const isMutual =
+      rival !== proposer &&
+      rejected.some(
+        ({ ballot, promised }) => ballot.server === rival && promised.server === proposer,
+      );
+    if (isMutual)
+      return {
+        at: first.reply.sentEventIndex,
+        text: `${formatServerList([proposer, rival].sort())} preempted each other`,
+      };
+  }
+  const loser = rejected.findLast(
+    ({ proposal, ownValue }) => (proposal?.value ?? ownValue ?? choice.value) !== choice.value,
+  );
+  if (!loser) return null;
+  const { request, reply, proposal } = loser;
+  const isAccept = proposal !== null && getMessageCategory(request.message) === 'accept';
+  const refused = isAccept ? `late accept for ${formatValue(proposal.value)}` : 'prepare';
+  return {
+    at: reply.sentEventIndex,
+    text: `${formatAddress(reply.from)} rejected ${formatAddress(request.from)}’s ${refused}`,
+  };
+}
+
+/** A client whose request has lost gets another slot, or is still waiting. */
+function describeClients(
+  { slot }: Contest,
+  { requests, snapshot }: OutcomeSource,
+): readonly Consequence[] {
+  const { position } = getProtocolLabels(snapshot.protocol);
+  return requests.flatMap((request): Consequence | [] => {
+    const { choice, attempts, endedAt, value } = request;
+    if (attempts.length === 0) return [];
+    if (!Number.isFinite(endedAt))
+      return { at: endedAt, text: describeAnswer(request), isRequired: true };
+    if (!choice || choice.slot === slot) return [];
+    return {
+      at: choice.eventIndex,
+      text: phrase`${formatValue(value)} was chosen in ${position} ${choice.slot}`,
+      isRequired: true,
+    };
+  });
+}

@@ -1,0 +1,164 @@
+import { clamp } from '../../../lib/geometry';
+import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
+import { getSides } from './labelCandidates';
+import {
+  getArrowRequest,
+  getMarkerRequest,
+  getWaitRequest,
+  type LabelRequest,
+} from './labelRequests';
+import {
+  getParts,
+  getText,
+  type Importance,
+  type TimelineArrow,
+  type TimelineModel,
+  type TimelineNote,
+} from './model';
+
+/** How much a contest spells out. */
+export interface ContestDetail {
+  /** "promised 1.S1", or "P 1.S1", or that in two rows. */
+  readonly marks: 'words' | 'letters' | 'stacked';
+  readonly notes: 'full' | 'brief';
+  /** The labels that must find a place. The others are drawn where there happens to be some. */
+  readonly requires: readonly Importance[];
+}
+
+export const MARK_PADDING = { x: 0.15, y: 0.06 };
+/** A note this close to its lane clears the marks on it. */
+const NOTE_OFFSET = LINE_HEIGHT / 2 + MARK_PADDING.y + 0.01;
+/** The stem that ties a note to its event, if the lanes are far enough apart. */
+const MAX_STEM = 0.3;
+/** How far a note reaches beyond its event at least, on either side. */
+const NOTE_OVERLAP = 0.7;
+/** Where along a note its event may be, best first. */
+const NOTE_ANCHORS = [0.5, 0.25, 0.75, 0, 1];
+
+const RANKS: readonly Importance[] = ['evidence', 'essential', 'normal', 'minor'];
+
+/** The marks of a contest, and then its labels from the most important on. */
+export function getContestRequests(
+  model: TimelineModel,
+  lanes: LaneLayout,
+  detail: ContestDetail,
+): readonly LabelRequest[] {
+  const marks = model.notes
+    .filter(({ mark }) => mark)
+    .map((note) => getMarkRequest(note, lanes, detail));
+  const notes = model.notes.filter(
+    (note) => !note.mark && getText(note.lines) !== '' && !isRepeated(note, model),
+  );
+  const labels = [
+    ...notes.map((note) => getNoteRequest(note, lanes, detail)),
+    ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
+    ...model.arrows.flatMap((arrow) => getMessageRequest(arrow, lanes) ?? []),
+    ...(model.waits ?? [])
+      .filter(({ isPast }) => !isPast)
+      .map((wait) => ({ ...getWaitRequest(wait, lanes, 'brief'), importance: 'minor' as const })),
+  ];
+  return [
+    ...marks,
+    ...labels
+      .sort((a, b) => RANKS.indexOf(a.importance) - RANKS.indexOf(b.importance))
+      .map((label) => ({
+        ...label,
+        isOptional: !detail.requires.includes(label.importance),
+      })),
+  ];
+}
+
+function isRepeated(note: TimelineNote, { notes }: TimelineModel): boolean {
+  if (!note.isSaidOnce) return false;
+  const previous = notes.findLast(
+    ({ lane, at, isSaidOnce }) => isSaidOnce && lane === note.lane && at.step < note.at.step,
+  );
+  return previous !== undefined && getText(previous.lines) === getText(note.lines);
+}
+
+function getMarkRequest(
+  note: TimelineNote,
+  lanes: LaneLayout,
+  { marks }: ContestDetail,
+): LabelRequest {
+  const lines = marks === 'words' ? note.lines : (note.briefLines ?? note.lines);
+  const rows = marks === 'stacked' ? lines : [getParts(lines)];
+  const width = Math.max(...rows.map(getLabelWidth)) + 2 * MARK_PADDING.x;
+  const height = rows.length * LINE_HEIGHT + 2 * MARK_PADDING.y;
+  const { step } = note.at;
+  return {
+    key: `mark ${note.lane} ${step}`,
+    kind: 'mark',
+    step,
+    rows,
+    tone: 'strong',
+    importance: 'evidence',
+    note,
+    getCandidates: (xOf) => [
+      { x: xOf(step) - width / 2, y: lanes.yOf(note.lane) - height / 2, width, height },
+    ],
+  };
+}
+
+function getNoteRequest(
+  note: TimelineNote,
+  lanes: LaneLayout,
+  detail: ContestDetail,
+): LabelRequest {
+  const row = getParts(detail.notes === 'full' ? note.lines : (note.briefLines ?? note.lines));
+  const width = getLabelWidth(row);
+  const { step } = note.at;
+  const markOffset = NOTE_OFFSET + (detail.marks === 'stacked' ? LINE_HEIGHT / 2 : 0);
+  const stem = clamp(lanes.gap - 2 * markOffset - LINE_HEIGHT, 0, MAX_STEM);
+  const [outer = 0, inner = 0] = getSides(note.lane, LINE_HEIGHT, markOffset + stem, lanes);
+  // Above the first lane and below the last, a note gives up its stem rather than leave the diagram.
+  const tops = [outer, inner].map((y) => clamp(y, 0, lanes.bottom - LINE_HEIGHT));
+  const shifts = NOTE_ANCHORS.map((share) => NOTE_OVERLAP + share * (width - 2 * NOTE_OVERLAP));
+  return {
+    key: `note ${note.lane} ${step} ${getText(note.lines)}`,
+    kind: 'note',
+    step,
+    rows: [row],
+    tone: 'plain',
+    importance: note.importance ?? 'normal',
+    note,
+    getCandidates: (xOf) =>
+      tops.flatMap((y) =>
+        shifts.map((shift) => ({
+          x: Math.max(0, xOf(step) - shift),
+          y,
+          width,
+          height: LINE_HEIGHT,
+        })),
+      ),
+  };
+}
+
+function getMessageRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest | null {
+  if (!arrow.label) return null;
+  const request = getArrowRequest(arrow, [arrow.label], lanes, 'inline');
+  const importance =
+    arrow.focus === 'evidence' || arrow.focus === 'pointed' ? 'essential' : 'normal';
+  if (arrow.status !== 'dropped') return { ...request, importance };
+  const width = getLabelWidth(arrow.label);
+  const y = getCrossY(arrow, lanes) - LINE_HEIGHT / 2;
+  return {
+    ...request,
+    kind: 'drop',
+    tone: 'fault',
+    importance,
+    getCandidates: (xOf) =>
+      [-0.8 - width, 0.8].map((shift) => ({
+        x: xOf(arrow.end.step) + shift,
+        y,
+        width,
+        height: LINE_HEIGHT,
+      })),
+  };
+}
+
+/** A cross that touched a mark would look like a lost vote, so it stands between two lanes. */
+export function getCrossY({ from, to }: TimelineArrow, lanes: LaneLayout): number {
+  const direction = Math.sign(lanes.yOf(to) - lanes.yOf(from));
+  return lanes.yOf(to) - direction * Math.min(lanes.gap / 2, 1.5);
+}

@@ -1,0 +1,200 @@
+import { least } from 'd3-array';
+import { binarySearchFirst } from '../../../lib/binarySearch';
+import { getTextWidth } from '../textWidth';
+import { type ContestDetail, getContestRequests } from './contestLabels';
+import type { LaneLayout } from './geometry';
+import { LINE_HEIGHT } from './geometry';
+import type { StepScale } from './labelCandidates';
+import type { LabelRequest } from './labelRequests';
+import type { TimelineLayout } from './layout';
+import type { TimelineArrow, TimelineContest, TimelineModel, TimelineNote } from './model';
+import { type ContestPacking, createContestPacker, placeContestArrow } from './packContest';
+import { findPosition, type Obstacles, type PlacedLabel } from './placement';
+import { cutBefore, getMoments } from './window';
+
+/** One way to draw a contest. */
+interface Form {
+  readonly detail: ContestDetail;
+  /** How many ballots are folded away. */
+  readonly folded: number;
+  readonly firstStep: number;
+  /** In em. The form is used only if its messages can be this wide. */
+  readonly minHop: number;
+}
+
+interface ContestFit extends Pick<TimelineLayout, 'model' | 'arrows' | 'labels' | 'xOf'> {
+  readonly xs: ContestPacking['xs'];
+  readonly form: Form;
+  readonly hop: number;
+}
+
+/** From the widest to the narrowest. Ballots are folded only if none of these fits. */
+const DETAILS: readonly Pick<Form, 'detail' | 'minHop'>[] = [
+  { detail: { marks: 'words', notes: 'full', requires: ['evidence', 'essential'] }, minHop: 3.5 },
+  { detail: { marks: 'letters', notes: 'full', requires: ['evidence', 'essential'] }, minHop: 1.3 },
+  {
+    detail: { marks: 'letters', notes: 'brief', requires: ['evidence', 'essential'] },
+    minHop: 0.4,
+  },
+  { detail: { marks: 'letters', notes: 'brief', requires: ['evidence'] }, minHop: 0.2 },
+  { detail: { marks: 'stacked', notes: 'brief', requires: ['evidence'] }, minHop: 0.2 },
+];
+
+const HOPS = [7, 6, 5, 4.2, 3.5, 3, 2.5, 2, 1.6, 1.3, 1, 0.7, 0.4, 0.2];
+/** Marks in two rows need lanes that are this far apart. */
+const MIN_GAP_FOR_STACKING = 2 * LINE_HEIGHT + 0.5;
+/** A label without room of its own may lie on this many arrows. */
+const MAX_COVERED_ARROWS = 2;
+
+const PLAN_FITS = new WeakMap<
+  TimelineModel,
+  { readonly size: string; readonly fit: ContestFit | null }
+>();
+
+/** Lays out a timeline with marks. Null if the diagram is too small for even one of them. */
+export function fitContest(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  width: number,
+): Pick<TimelineLayout, 'model' | 'arrows' | 'labels' | 'xOf'> | null {
+  const fit = followPlan(whole, lanes, width) ?? findFit(whole, lanes, width);
+  if (!fit) return null;
+  return { ...fit, model: { ...fit.model, footnote: writeKey(whole, fit.form, width) } };
+}
+
+/** Keeps each step where it will be when the run rests, so that nothing has to move. */
+function followPlan(whole: TimelineModel, lanes: LaneLayout, width: number): ContestFit | null {
+  const { plan } = whole;
+  if (!plan?.contest) return null;
+  const size = `${width} ${lanes.ys}`;
+  if (PLAN_FITS.get(plan)?.size !== size)
+    PLAN_FITS.set(plan, { size, fit: findFit(plan, lanes, width) });
+  const fit = PLAN_FITS.get(plan)?.fit;
+  const showsAll = fit?.form.folded === 0 && fit.form.firstStep === whole.firstStep;
+  if (!fit || !showsAll) return null;
+  return tryForm(whole, lanes, width, fit.form, fit);
+}
+
+function findFit(whole: TimelineModel, lanes: LaneLayout, width: number): ContestFit | null {
+  const details = DETAILS.filter(
+    ({ detail }) => detail.marks !== 'stacked' || lanes.gap >= MIN_GAP_FOR_STACKING,
+  );
+  function findDetail(folded: number, firstStep: number, candidates = details): ContestFit | null {
+    for (const candidate of candidates) {
+      const fit = tryForm(whole, lanes, width, { ...candidate, folded, firstStep });
+      if (fit) return fit;
+    }
+    return null;
+  }
+  const fits = (folded: number, firstStep: number): boolean =>
+    findDetail(folded, firstStep, details.slice(-2)) !== null;
+
+  const complete = findDetail(0, whole.firstStep);
+  if (complete) return complete;
+  const folded = binarySearchFirst(whole.contest?.foldable.length ?? 0, (count) =>
+    fits(count, whole.firstStep),
+  );
+  // As on a phone, the ballots that must stay may still be too wide. The user then pans to the oldest marks.
+  const starts = [whole.firstStep, ...getMoments(whole).map(({ step }) => step)];
+  const fitFromLater = (): ContestFit | null => {
+    const firstStep =
+      starts[binarySearchFirst(starts.length, (i) => fits(folded, starts[i] as number))];
+    return firstStep === undefined ? null : findDetail(folded, firstStep);
+  };
+  return findDetail(folded, whole.firstStep) ?? fitFromLater();
+}
+
+/**
+ * Draws the form with the widest messages that fit, or with those of the plan. Room for a label
+ * stretches the arrows around it, so a label gets room only if it has found no place without.
+ */
+function tryForm(
+  whole: TimelineModel,
+  lanes: LaneLayout,
+  width: number,
+  form: Form,
+  plan?: ContestFit,
+): ContestFit | null {
+  const model = cutBefore(foldBallots(whole, form.folded), form.firstStep);
+  const requests = getContestRequests(model, lanes, form.detail);
+  const reserved = new Set(requests.filter(({ kind }) => kind === 'mark'));
+  const hops = plan ? [plan.hop] : HOPS.filter((hop) => hop >= form.minHop);
+  for (;;) {
+    const pack = createContestPacker(
+      model,
+      requests.filter((request) => reserved.has(request)),
+      lanes,
+    );
+    const packWith = (index: number): ContestPacking | null =>
+      pack({ width, hop: hops[index] as number, planned: plan?.xs });
+    if (!packWith(hops.length - 1)) return null;
+    const widest = binarySearchFirst(hops.length - 1, (index) => packWith(index) !== null);
+    const { xs, crosses, labels: packed } = packWith(widest) as ContestPacking;
+
+    const xOf: StepScale = (step) => xs.get(step) ?? 0;
+    const marks = packed.filter(({ request }) => request.kind === 'mark');
+    const arrows = model.arrows.map((arrow) => placeContestArrow(arrow, xOf, lanes, marks));
+    const labels = placeOtherLabels(requests, xOf, {
+      labels: packed,
+      arrows,
+      crosses,
+      width,
+      height: lanes.bottom + 0.01,
+    });
+    const missing = requests.filter(
+      (request) => !request.isOptional && !labels.some((label) => label.request === request),
+    );
+    if (missing.length === 0)
+      return { form, hop: hops[widest] as number, model, arrows, labels, xs, xOf };
+    if (missing.every((request) => reserved.has(request))) return null;
+    for (const request of missing) reserved.add(request);
+  }
+}
+
+/** Each label in turn takes the free place where it covers the fewest arrows. */
+function placeOtherLabels(
+  requests: readonly LabelRequest[],
+  xOf: StepScale,
+  obstacles: Obstacles,
+): readonly PlacedLabel[] {
+  let { labels } = obstacles;
+  for (const request of requests.filter(({ kind }) => kind !== 'mark')) {
+    const others = labels.filter((label) => label.request !== request);
+    const limit = request.isOptional ? MAX_COVERED_ARROWS + 1 : Infinity;
+    const position = findPosition(request, xOf, { ...obstacles, labels: others }, limit);
+    if (position) labels = [...others, position];
+  }
+  return labels;
+}
+
+/** Replaces some ballots by a line that counts them. */
+function foldBallots(model: TimelineModel, count: number): TimelineModel {
+  const folded = new Set(model.contest?.foldable.slice(0, count));
+  const isFolded = ({ ballot }: TimelineArrow | TimelineNote): boolean => folded.has(ballot ?? '');
+  const moments = [
+    ...model.notes.filter(isFolded).map(({ at }) => at),
+    ...model.arrows.filter(isFolded).map(({ sent }) => sent),
+  ];
+  const at = least(moments, ({ step }) => step);
+  if (!at) return model;
+  const label = `${count} more ${count === 1 ? 'ballot' : 'ballots'}`;
+  return {
+    ...model,
+    arrows: model.arrows.filter((arrow) => !isFolded(arrow)),
+    notes: model.notes.filter((note) => !isFolded(note)),
+    markers: [...model.markers, { kind: 'fold', at, label, importance: 'evidence' }],
+  };
+}
+
+/** As much of the key as fits in one line. */
+function writeKey({ contest, firstStep }: TimelineModel, form: Form, width: number): string {
+  const { slotName, key } = contest as TimelineContest;
+  const parts = [
+    form.firstStep > firstStep ? '← earlier marks' : '',
+    slotName,
+    form.detail.marks === 'words' ? '' : key.letters,
+    ...key.symbols,
+  ].filter(Boolean);
+  while (parts.length > 1 && getTextWidth(parts.join(' · ')) > width) parts.pop();
+  return parts.join(' · ');
+}
