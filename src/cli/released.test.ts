@@ -9,6 +9,7 @@ const earlier = (name: string): string => `fixtures/releases/db9fe73e/commands/$
 const later = (name: string): string => `fixtures/releases/53b30a10/commands/${name}`;
 const from1e9776b0 = (name: string): string => `fixtures/releases/1e9776b0/commands/${name}`;
 const fromD78ffbb9 = (name: string): string => `fixtures/releases/d78ffbb9/commands/${name}`;
+const from0aefccf7 = (name: string): string => `fixtures/releases/0aefccf7/commands/${name}`;
 const read = (path: string): string => readFileSync(path, 'utf8').trimEnd();
 const readJsonLines = (path: string) =>
   read(path)
@@ -128,6 +129,12 @@ test.each([
   ]),
   ...Object.entries({ 'all-votes-wrong-pick': 1, 'first-leader': 0, 'new-acceptor': 3 }).map(
     ([name, status]) => ['check', fromD78ffbb9(name), [fromD78ffbb9(`${name}.jsonl`)], status],
+  ),
+  ...Object.entries({ 'own-names': 0, 'votes-name': 1, 'go-fields': 1, 'unmapped-field': 3 }).map(
+    ([name, status]) => {
+      const path = from0aefccf7(name);
+      return ['check', path, [`${path}.log`, '--patterns', `${path}.patterns`], status];
+    },
   ),
 ])('%s gives the same result for %s', async (command, name, args, status) => {
   expect(await runCliJson(command, ...args)).toMatchObject({
