@@ -9,6 +9,7 @@ const KIND_LABELS: Readonly<Record<string, string>> = {
   accepted: 'accepted (2b)',
   reject: 'rejection',
   decided: 'decision',
+  forward: 'forwarded command',
   ignore: 'not part of Paxos',
 };
 

@@ -15,7 +15,7 @@ export const isTornLine = (content: string): boolean =>
 /** The indexes of the lines that do not agree with the other end of their message. */
 export interface Mismatches {
   readonly damaged: ReadonlySet<number>;
-  /** Receipts of which no send is logged. */
+  /** Receipts from another node of which no send is logged. */
   readonly unsent: ReadonlySet<number>;
 }
 
@@ -29,6 +29,8 @@ interface Send {
 /** How far back the send of a receipt is looked for if its text differs, and how often in vain. */
 const MAX_DISTANCE = 5_000;
 const MAX_SEARCHES = 100;
+/** The same distance for a node's messages to itself, counting only such messages. */
+const MAX_LOCAL_DISTANCE = 100;
 
 /**
  * A line is damaged if its brackets do not match, or if it has the text of the other end with
@@ -38,6 +40,7 @@ const MAX_SEARCHES = 100;
 export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
   const [damaged, unsent] = [new Set<number>(), new Set<number>()];
   const sends: Send[] = [];
+  const localSends: Send[] = [];
   const latestSends = new Map<string, Send>();
   const longerSends: Send[] = [];
   let [searches, wellFormed] = [0, ''];
@@ -46,15 +49,19 @@ export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
       MESSAGE.exec(lines[index] ?? '') ?? [];
     if (message === undefined) continue;
     const sent = direction === 'Send' ? undefined : latestSends.get(whole);
+    const isLocalDelivery = direction !== 'Send' && from === to;
     if (sent) sent.hasArrived = true;
     else if (message !== wellFormed && !isWellBracketed(message)) damaged.add(index);
+    else if (isLocalDelivery) findLocalCounterpart(index, whole);
     else if (direction !== 'Send') findCounterpart(index, whole);
     else {
       wellFormed = message;
       const receivers = to.startsWith('[') ? to.slice(1, -1).split(', ') : null;
-      for (const text of receivers?.map((it) => `${from} -> ${it}, ${message}`) ?? [whole]) {
+      for (const receiver of receivers ?? [to]) {
+        const text = receivers ? `${from} -> ${receiver}, ${message}` : whole;
         const send = { index, text, hasArrived: false };
         sends.push(send);
+        if (receiver === from) localSends.push(send);
         latestSends.set(text, send);
       }
     }
@@ -65,6 +72,17 @@ export function compareSendsWithReceipts(lines: readonly string[]): Mismatches {
     if (recent.findLast((send) => isReordered(send.text, text))) return;
     searches++;
     unsent.add(index);
+    findInsertions(index, text, recent);
+  }
+
+  /** A node may pass itself a message with `handleMessage`, which logs a receipt and no send. */
+  function findLocalCounterpart(index: number, text: string): void {
+    const inFlight = localSends.slice(-MAX_LOCAL_DISTANCE).filter((send) => !send.hasArrived);
+    const isCopy = inFlight.some((send) => isReordered(send.text, text));
+    if (!isCopy) findInsertions(index, text, inFlight);
+  }
+
+  function findInsertions(index: number, text: string, recent: readonly Send[]): void {
     if (recent.some((send) => hasInsertion(text, send.text))) damaged.add(index);
     longerSends.push(...recent.filter((send) => hasInsertion(send.text, text)));
   }

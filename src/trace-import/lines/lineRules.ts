@@ -33,6 +33,9 @@ export interface LineRules {
 /** Maps a message or a field that is not part of Paxos, so that it no longer counts as unknown. */
 export const IGNORED_KIND = 'ignore';
 
+/** Maps a message that only passes a client's command on, even if it also has a ballot. */
+export const FORWARD_KIND = 'forward';
+
 /** What an unknown message name can be mapped to. */
 export const MAPPABLE_KINDS = [
   'prepare',
@@ -42,6 +45,7 @@ export const MAPPABLE_KINDS = [
   'reject',
   'decided',
   'heartbeat',
+  FORWARD_KIND,
   IGNORED_KIND,
 ] as const;
 
@@ -77,8 +81,10 @@ export function parseLineRules(text: string): LineRules {
       structs.set(normalizeTypeName(name), source.toLowerCase().match(/\w+/g) ?? []);
       continue;
     }
-    const kind = name === '*' ? null : name === IGNORED_KIND ? name : guessKindFromName(name);
-    if ((kind || isFieldPart(name)) && source.startsWith('=')) {
+    const isMapping = source.startsWith('=');
+    const isSkipped = name === IGNORED_KIND || (isMapping && name === FORWARD_KIND);
+    const kind = name === '*' ? null : isSkipped ? name : guessKindFromName(name);
+    if ((kind || isFieldPart(name)) && isMapping) {
       for (const called of source.slice(1).split(',').map(normalizeTypeName)) {
         if (kind) names.set(called, kind);
         if (isFieldPart(name)) fields.set(called, name);

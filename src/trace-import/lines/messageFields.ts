@@ -37,6 +37,8 @@ import { findOkInFields, parseOkWord } from './replyStatus';
 export interface MessageContent {
   /** By the group names that line patterns use. */
   readonly parts: ReadonlyMap<string, unknown>;
+  /** Its own fields, and those of an entry that it wraps. */
+  readonly fields: readonly Field[];
   readonly ok: boolean | string | null;
   /** The log entries in any of its fields. */
   readonly entries: readonly PrintedEntry[];
@@ -103,6 +105,7 @@ export function readMessage(
   }
   return {
     parts,
+    fields,
     ok,
     entries: [...log, ...others.flatMap(([, text]) => parseEntries(text, mapping))],
     decisions: chosen.flatMap((entry) => {

@@ -3,7 +3,7 @@ import { findLineKind } from '../lineKinds';
 import { isClientName, parseClientEvent } from '../properties/clientHistory';
 import { compareSendsWithReceipts, isTornLine } from './damagedLines';
 import { isValueField, type UnknownField } from './fieldNames';
-import { IGNORED_KIND, isDslabsRule, type LineRules, matchLine } from './lineRules';
+import { FORWARD_KIND, IGNORED_KIND, isDslabsRule, type LineRules, matchLine } from './lineRules';
 import type { ClassifiedLine } from './logEntries';
 import { hasPaxosFields, type MessageContent, readMessage } from './messageFields';
 import { guessKindFromName, isIrrelevantMessage, normalizeTypeName } from './messageNames';
@@ -19,6 +19,7 @@ import {
 } from './printedStruct';
 import { findOkInWords, parseOkWord } from './replyStatus';
 import { MAX_VALUE_LENGTH } from './shortenValue';
+import { onlyForwardsCommand } from './skippedMessages';
 import { isDslabsLog, parseDslabsOutput, parseTestOutput } from './testOutput';
 
 const DAMAGED = {
@@ -191,11 +192,14 @@ function readMatch(
     const hasEntries = parsed && parser.read(parsed, '').entries.length > 0;
     return { line, type: 'irrelevant', ...(hasEntries && { gap: 'skipped' }) };
   }
-  if (kind === undefined || kind === IGNORED_KIND) {
+  const isSkipped = kind === IGNORED_KIND || kind === FORWARD_KIND;
+  if (kind === undefined || isSkipped) {
+    const isForward = parsed && onlyForwardsCommand(kind, parsed.message, parser.read(parsed, ''));
+    if (isForward) return { line, type: 'irrelevant' };
     // A message whose fields cannot be seen could be anything.
     const isMessage = parsed ? hasPaxosFields(parsed.struct, parser.read(parsed, '')) : true;
     const gap = isMessage || /ballot/i.test(message ?? '') ? ({ gap: 'skipped' } as const) : {};
-    if (kind === IGNORED_KIND) return { line, type: 'irrelevant', ...gap };
+    if (isSkipped) return { line, type: 'irrelevant', ...gap };
     return { line, type: 'unknown', name, isMessage, ...gap };
   }
   if (message !== undefined && message.length > MAX_VALUE_LENGTH && !isWellBracketed(message))

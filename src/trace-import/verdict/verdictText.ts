@@ -129,7 +129,7 @@ function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): 
   const line = gap && 'line' in gap ? formatLineReference(trace, gap.line) : '';
   const causes = {
     unsent: `the message on ${line} has no send. Log with --log-level FINEST, and keep every line`,
-    skipped: `the message on ${line} is not read, and may carry a promise or a vote`,
+    skipped: `the message on ${line} is not read, and may carry a promise or a vote. If it only forwards one command, map its class with "forward = NAME"`,
     unread: 'some messages were not understood',
     'no-start': 'the log is not one file that begins with the test’s header',
     filtered: 'the log shows no promise arriving',
