@@ -87,6 +87,14 @@ test('a link includes its patterns, and a DSLabs log needs none', async ({ page 
   );
 });
 
+test('a verdict that rests on a mapping shows a line as it was read', async ({ page }) => {
+  await page.goto(`/#lines=${encodeURIComponent('value = payload')}&view=bench`);
+  await expect(page.getByText('This link has log patterns')).toBeVisible();
+  await page.locator(files).setInputFiles('src/trace-import/fixtures/dslabs-separate-classes.log');
+  const verdict = new Paxoscope(page).panel('Verdict');
+  await expect(verdict.getByText(/Your patterns read line 9 as "accept".*value=oak/)).toBeVisible();
+});
+
 test('an EDN history is drawn with the call that cannot be linearized', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();

@@ -53,6 +53,7 @@ function listCheckDetails(line: CheckLine): string[] {
     ...formatExplanation(line),
     others.length > 0 && `Also violated: ${others.join(', ')}.`,
     ...notes.filter((note) => !reasons.some(({ problem }) => problem === note)),
+    line.sampleReading,
     [checkSummary, ...assumptions.map((assumption) => `Assumed: ${assumption}`)].join(' '),
   ];
   return [...new Set(details)].filter((it) => typeof it === 'string');

@@ -1,34 +1,14 @@
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { testCases } from '../lib/cases.testkit';
 import { checkFiles } from './checkFiles';
+import { check, checkRuns, FIELDS, fixture, logged, outline, rename } from './dslabsLogs.testkit';
 import { type PlantedBug, runDslabsSolution } from './dslabsSolution.testkit';
 import { LINE_RULE_PRESETS } from './lines/lineRulePresets';
 import type { RunVerdict } from './verdict/verdict';
 
-const fixture = (name: string): string =>
-  readFileSync(new URL(`fixtures/dslabs-${name}`, import.meta.url), 'utf8');
-
-function checkRuns(text: string, patterns: string | null = null): readonly RunVerdict[] {
-  const outcome = checkFiles([{ name: 'paxos.log', text }], { patterns }, (_, match) => match());
-  if (outcome.type !== 'checked') throw new Error(outcome.reason);
-  return outcome.log.verdict.runs;
-}
-
-const check = (text: string, patterns?: string): RunVerdict => checkRuns(text, patterns)[0];
-
-const outline = ({ violations, reasons }: RunVerdict): string =>
-  [
-    ...violations.map(({ property, line }) => `${property}@${line}`),
-    ...reasons.map(({ code }) => code),
-  ].join(' ') || 'ok';
-
 const editLines = (text: string, edit: (lines: string[]) => string[]): string =>
   edit(text.split('\n')).join('\n');
-
-const logged = (direction: string, text: string): string =>
-  `[FINEST ] [dslabs.framework.Node] Message${direction}(${text})`;
 
 const CORRECT = fixture('print-on-its-own-line.log');
 const IGNORED_VOTE = fixture('ignored-vote.log');
@@ -203,30 +183,12 @@ describe('a print inside a line', () => {
   });
 });
 
-/** Renames a field of one class, or of all if `owner` is empty. */
-function rename(text: string, owner: string, field: string, name = 'thing'): string {
-  const classes: string[] = [];
-  return text.replace(/(\w+)\(|\)|\b(\w+)=/g, (token, opened, found) => {
-    if (opened) classes.push(opened);
-    else if (!found) classes.pop();
-    return found === field && ['', classes.at(-1)].includes(owner) ? `${name}=` : token;
-  });
-}
-
-const FIELDS = Object.entries({
-  '': 'ballot slot command log',
-  P1a: 'ballot',
-  P1b: 'ballot log',
-  P2a: 'ballot slot command',
-  P2b: 'ballot slot',
-  Decision: 'slot command',
-  Heartbeat: 'ballot log',
-  Cell: 'ballot status command',
-  Ballot: 'round owner',
-}).flatMap(([owner, fields]) => fields.split(' ').map((field) => [owner, field] as const));
-
-/** Does what the advice says until there is none. The student knows what their messages are. */
-function followAdvice(text: string, kinds: Record<string, string> = {}): RunVerdict {
+/** Does what the advice says until there is none. The student knows what their messages and fields are. */
+function followAdvice(
+  text: string,
+  kinds: Record<string, string> = {},
+  field = 'thing',
+): RunVerdict {
   let patterns = '';
   for (let step = 0; step < 6; step++) {
     const run = check(text, patterns);
@@ -234,8 +196,11 @@ function followAdvice(text: string, kinds: Record<string, string> = {}): RunVerd
     const names = /^Map the unknown messages \((.*?)\).*"KIND = NAME"/
       .exec(advice)?.[1]
       .split(', ');
-    const lines =
-      names?.map((name) => `${kinds[name]} = ${name}`) ?? /^Add "(.*?)"/.exec(advice)?.slice(1);
+    const openPart = /add "([a-z-]+) = NAME"/.exec(advice)?.[1];
+    const fieldLines = openPart
+      ? [`${openPart} = ${field}`]
+      : /^Add "(.*?)"/.exec(advice)?.slice(1);
+    const lines = names?.map((name) => `${kinds[name]} = ${name}`) ?? fieldLines;
     if (!lines) return run;
     if (names) for (const name of names) expect(advice).toContain(kinds[name]);
     patterns += `${lines.join('\n')}\n`;
@@ -331,7 +296,7 @@ describe('the advice', () => {
     ['slot-name.log', 'ok'],
     ['votes-name.log', 'SD-no-invention@25'],
   ])('for %s leads to %s', (name, expected) => {
-    const run = followAdvice(fixture(name), kinds);
+    const run = followAdvice(fixture(name), kinds, 'position');
     expect([outline(run), run.notes]).toEqual([expected, []]);
   });
 });

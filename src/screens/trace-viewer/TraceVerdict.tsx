@@ -65,6 +65,7 @@ export function TraceVerdict(props: Props) {
             <b>Note:</b> {note}
           </p>
         ))}
+      {verdict.sampleReading && <p>{verdict.sampleReading}</p>}
       {guessedOrder && (
         <p>
           <b>Assumed:</b> {guessedOrder}

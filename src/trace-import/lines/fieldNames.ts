@@ -19,6 +19,8 @@ export const VOTED_VALUE =
 /** The votes in all slots. */
 export const VOTES =
   /^(accepted|votes?|(accepted|paxos|leader)?(logs?|slots|(log)?entries|proposals|p(roposal)?values)|acceptedvalues)$/;
+/** A flag that marks a log entry as chosen. */
+const CHOSEN_FLAG = /^(is)?(chosen|decided|committed)$/;
 /** Who sends the message, and the MIT lab's Done. */
 const UNCHECKED =
   /^((me|from|to|sender|src|dst|server|peer|address|leader|acceptor|proposer)(id|index)?|\w*done\w*)$/;
@@ -53,7 +55,8 @@ export const isFieldPart = (word: string): word is FieldPart => Object.hasOwn(US
 /** The user's names, by {@link normalizeTypeName}. Null means that the field holds no part. */
 export type FieldMapping = ReadonlyMap<string, FieldPart | null>;
 
-export type Field = readonly [name: string, text: string];
+/** A field that the user has mapped has its usual name, and says what it was mapped to. */
+export type Field = readonly [name: string, text: string, mappedTo?: FieldPart];
 
 /** Gives the user's fields their usual names, and puts them first so that they win. */
 export function listFields({ fields }: PrintedStruct, mapping: FieldMapping): Field[] {
@@ -61,7 +64,7 @@ export function listFields({ fields }: PrintedStruct, mapping: FieldMapping): Fi
   for (const [name, text] of fields) {
     const bare = name.replaceAll('_', '');
     const part = mapping.get(bare);
-    if (part) listed.unshift([USUAL_NAMES[part], text]);
+    if (part) listed.unshift([USUAL_NAMES[part], text, part]);
     else if (part === undefined || isKnown(bare)) listed.push([bare, text]);
   }
   return listed;
@@ -69,6 +72,9 @@ export function listFields({ fields }: PrintedStruct, mapping: FieldMapping): Fi
 
 export const findField = (fields: readonly Field[], names: RegExp): string | undefined =>
   fields.find(([name]) => names.test(name))?.[1];
+
+export const hasChosenFlag = (fields: readonly Field[]): boolean =>
+  fields.some(([name, text]) => text === 'true' && CHOSEN_FLAG.test(name));
 
 /** A part that a struct lacks, and the fields with unknown names that may hold it. */
 export interface UnknownField {
@@ -78,6 +84,8 @@ export interface UnknownField {
   readonly candidates: readonly Field[];
   /** The struct is an entry of a log inside the message. */
   readonly isInEntry?: boolean;
+  /** The message may rightly lack this part, as a vote may lack its value. */
+  readonly isOptional?: boolean;
 }
 
 export const listUnknownFields = (fields: readonly Field[]): Field[] =>
@@ -102,5 +110,8 @@ export const SHAPES = {
   collection: /[[{(]/,
 } as const;
 
+export const describePart = (part: FieldPart): string =>
+  part === 'ok' ? 'outcome' : part.replace('-', '’s ');
+
 export const describeUnknownField = ({ part, owner, candidates }: UnknownField): string =>
-  `${owner || 'the message'} has no known field for its ${part === 'ok' ? 'outcome' : part.replace('-', '’s ')}, but it has ${candidates.map(([name]) => `"${name}"`).join(' and ')}`;
+  `${owner || 'the message'} has no known field for its ${describePart(part)}, but it has ${candidates.map(([name]) => `"${name}"`).join(' and ')}`;

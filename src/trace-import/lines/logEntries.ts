@@ -37,7 +37,11 @@ export interface UnparsedLine {
   readonly isDamaged?: boolean;
   /** It lacks a part that a field with an unknown name may hold. */
   readonly field?: UnknownField | undefined;
+  readonly obstacle?: Obstacle;
 }
+
+/** What keeps a message from being read, where mapping one more field would not help. */
+export type Obstacle = 'unread-votes' | 'no-command' | 'unsound-mapping' | 'shared-class';
 
 /** Why a DSLabs log may not show every message: a receipt has no send, or a message is not read. */
 export type MessageGap = 'unsent' | 'skipped';

@@ -6,6 +6,7 @@ import {
   type FieldPart,
   findCandidates,
   findField,
+  hasChosenFlag,
   listFields,
   listUnknownFields,
   SEQ,
@@ -18,19 +19,14 @@ import {
   VOTES,
 } from './fieldNames';
 import {
-  isPrintedNull,
   type PrintedEntry,
   parseEntries,
   parseEntryValue,
-  parseLoggedValue,
+  UNREAD_ENTRY,
   withEntryFields,
 } from './printedEntries';
-import {
-  findUnprintedClass,
-  formatPrintedBallot,
-  type PrintedStruct,
-  parsePrintedBallot,
-} from './printedStruct';
+import type { PrintedStruct } from './printedStruct';
+import { holdsVotes, lacksValue, readVote, readVotes } from './printedVotes';
 import { findOkInFields, parseOkWord } from './replyStatus';
 
 /** What a printed message says. */
@@ -45,6 +41,8 @@ export interface MessageContent {
   /** Many DSLabs solutions announce decisions only by sending their log, for example in heartbeats. */
   readonly decisions: readonly { readonly slot: string; readonly value: string | null }[];
   readonly unknownFields: readonly UnknownField[];
+  /** It is a promise whose votes are in a form that cannot be read. */
+  readonly hasUnreadVotes: boolean;
 }
 
 const COMMAND = /Command\(|\b(Put|Get|Append)\(/;
@@ -78,70 +76,49 @@ export function readMessage(
     )
     .slice(0, 1)
     .map((field): UnknownField => ({ ...field, isInEntry: true }));
-  const lacks = (part: FieldPart, fits: { test(text: string): boolean }) =>
-    unknownFields.push(...findCandidates(part, struct.name, unknown, fits));
+  function lacks(part: FieldPart, fits: { test(text: string): boolean }, isOptional = false): void {
+    for (const field of findCandidates(part, struct.name, unknown, fits))
+      unknownFields.push({ ...field, isOptional });
+  }
+  const mayLackSlot = act === 'prepare' || isReply;
   const hasPhase = isReply || act === 'prepare' || act === 'accept';
   const isDecision = act === 'decided' || act === 'decide';
   if (hasPhase && !parts.has('ballot')) lacks('ballot', SHAPES.ballot);
-  if ((hasPhase || isDecision) && !parts.has('seq')) lacks('slot', SHAPES.slot);
+  if ((hasPhase || isDecision) && !parts.has('seq')) lacks('slot', SHAPES.slot, mayLackSlot);
   if (!parts.has('value') && (act === 'accept' || act === 'accepted' || isDecision)) {
     // A vote or a decision may name its ballot instead of its value.
     const isNeeded = act === 'accept' || (isDecision && !parts.has('ballot'));
-    lacks('value', isNeeded ? SHAPES.value : COMMAND);
+    lacks('value', isNeeded ? SHAPES.value : COMMAND, !isNeeded);
   }
   if (isReply && ok === null) lacks('ok', { test: (text) => parseOkWord(text) !== null });
-  if (!logField) lacks('votes', /[[{].*\bCHOSEN\b/);
+  if (!logField) lacks('votes', /[[{].*\bCHOSEN\b/, act !== 'promise');
   if (act === 'promise') {
     const [ballot, value] = [findField(fields, VOTED_BALLOT), findField(fields, VOTED_VALUE)];
     if (ballot !== undefined) {
-      set('vote', voteOf(ballot, value));
+      set('vote', readVote(ballot, value, hasChosenFlag(fields)));
       if (value === undefined && !parts.has('value')) lacks('vote-value', /^(?!(true|false|\d+)$)/);
-    } else if (logField) set('votes', votesIn(logField, log, parts.has('seq')));
+    } else if (logField) set('votes', readVotes(logField[1], log, parts.has('seq')));
     else if (value !== undefined) lacks('vote-ballot', SHAPES.ballot);
     else {
       lacks('votes', /^(map)?[[{]|\(.*[[{(]/);
       if (parts.has('seq') && unknown.length > 1) lacks('vote-ballot', SHAPES.ballot);
     }
   }
+  const isPromise = act === 'promise' && ok !== false;
+  const areVotesRead = parts.has('vote') || (parts.has('votes') && !log.some(lacksValue));
+  const entries = [...log, ...others.flatMap(([, text]) => parseEntries(text, mapping))];
   return {
     parts,
     fields,
     ok,
-    entries: [...log, ...others.flatMap(([, text]) => parseEntries(text, mapping))],
+    entries: entries.filter((entry) => entry !== UNREAD_ENTRY),
     decisions: chosen.flatMap((entry) => {
       const [{ slot }, value] = [entry, parseEntryValue(entry)];
       return slot === undefined || value === undefined ? [] : { slot, value };
     }),
     unknownFields,
+    hasUnreadVotes: isPromise && !areVotesRead && fields.some(holdsVotes),
   };
-}
-
-/** A vote as the JSON format has it. */
-function voteOf(given: string, value: string | undefined): { ballot: unknown; value: unknown } {
-  const text = formatPrintedBallot(given);
-  const ballot = /\d/.test(text) ? parsePrintedBallot(given) : null;
-  // In later rounds a null may be a field that is not in use, so it says nothing about the value.
-  const isUnset = /^\D*0+(?!\d)/.test(text) && (value === '' || isPrintedNull(value ?? ''));
-  return { ballot, value: isUnset ? null : parseLoggedValue(value) };
-}
-
-/** Undefined if any of them cannot be read, which is not the same as having none. */
-function votesIn(
-  [, text]: Field,
-  log: readonly PrintedEntry[],
-  hasSlot: boolean,
-): object[] | undefined {
-  if (findUnprintedClass(text) || (log.length === 0 && !/\[\]|\{\}|\(\)/.test(text)))
-    return undefined;
-  const votes: object[] = [];
-  for (const entry of log) {
-    const { slot, ballot, status } = entry;
-    if (ballot === undefined && status !== undefined && status !== 'ACCEPTED') continue;
-    if (ballot === undefined || (slot === undefined && !hasSlot)) return undefined;
-    const vote = { slot, decided: status === 'CHOSEN', ...voteOf(ballot, entry.value) };
-    votes.push(parseEntryValue(entry) === null ? { ...vote, value: null } : vote);
-  }
-  return votes;
 }
 
 /** Whether a message of an unknown kind has a ballot, a slot and its command, or log entries. */

@@ -4,6 +4,7 @@ import {
   type FieldMapping,
   findCandidates,
   findField,
+  hasChosenFlag,
   listFields,
   listUnknownFields,
   SEQ,
@@ -17,9 +18,10 @@ import {
 } from './fieldNames';
 import {
   findUnprintedClass,
+  isWellBracketed,
   type PrintedStruct,
   parseStruct,
-  parseStructCollection,
+  splitCollection,
 } from './printedStruct';
 import { shortenValue } from './shortenValue';
 
@@ -30,8 +32,22 @@ export interface PrintedEntry {
   readonly value: string | undefined;
   /** DSLabs' statuses. An entry that is ACCEPTED or CHOSEN is in use, so its null is a no-op. */
   readonly status: string | undefined;
+  /** Its status or a flag says that it is chosen. */
+  readonly isChosen: boolean;
   readonly unknownFields: readonly UnknownField[];
+  readonly mappedFields: readonly Field[];
 }
+
+/** Stands for an item in another form, so that it is not taken for an empty slot. */
+export const UNREAD_ENTRY: PrintedEntry = {
+  slot: undefined,
+  ballot: undefined,
+  value: undefined,
+  status: undefined,
+  isChosen: false,
+  unknownFields: [],
+  mappedFields: [],
+};
 
 const STATUS = /^(EMPTY|ACCEPTED|CHOSEN|CLEARED)$/;
 
@@ -45,7 +61,7 @@ export const isInUse = ({ status }: PrintedEntry): boolean =>
 export function parseEntries(text: string, mapping: FieldMapping, depth = 0): PrintedEntry[] {
   const outer = /^[\w.$]+\(/.test(text) ? parseStruct(text) : null;
   if (!outer)
-    return parseStructCollection(text).map(({ key, struct }) => toEntry(struct, key, mapping));
+    return splitCollection(text).flatMap(({ key, item }) => parseItem(item, key, mapping));
   if (isLogEntry(outer, mapping)) return [toEntry(outer, null, mapping)];
   const fields = listFields(outer, mapping);
   const named = fields.filter(([name]) => VOTES.test(name));
@@ -56,18 +72,44 @@ export function parseEntries(text: string, mapping: FieldMapping, depth = 0): Pr
 
 const MAX_WRAPPERS = 2;
 
+function parseItem(item: string, key: string | null, mapping: FieldMapping): PrintedEntry[] {
+  const holdsNoEntry = isPrintedNull(item) || /^(-?\w*|\[\]|\{\})$/.test(item);
+  if (holdsNoEntry) return [];
+  const struct = isKeyedByObject(item) ? null : parseStruct(item);
+  return [struct ? toEntry(struct, key, mapping) : UNREAD_ENTRY];
+}
+
+/** "Ballot(…)=Put(…)" begins and ends like one struct, but it is a key and its value. */
+function isKeyedByObject(item: string): boolean {
+  const endOfKey = item.search(/[)}]=/);
+  return endOfKey >= 0 && isWellBracketed(item.slice(0, endOfKey + 1));
+}
+
+/** A client's command has a value and a sequence number, which must not pass for a vote. */
+function isClientCommand({ name, fields }: PrintedStruct): boolean {
+  const isNamedAsCommand = /(Command|Request)$|^(Put|Get|Append)$/.test(name);
+  return isNamedAsCommand && ![...fields].some((field) => /ballot/i.test(field.join()));
+}
+
 function toEntry(struct: PrintedStruct, key: string | null, mapping: FieldMapping): PrintedEntry {
   const fields = withEntryFields(struct, mapping);
   const slot = findField(fields, SLOT) ?? key ?? findField(fields, SEQ);
-  const ballot = findField(fields, BALLOT) ?? findField(fields, VOTED_BALLOT);
   const value = findField(fields, VALUE) ?? findField(fields, VOTED_VALUE);
-  const status = [...struct.fields.values()].find((text) => STATUS.test(text));
+  const printedStatus = [...struct.fields.values()].find((text) => STATUS.test(text));
+  const isChosen = printedStatus ? printedStatus === 'CHOSEN' : hasChosenFlag(fields);
+  const isBareCommand = !printedStatus && !isChosen && isClientCommand(struct);
+  if (isBareCommand) return { ...UNREAD_ENTRY, slot, value };
+  const ballot = findField(fields, BALLOT) ?? findField(fields, VOTED_BALLOT);
+  // Unlike a status, a flag does not tell a no-op from a command that was garbage-collected.
+  const isDecision = isChosen && !isPrintedNull(value ?? '');
+  const status = isDecision ? 'CHOSEN' : printedStatus;
   const unknown = listUnknownFields(fields).filter(([, text]) => text !== status);
   const parts = { ballot, slot, value };
   const unknownFields = (['ballot', 'slot', 'value'] as const).flatMap((part) =>
     parts[part] === undefined ? findCandidates(part, struct.name, unknown, SHAPES[part]) : [],
   );
-  return { ...parts, status, unknownFields };
+  const mappedFields = fields.filter(([, , mappedTo]) => mappedTo);
+  return { ...parts, status, isChosen, unknownFields, mappedFields };
 }
 
 /** Saves parsing most ballots and commands. */
@@ -90,10 +132,9 @@ export function withEntryFields(struct: PrintedStruct, mapping: FieldMapping): F
 function isLogEntry(struct: PrintedStruct, mapping: FieldMapping): boolean {
   const names = listFields(struct, mapping).map(([name]) => name);
   const hasContent = names.some((it) => VALUE.test(it) || SLOT.test(it));
-  return (
-    hasContent &&
-    (/entry|pvalue|proposal/i.test(struct.name) || names.some((it) => it.includes('ballot')))
-  );
+  const isNamedAsEntry = /entry|pvalue|proposal/i.test(struct.name);
+  const hasBallot = names.some((it) => it.includes('ballot')) && !isClientCommand(struct);
+  return hasContent && (isNamedAsEntry || hasBallot);
 }
 
 /** Java's and Go's words for no object. */

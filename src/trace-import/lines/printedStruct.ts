@@ -68,16 +68,13 @@ function rejoinValues(parts: readonly string[], separator: string): readonly str
   return fields;
 }
 
-/** The structs of a list or of a map, with their keys: "[A(x=1), A(x=2)]", "map[1:{3 x} 2:{3 y}]". */
-export function parseStructCollection(
-  text: string,
-): { key: string | null; struct: PrintedStruct }[] {
+/** The items of a list or of a map, with their keys: "[A(x=1), A(x=2)]", "map[1:{3 x} 2:{3 y}]". */
+export function splitCollection(text: string): { key: string | null; item: string }[] {
   const [, body = ''] = /^\w*[[{](.*)[\]}]$/s.exec(text.trim()) ?? [];
   const isOfJava = /\w\(|^([\w.$]*\{)?\w+=/.test(body);
-  return partsOf(body, isOfJava ? ',' : ' ').flatMap((part) => {
-    const [, key, rest = ''] = /^(?:(\w+)[=:])?(.*)$/s.exec(part) ?? [];
-    const struct = parseStruct(rest);
-    return struct ? [{ key: key ?? null, struct }] : [];
+  return partsOf(body, isOfJava ? ',' : ' ').map((part) => {
+    const [, key = null, item = ''] = /^(?:(\w+)[=:])?(.*)$/s.exec(part) ?? [];
+    return { key, item };
   });
 }
 

@@ -7,6 +7,7 @@ import { FORWARD_KIND, IGNORED_KIND, isDslabsRule, type LineRules, matchLine } f
 import type { ClassifiedLine } from './logEntries';
 import { hasPaxosFields, type MessageContent, readMessage } from './messageFields';
 import { guessKindFromName, isIrrelevantMessage, normalizeTypeName } from './messageNames';
+import { describeReading, type MessageReading } from './messageReading';
 import { describesPaxosEvent, hasMessageShape, mentionsDslabsMessage } from './messageShapes';
 import { isPrintedNull, parseLoggedValue } from './printedEntries';
 import {
@@ -46,7 +47,7 @@ export function* parseEntriesWithRules(
   const damaged = new Set([...(mismatches?.damaged ?? []), ...suspectLines.map((it) => it - 1)]);
   // If the user's own sentences are the log, one that no pattern matches may be an event too.
   const isProse = rules.rules.some(({ kind }) => kind !== null && kind !== IGNORED_KIND);
-  let parser = createMessageParser(rules);
+  let parser = createMessageParser(rules, isDslabs);
   let isContinuation = false;
   for (const [index, content] of lines.entries()) {
     if (content.trim() === '') continue;
@@ -74,7 +75,7 @@ export function* parseEntriesWithRules(
     isContinuation = found?.match[0].includes('\n') ?? false;
     if (item.type === 'test') {
       seen.clear();
-      parser = createMessageParser(rules);
+      parser = createMessageParser(rules, isDslabs);
     }
     yield item;
   }
@@ -122,6 +123,7 @@ interface ParsedMessage {
   /** What it says as a message of the kind that it was last read as. */
   readonly kind: string | null;
   readonly content: MessageContent | null;
+  readonly reading: MessageReading | undefined;
   /** The peers whose lines have already listed its log entries. */
   readonly holders: (string | undefined)[];
 }
@@ -132,12 +134,14 @@ const CACHE_SIZE = 100;
  * Caches its results, because a message is logged at both ends of every copy, and its name and
  * ballot recur in other messages. Use one per file: the cached strings keep its text in memory.
  */
-function createMessageParser({ names, fields, structs }: LineRules) {
+function createMessageParser({ names, fields, structs }: LineRules, isDslabs: boolean) {
   const cached = <T>(parse: (text: string) => T) => memoize(parse, CACHE_SIZE);
   return {
     getStruct: cached((message): ParsedMessage | null => {
       const struct = structIn(message, structs);
-      return struct && { struct, message, kind: null, content: null, holders: [] };
+      return (
+        struct && { struct, message, kind: null, content: null, reading: undefined, holders: [] }
+      );
     }),
     read(parsed: ParsedMessage, kind: string): MessageContent {
       if (parsed.content && parsed.kind === kind) return parsed.content;
@@ -148,7 +152,9 @@ function createMessageParser({ names, fields, structs }: LineRules) {
         const unknown = structs.has(normalizeTypeName(struct.name)) ? [] : content.unknownFields;
         content = { ...content, unknownFields: unknown.map((it) => spellAsIn(message, it)) };
       }
-      Object.assign(parsed, { kind, content });
+      const isKindMapped = names.size > 0 && names.has(normalizeTypeName(struct.name));
+      const source = { className: struct.name, isDslabs, isKindMapped };
+      Object.assign(parsed, { kind, content, reading: describeReading(content, kind, source) });
       return content;
     },
     /** Lets all lines share one copy of a peer's name. */
@@ -213,6 +219,8 @@ function readMatch(
     };
   const content = parsed ? parser.read(parsed, kind) : undefined;
   const fields = fieldsIn(groups, content, kind, rule.kind === null, parser);
+  const messageReading = parsed?.reading;
+  if (messageReading) fields.set('messageReading', messageReading);
   const opaque = unprinted ?? findUnprintedClass(String(fields.get('ballot')));
   if (opaque)
     return { line, type: 'invalid', reason: `${opaque} prints no fields, so add @ToString to it` };
@@ -229,7 +237,10 @@ function readMatch(
   }
   const decisions = ((sender && content?.decisions) || [])
     .filter(({ slot, value }) => isNew(`${sender} ${slot} ${value}`))
-    .map((entry) => new Map(Object.entries({ kind: 'decide', peer: sender, ...entry })));
+    .map(
+      (entry) =>
+        new Map(Object.entries({ kind: 'decide', peer: sender, messageReading, ...entry })),
+    );
   return {
     line,
     type: 'events',

@@ -1,3 +1,5 @@
+import type { Field } from './fieldNames';
+
 /**
  * Detects whether a reply accepts or rejects. Labs often use one reply type for both, and
  * misreading a rejection would report a false violation.
@@ -22,9 +24,7 @@ function combine<T>(outcomes: readonly (T | boolean | null)[]): T | boolean | nu
 export const findOkInWords = (words: string) => combine<boolean>(words.split(' ').map(parseOkWord));
 
 /** Returns a string for a status code whose meaning is unknown. */
-export function findOkInFields(
-  fields: readonly (readonly [string, string])[],
-): boolean | string | null {
+export function findOkInFields(fields: readonly Field[]): boolean | string | null {
   return combine(fields.map(([name, text]) => parseOkField(name, text)));
 }
 

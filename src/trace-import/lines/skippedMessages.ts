@@ -2,6 +2,7 @@ import { listUnknownFields, SHAPES } from './fieldNames';
 import { isNodeName, isPrintedCommand } from './fieldShapes';
 import { FORWARD_KIND, IGNORED_KIND } from './lineRules';
 import type { MessageContent } from './messageFields';
+import { holdsVotes } from './printedVotes';
 
 /**
  * A leader's promises can be counted only if no skipped message holds one. Many solutions pass a
@@ -12,7 +13,7 @@ export function onlyForwardsCommand(
   message: string,
   { parts, fields, entries }: MessageContent,
 ): boolean {
-  const hasLog = entries.length > 0;
+  const hasLog = entries.length > 0 || fields.some(holdsVotes);
   if (hasLog) return false;
   if (kind === FORWARD_KIND) return true;
   const namesBallot = parts.has('ballot') || /ballot/i.test(message);

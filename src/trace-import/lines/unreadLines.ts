@@ -1,3 +1,4 @@
+import type { Field } from './fieldNames';
 import type { UnparsedLine } from './logEntries';
 
 /** A line that was not understood. */
@@ -8,6 +9,8 @@ export interface UnreadLine extends UnparsedLine {
   readonly name?: string | undefined;
   /** It is an event that the user must correct, not text that needs a pattern. */
   readonly isInvalid: boolean;
+  /** The candidates for its `field` on all the lines that lack the same part. */
+  readonly samples?: readonly Field[];
 }
 
 /** The lines of one run that were not understood. */
@@ -22,11 +25,19 @@ export interface UnreadSummary {
 }
 
 /** Such a line can make others unreadable too. */
-export const hasKnownCause = ({ field, isDamaged = false }: UnparsedLine): boolean =>
-  isDamaged || field !== undefined;
+export const hasKnownCause = ({ field, obstacle, isDamaged = false }: UnparsedLine): boolean =>
+  isDamaged || field !== undefined || obstacle !== undefined;
 
 const findLeadingLine = (lines: readonly UnreadLine[]): UnreadLine | null =>
   lines.find(hasKnownCause) ?? lines.find(({ isMessage }) => isMessage) ?? lines[0] ?? null;
+
+/** One line may show only a null or an empty log, which does not tell what a field is for. */
+function withSamples(first: UnreadLine | null, lines: readonly UnreadLine[]): UnreadLine | null {
+  if (!first?.field) return first;
+  const { owner, part } = first.field;
+  const alike = lines.filter(({ field }) => field?.owner === owner && field.part === part);
+  return { ...first, samples: alike.flatMap(({ field }) => field?.candidates ?? []) };
+}
 
 export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummary {
   const messages = lines.filter(({ isMessage }) => isMessage);
@@ -34,7 +45,7 @@ export function summarizeUnreadLines(lines: readonly UnreadLine[]): UnreadSummar
   return {
     count: lines.length,
     messages: messages.length,
-    first: findLeadingLine(lines),
+    first: withSamples(findLeadingLine(lines), lines),
     unknownNames: [...new Set(names)],
   };
 }

@@ -177,9 +177,13 @@ export const adoptsHighestVoteProperty: ImportedProperty = {
     const lacksOne =
       reached < trace.voters.acceptors.length && reached - conflicts.length + 1 === ledger.majority;
     const verb = highest.isReported ? phrase`reported that it accepted` : phrase`accepted`;
+    const report =
+      highest.isReported && highest.isDecided
+        ? phrase`reported that ${mentionValue(highest.value)} was chosen`
+        : phrase`${verb} ${mentionVote(highest)}`;
     const shortfall = hasQuorum ? '' : ` The proposal ${describeShortfall(context, proposal)}.`;
     const failure = getFailure(trace)(
-      phrase`${describeProposal(context, proposal)}, although ${getPeerName(trace, highest.acceptor)} ${verb} ${mentionVote(highest)} ${citeLines(trace, highest.line)}.${shortfall}${lacksOne ? hintAtOwnPromise(context, proposal) : ''}`,
+      phrase`${describeProposal(context, proposal)}, although ${getPeerName(trace, highest.acceptor)} ${report} ${citeLines(trace, highest.line)}.${shortfall}${lacksOne ? hintAtOwnPromise(context, proposal) : ''}`,
       highest.line,
     );
     if (!hasQuorum)

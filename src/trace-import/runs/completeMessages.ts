@@ -7,7 +7,7 @@ import { findUnknownField, screenUnknownFields, toUnparsedLine } from './unknown
 
 export interface CompletedMessages {
   readonly statements: readonly LogStatement[];
-  /** The lines that remain incomplete. */
+  /** The lines that remain incomplete. A line may have several problems. */
   readonly problems: readonly UnparsedLine[];
   readonly hasPairedReplies: boolean;
 }
@@ -35,9 +35,7 @@ export function completeMessages(
   });
   return {
     statements: problems.length === 0 ? paired : paired.filter((it) => !isIncomplete(it)),
-    problems: [...new Map([...unknown, ...problems].map((it) => [it.line, it])).values()].sort(
-      (a, b) => a.line - b.line,
-    ),
+    problems: [...problems, ...unknown],
     hasPairedReplies: paired.some((it, i) => it !== directed[i]),
   };
 }

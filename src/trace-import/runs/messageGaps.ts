@@ -1,5 +1,4 @@
 import type { MessageGap } from '../lines/logEntries';
-import type { UnreadSummary } from '../lines/unreadLines';
 import type { RunPart } from './groupRuns';
 import type { LogStatement } from './statement';
 
@@ -14,9 +13,9 @@ export type MessageGapReason =
 export function findMessageGap(
   [part, other]: readonly RunPart[],
   statements: readonly LogStatement[],
-  unread: UnreadSummary,
+  hasUnreadMessages: boolean,
 ): MessageGapReason | null {
-  if (unread.messages > 0) return { gap: 'unread' };
+  if (hasUnreadMessages) return { gap: 'unread' };
   if (part?.gap) return part.gap;
   // Only the header of a DSLabs test rules out late lines.
   if (!part || other || part.mayHaveLateLines) return { gap: 'no-start' };

@@ -17,6 +17,7 @@ import { hasSlotsInP1b, normalizeProtocol } from './inferProtocol';
 import { type ClusterMarker, type RunMarker, splitIntoRuns } from './splitRuns';
 import {
   forgetsNothing,
+  getMessageReading,
   getStatementBallots,
   getUnknownFields,
   type LogStatement,
@@ -94,9 +95,8 @@ export function parseFile(
         }
         eventLines++;
         if (reason === null || !fields) break;
-        const field = findUnknownField({ unknownFields: getUnknownFields(fields) }, 'ballot');
         unread.push({
-          ...(field ? toUnparsedLine(line, field) : { line, reason }),
+          ...explainInvalidLine(line, fields, reason),
           isInvalid: true,
           isMessage: true,
           name: findUnknownKind(fields),
@@ -142,6 +142,8 @@ export function parseFile(
   const isTruncated = isCut || file.text.endsWith('{') || file.hasPendingLine === true;
   const checkConsistency = createConsistencyCheck(offset);
   const consistent = normalizeProtocol(statements, areNamesGuessed).filter((statement) => {
+    // Its run leaves this statement out, so it must not set the format of the other ballots.
+    if (statement.reading?.misfit) return true;
     const reason = attempt(() => checkConsistency(statement));
     if (reason === null) return true;
     unread.push({ line: statement.line, reason, isInvalid: true, isMessage: true });
@@ -170,6 +172,18 @@ export function parseFile(
   const unknownNames = skipped.flatMap(({ name }) => name || []);
   const unmatched = skipped.length - unknownNames.length;
   return { parts, lines, eventLines, unread, unknownNames, unmatched, other, assumptions };
+}
+
+/** A wrong or missing mapping says more than the parse error that it causes. */
+function explainInvalidLine(
+  line: number,
+  fields: LogEntry['fields'],
+  reason: string,
+): UnparsedLine {
+  const misfit = getMessageReading(fields)?.misfit;
+  if (misfit) return { line, reason: misfit.reason, obstacle: 'unsound-mapping' };
+  const field = findUnknownField({ unknownFields: getUnknownFields(fields) }, 'ballot');
+  return field ? toUnparsedLine(line, field) : { line, reason };
 }
 
 const isUnterminatedLine = (text: string, line: number) =>

@@ -25,11 +25,14 @@ import type { DeclaredAcceptors } from './declaredCluster';
 import { groupRuns, type RunGroup } from './groupRuns';
 import { dropInitialVotes } from './initialVotes';
 import { findLateLines } from './lateLines';
+import { findMappedLine } from './mappedLine';
 import { isChronological, mergeStatements } from './mergeStatements';
 import { findMessageGap, type MessageGapReason } from './messageGaps';
 import { type ParsedFile, parseFile } from './parseFile';
 import { countPeers, isNumbered, MAX_IMPORTED_PEERS, type RawPeer } from './peers';
 import type { LogStatement } from './statement';
+import { screenUnreadContent } from './unreadContent';
+import { screenMappings } from './unsoundMappings';
 
 /** One run, from a single file or merged from several. */
 export interface ImportedRun {
@@ -53,6 +56,9 @@ export interface RunReading {
   readonly truncatedFiles: readonly string[];
   /** Other files hold the other peers' lines, but it is unknown which of their runs match. */
   readonly isUnmatched: boolean;
+  readonly isDslabs: boolean;
+  /** A line that was read with the user's names for messages or fields. */
+  readonly mappedLine: number | null;
   /** Why a DSLabs log may not show every message between servers. */
   readonly messageGap: MessageGapReason | null;
   readonly assumptions: readonly string[];
@@ -171,7 +177,10 @@ export function parseLogFiles(
     const follows =
       previous && previous.parts[0]?.fileName === parts[0]?.fileName && parts[0]?.mayHaveLateLines;
     const isDslabs = parts.some((part) => part.isDslabs);
-    const messageGap = isDslabs ? findMessageGap(parts, statements, unread) : null;
+    // A promise counts towards a majority even if its votes cannot be read.
+    const partlyRead = problems.filter(({ obstacle }) => obstacle === 'unread-votes');
+    const hasUnreadMessages = unread.messages > partlyRead.length;
+    const messageGap = isDslabs ? findMessageGap(parts, statements, hasUnreadMessages) : null;
     const trace = assembleTrace(parts, statements, {
       completeness,
       hasInvalidLines: unread.messages > 0,
@@ -199,6 +208,8 @@ export function parseLogFiles(
       testResult: results.size === 1 ? ([...results][0] as TestResult) : null,
       truncatedFiles: allParts.filter((part) => part.isTruncated).map((part) => part.fileName),
       isUnmatched,
+      isDslabs,
+      mappedLine: findMappedLine(statements),
       messageGap,
       assumptions,
       guessedOrder: describeBallotOrder(order),
@@ -222,11 +233,17 @@ function completeRun(group: RunGroup) {
   const isMerged = group.parts.length > 1 || !isChronological(all);
   // The lines of one file were written in order, even if their timestamps are not.
   const isOneFile = group.parts.length === 1;
-  const completed = completeMessages(all, isOneFile);
-  const statements = markSelfReceipts(completed.statements);
+  const sound = screenMappings(all);
+  const completed = completeMessages(sound.statements, isOneFile);
+  const readable = screenUnreadContent(completed.statements);
+  const statements = markSelfReceipts(readable.statements);
+  // Of several problems on one line, the last in this list explains the others.
+  const problems = [...readable.problems, ...completed.problems, ...sound.problems];
+  const problemsByLine = new Map(problems.map((it) => [it.line, it]));
   return {
     ...group,
-    ...completed,
+    hasPairedReplies: completed.hasPairedReplies,
+    problems: [...problemsByLine.values()].sort((a, b) => a.line - b.line),
     isMerged,
     statements: isMerged ? mergeStatements(statements) : statements,
   };

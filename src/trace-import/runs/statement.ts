@@ -6,6 +6,7 @@ import { isObject } from '../../scenario/format/primitiveSchemas';
 import { findLineKind, LINE_KINDS, type LineKind, usesOneBallotForAllSlots } from '../lineKinds';
 import { isValueField, type UnknownField } from '../lines/fieldNames';
 import { getLowercaseFields, type LogEntry } from '../lines/logEntries';
+import type { MessageReading } from '../lines/messageReading';
 import type { PrintedEntry } from '../lines/printedEntries';
 import { compareRawBallots, isInSameRound, parseRawBallot, type RawBallot } from './ballots';
 import type { RawPeer } from './peers';
@@ -17,6 +18,11 @@ export interface RawVote {
   readonly value: string | null;
   readonly isDecided: boolean;
 }
+
+/** An entry of a promise, which needs no ballot if it is marked as chosen. */
+type ReportedEntry = Omit<RawVote, 'ballot'> & { readonly ballot: RawBallot | null };
+
+const hasBallot = (entry: ReportedEntry): entry is RawVote => entry.ballot !== null;
 
 /**
  * One parsed log line. Peers, ballots and times are still raw, because they can only be interpreted
@@ -43,6 +49,8 @@ export interface LogStatement {
   readonly ok: boolean | null;
   /** The votes that a promise reports; null if they were not logged. */
   readonly votes: readonly RawVote[] | null;
+  /** The chosen entries that it reports without a ballot. See `screenUnreadContent`. */
+  readonly chosenEntries: readonly ReportedEntry[] | undefined;
   /** A value that a promise reports with no ballot, so that it is not a vote. */
   readonly valueWithoutBallot: string | undefined;
   readonly cleared: number | null;
@@ -50,6 +58,7 @@ export interface LogStatement {
   readonly unknownFields: readonly UnknownField[] | undefined;
   /** The log entries in the message that are new to its peer. */
   readonly entries: readonly PrintedEntry[] | undefined;
+  readonly reading: MessageReading | undefined;
 }
 
 type Fields = LogEntry['fields'];
@@ -73,7 +82,8 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
   const given = fields.get('value');
   const value = given === null && hasValue ? NULL_VALUE : valueText(given);
   const lacksValue = hasValue && !fields.has('value');
-  const votes = kind.act === 'promise' ? votesIn(fields, position) : NO_VOTES;
+  const reported = kind.act === 'promise' ? votesIn(fields, position) : NO_VOTES;
+  const { votes, chosenEntries } = separateChosenEntries(reported);
   return {
     line,
     clusterId: parseClusterId(fields),
@@ -91,16 +101,32 @@ export function parseLogStatement({ fields, line, before }: LogEntry): LogStatem
     misnamedValueKey: lacksValue ? [...fields.keys()].find(isValueKey) : undefined,
     ok: booleanIn(fields, 'ok'),
     votes,
+    chosenEntries,
     valueWithoutBallot: votes?.length === 0 ? findReportedValue(fields.get('vote')) : undefined,
     cleared: parseWholeNumber(fields, 'cleared'),
     unknownFields: getUnknownFields(fields),
     entries: fields.get('logEntries') as LogStatement['entries'],
+    reading: getMessageReading(fields),
+  };
+}
+
+function separateChosenEntries(
+  reported: readonly ReportedEntry[] | null,
+): Pick<LogStatement, 'votes' | 'chosenEntries'> {
+  if (reported === null || reported.every(hasBallot))
+    return { votes: reported, chosenEntries: undefined };
+  return {
+    votes: reported.filter(hasBallot),
+    chosenEntries: reported.filter((it) => !hasBallot(it)),
   };
 }
 
 /** A JSON line cannot have this key, because its keys are lowercased. */
 export const getUnknownFields = (fields: Fields): LogStatement['unknownFields'] =>
   fields.get('unknownFields') as LogStatement['unknownFields'];
+
+export const getMessageReading = (fields: Fields): LogStatement['reading'] =>
+  fields.get('messageReading') as LogStatement['reading'];
 
 /** Every line has much the same keys. */
 const isValueKey = memoize(isValueField, 100);
@@ -239,28 +265,42 @@ function valueText(given: unknown): string | null {
 }
 
 /** `vote` is for this instance. `votes` is a list or a map by slot. */
-function votesIn(fields: Fields, position: number | null): readonly RawVote[] | null {
+function votesIn(fields: Fields, position: number | null): readonly ReportedEntry[] | null {
   if (fields.has('vote')) return voteOf(fields.get('vote'), position, '/vote');
   if (!fields.has('votes')) return null;
   const given = fields.get('votes');
   if (Array.isArray(given)) return given.flatMap((vote) => voteOf(vote, null, '/votes'));
-  if (!isObject(given)) return [];
+  if (isAbsent(given)) return NO_VOTES;
+  if (!isObject(given))
+    throw new ParseError('/votes', `expected a list of votes, found ${describeJsonValue(given)}`);
   return Object.entries(given).flatMap(([slot, vote]) => voteOf(vote, Number(slot), '/votes'));
 }
 
 /** Labs log "no vote" as null or with a negative round. See also `dropInitialVotes`. */
-function voteOf(given: unknown, position: number | null, pointer: string): readonly RawVote[] {
+function voteOf(
+  given: unknown,
+  position: number | null,
+  pointer: string,
+): readonly ReportedEntry[] {
   if (isAbsent(given)) return NO_VOTES;
   if (!isObject(given))
     throw new ParseError(pointer, `expected a vote, found ${describeJsonValue(given)}`);
   const fields = getLowercaseFields(given);
   const ballot = parseRawBallot(fields.get('ballot'), pointer);
-  if (ballot === null) return NO_VOTES;
-  const value = fields.get('value') === null ? NULL_VALUE : valueText(fields.get('value'));
   const isDecided = fields.get('decided') === true;
+  // A vote under other keys, such as {"n":3,"v":"x"}, must not be taken for no vote.
+  const hasUnknownForm = !fields.has('ballot') && !isDecided && hasOtherKeys(fields);
+  if (hasUnknownForm) throw new ParseError(pointer, 'expected a vote with "ballot" and "value"');
+  if (ballot === null && !isDecided) return NO_VOTES;
+  const value = fields.get('value') === null ? NULL_VALUE : valueText(fields.get('value'));
   const slot = position ?? parseSlot(fields, 'multi');
   return [{ position: slot, ballot, value, isDecided }];
 }
+
+const VOTE_KEYS: ReadonlySet<string> = new Set(['seq', 'slot', 'value', 'decided']);
+
+const hasOtherKeys = (vote: Fields): boolean =>
+  [...vote].some(([key, value]) => Boolean(value) && !VOTE_KEYS.has(key));
 
 function findReportedValue(vote: unknown): string | undefined {
   const value = isObject(vote) ? valueText(getLowercaseFields(vote).get('value')) : null;

@@ -7,6 +7,7 @@ import { type ImportedFile, type LineLocation, locateLine } from '../trace';
 import { checkInBestOrder } from './chooseBallotOrder';
 import { findExcuse, getFinding } from './finding';
 import { findLikelyCause, type LikelyCause } from './likelyCause';
+import { describeSampleReading } from './sampleReading';
 import {
   type CheckedRun,
   type InconclusiveReason,
@@ -64,6 +65,8 @@ export interface RunVerdict {
   /** "Checked 8 of 10 properties on 98 events." */
   readonly checkSummary: string;
   readonly assumptions: readonly string[];
+  /** One line as it was read, if the run rests on the user's names for messages or fields. */
+  readonly sampleReading: string | null;
   readonly notes: readonly string[];
   /** Not empty if and only if the verdict is inconclusive. */
   readonly reasons: readonly InconclusiveReason[];
@@ -140,6 +143,7 @@ function getRunVerdict(
     unchecked,
     checkSummary: summarizeChecks(checked, unchecked, trace.steps.length),
     assumptions: listAssumptions(run),
+    sampleReading: describeSampleReading(run),
     notes: listNotes(run, reasons),
     reasons,
   };

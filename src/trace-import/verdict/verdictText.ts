@@ -2,7 +2,6 @@ import { linearizableProperty } from '../../check/properties/linearizable';
 import { renderPhrase } from '../../paxos/phrase';
 import { formatThousands } from '../../paxos/ruleText';
 import { usesOneBallotForAllSlots } from '../lineKinds';
-import { describeUnknownField, type UnknownField } from '../lines/fieldNames';
 import { MAPPABLE_KINDS } from '../lines/lineRules';
 import { guessKindFromName } from '../lines/messageNames';
 import { hasKnownCause, type UnreadSummary } from '../lines/unreadLines';
@@ -13,6 +12,7 @@ import { formatPeerNames } from '../properties/sentenceParts';
 import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
 import { findUndeclaredVote, formatLineReference, getPeerName, type ImportedTrace } from '../trace';
 import { getLeadingDoubt } from './finding';
+import { adviseOnField, OBSTACLE_ADVICE, SHARED_CLASS_ADVICE } from './mappingAdvice';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -99,6 +99,7 @@ export function listAssumptions({ trace, reading, checkResult }: CheckedRun): st
 export function listNotes(run: CheckedRun, reasons: readonly InconclusiveReason[]): string[] {
   const { trace, reading, checkResult } = run;
   const { clients } = trace;
+  const isUnreadExplained = reasons.length > 0 && Boolean(reading?.unread.messages);
   return [
     ...checkResult.notes,
     !reasons.some(({ code }) => code === 'undeclared-acceptor') &&
@@ -106,8 +107,7 @@ export function listNotes(run: CheckedRun, reasons: readonly InconclusiveReason[
     reading?.unread.first &&
       !reasons.some(({ code }) => code === getUnreadCode(reading.unread)) &&
       `The verdict leaves out ${count(reading.unread.count, 'line')} that could not be understood, such as ${nameFirstUnread(trace, reading.unread)}.`,
-    (reasons.length === 0 || reading?.messageGap?.gap !== 'unread') &&
-      describeUncheckedLeaders(run),
+    !isUnreadExplained && describeUncheckedLeaders(run),
     clients &&
       'problem' in clients &&
       `Client requests and replies were not checked, because ${clients.problem}.`,
@@ -134,9 +134,10 @@ function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): 
     'no-start': 'the log is not one file that begins with the test’s header',
     filtered: 'the log shows no promise arriving',
   };
-  const cause = gap
-    ? causes[gap.gap]
+  const otherCause = reading?.unread.messages
+    ? 'some votes could not be read'
     : 'the log does not show all acceptors, or their votes in each slot';
+  const cause = gap ? causes[gap.gap] : otherCause;
   return `Whether each leader ${lacksQuorums ? 'had enough promises and ' : ''}adopted the reported votes was not checked, because ${cause}.`;
 }
 
@@ -175,6 +176,8 @@ export function listInconclusiveReasons(
   const isUnread =
     unread !== undefined &&
     (unread.messages > 0 || (unread.count > events && !reading?.isJsonDeclared));
+  // Advice to log more would mislead if the values are logged but were not read.
+  const hasUnreadPart = Boolean(unread?.first?.field ?? unread?.first?.obstacle);
   const possible = getLeadingDoubt(checkResult);
   const undeclared = checkResult.needsUndeclaredVote && describeUndeclaredVote(trace, checkResult);
   const calls = checkResult.verdicts.find(({ property }) => property === linearizableProperty.id);
@@ -183,10 +186,8 @@ export function listInconclusiveReasons(
       ? [...truncations, ...gaps.filter(({ type }) => type === 'stale')]
       : gaps
     ).map(describeGap),
-    isUnread && describeUnreadLines(trace, unread, events === 0),
-    reading?.missingValue &&
-      !unread?.first?.field &&
-      describeMissingValue(trace, reading.missingValue),
+    isUnread && describeUnreadLines(trace, unread, events === 0, reading?.isDslabs ?? false),
+    reading?.missingValue && !hasUnreadPart && describeMissingValue(trace, reading.missingValue),
     !isUnread && lacksVotes(trace) && NO_VOTES,
     undeclared,
     reading?.isUnmatched && UNMATCHED_FILES,
@@ -195,6 +196,7 @@ export function listInconclusiveReasons(
     calls && calls.untold > 0 && HISTORY_TOO_HARD,
     !isAgreementChecked &&
       !undeclared &&
+      !hasUnreadPart &&
       !(isUnread && events === 0) &&
       describeUncheckedAgreement(run),
   ].filter((it) => typeof it === 'object' && it !== null);
@@ -261,9 +263,9 @@ function describeUnknownNames({ unknownNames }: UnreadSummary): string | null {
   });
   const example =
     guesses.length > 0
-      ? guesses.join(', ')
-      : `"KIND = NAME". The kinds are ${MAPPABLE_KINDS.join(', ')}`;
-  return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}.`;
+      ? `${guesses.join(', ')}.`
+      : `"KIND = NAME". The kinds are ${MAPPABLE_KINDS.join(', ')}. ${SHARED_CLASS_ADVICE}`;
+  return `Map the unknown messages (${names.join(', ')}) in your patterns, one per line: ${example}`;
 }
 
 /** 'line 4 ("promised")' */
@@ -272,28 +274,30 @@ function nameFirstUnread(trace: ImportedTrace, { first }: UnreadSummary): string
   return `${formatLineReference(trace, first?.line ?? 0)}${detail ? ` (${detail})` : ''}`;
 }
 
-const getUnreadCode = ({ first }: UnreadSummary): InconclusiveReason['code'] =>
-  first?.field?.part === 'value' ? 'missing-value' : 'not-understood';
-
-function adviseOnField({ part, candidates }: UnknownField): string {
-  const names = candidates.map(([name]) => name);
-  const parts = part === 'ok' ? ['ok', 'error'] : [part];
-  const lines = names.flatMap((name) => parts.map((it) => `"${it} = ${name}"`));
-  return `Add ${lines.join(' or ')} to your patterns (--patterns FILE, or Edit patterns… in the page). If that is wrong, add "ignore = ${names.join(', ')}".`;
+function getUnreadCode({ first }: UnreadSummary): InconclusiveReason['code'] {
+  const lacksValue = first?.field?.part === 'value' || first?.obstacle === 'no-command';
+  return lacksValue ? 'missing-value' : 'not-understood';
 }
 
 function describeUnreadLines(
   trace: ImportedTrace,
   unread: UnreadSummary,
   isAllUnread: boolean,
+  isDslabs: boolean,
 ): InconclusiveReason {
   const { first, messages } = unread;
   const place = formatLineReference(trace, first?.line ?? 0);
   if (first?.field)
     return {
       code: getUnreadCode(unread),
-      problem: `On ${place}, ${describeUnknownField(first.field)}.`,
-      advice: adviseOnField(first.field),
+      problem: `On ${place}, ${first.reason}.`,
+      advice: adviseOnField(first.field, first.samples ?? [], isDslabs),
+    };
+  if (first?.obstacle)
+    return {
+      code: getUnreadCode(unread),
+      problem: `On ${place}, ${first.reason}.`,
+      advice: OBSTACLE_ADVICE[first.obstacle],
     };
   if (first?.isDamaged)
     return {

@@ -1,0 +1,21 @@
+import type { LogStatement } from './statement';
+
+/** Picks the line that shows the most of what the user has mapped. Returns null if none is mapped. */
+export function findMappedLine(statements: readonly LogStatement[]): number | null {
+  let best: number | null = null;
+  let bestScore = 0;
+  for (const statement of statements) {
+    const score = rate(statement);
+    if (score <= bestScore) continue;
+    best = statement.line;
+    bestScore = score;
+  }
+  return best;
+}
+
+function rate({ reading, value, votes }: LogStatement): number {
+  if (!reading) return 0;
+  const mappings = reading.mappedParts.length + Number(reading.isKindMapped);
+  const showsValue = value !== null || Boolean(votes?.length);
+  return showsValue ? 2 * mappings : mappings;
+}
