@@ -91,6 +91,7 @@ test('a verdict that rests on a mapping shows a line as it was read', async ({ p
   await page.goto(`/#lines=${encodeURIComponent('value = payload')}&view=bench`);
   await expect(page.getByText('This link has log patterns')).toBeVisible();
   await page.locator(files).setInputFiles('src/trace-import/fixtures/dslabs-separate-classes.log');
+  await page.getByRole('button', { name: 'Use the link’s patterns' }).click();
   const verdict = new Paxoscope(page).panel('Verdict');
   await expect(verdict.getByText(/Your patterns read line 9 as "accept".*value=oak/)).toBeVisible();
 });
