@@ -6,7 +6,11 @@ import { NO_OP } from '../../paxos/value';
 import { isSameVote } from '../../paxos/vote';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Snapshot } from '../../scenario/run';
-import { type AcceptorChange, getPromisedBallot } from '../../session/explanation/acceptorChanges';
+import {
+  type AcceptorChange,
+  getPromisedBallot,
+  listAcceptorChanges,
+} from '../../session/explanation/acceptorChanges';
 import type { Contest, ContestBallot, ContestProposal } from '../../session/explanation/contest';
 import { listDecisions } from '../../session/explanation/contest';
 import type { TracedMessage } from '../../session/indexes/runTrace';
@@ -19,14 +23,21 @@ import { createLabel, getValuePart, type LabelContext } from './labelParts';
 type Context = TimelineSource & LabelContext;
 
 /** A mark for each promise and vote. Under a leader, the lanes begin with the promises that stand already. */
-export function getMarks(contest: Contest, context: Context): readonly TimelineNote[] {
+export function getMarks(
+  contest: Contest,
+  firstStep: number,
+  context: Context,
+): readonly TimelineNote[] {
   const { slot, firstEvent, changes } = contest;
-  const before = context.records.snapshotAt(firstEvent - 1) as Snapshot;
+  const before = context.records.snapshotAt(Math.max(0, firstStep - 1)) as Snapshot;
   const standing = getAcceptorsAt(before.world, slot).flatMap((acceptor): AcceptorChange | [] => {
     const ballot = getPromisedBallot(before, acceptor, slot);
-    return ballot ? { acceptor, ballot, value: null, eventIndex: firstEvent - 0.25 } : [];
+    return ballot ? { acceptor, ballot, value: null, eventIndex: firstStep - 0.25 } : [];
   });
-  return [...standing, ...changes].map((change) => createMark(change, contest, context));
+  const earlier = listAcceptorChanges(context.records, slot, firstStep, firstEvent - 1);
+  return [...standing, ...earlier, ...changes].map((change) =>
+    createMark(change, contest, context),
+  );
 }
 
 function createMark(

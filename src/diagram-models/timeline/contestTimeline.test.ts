@@ -5,7 +5,7 @@ import { formatBallot } from '../../paxos/ballot';
 import { formatValue } from '../../paxos/ruleText';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocolOf } from '../../protocols/registry';
-import { FILTER, layOut, openRun } from '../../session/explanation/clicks.testkit';
+import { FILTER, layOut, listClicks, openRun } from '../../session/explanation/clicks.testkit';
 import { getStatedOrigin } from '../../session/narration/claims/contest.testkit';
 import { findFalseMilestoneSentences } from '../../session/narration/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '../../session/narration/claims/outcome.testkit';
@@ -110,7 +110,10 @@ function checkLayout(model, layout) {
 function checkCaption(run) {
   const { captionTopic } = run.state();
   const caption = run.caption();
-  const observed = observeRun(run, () => null);
+  const observed = observeRun(run, () => {
+    const { protocol, peers } = run.state().scenario.cluster;
+    return listClicks(protocol, peers)[0].undisturbedAt;
+  });
   if (findOutcome(run.state(), run.session.record))
     expect(findFalseSentences(caption, observed), caption).toEqual([]);
   else expect(findFalseMilestoneSentences(caption, captionTopic, observed), caption).toEqual([]);
@@ -126,7 +129,7 @@ describe.each([
       tags: seed < 4 ? [] : ['slow'],
     }, () => {
       let hadMarks = false;
-      playContest(protocol, seed, (run) => {
+      const { state } = playContest(protocol, seed, (run) => {
         checkCaption(run);
         const model = buildFocusedTimeline(run.source(), { filter: FILTER });
         if (hadMarks) expect(model.contest, 'the picture changes only once').toBeDefined();
@@ -136,7 +139,9 @@ describe.each([
         checkReasons(run, model);
         for (const picture of PICTURES) checkLayout(model, layOut(model, run.state(), picture));
       });
-      expect(hadMarks).toBe(true);
+      const { asked } = getSlotFacts(state().snapshot.facts, 1);
+      // A leader may crash too late to make a difference.
+      if (protocol === 'basic' || asked.length > 1) expect(hadMarks).toBe(true);
     });
 });
 
@@ -171,7 +176,7 @@ test('ballots that do not fit are folded, but not one that a reason names', () =
   expect(getTexts(run.layout())).toEqual(
     expect.arrayContaining(
       [/^\d+ more ballots$/, /^A 1\.S1 X$/, /adopts X from 1\.S1$/, /^A 21\.S1 X ★$/].map(
-        expect.stringMatching,
+        (pattern) => expect.stringMatching(pattern),
       ),
     ),
   );

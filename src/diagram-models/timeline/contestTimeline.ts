@@ -6,7 +6,11 @@ import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Vote } from '../../paxos/vote';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Contest, ContestBallot } from '../../session/explanation/contest';
-import { findChoiceEvent, listDecisions } from '../../session/explanation/contest';
+import {
+  findChoiceEvent,
+  findRequestBefore,
+  listDecisions,
+} from '../../session/explanation/contest';
 import { getCause } from '../../session/explanation/recentEvents';
 import { getMessageFateAt } from '../../session/indexes/runTrace';
 import { isRoutine } from '../../session/indexes/traceSelections';
@@ -86,7 +90,7 @@ export function buildContestTimeline(
       time: microsToMs(records.eventAt(Math.floor(step))?.at ?? 0),
     }),
   };
-  const marks = getMarks(contest, context);
+  const marks = getMarks(contest, firstStep, context);
   const notes = [
     ...marks,
     ...contest.ballots.flatMap((ballot) => getBallotNotes(ballot, contest.slot, context)),
@@ -109,12 +113,11 @@ export function buildContestTimeline(
   };
 }
 
-/** The picture begins with the client's request, if one set off the first ballot. */
+/** The picture begins with the request that set off the first ballot. */
 function findFirstStep(source: TimelineSource, { firstEvent }: Contest): number {
   const cause = getCause(source, firstEvent);
-  return cause && getMessageCategory(cause.message) === 'request'
-    ? cause.sentEventIndex
-    : firstEvent;
+  const isByRequest = cause && getMessageCategory(cause.message) === 'request';
+  return findRequestBefore(source, isByRequest ? cause.sentEventIndex : firstEvent);
 }
 
 /** The ids of the messages that left a mark, moved a proposer on, or are still on their way. */

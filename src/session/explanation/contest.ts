@@ -59,6 +59,7 @@ export interface Rejection {
 
 /** Bounds the work for a duel that never ends. */
 const MAX_CONTEST_EVENTS = 3000;
+const MAX_EVENTS_SINCE_REQUEST = 300;
 /** Only so many of the latest slots can be what a run is about. */
 const MAX_RECENT_SLOTS = 6;
 
@@ -156,14 +157,28 @@ export function findContest(source: RunSource, slot: number, minBallots = 2): Co
       hasArrived(source, one) ? one.endEventIndex : one.sentEventIndex,
     ) ?? firstEvent;
   const { chosen } = getSlotFacts(snapshot.facts, slot);
+  // An election for which the request had to wait comes before the slot's first message.
+  const requestedAt = findRequestBefore(source, firstEvent);
+  const start = Math.min(
+    firstEvent,
+    ...ballots.map(({ startedAt }) => startedAt).filter((at) => at >= requestedAt),
+  );
   return {
     slot,
-    firstEvent,
+    firstEvent: start,
     lastEvent,
     ballots,
-    changes: listAcceptorChanges(records, slot, firstEvent, eventIndex),
+    changes: listAcceptorChanges(records, slot, start, eventIndex),
     choices: chosen.filter((one) => chosen.find(({ value }) => value === one.value) === one),
   };
+}
+
+/** The event of the request or proposal that came shortly before this event, or else this event. */
+export function findRequestBefore({ trace }: RunSource, eventIndex: number): number {
+  const request = trace.requests.findLast((one) => one.eventIndex <= eventIndex);
+  return request && eventIndex - request.eventIndex <= MAX_EVENTS_SINCE_REQUEST
+    ? request.eventIndex
+    : eventIndex;
 }
 
 const hasArrived = ({ eventIndex }: RunSource, message: TracedMessage): boolean =>

@@ -22,6 +22,7 @@ import { formatServerList } from './describeEnvironment';
 import { describeEnvironment, summarizeEvent } from './eventSummary';
 import { describeSummaryItem } from './narrator';
 import { getProtocolLabels } from './protocolLabels';
+import { getLeaders } from './requestOutlook';
 
 const MAX_WORDS = 20;
 
@@ -71,8 +72,12 @@ function fitParts(parts: readonly MilestonePart[]): PhraseOrString {
 }
 
 /** What a new leader adopts and what it fills with a no-op. Null if it does neither. */
-function describeTakeover({ outcome, before }: BranchStep): string | null {
+function describeTakeover({ outcome, before, after }: BranchStep): string | null {
   if ((before.world.broken ?? []).length > 0) return null;
+  const server = outcome.node ?? 0;
+  // In PMMC, a leader's own acceptor may have promised a rival meanwhile.
+  if (!getLeaders(after.world).includes(server))
+    return `${formatAddress(server)} has promises from a majority, but a higher ballot preempts it at once.`;
   const { position } = getProtocolLabels(before.protocol);
   const accepts = outcome.posted
     .map(({ wire }) => describeMessage(wire.message))
@@ -93,7 +98,7 @@ function describeTakeover({ outcome, before }: BranchStep): string | null {
   }
   if (filled.length > 0) deeds.push(`fills ${name(filled)} with a no-op`);
   return deeds.length > 0
-    ? `${formatAddress(outcome.node ?? 0)} is elected leader. It ${deeds.join(', and ')}.`
+    ? `${formatAddress(server)} is elected leader. It ${deeds.join(', and ')}.`
     : null;
 }
 

@@ -81,10 +81,21 @@ function describeResult(source: OutcomeSource): PhraseOrString | null {
   const rivalry = findRivalry(source);
   const remarks = findRemarks(source);
   const hasFaults = describeActions(source, records, snapshot) !== null;
-  if (rivalry.length > 0) return joinConsequences(rivalry, describeFaults(source, rivalry));
+  // A contest takes many faults to set up. They are drawn, and a partial list would mislead.
+  if (rivalry.length > 0) return joinConsequences(rivalry);
   if (hasFaults) {
     const consequences = [...findConsequences(source), ...remarks];
-    return joinConsequences(consequences, describeFaults(source, consequences), 'first');
+    const full = joinConsequences(consequences, describeFaults(source, consequences));
+    // When a server crashed is worth less than a further consequence.
+    const untimed = joinConsequences(
+      consequences,
+      describeFaults(
+        { ...source, request: source.request && { ...source.request, choice: null } },
+        consequences,
+      ),
+    );
+    const countSentences = (text: PhraseOrString): number => renderPhrase(text).split('. ').length;
+    return countSentences(untimed) > countSentences(full) ? untimed : full;
   }
   if (remarks.length > 0 && request?.answer)
     return joinConsequences([
@@ -126,12 +137,10 @@ function describeFaults(
  * Tells as much as fits, in the order of events. The first consequence and the result are always
  * told. The faults are told all or not at all, since the picture shows them too.
  * @param consequences the most important first
- * @param faultsRank whether the faults are worth more than the remaining consequences
  */
 export function joinConsequences(
   consequences: readonly Consequence[],
   faults: readonly Consequence[] = [],
-  faultsRank: 'first' | 'last' = 'last',
 ): PhraseOrString {
   function join(told: readonly Consequence[]): PhraseOrString {
     const sentences = [...faults, ...consequences]
@@ -144,7 +153,7 @@ export function joinConsequences(
     ({ isRequired, isFinal }, i) => i === 0 || isRequired || isFinal,
   );
   const others = consequences.filter((one) => !told.includes(one)).map((one) => [one]);
-  for (const more of faultsRank === 'first' ? [faults, ...others] : [...others, faults]) {
+  for (const more of [faults, ...others]) {
     const words = renderPhrase(join([...told, ...more])).split(' ').length;
     if (words <= MAX_WORDS) told.push(...more);
   }

@@ -326,7 +326,7 @@ test('after a heal, only the servers that were cut off catch up', () => {
   });
   run.rest();
   run.call();
-  run.goByPhase(3);
+  while (run.state().snapshot.facts.calls[0].returnedAt === null) run.step();
   run.act({ type: 'heal' });
   const told = getCaptions(run.goByPhase()).join(' ');
   expect(told).toMatch('S1 and S2 caught up');

@@ -76,6 +76,18 @@ const CLAUSES = [
     (run, server) =>
       run.parts.some(({ step }) => isLeading(step.after.world.nodes[server - 1].state)),
   ],
+  [
+    /^S(\d) has promises from a majority, but a higher ballot preempts it/,
+    (run, server) =>
+      ['lead', 'stepDown'].every((kind) =>
+        run.trace.marks.some(
+          (mark) =>
+            mark.kind === kind &&
+            mark.server === Number(server) &&
+            mark.eventIndex === run.parts[0].step.eventIndex,
+        ),
+      ),
+  ],
   [/^S(\d) .*replies/, (run, server) => findSent(run, server, 'reply')],
   [/^\w+ (\d+) is a hole/, hadHole],
   [/^S(\d) has a hole in \w+ (\d+)/, (run, server, slot) => hadHole(run, slot, server)],

@@ -101,6 +101,8 @@ const hasLearnedSince = (run, server, index) =>
 
 const SERVERS = '((?:S\\d(?:, | and )?)+)';
 const VERB_TYPES = {
+  held: 'hold',
+  released: 'release',
   crashed: 'crash',
   restarted: 'restart',
   paused: 'pause',
@@ -237,7 +239,11 @@ const ACTIONS = [
     (run, names, ...verbs) =>
       toAddresses(names).every((one) => hasDone(run, VERB_TYPES[verbs.find(Boolean)], one)),
   ],
-  [/^There were several faults and repairs$/, (run) => run.actions.length > 3],
+  [
+    /(?:was|were) (held|released)/,
+    (run, verb) => run.actions.some(({ event }) => event.type === VERB_TYPES[verb]),
+  ],
+  [/There were several faults and repairs/, (run) => run.actions.length > 3],
 ];
 
 const CONSEQUENCES = [
@@ -480,13 +486,12 @@ export function findFalseSentences(caption, run) {
     ACTIONS.some(([pattern]) => pattern.test(sentence)) &&
     !claims.some(([pattern]) => pattern.test(sentence.replace(CAUSE, '').replace(NO_DELAY, '')));
   const rest = sentences.filter((sentence) => !isAboutActions(sentence));
-  function isTrueOfActions(sentence) {
-    const clauses = ACTIONS.filter(([pattern]) => pattern.test(sentence));
-    const isInOrder = / (is|are) |several faults/.test(sentence) || keepsOrder(sentence, run);
-    return clauses.every(holds(sentence)) && isInOrder;
-  }
+  // Consequences may stand between the actions, which must still be complete and in order.
+  const actions = sentences.filter(isAboutActions).join(', and ');
+  const clauses = ACTIONS.filter(([pattern]) => pattern.test(actions));
+  const isInOrder = / (is|are) |several faults/.test(actions) || keepsOrder(actions, run);
   return [
-    ...sentences.filter(isAboutActions).filter((sentence) => !isTrueOfActions(sentence)),
+    ...(clauses.every(holds(actions)) && isInOrder ? [] : [actions]),
     ...rest.filter((whole) => {
       const [cause, names] = CAUSE.exec(whole) ?? [''];
       // A server also fails to reach a majority if the others are down.

@@ -22,10 +22,17 @@ interface LabelTextProps {
   /** Where shorter rows go, from 0 for the left to 1 for the right. */
   readonly align: number;
   readonly fontSize: number;
+  /** In em. The rows share it equally. */
+  readonly height?: number;
 }
 
 /** A label's background, text and value chips, relative to its top left corner. */
-export const LabelText = memoByValue(function LabelText({ rows, align, fontSize }: LabelTextProps) {
+export const LabelText = memoByValue(function LabelText({
+  rows,
+  align,
+  fontSize,
+  height = rows.length * LINE_HEIGHT,
+}: LabelTextProps) {
   const px = createToPixels(fontSize);
   const boxWidth = Math.max(...rows.map(getLabelWidth));
   const parts = rows.flatMap((row, i) => {
@@ -34,12 +41,12 @@ export const LabelText = memoByValue(function LabelText({ rows, align, fontSize 
       const width = getPartWidth(part);
       const x = left + width / 2;
       left += width + PART_GAP;
-      return { part, width, x, y: (i + 0.5) * LINE_HEIGHT };
+      return { part, width, x, y: ((i + 0.5) * height) / rows.length };
     });
   });
   return (
     <>
-      <rect width={px(boxWidth)} height={px(rows.length * LINE_HEIGHT)} rx={px(0.3)} />
+      <rect width={px(boxWidth)} height={px(height)} rx={px(0.3)} />
       {parts.map(({ part, x, y, width }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity
         <Fragment key={i}>

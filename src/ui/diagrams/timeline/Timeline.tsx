@@ -220,7 +220,12 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
                 {kind === 'mark' ? (
                   <LaneMarkBox label={label} fontSize={fontSize} />
                 ) : (
-                  <LabelText rows={rows} align={label.box.align ?? 0.5} fontSize={fontSize} />
+                  <LabelText
+                    rows={rows}
+                    align={label.box.align ?? 0.5}
+                    height={label.box.height}
+                    fontSize={fontSize}
+                  />
                 )}
                 {model.contest && kind === 'note' && (
                   <NoteStem label={label} layout={layout} fontSize={fontSize} />

@@ -25,7 +25,9 @@ export interface ContestDetail {
   readonly requires: readonly Importance[];
 }
 
-export const MARK_PADDING = { x: 0.15, y: 0.06 };
+export const MARK_PADDING = { x: 0.15, y: 0.04 };
+/** Less than a line, so that a label fits between the marks of five servers. */
+const LABEL_HEIGHT = 1.14;
 /** A note this close to its lane clears the marks on it. */
 const NOTE_OFFSET = LINE_HEIGHT / 2 + MARK_PADDING.y + 0.01;
 /** The stem that ties a note to its event, if the lanes are far enough apart. */
@@ -109,10 +111,10 @@ function getNoteRequest(
   const width = getLabelWidth(row);
   const { step } = note.at;
   const markOffset = NOTE_OFFSET + (detail.marks === 'stacked' ? LINE_HEIGHT / 2 : 0);
-  const stem = clamp(lanes.gap - 2 * markOffset - LINE_HEIGHT, 0, MAX_STEM);
-  const [outer = 0, inner = 0] = getSides(note.lane, LINE_HEIGHT, markOffset + stem, lanes);
+  const stem = clamp(lanes.gap - 2 * markOffset - LABEL_HEIGHT, 0, MAX_STEM);
+  const [outer = 0, inner = 0] = getSides(note.lane, LABEL_HEIGHT, markOffset + stem, lanes);
   // Above the first lane and below the last, a note gives up its stem rather than leave the diagram.
-  const tops = [outer, inner].map((y) => clamp(y, 0, lanes.bottom - LINE_HEIGHT));
+  const tops = [outer, inner].map((y) => clamp(y, 0, lanes.bottom - LABEL_HEIGHT));
   const shifts = NOTE_ANCHORS.map((share) => NOTE_OVERLAP + share * (width - 2 * NOTE_OVERLAP));
   return {
     key: `note ${note.lane} ${step} ${getText(note.lines)}`,
@@ -128,7 +130,7 @@ function getNoteRequest(
           x: Math.max(0, xOf(step) - shift),
           y,
           width,
-          height: LINE_HEIGHT,
+          height: LABEL_HEIGHT,
         })),
       ),
   };
@@ -141,7 +143,7 @@ function getMessageRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelReques
     arrow.focus === 'evidence' || arrow.focus === 'pointed' ? 'essential' : 'normal';
   if (arrow.status !== 'dropped') return { ...request, importance };
   const width = getLabelWidth(arrow.label);
-  const y = getCrossY(arrow, lanes) - LINE_HEIGHT / 2;
+  const y = getCrossY(arrow, lanes) - LABEL_HEIGHT / 2;
   return {
     ...request,
     kind: 'drop',
@@ -152,7 +154,7 @@ function getMessageRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelReques
         x: xOf(arrow.end.step) + shift,
         y,
         width,
-        height: LINE_HEIGHT,
+        height: LABEL_HEIGHT,
       })),
   };
 }
