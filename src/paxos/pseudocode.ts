@@ -1,8 +1,8 @@
 import type { MachineSettings } from './roleMachine';
 
 interface LineOptions {
-  /** Set if the line applies only under this value of `preemption` or `sync`. */
-  readonly policy?: MachineSettings['preemption'] | 'logs';
+  /** Set if the line applies only under this value of `preemption`, `sync` or `tellDone`. */
+  readonly policy?: MachineSettings['preemption'] | 'logs' | 'all';
   /** Slides leave out details, and show garbage collection only in lessons about it. */
   readonly topic?: 'detail' | 'garbageCollection';
   /** What the line says instead while a bug is enabled, by bug id; null if the bug skips it. */
@@ -23,7 +23,7 @@ export interface RolePseudocode<Rule extends string = string> {
   /** A slide shows the roles of one page together: the first on the left, the rest on the right. */
   readonly page: string;
   readonly lines: readonly PseudocodeLine<Rule>[];
-  /** The names that the labs and papers use instead. */
+  /** How the labs and papers differ, such as in the names that they use. */
   readonly legend?: string;
 }
 
@@ -42,9 +42,9 @@ export function line<const Rule extends string>(
 /** Whether the line applies in a cluster with these settings. */
 export function isLineInUse(
   { policy }: PseudocodeLine,
-  { preemption, sync }: Readonly<Record<'preemption' | 'sync', string>>,
+  { preemption, sync, tellDone }: Readonly<Record<'preemption' | 'sync' | 'tellDone', string>>,
 ): boolean {
-  return !policy || policy === preemption || policy === sync;
+  return !policy || [preemption, sync, tellDone].includes(policy);
 }
 
 /** The lines executed by any of these rules, compared by identity. */
