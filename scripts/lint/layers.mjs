@@ -112,7 +112,10 @@ export const LAYER_RULES = {
       [higherLayers('protocol-api', ['!../protocols/protocolTypes']), ONE_PROTOCOL],
     ),
     restrict(['src/protocols/{registry,protocolTypes}.ts'], [higherLayers('protocols')]),
-    restrict(['src/cluster/{presenters,inspectors,pseudocode}.ts'], [higherLayers('cluster')]),
+    restrict(
+      ['src/cluster/{presenters,inspectors,pseudocode,statecharts}.ts'],
+      [higherLayers('cluster')],
+    ),
     // Practice problems are marked by basic Paxos's machines and Multi-Paxos's takeover rule.
     restrict(['src/practice/{machines,takeover}.ts'], [higherLayers('practice'), RUNNING_MACHINES]),
     // The search algorithms work for any system of actors.

@@ -10,11 +10,9 @@ import type { ClusterSettings } from '../protocol-api/settings';
 import type { ClusterMessage, ClusterWorld } from '../protocol-api/world';
 import type { Explanation } from '../sim/actor';
 import type { Address } from '../sim/address';
-import type { ObservedTransition, RoleMachine } from '../sim/stepper';
 
 /** Everything protocol-specific in the inspector and the controls, as plain data. */
 export interface ProtocolInspector<T extends ProtocolTypes> {
-  readonly statecharts: RoleStatecharts<T['state']>;
   inspectServer(server: InspectedServer<T>): ServerInspection;
   /** Omit if the protocol cannot justify its messages. */
   getMessageEvidence?(sent: SentMessage, history: MessageHistory<T>): MessageEvidence;
@@ -53,46 +51,6 @@ export interface ServerInspection {
 export interface RoleDetails {
   readonly role: string;
   readonly blocks: readonly DetailBlock[];
-}
-
-// ---- statecharts ----
-
-/** The state machines of a protocol's roles. */
-export interface RoleStatecharts<S = unknown> {
-  /** By role, in the order in which they are shown. */
-  readonly machines: Readonly<Record<string, RoleMachine>>;
-  /** By role. States without a position are drawn below the others. */
-  readonly layouts: Readonly<Record<string, StatechartGrid>>;
-  /** @param taken the transitions that the server's machines for this role have just taken */
-  getRoleStatus(
-    role: string,
-    server: S,
-    slot: number,
-    taken: readonly ObservedTransition[],
-  ): RoleStatus;
-}
-
-/** The one machine that is shown for a role. */
-export interface RoleStatus {
-  /** Null if there is no such machine. */
-  readonly state: string | null;
-  /** Which of several machines it is, or why there is none. */
-  readonly note?: string;
-  readonly taken: readonly ObservedTransition[];
-}
-
-/** States are in column 0 or 1. Fractions lie between columns or rows. */
-export type GridPosition = readonly [column: number, row: number];
-
-export interface StatechartGrid {
-  /** In the order in which a row of states lists them: the usual path first. */
-  readonly states: Readonly<Record<string, GridPosition>>;
-  /** Arrows that must go around other states. The last corner is above the target state. */
-  readonly detours?: readonly {
-    readonly from: string;
-    readonly to: string;
-    readonly corners: readonly GridPosition[];
-  }[];
 }
 
 // ---- messages ----

@@ -1,5 +1,5 @@
-import { getInspector } from '../../cluster/inspectors';
 import { getPresenter } from '../../cluster/presenters';
+import { getRoleStatecharts } from '../../cluster/statecharts';
 import { getServerState, type ServerState } from '../../protocol-api/world';
 import type { Run } from '../../scenario/run';
 import type { Address } from '../../sim/address';
@@ -43,7 +43,7 @@ export interface RoleCursor {
 
 /** Has the same roles in the same order for every server and event of a run. */
 export function getRoleViews({ server, seq }: ServerSlot, cursor: RoleCursor): readonly RoleView[] {
-  const { statecharts } = getInspector(cursor.run.initial.protocol);
+  const statecharts = getRoleStatecharts(cursor.run.initial.protocol);
   const { state, transitions } = repeatEvent(server, cursor);
   return getRoleCharts(cursor.run).map((machine) => {
     if (!state) return { machine, state: null, note: 'crashed', taken: [], main: null };

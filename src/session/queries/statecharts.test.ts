@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
-import { getInspector } from '../../cluster/inspectors';
 import { getPseudocode } from '../../cluster/pseudocode';
+import { getRoleStatecharts } from '../../cluster/statecharts';
 import { getReachableTransitions, getStatecharts, type Statechart } from './statecharts';
 
 const ALL_CHARTS = (['basic', 'multi', 'pmmc'] as const)
@@ -30,7 +30,7 @@ function written(machine: AnyStateMachine): string[] {
 }
 
 describe.each(ALL_CHARTS)('the chart of %s, %s', (protocol, role, chart) => {
-  const machine = getInspector(protocol).statecharts.machines[role] as AnyStateMachine;
+  const machine = getRoleStatecharts(protocol).machines[role] as AnyStateMachine;
 
   test('has every state of the machine', () => {
     expect(chart.states).toEqual(Object.keys(machine.config.states ?? {}));

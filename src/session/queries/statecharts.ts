@@ -1,7 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
-import { getInspector } from '../../cluster/inspectors';
+import { getRoleStatecharts } from '../../cluster/statecharts';
 import { existsWith, type MachineSettings, type TransitionMeta } from '../../paxos/roleMachine';
-import type { StatechartGrid } from '../../protocols/protocolInspector';
+import type { StatechartGrid } from '../../protocols/roleStatecharts';
 import type { Snapshot } from '../../scenario/run';
 import type { ObservedTransition } from '../../sim/stepper';
 
@@ -36,7 +36,7 @@ const charts = new Map<Snapshot['protocol'], readonly Statechart[]>();
 export function getStatecharts(protocol: Snapshot['protocol']): readonly Statechart[] {
   let known = charts.get(protocol);
   if (!known) {
-    const { machines, layouts } = getInspector(protocol).statecharts;
+    const { machines, layouts } = getRoleStatecharts(protocol);
     known = Object.entries(machines).map(([role, machine]) =>
       chartOf(protocol, role, machine, layouts[role]),
     );

@@ -1,5 +1,5 @@
 import type { Point } from '../../../lib/geometry';
-import type { GridPosition } from '../../../protocols/protocolInspector';
+import type { GridPosition } from '../../../protocols/roleStatecharts';
 import type { Statechart, StatechartTransition } from '../../../session/queries/statecharts';
 
 /** `x` and `y` are the state's centre. */

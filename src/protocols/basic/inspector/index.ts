@@ -6,11 +6,9 @@ import { BASIC_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import type { BasicTypes } from '../presenter/types';
 import { inspectServer } from './inspectServer';
 import { getMessageEvidence } from './messageEvidence';
-import { statecharts } from './statecharts';
 
 export const basicInspector: ProtocolInspector<BasicTypes> = {
   bugDescriptions: { ...BASIC_BUG_DESCRIPTIONS, ...BASIC_KV_BUG_DESCRIPTIONS },
-  statecharts,
   inspectServer,
   getMessageEvidence,
   formatValue: formatShortEntry,

@@ -1,10 +1,11 @@
 import { getAt } from '../../../lib/intMap';
 import type { ObservedTransition, RoleState } from '../../../sim/stepper';
-import type { RoleStatecharts } from '../../protocolInspector';
+import type { RoleStatecharts } from '../../roleStatecharts';
 import { acceptorRole, learnerRole, type Peer, proposerRole } from '..';
 import { createReplicaRole } from '../kv/replica';
 import { REPLICA_RULES } from '../kv/replicaRules';
 import type { BasicKvServer } from '../kv/server';
+import { ROLE_SUMMARIES } from './roleSummaries';
 
 const INSTANCE_MACHINES = {
   proposer: proposerRole.machine,
@@ -14,6 +15,7 @@ const INSTANCE_MACHINES = {
 
 export const statecharts: RoleStatecharts<Peer> = {
   machines: { ...INSTANCE_MACHINES, replica: createReplicaRole(REPLICA_RULES).machine },
+  summaries: ROLE_SUMMARIES,
   layouts: {
     proposer: {
       states: {

@@ -8,11 +8,9 @@ import { MULTI_KV_BUG_DESCRIPTIONS } from '../kv/bugDescriptions';
 import type { MultiTypes } from '../presenter/types';
 import { inspectServer } from './inspectServer';
 import { getMessageEvidence } from './messageEvidence';
-import { statecharts } from './statecharts';
 
 export const multiInspector: ProtocolInspector<MultiTypes> = {
   bugDescriptions: { ...MULTI_BUG_DESCRIPTIONS, ...MULTI_KV_BUG_DESCRIPTIONS },
-  statecharts,
   inspectServer,
   getMessageEvidence,
   formatValue: formatShortEntry,

@@ -1,5 +1,6 @@
-import type { RoleStatecharts } from '../../protocolInspector';
+import type { RoleStatecharts } from '../../roleStatecharts';
 import { acceptorRole, leaderMachine, learnerRole, type MultiServer } from '..';
+import { ROLE_SUMMARIES } from './roleSummaries';
 
 const machines = {
   leader: leaderMachine,
@@ -9,6 +10,7 @@ const machines = {
 
 export const statecharts: RoleStatecharts<MultiServer> = {
   machines,
+  summaries: ROLE_SUMMARIES,
   layouts: {
     // A zigzag avoids crossing lines and leaves room for labels between rows.
     leader: {

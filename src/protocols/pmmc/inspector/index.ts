@@ -7,11 +7,9 @@ import { PMMC_BUG_DESCRIPTIONS } from '../bugs/descriptions';
 import type { PmmcTypes } from '../presenter/types';
 import type { PmmcImprovement } from '../settings';
 import { inspectServer } from './inspectServer';
-import { statecharts } from './statecharts';
 
 export const pmmcInspector: ProtocolInspector<PmmcTypes> = {
   bugDescriptions: PMMC_BUG_DESCRIPTIONS,
-  statecharts,
   inspectServer,
   formatValue: formatShortEntry,
   iconByMessageKind: LEADER_MESSAGE_ICONS,

@@ -1,6 +1,6 @@
 import { formatBallot } from '../../../paxos/ballot';
 import type { ObservedTransition, RoleState } from '../../../sim/stepper';
-import type { RoleStatecharts, RoleStatus } from '../../protocolInspector';
+import type { RoleStatecharts, RoleStatus } from '../../roleStatecharts';
 import {
   acceptorMachine,
   commanderMachine,
@@ -10,6 +10,7 @@ import {
   replicaRole,
   scoutMachine,
 } from '..';
+import { ROLE_SUMMARIES } from './roleSummaries';
 
 export const statecharts: RoleStatecharts<PmmcServer> = {
   machines: {
@@ -20,6 +21,7 @@ export const statecharts: RoleStatecharts<PmmcServer> = {
     acceptor: acceptorMachine,
     lease: leaseMachine,
   },
+  summaries: ROLE_SUMMARIES,
   layouts: {
     replica: { states: { serving: [0.5, 0] } },
     leader: {

@@ -1,0 +1,41 @@
+import type { RoleSummary } from '../../roleStatecharts';
+
+export const ROLE_SUMMARIES: Readonly<Record<string, RoleSummary>> = {
+  proposer: {
+    usualStateCount: 4,
+    reasons: {
+      PROPOSE: 'it has a value to propose',
+      RETRY: 'no decision came in time',
+      'completes a majority of promises': 'a majority promised',
+      'completes a majority of votes': 'a majority accepted',
+      'rules out a majority': 'too many rejected it',
+      'note the rejection': 'an acceptor rejected it',
+      LEARNED: 'told by its learner',
+    },
+    routineReasons: {
+      'count the promise': 'too few promises so far',
+      'count the vote': 'too few votes so far',
+      'ignore a late reply': 'the reply came too late',
+      'ignore a second Start': 'it is already proposing',
+      'resend the decision': 'a server has not replied',
+      'count the ack': 'a server got the decision',
+    },
+  },
+  acceptor: {
+    reasons: {
+      promise: 'the highest ballot so far',
+      accept: 'it promised nothing higher',
+      'reject prepare': 'the ballot is too low',
+      'reject accept': 'it promised a higher ballot',
+    },
+    routineReasons: {},
+  },
+  learner: {
+    reasons: {
+      learn: 'told of the decision',
+    },
+    routineReasons: {
+      'ignore the repeat': 'it knew that already',
+    },
+  },
+};

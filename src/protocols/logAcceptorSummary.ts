@@ -1,0 +1,16 @@
+import type { RoleSummary } from './roleStatecharts';
+
+/** The acceptors of Multi-Paxos and PMMC make one promise for the whole log, by the same rules. */
+export const LOG_ACCEPTOR_SUMMARY: RoleSummary = {
+  reasons: {
+    adopt: 'the highest ballot so far',
+    accept: 'it promised this ballot',
+    'reject the P1A': 'it promised a higher ballot',
+    'reject the P2A': 'not the ballot it promised',
+  },
+  routineReasons: {
+    'promise again': 'the same ballot again',
+    'slot is cleared': 'the slot is forgotten',
+    CLEAR: 'old slots can be forgotten',
+  },
+};

@@ -1,0 +1,56 @@
+import type { ObservedTransition, RoleMachine } from '../sim/stepper';
+
+/** The state machines of a protocol's roles. */
+export interface RoleStatecharts<S = unknown> {
+  /** By role, in the order in which they are shown. */
+  readonly machines: Readonly<Record<string, RoleMachine>>;
+  /** By role. States without a position are drawn below the others. */
+  readonly layouts: Readonly<Record<string, StatechartGrid>>;
+  /** By role. The machines' strip leaves out a role that has no summary. */
+  readonly summaries: Readonly<Record<string, RoleSummary>>;
+  /** @param taken the transitions that the server's machines for this role have just taken */
+  getRoleStatus(
+    role: string,
+    server: S,
+    slot: number,
+    taken: readonly ObservedTransition[],
+  ): RoleStatus;
+}
+
+/**
+ * Why transitions are taken, in a few plain words. A transition's reason is listed under the name of
+ * its guard, or else of its action, or else of its event.
+ */
+type TransitionReasons = Readonly<Record<string, string>>;
+
+/** How the machines' strip tells what a role does. */
+export interface RoleSummary {
+  /** The number of states on the usual path, if the others are drawn only while they matter. */
+  readonly usualStateCount?: number;
+  readonly reasons: TransitionReasons;
+  /** These transitions only keep the books, so they must not hide the others. */
+  readonly routineReasons: TransitionReasons;
+}
+
+/** The one machine that is shown for a role. */
+export interface RoleStatus {
+  /** Null if there is no such machine. */
+  readonly state: string | null;
+  /** Which of several machines it is, or why there is none. */
+  readonly note?: string;
+  readonly taken: readonly ObservedTransition[];
+}
+
+/** States are in column 0 or 1. Fractions lie between columns or rows. */
+export type GridPosition = readonly [column: number, row: number];
+
+export interface StatechartGrid {
+  /** In the order in which a row of states lists them: the usual path first. */
+  readonly states: Readonly<Record<string, GridPosition>>;
+  /** Arrows that must go around other states. The last corner is above the target state. */
+  readonly detours?: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly corners: readonly GridPosition[];
+  }[];
+}
