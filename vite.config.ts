@@ -53,7 +53,7 @@ export default defineConfig(({ mode }) => ({
             // A lesson and the sandbox both need all of these, and they compress better together.
             {
               name: 'commands',
-              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode|slotVotes|slotVotesModel|TimelineWithLog|useTimelineClicks|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|useChartText|Panel|logPanel|imageExport)\.(tsx?|css)$/,
+              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode|slotVotes|slotVotesModel|TimelineWithLog|useTimelineClicks|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|Panel|logPanel|imageExport)\.(tsx?|css)$/,
             },
           ],
         },

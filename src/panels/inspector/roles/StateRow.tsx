@@ -16,11 +16,13 @@ interface StateRowProps {
   readonly view: RoleView;
   /** Of the button that opens the full chart. */
   readonly label: string;
+  /** Plain words that replace the transition's event and guard. */
+  readonly reason?: string | null;
   onOpen(): void;
 }
 
 /** A role's states in one row, with the current one and the transition just taken. */
-export function StateRow({ view, label, onOpen }: StateRowProps): ReactElement {
+export function StateRow({ view, label, reason, onOpen }: StateRowProps): ReactElement {
   const { machine, state, note, main } = view;
   const { states, used } = machine;
   const text = useChartText();
@@ -31,7 +33,12 @@ export function StateRow({ view, label, onOpen }: StateRowProps): ReactElement {
   return (
     <div className="state-row" data-role={machine.chart.role} data-moved={main ? '' : undefined}>
       <p className="state-row-head">
-        <button type="button" title="Show its statechart and pseudo-code" onClick={onOpen}>
+        <button
+          type="button"
+          className="state-row-name"
+          title="Show its statechart"
+          onClick={onOpen}
+        >
           {label}
         </button>
         {note && <span className="state-row-note">{note}</span>}
@@ -40,9 +47,15 @@ export function StateRow({ view, label, onOpen }: StateRowProps): ReactElement {
             className="state-row-transition"
             title={text(`${formatMove(main)}: ${formatTransition(main, used)}`)}
           >
-            {text(formatMachineEvent(main.event))}
-            {guard && <b>{text(` [${guard}]`)}</b>}
-            {!main.guard && text(formatActions(main))}
+            {reason ? (
+              text(reason)
+            ) : (
+              <>
+                {text(formatMachineEvent(main.event))}
+                {guard && <b>{text(` [${guard}]`)}</b>}
+                {!main.guard && text(formatActions(main))}
+              </>
+            )}
           </span>
         )}
       </p>

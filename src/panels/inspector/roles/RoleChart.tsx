@@ -1,0 +1,26 @@
+import { type ReactElement, useState } from 'react';
+import type { RoleView } from '../../../session/queries/roleViews';
+import { Statechart } from './Statechart';
+import { TransitionList } from './TransitionList';
+import './pseudocode.css';
+import './roleCode.css';
+
+/** Lists the transitions of the state that the user chose, or else those that the event chose from. */
+export function RoleChart({ view }: { readonly view: RoleView }): ReactElement {
+  const [picked, setPicked] = useState<{ state: string; at: string } | null>(null);
+  const at = `${view.state} ${view.main?.id}`;
+  const listed =
+    picked?.at === at
+      ? picked.state
+      : (view.main?.from ?? view.state ?? view.machine.chart.initial);
+  return (
+    <div className="role-chart">
+      {view.note && <p className="role-chart-note muted">{view.note}</p>}
+      <Statechart view={view} listed={listed} onList={(state) => setPicked({ state, at })} />
+      <p className="role-chart-source muted">
+        This is the XState machine that the server is running.
+      </p>
+      <TransitionList view={view} state={listed} />
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { useProtocolTerms, useProtocolTraits } from '../../page/hooks/useVocabulary';
+import type { StripSubject } from '../../session/queries/stripSubject';
+import { formatAddress } from '../../sim/address';
+import { Dialog } from '../../ui/Dialog';
+import { RoleChart } from '../inspector/roles/RoleChart';
+import { useStripRoles } from './useStripRoles';
+import './statechartDialog.css';
+
+interface StatechartDialogProps {
+  readonly subject: StripSubject;
+  readonly role: string;
+  onClose(): void;
+}
+
+/** The full statechart of one role in the strip. */
+export function StatechartDialog({ subject, role, onClose }: StatechartDialogProps): ReactNode {
+  const view = useStripRoles(subject).find(({ machine }) => machine.chart.role === role);
+  const { position } = useProtocolTerms();
+  const { hasLeader } = useProtocolTraits();
+  if (!view) return null;
+  const name = `${formatAddress(subject.server)}’s ${role}`;
+  const title = hasLeader ? name : `${name} in ${position} ${subject.seq}`;
+  // The portal keeps the styles of the strip and the slide away from the dialog.
+  return createPortal(
+    <Dialog title={title} className="pseudocode-dialog statechart-dialog" onClose={onClose}>
+      <RoleChart view={view} />
+    </Dialog>,
+    document.body,
+  );
+}

@@ -1,0 +1,21 @@
+import type { RoleView } from '../../session/queries/roleViews';
+import type { StripRole } from '../../session/queries/stripRoles';
+import { formatState } from '../inspector/roles/statechartLabels';
+
+/** The row has room for the usual path only, so any other state borrows a place from its end. */
+export function trimToUsualPath(role: StripRole): RoleView {
+  const { machine, summary, state, main } = role;
+  const needed = machine.states.filter((name) => name === state || name === main?.from);
+  const kept = [...new Set([...needed, ...machine.states])].slice(0, summary.usualStateCount);
+  const states = machine.states.filter((name) => kept.includes(name));
+  return { ...role, machine: { ...machine, states } };
+}
+
+const LETTER_EM = 0.53;
+const PADDING_AND_ARROW_EM = 2.1;
+
+/** In em. It does not depend on the role's state, so that the rows stay in their places. */
+export function estimateRowWidth({ machine, summary }: StripRole): number {
+  const names = machine.states.slice(0, summary.usualStateCount).map(formatState);
+  return Math.ceil(names.join('').length * LETTER_EM + names.length * PADDING_AND_ARROW_EM);
+}

@@ -1,0 +1,19 @@
+import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { getStripRoles, type StripRole } from '../../session/queries/stripRoles';
+import type { StripSubject } from '../../session/queries/stripSubject';
+import { formatMachineEvent } from '../inspector/roles/statechartLabels';
+
+export function useStripRoles(subject: StripSubject): readonly StripRole[] {
+  // Another branch may have the same subject, so this subscribes to the whole snapshot.
+  const { world } = useSession((state) => state.snapshot);
+  const roles = getStripRoles(subject, useSessionPart('record'));
+  const hasBug = Boolean(world.broken?.length);
+  return hasBug ? roles.map(withEventAsReason) : roles;
+}
+
+/** A bug changes what a guard tests, so a reason such as "a majority accepted" could be false. */
+function withEventAsReason(role: StripRole): StripRole {
+  const { main, reason } = role;
+  if (!main || !reason) return role;
+  return { ...role, reason: { ...reason, text: `on “${formatMachineEvent(main.event)}”` } };
+}
