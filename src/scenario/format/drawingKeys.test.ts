@@ -81,3 +81,19 @@ test('a counter may be the whole of a note or a reason', () => {
     { arg: { reasons: ['', '0'] } },
   ]);
 });
+
+describe('the key machines', () => {
+  const load = (machines: unknown) => scenario([{ say: { text: 'Look.', machines } }]);
+
+  test('is read and written back', () => {
+    expect(scenarioToJson(load('S2')).script).toEqual([{ say: { text: 'Look.', machines: 'S2' } }]);
+  });
+
+  test.each([
+    ['S4', 'the cluster has no S4'],
+    ['C1', 'expected'],
+    [true, 'expected'],
+  ])('%j is refused', (machines, error) => {
+    expect(() => load(machines)).toThrow(`/script/0/say/machines: ${error}`);
+  });
+});

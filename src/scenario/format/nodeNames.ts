@@ -20,6 +20,7 @@ const NODE_NAME_KEYS = new Set([
   'replicas',
   'leaders',
   'acceptors',
+  'machines',
 ]);
 
 /** A slide's `point` is not checked, because released files may name other servers there. */

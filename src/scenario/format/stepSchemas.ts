@@ -252,6 +252,12 @@ export const stepArgSchemas = {
               'The diagrams of this slide: cluster, timeline, log, votes. Default: the cluster, with the log if the run needs it. Other names select panels in the sandbox.',
             ),
           ),
+          machines: optional(
+            described(
+              a.peer,
+              'The server whose state machines are drawn below the diagrams, with the transitions since the previous slide.',
+            ),
+          ),
           ...slideKeys,
           expect: optional(
             described(condition, 'What the caption claims. It must hold at this slide.'),
@@ -259,7 +265,7 @@ export const stepArgSchemas = {
           notes: optional(described(a.proseSchema, 'Speaker notes.')),
         }),
       ],
-      'expected a text, or {"text": …, "show": [panels], "point": [items], "draw": [names], "hide": [names], "expect": condition, "notes": …}',
+      'expected a text, or {"text": …, "show": [panels], "machines": server, "point": [items], "draw": [names], "hide": [names], "expect": condition, "notes": …}',
     ),
     'A slide with this caption (Markdown subset).',
   ),

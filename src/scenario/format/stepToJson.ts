@@ -58,11 +58,12 @@ const converters: { readonly [V in ScriptVerb]: (arg: StepArgs[V]) => RawStepArg
   until: ({ when, within }) => ({ when: conditionToJson(when), within }),
   expect: conditionToJson,
   never: conditionToJson,
-  say: ({ text, show, point, draw, hide, expect, notes }) =>
-    show || point || draw || hide || expect || notes
+  say: ({ text, show, machines, point, draw, hide, expect, notes }) =>
+    show || machines || point || draw || hide || expect || notes
       ? {
           text,
           ...(show && { show: [...show] }),
+          ...(machines && { machines }),
           ...drawingKeysToJson(point, draw, hide),
           ...(expect && { expect: conditionToJson(expect) }),
           ...(notes && { notes }),

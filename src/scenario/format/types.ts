@@ -259,6 +259,8 @@ export interface StepArgs {
     readonly text: string;
     /** The diagrams of the slide, or the panels of the sandbox. */
     readonly show?: readonly ScriptPanelName[];
+    /** The server whose state machines are drawn below the diagrams. */
+    readonly machines?: PeerName;
     /** A condition that must hold for the caption to be true. */
     readonly expect?: Condition;
     /** Speaker notes. */
