@@ -4,6 +4,7 @@ import type {
   DrawName,
   HideName,
   MessagePattern,
+  PeerName,
   Scenario,
   ScriptHighlightTarget,
 } from '../../scenario/format';
@@ -21,6 +22,9 @@ export type LogPart = LogPartName | 'window';
 export interface SlideOptions {
   /** In reading order. */
   readonly diagrams: readonly SlideDiagram[];
+  /** The server whose state machines are drawn, and whether any slide of the run names one. */
+  readonly machines: PeerName | null;
+  readonly hasRoomForMachines: boolean;
   readonly point: readonly ScriptHighlightTarget[] | null;
   /** Heartbeats, acknowledgements and resends are drawn even if they change nothing. */
   readonly showsHeartbeats: boolean;
@@ -84,6 +88,8 @@ export function resolveSlideOptions(
     : questions.every(({ step }) => step < lastStep);
   return {
     diagrams: getDiagrams(scenario, outline, slides[slide]?.show, namedParts.length > 0),
+    machines: slides[slide]?.machines ?? null,
+    hasRoomForMachines: slides.some(({ machines }) => machines !== undefined),
     point: point?.length ? point : null,
     showsHeartbeats: draws('heartbeats'),
     timers: hides('timers') ? 'none' : draws('timers') ? 'all' : 'fired',

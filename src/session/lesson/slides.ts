@@ -1,5 +1,6 @@
 import type {
   DrawingKeys,
+  PeerName,
   Scenario,
   ScriptHighlightTarget,
   ScriptPanelName,
@@ -16,6 +17,7 @@ export interface Slide extends DrawingKeys {
   readonly text: string;
   /** The diagrams of the slide, or the panels of the sandbox. */
   readonly show?: readonly ScriptPanelName[];
+  readonly machines?: PeerName;
 }
 
 /** A lesson stops at each slide, and at any question that follows it. */
