@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
 import { SlideDiagrams, type SlideDiagramsProps } from './SlideDiagrams';
+import { SlideMachines } from './SlideMachines';
 import { IdeaMark } from './SlideMarks';
 import { canViolate, getSlideBanner } from './slideBanner';
 import './slideFigure.css';
@@ -12,7 +13,7 @@ import './slideFigure.css';
  * which something can go wrong has that line from its start, so that nothing moves when it does.
  */
 export function SlideFigure(props: SlideDiagramsProps): ReactNode {
-  const { showsBug, showsViolation } = props.options;
+  const { showsBug, showsViolation, hasRoomForMachines } = props.options;
   const hasStatus = useSession(
     ({ scenario, snapshot: { world, violations } }) =>
       canViolate(scenario) || Boolean(world.broken?.length) || violations.length > 0,
@@ -20,6 +21,7 @@ export function SlideFigure(props: SlideDiagramsProps): ReactNode {
   return (
     <div className="slide-figure">
       <SlideDiagrams {...props} />
+      {hasRoomForMachines && <SlideMachines {...props} />}
       {hasStatus && (
         <div className="slide-status" aria-live="polite">
           <IdeaMark showsBug={showsBug} />

@@ -20,6 +20,7 @@ import {
   toggleChoice,
   VOTES_CHOICES,
 } from './drawingChoices';
+import { MachineItems } from './MachineItems';
 
 interface DrawingMenusProps {
   readonly preview: DraftDisplay;
@@ -27,7 +28,7 @@ interface DrawingMenusProps {
   onChange(stops: readonly DraftStop[]): void;
 }
 
-/** The keys `draw` and `hide` of a slide or question, as checkboxes. */
+/** The keys `draw`, `hide` and `machines` of a slide or question, as checkboxes. */
 export function DrawingMenus(props: DrawingMenusProps): ReactElement {
   return (
     <>
@@ -77,6 +78,7 @@ function DrawItems(props: DrawingMenusProps): ReactElement {
           ...(hasBug ? [BUG_CHOICE] : []),
         ]}
       />
+      <MachineItems {...props} />
       <Choices {...props} heading="Messages" choices={[...messages.values()]} />
     </>
   );

@@ -24,7 +24,9 @@ export function SlidePreview({ draft, preview }: PreviewProps): ReactElement {
   const { display, stop } = preview;
   const isTall = useMediaQuery(BREAKPOINTS.narrow);
   const [page, atStop] = [usePageSession(), useSessionAtStop(draft, preview)];
-  const isLive = !display.options.diagrams.includes('timeline') && !isDraftQuestion(stop);
+  const needsPreviousSlide =
+    display.options.diagrams.includes('timeline') || display.options.machines !== null;
+  const isLive = !needsPreviousSlide && !isDraftQuestion(stop);
   return (
     <ClickActionsContext value={useHighlightToggles(preview, draft.writeStop)}>
       <SessionProvider value={isLive ? page : atStop}>

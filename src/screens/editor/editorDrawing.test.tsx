@@ -31,7 +31,12 @@ test('the keys survive rewording and moving, in a file and in a link', async () 
     hide: ['past', { kind: 'promise' }],
   };
   const ask = { question: 'Q?', options: ['a', 'b'], answer: 0, because: 'So.', ...keys };
-  const script = [start(0), { say: { text: 'One', ...keys } }, { ask }, { deliver: {} }];
+  const script = [
+    start(0),
+    { say: { text: 'One', machines: 'S2', ...keys } },
+    { ask },
+    { deliver: {} },
+  ];
   const { now, session, act } = await openEditor({}, script);
   await act(() => stepTimes(session, 2));
   await act(() => session.playback.seek(1));
@@ -49,7 +54,7 @@ test('the keys survive rewording and moving, in a file and in a link', async () 
     decoded.ok && resolveLinkScenario(decoded.link, null),
   ])
     expect((opened as { scenario: Scenario }).scenario.script.slice(-2)).toMatchObject([
-      { verb: 'say', arg: { text: 'Two', ...keys } },
+      { verb: 'say', arg: { text: 'Two', machines: 'S2', ...keys } },
       { verb: 'ask', arg: { question: 'R?', ...keys } },
     ]);
 });

@@ -68,7 +68,10 @@ export function getDraftSlides(
 ): readonly DraftSlide[] {
   const edits = getDraftForBranch(draft, branch).notes.filter((edit) => isOnBranch(edit, branch));
   const written = edits
-    .filter(({ text, point, draw, hide, notes }) => text !== '' || point || draw || hide || notes)
+    .filter(
+      ({ text, point, draw, hide, machines, notes }) =>
+        text !== '' || point || draw || hide || machines || notes,
+    )
     .map(({ snapshot: _snapshot, ...slide }) => slide);
   return [...withoutEdited(branch.slides, edits), ...written].sort(comparePositions);
 }

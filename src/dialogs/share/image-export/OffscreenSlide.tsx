@@ -30,6 +30,7 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
   const text = useSession((state) => state.lesson.text);
   const current = lesson.findLast(({ eventIndex }) => eventIndex <= slide.eventIndex);
   const diagrams = what === 'Presentation' ? display.options.diagrams : (['cluster'] as const);
+  const hasRoomForMachines = what === 'Presentation' && display.options.hasRoomForMachines;
   const caption = draft.hasEdits ? slide.text || current?.text : text;
   const onReadyRef = useRef(onReady);
   useEffect(() => {
@@ -54,7 +55,7 @@ export function OffscreenSlide({ what, hasCaption, onReady }: OffscreenSlideProp
         </p>
       )}
       <div className="slide-body">
-        <SlideFigure {...display} options={{ ...display.options, diagrams }} />
+        <SlideFigure {...display} options={{ ...display.options, diagrams, hasRoomForMachines }} />
       </div>
     </div>,
     document.body,

@@ -2,6 +2,7 @@ import type { Box } from '../../../lib/geometry';
 import { boxToSvg, parsePx } from './boxToSvg';
 import { copySvgElement, getFontAttributes } from './copySvgElement';
 import { getPaintAttributes, parsePaint } from './paint';
+import { getPolygonPoints } from './polygonPoints';
 import type { StripePatterns } from './stripePatterns';
 import { createSvgNode, type SvgNode } from './svgNode';
 import { getRenderedTextLines, type TextClip } from './textLines';
@@ -16,6 +17,9 @@ export interface HtmlToSvgContext {
   ascentOf(style: CSSStyleDeclaration): number;
 }
 
+/** The name of a state machine is a button too, but it belongs to the picture. */
+const DEFAULT_CONTROLS = 'button:not(.state-row-name)';
+
 /**
  * Converts an HTML element's boxes, text and icons to SVG, using computed positions and colours.
  * Supports only the CSS that the diagrams use.
@@ -28,7 +32,7 @@ export function htmlToSvg(
   const style = getComputedStyle(element);
   const box = element.getBoundingClientRect();
   const isHidden = style.display === 'none' || style.visibility === 'hidden';
-  if (isHidden || element.matches(context.controls ?? 'button')) return [];
+  if (isHidden || element.matches(context.controls ?? DEFAULT_CONTROLS)) return [];
   if (style.display === 'contents')
     return [...element.childNodes].flatMap((node) => convertNode(node, element, context, limit));
   if (!isInView(box, context.area)) return [];
@@ -41,7 +45,12 @@ export function htmlToSvg(
   const inside = getChildrenInPaintOrder(element)
     .filter((node) => !isClippedAway(node))
     .flatMap((node) => convertNode(node, element, context, within));
-  const all = [...own, ...inside, ...convertAfterElement(element, box, context)];
+  const all = [
+    ...own,
+    ...convertPseudoElement(element, '::before', box, context),
+    ...inside,
+    ...convertPseudoElement(element, '::after', box, context),
+  ];
   const opacity = Number(style.opacity || 1);
   return opacity === 1 || all.length === 0 ? all : [createSvgNode('g', { opacity }, all)];
 }
@@ -104,17 +113,28 @@ function getClipInside(style: CSSStyleDeclaration, box: DOMRect, limit: TextClip
   return { right, hasEllipsis: style.textOverflow === 'ellipsis' };
 }
 
-/** Handles lines drawn with an empty, absolutely positioned `::after`. */
-function convertAfterElement(element: Element, box: DOMRect, context: HtmlToSvgContext): SvgNode[] {
-  const style = getComputedStyle(element, '::after');
-  if (style.content !== '""' || style.position !== 'absolute') return [];
+/** Handles lines drawn with an empty, absolutely positioned `::after`, and polygons in either place. */
+function convertPseudoElement(
+  element: Element,
+  pseudo: '::before' | '::after',
+  box: DOMRect,
+  context: HtmlToSvgContext,
+): SvgNode[] {
+  const style = getComputedStyle(element, pseudo);
+  const isShape = style.content === '""' && style.position === 'absolute';
+  if (!isShape || style.display === 'none') return [];
   const place = {
     x: box.left - context.area.left + parsePx(style.left),
     y: box.top - context.area.top + parsePx(style.top),
     width: parsePx(style.width),
     height: parsePx(style.height),
   };
-  return boxToSvg(style, place, context.patterns);
+  if (style.clipPath.startsWith('polygon(')) {
+    const points = getPolygonPoints(style.clipPath, place);
+    const fill = getPaintAttributes('fill', parsePaint(style.backgroundColor));
+    return [createSvgNode('polygon', { points, opacity: style.opacity, ...fill })];
+  }
+  return pseudo === '::after' ? boxToSvg(style, place, context.patterns) : [];
 }
 
 const toBox = ({ left, top, width, height }: DOMRect, { area }: HtmlToSvgContext): Box => ({

@@ -79,7 +79,11 @@ function ThumbnailContent({ isLazy, hasHistory }: ThumbnailContentProps): ReactN
   const options = useMemo((): SlideOptions => {
     if (hasHistory) return display.options;
     const others = display.options.diagrams.filter((one) => one !== 'timeline' && one !== 'votes');
-    return { ...display.options, diagrams: others.length > 0 ? others : ['cluster'] };
+    return {
+      ...display.options,
+      machines: null,
+      diagrams: others.length > 0 ? others : ['cluster'],
+    };
   }, [display.options, hasHistory]);
   return (
     <ScaledBox isWide={options.diagrams.join() !== 'cluster'} isLazy={isLazy}>
