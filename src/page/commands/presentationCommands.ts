@@ -19,6 +19,8 @@ export interface PresentationUiState {
   readonly sheet: 'overview' | 'hand-out' | 'pseudocode' | null;
   /** The lecturer has switched a slide to the timeline, or their own run to the cluster. */
   readonly isSwitched: boolean;
+  /** The lecturer's own run has the state machines below it. */
+  readonly showsMachines: boolean;
 }
 
 export interface PresentationContext {
@@ -35,6 +37,7 @@ export const INITIAL_PRESENTATION_UI: PresentationUiState = {
   typedSlide: null,
   sheet: null,
   isSwitched: false,
+  showsMachines: false,
 };
 
 interface PresentationCommand {

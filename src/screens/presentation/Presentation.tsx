@@ -88,7 +88,7 @@ export function Presentation() {
         )}
       </SlideAnnouncer>
       <FigureSlide figure={textSlide?.figure} />
-      {own && <own.RunBody showsCluster={isSwitched} isTall={isTall || isNarrow} />}
+      {own && <own.RunBody ui={uiStore} showsCluster={isSwitched} isTall={isTall || isNarrow} />}
       {hasRun &&
         !isOwn &&
         (attempt ? (

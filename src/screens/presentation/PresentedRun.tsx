@@ -15,6 +15,7 @@ import { LogPanel } from '../../panels/log/LogPanel';
 import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
 import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
+import { PresentedMachines } from './PresentedMachines';
 
 // The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
 
@@ -33,12 +34,13 @@ export function RunHeading(): ReactElement {
 }
 
 interface RunBodyProps {
+  readonly ui: PresentationContext['ui'];
   readonly showsCluster: boolean;
   /** The screen is in portrait, so the timeline and the log are stacked. */
   readonly isTall: boolean;
 }
 
-export function RunBody({ showsCluster, isTall }: RunBodyProps): ReactElement {
+export function RunBody({ ui, showsCluster, isTall }: RunBodyProps): ReactElement {
   const { store, playback } = usePageSession();
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   const form = useSession((state) => state.form);
@@ -63,6 +65,7 @@ export function RunBody({ showsCluster, isTall }: RunBodyProps): ReactElement {
       ) : (
         <TimelineAndLogPanel />
       )}
+      <PresentedMachines ui={ui} />
       {form && <ActiveForm form={form} />}
     </main>
   );
