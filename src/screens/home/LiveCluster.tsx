@@ -6,6 +6,7 @@ import { SessionProvider, useSession, useSessionPart } from '../../page/hooks/us
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import type { PageSession } from '../../page/pageSession';
 import { useClusterModel, useMessageMotion } from '../../panels/cluster/useClusterModel';
+import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
 import { useFocusedTimeline } from '../../panels/timeline/useFocusedTimeline';
 import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
 import { findEnvelope } from '../../sim/world';
@@ -34,6 +35,9 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   const [isPaused, setPaused] = useState(prefersStill);
   const isVisible = useIsPageVisible();
   const sentence = useStore(run.session.store, run.getSentence);
+  // If a statechart cannot be downloaded, it is the page that has to say so.
+  const reportError = useSessionPart('reportError');
+  const session = useMemo(() => ({ ...run.session, reportError }), [run, reportError]);
   useEffect(() => {
     run.setRunning(isOnScreen && isVisible && !isPaused);
     return () => run.setRunning(false);
@@ -53,10 +57,11 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
         </button>
       </div>
       {/* The diagrams read only the base session, so it can stand in for the page's. */}
-      <SessionProvider value={run.session as PageSession}>
+      <SessionProvider value={session as PageSession}>
         <LiveServers run={run} />
         <LiveTimeline run={run} />
         <LiveLog />
+        <RunMachineStrip />
       </SessionProvider>
       <p className="live-hint">
         {isTouch ? 'Tap' : 'Click'} a server to crash it, or a message to drop it.
