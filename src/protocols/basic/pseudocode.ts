@@ -146,16 +146,15 @@ export const BASIC_PSEUDOCODE: readonly RolePseudocode<BasicRuleId | keyof KvRul
     role: 'library',
     page: 'Garbage collection',
     legend:
-      'In the MIT lab, a message carries only its sender’s Done. In the sandbox, it also relays the lowest Done of all servers.',
+      'In the MIT lab, a message carries only its sender’s Done. In a new sandbox run, it also relays the lowest Done of all servers.',
     lines: [
       line(0, 'on Start(instance): propose, unless decided', START, DETAIL),
       line(0, 'on Done(instance):', ['library.done'], GARBAGE_COLLECTION),
       line(1, 'raise my Done to that instance', ['library.done'], GARBAGE_COLLECTION),
       line(1, 'add it to every message that I send', ['library.done'], GARBAGE_COLLECTION),
-      line(1, 'also relay the lowest Done of all servers', ['library.done'], RELAYED_DONE),
       line(0, 'on any message:', HEAR_DONE, GARBAGE_COLLECTION),
       line(1, 'remember its sender’s Done', ['library.hearDone'], GARBAGE_COLLECTION),
-      line(1, 'raise each Done to the relayed one', ['library.hearAllDone'], RELAYED_DONE),
+      line(1, 'raise all to the lowest Done it relays', ['library.hearAllDone'], RELAYED_DONE),
       line(0, 'whenever a Done value rises:', ['library.forget'], GARBAGE_COLLECTION),
       line(1, 'Min = lowest Done of all servers + 1', ['library.forget'], {
         ...GARBAGE_COLLECTION,
