@@ -30,7 +30,8 @@ const MOVES = {
     // A server's own acceptor can preempt it within the event in which it starts or wins an election.
     prepare:
       /scout, waiting to (waiting: its leader needs promises|preempted.*acceptor.*a higher ballot)/,
-    elected: /leader, (scouting to active|active to waiting).*scout, waiting to adopted: a majority promised/,
+    elected:
+      /leader, (scouting to active|active to waiting).*scout, waiting to adopted: a majority promised/,
     accept: /commander, waiting to waiting: its leader needs votes/,
     chosen: /acceptor, bound to bound: it promised this ballot/,
     decided: /commander, waiting to decided: a majority accepted/,
@@ -84,6 +85,12 @@ describe.each(['basic', 'multi', 'pmmc'])('%s', (protocol) => {
       expect(formatMoves(roles), caption).toMatch(moves[kind]);
       if (kind !== 'chosen') expect(caption).toContain(formatAddress(subject.server));
     }
+  });
+
+  test.each([1, 2, 3])('when S%i crashes, the strip shows that server', (node) => {
+    const { session, state } = openTestSandbox({ protocol });
+    session.actions.perform({ type: 'crash', node }, '');
+    expect(getCaptionSubject(state(), session.record).server).toBe(node);
   });
 
   test('however far back the events reach, each role is in the state that its server has', () => {

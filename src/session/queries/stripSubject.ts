@@ -1,4 +1,5 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
+import type { Address } from '../../sim/address';
 import type { BranchRecords } from '../indexes/branchRecords';
 import type { SessionState } from '../state';
 import { getFollowedProposer } from './followedProposer';
@@ -25,7 +26,7 @@ export function getCaptionSubject(
   // The slot of a `min` part is the new Min, in which nothing need have happened.
   const describedSlot = mainPart?.kind === 'min' ? undefined : mainPart?.slot;
   const seq = describedSlot ?? focus;
-  const actor = describedEvent === null ? null : (records.recordAt(describedEvent)?.node ?? null);
+  const actor = describedEvent === null ? null : findActor(describedEvent, records);
   const isAboutServer = actor !== null && !isClerk(actor);
   return {
     server: isAboutServer ? actor : getFollowedProposer(snapshot, seq),
@@ -34,4 +35,10 @@ export function getCaptionSubject(
     lastEvent: eventIndex,
     describedEvent,
   };
+}
+
+/** No server handles a crash, so its record names none. */
+function findActor(eventIndex: number, records: BranchRecords): Address | null {
+  const event = records.eventAt(eventIndex);
+  return event?.type === 'crash' ? event.node : (records.recordAt(eventIndex)?.node ?? null);
 }
