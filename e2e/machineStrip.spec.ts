@@ -1,0 +1,140 @@
+import { readFile } from 'node:fs/promises';
+import type { Locator } from '@playwright/test';
+import { axe } from './axe';
+import { openMachinesLesson } from './machinesLesson';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const WINDOWS = [
+  { width: 1366, height: 650 },
+  { width: 1024, height: 768 },
+  { width: 900, height: 700 },
+  { width: 820, height: 1100 },
+  { width: 390, height: 664 },
+];
+
+const ROLES = {
+  basic: ['Proposer', 'Acceptor', 'Learner'],
+  multi: ['Leader', 'Acceptor', 'Learner'],
+  pmmc: ['Replica', 'Leader', 'Scout', 'Commander', 'Acceptor'],
+};
+
+/** The texts that are cut short, or that reach out of their role's row. */
+const findClippedTexts = (strip: Locator): Promise<string[]> =>
+  strip.locator('.state-row :is(span, li)').evaluateAll((all) =>
+    all
+      .filter((one) => {
+        const row = one.closest('.state-row').getBoundingClientRect();
+        const isCut = one.scrollWidth > one.clientWidth + 1;
+        const isOutside = one.getBoundingClientRect().right > row.right + 1;
+        return one.textContent && (isCut || isOutside);
+      })
+      .map((one) => one.textContent),
+  );
+
+for (const [protocol, roles] of Object.entries(ROLES))
+  test(`Present shows the machines of ${protocol} in every window, and opens each chart`, async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    const strip = scope.panel('State machines');
+    const caption = page.locator('.presentation-caption');
+    await page.goto(`./#view=sandbox&protocol=${protocol}`);
+    await scope.button('Present').click();
+    await scope.button('Machines').click();
+    await expect(strip.getByRole('button')).toHaveText(roles);
+
+    for (const size of WINDOWS) {
+      await page.setViewportSize(size);
+      await scope.button('Put').click();
+      await expect(caption).not.toContainText('gets a reply');
+      const { height } = await strip.boundingBox();
+      const reasons: string[] = [];
+      while (!(await caption.textContent()).includes('gets a reply')) {
+        const before = await scope.position.inputValue();
+        await scope.button('Next').click();
+        await expect(scope.position).not.toHaveValue(before);
+        await expect(strip).toBeInViewport({ ratio: 1 });
+        expect(await findClippedTexts(strip), `at ${size.width}`).toEqual([]);
+        expect((await strip.boundingBox()).height).toBeCloseTo(height, 1);
+        reasons.push(...(await strip.locator('.state-row-transition:visible').allTextContents()));
+      }
+      expect(reasons).toContain('a majority accepted');
+    }
+
+    for (const role of roles) {
+      await scope.button(role).click();
+      await expect(page.getByRole('group', { name: `Statechart of the ${role}` })).toBeInViewport();
+      await expect(page.getByText('This is the XState machine')).toBeInViewport();
+      await page.keyboard.press('Escape');
+      await expect(scope.button(role)).toBeFocused();
+    }
+    await scope.button('Machines').click();
+    await expect(strip).toBeHidden();
+  });
+
+test('Home has the machines above the fold, and downloads a chart on a click', {
+  tag: '@fast',
+}, async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.setViewportSize(WINDOWS[0]);
+  await page.goto('./');
+  await scope.button('Play').click();
+  await expect(scope.panel('State machines')).toContainText('a majority promised');
+  await scope.button('Pause').click();
+  await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
+  const download = page.waitForRequest(/StatechartDialog.*\.js/);
+  await scope.button('Acceptor').click();
+  await download;
+  await expect(page.getByRole('dialog', { name: /^S\d’s acceptor/ })).toContainText('XState');
+  expect((await axe(page).analyze()).violations).toEqual([]);
+});
+
+test.describe('without a service worker', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('Home says so if a chart cannot be downloaded', async ({ page, context }) => {
+    await page.goto('./', { waitUntil: 'networkidle' });
+    await context.setOffline(true);
+    await new Paxoscope(page).button('Learner').click();
+    await expect(page.getByRole('alert')).toContainText('could not be downloaded');
+  });
+});
+
+test('each slide shows what its server did, and the diagrams stay in place', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const strip = scope.panel('State machines');
+  await openMachinesLesson(page);
+  await expect(strip).toBeHidden();
+  const diagrams = await page.locator('.slide-diagrams').boundingBox();
+  for (const [server, ...reasons] of [
+    ['S2', 'the highest ballot so far'],
+    ['S1', 'a majority promised', 'it promised nothing higher'],
+    ['S1', 'a majority accepted', 'told of the decision'],
+    ['S1', 'a majority accepted', 'told of the decision'],
+  ]) {
+    await scope.button('Next').click();
+    await expect(strip).toContainText(`${server}’s state machines`);
+    await expect(strip.locator('.state-row-transition')).toHaveText(reasons);
+    expect(await page.locator('.slide-diagrams').boundingBox()).toEqual(diagrams);
+  }
+
+  await scope.button('Share').click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('dialog').getByRole('button', { name: 'SVG' }).first().click();
+  const image = await readFile(await (await download).path(), 'utf8');
+  for (const text of ['Proposer', 'preparing', '<polygon', 'told of the decision'])
+    expect(image).toContain(text);
+});
+
+test('the editor switches the machines of a slide on and off', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await openMachinesLesson(page);
+  await scope.choose('Present', 'Edit these slides');
+  await scope.choose('Draw', 'S1’s machines');
+  await expect(scope.panel('State machines')).toContainText('it has a value to propose');
+  await scope.choose('Draw', 'S1’s machines');
+  await expect(scope.panel('State machines')).toBeHidden();
+});
