@@ -101,7 +101,7 @@ test('the header is the same on every screen, and a full-screen slide has none',
   for (const view of ['sandbox', 'bench', 'check', 'stage&scenario=introduction']) {
     await page.goto(`./#view=${view}`);
     await expect(header.locator('[aria-current]')).toBeVisible();
-    expect(await getPlaces()).toEqual(places);
+    await expect.poll(getPlaces).toEqual(places);
     for (const name of ['Search', 'Share', 'Help']) {
       await header.getByRole('button', { name }).click();
       await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();

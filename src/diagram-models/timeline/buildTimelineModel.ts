@@ -108,6 +108,7 @@ export function buildTimelineModel(
     markers: buildMarkers(timeline, arrows),
     firstStep,
     keptStep: options.keptStep,
+    namesPhases: style.labels === 'by round',
     ...(options.focusStep !== undefined && { focusStep }),
     slotNaming: style.slotNaming === 'always' ? 'always' : 'once',
     currentStep: Math.min(

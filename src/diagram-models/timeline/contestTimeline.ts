@@ -4,6 +4,7 @@ import { describeMessage } from '../../cluster/presenters';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import type { ProtocolLabels } from '../../paxos/protocolLabels';
 import type { Vote } from '../../paxos/vote';
+import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ClusterEvent } from '../../protocol-api/world';
 import type { Contest, ContestBallot } from '../../session/explanation/contest';
 import {
@@ -69,9 +70,13 @@ export function buildContestTimeline(
       const { category } = describeMessage(traced.message);
       if (given === 'pointed') return given;
       if (traced.sentEventIndex < firstStep) return 'absent';
-      if (story.has(traced.id)) return 'strong';
+      // A slide may hide a message, but not the cause of a mark.
+      const hasArrived = getMessageFateAt(traced, options.lastStep) === 'received';
+      if (story.has(traced.id) && (given !== 'absent' || hasArrived)) return 'strong';
       if (given === 'absent') return given;
       if (acted.has(traced.id)) return 'evidence';
+      // In PMMC every replica proposes to every leader, again and again, and most of that has no effect.
+      if (given === 'pale' && category === 'request' && !isClerk(traced.from)) return 'absent';
       const isOfPhase = ['prepare', 'promise', 'accept', 'accepted', 'reject', 'decided'].includes(
         category,
       );
@@ -247,23 +252,29 @@ function getKey(
   return { letters: `P ${terms.promised} · A ${terms.accepted}`, symbols };
 }
 
-/** The oldest first. The ballot that chose and the current one stay, and so does any that a visible reason names. */
+/**
+ * The oldest first. The ballot that chose and the current one always stay, with those that their
+ * reasons name. A ballot that only some other reason names is folded last of all.
+ */
 function listFoldable({ ballots, choices }: Contest): readonly string[] {
   const highest = greatest(ballots, (a, b) => compareBallots(a.ballot, b.ballot));
-  const kept = new Set(ballots);
-  function mustStay(one: ContestBallot): boolean {
-    const isThis = (vote: Vote | null | undefined): boolean =>
-      isSameBallot(vote?.ballot ?? null, one.ballot);
-    const isNamed = [...kept].some(
-      ({ proposal }) => isThis(proposal?.highest) || isThis(proposal?.beaten),
-    );
-    return one === highest || one === ballots.at(-1) || choices.some(isThis) || isNamed;
-  }
+  const isOf = ({ ballot }: ContestBallot, vote: Vote | null | undefined): boolean =>
+    isSameBallot(vote?.ballot ?? null, ballot);
+  const isCurrent = (one: ContestBallot): boolean =>
+    one === highest || (one === ballots.at(-1) && !one.rejection);
+  const main = ballots.filter(
+    (one) => isCurrent(one) || choices.some((choice) => isOf(one, choice)),
+  );
+  const isNamed = (one: ContestBallot, by: readonly ContestBallot[]): boolean =>
+    by.some(({ proposal }) => isOf(one, proposal?.highest) || isOf(one, proposal?.beaten));
+
+  let shown = ballots;
   const foldable: string[] = [];
   for (;;) {
-    const next = [...kept].find((one) => !mustStay(one));
+    const candidates = shown.filter((one) => !main.includes(one) && !isNamed(one, main));
+    const next = candidates.find((one) => !isNamed(one, shown)) ?? candidates[0];
     if (!next) return foldable;
-    kept.delete(next);
+    shown = shown.filter((one) => one !== next);
     foldable.push(formatBallot(next.ballot));
   }
 }

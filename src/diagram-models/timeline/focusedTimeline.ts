@@ -185,12 +185,15 @@ function findLandmarks({ trace, records, eventIndex }: TimelineSource): readonly
 
 type LaneSource = Pick<TimelineSource, 'scenario' | 'snapshot'>;
 
-/** Once a run has begun without the clients, their lanes would only take room. */
+/** Once a run has begun, a client that has sent nothing needs no lane. A script's clients appear together. */
 function getIdleClients({ scenario, snapshot }: LaneSource): readonly Address[] {
   const { facts, world, protocol } = snapshot;
+  const idle = world.clerks
+    .filter(({ state }) => !state?.context.calls)
+    .map(({ address }) => address);
+  if (scenario.script.length > 0) return facts.calls.length === 0 ? idle : [];
   const hasProposal = getHighestSlot(snapshot) >= getProtocolLabels(protocol).first;
-  const hasBegun = scenario.script.length > 0 || hasProposal;
-  return hasBegun && facts.calls.length === 0 ? world.clerks.map(({ address }) => address) : [];
+  return hasProposal || facts.calls.length > 0 ? idle : [];
 }
 
 /** The lanes that `buildFocusedTimeline` will draw. */

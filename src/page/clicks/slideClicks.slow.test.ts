@@ -51,7 +51,6 @@ function* tryEverySlide(id) {
 
 test('from every slide, a drop and a crash end with an outcome and return to the slide', () => {
   const whatIfs = [...new Set([TOUR_ID, ...LESSON_IDS])].flatMap((id) => [...tryEverySlide(id)]);
-  require('node:fs').writeFileSync('/tmp/wi.json', JSON.stringify(whatIfs));
   expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
   const long = whatIfs.filter(({ presses }) => presses > 12);
   expect(long.length / whatIfs.length).toBeLessThan(0.02);

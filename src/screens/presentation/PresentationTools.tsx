@@ -13,7 +13,6 @@ import { openEditor } from '../../page/layout';
 import { getQuestionsToAsk } from '../../session/lesson/questions';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { FullPageLink } from './embed/FullPageLink';
-import { MachinesToggle } from './PresentedMachines';
 
 /** Code, the way out to the sandbox or the full page, and a menu of the presenter's tools. */
 export function PresentationTools({
@@ -48,7 +47,7 @@ export function PresentationTools({
   );
   return (
     <div className="presentation-tools">
-      {isOwnRun ? <MachinesToggle ui={presentation.ui} /> : button('pseudocode', 'Code')}
+      {!isOwnRun && button('pseudocode', 'Code')}
       {isEmbedded ? <FullPageLink /> : button('bench', isOwnRun ? 'Exit' : 'Open in sandbox')}
       <Menu
         trigger={

@@ -17,7 +17,7 @@ export function MachinesToggle({ ui }: MachinesProps): ReactNode {
   return (
     <button
       type="button"
-      className="button button-plain machines-toggle"
+      className="button button-plain"
       aria-pressed={showsMachines}
       title="Show the state machines of the server that acts"
       onClick={() => ui.setState({ showsMachines: !showsMachines })}

@@ -15,7 +15,7 @@ import { LogPanel } from '../../panels/log/LogPanel';
 import { TimelineAndLogPanel } from '../../panels/timeline/TimelineAndLogPanel';
 import { TimelinePanel } from '../../panels/timeline/TimelinePanel';
 import { getCaption, isScriptCaption } from '../../session/narration/caption';
-import { PresentedMachines } from './PresentedMachines';
+import { MachinesToggle, PresentedMachines } from './PresentedMachines';
 
 // The parts of the presentation for a run of the user's own. They are the sandbox's, at slide size.
 
@@ -84,17 +84,18 @@ export function RunControls({
         >
           Undo
         </button>
+        <button
+          type="button"
+          className="button button-plain"
+          aria-pressed={showsCluster}
+          title="Show the cluster, where you can partition the network (L)"
+          onClick={() => presentation.ui.setState({ isSwitched: !showsCluster })}
+        >
+          Cluster
+        </button>
+        <MachinesToggle ui={presentation.ui} />
       </div>
       {hasClients && <ClientCallForm options={DEFAULT_REQUEST_OPTIONS} />}
-      <button
-        type="button"
-        className="presentation-button presented-run-cluster"
-        aria-pressed={showsCluster}
-        title="Show the cluster, where you can partition the network (L)"
-        onClick={() => presentation.ui.setState({ isSwitched: !showsCluster })}
-      >
-        Cluster
-      </button>
     </>
   );
 }

@@ -9,6 +9,7 @@ import type { Snapshot } from '../../scenario/run';
 import { findLatestContest } from '../explanation/contest';
 import { explainRun, type RunExplanation } from '../explanation/explainRun';
 import type { Action } from '../explanation/recentEvents';
+import { hasPart } from '../playback/milestones';
 import { isAtRest } from '../playback/rest';
 import {
   findLastChange,
@@ -42,6 +43,8 @@ export function findOutcome(
 ): PhraseOrString | null {
   const { trace, eventIndex, snapshot, captionTopic } = state;
   const milestone = typeof captionTopic === 'object' ? captionTopic : null;
+  // A follower's hole may open as the client gets its answer, and the outcome would not mention it.
+  if (hasPart(milestone, 'answered') && hasPart(milestone, 'hole')) return null;
   const hasReturned = (index: number): boolean =>
     records.recordAt(index)?.explanations.some(({ rule }) => rule === 'clerk.return') ?? false;
   const isAtAnswer =

@@ -93,7 +93,7 @@ export function arrangePanels(
   const pictured = PICTURE.filter((panel) => shown.includes(panel));
   const diagrams: SplitPane = picture
     ? {
-        ...column('diagrams', 100 - detailsWidth, 'details:rows', [
+        ...column('diagrams', 100 - detailsWidth, 'picture:rows', [
           {
             ...pane('top', 58, ...PICTURE),
             isJoined: pictured.length > 1,

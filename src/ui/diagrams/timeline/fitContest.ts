@@ -115,7 +115,7 @@ function tryForm(
   form: Form,
   plan?: ContestFit,
 ): ContestFit | null {
-  const model = cutBefore(foldBallots(whole, form.folded), form.firstStep);
+  const model = foldBallots(cutBefore(whole, form.firstStep), form.folded);
   const requests = getContestRequests(model, lanes, form.detail);
   const reserved = new Set(requests.filter(({ kind }) => kind === 'mark'));
   const hops = plan ? [plan.hop] : HOPS.filter((hop) => hop >= form.minHop);
@@ -175,7 +175,10 @@ function foldBallots(model: TimelineModel, count: number): TimelineModel {
     ...model.notes.filter(isFolded).map(({ at }) => at),
     ...model.arrows.filter(isFolded).map(({ sent }) => sent),
   ];
-  const at = least(moments, ({ step }) => step);
+  const at = least(
+    moments.filter(({ step }) => step >= model.firstStep),
+    ({ step }) => step,
+  );
   if (!at) return model;
   const label = `${count} more ${count === 1 ? 'ballot' : 'ballots'}`;
   return {

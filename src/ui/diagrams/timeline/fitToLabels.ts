@@ -1,4 +1,5 @@
 import { binarySearchFirst } from '../../../lib/binarySearch';
+import type { MessageCategory } from '../../../paxos/viewModels';
 import type { LaneLayout } from './geometry';
 import type { StepScale } from './labelCandidates';
 import { getLabelRequests, LABEL_FORMS, type LabelForm, type LabelRequest } from './labelRequests';
@@ -44,6 +45,8 @@ interface Choice {
 
 /** Labels are stacked rather than leave the past less than this share of the width. */
 const PAST_SHARE = 0.3;
+/** In the order in which they lose their names. */
+const PHASES: readonly MessageCategory[] = ['accepted', 'promise', 'prepare', 'accept'];
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */
@@ -85,7 +88,12 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   const { detail, focus }: Choice =
     focusStep === undefined
       ? { detail: { form: 'inline' } }
-      : findDetail((one, limit) => pack(focusStart, one, limit), room, start > whole.firstStep);
+      : findDetail(
+          (one, limit) => pack(focusStart, one, limit),
+          room,
+          start > whole.firstStep,
+          whole.namesPhases ?? false,
+        );
   const packFrom = (step: number): Attempt => (step === focusStart && focus) || pack(step, detail);
 
   const steps = getMoments(whole).flatMap(({ step }) =>
@@ -134,6 +142,7 @@ function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,
   hasPast: boolean,
+  namesPhases: boolean,
 ): Choice {
   let all: readonly LabelRequest[] = [];
   for (const form of LABEL_FORMS) {
@@ -144,15 +153,14 @@ function findDetail(
   }
   const requests = all.toSorted((a, b) => a.step - b.step);
   const normal = requests.filter(({ importance }) => importance === 'normal').slice(0, -MIN_LABELS);
-  // Beside evidence, it is the accepts that tell which round carried which value.
-  const hasEvidence = requests.some(({ importance }) => importance === 'evidence');
-  const isAccept = ({ arrow }: LabelRequest): boolean =>
-    hasEvidence && arrow?.category === 'accept';
-  const keys = [
-    ...requests.filter(({ importance }) => importance === 'minor'),
-    ...normal.filter((one) => !isAccept(one)),
-    ...normal.filter(isAccept),
-  ].map(({ key }) => key);
+  const dispensable = [...requests.filter(({ importance }) => importance === 'minor'), ...normal];
+  const phaseNames = (namesPhases ? PHASES : []).flatMap(
+    (category) =>
+      dispensable.find(({ kind, arrow }) => kind === 'arrow' && arrow?.category === category) ?? [],
+  );
+  const keys = [...dispensable.filter((one) => !phaseNames.includes(one)), ...phaseNames].map(
+    ({ key }) => key,
+  );
   const omit = (count: number): Detail => ({
     form: 'brief',
     omitted: new Set(keys.slice(0, count)),

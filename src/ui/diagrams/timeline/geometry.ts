@@ -79,17 +79,29 @@ export function measurePlot(
 }
 
 /** Lanes that fill the height, for a timeline that shares them with no other diagram. */
-function createLaneScale(lanes: readonly TimelineLane[], height: number): ScaleBand<number> {
+function createLaneScale(
+  lanes: readonly TimelineLane[],
+  height: number,
+  top = 0,
+): ScaleBand<number> {
   const gaps = Math.max(1, lanes.length - 1);
   const margin = Math.min(LANE_MARGIN, Math.max(MIN_BOTTOM_MARGIN, height / lanes.length / 2));
   const gap = Math.max(0.5, Math.min(MAX_LANE_GAP, (height - LANE_MARGIN - margin) / gaps));
-  const middle = (height + LANE_MARGIN - margin) / 2;
+  const middle = top + (height + LANE_MARGIN - margin) / 2;
   const half = (gap * lanes.length) / 2;
   return scaleBand(
     lanes.map(({ id }) => id),
     [middle - half, middle + half],
   );
 }
+
+/** A note beyond an outer lane has to clear the marks on it, which takes this much more room. */
+const MARK_MARGIN = 0.4;
+
+export const createMarkedLaneScale = (
+  lanes: readonly TimelineLane[],
+  height: number,
+): ScaleBand<number> => createLaneScale(lanes, height - AXIS_HEIGHT - 2 * MARK_MARGIN, MARK_MARGIN);
 
 export function layoutLanes(
   lanes: readonly TimelineLane[],

@@ -3,7 +3,7 @@ import { type ScaleBand, scaleLinear } from 'd3-scale';
 import { getTextWidth } from '../textWidth';
 import { fitContest } from './fitContest';
 import { fitToPlan } from './fitToPlan';
-import { type LaneLayout, layoutLanes } from './geometry';
+import { createMarkedLaneScale, type LaneLayout, layoutLanes } from './geometry';
 import type { StepScale } from './labelCandidates';
 import { getArrowRequest, getLabelRequests } from './labelRequests';
 import type { TimelineModel } from './model';
@@ -61,7 +61,9 @@ const DOT_ROOM = 0.5;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const whole = options.spacing === 'even' ? moveCursorToFootnote(given) : given;
-  const lanes = layoutLanes(whole.lanes, options.height, options.laneScale);
+  const scale =
+    options.laneScale ?? (whole.contest && createMarkedLaneScale(whole.lanes, options.height));
+  const lanes = layoutLanes(whole.lanes, options.height, scale);
   const marked = whole.contest && fitContest(whole, lanes, options.width);
   const { model, arrows, labels, xOf } = marked ?? fitMessages(whole, lanes, options);
   const area = getLabelArea({ model, arrows, xOf }, lanes, options);

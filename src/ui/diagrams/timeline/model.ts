@@ -26,6 +26,8 @@ export interface TimelineModel {
    * instead if there is only one in view.
    */
   readonly slotNaming?: 'once' | 'always' | undefined;
+  /** If labels have to go, each phase keeps its name for as long as possible. */
+  readonly namesPhases?: boolean;
   /** What the diagram will grow into. Only its positions are used, so that nothing has to move. */
   readonly plan?: TimelineModel;
   /** Says what the diagram leaves out. */

@@ -29,6 +29,7 @@ const SHARES = { paleArrow: 0.3, shortArrow: 0.5, step: 0.03, mark: 0.15 };
 const CROSS_RADIUS = 0.35;
 /** Between a mark and the next event on its lane, and between any two boxes. */
 const CLEARANCE = 0.4;
+const CROWDED_HOP = 1.5;
 const NUDGE = 0.5;
 
 /**
@@ -53,16 +54,19 @@ export function createContestPacker(
     const markWidths = due
       .filter(({ kind }) => kind === 'mark')
       .map((mark) => mark.getCandidates(() => 0)[0]?.width ?? 0);
+    const getLanes = (counts: (arrow: TimelineArrow) => boolean): readonly number[] => [
+      ...ending.filter((arrow) => counts(arrow) && arrow.status !== 'dropped').map(({ to }) => to),
+      ...(leaving.get(step) ?? []).filter(counts).map(({ from }) => from),
+      ...notes.map(({ lane }) => lane),
+    ];
     return {
       step,
       ending,
       due,
       halfWidth: Math.max(0, ...markWidths) / 2,
-      touched: [
-        ...ending.filter(({ status }) => status !== 'dropped').map(({ to }) => to),
-        ...(leaving.get(step) ?? []).map(({ from }) => from),
-        ...notes.map(({ lane }) => lane),
-      ],
+      notes,
+      touched: getLanes(() => true),
+      stronglyTouched: getLanes(({ focus }) => focus !== 'past'),
       // A cross says little if it only shows that a crashed server gets no messages.
       hasPaleCrosses: notes.length === 0 && ending.every(({ focus }) => focus === 'past'),
       crossYs: [
@@ -126,9 +130,11 @@ export function createContestPacker(
     }
 
     for (const content of contents) {
-      const { step, ending, touched, halfWidth } = content;
+      const { step, ending, notes, halfWidth } = content;
+      // In a crowded picture, a pale arrow may end behind a mark.
+      const touched = hop < CROWDED_HOP ? content.stronglyTouched : content.touched;
       const hasMark = halfWidth > 0;
-      const reach = hasMark ? halfWidth + CLEARANCE : 0;
+      const reach = notes.length > 0 ? halfWidth + CLEARANCE : 0;
       x = Math.max(
         x + hop * (hasMark ? SHARES.mark : SHARES.step),
         planned?.get(step) ?? 0,

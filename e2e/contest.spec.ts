@@ -1,0 +1,231 @@
+import { axe } from './axe';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+// The whiteboard's examples of competing ballots, built by clicks.
+
+test.use({ contextOptions: { reducedMotion: 'reduce' }, actionTimeout: 20_000 });
+
+/** Works in Present, where every action waits for Next. */
+class Whiteboard extends Paxoscope {
+  get caption() {
+    return this.page.locator('.presentation-caption');
+  }
+
+  async begin(protocol, servers, clients = 1) {
+    await this.page.goto(`./#view=sandbox&protocol=${protocol}`);
+    await this.page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
+    if (clients > 1) await this.button('+ Client').click();
+    await this.button('Present').click();
+    await expect(this.caption).toBeVisible();
+  }
+
+  async change(act) {
+    const getState = () => this.position.getAttribute('aria-valuetext');
+    const before = await getState();
+    await act();
+    await expect.poll(getState).not.toBe(before);
+  }
+
+  async nextUntil(pattern) {
+    for (let i = 0; i < 20 && !pattern.test(await this.caption.textContent()); i++)
+      await this.change(() => this.page.keyboard.press('PageDown'));
+    await expect(this.caption).toHaveText(pattern);
+  }
+
+  async submitProposal(value) {
+    await this.page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill(value);
+    await this.change(() => this.button('Propose').click());
+  }
+
+  async propose(server, value) {
+    await this.cell(new RegExp(`^${server}, instance 0`)).click();
+    await this.submitProposal(value);
+  }
+
+  /** Points along an arrow until it, and not one that crosses it, is the target. */
+  async point(name) {
+    const arrow = this.onTimeline(new RegExp(`^${name}`)).last();
+    const line = this.page.locator(
+      `.timeline-arrow[data-arrow="${await arrow.getAttribute('data-arrow')}"]`,
+    );
+    for (const share of [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3]) {
+      const at = await line.locator('.timeline-hit').evaluate((hit, part) => {
+        const { x, y } = hit
+          .getPointAtLength(part * hit.getTotalLength())
+          .matrixTransform(hit.getScreenCTM());
+        return [x, y];
+      }, share);
+      await this.page.mouse.move(...at);
+      if ((await line.getAttribute('data-pointed')) !== null) return at;
+    }
+    throw new Error(`${name} cannot be clicked`);
+  }
+
+  async drop(message, ...receivers) {
+    for (const receiver of receivers) {
+      const at = await this.point(`${message} to ${receiver}`);
+      await this.change(() => this.page.mouse.click(...at));
+    }
+  }
+
+  async onArrow(name, item) {
+    await this.page.mouse.click(...(await this.point(name)), { button: 'right' });
+    await this.change(() => this.page.getByRole('menuitem', { name: item }).click());
+  }
+
+  crash(server) {
+    return this.change(() => this.button(`${server} in the timeline: crash it`).click());
+  }
+
+  mark(name) {
+    return this.panel('Timeline').getByRole('img', { name });
+  }
+
+  async expectLabels(...patterns) {
+    for (const hasText of patterns)
+      await expect(this.page.locator('.timeline-label', { hasText }).first()).toBeInViewport({
+        ratio: 0.99,
+      });
+  }
+}
+
+async function proposeX(page, servers) {
+  const board = new Whiteboard(page);
+  await board.begin('basic', servers);
+  await board.propose('S1', 'X');
+  await board.nextUntil(/sends accept/);
+  return board;
+}
+
+test('a second proposer finds a value that is already chosen', { tag: '@fast' }, async ({
+  page,
+}) => {
+  const board = await proposeX(page, 5);
+  await board.drop('accept .*S1', 'S4', 'S5');
+  await board.nextUntil(/X is now chosen/);
+  await board.crash('S1');
+  await board.propose('S5', 'Y');
+  await board.nextUntil(/X won instance 0 at 1\.S1\. S5 had to adopt X from 1\.S1 instead of Y/);
+  await expect(board.mark(/accepted X at 1\.S1, chosen by this vote/)).toHaveCount(3);
+  await board.expectLabels(/own valueY/, /adoptsXfrom 1\.S1/);
+  expect((await axe(page).analyze()).violations).toEqual([]);
+
+  await board.mark('S2 in instance 0: promised 1.S5').click();
+  await expect(board.button('S2 in the timeline: restart it')).toBeVisible();
+  await expect(board.mark(/^S2 in instance 0/).last()).toHaveAccessibleName(/promised 1\.S5/);
+});
+
+test('a second proposer sees a value that is not chosen', async ({ page }) => {
+  const board = await proposeX(page, 5);
+  await board.drop('accept .*S1', 'S2', 'S4', 'S5');
+  await board.propose('S5', 'Y');
+  await board.drop('prepare .*S5', 'S1', 'S2');
+  await board.nextUntil(/S5 had to adopt X from 1\.S1 instead of Y\. X won instance 0 at 1\.S5/);
+  await expect(board.mark(/accepted X at 1\.S5, chosen by this vote/)).toHaveCount(3);
+});
+
+test('a second proposer does not see a value, whose accept then comes too late', async ({
+  page,
+}) => {
+  const board = await proposeX(page, 5);
+  await board.onArrow('accept .*S1 to S3', /^Hold/);
+  await board.drop('accept .*S1', 'S4', 'S5');
+  await board.propose('S5', 'Y');
+  await board.drop('prepare .*S5', 'S1', 'S2');
+  await board.nextUntil(/own value, Y/);
+  await board.onArrow('accept .*S1 to S3', /^Release/);
+  await board.nextUntil(/reported no vote.*S3 rejected S1’s late accept for X\. Y won/);
+  await board.expectLabels(/rejects (accept )?1\.S1: (promised|P) 1\.S5/);
+});
+
+test('two proposers duel', async ({ page }) => {
+  const board = await proposeX(page, 3);
+  await board.onArrow('accept .*S1 to S2', /^Hold/);
+  await board.drop('accept .*S1', 'S3');
+  await board.propose('S3', 'Y');
+  await board.drop('prepare .*S3', 'S1');
+  await board.nextUntil(/own value, Y/);
+  await board.onArrow('accept .*S3 to S2', /^Hold/);
+  await board.drop('accept .*S3', 'S1');
+  await board.onArrow('accept .*S1 to S2', /^Release/);
+  await board.nextUntil(/must propose/);
+  await board.onArrow('accept 1.S3.*S3 to S2', /^Release/);
+  await board.nextUntil(/won instance 0/);
+  await board.expectLabels(/rejects (accept )?1\.S1/, /rejects (accept )?1\.S3/);
+  await expect(board.mark(/chosen by this vote/)).toHaveCount(2);
+});
+
+test('a lane’s menu starts a rival in the past', async ({ page }) => {
+  const board = await proposeX(page, 3);
+  await page.keyboard.press('End');
+  const name = await board.button('S3 in the timeline: crash it').boundingBox();
+  const [x] = await board.point('prepare .*S1 to S2');
+  await page.mouse.click((name.x + name.width + x) / 2, name.y + name.height / 2, {
+    button: 'right',
+  });
+  await page.getByRole('menuitem', { name: 'Propose here…' }).click();
+  await board.submitProposal('Y');
+  await board.nextUntil(/won instance 0/);
+  await board.expectLabels(/own valueX/, /own valueY/);
+});
+
+test('a new leader fills one slot and adopts the next, and a column’s number shows either', async ({
+  page,
+}) => {
+  const board = new Whiteboard(page);
+  await board.begin('multi', 3, 2);
+  await board.change(() => board.button('Put').click());
+  await board.nextUntil(/proposes a=x/);
+  await board.drop('(accept|P2A) .*S2', 'S1', 'S3');
+  await page.getByRole('combobox', { name: 'Client' }).selectOption({ label: 'C2' });
+  await board.change(() => board.button('Append').click());
+  await board.nextUntil(/proposes a\+=y/);
+  await board.drop('(accept|P2A) .*S2', 'S3');
+  await board.nextUntil(/is now chosen/);
+  await board.crash('S2');
+  await board.nextUntil(/It adopts a\+=y in slot 2, and fills slot 1 with a no-op/);
+  await page.keyboard.press('End');
+  await board.expectLabels(/adoptsa\+=yfrom 1\.S2/, /slot 1:no-op/);
+  await page.getByRole('columnheader', { name: /^slot 1/ }).click();
+  await board.expectLabels(/no vote( reported)?: no-op/);
+});
+
+test('an old leader’s late accept is rejected', async ({ page }) => {
+  const board = new Whiteboard(page);
+  await board.begin('multi', 3);
+  await board.change(() => board.button('Put').click());
+  await board.nextUntil(/proposes a=x/);
+  await board.onArrow('(accept|P2A) .*S2 to S1', /^Hold/);
+  await board.drop('(accept|P2A) .*S2', 'S3');
+  await board.crash('S2');
+  await board.nextUntil(/elected/);
+  await board.onArrow('(accept|P2A) .*S2 to S1', /^Release/);
+  await page.keyboard.press('End');
+  await board.expectLabels(/rejects (accept )?1\.S2: (promised|P) 1\.S3/);
+});
+
+for (const [width, height, pictureWidth] of [
+  [1280, 720, 1234],
+  [1024, 768, 978],
+  [820, 1100, null],
+])
+  test(`at ${width}×${height}, a dropped reply leaves the phases, Done, Min and the store in view`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const board = new Whiteboard(page);
+    await page.goto('./#view=sandbox');
+    await board.button('Put').click();
+    await board.button('Go to end').click();
+    await board.drop('reply .*S1', 'C1');
+    await board.button('Go to end').click();
+    await expect(board.narration).toContainText('C1 retried');
+    await board.expectLabels(/prepare/, /promise/, /accept(?!ed)/, /accepted/);
+    await expect(page.locator('.log-heading')).toHaveText(['Done', 'Min', 'store']);
+    await expect(board.cell(/^S3, instance 2/)).toBeInViewport();
+    if (pictureWidth)
+      expect((await page.locator('.timeline-with-log > div').boundingBox()).width).toBe(
+        pictureWidth,
+      );
+  });
