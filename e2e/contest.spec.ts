@@ -108,7 +108,7 @@ test('a second proposer finds a value that is already chosen', { tag: '@fast' },
   await board.propose('S5', 'Y');
   await board.nextUntil(/X won instance 0 at 1\.S1\. S5 had to adopt X from 1\.S1 instead of Y/);
   await expect(board.mark(/accepted X at 1\.S1, chosen by this vote/)).toHaveCount(3);
-  await board.expectLabels(/own valueY/, /adoptsXfrom 1\.S1/);
+  await board.expectLabels(/own( value)?Y/, /adoptsXfrom 1\.S1/);
   expect((await axe(page).analyze()).violations).toEqual([]);
 
   await board.mark('S2 in instance 0: promised 1.S5').click();
@@ -136,7 +136,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.nextUntil(/own value, Y/);
   await board.onArrow('accept .*S1 to S3', /^Release/);
   await board.nextUntil(/reported no vote.*S3 rejected S1’s late accept for X\. Y won/);
-  await board.expectLabels(/rejects (accept )?1\.S1: (promised|P) 1\.S5/);
+  await board.expectLabels(/rejects:? ?(accept )?1\.S1:? ?(promised|<) 1\.S5/);
 });
 
 test('two proposers duel', async ({ page }) => {
@@ -152,7 +152,7 @@ test('two proposers duel', async ({ page }) => {
   await board.nextUntil(/must propose/);
   await board.onArrow('accept 1.S3.*S3 to S2', /^Release/);
   await board.nextUntil(/won instance 0/);
-  await board.expectLabels(/rejects (accept )?1\.S1/, /rejects (accept )?1\.S3/);
+  await board.expectLabels(/rejects:? ?(accept )?1\.S1/, /rejects:? ?(accept )?1\.S3/);
   await expect(board.mark(/chosen by this vote/)).toHaveCount(2);
 });
 
@@ -167,7 +167,7 @@ test('a lane’s menu starts a rival in the past', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await board.submitProposal('Y');
   await board.nextUntil(/won instance 0/);
-  await board.expectLabels(/own valueX/, /own valueY/);
+  await board.expectLabels(/own( value)?X/, /own( value)?Y/);
 });
 
 test('a new leader fills one slot and adopts the next, and a column’s number shows either', async ({
@@ -177,11 +177,11 @@ test('a new leader fills one slot and adopts the next, and a column’s number s
   await board.begin('multi', 3, 2);
   await board.change(() => board.button('Put').click());
   await board.nextUntil(/proposes a=x/);
-  await board.drop('(accept|P2A) .*S2', 'S1', 'S3');
+  await board.drop('p2a .*S2', 'S1', 'S3');
   await page.getByRole('combobox', { name: 'Client' }).selectOption({ label: 'C2' });
   await board.change(() => board.button('Append').click());
   await board.nextUntil(/proposes a\+=y/);
-  await board.drop('(accept|P2A) .*S2', 'S3');
+  await board.drop('p2a .*S2', 'S3');
   await board.nextUntil(/is now chosen/);
   await board.crash('S2');
   await board.nextUntil(/It adopts a\+=y in slot 2, and fills slot 1 with a no-op/);
@@ -196,13 +196,13 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   await board.begin('multi', 3);
   await board.change(() => board.button('Put').click());
   await board.nextUntil(/proposes a=x/);
-  await board.onArrow('(accept|P2A) .*S2 to S1', /^Hold/);
-  await board.drop('(accept|P2A) .*S2', 'S3');
+  await board.onArrow('p2a .*S2 to S1', /^Hold/);
+  await board.drop('p2a .*S2', 'S3');
   await board.crash('S2');
   await board.nextUntil(/elected/);
-  await board.onArrow('(accept|P2A) .*S2 to S1', /^Release/);
+  await board.onArrow('p2a .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
-  await board.expectLabels(/rejects (accept )?1\.S2: (promised|P) 1\.S3/);
+  await board.expectLabels(/rejects:? ?(accept )?1\.S2:? ?(promised|<) 1\.S3/);
 });
 
 for (const [width, height, pictureWidth] of [

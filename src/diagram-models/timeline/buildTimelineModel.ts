@@ -1,5 +1,4 @@
 import { range } from 'd3-array';
-import { getMessageCategory } from '../../cluster/messages';
 import { withMessageAsRead } from '../../cluster/presenters';
 import type { VocabularyName } from '../../paxos/vocabulary';
 import { isClerk } from '../../protocol-api/clerkCalls';
@@ -25,7 +24,7 @@ import { getFocusLabel } from './focusLabels';
 import type { LabelContext } from './labelParts';
 import { getSafetyMarkers, labelFirstViolations } from './safetyMarkers';
 import { createArrow, shortenDrop } from './timelineArrows';
-import { getNotes, MAX_DESCRIBED_STEPS, type NoteSource } from './timelineNotes';
+import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
 import { describeNetworkChange, getSpans } from './timelineSpans';
 import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
 import { findHoleWait, getWaits, type WaitFilter } from './timelineWaits';
@@ -53,8 +52,6 @@ export interface TimelineOptions extends EventWindow {
   getEmphasis?(message: TracedMessage): Emphasis;
   readonly showsWait?: WaitFilter;
   showsNote?(note: TimelineNote): boolean;
-  /** A vote of the proposer's own that decided its value, which no message shows. */
-  readonly ownVote?: NoteSource['ownVote'];
 }
 
 /** What the parts of one timeline are built from. */
@@ -108,7 +105,7 @@ export function buildTimelineModel(
     markers: buildMarkers(timeline, arrows),
     firstStep,
     keptStep: options.keptStep,
-    namesPhases: style.labels === 'by round',
+    namesPhases: style.explainsChoices,
     ...(options.focusStep !== undefined && { focusStep }),
     slotNaming: style.slotNaming === 'always' ? 'always' : 'once',
     currentStep: Math.min(
@@ -172,16 +169,7 @@ function buildArrow(
     focus !== 'past' &&
     message.id !== style.unabridged &&
     !style.doneCarriers.includes(message.id);
-  const hasForcingPromise =
-    arrow.category === 'promise' &&
-    strong.some(
-      (one) =>
-        one.to === message.to &&
-        one.fate === 'received' &&
-        timeline.getEmphasis(one) === 'evidence' &&
-        getMessageCategory(one.message) === 'promise',
-    );
-  const label = isShort ? getFocusLabel(arrow, strong, snapshot, hasForcingPromise) : arrow.lines;
+  const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
   const [heading = [], ...rest] =
     isShort && isSlotNamed && arrow.category !== 'accept' ? omitParts(label, 'slot') : label;
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
@@ -285,7 +273,6 @@ function buildNotes(
     ),
     slot: filter.slot,
     focusStep,
-    ownVote: options.ownVote,
   };
   return getNotes(source, timeline);
 }

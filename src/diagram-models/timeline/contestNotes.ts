@@ -20,6 +20,8 @@ import type { Label, TimelineArrow, TimelineNote } from '../../ui/diagrams/timel
 import type { TimelineSource } from './buildTimelineModel';
 import { createLabel, getValuePart, type LabelContext } from './labelParts';
 
+const MAX_NAMED_SLOTS = 2;
+
 type Context = TimelineSource & LabelContext;
 
 /** A mark for each promise and vote. Under a leader, the lanes begin with the promises that stand already. */
@@ -100,7 +102,7 @@ export function getBallotNotes(
       [fillsHole ? 'hole:' : '', `${formatAddress(ballot.server)}’s own value`, chip],
       'strong',
     );
-    const brief = createLabel([fillsHole ? 'hole: own' : 'own value', chip], 'strong');
+    const brief = createLabel([fillsHole ? 'hole: own' : 'own', chip], 'strong');
     notes.push({ ...createNote(ballot.server, startedAt, [label, brief]), isSaidOnce: true });
   }
   if (proposal)
@@ -114,14 +116,18 @@ export function getBallotNotes(
   if (rejection) {
     const { request, reply, promised } = rejection;
     const kind = getMessageCategory(request.message);
-    const full = createLabel(
-      [
-        `${formatAddress(reply.from)} rejects ${kind} ${name}: ${context.terms.promised} ${formatBallot(promised)}`,
-      ],
-      'fault',
-    );
-    const brief = createLabel([`rejects ${name}: P ${formatBallot(promised)}`], 'fault');
-    notes.push(createNote(reply.from, reply.sentEventIndex, [full, brief]));
+    const toLines = (...texts: string[]): Label[] =>
+      texts.map((text) => createLabel([text], 'fault'));
+    const higher = formatBallot(promised);
+    notes.push({
+      ...createNote(reply.from, reply.sentEventIndex, [[]]),
+      lines: toLines(
+        `${formatAddress(reply.from)} rejects`,
+        `${kind} ${name}:`,
+        `${context.terms.promised} ${higher}`,
+      ),
+      briefLines: toLines('rejects:', name, `< ${higher}`),
+    });
   }
   return notes;
 }
@@ -202,8 +208,11 @@ export function getOtherSlotNotes(
       at: sent,
       lines: [describe(position)],
       briefLines: [describe(shortPosition)],
-      importance: 'essential',
     });
   }
-  return [...notes.values()];
+  // A new leader may propose in many slots at once, and there is room to insist on only a few.
+  return [...notes.values()].map((note, i) => ({
+    ...note,
+    importance: i < MAX_NAMED_SLOTS ? 'evidence' : 'normal',
+  }));
 }

@@ -72,7 +72,8 @@ export function buildContestTimeline(
       if (traced.sentEventIndex < firstStep) return 'absent';
       // A slide may hide a message, but not the cause of a mark.
       const hasArrived = getMessageFateAt(traced, options.lastStep) === 'received';
-      if (story.has(traced.id) && (given !== 'absent' || hasArrived)) return 'strong';
+      if (story.has(traced.id) && (given !== 'absent' || hasArrived))
+        return given === 'evidence' ? given : 'strong';
       if (given === 'absent') return given;
       if (acted.has(traced.id)) return 'evidence';
       // In PMMC every replica proposes to every leader, again and again, and most of that has no effect.
@@ -210,9 +211,7 @@ function labelArrows(
     if (!owner) return isOfClient || focus !== undefined ? getParts(lines) : undefined;
     // Until a message arrives, no mark says what it is.
     const isOpenRequest = status === 'pending' && (category === 'prepare' || category === 'accept');
-    return isOpenRequest || (focus === 'pointed' && category !== 'reject')
-      ? createLabel([name])
-      : undefined;
+    return isOpenRequest || focus === 'pointed' ? createLabel([name]) : undefined;
   }
 
   return arrows.map((arrow) => {
@@ -244,11 +243,8 @@ function getKey(
     .map(({ ballot }) => ballot)
     .sort(compareBallots)
     .map(formatBallot);
-  if (order.length > 1)
-    symbols.push(
-      `ballots ${order.slice(-MAX_ORDERED_BALLOTS).join(' < ')}`,
-      'a ballot is round.server',
-    );
+  if (order.length > 1 && order.length <= MAX_ORDERED_BALLOTS)
+    symbols.push(`ballots ${order.join(' < ')}`, 'a ballot is round.server');
   return { letters: `P ${terms.promised} · A ${terms.accepted}`, symbols };
 }
 

@@ -17,7 +17,6 @@ export function getFocusLabel(
   { id, category, lines }: TimelineArrow,
   focus: Messages,
   { violations }: Snapshot,
-  hasForcingPromise: boolean,
 ): readonly Label[] {
   const own = focus.find((one) => one.id === id);
   if (!own) return lines;
@@ -27,16 +26,6 @@ export function getFocusLabel(
     const isEvident = accepts.every(({ message }) => String(getMessageSlots(message)) === slots);
     return accepts.length > 0 && isEvident ? lines.slice(0, 1) : lines;
   }
-  // Of the promises that forced a value, only that value matters.
-  if (
-    hasForcingPromise &&
-    category === 'promise' &&
-    describeMessage(own.message).reports.length === 1
-  )
-    return [
-      lines.flat().slice(0, 1),
-      ['term', 'value'].flatMap((kind) => lines.flat().find((part) => part.kind === kind) ?? []),
-    ];
   // If one accept needs its ballot, its rivals need theirs for comparison.
   const compared = category === 'accept' ? accepts : [own];
   const short = compared.every((one) => isBallotNamed(one, focus))

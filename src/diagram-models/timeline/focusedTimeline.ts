@@ -1,6 +1,12 @@
+import { getMessageSlots } from '../../cluster/messages';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
-import { type Contest, findContest, findLatestContest } from '../../session/explanation/contest';
+import {
+  type Contest,
+  findContest,
+  findLatestContest,
+  findRequestBefore,
+} from '../../session/explanation/contest';
 import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
@@ -79,7 +85,7 @@ export function buildFocusedTimeline(
   const explanation = explainRun(seen, filter.slot);
   const scripted = applySlide(seen, explanation, options);
   const focus = scripted ?? explanation;
-  const { actions, adoption, choices, evidence } = explanation;
+  const { actions, choices, evidence } = explanation;
   const parts = (filter.slot === null && !scripted && options.milestone?.parts) || [];
   const told = parts.flatMap((part) => findToldMessages(seen, part)).map(({ id }) => id);
   const strong = [...new Set([...focus.messages, ...told])].flatMap(
@@ -105,7 +111,6 @@ export function buildFocusedTimeline(
       ? { firstStep, messageCount: 2 * limit }
       : { messageCount: Math.ceil(Math.max(1, minMessages, Math.min(span, limit)) / zoom) }),
     pinned: [...pinned, ...landmarks, ...focus.messages, ...told, ...(stepped ? [stepped.id] : [])],
-    ownVote: adoption && !adoption.promise && !scripted ? adoption : undefined,
     focusStep,
     keptStep:
       scripted || zoom > 1
@@ -153,19 +158,24 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
-  const contest = findMarkedContest(seen, options);
+  const contest = findMarkedContest(seen, options, scripted ? strong : []);
   if (!contest) return buildTimelineModel(source, timeline);
-  return buildContestTimeline(source, contest, { ...timeline, ownVote: undefined });
+  return buildContestTimeline(source, contest, timeline);
 }
 
 /** A view that is zoomed, or is filled up with the past, is about messages rather than about one slot. */
 function findMarkedContest(
   source: TimelineSource,
   { filter, markedSlot, zoom = 1, minMessages = 0 }: FocusedTimelineOptions,
+  pointed: readonly TracedMessage[],
 ): Contest | null {
   if (markedSlot === 'none' || zoom !== 1 || minMessages > 0) return null;
-  const slot = filter.slot ?? markedSlot;
-  return slot === undefined ? findLatestContest(source) : findContest(source, slot);
+  // A script's caption is about the messages that it points at, so the marks have to cover them.
+  const [accept] = getAccepts(pointed);
+  const slot = filter.slot ?? markedSlot ?? (accept && getMessageSlots(accept.message)?.[0]);
+  const contest = slot === undefined ? findLatestContest(source) : findContest(source, slot);
+  const start = contest ? findRequestBefore(source, contest.firstEvent) : 0;
+  return pointed.every(({ sentEventIndex }) => sentEventIndex >= start) ? contest : null;
 }
 
 /** The messages that retell a whole run: each request, and each message that the user acted on. */

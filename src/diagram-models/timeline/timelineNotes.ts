@@ -1,6 +1,5 @@
 import { group } from 'd3-array';
 import { formatBallot } from '../../paxos/ballot';
-import type { Value } from '../../paxos/value';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { BranchRecords } from '../../session/indexes/branchRecords';
 import type { TraceMark } from '../../session/indexes/runTrace';
@@ -12,7 +11,7 @@ import type {
   TimelineNote,
 } from '../../ui/diagrams/timeline/model';
 import { getText } from '../../ui/diagrams/timeline/model';
-import { createLabel, getValuePart, type LabelContext } from './labelParts';
+import { createLabel, type LabelContext } from './labelParts';
 import { describeStateChanges, type NoteLine } from './stateChanges';
 import type { NoteKind } from './timelineStyle';
 
@@ -25,9 +24,6 @@ export interface NoteSource {
   /** Leaves out changes to other slots. */
   readonly slot: number | null;
   readonly focusStep: number;
-  readonly ownVote?:
-    | { readonly proposer: Address; readonly eventIndex: number; readonly value: Value }
-    | undefined;
 }
 
 /** Describing an event's changes may replay it, so it is done only for this many. */
@@ -44,7 +40,7 @@ const IMPORTANCE: Readonly<Record<NoteKind, Importance>> = {
 
 /** What happened at the servers. Of the past, only crashes, leaders and chosen values are noted. */
 export function getNotes(
-  { records, steps, arrows, marks, slot, focusStep, ownVote }: NoteSource,
+  { records, steps, arrows, marks, slot, focusStep }: NoteSource,
   context: LabelContext,
 ): TimelineNote[] {
   const notes = new Map<string, TimelineNote>();
@@ -84,10 +80,6 @@ export function getNotes(
   }
   for (const mark of marks.slice(-MAX_DESCRIBED_STEPS))
     add(mark.server, mark.eventIndex, describeMark(mark), mark.kind === 'crash');
-  if (ownVote) {
-    const label = createLabel(['own vote', getValuePart(ownVote.value, context)], 'phase-1');
-    add(ownVote.proposer, ownVote.eventIndex, [{ kind: 'status', label, isEvidence: true }]);
-  }
   const sentByStep = group(arrows, ({ sent }) => sent.step);
   const endedByStep = new Map(arrows.map((arrow) => [arrow.end.step, arrow]));
   for (const step of steps) {

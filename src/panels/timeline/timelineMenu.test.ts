@@ -30,10 +30,11 @@ test('the menu offers actions for a message in flight, and what-ifs for a past o
   const onLane = getTimelineMenu(session, { kind: 'lane', lane: 2, step: event }).actions;
   expect(onLane.map(({ label }) => label)).toEqual([
     'Crash S2 here',
+    'Propose here…',
     'Go to this moment',
     'Inspect',
   ]);
-  onLane[1].perform(session, event);
+  onLane[2].perform(session, event);
   expect([state().eventIndex, state().undoable]).toEqual([event, 0]);
 });
 

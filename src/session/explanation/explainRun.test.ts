@@ -84,7 +84,7 @@ describe('the subject', () => {
       [2],
     ]);
     expect(run.caption()).toBe(
-      'a=y won instance 0, where a=x was proposed too. a=x was then chosen in instance 1.',
+      'S2 rejected S1’s prepare. S2’s majority reported no vote, so it proposed a=y. a=y won instance 0 at 1.S2. a=x was chosen in instance 1.',
     );
   });
 
@@ -96,7 +96,11 @@ describe('the subject', () => {
     run.rest();
     expect(run.caption()).toContain('S2 had itself accepted a=x, so it had to propose it again.');
     expect(getLabels(run)).toEqual(
-      expect.arrayContaining(['own vote a=x', 'accept dropped', 'crashed']),
+      expect.arrayContaining([
+        expect.stringMatching(/adopts a=x from 1\.S1/),
+        'accept dropped',
+        'crashed',
+      ]),
     );
   });
 });
@@ -129,8 +133,10 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const source = run.source();
     const forecast = getForecast(run.session.record, source, true);
     expect(forecast).not.toBeNull();
-    const plan = buildFocusedTimeline({ ...source, ...forecast }, { filter: FILTER });
-    return layOut({ ...buildFocusedTimeline(source, { filter: FILTER }), plan }, source);
+    const model = buildFocusedTimeline(source, { filter: FILTER });
+    const markedSlot = model.contest?.slot ?? 'none';
+    const plan = buildFocusedTimeline({ ...source, ...forecast }, { filter: FILTER, markedSlot });
+    return layOut({ ...model, plan }, source);
   }
 
   test.each(['a Put', 'the recovery from a crash'])(
@@ -146,8 +152,12 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
         );
       }
       const places = new Map();
+      let hasMarks = false;
       function check() {
-        const { arrows } = layOutWithPlan(run);
+        const { arrows, model } = layOutWithPlan(run);
+        // The picture changes once, when a second ballot begins.
+        if (model.contest && !hasMarks) places.clear();
+        hasMarks ||= model.contest !== undefined;
         const { eventIndex, length, snapshot } = run.state();
         expect(length).toBe(eventIndex);
         for (const { arrow, x1, x2 } of arrows) {

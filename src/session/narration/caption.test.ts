@@ -52,12 +52,12 @@ test.each(PROTOCOL_NAMES)('a Put ends on its answer, in the diagrams’ words: %
     ).not.toMatch(/put\(|\bp[12][ab]\b/i);
 });
 
-test('a race ends by saying who lost', () => {
+test('a race ends by saying who won and why', () => {
   const { start, playUntilIdle } = openSandbox();
   start(1, 0, 'pear');
   start(3, 0, 'plum');
   expect(playUntilIdle().at(-1)).toBe(
-    'plum won instance 0; pear lost because a majority accepted plum first, at 1.S3.',
+    'S3 rejected S1’s prepare. S3’s majority reported no vote, so it proposed plum. plum won instance 0 at 1.S3.',
   );
 });
 

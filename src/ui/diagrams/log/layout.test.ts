@@ -23,19 +23,20 @@ function createModel(servers: number): LogGridModel {
     rows: Array.from({ length: servers }, (_, i) => ({ name: `S${i + 1}`, values: [{}] })),
     valueWidth: 3.5,
     footerLines: 1,
+    columnCount: 5,
   } as unknown as LogGridModel;
 }
 
 const layOutPanel = (servers: number, width: number, height: number, isPhone = false) =>
   layoutLogGrid(createModel(servers), { width, height, density: 'compact', isPhone });
 
-test('a narrow panel omits fields, the least important first, to keep three slots', () => {
+test('a narrow panel omits fields, the least important first, only to keep two slots', () => {
   const shown = [60, 40, 32, 26].map((width) => {
     const { fields, visibleColumns, hasFieldsBelow } = layOutPanel(3, width, 16);
-    expect([visibleColumns >= 3, hasFieldsBelow]).toEqual([true, false]);
+    expect([visibleColumns >= 2, hasFieldsBelow]).toEqual([true, false]);
     return fields.map(({ id }) => id).join();
   });
-  expect(shown).toEqual(['min,max,store', 'min,store', 'store', '']);
+  expect(shown).toEqual(['min,max,store', 'min,max,store', 'min,max,store', 'store']);
 });
 
 test('only a phone puts the fields below the cells, and it keeps them all', () => {
@@ -71,10 +72,10 @@ test('on a phone, a slide with short values has narrow cells rather than omit a 
   expect([count(true, 4), count(false, 4), count(true, 5)]).toEqual([4, 3, 3]);
 });
 
-test('a promise on one line keeps its ballot as long as it can', () => {
+test('a promise on one line keeps its ballot however narrow it is', () => {
   const cell = { kind: 'promised', detail: '1.S3', status: 'promised' } as LogCell;
   const fit = (cellWidth: number) => fitCell(cell, { cellWidth, isSingleLine: true }).status;
-  expect([8, 6.7, 5].map(fit)).toEqual(['promised 1.S3', 'promise 1.S3', 'promised']);
+  expect([8, 6.7, 5].map(fit)).toEqual(['promised 1.S3', 'promise 1.S3', 'P 1.S3']);
 });
 
 test('uses single-line cells before it overflows, and never shrinks the text', () => {

@@ -1,6 +1,6 @@
 import { clamp } from '../../../lib/geometry';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
-import { getSides } from './labelCandidates';
+import { getArrowCandidates, getSides } from './labelCandidates';
 import {
   getArrowRequest,
   getMarkerRequest,
@@ -11,6 +11,8 @@ import {
   getParts,
   getText,
   type Importance,
+  type Label,
+  type Moment,
   type TimelineArrow,
   type TimelineModel,
   type TimelineNote,
@@ -32,6 +34,7 @@ const LABEL_HEIGHT = 1.14;
 const NOTE_OFFSET = LINE_HEIGHT / 2 + MARK_PADDING.y + 0.01;
 /** The stem that ties a note to its event, if the lanes are far enough apart. */
 const MAX_STEM = 0.3;
+export const MIN_GAP_FOR_ROWS = 4.5;
 /** How far a note reaches beyond its event at least, on either side. */
 const NOTE_OVERLAP = 0.7;
 /** Where along a note its event may be, best first. */
@@ -54,7 +57,7 @@ export function getContestRequests(
   const labels = [
     ...notes.map((note) => getNoteRequest(note, lanes, detail)),
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
-    ...model.arrows.flatMap((arrow) => getMessageRequest(arrow, lanes) ?? []),
+    ...model.arrows.flatMap((arrow) => getMessageRequest(arrow, lanes, marks) ?? []),
     ...(model.waits ?? [])
       .filter(({ isPast }) => !isPast)
       .map((wait) => ({ ...getWaitRequest(wait, lanes, 'brief'), importance: 'minor' as const })),
@@ -107,20 +110,24 @@ function getNoteRequest(
   lanes: LaneLayout,
   detail: ContestDetail,
 ): LabelRequest {
-  const row = getParts(detail.notes === 'full' ? note.lines : (note.briefLines ?? note.lines));
-  const width = getLabelWidth(row);
+  const lines = detail.notes === 'full' ? note.lines : (note.briefLines ?? note.lines);
+  // Between two lanes that are far apart, several short rows fit between the arrows.
+  const isInnerLane = lanes.ys.slice(1, -1).includes(lanes.yOf(note.lane));
+  const rows = isInnerLane && lanes.gap >= MIN_GAP_FOR_ROWS ? lines : [joinIntoRow(lines)];
+  const width = Math.max(...rows.map(getLabelWidth));
+  const height = rows.length * LABEL_HEIGHT;
   const { step } = note.at;
   const markOffset = NOTE_OFFSET + (detail.marks === 'stacked' ? LINE_HEIGHT / 2 : 0);
-  const stem = clamp(lanes.gap - 2 * markOffset - LABEL_HEIGHT, 0, MAX_STEM);
-  const [outer = 0, inner = 0] = getSides(note.lane, LABEL_HEIGHT, markOffset + stem, lanes);
+  const stem = clamp(lanes.gap - 2 * markOffset - height, 0, MAX_STEM);
+  const [outer = 0, inner = 0] = getSides(note.lane, height, markOffset + stem, lanes);
   // Above the first lane and below the last, a note gives up its stem rather than leave the diagram.
-  const tops = [outer, inner].map((y) => clamp(y, 0, lanes.bottom - LABEL_HEIGHT));
+  const tops = [outer, inner].map((y) => clamp(y, 0, lanes.bottom - height));
   const shifts = NOTE_ANCHORS.map((share) => NOTE_OVERLAP + share * (width - 2 * NOTE_OVERLAP));
   return {
     key: `note ${note.lane} ${step} ${getText(note.lines)}`,
     kind: 'note',
     step,
-    rows: [row],
+    rows,
     tone: 'plain',
     importance: note.importance ?? 'normal',
     note,
@@ -130,18 +137,37 @@ function getNoteRequest(
           x: Math.max(0, xOf(step) - shift),
           y,
           width,
-          height: LABEL_HEIGHT,
+          height,
         })),
       ),
   };
 }
 
-function getMessageRequest(arrow: TimelineArrow, lanes: LaneLayout): LabelRequest | null {
+/** Words of one colour become one text, which keeps their spacing even. */
+function joinIntoRow(lines: readonly Label[]): Label {
+  const parts = getParts(lines);
+  const isPlain = parts.every(({ kind, tone }) => kind === undefined && tone === parts[0]?.tone);
+  return isPlain ? [{ ...parts[0], text: getText(lines) }] : parts;
+}
+
+function getMessageRequest(
+  arrow: TimelineArrow,
+  lanes: LaneLayout,
+  marks: readonly LabelRequest[],
+): LabelRequest | null {
   if (!arrow.label) return null;
   const request = getArrowRequest(arrow, [arrow.label], lanes, 'inline');
   const importance =
     arrow.focus === 'evidence' || arrow.focus === 'pointed' ? 'essential' : 'normal';
-  if (arrow.status !== 'dropped') return { ...request, importance };
+  if (arrow.status !== 'dropped') {
+    const getInset = ({ step }: Moment): number =>
+      (marks.find((mark) => mark.step === step)?.rows.length ?? 0) * NOTE_OFFSET;
+    const getCandidates = getArrowCandidates(arrow, request.rows, lanes, {
+      start: getInset(arrow.sent),
+      end: getInset(arrow.end),
+    });
+    return { ...request, importance, getCandidates };
+  }
   const width = getLabelWidth(arrow.label);
   const y = getCrossY(arrow, lanes) - LABEL_HEIGHT / 2;
   return {

@@ -1,7 +1,7 @@
 import { least } from 'd3-array';
 import { binarySearchFirst } from '../../../lib/binarySearch';
 import { getTextWidth } from '../textWidth';
-import { type ContestDetail, getContestRequests } from './contestLabels';
+import { type ContestDetail, getContestRequests, MIN_GAP_FOR_ROWS } from './contestLabels';
 import type { LaneLayout } from './geometry';
 import { LINE_HEIGHT } from './geometry';
 import type { StepScale } from './labelCandidates';
@@ -20,6 +20,8 @@ interface Form {
   readonly firstStep: number;
   /** In em. The form is used only if its messages can be this wide. */
   readonly minHop: number;
+  /** The form is used only if none of its notes lies on an arrow. */
+  readonly isClear?: boolean;
 }
 
 interface ContestFit extends Pick<TimelineLayout, 'model' | 'arrows' | 'labels' | 'xOf'> {
@@ -38,6 +40,25 @@ const DETAILS: readonly Pick<Form, 'detail' | 'minHop'>[] = [
   },
   { detail: { marks: 'letters', notes: 'brief', requires: ['evidence'] }, minHop: 0.2 },
   { detail: { marks: 'stacked', notes: 'brief', requires: ['evidence'] }, minHop: 0.2 },
+];
+
+/** Where the lanes are far apart, as on a slide, fewer words are better than words on an arrow. */
+const CLEAR_DETAILS: readonly Pick<Form, 'detail' | 'minHop' | 'isClear'>[] = [
+  {
+    detail: { marks: 'words', notes: 'full', requires: ['evidence', 'essential'] },
+    minHop: 3.5,
+    isClear: true,
+  },
+  {
+    detail: { marks: 'words', notes: 'brief', requires: ['evidence', 'essential'] },
+    minHop: 3.5,
+    isClear: true,
+  },
+  {
+    detail: { marks: 'letters', notes: 'brief', requires: ['evidence', 'essential'] },
+    minHop: 1,
+    isClear: true,
+  },
 ];
 
 const HOPS = [7, 6, 5, 4.2, 3.5, 3, 2.5, 2, 1.6, 1.3, 1, 0.7, 0.4, 0.2];
@@ -89,7 +110,8 @@ function findFit(whole: TimelineModel, lanes: LaneLayout, width: number): Contes
   const fits = (folded: number, firstStep: number): boolean =>
     findDetail(folded, firstStep, details.slice(-2)) !== null;
 
-  const complete = findDetail(0, whole.firstStep);
+  const clear = lanes.gap >= MIN_GAP_FOR_ROWS ? CLEAR_DETAILS : [];
+  const complete = findDetail(0, whole.firstStep, [...clear, ...details]);
   if (complete) return complete;
   const folded = binarySearchFirst(whole.contest?.foldable.length ?? 0, (count) =>
     fits(count, whole.firstStep),
@@ -118,6 +140,7 @@ function tryForm(
   const model = foldBallots(cutBefore(whole, form.firstStep), form.folded);
   const requests = getContestRequests(model, lanes, form.detail);
   const reserved = new Set(requests.filter(({ kind }) => kind === 'mark'));
+  const planned = plan && getPlannedXs(model, plan);
   const hops = plan ? [plan.hop] : HOPS.filter((hop) => hop >= form.minHop);
   for (;;) {
     const pack = createContestPacker(
@@ -126,7 +149,7 @@ function tryForm(
       lanes,
     );
     const packWith = (index: number): ContestPacking | null =>
-      pack({ width, hop: hops[index] as number, planned: plan?.xs });
+      pack({ width, hop: hops[index] as number, planned });
     if (!packWith(hops.length - 1)) return null;
     const widest = binarySearchFirst(hops.length - 1, (index) => packWith(index) !== null);
     const { xs, crosses, labels: packed } = packWith(widest) as ContestPacking;
@@ -141,14 +164,25 @@ function tryForm(
       width,
       height: lanes.bottom + 0.01,
     });
+    const placed = labels.filter(({ cost }) => cost < 1 || !form.isClear || plan !== undefined);
     const missing = requests.filter(
-      (request) => !request.isOptional && !labels.some((label) => label.request === request),
+      (request) => !request.isOptional && !placed.some((label) => label.request === request),
     );
     if (missing.length === 0)
       return { form, hop: hops[widest] as number, model, arrows, labels, xs, xOf };
     if (missing.every((request) => reserved.has(request))) return null;
     for (const request of missing) reserved.add(request);
   }
+}
+
+/** The plan's positions, and for each message in flight the place where it will end. */
+function getPlannedXs({ arrows }: TimelineModel, plan: ContestFit): ReadonlyMap<number, number> {
+  const xs = new Map(plan.xs);
+  for (const { id, end, status } of arrows) {
+    const planned = status === 'pending' && plan.model.arrows.find((arrow) => arrow.id === id);
+    if (planned) xs.set(end.step, plan.xOf(planned.end.step));
+  }
+  return xs;
 }
 
 /** Each label in turn takes the free place where it covers the fewest arrows. */

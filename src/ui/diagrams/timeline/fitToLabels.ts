@@ -1,8 +1,13 @@
 import { binarySearchFirst } from '../../../lib/binarySearch';
-import type { MessageCategory } from '../../../paxos/viewModels';
 import type { LaneLayout } from './geometry';
 import type { StepScale } from './labelCandidates';
-import { getLabelRequests, LABEL_FORMS, type LabelForm, type LabelRequest } from './labelRequests';
+import {
+  getLabelRequests,
+  LABEL_FORMS,
+  type LabelForm,
+  type LabelRequest,
+  PHASES,
+} from './labelRequests';
 import type { TimelineModel } from './model';
 import { type Packing, packTimeline } from './packSteps';
 import type { PlacedLabel } from './placement';
@@ -45,8 +50,6 @@ interface Choice {
 
 /** Labels are stacked rather than leave the past less than this share of the width. */
 const PAST_SHARE = 0.3;
-/** In the order in which they lose their names. */
-const PHASES: readonly MessageCategory[] = ['accepted', 'promise', 'prepare', 'accept'];
 /** The latest labels stay, even if the beginning of the focus then has to go. */
 const MIN_LABELS = 3;
 /** More room for a label is of no use to what is already this much too wide. */
@@ -63,7 +66,9 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   function pack(firstStep: number, { form, omitted }: Detail, limit = Infinity): Attempt {
     const model = cutBefore(whole, firstStep);
     const requests = getLabelRequests(model, lanes, form, omitted);
-    const packing = packTimeline(model, requests, lanes, room * MAX_WIDENED, limit * MAX_WIDENED);
+    // Room that only keeps a label off an arrow is worth less than the name of a phase.
+    const maxWidth = omitted && whole.namesPhases ? 0 : room * MAX_WIDENED;
+    const packing = packTimeline(model, requests, lanes, maxWidth, limit * MAX_WIDENED);
     return { ...packing, model, requests, width: packing.end + packing.overhang };
   }
 
@@ -88,12 +93,7 @@ export function fitToLabels(whole: TimelineModel, lanes: LaneLayout, options: Ro
   const { detail, focus }: Choice =
     focusStep === undefined
       ? { detail: { form: 'inline' } }
-      : findDetail(
-          (one, limit) => pack(focusStart, one, limit),
-          room,
-          start > whole.firstStep,
-          whole.namesPhases ?? false,
-        );
+      : findDetail((one, limit) => pack(focusStart, one, limit), room, start > whole.firstStep);
   const packFrom = (step: number): Attempt => (step === focusStart && focus) || pack(step, detail);
 
   const steps = getMoments(whole).flatMap(({ step }) =>
@@ -142,7 +142,6 @@ function findDetail(
   pack: (detail: Detail, limit: number) => Attempt,
   room: number,
   hasPast: boolean,
-  namesPhases: boolean,
 ): Choice {
   let all: readonly LabelRequest[] = [];
   for (const form of LABEL_FORMS) {
@@ -154,13 +153,11 @@ function findDetail(
   const requests = all.toSorted((a, b) => a.step - b.step);
   const normal = requests.filter(({ importance }) => importance === 'normal').slice(0, -MIN_LABELS);
   const dispensable = [...requests.filter(({ importance }) => importance === 'minor'), ...normal];
-  const phaseNames = (namesPhases ? PHASES : []).flatMap(
-    (category) =>
-      dispensable.find(({ kind, arrow }) => kind === 'arrow' && arrow?.category === category) ?? [],
+  // The phases' names are essential, and go only when nothing else is left.
+  const phaseNames = PHASES.flatMap((category) =>
+    requests.filter(({ isPhaseName, arrow }) => isPhaseName && arrow?.category === category),
   );
-  const keys = [...dispensable.filter((one) => !phaseNames.includes(one)), ...phaseNames].map(
-    ({ key }) => key,
-  );
+  const keys = [...dispensable, ...phaseNames].map(({ key }) => key);
   const omit = (count: number): Detail => ({
     form: 'brief',
     omitted: new Set(keys.slice(0, count)),

@@ -125,14 +125,19 @@ const NARROW_GAP = 3;
 /**
  * Candidates touch the arrow on its left or right, between two lanes. A label with little room may
  * also stand beyond the sender's lane, and one that is pointed at beyond either lane.
+ * @param insets how far from their lanes the arrow's ends are
  */
 export function getArrowCandidates(
   arrow: TimelineArrow,
   rows: readonly Label[],
   lanes: LaneLayout,
+  insets = { start: 0, end: 0 },
 ): Candidates {
   const { width, height } = getSize(rows);
-  const { y1, y2 } = getArrowSegment(arrow, 0, 0, lanes);
+  const segment = getArrowSegment(arrow, 0, 0, lanes);
+  const direction = Math.sign(segment.y2 - segment.y1);
+  const y1 = segment.y1 + direction * insets.start;
+  const y2 = segment.y2 - direction * insets.end;
   if (y1 === y2)
     return (xOf) => {
       const [x1, x2] = [xOf(arrow.sent.step), xOf(arrow.end.step)];

@@ -1,3 +1,4 @@
+import type { MessageCategory } from '../../../paxos/viewModels';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
 import {
   type Candidates,
@@ -34,6 +35,8 @@ export interface LabelRequest {
   readonly importance: Importance;
   /** No room was kept for it, so it is drawn only where it covers nothing. */
   readonly isOptional?: boolean;
+  /** It is the first label of its phase. */
+  readonly isPhaseName?: boolean;
   readonly arrow?: TimelineArrow;
   readonly note?: TimelineNote;
   readonly wait?: TimelineWait;
@@ -44,6 +47,9 @@ export interface LabelRequest {
  * How a message is labelled, from the widest form to the narrowest. A brief one has no
  * ballot, and no slot if all name the same. */
 export const LABEL_FORMS = ['inline', 'stacked', 'brief'] as const;
+
+/** In the order in which they lose their names. */
+export const PHASES: readonly MessageCategory[] = ['accepted', 'promise', 'prepare', 'accept'];
 
 export type LabelForm = (typeof LABEL_FORMS)[number];
 
@@ -70,12 +76,19 @@ export function getLabelRequests(
     repeating.has(item) || (omitsOnlySlot && getSlots(item).length === 1)
       ? omitParts(item.lines, 'slot')
       : item.lines;
+  const phaseArrows = PHASES.map((phase) => labelled.find(({ category }) => category === phase));
+  function labelArrow(arrow: TimelineArrow): LabelRequest {
+    const request = getArrowRequest(arrow, shorten(arrow), lanes, form);
+    const isPhaseName =
+      model.namesPhases && arrow.focus === undefined && phaseArrows.includes(arrow);
+    return isPhaseName ? { ...request, importance: 'essential', isPhaseName } : request;
+  }
   return [
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
     ...(model.waits ?? []).flatMap((wait) =>
       wait.isPast ? [] : getWaitRequest(wait, lanes, form),
     ),
-    ...arrows.map((arrow) => getArrowRequest(arrow, shorten(arrow), lanes, form)),
+    ...arrows.map(labelArrow),
     ...notes.map((note) => getNoteRequest(note, shorten(note), lanes)),
     ...dropped.map((arrow) => getDropRequest(arrow, lanes)),
   ].filter(({ key }) => !omitted.has(key));

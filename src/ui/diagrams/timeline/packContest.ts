@@ -2,6 +2,7 @@ import { group } from 'd3-array';
 import { type Box, boxesOverlap, type Size } from '../../../lib/geometry';
 import { getCrossY } from './contestLabels';
 import type { LaneLayout } from './geometry';
+import { segmentCrossesBox } from './geometry';
 import type { StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';
 import type { Moment, TimelineArrow, TimelineModel } from './model';
@@ -25,11 +26,13 @@ export interface PackOptions {
 }
 
 /** Shares of a hop. Votes of one instant are staggered, which shows why only the first have a star. */
-const SHARES = { paleArrow: 0.3, shortArrow: 0.5, step: 0.03, mark: 0.15 };
+const SHARES = { paleArrow: 0.3, shortArrow: 0.5, step: 0.03, mark: 0.15, departure: 0.3 };
 const CROSS_RADIUS = 0.35;
 /** Between a mark and the next event on its lane, and between any two boxes. */
 const CLEARANCE = 0.4;
 const CROWDED_HOP = 1.5;
+const ROOMY_HOP = 4;
+const MARK_BORDER = 0.04;
 const NUDGE = 0.5;
 
 /**
@@ -107,9 +110,26 @@ export function createContestPacker(
       return box !== undefined;
     }
 
+    /** A flat arrow in flight would pass through the last mark on its receiver's lane. */
+    function grazesMark(arrow: TimelineArrow): boolean {
+      if (arrow.status !== 'pending' || arrow.from === arrow.to) return false;
+      const marks = labels.filter(({ request }) => request.kind === 'mark');
+      const placed = placeContestArrow(arrow, xOf, lanes, marks);
+      return marks.some(
+        ({ request, box }) => request.note?.lane === arrow.to && segmentCrossesBox(placed, box),
+      );
+    }
+
     /** Places all of a step at `x`, or nothing. */
-    function tryStep({ step, due, crossYs, hasPaleCrosses }: (typeof contents)[number]): boolean {
+    function tryStep({
+      step,
+      ending,
+      due,
+      crossYs,
+      hasPaleCrosses,
+    }: (typeof contents)[number]): boolean {
       xs.set(step, x);
+      if (hop >= ROOMY_HOP && ending.some(grazesMark)) return false;
       const added = crossYs.map((y) => ({
         x: x - CROSS_RADIUS,
         y: y - CROSS_RADIUS,
@@ -131,10 +151,19 @@ export function createContestPacker(
 
     for (const content of contents) {
       const { step, ending, notes, halfWidth } = content;
+      // A message in flight points to where it will arrive, which may be before one that was sent earlier.
+      const arrival = ending[0]?.status === 'pending' ? planned?.get(step) : undefined;
+      if (arrival !== undefined) {
+        xs.set(step, arrival);
+        continue;
+      }
       // In a crowded picture, a pale arrow may end behind a mark.
       const touched = hop < CROWDED_HOP ? content.stronglyTouched : content.touched;
       const hasMark = halfWidth > 0;
-      const reach = notes.length > 0 ? halfWidth + CLEARANCE : 0;
+      // An arrow that leaves the lane itself, and not a mark, needs room to get clear of the next mark.
+      const reach = hasMark
+        ? halfWidth + CLEARANCE
+        : hop * SHARES.departure * Number(notes.length > 0);
       x = Math.max(
         x + hop * (hasMark ? SHARES.mark : SHARES.step),
         planned?.get(step) ?? 0,
@@ -173,10 +202,11 @@ export function placeContestArrow(
   const { x1, y1, x2, y2 } = placed;
   if (arrow.from === arrow.to)
     return { ...placed, x1: Math.min(x2, x1 + start.width / 2), x2: x2 - end.width / 2 };
+  const getOffset = ({ height }: Size): number => (height > 0 ? height / 2 + MARK_BORDER : 0);
   const direction = Math.sign(y2 - y1);
   return {
     ...placed,
-    y1: y1 + (direction * start.height) / 2,
-    y2: arrow.status === 'dropped' ? getCrossY(arrow, lanes) : y2 - (direction * end.height) / 2,
+    y1: y1 + direction * getOffset(start),
+    y2: arrow.status === 'dropped' ? getCrossY(arrow, lanes) : y2 - direction * getOffset(end),
   };
 }
