@@ -46,6 +46,17 @@ const LONG_SCENARIO = JSON.stringify({
   ],
 });
 
+/** Three proposers compete for one instance on five servers, over a slow and uneven network. */
+const DUEL_SCENARIO = JSON.stringify({
+  format: 'paxoscope/1',
+  title: 'Duel',
+  cluster: { protocol: 'basic', edition: 3, peers: 5, network: { delay: [20, 120] } },
+  script: [
+    ...['S1', 'S3', 'S5'].map((peer) => ({ start: { peer, seq: 0, value: peer.toLowerCase() } })),
+    { run: 5000 },
+  ],
+});
+
 const OPENING = readFileSync(new URL('../public/scenarios/opening.json', import.meta.url), 'utf8');
 const DESKTOP = { width: 1366, height: 900 };
 const PHONE = { width: 412, height: 823 };
@@ -53,6 +64,7 @@ const PHONE = { width: 412, height: 823 };
 const RUNS = [
   ['opening', OPENING, DESKTOP],
   ['long run', LONG_SCENARIO, DESKTOP],
+  ['duel', DUEL_SCENARIO, DESKTOP],
   ['opening on a phone', OPENING, PHONE],
 ] as const;
 

@@ -136,7 +136,7 @@ test('a second proposer does not see a value, whose accept then comes too late',
   await board.nextUntil(/own value, Y/);
   await board.onArrow('accept .*S1 to S3', /^Release/);
   await board.nextUntil(/reported no vote.*S3 rejected S1’s late accept for X\. Y won/);
-  await board.expectLabels(/rejects:? ?(accept )?1\.S1:? ?(promised|<) 1\.S5/);
+  await board.expectLabels(/rejects ?(accept )?1\.S1:? ?(promised|<) 1\.S5/);
 });
 
 test('two proposers duel', async ({ page }) => {
@@ -152,7 +152,7 @@ test('two proposers duel', async ({ page }) => {
   await board.nextUntil(/must propose/);
   await board.onArrow('accept 1.S3.*S3 to S2', /^Release/);
   await board.nextUntil(/won instance 0/);
-  await board.expectLabels(/rejects:? ?(accept )?1\.S1/, /rejects:? ?(accept )?1\.S3/);
+  await board.expectLabels(/rejects ?(accept )?1\.S1/, /rejects ?(accept )?1\.S3/);
   await expect(board.mark(/chosen by this vote/)).toHaveCount(2);
 });
 
@@ -187,7 +187,7 @@ test('a new leader fills one slot and adopts the next, and a column’s number s
   await board.nextUntil(/It adopts a\+=y in slot 2, and fills slot 1 with a no-op/);
   await page.keyboard.press('End');
   await board.expectLabels(/adoptsa\+=yfrom 1\.S2/, /slot 1:no-op/);
-  await page.getByRole('columnheader', { name: /^slot 1/ }).click();
+  await page.getByRole('columnheader', { name: /^Slot 1/ }).click();
   await board.expectLabels(/no vote( reported)?: no-op/);
 });
 
@@ -202,7 +202,7 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
   await board.nextUntil(/elected/);
   await board.onArrow('p2a .*S2 to S1', /^Release/);
   await page.keyboard.press('End');
-  await board.expectLabels(/rejects:? ?(accept )?1\.S2:? ?(promised|<) 1\.S3/);
+  await board.expectLabels(/rejects ?(accept )?1\.S2:? ?(promised|<) 1\.S3/);
 });
 
 for (const [width, height, pictureWidth] of [

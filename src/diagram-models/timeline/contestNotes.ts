@@ -76,7 +76,7 @@ function createMark(
 
 /** What a ballot's proposer wanted, why its phase 2 has its value, and why it was rejected. */
 export function getBallotNotes(
-  { ballot, startedAt, ownValue, proposal, rejection }: ContestBallot,
+  { ballot, startedAt, ownValue, proposal, rejection, messages }: ContestBallot,
   slot: number,
   context: Context,
 ): readonly TimelineNote[] {
@@ -118,15 +118,17 @@ export function getBallotNotes(
     const kind = getMessageCategory(request.message);
     const toLines = (...texts: string[]): Label[] =>
       texts.map((text) => createLabel([text], 'fault'));
+    const further =
+      messages.filter(({ message }) => getMessageCategory(message) === 'reject').length - 1;
     const higher = formatBallot(promised);
     notes.push({
       ...createNote(reply.from, reply.sentEventIndex, [[]]),
       lines: toLines(
         `${formatAddress(reply.from)} rejects`,
         `${kind} ${name}:`,
-        `${context.terms.promised} ${higher}`,
+        `${context.terms.promised} ${higher}${further > 0 ? ` (+${further} more)` : ''}`,
       ),
-      briefLines: toLines('rejects:', name, `< ${higher}`),
+      briefLines: toLines('rejects', name, `< ${higher}`),
     });
   }
   return notes;
@@ -137,7 +139,7 @@ type Wording = readonly [full: Label, brief?: Label];
 /** The full wording names the proposer, because a note between two lanes could belong to either. */
 function describeReason(
   proposer: string,
-  { basis, value, highest, beaten }: ContestProposal,
+  { basis, value, highest, beaten, report }: ContestProposal,
   context: Context,
 ): Wording {
   if (basis === 'againstRule') return [createLabel(['rule broken'], 'warning')];
@@ -152,7 +154,10 @@ function describeReason(
   const origin = formatBallot(highest.ballot);
   if (!beaten) {
     const adopts = ['adopts', chip, 'from', origin];
-    return [createLabel([proposer, ...adopts], 'strong'), createLabel(adopts, 'strong')];
+    return [
+      createLabel([proposer, ...adopts, report ? '' : '(its own vote)'], 'strong'),
+      createLabel(adopts, 'strong'),
+    ];
   }
   return [
     createLabel(

@@ -16,6 +16,7 @@ import { getCause } from '../../session/explanation/recentEvents';
 import { getMessageFateAt } from '../../session/indexes/runTrace';
 import { isRoutine } from '../../session/indexes/traceSelections';
 import { getProtocolLabels } from '../../session/narration/protocolLabels';
+import { formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
 import {
   getParts,
@@ -37,8 +38,6 @@ import { DEFAULT_STYLE } from './timelineStyle';
 /** The options of the timeline that a contest replaces. Its emphasis still decides about the clients' messages. */
 type ContestOptions = TimelineOptions & Required<Pick<TimelineOptions, 'getEmphasis'>>;
 
-/** With more actions, an arrow's colour has to tell which kind of message was hit. */
-const MAX_NAMED_ACTIONS = 2;
 /** With more ballots, their order would not fit in the key. */
 const MAX_ORDERED_BALLOTS = 5;
 
@@ -113,7 +112,7 @@ export function buildContestTimeline(
     contest: {
       slot: contest.slot,
       slotName: context.namesSlots ? `In ${context.terms.position} ${contest.slot}` : '',
-      key: getKey(contest, arrows, context.terms),
+      key: getKey(contest, model, context.terms),
       foldable: listFoldable(contest),
     },
   };
@@ -201,7 +200,10 @@ function labelArrows(
     const [heading = []] = lines;
     const name = heading[0]?.text ?? '';
     const action = acted.get(id);
-    if (action) return createLabel([acted.size <= MAX_NAMED_ACTIONS ? name : '', action]);
+    if (action)
+      return createLabel([
+        status === 'dropped' && action !== 'dropped' ? `${action}, then lost` : action,
+      ]);
     if (focus === 'past') return undefined;
     if (status === 'dropped') return createLabel([dropLabel ?? '']);
     if (context.style.doneCarriers.includes(id)) return getParts(lines);
@@ -212,6 +214,17 @@ function labelArrows(
     // Until a message arrives, no mark says what it is.
     const isOpenRequest = status === 'pending' && (category === 'prepare' || category === 'accept');
     return isOpenRequest || focus === 'pointed' ? createLabel([name]) : undefined;
+  }
+
+  /** An arrow is hard to follow through a crowd, so the label of an action names its message if it can. */
+  function getLongerLabels(arrow: TimelineArrow, label: Label): readonly Label[] {
+    const action = getText([label]);
+    const name = arrow.lines[0]?.[0]?.text ?? '';
+    const copies = arrows.filter(
+      (one) => one.sent.step === arrow.sent.step && getText([getLabel(one) ?? []]) === action,
+    );
+    const route = `${formatAddress(arrow.from)}→${copies.map(({ to }) => formatAddress(to)).join(', ')}`;
+    return [createLabel([name, route, action]), createLabel([name, action])];
   }
 
   return arrows.map((arrow) => {
@@ -226,6 +239,7 @@ function labelArrows(
       ...arrow,
       ballot: owner && formatBallot(owner.ballot),
       label: isWritten ? undefined : label,
+      longerLabels: label && acted.has(arrow.id) ? getLongerLabels(arrow, label) : [],
       focus: isDecidingReport ? 'pointed' : focus,
     };
   });
@@ -233,12 +247,13 @@ function labelArrows(
 
 function getKey(
   { ballots, choices }: Contest,
-  arrows: readonly TimelineArrow[],
+  { arrows, waits = [] }: TimelineModel,
   terms: ProtocolLabels,
 ): TimelineContest['key'] {
   const symbols: string[] = [];
   if (choices.length > 0) symbols.push(`★ ${terms.chosen} by these votes`);
   if (arrows.some(({ status }) => status === 'dropped')) symbols.push('✕ lost');
+  if (waits.some(({ status }) => status === 'expired')) symbols.push('bar: timer');
   const order = ballots
     .map(({ ballot }) => ballot)
     .sort(compareBallots)

@@ -169,7 +169,8 @@ function findMarkedContest(
   { filter, markedSlot, zoom = 1, minMessages = 0 }: FocusedTimelineOptions,
   pointed: readonly TracedMessage[],
 ): Contest | null {
-  if (markedSlot === 'none' || zoom !== 1 || minMessages > 0) return null;
+  const showsPast = minMessages > 0 && markedSlot === undefined;
+  if (markedSlot === 'none' || zoom !== 1 || showsPast) return null;
   // A script's caption is about the messages that it points at, so the marks have to cover them.
   const [accept] = getAccepts(pointed);
   const slot = filter.slot ?? markedSlot ?? (accept && getMessageSlots(accept.message)?.[0]);

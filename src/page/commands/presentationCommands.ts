@@ -194,9 +194,12 @@ const COMMANDS = [
     id: 'close',
     hint: 'Close what is open; otherwise leave a “What if …” or your own run',
     keys: 'Escape',
-    perform({ notices, lessonPlayer, store }, { layout }) {
+    perform({ notices, lessonPlayer, store, select }, { layout }) {
+      const { problem, selection } = store.getState();
+      const isAnythingOpen = problem !== null || selection?.kind === 'instance';
+      if (selection?.kind === 'instance') select(null);
       const canExit = lessonPlayer.isOwnRun() && layout.getState().embeddedIn === null;
-      if (canExit && store.getState().problem === null) layout.setState({ view: 'sandbox' });
+      if (canExit && !isAnythingOpen) layout.setState({ view: 'sandbox' });
       notices.dismissToast();
       notices.report(null);
       lessonPlayer.returnToLesson();

@@ -16,6 +16,7 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { useHasDetails, usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTimelineReveal } from '../../page/hooks/useTransition';
 import { showViolationProof } from '../../page/safetyPanelStore';
+import { findContest } from '../../session/explanation/contest';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import type { TimelineTarget } from '../../ui/diagrams/timeline/findTarget';
@@ -148,15 +149,19 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
     typeof captionTopic === 'object' ? captionTopic : undefined,
   );
   const column = useSession((state) =>
-    state.selection?.kind === 'instance' && !hasDetails ? state.selection.seq : null,
+    state.selection?.kind === 'instance' ? state.selection.seq : null,
   );
+  const isContested = column !== null && findContest(source, column) !== null;
   const options = useMemo(() => {
     const slide = point && at !== undefined ? { point, at } : null;
     const isStepping = isPaused && lastStep === undefined;
+    // A click on a column's number shows that slot: its contest, or else only its messages.
+    const contested = isContested ? column : undefined;
+    const onlySlot = isContested || hasDetails ? null : column;
     // Marks need room, which an axis that is to scale cannot give.
-    const markedSlot = spacing === 'time' ? ('none' as const) : undefined;
+    const markedSlot = spacing === 'time' ? ('none' as const) : contested;
     return {
-      filter: { ...filter, slot: filter.slot ?? column },
+      filter: { ...filter, slot: filter.slot ?? onlySlot },
       lastStep,
       zoom,
       minMessages,
@@ -178,6 +183,8 @@ function SessionTimeline({ view, rows, width, onPoint }: SessionTimelineProps): 
     milestone,
     spacing,
     column,
+    isContested,
+    hasDetails,
   ]);
   const model = useFocusedTimeline(source, options);
   const emphasized = useMemo(

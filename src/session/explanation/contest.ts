@@ -47,7 +47,7 @@ export interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'>
   /** The highest vote that phase 1 found, and the highest one for another value. */
   readonly highest: Vote | null;
   readonly beaten: Vote | null;
-  /** The promise that reported the highest vote; undefined if that was the proposer's own. */
+  /** The promise that reported the highest vote; undefined if only the proposer itself had cast it. */
   readonly report: TracedMessage | undefined;
 }
 
@@ -266,12 +266,12 @@ function explainProposal(
   const [beaten = null] = counted
     .flatMap(({ vote }) => (vote && vote.value !== highest?.value ? vote : []))
     .sort((a, b) => compareBallots(b.ballot, a.ballot));
-  const reporter = counted.find(
-    ({ vote }) => vote && highest && isSameVote(vote, highest),
-  )?.acceptor;
+  const reporters = counted
+    .filter(({ vote }) => vote && highest && isSameVote(vote, highest))
+    .map(({ acceptor }) => acceptor);
   const report = messages.find(
     ({ from, fate, message }) =>
-      from === reporter && fate === 'received' && getMessageCategory(message) === 'promise',
+      reporters.includes(from) && fate === 'received' && getMessageCategory(message) === 'promise',
   );
   return {
     value: proposal.value,

@@ -98,7 +98,7 @@ describe('the subject', () => {
     expect(getLabels(run)).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/adopts a=x from 1\.S1/),
-        'accept dropped',
+        expect.stringMatching(/dropped$/),
         'crashed',
       ]),
     );

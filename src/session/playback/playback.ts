@@ -39,7 +39,7 @@ export interface PlaybackControls {
   pause(): void;
   /** Pauses, and also gives up a replay. That is for the user to decide. */
   cancel(): void;
-  /** Pauses, and returns a function that goes on as before. */
+  /** Pauses, and returns a function that plays again if the run was playing. It does not resume Run until. */
   suspend(): () => void;
   step(): void;
   stepBack(): void;
@@ -208,9 +208,8 @@ export function createPlayback(core: SessionCore): PlaybackControls {
       'event' in goal
         ? Math.min(goal.event, length)
         : binarySearchFirst(length, (i) => (branch().eventAt(i + 1)?.at ?? 0) > goal.time);
-    seek(eventIndex);
     const isThere = 'event' in goal ? eventIndex === goal.event : eventIndex < length;
-    if (!isThere) runUntil(goal);
+    seek(eventIndex, () => isThere || runUntil(goal));
   }
 
   function play(): void {

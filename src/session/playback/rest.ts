@@ -10,7 +10,8 @@ import { cursorAt, type RunCursor } from './visibleChanges';
 /**
  * The stops between the cursor and the place where the run rests. A leader garbage-collects soon
  * after each request, which would clear the log before anyone has read it. The policy is therefore
- * to rest before that, and to leave it to the next press of Play or Next phase.
+ * that a collection is no reason to play on. If nothing follows it, the run rests before it, and
+ * leaves it to the next press of Play or Next phase.
  */
 export function* getStopsUntilRest(cursor: RunCursor): Generator<Stop> {
   for (const stop of getStops(cursor)) {

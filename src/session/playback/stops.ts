@@ -1,6 +1,7 @@
 /*
- * Where Next phase stops. The stops depend only on the run, so they are the same forwards,
- * backwards and during autoplay. They are found in four steps:
+ * Where Next phase stops. The stops are computed from the run's events since its latest request, and
+ * not from how the user got there. (`findScanStart` bounds how far back that looks, so a very long
+ * request may show a retry again.) They are found in four steps:
  *
  * 1. `groupSteps` (milestones.ts) joins events that happen at one instant, such as the arrivals of a
  *    broadcast. A milestone's stop comes after the whole group.
@@ -142,7 +143,8 @@ function extendStretch(stretch: Stretch, group: readonly BranchStep[], isRepeat:
 
 /**
  * An action or a garbage collection can wake a run that had come to rest. That place stays a stop,
- * so that the outcome of each request can be visited again. Null if the run was still busy.
+ * so that the outcome of each request can be visited again. Null if the run was still busy, as it is
+ * when the user has played on through futile retries.
  */
 function findRestBefore(
   milestone: Milestone,
@@ -152,8 +154,8 @@ function findRestBefore(
   const canWakeRun = hasPart(milestone, 'action') || isCollectionStop({ milestone });
   if (!canWakeRun) return null;
   const wasQuiet = !hasMessageInFlight((group[0] as BranchStep).before.world);
-  const wasAtFutileRetry = lastChange === firstRepeat;
-  return wasQuiet || wasAtFutileRetry ? lastChange : null;
+  const wasAtFirstRepeat = lastChange === firstRepeat;
+  return wasQuiet || wasAtFirstRepeat ? lastChange : null;
 }
 
 /** Whether the servers are still busy at this step, long after they last achieved anything. */
@@ -171,9 +173,10 @@ function isRetryingInVain(stretch: Stretch, step: BranchStep): boolean {
  * What becomes of an answer's stop depends on what follows it, so the answer is held back, together
  * with the retries that servers make afterwards although no client waits.
  *
- * - If the run simply comes to rest, that stop replaces the answer's: both have the same caption.
+ * - If the next stop has no milestone, it replaces the answer's, since its caption is the outcome.
  * - If the retries are futile or drag on, they are left out, and the run ends with the answer.
- * - Otherwise all of them are stops.
+ *   Skipping goes on until there is a milestone that is no retry, such as the user's next action.
+ * - Otherwise the answer and the retries are all stops.
  */
 function* trimAfterAnswers(candidates: Iterable<Candidate>): Generator<Stop> {
   let answer: Stop | null = null;
@@ -189,12 +192,14 @@ function* trimAfterAnswers(candidates: Iterable<Candidate>): Generator<Stop> {
 
     if (answer) {
       const [firstRetry] = retries;
-      if (firstRetry)
-        isSkippingRetries = isRetry ? dragsOn(firstRetry, candidate) : candidate.isFutile === true;
+      const haveDraggedOn = isRetry && firstRetry !== undefined && dragsOn(firstRetry, candidate);
+      const wereFutile = firstRetry !== undefined && candidate.isFutile === true;
+      isSkippingRetries = haveDraggedOn || wereFutile;
       if (isRetry && !isSkippingRetries) {
         retries.push(candidate);
         continue;
       }
+      // The candidate ends the retries, so what was held back is now released or dropped.
       const isReplacedByRest = isRest && !firstRetry;
       if (!isReplacedByRest) yield answer;
       if (!isSkippingRetries) yield* retries;

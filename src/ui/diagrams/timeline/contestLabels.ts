@@ -150,13 +150,26 @@ function joinIntoRow(lines: readonly Label[]): Label {
   return isPlain ? [{ ...parts[0], text: getText(lines) }] : parts;
 }
 
+/** The same label in each of its longer wordings. */
+export function getLongerRequests(
+  { arrow }: LabelRequest,
+  lanes: LaneLayout,
+  marks: readonly LabelRequest[],
+): readonly LabelRequest[] {
+  return (
+    arrow?.longerLabels?.flatMap((label) => getMessageRequest(arrow, lanes, marks, label) ?? []) ??
+    []
+  );
+}
+
 function getMessageRequest(
   arrow: TimelineArrow,
   lanes: LaneLayout,
   marks: readonly LabelRequest[],
+  label = arrow.label,
 ): LabelRequest | null {
-  if (!arrow.label) return null;
-  const request = getArrowRequest(arrow, [arrow.label], lanes, 'inline');
+  if (!label) return null;
+  const request = getArrowRequest(arrow, [label], lanes, 'inline');
   const importance =
     arrow.focus === 'evidence' || arrow.focus === 'pointed' ? 'essential' : 'normal';
   if (arrow.status !== 'dropped') {
@@ -168,7 +181,7 @@ function getMessageRequest(
     });
     return { ...request, importance, getCandidates };
   }
-  const width = getLabelWidth(arrow.label);
+  const width = getLabelWidth(label);
   const y = getCrossY(arrow, lanes) - LABEL_HEIGHT / 2;
   return {
     ...request,

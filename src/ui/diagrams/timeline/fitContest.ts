@@ -1,7 +1,12 @@
 import { least } from 'd3-array';
 import { binarySearchFirst } from '../../../lib/binarySearch';
 import { getTextWidth } from '../textWidth';
-import { type ContestDetail, getContestRequests, MIN_GAP_FOR_ROWS } from './contestLabels';
+import {
+  type ContestDetail,
+  getContestRequests,
+  getLongerRequests,
+  MIN_GAP_FOR_ROWS,
+} from './contestLabels';
 import type { LaneLayout } from './geometry';
 import { LINE_HEIGHT } from './geometry';
 import type { StepScale } from './labelCandidates';
@@ -157,19 +162,22 @@ function tryForm(
     const xOf: StepScale = (step) => xs.get(step) ?? 0;
     const marks = packed.filter(({ request }) => request.kind === 'mark');
     const arrows = model.arrows.map((arrow) => placeContestArrow(arrow, xOf, lanes, marks));
-    const labels = placeOtherLabels(requests, xOf, {
-      labels: packed,
-      arrows,
-      crosses,
-      width,
-      height: lanes.bottom + 0.01,
-    });
+    const area = { arrows, crosses, width, height: lanes.bottom + 0.01 };
+    const labels = placeOtherLabels(requests, xOf, { ...area, labels: packed });
     const placed = labels.filter(({ cost }) => cost < 1 || !form.isClear || plan !== undefined);
     const missing = requests.filter(
       (request) => !request.isOptional && !placed.some((label) => label.request === request),
     );
     if (missing.length === 0)
-      return { form, hop: hops[widest] as number, model, arrows, labels, xs, xOf };
+      return {
+        form,
+        hop: hops[widest] as number,
+        model,
+        arrows,
+        labels: lengthenLabels(xOf, lanes, { ...area, labels }),
+        xs,
+        xOf,
+      };
     if (missing.every((request) => reserved.has(request))) return null;
     for (const request of missing) reserved.add(request);
   }
@@ -197,6 +205,32 @@ function placeOtherLabels(
     const limit = request.isOptional ? MAX_COVERED_ARROWS + 1 : Infinity;
     const position = findPosition(request, xOf, { ...obstacles, labels: others }, limit);
     if (position) labels = [...others, position];
+  }
+  return labels;
+}
+
+/** Gives a label a longer wording if that finds a place without hiding much more. */
+function lengthenLabels(
+  xOf: StepScale,
+  lanes: LaneLayout,
+  obstacles: Obstacles,
+): readonly PlacedLabel[] {
+  const marks = obstacles.labels
+    .map(({ request }) => request)
+    .filter(({ kind }) => kind === 'mark');
+  let { labels } = obstacles;
+  for (const [index, { request, cost }] of obstacles.labels.entries()) {
+    for (const longer of getLongerRequests(request, lanes, marks)) {
+      const position = findPosition(
+        longer,
+        xOf,
+        { ...obstacles, labels: labels.toSpliced(index, 1) },
+        cost + MAX_COVERED_ARROWS,
+      );
+      if (!position) continue;
+      labels = labels.with(index, position);
+      break;
+    }
   }
   return labels;
 }
