@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PresentationContext } from '../../page/commands/presentationCommands';
 import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
-import './presentedMachines.css';
 
 type MachinesProps = Pick<PresentationContext, 'ui'>;
 

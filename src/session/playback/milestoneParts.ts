@@ -1,6 +1,7 @@
 import { getMessageSlots } from '../../cluster/messages';
 import { getPresenter } from '../../cluster/presenters';
 import { getTouchedSlots, isHole } from '../../cluster/serverQueries';
+import { isSameBallot } from '../../paxos/ballot';
 import { isClerk } from '../../protocol-api/clerkCalls';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { ClusterMessage, ClusterWorld } from '../../protocol-api/world';
@@ -120,7 +121,9 @@ function findLogChanges(
       parts.push({ kind: 'catchUp', slot });
 
     const followsHole = slot > first && isHole(state, slot - 1);
-    if (followsHole && (isFirstToLearn || hasMissedSlot(after, node, slot - 1)))
+    // A server that is catching up learns its slots in any order, and those holes are no news.
+    const isFollowersHole = !wasKeptFromIt && hasMissedSlot(after, node, slot - 1);
+    if (followsHole && (isFirstToLearn || isFollowersHole))
       parts.push({ kind: 'hole', slot: slot - 1 });
   }
   if (outcome.explanations.some(({ rule }) => getMark(rule) === 'forget')) {
@@ -136,8 +139,10 @@ function findLogChanges(
 /** Whether the server has a hole only because it has missed a decision: the slots were chosen in order. */
 function hasMissedSlot({ world, facts }: Snapshot, server: Address, slot: number): boolean {
   const state = getServerState(world, server);
-  const [choice] = getSlotFacts(facts, slot).chosen;
+  const { chosen, asked } = getSlotFacts(facts, slot);
+  const [choice] = chosen;
   const [nextChoice] = getSlotFacts(facts, slot + 1).chosen;
   if (!state || !choice || !nextChoice) return false;
-  return choice.at <= nextChoice.at && isHole(state, slot);
+  const neededAnotherRound = !isSameBallot(asked.at(-1)?.ballot ?? null, choice.ballot);
+  return !neededAnotherRound && choice.at <= nextChoice.at && isHole(state, slot);
 }
