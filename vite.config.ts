@@ -48,7 +48,7 @@ export default defineConfig(({ mode }) => ({
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|ClusterDiagram|RunMachineStrip|contestTimeline|branchRecords|useTimelineSource)\.tsx?$/,
+              test: /[\\/](Timeline|LogGrid|ClusterDiagram|RunMachineStrip|contestTimeline|branchRecords|useSlideDisplay|useTimelineSource)\.tsx?$/,
             },
             // A lesson and the sandbox both need all of these, and they compress better together.
             {

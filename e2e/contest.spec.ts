@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
@@ -229,3 +230,16 @@ for (const [width, height, pictureWidth] of [
         pictureWidth,
       );
   });
+
+test('an exported timeline has the marks and their key', async ({ page }) => {
+  const board = await proposeX(page, 3);
+  await board.propose('S3', 'Y');
+  await board.nextUntil(/won instance 0/);
+  await board.button('Exit').click();
+  await board.button('Share').click();
+  const download = page.waitForEvent('download');
+  await board.button(/Timeline.*SVG/i).click();
+  const svg = readFileSync(await (await download).path(), 'utf8');
+  for (const text of [/(promised|P) 1\.S3/, /adopts/, /chosen by these votes/])
+    expect(svg).toMatch(text);
+});

@@ -84,7 +84,11 @@ function SlideLog(display: SlideDisplay): ReactNode {
 }
 
 function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
-  const [timeline, log] = [useSlideTimeline(display), useSlideLog(display)];
+  const timeline = useSlideTimeline(display);
+  const fullLog = useSlideLog(display);
+  // Marks need the room that the log keeps for the slots of later slides.
+  const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
+  const log = timeline.contest ? { ...fullLog, columnCount: usedColumns } : fullLog;
   return (
     <TimelineWithLog
       lanes={timeline.lanes.map(({ id }) => id)}

@@ -5,6 +5,7 @@ import { getPresenter } from '../../cluster/presenters';
 import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
 import type { FieldReader } from '../../diagram-models/log/logFields';
 import type { LogFieldId, LogHighlights } from '../../diagram-models/log/logSource';
+import { clamp } from '../../lib/geometry';
 import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
@@ -104,7 +105,9 @@ export function useLogMeasures(maxUsedColumns: number): LogMeasures {
       });
       const essential = shape.fields.filter(({ id }: FieldReader) => isEssentialField(id, choice));
       const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
-      return measureScrollingLog(shape, essential, Math.min(usedColumns, maxUsedColumns));
+      // With Details open, even a single slot gets the room to spell out its state.
+      const minColumns = choice.isDetailed ? 2 : 1;
+      return measureScrollingLog(shape, essential, clamp(usedColumns, minColumns, maxUsedColumns));
     }),
   );
 }

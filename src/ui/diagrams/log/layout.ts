@@ -314,9 +314,7 @@ function arrange(
     width - getWidth(0, 0, hasFieldsBelow ? [] : fields);
 
   const preferred = isSingleLine ? SINGLE_LINE_PANEL_COLUMNS : PANEL_COLUMNS;
-  // Beside the fields of Details, cells are not squeezed for the sake of empty columns.
-  const usedColumns = isPhone ? MIN_COLUMNS : clamp(model.columnCount, 1, MIN_COLUMNS);
-  const minColumns = prefersSlots ? preferred : usedColumns;
+  const minColumns = prefersSlots ? preferred : MIN_COLUMNS;
   // A slide cannot scroll, so a phone shortens the statuses if all its slots then fit.
   const fitsBriefly =
     model.hasShortValues &&

@@ -26,7 +26,14 @@ export function findTarget(
   const note = label?.request.note;
   if (note?.mark) return { kind: 'lane', lane: note.lane, step: note.at.step };
   const named = label?.request.arrow?.id;
-  if (named !== undefined && isClickable(named)) return { kind: 'arrow', id: named };
+  // The note of an earlier loss may lie across a message in flight, which is the likelier aim.
+  const isOnMessageInFlight =
+    label?.request.kind === 'drop' &&
+    arrows.some(
+      (one) => one.arrow.status === 'pending' && getDistanceToSegment(pointer, one) <= reach / 2,
+    );
+  if (named !== undefined && isClickable(named) && !isOnMessageInFlight)
+    return { kind: 'arrow', id: named };
   const getDistance = ({ x1, y1, x2, y2 }: Segment): number => {
     // A message to oneself is an arc above its lane.
     const rise = y1 === y2 ? 0.8 * getLoopHeight(lanes) : 0;

@@ -260,12 +260,11 @@ function foldBallots(model: TimelineModel, count: number): TimelineModel {
 /** As much of the key as fits in one line. */
 function writeKey({ contest, firstStep }: TimelineModel, form: Form, width: number): string {
   const { slotName, key } = contest as TimelineContest;
-  const parts = [
-    form.firstStep > firstStep ? '← earlier marks' : '',
-    slotName,
-    form.detail.marks === 'words' ? '' : key.letters,
-    ...key.symbols,
-  ].filter(Boolean);
+  const hint = form.firstStep > firstStep ? '← more' : '';
+  const letters = form.detail.marks === 'words' ? '' : key.letters;
+  // Without room for both, the letters need their key more than the slot needs its name.
+  const hasRoomForSlot = getTextWidth([hint, slotName, letters].join(' · ')) <= width;
+  const parts = [hint, hasRoomForSlot ? slotName : '', letters, ...key.symbols].filter(Boolean);
   while (parts.length > 1 && getTextWidth(parts.join(' · ')) > width) parts.pop();
   return parts.join(' · ');
 }
