@@ -332,3 +332,15 @@ test('after a heal, only the servers that were cut off catch up', () => {
   expect(told).toMatch('S1 and S2 caught up');
   expect(told).not.toMatch(/S[345] catches up/);
 });
+
+test('an election after the answer is shown however long it takes, if a fault has caused it', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.call();
+  run.goByPhase(3);
+  run.act({
+    type: 'weather',
+    weather: { ...run.state().snapshot.world.weather, delay: [200, 200] },
+  });
+  crash(run, 3);
+  expect(run.goByPhase().map(({ topic }) => topic.parts?.[0].kind)).toContain('elected');
+});
