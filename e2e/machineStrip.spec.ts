@@ -85,7 +85,7 @@ test('Home has the machines above the fold, and downloads a chart on a click', {
   await expect(scope.panel('State machines')).toContainText('a majority promised');
   await scope.button('Pause').click();
   await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
-  const download = page.waitForRequest(/StatechartDialog.*\.js/);
+  const download = page.waitForRequest(/statechart-.*\.js/);
   await scope.button('Acceptor').click();
   await download;
   await expect(page.getByRole('dialog', { name: /^S\d’s acceptor/ })).toContainText('XState');
