@@ -16,6 +16,16 @@ export const browserFrameScheduler: FrameScheduler = {
     if (document.hidden) setTimeout(() => callback(performance.now()), 50);
     else requestAnimationFrame(callback);
   },
+  requestWork(callback) {
+    let hasRun = false;
+    requestAnimationFrame(callOnce);
+    setTimeout(callOnce, 50);
+    function callOnce(): void {
+      if (hasRun) return;
+      hasRun = true;
+      callback();
+    }
+  },
   now: () => performance.now(),
 };
 

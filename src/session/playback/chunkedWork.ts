@@ -60,7 +60,8 @@ export function runInFrameChunks(
     } while (hasTime());
     shown = { label, event: event(), last };
     player.send({ type: 'MOVE_IS_LONG' }, { work: shown });
-    frames.request(frame);
+    if (frames.requestWork) frames.requestWork(frame);
+    else frames.request(frame);
   }
 
   if (store.getState().work) store.setState({ work: null });

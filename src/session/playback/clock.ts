@@ -3,6 +3,8 @@ import type { Micros } from '../../sim/time';
 export interface FrameScheduler {
   /** `requestAnimationFrame` in the browser. */
   request(callback: (milliseconds: number) => void): void;
+  /** Like `request`, but also calls back where no frames are drawn, as in an embed that is out of view. */
+  requestWork?(callback: () => void): void;
   /** Real time in milliseconds, which also advances within a frame. */
   now(): number;
 }
