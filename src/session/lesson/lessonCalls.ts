@@ -71,7 +71,7 @@ export function getPendingLessonCalls(branch: Branch, lastEvent = branch.eventIn
 }
 
 /**
- * A what-if is about the requests that are under way, so the script's later ones are left out. If
+ * A what-if is about the requests in progress, so the script's later ones are left out. If
  * there has been none yet, the first is still made. Servers that decide alone take no time for a
  * request, so their lessons make them all.
  * @param first the first step of the script that has not been played

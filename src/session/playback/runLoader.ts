@@ -9,7 +9,7 @@ type StoredRun = Parameters<Session['openRunPath']>;
 /** Opens stored runs by replaying them, and keeps hold of the whole run until that is complete. */
 export interface RunLoader extends Pick<Session, 'isPartlyLoaded' | 'keepRun'> {
   readonly open: Session['openRunPath'];
-  /** The current branch. While a replay is under way, that includes the events still to come. */
+  /** The current branch. During a replay, that includes the events still to come. */
   getPath(): RunPath;
 }
 
