@@ -76,7 +76,7 @@ function createMark(
 
 /** What a ballot's proposer wanted, why its phase 2 has its value, and why it was rejected. */
 export function getBallotNotes(
-  { ballot, startedAt, ownValue, proposal, rejection, messages }: ContestBallot,
+  { ballot, startedAt, ownValue, proposal, rejection, rejectedBy }: ContestBallot,
   slot: number,
   context: Context,
 ): readonly TimelineNote[] {
@@ -118,17 +118,12 @@ export function getBallotNotes(
     const kind = getMessageCategory(request.message);
     const toLines = (...texts: string[]): Label[] =>
       texts.map((text) => createLabel([text], 'fault'));
-    const further =
-      messages.filter(({ message }) => getMessageCategory(message) === 'reject').length - 1;
+    const subject = `${rejectedBy.map(formatAddress).join(', ')} ${rejectedBy.length > 1 ? 'reject' : 'rejects'}`;
     const higher = formatBallot(promised);
     notes.push({
       ...createNote(reply.from, reply.sentEventIndex, [[]]),
-      lines: toLines(
-        `${formatAddress(reply.from)} rejects`,
-        `${kind} ${name}:`,
-        `${context.terms.promised} ${higher}${further > 0 ? ` (+${further} more)` : ''}`,
-      ),
-      briefLines: toLines('rejects', name, `< ${higher}`),
+      lines: toLines(subject, `${kind} ${name}:`, `${context.terms.promised} ${higher}`),
+      briefLines: toLines(`${formatAddress(reply.from)} rejects`, name, `< ${higher}`),
     });
   }
   return notes;

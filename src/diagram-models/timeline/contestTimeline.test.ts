@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { describeMessage } from '../../cluster/presenters';
 import { getServerDataAt, getSlotState } from '../../cluster/serverQueries';
 import { boxesOverlap } from '../../lib/geometry';
 import { formatBallot } from '../../paxos/ballot';
@@ -76,6 +77,43 @@ function checkReasons({ session, state }, { notes, contest: { slot } }) {
   }
 }
 
+/** A label that names servers must name the right ones, and each message that was dropped or held must have one. */
+function checkNamedMessages({ session, state }, { arrows, notes }) {
+  const { trace, eventIndex } = state();
+  const actions = trace.actions.filter((at) => at <= eventIndex).map(session.record.eventAt);
+  const acted = arrows.filter(({ id }) => actions.some(({ wire }) => wire === id));
+  const due = acted.map(({ id, category, sent }) => {
+    const { from, to } = trace.messages[id - 1];
+    const { type } = actions.findLast(({ wire }) => wire === id);
+    const word = { drop: 'dropped', hold: 'held', release: 'delayed' }[type];
+    return `${sent.step} ${category} S${from} S${to} ${word}`;
+  });
+  const named = acted
+    .filter(({ label }) => label)
+    .flatMap(({ fullLabel, sent }) => {
+      const [, kind, from, receivers, word] = /^(\w+) (?:\d+\.)?(S\d)→(.*\d) (\w+)/.exec(
+        getText([fullLabel]),
+      );
+      return receivers.split(', ').map((to) => `${sent.step} ${kind} ${from} ${to} ${word}`);
+    });
+  expect(new Set(named)).toEqual(new Set(due));
+
+  for (const { lines, ballot } of notes) {
+    const [, servers, promised] = /^(.*) rejects? .*promised (.*)$/.exec(getText(lines)) ?? [];
+    for (const server of servers?.split(', ') ?? []) {
+      const replies = trace.messages.filter(
+        ({ from, to, sentEventIndex }) =>
+          `S${from}` === server && ballot.endsWith(`S${to}`) && sentEventIndex <= eventIndex,
+      );
+      expect(
+        replies
+          .flatMap(({ message }) => describeMessage(message).higherBallot ?? [])
+          .map(formatBallot),
+      ).toContain(promised);
+    }
+  }
+}
+
 function checkLayout(model, layout) {
   const foldedCount = Number(/(\d+) more ballot/.exec(getTexts(layout).join())?.[1] ?? 0);
   const folded = model.contest.foldable.slice(0, foldedCount);
@@ -137,6 +175,7 @@ describe.each([
         hadMarks = true;
         checkMarks(run, model);
         checkReasons(run, model);
+        checkNamedMessages(run, model);
         for (const picture of PICTURES) checkLayout(model, layOut(model, run.state(), picture));
       });
       const { asked } = getSlotFacts(state().snapshot.facts, 1);
@@ -180,6 +219,17 @@ test('ballots that do not fit are folded, but not one that a reason names', () =
       ),
     ),
   );
+});
+
+test('panning back to the first ballot keeps the marks', () => {
+  const run = playContest('basic', 4);
+  const listMarks = (lastStep) =>
+    buildFocusedTimeline(run.source(), { filter: FILTER, lastStep })
+      .notes.filter(({ mark }) => mark)
+      .map(({ at }) => at.step);
+  const steps = listMarks(undefined);
+  expect(steps.length).toBeGreaterThan(6);
+  for (const last of steps) expect(listMarks(last)).toEqual(steps.filter((step) => step <= last));
 });
 
 test('where Min moves, the message that brought the Done is labelled with it', () => {

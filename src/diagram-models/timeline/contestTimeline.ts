@@ -176,6 +176,8 @@ function findActedMessages(
   return acted;
 }
 
+const getName = ({ lines }: TimelineArrow): string => lines[0]?.[0]?.text ?? '';
+
 /** Gives a label only to the arrows that say more than the marks do, and one label to a broadcast. */
 function labelArrows(
   arrows: readonly TimelineArrow[],
@@ -188,17 +190,9 @@ function labelArrows(
   );
   const written = new Set<string>();
 
-  function getLabel({
-    id,
-    lines,
-    focus,
-    category,
-    status,
-    dropLabel,
-  }: TimelineArrow): Label | undefined {
+  function getLabel(arrow: TimelineArrow): Label | undefined {
+    const { id, lines, focus, category, status, dropLabel } = arrow;
     const owner = owners.get(id);
-    const [heading = []] = lines;
-    const name = heading[0]?.text ?? '';
     const action = acted.get(id);
     if (action)
       return createLabel([
@@ -213,24 +207,31 @@ function labelArrows(
     if (!owner) return isOfClient || focus !== undefined ? getParts(lines) : undefined;
     // Until a message arrives, no mark says what it is.
     const isOpenRequest = status === 'pending' && (category === 'prepare' || category === 'accept');
-    return isOpenRequest || focus === 'pointed' ? createLabel([name]) : undefined;
+    return isOpenRequest || focus === 'pointed' ? createLabel([getName(arrow)]) : undefined;
   }
 
+  /** One event may send messages of several kinds, which must not share a label. */
+  const getBroadcast = (arrow: TimelineArrow): string =>
+    `${arrow.sent.step} ${getName(arrow)} ${getText([getLabel(arrow) ?? []])}`;
+
   /** An arrow is hard to follow through a crowd, so the label of an action names its message if it can. */
-  function getLongerLabels(arrow: TimelineArrow, label: Label): readonly Label[] {
+  function getFullLabel(arrow: TimelineArrow, label: Label): Label {
     const action = getText([label]);
-    const name = arrow.lines[0]?.[0]?.text ?? '';
     const copies = arrows.filter(
-      (one) => one.sent.step === arrow.sent.step && getText([getLabel(one) ?? []]) === action,
+      (one) => acted.has(one.id) && getBroadcast(one) === getBroadcast(arrow),
     );
-    const route = `${formatAddress(arrow.from)}→${copies.map(({ to }) => formatAddress(to)).join(', ')}`;
-    return [createLabel([name, route, action]), createLabel([name, action])];
+    const receivers = new Set(copies.map(({ to }) => formatAddress(to)));
+    // A proposer may have several ballots, and a ballot's name also says whose it is.
+    const ballot = owners.get(arrow.id)?.ballot;
+    const sender = ballot?.server === arrow.from ? formatBallot(ballot) : formatAddress(arrow.from);
+    const route = `${sender}→${[...receivers].join(', ')}`;
+    return createLabel([getName(arrow), route, action]);
   }
 
   return arrows.map((arrow) => {
     const owner = owners.get(arrow.id);
     const label = getLabel(arrow);
-    const broadcast = `${arrow.sent.step} ${getText([label ?? []])}`;
+    const broadcast = getBroadcast(arrow);
     const isWritten = written.has(broadcast);
     written.add(broadcast);
     const isDecidingReport = owner?.proposal?.report?.id === arrow.id;
@@ -239,7 +240,7 @@ function labelArrows(
       ...arrow,
       ballot: owner && formatBallot(owner.ballot),
       label: isWritten ? undefined : label,
-      longerLabels: label && acted.has(arrow.id) ? getLongerLabels(arrow, label) : [],
+      fullLabel: label && acted.has(arrow.id) ? getFullLabel(arrow, label) : undefined,
       focus: isDecidingReport ? 'pointed' : focus,
     };
   });
@@ -254,6 +255,8 @@ function getKey(
   if (choices.length > 0) symbols.push(`★ ${terms.chosen} by these votes`);
   if (arrows.some(({ status }) => status === 'dropped')) symbols.push('✕ lost');
   if (waits.some(({ status }) => status === 'expired')) symbols.push('bar: timer');
+  if (ballots.every(({ ownValue }) => ownValue === null))
+    symbols.push('own value: a client’s request');
   const order = ballots
     .map(({ ballot }) => ballot)
     .sort(compareBallots)

@@ -158,9 +158,22 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
-  const contest = findMarkedContest(seen, options, scripted ? strong : []);
+  const contest =
+    findPannedContest(source, seen, options) ??
+    findMarkedContest(seen, options, scripted ? strong : []);
   if (!contest) return buildTimelineModel(source, timeline);
   return buildContestTimeline(source, contest, timeline);
+}
+
+/** Panning to the beginning of a contest keeps its marks, although there was only one ballot then. */
+function findPannedContest(
+  source: TimelineSource,
+  seen: TimelineSource,
+  options: FocusedTimelineOptions,
+): Contest | null {
+  const isPanned = seen.eventIndex < source.eventIndex;
+  const current = isPanned && !options.slide ? findMarkedContest(source, options, []) : null;
+  return current && findContest(seen, current.slot, 1);
 }
 
 /** A view that is zoomed, or is filled up with the past, is about messages rather than about one slot. */

@@ -8,6 +8,7 @@ import { isSameVote, type Vote } from '../../paxos/vote';
 import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { getProtocol } from '../../protocols/registry';
 import type { Snapshot } from '../../scenario/run';
+import type { Address } from '../../sim/address';
 import { createAppendOnlyIndex, getItemsAt } from '../indexes/appendOnlyIndex';
 import { getMessageFateAt, type TracedMessage, type TraceMark } from '../indexes/runTrace';
 import { getHighestSlot } from '../queries/logCells';
@@ -40,6 +41,8 @@ export interface ContestBallot {
   readonly proposal: ContestProposal | null;
   /** The first of its messages that an acceptor refused. */
   readonly rejection: Rejection | null;
+  /** All acceptors that refused the same phase because of the same promise. */
+  readonly rejectedBy: readonly Address[];
 }
 
 export interface ContestProposal extends Pick<BallotProposal, 'value' | 'basis'> {
@@ -193,16 +196,22 @@ function explainBallot(
   const first = requests[0] as TracedMessage;
   const ballot = getMessageBallot(first.message) as Ballot;
   const messages = [...requests];
-  let rejection: Rejection | null = null;
+  const rejections: Rejection[] = [];
   for (const request of requests) {
     const reply = findReply(source, request);
     if (!reply) continue;
     messages.push(reply);
     const promised = describeMessage(reply.message).higherBallot;
     if (promised && getMessageCategory(reply.message) === 'reject')
-      rejection ??= { request, reply, promised };
+      rejections.push({ request, reply, promised });
   }
   messages.sort((a, b) => a.id - b.id);
+  const [rejection = null] = rejections;
+  const alike = rejections.filter(
+    ({ request, promised }) =>
+      request.message.kind === rejection?.request.message.kind &&
+      isSameBallot(promised, rejection.promised),
+  );
   return {
     ballot,
     startedAt: first.sentEventIndex,
@@ -210,6 +219,7 @@ function explainBallot(
     messages,
     proposal: explainProposal(source, slot, ballot, messages),
     rejection,
+    rejectedBy: [...new Set(alike.map(({ reply }) => reply.from))],
   };
 }
 

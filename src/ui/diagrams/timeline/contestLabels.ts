@@ -1,3 +1,4 @@
+import { pairs, sort } from 'd3-array';
 import { clamp } from '../../../lib/geometry';
 import { getLabelWidth, type LaneLayout, LINE_HEIGHT } from './geometry';
 import { getArrowCandidates, getSides } from './labelCandidates';
@@ -23,6 +24,8 @@ export interface ContestDetail {
   /** "promised 1.S1", or "P 1.S1", or that in two rows. */
   readonly marks: 'words' | 'letters' | 'stacked';
   readonly notes: 'full' | 'brief';
+  /** "accept S1→S3 dropped", or only "dropped". */
+  readonly actions: 'full' | 'brief';
   /** The labels that must find a place. The others are drawn where there happens to be some. */
   readonly requires: readonly Importance[];
 }
@@ -39,6 +42,10 @@ export const MIN_GAP_FOR_ROWS = 4.5;
 const NOTE_OVERLAP = 0.7;
 /** Where along a note its event may be, best first. */
 const NOTE_ANCHORS = [0.5, 0.25, 0.75, 0, 1];
+/** Between the middle of a cross and its label. */
+const CROSS_OFFSET = 0.8;
+/** A label would rather cover one arrow than stand a lane further from its own. */
+const COST_PER_EM = 0.5;
 
 const RANKS: readonly Importance[] = ['evidence', 'essential', 'normal', 'minor'];
 
@@ -57,7 +64,12 @@ export function getContestRequests(
   const labels = [
     ...notes.map((note) => getNoteRequest(note, lanes, detail)),
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
-    ...model.arrows.flatMap((arrow) => getMessageRequest(arrow, lanes, marks) ?? []),
+    ...model.arrows.flatMap((arrow) => {
+      if (!arrow.label) return [];
+      return arrow.fullLabel && detail.actions === 'full'
+        ? getActionRequest(arrow, arrow.fullLabel, lanes, marks)
+        : getMessageRequest(arrow, arrow.label, lanes, marks);
+    }),
     ...(model.waits ?? [])
       .filter(({ isPast }) => !isPast)
       .map((wait) => ({ ...getWaitRequest(wait, lanes, 'brief'), importance: 'minor' as const })),
@@ -150,25 +162,52 @@ function joinIntoRow(lines: readonly Label[]): Label {
   return isPlain ? [{ ...parts[0], text: getText(lines) }] : parts;
 }
 
-/** The same label in each of its longer wordings. */
-export function getLongerRequests(
-  { arrow }: LabelRequest,
+/** A label that names its message cannot be mistaken, so it may also stand in any row above or below that. */
+function getActionRequest(
+  arrow: TimelineArrow,
+  label: Label,
   lanes: LaneLayout,
   marks: readonly LabelRequest[],
-): readonly LabelRequest[] {
-  return (
-    arrow?.longerLabels?.flatMap((label) => getMessageRequest(arrow, lanes, marks, label) ?? []) ??
-    []
-  );
+): LabelRequest {
+  const request = getMessageRequest(arrow, label, lanes, marks);
+  const width = getLabelWidth(label);
+  const getDistance = (top: number): number =>
+    Math.abs(top + LABEL_HEIGHT / 2 - getCrossY(arrow, lanes));
+  const tops = sort(getRowTops(lanes), getDistance);
+  return {
+    ...request,
+    getCandidates(xOf) {
+      const x = xOf((arrow.status === 'dropped' ? arrow.end : arrow.sent).step);
+      const lefts = [x - width / 2, x + CROSS_OFFSET, x - CROSS_OFFSET - width];
+      const inRows = tops.flatMap((y) =>
+        lefts.map((left) => ({
+          x: Math.max(0, left),
+          y,
+          width,
+          height: LABEL_HEIGHT,
+          penalty: getDistance(y) * COST_PER_EM,
+        })),
+      );
+      return [...request.getCandidates(xOf), ...inRows];
+    },
+  };
+}
+
+/** The rows for labels: above the first lane, between any two, and below the last. */
+function getRowTops({ ys }: LaneLayout): readonly number[] {
+  return [
+    Math.min(...ys) - NOTE_OFFSET - LABEL_HEIGHT,
+    ...pairs(ys, (above, below) => (above + below - LABEL_HEIGHT) / 2),
+    Math.max(...ys) + NOTE_OFFSET,
+  ];
 }
 
 function getMessageRequest(
   arrow: TimelineArrow,
+  label: Label,
   lanes: LaneLayout,
   marks: readonly LabelRequest[],
-  label = arrow.label,
-): LabelRequest | null {
-  if (!label) return null;
+): LabelRequest {
   const request = getArrowRequest(arrow, [label], lanes, 'inline');
   const importance =
     arrow.focus === 'evidence' || arrow.focus === 'pointed' ? 'essential' : 'normal';
@@ -189,7 +228,7 @@ function getMessageRequest(
     tone: 'fault',
     importance,
     getCandidates: (xOf) =>
-      [-0.8 - width, 0.8].map((shift) => ({
+      [-CROSS_OFFSET - width, CROSS_OFFSET].map((shift) => ({
         x: xOf(arrow.end.step) + shift,
         y,
         width,

@@ -1,18 +1,14 @@
 import { least } from 'd3-array';
 import { binarySearchFirst } from '../../../lib/binarySearch';
 import { getTextWidth } from '../textWidth';
-import {
-  type ContestDetail,
-  getContestRequests,
-  getLongerRequests,
-  MIN_GAP_FOR_ROWS,
-} from './contestLabels';
+import { type ContestDetail, getContestRequests, MIN_GAP_FOR_ROWS } from './contestLabels';
 import type { LaneLayout } from './geometry';
 import { LINE_HEIGHT } from './geometry';
 import type { StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
 import type { TimelineArrow, TimelineContest, TimelineModel, TimelineNote } from './model';
+import { getText } from './model';
 import { type ContestPacking, createContestPacker, placeContestArrow } from './packContest';
 import { findPosition, type Obstacles, type PlacedLabel } from './placement';
 import { cutBefore, getMoments } from './window';
@@ -35,35 +31,30 @@ interface ContestFit extends Pick<TimelineLayout, 'model' | 'arrows' | 'labels' 
   readonly hop: number;
 }
 
+const WORDS: ContestDetail = {
+  marks: 'words',
+  notes: 'full',
+  actions: 'full',
+  requires: ['evidence', 'essential'],
+};
+const LETTERS: ContestDetail = { ...WORDS, marks: 'letters' };
+const BRIEF: ContestDetail = { ...LETTERS, notes: 'brief', actions: 'brief' };
+
 /** From the widest to the narrowest. Ballots are folded only if none of these fits. */
 const DETAILS: readonly Pick<Form, 'detail' | 'minHop'>[] = [
-  { detail: { marks: 'words', notes: 'full', requires: ['evidence', 'essential'] }, minHop: 3.5 },
-  { detail: { marks: 'letters', notes: 'full', requires: ['evidence', 'essential'] }, minHop: 1.3 },
-  {
-    detail: { marks: 'letters', notes: 'brief', requires: ['evidence', 'essential'] },
-    minHop: 0.4,
-  },
-  { detail: { marks: 'letters', notes: 'brief', requires: ['evidence'] }, minHop: 0.2 },
-  { detail: { marks: 'stacked', notes: 'brief', requires: ['evidence'] }, minHop: 0.2 },
+  { detail: WORDS, minHop: 3.5 },
+  { detail: LETTERS, minHop: 1.3 },
+  { detail: { ...BRIEF, actions: 'full' }, minHop: 0.7 },
+  { detail: BRIEF, minHop: 0.4 },
+  { detail: { ...BRIEF, requires: ['evidence'] }, minHop: 0.2 },
+  { detail: { ...BRIEF, marks: 'stacked', requires: ['evidence'] }, minHop: 0.2 },
 ];
 
 /** Where the lanes are far apart, as on a slide, fewer words are better than words on an arrow. */
 const CLEAR_DETAILS: readonly Pick<Form, 'detail' | 'minHop' | 'isClear'>[] = [
-  {
-    detail: { marks: 'words', notes: 'full', requires: ['evidence', 'essential'] },
-    minHop: 3.5,
-    isClear: true,
-  },
-  {
-    detail: { marks: 'words', notes: 'brief', requires: ['evidence', 'essential'] },
-    minHop: 3.5,
-    isClear: true,
-  },
-  {
-    detail: { marks: 'letters', notes: 'brief', requires: ['evidence', 'essential'] },
-    minHop: 1,
-    isClear: true,
-  },
+  { detail: { ...WORDS, actions: 'brief' }, minHop: 3.5, isClear: true },
+  { detail: { ...BRIEF, marks: 'words' }, minHop: 3.5, isClear: true },
+  { detail: BRIEF, minHop: 1, isClear: true },
 ];
 
 const HOPS = [7, 6, 5, 4.2, 3.5, 3, 2.5, 2, 1.6, 1.3, 1, 0.7, 0.4, 0.2];
@@ -71,6 +62,8 @@ const HOPS = [7, 6, 5, 4.2, 3.5, 3, 2.5, 2, 1.6, 1.3, 1, 0.7, 0.4, 0.2];
 const MIN_GAP_FOR_STACKING = 2 * LINE_HEIGHT + 0.5;
 /** A label without room of its own may lie on this many arrows. */
 const MAX_COVERED_ARROWS = 2;
+/** A bare "dropped" says little, so naming its message is worth more than other wordings. */
+const MAX_COST_OF_NAMING = 4;
 
 const PLAN_FITS = new WeakMap<
   TimelineModel,
@@ -174,7 +167,7 @@ function tryForm(
         hop: hops[widest] as number,
         model,
         arrows,
-        labels: lengthenLabels(xOf, lanes, { ...area, labels }),
+        labels: lengthenLabels(getFullRequests(model, lanes, form), xOf, { ...area, labels }),
         xs,
         xOf,
       };
@@ -209,28 +202,37 @@ function placeOtherLabels(
   return labels;
 }
 
-/** Gives a label a longer wording if that finds a place without hiding much more. */
-function lengthenLabels(
-  xOf: StepScale,
+/** The labels in their full wording. A clear form keeps its notes, since longer ones could lie on arrows. */
+function getFullRequests(
+  model: TimelineModel,
   lanes: LaneLayout,
+  { detail, isClear }: Form,
+): readonly LabelRequest[] {
+  return getContestRequests(model, lanes, {
+    ...detail,
+    actions: 'full',
+    notes: isClear ? detail.notes : 'full',
+  });
+}
+
+/** Gives each label its full wording if that finds a place without hiding much more. */
+function lengthenLabels(
+  fullRequests: readonly LabelRequest[],
+  xOf: StepScale,
   obstacles: Obstacles,
 ): readonly PlacedLabel[] {
-  const marks = obstacles.labels
-    .map(({ request }) => request)
-    .filter(({ kind }) => kind === 'mark');
   let { labels } = obstacles;
   for (const [index, { request, cost }] of obstacles.labels.entries()) {
-    for (const longer of getLongerRequests(request, lanes, marks)) {
-      const position = findPosition(
-        longer,
-        xOf,
-        { ...obstacles, labels: labels.toSpliced(index, 1) },
-        cost + MAX_COVERED_ARROWS,
-      );
-      if (!position) continue;
-      labels = labels.with(index, position);
-      break;
-    }
+    const full = fullRequests.find(({ key }) => key === request.key);
+    if (!full || getText(full.rows) === getText(request.rows)) continue;
+    const others = { ...obstacles, labels: labels.toSpliced(index, 1) };
+    const position = findPosition(
+      full,
+      xOf,
+      others,
+      cost + (request.arrow ? MAX_COST_OF_NAMING : MAX_COVERED_ARROWS),
+    );
+    if (position) labels = labels.with(index, position);
   }
   return labels;
 }

@@ -16,6 +16,8 @@ export interface LabelBox extends Box {
   readonly align?: number;
   /** It is at an end of its arrow, instead of beside it. */
   readonly isAtEnd?: boolean;
+  /** What it costs that it is far from what it describes. Covering an arrow costs 1. */
+  readonly penalty?: number;
 }
 
 /** The possible positions of a label, best first. */

@@ -97,8 +97,8 @@ export interface TimelineArrow {
   /** In a contest: the ballot with which it is folded away, and what it says beyond the marks. */
   readonly ballot?: string | undefined;
   readonly label?: Label | undefined;
-  /** Longer wordings of that label, the longest first, for where there happens to be room. */
-  readonly longerLabels?: readonly Label[];
+  /** The label of an action, with the message, its sender and its receivers. */
+  readonly fullLabel?: Label | undefined;
   /** Why it was dropped. */
   readonly dropLabel?: string;
   /** A past message is pale and has no label. One that is pointed at loses its own late, and evidence last. */

@@ -83,6 +83,7 @@ export function findPosition(
     if (obstacles.crosses?.some((cross) => boxesOverlap(box, cross))) continue;
     const coversMarker = obstacles.markerXs?.some((x) => box.x < x && x < box.x + box.width);
     let cost = coversMarker && request.kind !== 'marker' ? 0.5 : 0;
+    cost += box.penalty ?? 0;
     for (const placed of rivals) cost += NEIGHBOUR_COST * getNearness(box, placed);
     if (obstacles.avoidsNeighbours && labels.some((other) => isStackedOn(box, other)))
       cost += 2 * NEIGHBOUR_COST;
