@@ -240,6 +240,39 @@ test('an exported timeline has the marks and their key', async ({ page }) => {
   const download = page.waitForEvent('download');
   await board.button(/Timeline.*SVG/i).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of [/(promised|P) 1\.S3/, /adopts/, /chosen by these votes/])
+  for (const text of [/(promised|P) 1\.S3/, /adopts/, /chosen by these votes/, /won instance 0/])
     expect(svg).toMatch(text);
+});
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true });
+
+  test('dragging the timeline reaches the first marks of a long duel', async ({ page }) => {
+    const board = await proposeX(page, 3);
+    for (const [loser, rival, value] of [
+      ['S1', 'S3', 'Y'],
+      ['S3', 'S2', 'Z'],
+    ]) {
+      await board.drop(`accept .*${loser}`, ...['S1', 'S2', 'S3'].filter((one) => one !== loser));
+      await board.propose(rival, value);
+      await board.nextUntil(/sends accept|adopt|beats/);
+    }
+    await board.nextUntil(/won instance 0/);
+    await board.button('Exit').click();
+    await page.setViewportSize({ width: 320, height: 664 });
+    await expect(page.locator('.timeline-axis')).toContainText('← more');
+
+    const first = board.mark('S1 in instance 0: promised 1.S1');
+    await expect(first).toBeHidden();
+    const input = await page.context().newCDPSession(page);
+    const y = (await page.locator('.timeline').boundingBox()).y + 60;
+    await expect(async () => {
+      for (const x of [80, 130, 180, 230]) {
+        const type = x === 80 ? 'touchStart' : 'touchMove';
+        await input.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y }] });
+      }
+      await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      expect(await first.isVisible()).toBe(true);
+    }).toPass();
+  });
 });

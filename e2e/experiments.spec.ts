@@ -52,7 +52,7 @@ for (const [size, input, viewport] of [
       expect(await user.decidedValues(0)).toEqual(['plum', 'plum', 'plum']);
       await expect(user.button('Details')).toHaveAttribute('aria-expanded', 'false');
       await user.send('Put', 'a=x ok');
-      await user.playUntil(caption(user, /a=x is done|C1 got its answer|was served once/));
+      await user.playUntil(caption(user, /a=x is answered|C1 got its answer|was served once/));
     });
 
     test('one click blocks garbage collection', async ({ page }) => {

@@ -39,7 +39,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     for (const server of SERVERS) await expect(store(user, server, 'a: x')).toBeVisible();
 
     await user.button('Undo').click();
-    await user.playUntil(user.narration.filter({ hasText: 'a+=x is done' }));
+    await user.playUntil(user.narration.filter({ hasText: 'a+=x is answered' }));
     await expect(user.onTimeline(/dropped/)).toHaveCount(0);
   });
 
@@ -49,7 +49,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     await expect(next).toBeDisabled();
     await user.button('Put').click();
     for (let press = 0; press < 6; press++) await next.click();
-    await expect(user.narration).toContainText('a=x is done');
+    await expect(user.narration).toContainText('a=x is answered');
     await expect(next).toBeDisabled();
   });
 

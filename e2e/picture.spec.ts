@@ -20,7 +20,7 @@ async function finishPut(page, protocol, servers = 3) {
   await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
   await scope.button('Put').click();
   await scope.toEnd();
-  await expect(scope.narration).toContainText('a=x is done');
+  await expect(scope.narration).toContainText('a=x is answered');
   await scope.picture();
   return scope;
 }

@@ -57,7 +57,7 @@ test('a talk is given with a clicker, the request buttons and the picture', asyn
   await talk.present();
 
   await talk.send('Put');
-  await talk.nextUntil('a=x is done');
+  await talk.nextUntil('a=x is answered');
   await expect(talk.cell('S1, key/value store: a: x')).toBeVisible();
 
   await talk.send('Put');
@@ -123,7 +123,7 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       const talk = new Lecturer(page);
       await talk.present(protocol, servers);
       await talk.send('Put');
-      await talk.nextUntil('a=x is done');
+      await talk.nextUntil('a=x is answered');
       const getSmallest = (selector) =>
         page
           .locator(selector)
@@ -186,7 +186,7 @@ test('a what-if says what it leaves behind, and can be undone after a reload', a
   for (const leave of [() => page.goBack(), () => page.keyboard.press('Escape')]) {
     await expect(talk.button('Exit')).toBeVisible();
     await leave();
-    await expect(talk.narration).toContainText('a=x is done');
+    await expect(talk.narration).toContainText('a=x is answered');
     await expect(laterRequest).toBeVisible();
     await talk.button('Present').click();
   }

@@ -149,7 +149,7 @@ test('playback lingers on “chosen”, except with Details open', async ({ page
     for (let frame = 0; frame < 12; frame++) await page.clock.fastForward(100);
     await expect(chosen).toBeVisible({ visible: lingers });
     await user.button('Go to end').click();
-    await user.playUntil(user.narration.getByText(`a=${lingers ? 'x' : 'y'} is done`));
+    await user.playUntil(user.narration.getByText(`a=${lingers ? 'x' : 'y'} is answered`));
     await user.button('Details').click();
   }
 });

@@ -32,7 +32,7 @@ test('“Why this value?” does not pin the panels after a new request', async 
   await scope.button('Details').click();
   await scope.button('Append').click();
   await scope.toEnd();
-  await expect(scope.narration).toContainText('a+=y is done');
+  await expect(scope.narration).toContainText('a+=y is answered');
   for (const name of ['Cluster', 'State machines'])
     await expect(scope.panel(name)).toContainText('instance 1');
 });

@@ -223,7 +223,7 @@ test('a lesson becomes the ordinary sandbox once the user acts, also after a rel
   tab.session.playback.finish();
   tab = await reload(tab);
   expect(getMode()).toEqual(['events', SANDBOX_SPEED]);
-  expect(captionOf(tab)).toContain('a=z is done');
+  expect(captionOf(tab)).toContain('a=z is answered');
   await tab.session.screens.goTo(tab.session.screens.wayBack.getState().slide);
   expect(tab.state().lesson).toMatchObject({ slide: 17, stepping: 'beats', leftAtSlide: null });
 });

@@ -1,3 +1,4 @@
+import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import './notices.css';
@@ -24,6 +25,14 @@ export function Toast() {
               Undo this
             </button>
           )}
+          <button
+            type="button"
+            className="button button-small button-plain toast-hide"
+            aria-label="Hide this notice"
+            onClick={dismissToast}
+          >
+            <X size={16} aria-hidden="true" />
+          </button>
         </div>
       )}
     </div>

@@ -11,7 +11,7 @@ import {
 } from '../../session/queries/logMarkers';
 import { formatAddress } from '../../sim/address';
 import { SPACE } from '../../ui/diagrams/log/layout';
-import type { LogField, LogFieldValue } from '../../ui/diagrams/log/model';
+import type { LogField, LogFieldEntry, LogFieldValue } from '../../ui/diagrams/log/model';
 import { getTextWidth } from '../../ui/diagrams/textWidth';
 import type { LogFieldId, LogSource } from './logSource';
 
@@ -189,17 +189,26 @@ function createWindowField({ snapshot, labels }: LogSource): FieldDefinition {
   };
 }
 
-/** The keys of the latest calls come first, because a row may have room for only one. */
-function sortByUse({ database }: KvState, { calls }: Snapshot['facts']): KvState['database'] {
+const listDatabase = ({ database }: Pick<KvState, 'database'>): readonly string[] =>
+  listItems(database, ([key, value]) => `${shorten(key)}: ${shorten(value)}`);
+
+/** A row may have room for only one key, so the keys of the latest calls are the last to be left out. */
+function listByUse({ database }: KvState, { calls }: Snapshot['facts']): readonly LogFieldEntry[] {
   const used = calls.slice(-RECENT_CALLS).map(({ key }) => key);
-  return database.toSorted(([a], [b]) => used.lastIndexOf(b) - used.lastIndexOf(a));
+  const byUse = database.toSorted(([a], [b]) => used.lastIndexOf(b) - used.lastIndexOf(a));
+  const orders = byUse.slice(0, countListed(byUse)).map((entry) => database.indexOf(entry));
+  return listDatabase({ database: byUse }).map((text, i) => ({
+    text,
+    order: orders[i] ?? database.length,
+  }));
 }
 
 function createListFields({ stores, snapshot }: LogSource): readonly FieldDefinition[] {
   function define(
     names: Omit<FieldDefinition, 'inlineWidth' | 'shortHeading' | 'read'>,
     list: (store: KvState) => readonly string[],
-    sort = (store: KvState): KvState => store,
+    getEntries = (store: KvState): readonly LogFieldEntry[] =>
+      list(store).map((text) => ({ text })),
   ): FieldDefinition {
     const widths = stores?.map((store) => list(store).map(getTextWidth));
     const onOneLine = (row: readonly number[]) => sum(row) + SPACE * (row.length - 1);
@@ -219,7 +228,7 @@ function createListFields({ stores, snapshot }: LogSource): readonly FieldDefini
         if (!store) return null;
         return {
           accessibleName: `${formatAddress(server)}, ${names.accessibleName}: ${list(store).join(', ') || 'empty'}`,
-          entries: list(sort(store)).map((text) => ({ text })),
+          entries: getEntries(store),
         };
       },
     };
@@ -232,9 +241,9 @@ function createListFields({ stores, snapshot }: LogSource): readonly FieldDefini
         accessibleName: 'key/value store',
         description: 'The key/value store: the result of applying the log so far',
       },
-      ({ database }) => listItems(database, ([key, value]) => `${shorten(key)}: ${shorten(value)}`),
+      listDatabase,
       // A slide has room for its stores.
-      (store) => (stores ? store : { ...store, database: sortByUse(store, snapshot.facts) }),
+      stores ? undefined : (store) => listByUse(store, snapshot.facts),
     ),
     define(
       {
@@ -251,8 +260,11 @@ function createListFields({ stores, snapshot }: LogSource): readonly FieldDefini
 const formatSession = ({ clerk, id, result }: ClerkSession): string =>
   `${formatAddress(clerk)}.${id} → ${result === null ? 'nothing' : result === '' ? 'ok' : shorten(result)}`;
 
+const countListed = ({ length }: readonly unknown[]): number =>
+  length > MAX_ENTRIES ? MAX_ENTRIES - 1 : length;
+
 function listItems<T>(items: readonly T[], format: (item: T) => string): readonly string[] {
-  const shown = items.length > MAX_ENTRIES ? MAX_ENTRIES - 1 : items.length;
+  const shown = countListed(items);
   const texts = items.slice(0, shown).map(format);
   if (shown < items.length) texts.push(`+${items.length - shown} more`);
   return texts;

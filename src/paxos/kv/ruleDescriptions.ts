@@ -91,7 +91,7 @@ function formatEntry(encoded: Value): string {
 
 function formatAnswer(encoded: Value | null, result: string | null): string {
   const operation = encoded !== null ? decodeOperation(encoded) : null;
-  if (operation?.op !== 'get') return `${formatCall(encoded)} is done`;
+  if (operation?.op !== 'get') return `${formatCall(encoded)} is answered`;
   return result !== null
     ? `${formatCall(encoded)} returns ${formatShortValue(result)}`
     : `${formatCall(encoded)} finds nothing`;

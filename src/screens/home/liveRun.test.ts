@@ -43,7 +43,7 @@ test('in the first minute, a request is told plainly, then Min moves and a no-op
   play(60);
   expect(getSlotFacts(state().snapshot.facts, 3).chosen[0].value).toBe('no-op');
   const texts = sentences.map(({ text }) => text);
-  const firstAnswer = texts.findIndex((text) => text.endsWith('a+=z is done.'));
+  const firstAnswer = texts.findIndex((text) => text.endsWith('a+=z is answered.'));
   expect(firstAnswer).toBeGreaterThan(4);
   expect(texts.findIndex((text) => text.includes('Min'))).toBeGreaterThan(firstAnswer);
   expect(texts.join('\n')).toMatch(/Instance 3 is a hole.*A no-op filled the hole in instance 3/s);

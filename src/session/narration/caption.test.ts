@@ -45,7 +45,7 @@ test('only the sandbox’s caption says to press Put, not the summary that a pre
 
 test.each(PROTOCOL_NAMES)('a Put ends on its answer, in the diagrams’ words: %s', (protocol) => {
   const { session, state, put } = openSandbox(protocol);
-  expect(put().at(-1)).toMatch(/^C1 gets a reply from S\d: a=x is done\.$/);
+  expect(put().at(-1)).toMatch(/^C1 gets a reply from S\d: a=x is answered\.$/);
   for (let event = 1; event <= state().eventIndex; event++)
     expect(
       JSON.stringify(session.record.narrationAt(event)?.details.map(({ text }) => text)),

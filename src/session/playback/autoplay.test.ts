@@ -7,7 +7,7 @@ import { getLogCell } from '../queries/logCells';
 import { openTestSandbox } from '../sandbox/sandbox.testkit';
 import { DEFAULT_POLICY } from './playerMachine';
 
-const ANSWER = /^C1 gets a reply from S\d: a=x is done\.$/;
+const ANSWER = /^C1 gets a reply from S\d: a=x is answered\.$/;
 
 const getCellStates = ({ snapshot }, slot = getProtocol(snapshot.protocol).first) =>
   snapshot.world.nodes.map(({ address }) => getLogCell(snapshot, address, slot).state);

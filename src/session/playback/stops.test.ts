@@ -124,8 +124,8 @@ test('a reply, a hole, a catch-up and Min are milestones, and Min is told with i
   expect(say(() => run.act({ type: 'restart', node: 3 }))).toMatch(
     /S3 catches up.*Min has moved to 1, now that S3 is back\.$/s,
   );
-  expect(say(() => run.call(0, 'put', 'z'))).toMatch(/S1’s Min moves to 2\..*a=z is done\.$/s);
-  expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is done\.$/);
+  expect(say(() => run.call(0, 'put', 'z'))).toMatch(/S1’s Min moves to 2\..*a=z is answered\.$/s);
+  expect(say(() => run.call(0, 'put', 'u'))).toMatch(/a=u is answered\.$/);
   const start = { type: 'start', seq: 5, value: 'pear' };
   expect(say(() => run.act({ type: 'call', node: 2, request: start }))).toMatch(
     'Instance 4 is a hole',
@@ -235,7 +235,7 @@ test('five ordinary demos take at most 65 presses in all', () => {
     run.act({ type: 'call', node: 2, request: { type: 'start', seq, value } });
 
   begin();
-  goUntil('a=x is done');
+  goUntil('a=x is answered');
 
   begin();
   goUntil('replies to C1');
@@ -269,7 +269,7 @@ test('a chip shows its request’s answer, also if another request was queued be
   run.rest();
   run.session.playback.goToOutcome(run.state().trace.requests[0]);
   expect([run.caption(), run.state().player]).toEqual([
-    expect.stringContaining('a=x is done'),
+    expect.stringContaining('a=x is answered'),
     'resting',
   ]);
 });

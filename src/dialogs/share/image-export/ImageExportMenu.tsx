@@ -4,7 +4,10 @@ import { flushSync } from 'react-dom';
 import { useDownload } from '../../../page/hooks/useDownload';
 import { useSessionPart } from '../../../page/hooks/useSession';
 import { loadCode } from '../../../page/loadCode';
+import { renderPhrase } from '../../../paxos/phrase';
+import { findOutcome } from '../../../session/narration/outcome';
 import { getProtocol } from '../../../session/narration/protocolLabels';
+import type { CurrentBranchReader } from '../../../session/session';
 import type { SessionState } from '../../../session/state';
 import { formatMs } from '../../../ui/formatMs';
 import type { ExportablePanel } from './captureImage';
@@ -34,6 +37,7 @@ const PANEL_EXPORTS: readonly (readonly [ExportablePanel, ImageFormat])[] = [
 /** Exports SVG or PNG images in the current theme. */
 export function ImageExportMenu() {
   const store = useSessionPart('store');
+  const record = useSessionPart('record');
   const { catchUp } = useSessionPart('renderScheduler');
   const [status, setStatus] = useState<string | null>(null);
 
@@ -44,7 +48,7 @@ export function ImageExportMenu() {
     if (!slide) return;
     const [what, format] = slide;
     await attempt(({ downloadElementImage }) =>
-      downloadElementImage(sheet, what, format, getImageCaptions(store.getState())),
+      downloadElementImage(sheet, what, format, getImageCaptions(store.getState(), record)),
     );
     setSlide(null);
   }
@@ -53,7 +57,11 @@ export function ImageExportMenu() {
     flushSync(catchUp);
     let isVisible = true;
     await attempt(async ({ downloadPanelImage }) => {
-      isVisible = await downloadPanelImage(panel, format, getImageCaptions(store.getState()));
+      isVisible = await downloadPanelImage(
+        panel,
+        format,
+        getImageCaptions(store.getState(), record),
+      );
     });
     if (!isVisible) setStatus(`The ${panel} is hidden. Show it, then try again.`);
   }
@@ -139,17 +147,15 @@ function ExportButton({
   );
 }
 
-function getImageCaptions({
-  scenario,
-  snapshot,
-  narration,
-  eventIndex,
-}: SessionState): ImageCaptions {
+function getImageCaptions(state: SessionState, record: CurrentBranchReader): ImageCaptions {
+  const { scenario, snapshot, narration, eventIndex, preferences } = state;
+  const outcome = findOutcome(state, record);
+  const sentence = outcome ? renderPhrase(outcome, preferences.words) : narration?.headline;
   const { label } = getProtocol(scenario.cluster.protocol);
   const time = `t = ${formatMs(snapshot.world.now)}`;
   return {
     title: scenario.title,
     subtitle: [label, time, `event ${eventIndex}`].join(' · '),
-    narration: narration?.headline ?? scenario.summary ?? '',
+    narration: sentence ?? scenario.summary ?? '',
   };
 }

@@ -1,4 +1,4 @@
-import { ChevronFirst, ChevronLast, ChevronLeft } from 'lucide-react';
+import { ChevronFirst, ChevronLast, Rewind, StepBack, StepForward } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useMemo } from 'react';
 import { BranchesPopover } from '../../../dialogs/compare/branches/BranchesPopover';
@@ -22,13 +22,11 @@ export function PlaybackBar(): ReactElement {
   return (
     <div className="playback" role="toolbar" aria-label="Playback">
       <div className="playback-buttons">
-        <PlaybackButton command="step-back" text="Back" />
+        <PlaybackButton command="previous-phase" icon={<Rewind />} />
+        <PlaybackButton command="step-back" icon={<StepBack />} />
         <PlaybackButton command={playing ? 'pause' : 'play'} text={playing ? 'Pause' : 'Play'} />
-        <div className="playback-phases">
-          <PlaybackButton command="previous-phase" icon={<ChevronLeft />} />
-          <NextPhaseButton />
-        </div>
-        <PlaybackButton command="step" text="Step" />
+        <PlaybackButton command="step" icon={<StepForward />} />
+        <NextPhaseButton />
         <SpeedSelect />
       </div>
       <div className="playback-scrubber">

@@ -78,7 +78,7 @@ export const KV_CLAIMS: Readonly<Record<KvRuleId, SentenceClaim>> = {
     [['{me} gets a reply from {from}: ', (seen, { from }) => returned(seen)?.answeredBy === from]],
     [
       [
-        '{value} is done.',
+        '{value} is answered.',
         (seen, { value }) => {
           const call = returned(seen);
           return (

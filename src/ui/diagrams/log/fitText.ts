@@ -1,3 +1,4 @@
+import { sort } from 'd3-array';
 import { countLines, getTextWidth } from '../textWidth';
 import { type LogLayout, SPACE, STATUS_WIDTH } from './layout';
 import type { LogCell, LogFieldEntry } from './model';
@@ -50,8 +51,10 @@ export function fitEntries(
   width: number,
   lines: number,
 ): readonly LogFieldEntry[] {
-  const take = (count: number) =>
-    count < entries.length ? [...entries.slice(0, count), { text: '…' }] : entries;
+  function take(count: number): readonly LogFieldEntry[] {
+    const kept = sort(entries.slice(0, count), ({ order }) => order ?? Infinity);
+    return count < entries.length ? [...kept, { text: '…' }] : kept;
+  }
   const getWidths = (count: number) => take(count).map(({ text }) => getTextWidth(text));
   let count = entries.length;
   while (count > 1 && countLines(getWidths(count), width, SPACE) > lines) count--;

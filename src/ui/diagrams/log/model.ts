@@ -92,6 +92,8 @@ export interface LogFieldValue {
 export interface LogFieldEntry {
   readonly text: string;
   readonly isEmphasized?: boolean;
+  /** Where it stands among the entries that fit, if they are listed by importance. */
+  readonly order?: number;
   /** A slide points at this entry alone. */
   readonly isLit?: boolean;
 }
