@@ -120,10 +120,16 @@ export function getBallotNotes(
       texts.map((text) => createLabel([text], 'fault'));
     const subject = `${rejectedBy.map(formatAddress).join(', ')} ${rejectedBy.length > 1 ? 'reject' : 'rejects'}`;
     const higher = formatBallot(promised);
+    // A prepare is also refused if its own ballot has got there first.
+    const isRepeat = higher === name;
     notes.push({
       ...createNote(reply.from, reply.sentEventIndex, [[]]),
-      lines: toLines(subject, `${kind} ${name}:`, `${context.terms.promised} ${higher}`),
-      briefLines: toLines(`${formatAddress(reply.from)} rejects`, name, `< ${higher}`),
+      lines: toLines(
+        subject,
+        `${kind} ${name}:`,
+        `${isRepeat ? 'already ' : ''}${context.terms.promised} ${higher}`,
+      ),
+      briefLines: toLines('rejects', name, isRepeat ? 'as seen' : `< ${higher}`),
     });
   }
   return notes;

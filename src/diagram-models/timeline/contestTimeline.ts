@@ -256,7 +256,7 @@ function getKey(
   if (arrows.some(({ status }) => status === 'dropped')) symbols.push('✕ lost');
   if (waits.some(({ status }) => status === 'expired')) symbols.push('bar: timer');
   if (ballots.every(({ ownValue }) => ownValue === null))
-    symbols.push('own value: a client’s request');
+    symbols.push('a leader starts with no own value');
   const order = ballots
     .map(({ ballot }) => ballot)
     .sort(compareBallots)

@@ -24,7 +24,7 @@ export interface ContestDetail {
   /** "promised 1.S1", or "P 1.S1", or that in two rows. */
   readonly marks: 'words' | 'letters' | 'stacked';
   readonly notes: 'full' | 'brief';
-  /** "accept S1→S3 dropped", or only "dropped". */
+  /** "accept 1.S1→S3 dropped", or only "dropped". */
   readonly actions: 'full' | 'brief';
   /** The labels that must find a place. The others are drawn where there happens to be some. */
   readonly requires: readonly Importance[];

@@ -167,7 +167,11 @@ function tryForm(
         hop: hops[widest] as number,
         model,
         arrows,
-        labels: lengthenLabels(getFullRequests(model, lanes, form), xOf, { ...area, labels }),
+        labels: lengthenLabels(
+          getContestRequests(model, lanes, { ...form.detail, notes: 'full', actions: 'full' }),
+          xOf,
+          { ...area, labels },
+        ),
         xs,
         xOf,
       };
@@ -202,19 +206,6 @@ function placeOtherLabels(
   return labels;
 }
 
-/** The labels in their full wording. A clear form keeps its notes, since longer ones could lie on arrows. */
-function getFullRequests(
-  model: TimelineModel,
-  lanes: LaneLayout,
-  { detail, isClear }: Form,
-): readonly LabelRequest[] {
-  return getContestRequests(model, lanes, {
-    ...detail,
-    actions: 'full',
-    notes: isClear ? detail.notes : 'full',
-  });
-}
-
 /** Gives each label its full wording if that finds a place without hiding much more. */
 function lengthenLabels(
   fullRequests: readonly LabelRequest[],
@@ -226,12 +217,9 @@ function lengthenLabels(
     const full = fullRequests.find(({ key }) => key === request.key);
     if (!full || getText(full.rows) === getText(request.rows)) continue;
     const others = { ...obstacles, labels: labels.toSpliced(index, 1) };
-    const position = findPosition(
-      full,
-      xOf,
-      others,
-      cost + (request.arrow ? MAX_COST_OF_NAMING : MAX_COVERED_ARROWS),
-    );
+    // A note's brief wording is clear enough, so its full one may cover no strong arrow.
+    const limit = request.arrow ? cost + MAX_COST_OF_NAMING : 1;
+    const position = findPosition(full, xOf, others, limit);
     if (position) labels = labels.with(index, position);
   }
   return labels;
