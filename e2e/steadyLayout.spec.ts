@@ -58,12 +58,14 @@ test('on a phone, the requests take one row below the whole timeline', async ({ 
   await expect(scope.button('+ Client')).toBeInViewport({ ratio: 1 });
 });
 
-test('the keys of a store keep their order', async ({ page }) => {
-  await page.goto('./#view=sandbox');
-  const scope = new Paxoscope(page);
-  await put(scope, 'a');
-  for (const key of ['b', 'a']) {
-    await put(scope, key);
-    await expect(page.getByLabel(/^S1, key\/value store/).locator('b')).toHaveText([/^a/, /^b/]);
-  }
-});
+for (const width of [1280, 390])
+  test(`the keys of a store keep their order at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 844 });
+    await page.goto('./#view=sandbox');
+    const scope = new Paxoscope(page);
+    await put(scope, 'a');
+    for (const key of ['b', 'a']) {
+      await put(scope, key);
+      await expect(page.getByLabel(/^S1, key\/value store/).locator('b')).toHaveText([/^a/, /^b/]);
+    }
+  });

@@ -112,8 +112,9 @@ export function renderServerRow(context: RowContext, row: LogRow, index: number)
 }
 
 function fitValue(value: LogFieldValue | null, field: LogField, layout: LogLayout) {
-  if (!value || field.subheadings || layout.hasFieldsBelow) return value;
-  const entries = fitEntries(value.entries, field.width, layout.isSingleLine ? 1 : 2);
+  if (!value || field.subheadings) return value;
+  const width = layout.hasFieldsBelow ? Infinity : field.width;
+  const entries = fitEntries(value.entries, width, layout.isSingleLine ? 1 : 2);
   return { ...value, entries };
 }
 
