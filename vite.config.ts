@@ -48,12 +48,12 @@ export default defineConfig(({ mode }) => ({
             // Every screen with a run draws these.
             {
               name: 'diagrams',
-              test: /[\\/](Timeline|LogGrid|ClusterDiagram|RunMachineStrip|contestTimeline|branchRecords|useSlideDisplay|useTimelineSource)\.tsx?$/,
+              test: /[\\/](Timeline|LogGrid|TimelineWithLog|useTimelineClicks|RunMachineStrip|contestTimeline|branchRecords|useSlideDisplay|useTimelineSource)\.tsx?$/,
             },
             // A lesson and the sandbox both need all of these, and they compress better together.
             {
               name: 'commands',
-              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|clickActions|pseudocode|slotVotes|slotVotesModel|TimelineWithLog|useTimelineClicks|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|Panel|logPanel|imageExport)\.(tsx?|css)$/,
+              test: /[\\/](Menu|TabBar|LinkAndEmbed|presentationCommands|ClusterDiagram|pseudocode|slotVotes|slotVotesModel|useHighlightedCall|keyValue|FullPageLink|ShortcutTable|CodeListing|Panel|logPanel|imageExport)\.(tsx?|css)$/,
             },
             // The strip downloads a statechart and its dialog together.
             { name: 'statechart', test: /[\\/](RoleChart|StatechartDialog)\.tsx$/ },

@@ -17,9 +17,10 @@ const USAGE = `Usage: npm run bench:load -- DIST OTHER_DIST [--samples N]
 Compares first visits to two builds on an emulated phone: 1.6 Mbit/s, 150 ms, a CPU four times
 slower, and gzip. Reports medians of N visits (default 5).`;
 
-/** `content` selects what the visitor came for: the course map, or the lesson's title. */
+/** `content` selects what the visitor came for: the course map, a diagram, or the lesson's title. */
 const SCREENS = [
   { name: 'Home', hash: '', content: '.lesson-card' },
+  { name: 'Home’s picture', hash: '', content: '.live .timeline-label' },
   { name: 'lesson', hash: '#view=stage&scenario=course/02-two-phases', content: '.text-slide h2' },
   { name: 'Practice', hash: '#view=practice', content: '.app main' },
   { name: 'sandbox', hash: '#view=sandbox', content: '.app main' },
@@ -65,7 +66,8 @@ const watchFor = (content: string): string => `{
     return roots.at(-1);
   };
   const whenIn = (places) => new Promise(function check(resolve) {
-    if (places.some((root) => root.querySelector('${content}')))
+    const found = places.flatMap((root) => [...root.querySelectorAll('${content}')]);
+    if (found.some((element) => element.checkVisibility({ visibilityProperty: true })))
       setTimeout(() => resolve(performance.now()));
     else requestAnimationFrame(() => check(resolve));
   });

@@ -14,7 +14,8 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   }) => {
     const loaded = codeLoadedBy(page);
     await page.goto(`./#paused&view=${view}`);
-    await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
+    const name = view === 'home' ? 'Timeline' : 'Cluster';
+    await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
     await page.waitForLoadState('networkidle');
     // The first picture shares its stylesheets with the page.
     const files = [...new Map(await Promise.all(loaded))];

@@ -57,6 +57,10 @@ for (const [device, viewport] of Object.entries(SIZES))
       const start = await openEarly(page, `./${hash}`);
       const before = await listBoxes(page);
       if (hash) await expect(page.locator('.presentation-next')).toHaveCSS('opacity', '0.4');
+      else
+        await expect(
+          picture(page).locator('.timeline-label:visible', { hasText: 'prepare' }),
+        ).toBeInViewport();
       const title = await page.title();
       expect(before.length).toBeGreaterThan(40);
       await expect(picture(page).locator('button:enabled')).toHaveCount(0);

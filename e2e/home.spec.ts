@@ -7,7 +7,7 @@ async function openHome(page: Page, input: Visitor['input'] = 'mouse') {
   await page.clock.install();
   await page.goto('./');
   const live = page.getByRole('region', { name: 'Live cluster' });
-  await expect(live.getByRole('button', { name: 'S3, up' })).toBeVisible();
+  await expect(live.getByRole('button', { name: 'S3 in the timeline: crash it' })).toBeVisible();
   await visitor.stopClock();
   return { visitor, live };
 }
@@ -23,14 +23,19 @@ for (const [input, viewport] of [
   test.describe(input, () => {
     test.use({ viewport, hasTouch: input === 'touch' });
 
-    test('from the bare address, one click crashes a server and the others go on', {
+    test('from the bare address, a click crashes a server and the others go on', {
       tag: input === 'mouse' ? '@fast' : [],
     }, async ({ page }) => {
       const { visitor, live } = await openHome(page, input);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('See how Paxos agrees');
-      await expect(live.getByRole('button', { name: 'S3, up' })).toBeInViewport({ ratio: 1 });
-      await visitor.activate(live.getByRole('button', { name: 'S3, up' }));
-      await expect(live).toContainText('S3 crashes');
+      await expect(
+        live.getByRole('button', { name: 'S3 in the timeline: crash it' }),
+      ).toBeInViewport({ ratio: 1 });
+      await visitor.activate(live.getByRole('button', { name: 'S3 in the timeline: crash it' }));
+      // A first tap only says what the second will do.
+      if (input === 'touch')
+        await live.getByRole('button', { name: 'S3 in the timeline: crash it' }).tap();
+      await expect(live).toContainText('S3 crash');
       await visitor.playUntil(live.getByText(/S1 and S2 .* still a majority/));
       await visitor.expectAccessible();
       expect(await getStorage(page)).toEqual([]);
@@ -41,7 +46,7 @@ test('the run goes along to the sandbox, which the Sandbox tab returns to after 
   page,
 }) => {
   const { live } = await openHome(page);
-  await live.getByRole('button', { name: 'S2, up' }).click();
+  await live.getByRole('button', { name: 'S2 in the timeline: crash it' }).click();
   await page.clock.resume();
   await page.getByRole('button', { name: 'Open the sandbox' }).click();
   const crashed = page
@@ -71,11 +76,11 @@ test('the cluster rests while it is paused or out of view', async ({ page }) => 
     return (await live.textContent()) !== before;
   }
   await live.getByRole('button', { name: 'Pause' }).click();
-  expect(await changesWithin(3000)).toBe(false);
+  expect(await changesWithin(5000)).toBe(false);
   await live.getByRole('button', { name: 'Play' }).click();
-  expect(await changesWithin(3000)).toBe(true);
+  expect(await changesWithin(5000)).toBe(true);
   await page.getByRole('link', { name: /^13\. / }).scrollIntoViewIfNeeded();
-  await expect.poll(() => changesWithin(3000)).toBe(false);
+  await expect.poll(() => changesWithin(5000)).toBe(false);
 });
 
 test('under reduced motion it starts paused', async ({ page }) => {
@@ -83,6 +88,33 @@ test('under reduced motion it starts paused', async ({ page }) => {
   const { live } = await openHome(page);
   await expect(live.getByRole('button', { name: 'Play' })).toBeVisible();
 });
+
+for (const [width, height] of [
+  [1366, 650],
+  [1536, 730],
+  [1920, 950],
+  [1024, 768],
+  [820, 1100],
+  [390, 664],
+])
+  test(`at ${width}×${height}, the first frame is a labelled round whose reply can be dropped`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const { live } = await openHome(page);
+    await page.clock.resume();
+    for (const hasText of [/prepare/, /promise/, /accept(?!ed)/, /chosen/])
+      await expect(live.locator('.timeline-label', { hasText }).first()).toBeInViewport({
+        ratio: 0.99,
+      });
+    await expect(live.locator('.log-field')).toHaveCount(9);
+    await live
+      .getByRole('button', { name: /^reply/ })
+      .last()
+      .click();
+    await expect(live).toContainText(/reply was dropped\. C1 retried/);
+  });
 
 test('the header is the same on every screen, and a full-screen slide has none', async ({
   page,

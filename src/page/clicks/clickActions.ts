@@ -51,7 +51,7 @@ export const withPerform = (
 });
 
 /** A click asks "what if?": it drops a message or lets it arrive, or crashes or restarts a server. */
-function createWhatIfClicks(
+export function createWhatIfClicks(
   getPerform: (session: Session) => PerformAction,
 ): Required<Omit<ClickActions, 'atCell'>> {
   const toAction = <T>(

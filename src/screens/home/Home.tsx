@@ -45,37 +45,34 @@ export function Home(): ReactElement {
         <div className="hero">
           <div className="hero-text">
             <h1>See how Paxos agrees</h1>
-            <p>
-              A live cluster that you can slow down, break and rewind. Crash a server or drop a
-              message, and see why the others still agree on one log.
-            </p>
-            <div className="hero-actions">
-              <button
-                type="button"
-                className="button button-primary button-large"
-                aria-describedby={place ? 'hero-note' : undefined}
-                onClick={() => void (place ? place.go() : openInView(FIRST_LESSON_ID, 'stage'))}
-              >
-                <span className="hero-start" data-longest={START}>
-                  {place ? 'Continue' : START}
-                </span>
-              </button>
-              <button
-                type="button"
-                className="button button-large"
-                title="Return to your own run, or else continue this one"
-                onClick={openSandbox}
-              >
-                Open the sandbox
-              </button>
-              <a
-                className="button button-large"
-                href={createHash('stage', [`scenario=${TOUR_ID}`])}
-                onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
-              >
-                Paxos in ten minutes
-              </a>
-            </div>
+            <p>Drop a message or crash a server, and see why the others still agree on one log.</p>
+          </div>
+          <div className="hero-actions">
+            <a
+              className="button button-primary button-large"
+              href={createHash('stage', [`scenario=${TOUR_ID}`])}
+              onClick={onPlainClick(() => void openInView(TOUR_ID, 'stage'))}
+            >
+              Paxos in ten minutes
+            </a>
+            <button
+              type="button"
+              className="button button-large"
+              aria-describedby={place ? 'hero-note' : undefined}
+              onClick={() => void (place ? place.go() : openInView(FIRST_LESSON_ID, 'stage'))}
+            >
+              <span className="hero-start" data-longest={START}>
+                {place ? 'Continue' : START}
+              </span>
+            </button>
+            <button
+              type="button"
+              className="button button-large"
+              title="Return to your own run, or else continue this one"
+              onClick={openSandbox}
+            >
+              Open the sandbox
+            </button>
             <small id="hero-note">
               {place?.description ?? 'For students and lecturers. Runs in your browser.'}
             </small>
@@ -89,9 +86,9 @@ export function Home(): ReactElement {
         </section>
       </main>
       <ScreenDialogs hash={createHash('home', [])} shares="Opens this page.">
-        The cluster on this page is a running simulation: click a server to crash or restart it, or
-        a message to drop it. The course explains what you see, the sandbox lets you experiment, and
-        Check your lab reads the logs of your own implementation.
+        The cluster on this page is a running simulation: click a server’s line to crash or restart
+        it, or an arrow to drop the message. The course explains what you see, the sandbox lets you
+        experiment, and Check your lab reads the logs of your own implementation.
       </ScreenDialogs>
     </>
   );

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getSlotFacts } from '../../check/recordFacts';
+import { getMessageCategory } from '../../cluster/messages';
 import { buildLogModel } from '../../diagram-models/log/buildLogModel';
 import { buildFocusedTimeline } from '../../diagram-models/timeline/focusedTimeline';
 import { keyedHash } from '../../lib/random';
@@ -27,8 +28,12 @@ function start() {
       onFrame();
     }
   }
+  function toggleServer(node) {
+    const isCrashed = state().snapshot.world.nodes[node - 1].status === 'crashed';
+    run.perform({ type: isCrashed ? 'restart' : 'crash', node }, '');
+  }
   return {
-    run,
+    run: { ...run, toggleServer },
     sentences,
     sentence,
     state,
@@ -136,6 +141,44 @@ test('a paused run asks for no frames, and stays paused after a click', () => {
   expect([state().eventIndex, isResting()]).toEqual([eventIndex, true]);
 });
 
+test.each([0, 5, 9])('it holds still while an arrow is pointed at, after %i s', (seconds) => {
+  const { run, state, sentence, answered, play } = start();
+  play(seconds);
+  const before = [state().eventIndex, sentence()];
+  run.setPointing(true);
+  play(20);
+  expect([state().eventIndex, sentence()]).toEqual(before);
+  run.setPointing(false);
+  play(20);
+  expect(answered()).toBeGreaterThan(2);
+});
+
+test.each([true, false])(
+  'dropping any arrow of the first frame has its outcome told (running: %s)',
+  (isRunning) => {
+    const { messages, requests } = start().state().trace;
+    const drawn = messages.filter(
+      ({ sentEventIndex, message }) =>
+        getMessageCategory(message) !== 'ack' && sentEventIndex >= requests.at(-1).eventIndex,
+    );
+    expect(drawn).toHaveLength(12);
+    for (const { id, endEventIndex } of drawn) {
+      const { run, sentences, answered, play } = start();
+      run.setRunning(isRunning);
+      run.perform({ type: 'drop', wire: id }, '', endEventIndex - 1);
+      play(50);
+      const beforeNext = sentences
+        .map(({ text }) => text)
+        .join('\n')
+        .split(/\n.*a\+=z/)[0];
+      expect(beforeNext.split('\n').at(-1)).toMatch(
+        /was dropped\. .*(majority|served|answered|needed|learned|delayed)/,
+      );
+      expect(answered() > 2).toBe(isRunning);
+    }
+  },
+);
+
 test('random clicks never harm or stall it, and its history stays bounded', {
   tags: ['slow'],
 }, () => {
@@ -147,7 +190,8 @@ test('random clicks never harm or stall it, and its history stays bounded', {
     const random = keyedHash(7, i) >>> 0;
     const { wires } = state().snapshot.world;
     if (random % 11 === 0) run.toggleServer(1 + ((random >>> 8) % 3));
-    else if (random % 5 === 0 && wires.length > 0) run.dropMessage(wires[0].id);
+    else if (random % 5 === 0 && wires.length > 0)
+      run.perform({ type: 'drop', wire: wires[0].id }, '');
     expect(state().snapshot.violations).toEqual([]);
     expect(state().length).toBeLessThan(MAX_LIVE_EVENTS + 2);
   }

@@ -5,8 +5,10 @@ import type { Snapshot } from '../../scenario/run';
 import { getCaption } from '../../session/narration/caption';
 import { findClusterObstacle } from '../../session/narration/obstacles';
 import type { FrameScheduler } from '../../session/playback/clock';
+import { isAtRest } from '../../session/playback/rest';
 import { getHighestSlot, getLogCell } from '../../session/queries/logCells';
 import { createSandboxScenario, SANDBOX_SPEED } from '../../session/sandbox/newRun';
+import type { PerformAction } from '../../session/sandbox/userActions';
 import { createSession, type Session } from '../../session/session';
 import type { SessionState } from '../../session/state';
 import { type Address, formatAddress } from '../../sim/address';
@@ -21,7 +23,7 @@ const REQUESTS: readonly (readonly [OperationKind, key: string, value: string])[
   ['append', 'a', 'y'],
 ];
 
-/** Served before the first frame, so that the log is not empty. */
+/** Served before the first frame, which shows the last one's whole round. */
 const OPENING_REQUESTS = 2;
 /** Once in each round of requests, the proposer crashes in phase 1, which leaves a hole. */
 const INTERRUPTED_REQUEST = 3;
@@ -36,9 +38,10 @@ export interface LiveRun {
   /** The sandbox's caption, for a visitor who knows nothing yet. */
   getSentence(state: SessionState): string;
   setRunning(isRunning: boolean): void;
-  /** Crashes the server, or restarts it. */
-  toggleServer(server: Address): void;
-  dropMessage(id: number): void;
+  /** The run holds still while the visitor points at an arrow. */
+  setPointing(isPointing: boolean): void;
+  /** Makes the visitor's action. While paused, it goes straight to the outcome. */
+  readonly perform: PerformAction;
 }
 
 export function createLiveRun(frames: FrameScheduler): LiveRun {
@@ -52,9 +55,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   const getSnapshot = (): Snapshot => store.getState().snapshot;
   let sent = 0;
   let isRunning = false;
+  let isPointing = false;
   let isActing = false;
-  /** The event of the first request that the visitor sees. */
-  let firstShown = 0;
+  /** What the visitor sees first. */
+  let opening: Snapshot | null = null;
   /** The proposer that is about to crash, and its instance. */
   let planned: { readonly server: Address; readonly slot: number } | null = null;
   /** The server that this run crashed, and so restarts. The visitor's crashes last. */
@@ -86,9 +90,9 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     sent = 0;
     while (sent < OPENING_REQUESTS) {
       sendRequest();
-      while (isClientWaiting(getSnapshot()) || getSnapshot().world.wires.length > 0)
-        playback.step();
+      while (!isAtRest({ ...session.record, ...store.getState() })) playback.step();
     }
+    playback.showPhaseCaption();
     playback.setSpeed(SANDBOX_SPEED);
   }
 
@@ -104,7 +108,8 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
 
   function restartInterrupted(): void {
     if (interrupted === null) return;
-    restart(interrupted);
+    // A click in the past may have taken the crash back.
+    if (getCrashedServers(getSnapshot()).includes(interrupted)) restart(interrupted);
     interrupted = null;
   }
 
@@ -139,12 +144,10 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   }
 
   function getSentence(state: SessionState): string {
-    const { snapshot, eventIndex, captionTopic: topic } = state;
-    const describedAt = typeof topic === 'object' ? topic.eventIndex : eventIndex;
+    const { snapshot, captionTopic: topic } = state;
     const obstacle = findClusterObstacle(snapshot);
     if (obstacle) return `${obstacle.text} ${obstacle.remedy?.label}.`;
-    if (describedAt === firstShown && sent === OPENING_REQUESTS + 1)
-      return 'Three servers agree on the order of a client’s requests.';
+    if (snapshot === opening) return 'A majority accepted b=2, so every server adds it to its log.';
     // The first request is told without a word about Min.
     const parts =
       typeof topic === 'object' && sent === OPENING_REQUESTS + 1
@@ -166,15 +169,27 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   }
 
   /** What the visitor does takes priority over the planned crash. */
-  function actForVisitor(action: () => void): void {
+  const perform: PerformAction = (action, description, eventIndex) => {
     planned = null;
-    act(action);
+    let isPerformed = false;
+    act(() => {
+      // Otherwise the visitor's first crash would stop the cluster.
+      if (action?.type === 'crash' && eventIndex === undefined) restartInterrupted();
+      if (action && 'node' in action && action.node === interrupted) interrupted = null;
+      isPerformed = actions.perform(action, description, eventIndex);
+    });
     if (isRunning) playback.autoplay();
+    else playback.finish();
+    return isPerformed;
+  };
+
+  function playOrPause(): void {
+    if (isRunning && !isPointing) playback.autoplay();
+    else playback.pause();
   }
 
   serveOpeningRequests();
-  sendRequest();
-  firstShown = store.getState().eventIndex;
+  opening = getSnapshot();
   playback.setPolicy({
     afterAction: 'plays',
     playDrives: 'clock',
@@ -192,24 +207,14 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     getSentence,
     setRunning(wanted: boolean): void {
       isRunning = wanted;
-      if (wanted) playback.autoplay();
-      else playback.pause();
+      playOrPause();
     },
-    toggleServer: (server: Address): void =>
-      actForVisitor(() => {
-        const isCrashed = getCrashedServers(getSnapshot()).includes(server);
-        if (isCrashed) restart(server);
-        else {
-          // Otherwise the visitor's first crash would stop the cluster.
-          restartInterrupted();
-          crash(server);
-        }
-        interrupted = null;
-      }),
-    dropMessage: (id: number): void =>
-      actForVisitor(() => {
-        actions.perform({ type: 'drop', wire: id }, 'A message was dropped.');
-      }),
+    setPointing(wanted: boolean): void {
+      if (wanted === isPointing) return;
+      isPointing = wanted;
+      playOrPause();
+    },
+    perform,
   };
 }
 

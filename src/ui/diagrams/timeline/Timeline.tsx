@@ -38,6 +38,8 @@ interface TimelineProps extends TimelineClickProps, TimelineRevealProps {
   /** The accessible name and description. */
   readonly name: string;
   readonly description?: string;
+  /** The size to draw for while the container has none. */
+  readonly unmeasuredSize?: typeof UNMEASURED;
   readonly spacing?: Spacing;
   /** 0 fits the whole model. */
   readonly zoom?: number;
@@ -61,7 +63,9 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
   const svgRef = useRef<SVGSVGElement>(null);
   const [focusedId, setFocusedId] = useState<number | null>(null);
   const isMeasured = measured.width > 0 && measured.height > 0 && probe.width > 0;
-  const box = isMeasured ? { ...measured, em: probe.width / PROBE_WIDTH_EM } : UNMEASURED;
+  const box = isMeasured
+    ? { ...measured, em: probe.width / PROBE_WIDTH_EM }
+    : (props.unmeasuredSize ?? UNMEASURED);
   const { width, height } = box;
   const { fontSize, nameWidth, plotWidth } = measurePlot(
     box,

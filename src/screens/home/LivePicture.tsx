@@ -1,0 +1,146 @@
+import { type ReactElement, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
+import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
+import { ClickActionsContext, createWhatIfClicks } from '../../page/clicks/clickActions';
+import { useTimelineClicks } from '../../page/clicks/useTimelineClicks';
+import { useSession } from '../../page/hooks/useSession';
+import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { useFocusedTimeline } from '../../panels/timeline/useFocusedTimeline';
+import { useTimelineSource } from '../../panels/timeline/useTimelineSource';
+import { BREAKPOINTS } from '../../ui/breakpoints';
+import { LogGrid } from '../../ui/diagrams/log/LogGrid';
+import { measureScrollingLog } from '../../ui/diagrams/log/layout';
+import { SANDBOX_ROOM, type SharedRows } from '../../ui/diagrams/rowScale';
+import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
+import { Timeline } from '../../ui/diagrams/timeline/Timeline';
+import { useElementSize } from '../../ui/useElementSize';
+import { useMediaQuery } from '../../ui/useMediaQuery';
+import type { LiveRun } from './liveRun';
+
+const TIMELINE_OPTIONS = {
+  filter: { slot: null, showsRoutine: false, showsPolls: false },
+  isBare: true,
+};
+const TIMELINE_NAME = 'Space-time diagram of the latest request';
+
+const LOG_OPTIONS = {
+  fields: ['done', 'min', 'store'],
+  showsChosen: true,
+  showsGarbageCollection: true,
+} as const;
+/** Enough for a hole and the decision that it blocks. */
+const MIN_LOG_COLUMNS = 2;
+/** The caption says what the log's notes would. */
+const LOG_FOOTER = { notes: [], footerLines: 1, boundaryLabel: { text: 'Min', brief: 'Min' } };
+
+/** About the timeline's size on a laptop and on a phone. */
+const STILL_SIZES = {
+  wide: { width: 760, height: 290, em: 14 },
+  narrow: { width: 370, height: 270, em: 14 },
+};
+
+interface LiveProps {
+  readonly run: LiveRun;
+}
+
+interface RowsProps {
+  readonly rows?: SharedRows;
+}
+
+/** The sandbox's timeline and log: side by side if there is room, and otherwise stacked. */
+export function LivePicture({ run }: LiveProps): ReactElement {
+  const [ref, { width }] = useElementSize<HTMLDivElement>();
+  const isStacked = useMediaQuery(BREAKPOINTS.medium);
+  const clicks = useMemo(() => createWhatIfClicks(() => run.perform), [run]);
+  const diagrams = isStacked ? (
+    <>
+      <LiveTimeline run={run} />
+      <LiveLog />
+    </>
+  ) : (
+    <JoinedDiagrams run={run} />
+  );
+  return (
+    <div ref={ref} className="live-picture">
+      <ClickActionsContext value={clicks}>
+        {width > 0 ? diagrams : <StillTimelines />}
+      </ClickActionsContext>
+    </div>
+  );
+}
+
+/** The build cannot know the window's size, so it draws the first round twice and the stylesheet picks one. */
+function StillTimelines(): ReactElement[] {
+  const model = useFocusedTimeline(useTimelineSource(), TIMELINE_OPTIONS);
+  return Object.entries(STILL_SIZES).map(([name, size]) => (
+    <div key={name} className="live-still" data-size={name}>
+      <Timeline model={model} density="compact" name={TIMELINE_NAME} unmeasuredSize={size} />
+    </div>
+  ));
+}
+
+function JoinedDiagrams({ run }: LiveProps): ReactElement {
+  const lanes = useSession(useShallow(getFocusedLanes));
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const labels = useProtocolTerms();
+  const log = useSession(
+    useShallow(({ snapshot, scenario }) => {
+      const shape = {
+        ...getLogShape({ snapshot, scenario, labels, ...LOG_OPTIONS }),
+        ...LOG_FOOTER,
+      };
+      return measureScrollingLog(shape, shape.fields, MIN_LOG_COLUMNS);
+    }),
+  );
+  return (
+    <TimelineWithLog
+      lanes={lanes}
+      serverCount={serverCount}
+      log={log}
+      timelineWidth={SANDBOX_ROOM.request.timelineWidth}
+      renderTimeline={(rows) => <LiveTimeline run={run} rows={rows} />}
+      renderLog={(rows) => <LiveLog rows={rows} />}
+    />
+  );
+}
+
+function LiveTimeline({ run, rows }: LiveProps & RowsProps): ReactElement {
+  const model = useFocusedTimeline(useTimelineSource(), TIMELINE_OPTIONS);
+  const clicks = useTimelineClicks();
+  return (
+    // A finger that comes down on an arrow may only want to scroll.
+    <section aria-label="Timeline" onPointerCancel={() => run.setPointing(false)}>
+      <Timeline
+        model={model}
+        density="compact"
+        name={TIMELINE_NAME}
+        rows={rows}
+        {...clicks}
+        onPoint={(target) => run.setPointing(target?.kind === 'arrow')}
+      />
+    </section>
+  );
+}
+
+function LiveLog({ rows }: RowsProps): ReactElement {
+  const snapshot = useSession((state) => state.snapshot);
+  const scenario = useSession((state) => state.scenario);
+  const focus = useSession((state) => state.focus);
+  const labels = useProtocolTerms();
+  const model = useMemo(
+    () => ({ ...buildLogModel({ snapshot, scenario, labels, ...LOG_OPTIONS }), ...LOG_FOOTER }),
+    [snapshot, scenario, labels],
+  );
+  return (
+    <section aria-label="Log">
+      <LogGrid
+        model={model}
+        density="compact"
+        rows={rows}
+        keptColumns={[focus, model.columnCount - 1]}
+        prefersSlots
+      />
+    </section>
+  );
+}
