@@ -7,12 +7,7 @@ import type { PageSession } from '../../page/pageSession';
 import { RunMachineStrip } from '../../panels/state-machines/RunMachineStrip';
 import { useIsOnScreen } from '../../ui/useIsOnScreen';
 import { useMediaQuery } from '../../ui/useMediaQuery';
-import { LivePicture } from './LivePicture';
-import type { LiveRun } from './liveRun';
-
-interface LiveProps {
-  readonly run: LiveRun;
-}
+import { LivePicture, type LiveProps } from './LivePicture';
 
 /** The running cluster, with its timeline and log. It rests while it is out of view. */
 export function LiveCluster({ run }: LiveProps): ReactElement {

@@ -40,7 +40,7 @@ const STILL_SIZES = {
   narrow: { width: 370, height: 270, em: 14 },
 };
 
-interface LiveProps {
+export interface LiveProps {
   readonly run: LiveRun;
 }
 

@@ -179,6 +179,33 @@ test.each([true, false])(
   },
 );
 
+test.each([true, false])(
+  'a crash at any moment of the first frame is told (running: %s)',
+  { tags: ['slow'] },
+  (isRunning) => {
+    const { trace, eventIndex } = start().state();
+    for (let at = trace.requests.at(-1).eventIndex; at <= eventIndex; at++)
+      for (const node of [1, 2, 3]) {
+        const { run, sentences, answered, play } = start();
+        run.setRunning(isRunning);
+        run.perform({ type: 'crash', node }, '', at);
+        play(70);
+        expect(sentences.map(({ text }) => text).join()).toContain(`S${node} crashed`);
+        expect(answered() > 2, `S${node} after event ${at}`).toBe(isRunning);
+      }
+  },
+);
+
+test('a paused run that loses its majority says so and rests', () => {
+  const { run, sentence, play, isResting } = start();
+  play(5);
+  run.setRunning(false);
+  const { eventIndex } = run.session.store.getState();
+  for (const node of [2, 3]) run.perform({ type: 'crash', node }, '', eventIndex);
+  play(5);
+  expect([sentence(), isResting()]).toEqual([expect.stringMatching(/^No majority/), true]);
+});
+
 test('random clicks never harm or stall it, and its history stays bounded', {
   tags: ['slow'],
 }, () => {

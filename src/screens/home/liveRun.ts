@@ -212,7 +212,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
     setPointing(wanted: boolean): void {
       if (wanted === isPointing) return;
       isPointing = wanted;
-      playOrPause();
+      if (isRunning) playOrPause();
     },
     perform,
   };
