@@ -70,7 +70,7 @@ test.describe('shortcuts still work after clicking a control', () => {
 test('a control focused by keyboard keeps its own keys', async ({ page }) => {
   const scope = new Paxoscope(page);
   await scope.openPaused();
-  await scope.button('Step').focus();
+  await scope.button('Next phase').focus();
   await page.keyboard.press('Tab');
   const speed = page.getByRole('combobox', { name: 'Speed' });
   await expect(speed).toBeFocused();
@@ -78,6 +78,8 @@ test('a control focused by keyboard keeps its own keys', async ({ page }) => {
   await expect(speed).toHaveValue('0.2');
   await expect(scope.position).toHaveValue('0');
   await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Shift+Tab');
+  await expect(scope.button('Step')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(scope.position).toHaveValue('1');
   await expect(scope.button('Play')).toBeVisible();
