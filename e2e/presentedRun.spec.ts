@@ -162,7 +162,7 @@ async function presentFinishedPuts(page, count = 1) {
   for (let i = 0; i < count; i++) {
     await talk.send('Put');
     await talk.press(() => page.keyboard.press('End'));
-    await expect(talk.caption).toContainText('is done');
+    await expect(talk.caption).toContainText('is answered');
   }
   return talk;
 }
