@@ -8,6 +8,7 @@ import type { SharedRows } from '../ui/diagrams/rowScale';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
+import { buildSlidePlan } from './slidePlan';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
 
@@ -17,10 +18,17 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): Timeline
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
-  return useMemo(
-    () => buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone),
-    [source, focusStep, options, spotlight, leftAtEvent, isPhone],
+  const { scenario, vocabulary } = source;
+  // A what-if has other events than the script, so the script's layout does not suit it.
+  const followsPlan = options.isGrowing && leftAtEvent === null;
+  const plan = useMemo(
+    () => (followsPlan ? buildSlidePlan(scenario, vocabulary, isPhone) : null),
+    [followsPlan, scenario, vocabulary, isPhone],
   );
+  return useMemo(() => {
+    const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
+    return plan ? { ...model, plan } : model;
+  }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan]);
 }
 
 interface PresentationTimelineProps {

@@ -68,6 +68,7 @@ export function getEmphasis(
       return 'absent';
     if (isAside) return 'pale';
   }
+  if (options.isGrowing) return hasHiddenLabel ? 'pale' : 'strong';
   const isResultInLog =
     options.diagrams.includes('log') && !isInFlight && ![message.from, message.to].some(isClerk);
   return !isNew || hasHiddenLabel || (isResultInLog && pointed !== null) ? 'pale' : 'strong';

@@ -22,6 +22,7 @@ import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import type { SessionState } from '../session/state';
 import type { TimelineModel, TimelineNote, TimelineSpan } from '../ui/diagrams/timeline/model';
+import { frameQuorums } from './frameQuorums';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 
 /** More than fit on a slide, even without labels. */
@@ -39,6 +40,9 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
   'chosen',
   'progress',
 ];
+
+/** What remains on a slide that hides its notes. */
+const ESSENTIAL_NOTES: readonly NoteKind[] = ['status', 'chosen'];
 
 /** So many of the latest messages are in focus once the viewer has left the script. */
 const WHAT_IF_MESSAGES = 3;
@@ -142,7 +146,11 @@ export function buildSlideTimeline(
     },
   } satisfies TimelineOptions;
   const contest = findSlideContest(slide, highlight);
-  if (contest) return buildContestTimeline(source, contest, timeline);
+  if (contest) {
+    const marked = buildContestTimeline(source, contest, timeline);
+    const notes = marked.notes.filter((note) => showsContestNote(note, slide));
+    return frameQuorums({ ...marked, notes }, highlight);
+  }
   const model = buildTimelineModel(source, timeline);
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
 }
@@ -159,6 +167,17 @@ function findSlideContest(slide: TimelineSlide, highlight: SlideHighlight | null
   const isWhatIf = Number.isFinite(departure) && !scenario.challenge && !isBeforePaxos(scenario);
   const contest = isWhatIf ? findLatestContest(slide) : null;
   return contest?.ballots.some(({ startedAt }) => startedAt >= departure) ? contest : null;
+}
+
+/**
+ * A growing timeline would fill up with the reasons of earlier steps, so of those it keeps only each
+ * proposer's own value.
+ */
+function showsContestNote(note: TimelineNote, { options, focusStep }: TimelineSlide): boolean {
+  const isReason = note.ballot !== undefined && !note.mark;
+  if (!isReason) return true;
+  const isOutdated = options.isGrowing && note.at.step < focusStep && !note.isSaidOnce;
+  return options.showsNotes && !isOutdated;
 }
 
 /** With many lanes, a message to the next lane is labelled where "leader" would be. */
@@ -208,6 +227,7 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
     timers: timers === 'fired' ? 'brief' : timers === 'all' ? 'all strong' : 'normal',
     isBesideLog,
     ...(isBesideLog && { noteKinds: NOTES_BESIDE_LOG }),
+    ...(!options.showsNotes && { noteKinds: ESSENTIAL_NOTES }),
     notesMissedHeartbeats: timers !== 'none',
     hiddenSlots: [...options.hiddenMessages, ...options.paleMessages].flatMap(({ seq, ...rest }) =>
       seq !== undefined && Object.keys(rest).length === 0 ? seq : [],
@@ -225,6 +245,8 @@ function getStyle(slide: TimelineSlide): Partial<TimelineStyle> {
 /** The log keeps the results of the past, so beside it one round before the strong messages is enough. */
 function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis>): number {
   const { options, sent, focusStep, eventIndex, departure } = slide;
+  const isScripted = !Number.isFinite(departure);
+  if (options.isGrowing && isScripted) return 0;
   const messages = sent.filter(({ id }) => drawn.has(id));
   const findSend = (matches: (one: TracedMessage) => boolean): number =>
     messages.find(matches)?.sentEventIndex ?? eventIndex;
@@ -234,7 +256,6 @@ function findFirstStep(slide: TimelineSlide, drawn: ReadonlyMap<number, Emphasis
     firstStrong,
     findSend((one) => isInStep(one, focusStep, eventIndex)),
   );
-  const isScripted = !Number.isFinite(departure);
   if (isScripted && !options.showsPast) return stepStart;
   if (!isScripted || !options.diagrams.includes('log')) {
     const past = messages.filter(({ sentEventIndex }) => sentEventIndex < focusStep);

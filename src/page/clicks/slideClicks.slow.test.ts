@@ -1,7 +1,6 @@
 import { median } from 'd3-array';
 import { expect, test } from 'vitest';
 import { LESSON_IDS, loadBundled } from '../../scenario/catalogue.testkit';
-import { TOUR_ID } from '../../scenario/course/course';
 import { digestSnapshot } from '../../scenario/sharing/digests';
 import { createLessonFixture } from '../../session/lesson/lessonPlayer.testkit';
 import { isHeartbeat } from '../../session/narration/messageTitles';
@@ -50,7 +49,7 @@ function* tryEverySlide(id) {
 }
 
 test('from every slide, a drop and a crash end with an outcome and return to the slide', () => {
-  const whatIfs = [...new Set([TOUR_ID, ...LESSON_IDS])].flatMap((id) => [...tryEverySlide(id)]);
+  const whatIfs = LESSON_IDS.flatMap((id) => [...tryEverySlide(id)]);
   expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
   const long = whatIfs.filter(({ presses }) => presses > 12);
   expect(long.length / whatIfs.length).toBeLessThan(0.02);

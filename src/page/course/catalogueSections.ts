@@ -5,9 +5,9 @@ import {
   formatPartTitle,
   listTexts,
   type NumberedLesson,
-  TOUR_ID,
 } from '../../scenario/course/course';
 import { listTerms } from '../../scenario/course/findTerms';
+import { isTourScenario, TOUR, TOUR_ID, TOUR_TITLE } from '../../scenario/course/tour';
 import { UNLISTED_IDS } from '../../scenario/course/unlisted';
 import type { StoredDraft } from '../drafts/draftStorage';
 import type { CatalogueEntry } from '../scenarios/loadScenario';
@@ -61,14 +61,27 @@ function toLessonEntry(lesson: NumberedLesson, catalogue: readonly CatalogueEntr
   };
 }
 
+/** One entry stands for all chapters. */
+function getTourEntries(catalogue: readonly CatalogueEntry[]): SearchEntry[] {
+  const entries = findEntries(catalogue, TOUR.scenarios);
+  return findEntries(catalogue, [TOUR_ID]).map((first) => ({
+    ...first,
+    title: TOUR_TITLE,
+    says: 'An introduction in five short chapters, from the problem that Paxos solves to garbage collection.',
+    beats: entries.reduce((sum, { beats = 0 }) => sum + beats, listTexts(TOUR).length),
+    terms: entries.map(({ terms }) => terms).join(', '),
+  }));
+}
+
 /** The listed scenarios outside the course. */
 export function getLibrarySections(catalogue: readonly CatalogueEntry[]): CatalogueSection[] {
-  const listed = catalogue.filter(({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id));
+  const listed = catalogue.filter(
+    ({ id }) => !UNLISTED_IDS.has(id) && !findLesson(id) && !isTourScenario(id),
+  );
   const tests = listed.filter(({ id }) => /^(mit-|dslabs)/.test(id));
-  const tour = findEntries(listed, [TOUR_ID]);
-  const others = listed.filter((entry) => !entry.breaks && ![...tour, ...tests].includes(entry));
+  const others = listed.filter((entry) => !entry.breaks && !tests.includes(entry));
   const sections: CatalogueSection[] = [
-    { category: 'Tour', title: 'Tour', entries: tour },
+    { category: 'Tour', title: 'Tour', entries: getTourEntries(catalogue) },
     { category: 'More scenarios', title: 'More scenarios', entries: others },
     ...Object.entries(BUG_SECTION_TITLES).map(([impact, title]) => ({
       category: 'Bugs' as const,
@@ -139,7 +152,8 @@ export function getScenarioGroups(
       title: formatLessonTitle(lesson),
       entries: findEntries(catalogue, lesson.scenarios),
     })),
-    ...getLibrarySections(catalogue),
+    { title: TOUR_TITLE, entries: findEntries(catalogue, TOUR.scenarios) },
+    ...getLibrarySections(catalogue).filter(({ category }) => category !== 'Tour'),
     { title: 'Archive', entries: catalogue.filter(({ id }) => UNLISTED_IDS.has(id)) },
   ];
 }

@@ -1,4 +1,5 @@
 import type { NumberedLesson } from '../../scenario/course/course';
+import { TOUR_ID } from '../../scenario/course/tour';
 import type { PlaylistStore } from '../../session/playlist/playlistPlayer';
 import type { Session } from '../../session/session';
 import { layoutLocalStorage } from '../browser';
@@ -64,7 +65,7 @@ export function getLessonProgress(
 
 /**
  * A lesson is started once its title slide is left, and finished on its recap. A look at a title,
- * or at a lesson in the sandbox, does not move the reader's place.
+ * at the tour, or at a lesson in the sandbox, does not move the reader's place.
  */
 export function trackLessonProgress(
   { store, exercise }: Session,
@@ -76,7 +77,7 @@ export function trackLessonProgress(
     if (scenarioId !== null) recordMilestone('solved', scenarioId);
   });
   playlist.subscribe((deck) => {
-    if (!deck || deck.at === 0) return;
+    if (!deck || deck.at === 0 || deck.lesson === TOUR_ID) return;
     const isAtRecap = deck.at === deck.slides.length - 1;
     const isPresented = layout.getState().view === 'stage';
     if (isPresented) savePlaylistToContinue(deck.lesson || isAtRecap ? null : deck);

@@ -4,8 +4,8 @@ import {
   formatLessonTitle,
   getTextsAfter,
   type LessonVersion,
-  type NumberedLesson,
 } from '../../scenario/course/course';
+import { TOUR_TITLE } from '../../scenario/course/tour';
 import type { SlideText } from '../../scenario/course/types';
 import type { Scenario } from '../../scenario/format';
 import { encodePlaylist } from '../../scenario/format/playlist';
@@ -22,13 +22,13 @@ import type { PageOptions } from '../pageSession';
 
 type LoadScenario = PageOptions['loadScenario'];
 
-/** Presents each scenario of the course within its lesson. */
+/** Presents each scenario of the course within its lesson, and those of the tour within the tour. */
 export interface LessonDecks {
   /** Also fetches the rest of the scenario's lesson, so that `findDeck` does not have to wait. */
   readonly loadScenario: LoadScenario;
   /**
-   * The lesson's deck, at its title for the first scenario and otherwise at the scenario's first
-   * slide. Null for a scenario that is not in the course, or that runs with other settings.
+   * The lesson's deck, at its beginning for the first scenario and otherwise at the scenario's first
+   * slide. Null for a scenario that is in no such deck, or that runs with other settings.
    */
   findDeck(scenario: Scenario, id: string | null): ActivePlaylist | null;
 }
@@ -60,14 +60,13 @@ export function createLessonDecks(download: LoadScenario): LessonDecks {
       return loaded;
     },
     findDeck(scenario, id) {
-      const lesson = findLesson(id);
       const version = id !== null && findLatestVersion(id);
       const original = id !== null && fetched.get(id);
-      if (!lesson || !version || !original) return null;
+      if (!version || !original) return null;
       if (digestScenario(original) !== digestScenario(scenario)) return null;
       const scenarios = version.scenarios.map((one) => (one === id ? scenario : fetched.get(one)));
       if (!scenarios.every((one) => one !== undefined)) return null;
-      const deck = createDeck(lesson, version, scenarios);
+      const deck = createDeck(version, scenarios);
       const first = deck.slides.findIndex(
         (slide) => isRunSlide(slide) && slide.scenario === scenario,
       );
@@ -77,27 +76,29 @@ export function createLessonDecks(download: LoadScenario): LessonDecks {
 }
 
 /**
- * A version of a lesson, at its title.
+ * A version of a lesson, at its title, or the tour, which has no title slide and its own recap.
  * @param scenarios the version's scenarios, in its order
  */
-export function createDeck(
-  lesson: NumberedLesson,
-  version: LessonVersion,
-  scenarios: readonly Scenario[],
-): ActivePlaylist {
-  const title = formatLessonTitle(lesson);
+export function createDeck(version: LessonVersion, scenarios: readonly Scenario[]): ActivePlaylist {
+  const lesson = findLesson(version.id);
   const toSlide = (text: SlideText): LoadedSlide => ({ kind: 'text', ...text });
   const slides = [
-    getLessonTitleSlide(lesson),
+    ...(lesson ? [getLessonTitleSlide(lesson)] : []),
     ...(version.textFirst ?? []).map(toSlide),
     ...scenarios.flatMap((scenario, i) => {
       const id = version.scenarios[i] as string;
       return [...getScenarioSlides(scenario, id), ...getTextsAfter(version, id).map(toSlide)];
     }),
-    getLessonRecapSlide(lesson),
+    ...(lesson ? [getLessonRecapSlide(lesson)] : []),
   ];
-  return { title, slides, file: encodeDeckFile(lesson, version), lesson: version.id, at: 0 };
+  const title = getDeckTitle(version);
+  return { title, slides, file: encodeDeckFile(version), lesson: version.id, at: 0 };
 }
 
-export const encodeDeckFile = (lesson: NumberedLesson, { id }: LessonVersion): string =>
-  encodePlaylist({ title: formatLessonTitle(lesson), beats: [{ lesson: id }] });
+function getDeckTitle({ id }: LessonVersion): string {
+  const lesson = findLesson(id);
+  return lesson ? formatLessonTitle(lesson) : TOUR_TITLE;
+}
+
+export const encodeDeckFile = (version: LessonVersion): string =>
+  encodePlaylist({ title: getDeckTitle(version), beats: [{ lesson: version.id }] });

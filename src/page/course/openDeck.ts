@@ -1,4 +1,4 @@
-import { findLesson, findNamedVersion } from '../../scenario/course/course';
+import { findNamedVersion } from '../../scenario/course/course';
 import { decodePlaylist } from '../../scenario/format/playlist';
 import { digestScenario } from '../../scenario/sharing/digests';
 import { decodePlaylistLink } from '../../scenario/sharing/link/playlistLink';
@@ -48,9 +48,9 @@ export async function findDeckOfPlace(
       ({ message }: Error) => toPlaylistProblem('', message),
     );
   const isAsShipped = (place.seed ?? place.protocol ?? place.preemption) === null;
-  const [lesson, version] = [findLesson(scenario), findNamedVersion(scenario ?? '')];
-  if (slide === null || !isAsShipped || !lesson || !version) return null;
-  return { ...position, file: encodeDeckFile(lesson, version) };
+  const version = findNamedVersion(scenario ?? '');
+  if (slide === null || !isAsShipped || !version) return null;
+  return { ...position, file: encodeDeckFile(version) };
 }
 
 /**

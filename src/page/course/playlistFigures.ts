@@ -1,5 +1,6 @@
 import { digestToHex, EMPTY_DIGEST, updateDigest } from '../../lib/digest';
 import { COURSE_LESSONS, listTexts } from '../../scenario/course/course';
+import { TOUR } from '../../scenario/course/tour';
 import type { FigureName } from '../../scenario/course/types';
 import type { TextEntry } from '../../scenario/format/playlist';
 import type { TextSlide } from '../../session/playlist/playlistSlides';
@@ -21,13 +22,13 @@ const FIGURES_BY_WORDING: ReadonlyMap<string, FigureName> = new Map([
   ['d8d141a17c1d6aef', 'state-transfer'],
 ]);
 
-/** A slide with a figure takes its colours and steps from the course's slide with that figure. */
+/** A slide with a figure takes its colours and steps from the built-in slide with that figure. */
 export function toTextSlide({ heading = '', text, figure: named }: TextEntry): TextSlide {
   const wording = digestToHex(updateDigest(EMPTY_DIGEST, `${heading}\n${text}`));
   const figure = named ?? FIGURES_BY_WORDING.get(wording);
   const slide: TextSlide = { kind: 'text', heading, text };
   if (!figure) return slide;
-  const texts = COURSE_LESSONS.flatMap(({ versions }) => versions.flatMap(listTexts));
+  const texts = [TOUR, ...COURSE_LESSONS.flatMap(({ versions }) => versions)].flatMap(listTexts);
   const { values, steps } = texts.findLast((one) => one.figure === figure) ?? {};
   return { ...slide, figure, ...(values && { values }), ...(steps && { steps }) };
 }

@@ -1,5 +1,10 @@
 import { isJsonEqual } from '../../lib/json';
-import { COURSE_LESSONS, findLesson, findNamedVersion } from '../../scenario/course/course';
+import {
+  COURSE_LESSONS,
+  findLesson,
+  findNamedVersion,
+  listDeckVersions,
+} from '../../scenario/course/course';
 import type { Scenario } from '../../scenario/format';
 import { ParseError } from '../../scenario/format/parseError';
 import {
@@ -89,15 +94,16 @@ async function expandEntry(
   if ('text' in entry) return [toTextSlide(entry)];
   const lesson = findLesson(entry.lesson);
   const version = findNamedVersion(entry.lesson);
-  if (!lesson || !version)
+  // The tour has no title or recap that could be named alone.
+  if (!version || (entry.only && !lesson))
     throw new ParseError(
       `${pointer}/lesson`,
       `expected a course lesson such as "${COURSE_LESSONS[0]?.id}", found "${entry.lesson.slice(0, 80)}"`,
     );
-  if (entry.only)
+  if (entry.only && lesson)
     return [entry.only === 'title' ? getLessonTitleSlide(lesson) : getLessonRecapSlide(lesson)];
   const scenarios = version.scenarios.map((id) => getScenario(id, `${pointer}/lesson`));
-  return createDeck(lesson, version, await Promise.all(scenarios)).slides;
+  return createDeck(version, await Promise.all(scenarios)).slides;
 }
 
 export const toPlaylistProblem = (pointer: string, reason: string): { problem: Problem } => ({
@@ -123,8 +129,8 @@ async function resolveScenario(
 }
 
 /**
- * All slides of a bundled scenario or, if it is part of a course lesson, of that lesson. Rejects if
- * a file cannot be loaded.
+ * All slides of a bundled scenario or, if it is part of a lesson or the tour, of that deck. Rejects
+ * if a file cannot be loaded.
  */
 export async function loadLessonSlides(
   session: PageSession,
@@ -132,10 +138,9 @@ export async function loadLessonSlides(
   id: string,
 ): Promise<readonly LoadedSlide[]> {
   const load = (one: string) => loadSharedScenario(session, playlist, one);
-  const lesson = findLesson(id);
-  const version = lesson?.versions.at(-1);
-  return lesson && version
-    ? createDeck(lesson, version, await Promise.all(version.scenarios.map(load))).slides
+  const version = listDeckVersions(id).at(-1);
+  return version
+    ? createDeck(version, await Promise.all(version.scenarios.map(load))).slides
     : getScenarioSlides(await load(id), id);
 }
 
@@ -158,7 +163,7 @@ export async function enterNamedDeck(session: PageSession): Promise<void> {
   const version = scenarioId !== null && findNamedVersion(scenarioId);
   if (!deck || !lesson || !version || version.id === deck.lesson) return;
   const scenarios = version.scenarios.map((id) => loadSharedScenario(session, deck, id));
-  session.order.setState(createDeck(lesson, version, await Promise.all(scenarios)), true);
+  session.order.setState(createDeck(version, await Promise.all(scenarios)), true);
 }
 
 /** Reuses the playlist's own scenario object, so that added slides continue the same run. */

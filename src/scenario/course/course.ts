@@ -2,6 +2,7 @@ import { BEYOND_PAXOS } from './beyondPaxos';
 import { ONE_VALUE } from './oneValue';
 import { REPLICATED_STORE } from './replicatedStore';
 import { STABLE_LEADER } from './stableLeader';
+import { isTourScenario, TOUR } from './tour';
 import type { CourseLesson, CoursePart, LessonContent, SlideText } from './types';
 
 export const COURSE_PARTS: readonly CoursePart[] = [
@@ -10,9 +11,6 @@ export const COURSE_PARTS: readonly CoursePart[] = [
   STABLE_LEADER,
   BEYOND_PAXOS,
 ];
-
-/** The scenario that shows the main ideas in one run. It is not a lesson of the course. */
-export const TOUR_ID = 'tour';
 
 /** The slides of a lesson, as they are now or as a release had them. */
 export interface LessonVersion extends LessonContent {
@@ -65,13 +63,17 @@ export const findLesson = (scenarioId: string | null | undefined): NumberedLesso
     versions.some(({ scenarios }) => scenarios.some((id) => id === scenarioId)),
   );
 
+/** The versions of the lesson, or of the tour, that a scenario is or was part of. */
+export const listDeckVersions = (scenarioId: string): readonly LessonVersion[] =>
+  isTourScenario(scenarioId) ? [TOUR] : (findLesson(scenarioId)?.versions ?? []);
+
 /** The version that a playlist or embed means by a scenario's id: the first one that had it. */
 export const findNamedVersion = (scenarioId: string): LessonVersion | undefined =>
-  findLesson(scenarioId)?.versions.find(({ scenarios }) => scenarios.includes(scenarioId));
+  listDeckVersions(scenarioId).find(({ scenarios }) => scenarios.includes(scenarioId));
 
 /** The version in which a scenario is presented: the last one that has it. */
 export const findLatestVersion = (scenarioId: string): LessonVersion | undefined =>
-  findLesson(scenarioId)?.versions.findLast(({ scenarios }) => scenarios.includes(scenarioId));
+  listDeckVersions(scenarioId).findLast(({ scenarios }) => scenarios.includes(scenarioId));
 
 export const findNextLesson = ({ number }: NumberedLesson): NumberedLesson | undefined =>
   COURSE_LESSONS[number];

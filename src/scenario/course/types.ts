@@ -14,6 +14,11 @@ export const FIGURE_NAMES = [
   'raft-election',
   'snapshot',
   'state-transfer',
+  'three-stores',
+  'two-writes',
+  'crossed-writes',
+  'one-log',
+  'instances',
 ] as const;
 
 export type FigureName = (typeof FIGURE_NAMES)[number];

@@ -21,6 +21,8 @@ const REPLACED_BY_THE_COURSE = [
   'pmmc/roles',
 ];
 
+const REPLACED_BY_THE_TOUR = ['tour'];
+
 /** Their diagrams do not make their point without someone to explain it. */
 const UNCLEAR = [
   'lost-decision',
@@ -68,6 +70,7 @@ export const NEAR_DUPLICATES: Readonly<Record<string, string>> = {
 export const UNLISTED_IDS: ReadonlySet<string> = new Set([
   ...RETIRED_FROM_LESSONS,
   ...REPLACED_BY_THE_COURSE,
+  ...REPLACED_BY_THE_TOUR,
   ...UNCLEAR,
   ...Object.keys(NEAR_DUPLICATES),
 ]);

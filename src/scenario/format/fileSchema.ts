@@ -28,6 +28,14 @@ const playback = v.pipe(
         v.description('Whether the log is beside the cluster. By default, the slides decide.'),
       ),
     ),
+    growingTimeline: optional(
+      v.pipe(
+        v.boolean('expected true or false'),
+        v.description(
+          'Whether each slide’s timeline shows the whole run so far, laid out from the last slide so that no arrow moves; default: false.',
+        ),
+      ),
+    ),
     slideButtons: optional(
       v.pipe(
         v.boolean('expected true or false'),

@@ -189,6 +189,7 @@ export const HIDE_NAMES = [
   'bug',
   'violation',
   'reports',
+  'notes',
 ] as const;
 
 export type HideName = (typeof HIDE_NAMES)[number];
@@ -301,6 +302,8 @@ export interface ScenarioPlayback {
   readonly log?: boolean;
   /** False if the captions only comment on the run, so that the sandbox offers no slide buttons. */
   readonly slideButtons?: boolean;
+  /** Each slide's timeline shows the whole run so far, laid out from the last slide. */
+  readonly growingTimeline?: boolean;
 }
 
 /** Verbs that do not change the world. */

@@ -7,7 +7,7 @@ import { useContinue } from '../../page/course/useContinue';
 import { useSessionPart } from '../../page/hooks/useSession';
 import { FIRST_LESSON_ID } from '../../page/url/initialView';
 import { createHash } from '../../page/url/urlOptions';
-import { TOUR_ID } from '../../scenario/course/course';
+import { TOUR_ID } from '../../scenario/course/tour';
 import { onPlainClick } from '../../ui/onPlainClick';
 import { CourseMap } from './CourseMap';
 import { LiveCluster } from './LiveCluster';

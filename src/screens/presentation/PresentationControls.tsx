@@ -8,6 +8,7 @@ import {
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { isTourScenario } from '../../scenario/course/tour';
 import type { SlideOptions } from '../../session/lesson/slideOptions';
 import { GoToSlideForm } from './GoToSlideForm';
 import { PresentationNext } from './PresentationNext';
@@ -33,6 +34,7 @@ export function PresentationControls(props: PresentationControlsProps) {
   const isPlaying = useSession(({ player }) => player === 'slideshow');
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
+  const isTour = useSession(({ scenarioId }) => isTourScenario(scenarioId));
   const isExercise = useAttempt() !== null;
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
@@ -66,7 +68,7 @@ export function PresentationControls(props: PresentationControlsProps) {
         ) : (
           <div className="presentation-return">
             <button type="button" className="presentation-button" onClick={returnToLesson}>
-              <Undo2 aria-hidden="true" /> Back to the lesson
+              <Undo2 aria-hidden="true" /> {isTour ? 'Back to the tour' : 'Back to the lesson'}
             </button>
           </div>
         )}

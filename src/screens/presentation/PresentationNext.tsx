@@ -2,8 +2,14 @@ import { ArrowRight } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useReturnToLesson } from '../../page/course/useReturnToLesson';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { findLesson, findNextLesson, TOUR_ID } from '../../scenario/course/course';
+import { useSessionPart } from '../../page/hooks/useSession';
+import {
+  COURSE_LESSONS,
+  findLesson,
+  findNextLesson,
+  type NumberedLesson,
+} from '../../scenario/course/course';
+import { TOUR_ID } from '../../scenario/course/tour';
 import { useIsLessonOver } from './useIsLessonOver';
 import './presentationNext.css';
 
@@ -48,15 +54,14 @@ export function PresentationNext() {
   );
 }
 
-/** The next lesson after one of the course, the way back after a linked one, or a restart. */
+/** The next lesson after one of the course, the way back after a linked one, the way on after the tour, or a restart. */
 function useEndOptions(): readonly [NextOption, ...NextOption[]] {
   const layout = useSessionPart('layout');
   const { showHome, showCheck } = useSessionPart('screens');
-  const { openById } = useSessionPart('scenarios');
+  const { openById, openSandbox } = useSessionPart('scenarios');
   const { goToSlide } = useSessionPart('lessonPlayer');
   const playlist = useStore(useSessionPart('order'));
   const isEmbedded = useEmbeddedIn() !== null;
-  const isTour = useSession(({ scenarioId }) => scenarioId === TOUR_ID);
   const wayBack = useReturnToLesson('link');
 
   const restart: NextOption = { label: 'From the beginning', go: () => goToSlide(0) };
@@ -66,8 +71,13 @@ function useEndOptions(): readonly [NextOption, ...NextOption[]] {
     go: () => showHome('course'),
   };
   if (wayBack) return [wayBack, all];
-  if (!playlist && isTour)
-    return [{ label: 'Continue in the sandbox', go: () => layout.setState({ view: 'sandbox' }) }];
+  if (playlist?.lesson === TOUR_ID) {
+    const { id } = COURSE_LESSONS[0] as NumberedLesson;
+    return [
+      { label: 'Open the sandbox', go: () => void openSandbox() },
+      { label: 'Start lesson 1', go: () => void openById(id) },
+    ];
+  }
   if (!playlist)
     return [all, { label: 'Library', go: () => layout.setState({ libraryMode: 'library' }) }];
   const lesson = findLesson(playlist.lesson);

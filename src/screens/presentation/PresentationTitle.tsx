@@ -2,14 +2,24 @@ import { ChevronDown } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { formatChapter, TOUR_ID } from '../../scenario/course/tour';
+import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
 import './presentationNext.css';
+
+/** The tour names its current chapter instead, also in an embed. */
+function getPlaylistTitle(playlist: ActivePlaylist): string {
+  const deck = playlist.excerptOf?.deck ?? playlist;
+  const slide = playlist.slides[playlist.at];
+  const chapter = deck.lesson === TOUR_ID && slide ? formatChapter(slide) : null;
+  return chapter ?? playlist.title;
+}
 
 /** The lesson or playlist title, as a button that opens the list of lessons. */
 export function PresentationTitle() {
   const layout = useSessionPart('layout');
   const playlist = useStore(useSessionPart('order'));
   const lesson = useSession((state) => state.scenario.title);
-  const title = playlist?.title ?? lesson;
+  const title = playlist ? getPlaylistTitle(playlist) : lesson;
   const isEmbedded = useEmbeddedIn() !== null;
   if (isEmbedded)
     return (

@@ -30,9 +30,13 @@ export interface SlideOptions {
   readonly showsHeartbeats: boolean;
   /** Only those that fired in the slide's step, also earlier and running ones, or none. */
   readonly timers: 'fired' | 'all' | 'none';
+  /** The timeline notes more on its lanes than a change of status or a chosen value. */
+  readonly showsNotes: boolean;
   readonly showsDropped: boolean;
   /** The timeline has earlier steps behind the slide's own. */
   readonly showsPast: boolean;
+  /** The timeline keeps the whole run in view and labelled, and is laid out from the last slide. */
+  readonly isGrowing: boolean;
   readonly hiddenMessages: readonly MessagePattern[];
   /** The timeline draws these like past messages. */
   readonly paleMessages: readonly MessagePattern[];
@@ -95,8 +99,10 @@ export function resolveSlideOptions(
     point: point?.length ? point : null,
     showsHeartbeats: draws('heartbeats'),
     timers: hides('timers') ? 'none' : draws('timers') ? 'all' : 'fired',
+    showsNotes: !hides('notes'),
     showsDropped: !hides('dropped'),
     showsPast: !hides('past'),
+    isGrowing: scenario.playback?.growingTimeline ?? false,
     hiddenMessages: hide.flatMap((one) => (typeof one === 'string' || 'labels' in one ? [] : one)),
     paleMessages: hide.flatMap((one) =>
       typeof one !== 'string' && 'labels' in one ? one.labels : [],

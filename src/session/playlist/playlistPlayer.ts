@@ -12,7 +12,7 @@ export interface LoadedPlaylist {
 }
 
 export interface ActivePlaylist extends LoadedPlaylist, SavedPlaylist {
-  /** The id of the course lesson, if the playlist is that lesson's own deck. */
+  /** The id of the course lesson or of the tour, if the playlist is its own deck. */
   readonly lesson?: string;
   /** In an embed: the deck that the slides are from, and the index of the first one there. */
   readonly excerptOf?: { readonly deck: ActivePlaylist | null; readonly offset: number };

@@ -40,7 +40,7 @@ function renderHeadings(context: RowContext): ReactNode {
           {...named(column.accessibleName, column.isSelected)}
           {...getCellProps(0, start + i + 1, 'columnheader')}
         >
-          {i === 0 && (
+          {i === 0 && !model.hasWordHeadings && (
             <span className="log-term">{`${model.slotTerm}${column.heading ? 's' : ''} `}</span>
           )}
           {column.heading ?? column.slot}

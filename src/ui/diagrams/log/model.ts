@@ -2,6 +2,8 @@
 export interface LogGridModel {
   /** "instance" or "slot". */
   readonly slotTerm: string;
+  /** The columns are headed by words, which need no `slotTerm` before them. */
+  readonly hasWordHeadings?: boolean;
   /** The heading of the row of chosen values; null to omit the row. */
   readonly chosenHeading: string | null;
   /** The heading of the row that names each slot's acceptors; omit if they never change. */

@@ -9,6 +9,7 @@ import { Lanes } from './Lanes';
 import { layoutTimeline, type Spacing } from './layout';
 import { getArrowTone, getText, type TimelineArrow, type TimelineModel } from './model';
 import { getArrowPoints } from './paths';
+import { QuorumFrames } from './QuorumFrames';
 import { type RevealProgress, type RevealStop, useReveal } from './useReveal';
 import { useSlidingLayout } from './useSlidingLayout';
 import type { TimelinePointerProps } from './useTimelinePointer';
@@ -171,6 +172,7 @@ export const Timeline = memo(function Timeline(props: TimelineProps) {
             revealAfter={revealAfter}
             px={px}
           />
+          <QuorumFrames layout={layout} fontSize={fontSize} />
           {/* What was in flight stays dotted until the sweep has filled it in. */}
           {reveal?.trails.map((placed) => (
             <polyline

@@ -34,6 +34,8 @@ export interface TimelineModel {
   readonly footnote?: string;
   /** With this, one slot's promises and votes are marks on the lanes, and only arrows with a `label` are labelled. */
   readonly contest?: TimelineContest;
+  /** Each frames some of a contest's marks. */
+  readonly quorums?: readonly TimelineQuorum[];
 }
 
 export interface TimelineContest {
@@ -44,6 +46,12 @@ export interface TimelineContest {
   readonly key: { readonly letters: string; readonly symbols: readonly string[] };
   /** The ballots that may be left out if there is no room for all, in that order. */
   readonly foldable: readonly string[];
+}
+
+export interface TimelineQuorum {
+  readonly label: string;
+  /** The steps of its marks. */
+  readonly steps: readonly number[];
 }
 
 export interface Moment {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { FixedFigureName } from '../../../../scenario/course/types';
+import { CROSSED_WRITES, INSTANCES, ONE_LOG, THREE_STORES, TWO_WRITES } from './crossedWrites';
 import { FixedDiagrams } from './FixedDiagrams';
 import { LAST_SEAT, REPLICAS } from './goal';
 import { PAXOS_LOG, RAFT_ELECTION, RAFT_ELECTION_LOG, RAFT_LOG } from './raft';
@@ -18,4 +19,9 @@ export const FIXED_FIGURES: Readonly<Record<FixedFigureName, () => ReactNode>> =
     <FixedDiagrams logs={{ 'Keeping every slot': FULL_LOG, 'With a snapshot': COMPACTED_LOG }} />
   ),
   'state-transfer': () => <FixedDiagrams timeline={TRANSFER} log={TRANSFERRED_LOG} />,
+  'three-stores': () => <FixedDiagrams {...THREE_STORES} />,
+  'two-writes': () => <FixedDiagrams {...TWO_WRITES} />,
+  'crossed-writes': () => <FixedDiagrams {...CROSSED_WRITES} />,
+  'one-log': () => <FixedDiagrams log={ONE_LOG} />,
+  instances: () => <FixedDiagrams log={INSTANCES} />,
 };

@@ -1,0 +1,85 @@
+import { CLERK_ADDRESS_BASE, formatAddress } from '../../../../sim/address';
+import type { LogGridModel, LogValue } from '../../../../ui/diagrams/log/model';
+import type { TimelineModel } from '../../../../ui/diagrams/timeline/model';
+import {
+  applied,
+  buildLog,
+  buildTimeline,
+  EMPTY,
+  emphasize,
+  type FixedArrow,
+  type FixedCell,
+} from './buildModels';
+
+const X = { text: 'a=x', styleIndex: 0 };
+const Y = { text: 'a=y', styleIndex: 1 };
+const C1 = CLERK_ADDRESS_BASE + 1;
+const C2 = CLERK_ADDRESS_BASE + 2;
+const SERVERS = [1, 2, 3];
+
+const ARROWS: readonly FixedArrow[] = [
+  { from: C1, to: 1, steps: [0, 1], category: 'request', words: ['request', X] },
+  { from: C2, to: 3, steps: [0, 1], category: 'request', words: ['request', Y] },
+  { from: 1, to: 2, steps: [1, 2], category: 'request', words: [X] },
+  { from: 1, to: 3, steps: [1, 4], category: 'request', words: [X] },
+  { from: 3, to: 2, steps: [1, 3], category: 'request', words: [Y] },
+  { from: 3, to: 1, steps: [1, 4], category: 'request', words: [Y] },
+];
+
+/** A server applies each write when it arrives. */
+const APPLIED = ARROWS.map(({ to, steps, words }) => ({
+  lane: to,
+  step: steps[1],
+  words: ['applies', words.includes(X) ? X : Y],
+}));
+
+const CROSSED: TimelineModel = {
+  ...buildTimeline(ARROWS, APPLIED),
+  lanes: [C1, C2, ...SERVERS].map((id) => ({ id, name: formatAddress(id) })),
+};
+
+/** The first arrows, each where it will be in the end. */
+const showArrows = (count: number): TimelineModel => ({
+  ...CROSSED,
+  arrows: CROSSED.arrows.slice(0, count),
+  notes: [],
+  plan: CROSSED,
+});
+
+/** Each store is a box at the end of its server's lane. */
+const buildStores = (cells: readonly FixedCell[]): LogGridModel => ({
+  ...buildLog({
+    slotTerm: 'column',
+    headings: ['store'],
+    isBesideTimeline: true,
+    rows: cells.map((cell) => ({ cells: [cell] })),
+  }),
+  hasWordHeadings: true,
+});
+
+const holds = ({ text, styleIndex }: LogValue): FixedCell => ({
+  kind: 'decided',
+  value: { text: text.replace('=', ': '), styleIndex },
+  status: '',
+});
+
+const EMPTY_STORES = buildStores(SERVERS.map(() => ({ ...EMPTY, status: 'empty' })));
+
+export const THREE_STORES = { timeline: showArrows(0), log: EMPTY_STORES };
+export const TWO_WRITES = { timeline: showArrows(2), log: EMPTY_STORES };
+export const CROSSED_WRITES = { timeline: CROSSED, log: buildStores([Y, Y, X].map(holds)) };
+
+const buildAgreedLog = (first: FixedCell, headings: readonly (string | number)[]): LogGridModel =>
+  buildLog({
+    slotTerm: 'instance',
+    headings,
+    stateHeading: 'store',
+    rows: SERVERS.map(() => ({ cells: [first, applied(Y)], state: 'a: y' })),
+  });
+
+export const ONE_LOG: LogGridModel = {
+  ...buildAgreedLog(applied(X), ['first', 'second']),
+  hasWordHeadings: true,
+};
+
+export const INSTANCES = buildAgreedLog(emphasize(applied(X)), [0, 1]);
