@@ -203,6 +203,10 @@ function labelArrows(
     if (context.style.doneCarriers.includes(id)) return getParts(lines);
     const reported = owner?.proposal?.report?.id === id ? owner.proposal.highest : null;
     if (reported) return createLabel(['reports', getValuePart(reported.value, context)]);
+    // A slide may point at a report before it has arrived.
+    const isPointedPromise = category === 'promise' && focus === 'pointed' && status === 'pending';
+    const [vote] = isPointedPromise ? getParts(lines).filter(({ kind }) => kind === 'value') : [];
+    if (owner && vote) return createLabel(['reports', vote]);
     const isOfClient = category === 'request' || category === 'reply';
     if (!owner) return isOfClient || focus !== undefined ? getParts(lines) : undefined;
     // Until a message arrives, no mark says what it is.
