@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
+import { ROLE_SUMMARIES } from '../src/protocols/basic/inspector/roleSummaries';
 import { axe } from './axe';
 import { openMachinesLesson } from './machinesLesson';
 import { Paxoscope } from './paxoscope';
@@ -33,6 +34,14 @@ const findClippedTexts = (strip: Locator): Promise<string[]> =>
       })
       .map((one) => one.textContent),
   );
+
+/** Runs in the page, since no short run gives a role all of its reasons. */
+function showReason(head: Element, reason: string): void {
+  const shown = head.querySelector('.state-row-transition') ?? document.createElement('span');
+  shown.className = 'state-row-transition';
+  shown.textContent = reason;
+  head.append(shown);
+}
 
 for (const [protocol, roles] of Object.entries(ROLES))
   test(`Present shows the machines of ${protocol} in every window, and opens each chart`, async ({
@@ -128,6 +137,31 @@ test('each slide shows what its server did, and the diagrams stay in place', asy
   for (const text of ['Proposer', 'preparing', '<polygon', 'told of the decision'])
     expect(image).toContain(text);
 });
+
+for (const { width, height, textSize } of [
+  { width: 1280, height: 720, textSize: 18 },
+  { width: 390, height: 664, textSize: 14 },
+])
+  test(`at ${width}×${height}, a slide's strip has ${textSize} px text and room for every reason`, async ({
+    page,
+  }) => {
+    const scope = new Paxoscope(page);
+    const strip = scope.panel('State machines');
+    await openMachinesLesson(page);
+    await page.setViewportSize({ width, height });
+    for (let slide = 0; slide < 3; slide++) await scope.button('Next').click();
+    await expect(strip).toContainText('told of the decision');
+    const sizes = await strip
+      .locator(':is(b, span, button, li):visible')
+      .evaluateAll((all) => all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize)));
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(textSize);
+
+    for (const [role, { reasons, routineReasons }] of Object.entries(ROLE_SUMMARIES))
+      for (const reason of Object.values({ ...reasons, ...routineReasons })) {
+        await strip.locator(`[data-role="${role}"] .state-row-head`).evaluate(showReason, reason);
+        expect(await findClippedTexts(strip)).toEqual([]);
+      }
+  });
 
 test('the editor switches the machines of a slide on and off', async ({ page }) => {
   const scope = new Paxoscope(page);

@@ -42,7 +42,8 @@ export const MachineStrip = memoByValue(function MachineStrip({
       <div className="machine-strip-roles" data-crowded={roles.length > MAX_ROOMY_ROLES}>
         <p className="machine-strip-server">
           <span>
-            <b>{formatAddress(server)}</b>’s state machines
+            <b>{formatAddress(server)}</b>
+            <span className="machine-strip-title">’s state machines</span>
           </span>{' '}
           {namesSlot && <span className="machine-strip-slot">{`${position} ${seq}`}</span>}
         </p>

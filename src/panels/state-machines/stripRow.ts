@@ -12,7 +12,7 @@ export function trimToUsualPath(role: StripRole): RoleView {
 }
 
 const LETTER_EM = 0.53;
-const PADDING_AND_ARROW_EM = 2.1;
+const PADDING_AND_ARROW_EM = 1.9;
 
 /** In em. It does not depend on the role's state, so that the rows stay in their places. */
 export function estimateRowWidth({ machine, summary }: StripRole): number {
