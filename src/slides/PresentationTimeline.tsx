@@ -8,9 +8,9 @@ import type { SharedRows } from '../ui/diagrams/rowScale';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
-import { buildSlidePlan } from './slidePlan';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
+import { useSlidePlan } from './useSlidePlan';
 
 export function useSlideTimeline({ options, spotlight }: SlideDisplay): TimelineModel {
   const source = useTimelineSource();
@@ -18,16 +18,11 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): Timeline
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
-  const { scenario, vocabulary } = source;
-  // A what-if has other events than the script, so the script's layout does not suit it.
-  const followsPlan = options.isGrowing && leftAtEvent === null;
-  const plan = useMemo(
-    () => (followsPlan ? buildSlidePlan(scenario, vocabulary, isPhone) : null),
-    [followsPlan, scenario, vocabulary, isPhone],
-  );
+  const plan = useSlidePlan(source, options, isPhone);
   return useMemo(() => {
     const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
-    return plan ? { ...model, plan } : model;
+    // A plan is of use only to a picture of its own kind.
+    return plan && plan.contest?.slot === model.contest?.slot ? { ...model, plan } : model;
   }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan]);
 }
 

@@ -16,6 +16,8 @@ import './slideLayout.css';
 export interface SlideDiagramsProps extends SlideDisplay {
   /** The screen is in portrait, so the diagrams are stacked. */
   readonly isTall?: boolean;
+  /** The stacked log is left out, and the timeline is drawn as it would be above it. */
+  readonly omitsLog?: boolean;
   /** Shown in place of the log. */
   readonly logReplacement?: ReactNode;
 }
@@ -25,7 +27,7 @@ const MAX_STACKED_SERVERS = 6;
 
 /** The diagrams of a slide, on screen, in thumbnails and in exported images. */
 export function SlideDiagrams(props: SlideDiagramsProps) {
-  const { isTall = false, logReplacement, ...display } = props;
+  const { isTall = false, omitsLog = false, logReplacement, ...display } = props;
   const { options } = display;
   const scenario = useSession((state) => state.scenario);
   const isLogAlone =
@@ -36,7 +38,7 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
     (): SlideOptions => (isLogAlone ? { ...options, diagrams: ['log'] } : options),
     [isLogAlone, options],
   );
-  const { diagrams } = drawn;
+  const diagrams = drawn.diagrams.filter((one) => !(omitsLog && one === 'log'));
   const slide = useSession(({ lesson }) => lesson.slide);
   const changesDiagrams = useCallback(
     ({ origin }: SlideTransition) => {

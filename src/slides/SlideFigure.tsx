@@ -2,6 +2,9 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSession } from '../page/hooks/useSession';
 import { useTransitionFrame } from '../page/hooks/useTransition';
+import type { SlideOptions } from '../session/lesson/slideOptions';
+import { BREAKPOINTS } from '../ui/breakpoints';
+import { useMediaQuery } from '../ui/useMediaQuery';
 import { SlideDiagrams, type SlideDiagramsProps } from './SlideDiagrams';
 import { SlideMachines } from './SlideMachines';
 import { IdeaMark } from './SlideMarks';
@@ -18,10 +21,12 @@ export function SlideFigure(props: SlideDiagramsProps): ReactNode {
     ({ scenario, snapshot: { world, violations } }) =>
       canViolate(scenario) || Boolean(world.broken?.length) || violations.length > 0,
   );
+  const isLowPhone = useMediaQuery(`${BREAKPOINTS.phone} and (not ${BREAKPOINTS.tall})`);
+  const omitted = isLowPhone && props.isTall ? findOmittedPart(props.options) : null;
   return (
     <div className="slide-figure">
-      <SlideDiagrams {...props} />
-      {hasRoomForMachines && <SlideMachines {...props} />}
+      <SlideDiagrams {...props} omitsLog={omitted === 'log'} />
+      {hasRoomForMachines && omitted !== 'machines' && <SlideMachines {...props} />}
       {hasStatus && (
         <div className="slide-status" aria-live="polite">
           <IdeaMark showsBug={showsBug} />
@@ -30,6 +35,17 @@ export function SlideFigure(props: SlideDiagramsProps): ReactNode {
       )}
     </div>
   );
+}
+
+/**
+ * A low phone has room for only one of the log and the machines below a timeline. The log stays if
+ * the slide points at a part of it that the machines do not show, such as the store.
+ */
+function findOmittedPart(options: SlideOptions): 'log' | 'machines' | null {
+  const { hasRoomForMachines, machines, diagrams, point } = options;
+  if (!hasRoomForMachines || diagrams.join() !== 'timeline,log') return null;
+  const needsLog = machines === null || point?.some((target) => 'part' in target);
+  return needsLog ? 'machines' : 'log';
 }
 
 function Banner(): ReactNode {

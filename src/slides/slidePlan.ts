@@ -1,8 +1,9 @@
+import type { TimelineSource } from '../diagram-models/timeline/buildTimelineModel';
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
-import { resolveSlideOptions } from '../session/lesson/slideOptions';
+import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import { resolveSlideHighlight } from '../session/queries/slideHighlight';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
@@ -25,14 +26,30 @@ export function buildSlidePlan(
   });
   const last = highlights.at(-1);
   const pointed = new Set(highlights.flatMap(({ messages }) => [...messages]));
+  const options = resolveSlideOptions(scenario, { slide: slides.length - 1 });
   const plan = buildSlideTimeline(
     { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
     0,
-    resolveSlideOptions(scenario, { slide: slides.length - 1 }),
+    // A phone has no room to set aside for notes.
+    isPhone ? { ...options, showsNotes: false } : options,
     last ? { ...last, messages: pointed } : null,
     null,
     isPhone,
   );
   // If the plan's beginning were cut off, the first slides would have no place in it.
   return { ...plan, keptStep: plan.firstStep };
+}
+
+/**
+ * A what-if has other events than the script, so it is laid out from its own end.
+ * @param atRest the run as it will be if the user does nothing more
+ */
+export function buildWhatIfPlan(
+  atRest: TimelineSource,
+  options: SlideOptions,
+  leftAtEvent: number,
+  isPhone: boolean,
+): TimelineModel {
+  const highlight = resolveSlideHighlight(atRest.snapshot, options.point, atRest.trace.messages);
+  return buildSlideTimeline(atRest, leftAtEvent, options, highlight, leftAtEvent, isPhone);
 }

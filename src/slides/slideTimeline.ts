@@ -148,7 +148,7 @@ export function buildSlideTimeline(
   const contest = findSlideContest(slide, highlight);
   if (contest) {
     const marked = buildContestTimeline(source, contest, timeline);
-    const notes = marked.notes.filter((note) => showsContestNote(note, slide));
+    const notes = marked.notes.filter((note) => showsContestNote(note, slide, isPhone));
     return frameQuorums({ ...marked, notes }, highlight);
   }
   const model = buildTimelineModel(source, timeline);
@@ -171,12 +171,17 @@ function findSlideContest(slide: TimelineSlide, highlight: SlideHighlight | null
 
 /**
  * A growing timeline would fill up with the reasons of earlier steps, so of those it keeps only each
- * proposer's own value.
+ * proposer's own value, and on a phone none.
  */
-function showsContestNote(note: TimelineNote, { options, focusStep }: TimelineSlide): boolean {
+function showsContestNote(
+  note: TimelineNote,
+  { options, focusStep }: TimelineSlide,
+  isPhone: boolean,
+): boolean {
   const isReason = note.ballot !== undefined && !note.mark;
   if (!isReason) return true;
-  const isOutdated = options.isGrowing && note.at.step < focusStep && !note.isSaidOnce;
+  const isKept = note.isSaidOnce && !isPhone;
+  const isOutdated = options.isGrowing && note.at.step < focusStep && !isKept;
   return options.showsNotes && !isOutdated;
 }
 

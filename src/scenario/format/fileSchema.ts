@@ -36,6 +36,14 @@ const playback = v.pipe(
         ),
       ),
     ),
+    shortWhatIfs: optional(
+      v.pipe(
+        v.boolean('expected true or false'),
+        v.description(
+          'Whether a what-if on a slide reaches its outcome within three steps; default: false.',
+        ),
+      ),
+    ),
     slideButtons: optional(
       v.pipe(
         v.boolean('expected true or false'),

@@ -304,6 +304,8 @@ export interface ScenarioPlayback {
   readonly slideButtons?: boolean;
   /** Each slide's timeline shows the whole run so far, laid out from the last slide. */
   readonly growingTimeline?: boolean;
+  /** A what-if on a slide skips to its outcome at the third step. */
+  readonly shortWhatIfs?: boolean;
 }
 
 /** Verbs that do not change the world. */

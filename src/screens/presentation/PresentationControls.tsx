@@ -8,9 +8,9 @@ import {
 import { useAttempt } from '../../page/hooks/useAttempt';
 import { useDeckSlide } from '../../page/hooks/useDeckSlide';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { isTourScenario } from '../../scenario/course/tour';
 import type { SlideOptions } from '../../session/lesson/slideOptions';
 import { GoToSlideForm } from './GoToSlideForm';
+import { isTourDeck } from './isTourDeck';
 import { PresentationNext } from './PresentationNext';
 import { PresentationNote } from './PresentationNote';
 import { PresentationTitle } from './PresentationTitle';
@@ -34,7 +34,7 @@ export function PresentationControls(props: PresentationControlsProps) {
   const isPlaying = useSession(({ player }) => player === 'slideshow');
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
-  const isTour = useSession(({ scenarioId }) => isTourScenario(scenarioId));
+  const isTour = useStore(useSessionPart('order'), isTourDeck);
   const isExercise = useAttempt() !== null;
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
@@ -73,7 +73,9 @@ export function PresentationControls(props: PresentationControlsProps) {
           </div>
         )}
       </div>
-      {isOwnRun ? children : <PresentationNote options={options} />}
+      {isOwnRun && children}
+      {/* The tour's captions announce its runs and its click, and its chapter's name needs the room. */}
+      {!isOwnRun && !isTour && <PresentationNote options={options} />}
       <PresentationTools presentation={presentation} isOwnRun={isOwnRun} />
       <button
         type="button"

@@ -2,15 +2,15 @@ import { ChevronDown } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
-import { formatChapter, TOUR_ID } from '../../scenario/course/tour';
+import { formatChapter } from '../../scenario/course/tour';
 import type { ActivePlaylist } from '../../session/playlist/playlistPlayer';
+import { isTourDeck } from './isTourDeck';
 import './presentationNext.css';
 
 /** The tour names its current chapter instead, also in an embed. */
 function getPlaylistTitle(playlist: ActivePlaylist): string {
-  const deck = playlist.excerptOf?.deck ?? playlist;
   const slide = playlist.slides[playlist.at];
-  const chapter = deck.lesson === TOUR_ID && slide ? formatChapter(slide) : null;
+  const chapter = isTourDeck(playlist) && slide ? formatChapter(slide) : null;
   return chapter ?? playlist.title;
 }
 

@@ -11,6 +11,7 @@ import { isLeftover } from './exerciseMoves';
 
 /** Bounds the simulation of a what-if in which something new happens for ever. */
 const MAX_STOPS_AFTER_ACTION = 60;
+const SHORT_WHAT_IF_STOPS = 3;
 
 /**
  * The stops of a what-if on a slide, from the user's first action on. They are the sandbox's, and
@@ -38,7 +39,15 @@ export function listWhatIfStops(branch: Branch, lastActionAt: number): readonly 
     stopsLeft--;
     if (isAnswered || isHarmed || stopsLeft === 0) break;
   }
-  return skipFutileRetries(stops);
+  const told = skipFutileRetries(stops);
+  return branch.run.scenario.playback?.shortWhatIfs ? skipToOutcome(told, lastActionAt) : told;
+}
+
+/** Keeps the first consequences of the last action, and the end. */
+function skipToOutcome(stops: readonly Stop[], lastActionAt: number): readonly Stop[] {
+  const consequences = stops.filter(({ step }) => step.eventIndex > lastActionAt);
+  const skipped = consequences.slice(SHORT_WHAT_IF_STOPS - 1, -1);
+  return stops.filter((stop) => !skipped.includes(stop));
 }
 
 /** If the what-if ends blocked, the attempts before its end have achieved nothing. One of them is enough to show that. */

@@ -30,13 +30,10 @@ export function QuorumFrames({ layout, fontSize }: QuorumFramesProps): ReactNode
       ...edges.map(({ right }) => right).reverse(),
     ];
     return (
-      <path
-        key={label}
-        className="timeline-quorum"
-        role="img"
-        aria-label={`Quorum of ${label}`}
-        d={`M${corners.join('L')}Z`}
-      />
+      <g key={label} className="timeline-quorum">
+        <title>{`Quorum of ${label}`}</title>
+        <polygon points={corners.join(' ')} />
+      </g>
     );
   });
 }

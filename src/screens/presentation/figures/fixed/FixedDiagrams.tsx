@@ -17,6 +17,8 @@ interface FixedDiagramsProps {
   readonly timeline?: TimelineModel;
   /** With a timeline, its lanes run into this log. */
   readonly log?: LogGridModel;
+  /** The log is so narrow that it stays beside the timeline on a phone. */
+  readonly isNarrowLog?: boolean;
   /** Logs to compare, by their titles. */
   readonly logs?: Readonly<Record<string, LogGridModel>>;
 }
@@ -26,10 +28,11 @@ export function FixedDiagrams({
   cluster,
   timeline,
   log,
+  isNarrowLog = false,
   logs = {},
 }: FixedDiagramsProps): ReactNode {
   const [box, { width, height }] = useElementSize<HTMLDivElement>();
-  const isTall = height > width;
+  const isTall = height > width && !isNarrowLog;
   const diagrams = Object.entries({ cluster, timeline, log }).flatMap(([name, model]) =>
     model ? name : [],
   );

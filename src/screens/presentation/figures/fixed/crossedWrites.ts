@@ -35,6 +35,7 @@ const APPLIED = ARROWS.map(({ to, steps, words }) => ({
 
 const CROSSED: TimelineModel = {
   ...buildTimeline(ARROWS, APPLIED),
+  keptStep: 0,
   lanes: [C1, C2, ...SERVERS].map((id) => ({ id, name: formatAddress(id) })),
 };
 

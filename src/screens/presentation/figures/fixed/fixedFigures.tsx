@@ -19,9 +19,9 @@ export const FIXED_FIGURES: Readonly<Record<FixedFigureName, () => ReactNode>> =
     <FixedDiagrams logs={{ 'Keeping every slot': FULL_LOG, 'With a snapshot': COMPACTED_LOG }} />
   ),
   'state-transfer': () => <FixedDiagrams timeline={TRANSFER} log={TRANSFERRED_LOG} />,
-  'three-stores': () => <FixedDiagrams {...THREE_STORES} />,
-  'two-writes': () => <FixedDiagrams {...TWO_WRITES} />,
-  'crossed-writes': () => <FixedDiagrams {...CROSSED_WRITES} />,
+  'three-stores': () => <FixedDiagrams {...THREE_STORES} isNarrowLog />,
+  'two-writes': () => <FixedDiagrams {...TWO_WRITES} isNarrowLog />,
+  'crossed-writes': () => <FixedDiagrams {...CROSSED_WRITES} isNarrowLog />,
   'one-log': () => <FixedDiagrams log={ONE_LOG} />,
   instances: () => <FixedDiagrams log={INSTANCES} />,
 };
