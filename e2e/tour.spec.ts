@@ -1,201 +1,317 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { loadBundled } from '../src/scenario/catalogue.testkit';
+import { TOUR } from '../src/scenario/course/tour';
 import { getSlides } from '../src/session/lesson/slides';
+import { axe } from './axe';
 import { Paxoscope } from './paxoscope';
 import { expect, test } from './test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const SLIDES = getSlides(loadBundled('tour'));
-/** Without the text of tooltips. */
-const VISIBLE = { useInnerText: true };
+/** Every caption before the recap, with the name of the picture that it belongs to. */
+const SLIDES = [
+  ...TOUR.textFirst.map(({ text }) => ({ text, picture: 'figures' })),
+  ...TOUR.scenarios.flatMap((id) =>
+    getSlides(loadBundled(id)).map(({ text }) => ({ text, picture: id })),
+  ),
+].map(({ text, picture }) => ({ text: text.replaceAll('*', ''), picture }));
 
+const CHAPTERS = ['The problem', 'One request', 'A second proposer', 'Holes', 'Forgetting'];
+const UNTAUGHT_WORDS = /retr(y|ies)|timed out|timer|\back\b|poll|heartbeat|slot|quorum|leader/i;
+const PHONE_WIDTH = 390;
+
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const caption = (page: Page) => page.locator('.presentation-caption');
-const timeline = (page: Page) => page.getByRole('region', { name: 'Timeline', exact: true });
-const log = (page: Page) => page.getByRole('region', { name: 'Log', exact: true });
-const cell = (page: Page, server: number, instance: number) =>
-  log(page).locator(`[data-server="${server}"][data-seq="${instance}"]`);
 const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true }).click();
+const findSlide = (words: string): number => SLIDES.findIndex(({ text }) => text.includes(words));
 
 async function openSlide(page: Page, words: string): Promise<void> {
-  const slide = SLIDES.findIndex(({ text }) => text.includes(words)) + 1;
-  await page.goto(`./#view=stage&scenario=tour&slide=${slide}`);
-  await expect(caption(page)).toContainText(words.replaceAll('*', ''));
+  await page.goto(`./#view=stage&scenario=${TOUR.id}&slide=${findSlide(words) + 1}`);
+  await expect(caption(page)).toContainText(words);
 }
 
-/** A phone has one line for a cell. */
-const promised = (ballot: string) => new RegExp(`promised? ${ballot}|${ballot}\\s*promised`);
+/** The texts of the elements that are rendered, and lie wholly within the window and their diagram. */
+const readVisible = (elements: Locator): Promise<string[]> =>
+  elements.evaluateAll((all) =>
+    all.flatMap((element) => {
+      const box = element.getBoundingClientRect();
+      const frame = (element.closest('section') as Element).getBoundingClientRect();
+      const isInside =
+        box.left >= Math.max(0, frame.left) - 2 &&
+        box.right <= Math.min(innerWidth, frame.right) + 2 &&
+        box.top >= Math.max(0, frame.top) - 2 &&
+        box.bottom <= Math.min(innerHeight, frame.bottom) + 2;
+      const isShown = element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+      if (!isShown || !isInside || box.width < 4) return [];
+      const words = [...element.querySelectorAll('text')].map(({ textContent }) => textContent);
+      const text = element instanceof HTMLElement ? element.innerText : words.join(' ');
+      return text.replace(/\s+/g, ' ').trim();
+    }),
+  );
 
-/** What each caption mentions. The script's `expect` conditions check the state behind it. */
-const DRAWN: readonly {
+const expectVisible = (elements: Locator, text: RegExp): Promise<void> =>
+  expect.poll(() => readVisible(elements)).toContainEqual(expect.stringMatching(text));
+
+/** What a caption mentions. The script's `expect` conditions check the state behind it. */
+interface Drawn {
+  readonly chapter: number;
+  /** The labels, notes and marks of the timeline. */
   readonly labels?: readonly RegExp[];
-  /** Left out on a phone, where they would cover arrows. */
-  readonly wideLabels?: readonly RegExp[];
-  readonly cells?: readonly (readonly [server: number, instance: number, text: RegExp])[];
-  readonly fields?: readonly RegExp[];
-}[] = [
-  { fields: [/empty/] },
-  { labels: [/request\s*a=x/, /prepare\s*1.S1/, /dropped/] },
+  /** Each server's row of the log, from S1 on. */
+  readonly rows?: readonly RegExp[];
+  /** The machines' strip. A phone has it in place of the log. */
+  readonly machines?: RegExp;
+  readonly majorities?: readonly string[];
+  /** The right answer to the question that comes before the slide. */
+  readonly answer?: RegExp;
+}
+
+const all = (row: RegExp): RegExp[] => [row, row, row];
+const ANY = /./;
+const CHOSEN_VOTE = /^(accepted|A) 1.S1 a=x ★/;
+
+const DRAWN: readonly Drawn[] = [
+  { chapter: 1, rows: all(/empty/) },
+  { chapter: 1, labels: [/request a=x/, /request a=y/], rows: all(/empty/) },
+  { chapter: 1, labels: [/applies a=x/, /applies a=y/], rows: [/a: y/, /a: y/, /a: x/] },
+  { chapter: 1, rows: all(/a=x.*a=y.*a: y/) },
+  { chapter: 1, rows: all(/a=x.*a=y/) },
+
+  { chapter: 2, labels: [/request a=x/], machines: /Proposer.*Acceptor.*Learner/ },
+  { chapter: 2, labels: [/prepare 1.S1/], machines: /it has a value to propose/ },
+  { chapter: 2, labels: [/promise/], rows: all(/promised/), machines: /the highest ballot so far/ },
+  { chapter: 2, labels: [/promise 1.S1/, /accept 1.S1 a=x/], machines: /a majority promised/ },
   {
-    labels: [/promise\s*1.S1\s*nothing accepted/],
-    cells: [
-      [1, 0, promised('1.S1')],
-      [2, 0, promised('1.S1')],
-    ],
-  },
-  { labels: [/promise\s*1.S1/, /accept\s*1.S1\s*a=x/], cells: [[1, 0, /a=x/]] },
-  {
-    labels: [/★\s*chosen/, /accept\s*1.S1\s*a=x/, /dropped/],
-    cells: [
-      [1, 0, /a=x/],
-      [2, 0, /a=x/],
-      [3, 0, /^$/],
-    ],
-  },
-  { labels: [/accepted\s*1.S1/], cells: [[1, 0, /a=x[^✓]*$/]], fields: [/★/] },
-  { labels: [/request\s*a=y/, /prepare/, /crashed/], cells: [[3, 1, promised('1.S1')]] },
-  {
-    labels: [/retry\s*a=y/, /prepare\s*1.S3/],
-    cells: [
-      [2, 0, /1.S1/],
-      [3, 0, promised('1.S3')],
-    ],
+    chapter: 2,
+    labels: [/★ chosen/],
+    rows: [/a=x accepted/, /a=x accepted/, /promised/],
+    machines: /it promised nothing higher/,
   },
   {
-    labels: [/retry\s*a=y/, /promise\s*1.S3\s*accepted\s*1.S1\s*a=x/],
-    cells: [
-      [1, 0, /a=x/],
-      [2, 0, /a=x/],
-    ],
+    chapter: 2,
+    labels: [/accepted/, /decided a=x/],
+    rows: all(/a=x ✓ decided/),
+    machines: /told of the decision/,
   },
+  { chapter: 2, labels: [/reply/], rows: all(/a=x ✓✓.*a: x/) },
+  { chapter: 2, labels: [/accept 1.S1 a=x/] },
+
+  { chapter: 3, labels: [/^(promised|P) 1.S1/, CHOSEN_VOTE, /^accept$/] },
+  { chapter: 3, labels: [CHOSEN_VOTE, /crashed/] },
+  { chapter: 3, labels: [/own.* a=y/, /^(promised|P) 1.S3/, /prepare/] },
+  { chapter: 3, labels: [/rejects.* 1.S1.* 1.S3/] },
+  { chapter: 3, labels: [/reports a=x/] },
   {
-    labels: [/promise\s*1.S3\s*accepted\s*1.S1\s*a=x/, /accept\s*1.S3\s*a=x/],
-    cells: [[3, 0, /a=x.*1.S3/]],
+    chapter: 3,
+    answer: /No, it must/,
+    labels: [/reports a=x/, /adopts a=x/, /^(accepted|A) 1.S3 a=x/],
   },
+  { chapter: 3, labels: [/reports a=x/], majorities: ['S1 and S2', 'S2 and S3'] },
+  { chapter: 3, labels: [/^(accepted|A) 1.S3 a=x/, /decided/] },
+
+  { chapter: 4, labels: [/prepare/, /crashed/], rows: all(/promised/) },
+  { chapter: 4, labels: [/decided a=y/], rows: [ANY, /hole.*a=y ✓ dec/, /hole.*a=y ✓ dec/] },
   {
-    labels: [/accepted/, /decided\s*a=x/],
-    cells: [
-      [2, 0, /a=x\s*✓✓/],
-      [3, 0, /a=x\s*✓✓/],
-    ],
-    fields: [/a: x/],
+    chapter: 4,
+    labels: [/prepare 1.S3/, /nothing accepted/],
+    rows: [ANY, /hole.*a=y.*empty/, /hole.*a=y.*empty/],
   },
+  { chapter: 4, answer: /does nothing/, labels: [/accept 1.S3 no-op/], rows: [ANY, ANY, /no-op/] },
   {
-    cells: [
-      [3, 1, /hole/],
-      [3, 2, /a=y\s*✓(?!✓)/],
-    ],
+    chapter: 4,
+    labels: [/decided no-op/],
+    rows: [ANY, /no-op ✓✓.*a=y ✓✓.*a: y/, /no-op ✓✓.*a=y ✓✓.*a: y/],
   },
+
+  { chapter: 5, rows: all(/a=x ✓✓.*a: x (Done )?0/) },
+  { chapter: 5, labels: [/with Done 0/], rows: all(/forgotten.*a: x (Done )?0 (Min )?1/) },
   {
-    labels: [/nothing accepted/],
-    wideLabels: [/timed out/, /proposes\s*no-op/],
-    cells: [
-      [3, 1, /no-op\s*✓✓/],
-      [3, 2, /a=y\s*✓✓/],
-    ],
-    fields: [/a: y/],
-  },
-  { labels: [/retry\s*a=x/, /already applied/, /reply/], fields: [/a: y/] },
-  {
+    chapter: 5,
     labels: [/crashed/],
-    cells: [
-      [1, 0, /a=x[^✓]*$/],
-      [2, 0, /✓✓/],
-      [3, 2, /✓✓/],
-    ],
-    fields: [/Min/, /^(?!.*Done)/s],
+    rows: [/a=x.*a=y.* (Min )?0$/, /a=x.*a=y.* (Min )?0$/, /empty (Done )?–/],
   },
   {
-    labels: [/restarted/, /decided/, /Done 2/],
-    cells: [
-      [1, 0, /✓✓/],
-      [1, 1, /✓✓/],
-      [1, 2, /✓✓/],
-    ],
+    chapter: 5,
+    labels: [/restarted/, /decided a=x/, /decided a=y/],
+    rows: all(/a=x ✓✓.*a=y ✓✓.*a: y (Done )?1 (Min )?0/),
   },
   {
-    labels: [/get a/, /with\s*Done 2/],
-    cells: [
-      [1, 2, /forgotten/],
-      [3, 2, /forgotten/],
-    ],
-    fields: [/\+ 1 = 3/],
-  },
-  {
-    labels: [/reply\s*“y”/],
-    cells: [[1, 3, /get a\s*✓✓/]],
-    fields: [/★\s*no-op\s*★\s*a=y\s*★\s*get a/],
+    chapter: 5,
+    labels: [/with Done 1/],
+    rows: all(/forgotten forgotten.*a: y (Done )?1 (Min )?2/),
   },
 ];
 
+async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<void> {
+  const { chapter, labels = [], rows = [], machines, majorities = [] } = drawn;
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    `${chapter} of 5 · ${CHAPTERS[chapter - 1]}`,
+  );
+  for (const label of labels) await expectVisible(page.locator('.timeline-label'), label);
+  if (machines) await expectVisible(page.locator('.machine-strip-roles'), machines);
+  const hasLog = !(isPhone && machines);
+  for (const [i, text] of hasLog ? rows.entries() : []) {
+    const header = page.getByRole('rowheader', { name: `S${i + 1}` });
+    await expectVisible(region(page, 'Log').getByRole('row').filter({ has: header }), text);
+  }
+  await expect(page.locator('.timeline-quorum')).toHaveText(
+    majorities.map((servers) => `Quorum of ${servers}`),
+  );
+  const texts = await readVisible(page.locator('.timeline-label, .log-sheet, .machine-strip'));
+  expect(texts.join(' ')).not.toMatch(UNTAUGHT_WORDS);
+}
+
+/** Where each arrow begins and where its head is, by the arrow's id. A lost message has no head. */
+const readArrows = (page: Page): Promise<Record<string, string>> =>
+  page.locator('.timeline-arrow:not([data-status="dropped"])').evaluateAll((arrows) =>
+    Object.fromEntries(
+      arrows.map((arrow) => {
+        const ends = [
+          ...arrow.querySelectorAll<SVGPolylineElement>('.timeline-line, .timeline-head'),
+        ]
+          .map((line) => DOMPoint.fromPoint(line.points[0]).matrixTransform(line.getScreenCTM()))
+          .map(({ x, y }) => `${Math.round(x)},${Math.round(y)}`);
+        return [arrow.getAttribute('data-message'), ends.join(' to ')];
+      }),
+    ),
+  );
+
 for (const [width, height, tag] of [
-  [1280, 720, ['@fast']],
-  [390, 844, []],
-] as const)
-  test(`the tour leads from Home to the sandbox, and draws what it says at ${width} px`, {
+  [1366, 650, ['@fast']],
+  [1024, 768, []],
+  [PHONE_WIDTH, 664, []],
+] as const) {
+  const isPhone = width === PHONE_WIDTH;
+
+  test(`the tour draws what it says, and its arrows stay in place, at ${width} px`, {
     tag: [...tag],
   }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./');
     await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
     expect(DRAWN).toHaveLength(SLIDES.length);
-    for (const [i, { labels = [], wideLabels = [], cells = [], fields = [] }] of DRAWN.entries()) {
-      if (i > 0) await next(page);
-      await expect(caption(page)).toHaveText(SLIDES[i].text.replaceAll('*', ''));
-      for (const label of width > 390 ? [...labels, ...wideLabels] : labels)
-        await expect(timeline(page)).toContainText(label, VISIBLE);
-      for (const field of fields) await expect(log(page)).toContainText(field, VISIBLE);
-      for (const [server, instance, text] of cells) {
-        await expect(cell(page, server, instance)).toHaveText(text);
-        await expect(cell(page, server, instance)).toBeInViewport({ ratio: 1 });
+    const places = new Map<string, string>();
+    for (const [i, drawn] of DRAWN.entries()) {
+      const { text, picture } = SLIDES[i];
+      if (drawn.answer) {
+        await expect(caption(page)).toHaveText(/\?$/);
+        await expect(page.locator('.slide-body')).not.toContainText(/adopts|no-op/);
+        await page.getByRole('button', { name: drawn.answer }).click();
+        await next(page);
       }
+      await expect(caption(page)).toHaveText(text);
+      await test.step(text, () => expectDrawn(page, drawn, isPhone));
+      // On one slide, a phone takes room from the timeline to show the stores in place of the machines.
+      const showsStores = isPhone && i === findSlide('replies to C1');
+      for (const [id, place] of Object.entries(showsStores ? {} : await readArrows(page))) {
+        const arrow = `${picture} ${id}`;
+        expect(place, `${arrow} on slide ${i + 1}`).toBe(places.get(arrow) ?? place);
+        places.set(arrow, place);
+      }
+      await next(page);
     }
-    await page.getByRole('button', { name: 'Continue in the sandbox' }).click();
-    await expect(page.getByRole('toolbar', { name: 'Playback' })).toBeVisible();
-    await expect(cell(page, 1, 3)).toContainText('get a');
-    await new Paxoscope(page).button('Play').click();
-    await expect(cell(page, 3, 3)).toContainText('✓✓');
+    expect(places.size).toBeGreaterThan(SLIDES.length);
+    await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
+    await page.getByRole('button', { name: 'Open the sandbox' }).click();
+    await expect(page).toHaveURL(/#view=sandbox$/);
+    await expect(new Paxoscope(page).button('Put')).toBeVisible();
+    await expect(page.locator('.timeline-arrow')).toHaveCount(0);
   });
 
-test('the invited crash of S2 leaves S3 without a majority', async ({ page }) => {
-  await openSlide(page, 'click S2 to crash it');
-  await page.getByRole('button', { name: 'S2 in the timeline: crash it' }).click();
-  await expect(caption(page)).toContainText('No majority: only 1 of 3 servers is up.');
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
-  await expect(caption(page)).toContainText('click S2 to crash it');
+  test(`the invited drop shows its outcome in three presses at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openSlide(page, 'Try it');
+    expect(SLIDES.filter(({ text }) => /click/i.test(text))).toHaveLength(1);
+    await page.getByRole('button', { name: /^accept .*S1 to S2/ }).click();
+    await expect(caption(page)).toContainText('What if the accept from S1 to S2 is lost?');
+    await expectVisible(page.locator('.timeline-label'), /dropped/);
+    await next(page);
+    await expect(caption(page)).toContainText('chosen in instance 0: S1 and S3 accepted it');
+    await expectVisible(page.locator('.timeline-label'), /★ chosen/);
+    await next(page);
+    await next(page);
+    await expect(caption(page)).toContainText('S1 and S3 were still a majority.');
+    await next(page);
+    await expect(caption(page)).toContainText('Try it');
+    await next(page);
+    await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
+  });
+}
+
+test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
+  await openSlide(page, 'Min moves to 2');
+  await next(page);
+  await page.getByRole('button', { name: 'Start lesson 1' }).click();
+  await expect(page.getByText(/^Lesson 1 of/)).toBeVisible();
+  await page.getByRole('link', { name: 'Course', exact: true }).click();
+  await expect(page.getByText('Start the course')).toBeVisible();
 });
 
-test('the invited drop leaves nothing chosen, until S1 tries a higher ballot', async ({ page }) => {
-  await openSlide(page, 'to drop it');
-  await expect(log(page)).toContainText('★');
-  await timeline(page)
-    .getByRole('button', { name: /^accept .*S1 to S2/ })
-    .click();
-  await expect(caption(page)).toContainText('What if');
-  await expect(cell(page, 2, 0)).toContainText('promised');
-  await expect(log(page)).not.toContainText('★');
-  await expect(async () => {
+test('Search opens the tour at its first slide', async ({ page }) => {
+  await page.goto('./#view=sandbox');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('dialog').getByText('Paxos in ten minutes').click();
+  await expect(caption(page)).toHaveText(SLIDES[0].text);
+});
+
+test('a reload keeps the slide, and Back crosses into the chapter before', async ({ page }) => {
+  for (const words of ['Every server has three roles', 'S1 begins instance 0']) {
+    const slide = findSlide(words);
+    await openSlide(page, SLIDES[slide - 1].text);
     await next(page);
-    expect(await log(page).textContent()).toContain('★');
-  }).toPass({ intervals: [0] });
-  await expect(cell(page, 1, 0)).toHaveText(/a=x.*2\.S1/);
+    await expect(caption(page)).toHaveText(SLIDES[slide].text);
+    await page.reload();
+    await expect(caption(page)).toHaveText(SLIDES[slide].text);
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await expect(caption(page)).toHaveText(SLIDES[slide - 1].text);
+    await page.reload();
+    await expect(caption(page)).toHaveText(SLIDES[slide - 1].text);
+  }
 });
 
 test('a term links to its lesson, and Back returns to the slide', async ({ page }) => {
-  await openSlide(page, 'a **hole**');
+  await openSlide(page, 'an undecided hole');
   await caption(page).getByRole('button', { name: 'hole' }).click();
   await page.getByRole('link', { name: /^Lesson\s6$/ }).click();
   await expect(page.getByText(/^Lesson 6 of/)).toBeVisible();
   await page.goBack();
-  await expect(caption(page)).toContainText('a hole');
+  await expect(caption(page)).toContainText('an undecided hole');
+});
+
+test('an embed shows a range of slides, with their chapters', async ({ page }) => {
+  await page.goto(`./#embed&scenario=${TOUR.id}&slides=5-6`);
+  await expect(caption(page)).toHaveText(SLIDES[4].text);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('1 of 5 · The problem');
+  await next(page);
+  await expect(caption(page)).toHaveText(SLIDES[5].text);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('2 of 5 · One request');
 });
 
 test('the handout has every slide', async ({ page }) => {
-  await openSlide(page, 'To survive a crash');
+  await openSlide(page, SLIDES[0].text);
   await new Paxoscope(page).choose('Present', 'Handout');
   await expect(page.getByRole('button', { name: 'Print' })).toBeFocused();
   await page.emulateMedia({ media: 'print' });
   const sheet = page.getByRole('article', { name: 'Handout' });
-  await expect(sheet.locator('.slide-thumbnail .timeline-with-log')).toHaveCount(SLIDES.length);
-  for (const { text } of SLIDES) await expect(sheet).toContainText(text.replaceAll('*', ''));
+  await expect(sheet.locator('.slide-diagrams')).toHaveCount(SLIDES.length);
+  for (const { text } of SLIDES) await expect(sheet).toContainText(text);
+});
+
+test('axe finds nothing in the stores or the majorities', async ({ page }) => {
+  for (const words of ['the stores end up different', 'Any two majorities']) {
+    await openSlide(page, words);
+    await expect(region(page, 'Timeline')).toBeVisible();
+    expect((await axe(page).analyze()).violations).toEqual([]);
+  }
+});
+
+test('the first tour still opens with its slides', async ({ page }) => {
+  const slides = getSlides(loadBundled('tour'));
+  expect(slides).toHaveLength(18);
+  await page.goto('./#view=stage&scenario=tour');
+  for (const [i, { text }] of slides.entries()) {
+    if (i > 0) await next(page);
+    await expect(caption(page)).toHaveText(text.replaceAll('*', ''));
+    await expect(region(page, 'Timeline')).toBeVisible();
+  }
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { COURSE_LESSONS, findLesson, listTexts } from '../../scenario/course/course';
+import { TOUR, TOUR_ID } from '../../scenario/course/tour';
 import { UNLISTED_IDS } from '../../scenario/course/unlisted';
 import {
   formatScenarioLength,
@@ -21,8 +22,11 @@ test('the course lists each lesson once, in order', () => {
 });
 
 describe('the library', () => {
-  test('lists once every scenario that is neither unlisted nor in the course', () => {
-    const expected = ALL_IDS.filter((id) => !UNLISTED_IDS.has(id) && !findLesson(id));
+  test('lists once every scenario that is neither unlisted nor in the course, and the tour as one', () => {
+    const laterChapters = TOUR.scenarios.slice(1);
+    const expected = ALL_IDS.filter(
+      (id) => !laterChapters.includes(id) && !UNLISTED_IDS.has(id) && !findLesson(id),
+    );
     expect(idsOf(getLibrarySections(catalogue)).sort()).toEqual(expected);
   });
 
@@ -34,9 +38,9 @@ describe('the library', () => {
 
 test('Search lists the tour, the course and then the library', () => {
   expect(idsOf(getAllSections(catalogue, []))).toEqual([
-    'tour',
+    TOUR_ID,
     ...COURSE_LESSONS.map(({ id }) => id),
-    ...idsOf(getLibrarySections(catalogue)).filter((id) => id !== 'tour'),
+    ...idsOf(getLibrarySections(catalogue)).filter((id) => id !== TOUR_ID),
   ]);
 });
 
@@ -82,7 +86,7 @@ describe('search', () => {
   });
 
   test.each(['tour', 'ten minutes', 'introduction'])('for "%s" leads to the tour first', (text) => {
-    expect(search(text)[0]).toBe('tour');
+    expect(search(text)[0]).toBe(TOUR_ID);
   });
 
   test('finds a term that only a caption uses, by its synonym', () => {

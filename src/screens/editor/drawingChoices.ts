@@ -34,6 +34,7 @@ export const LABEL_CHOICES: readonly DrawingChoice[] = [
 
 export const MARK_CHOICES: readonly DrawingChoice[] = [
   { label: '★ on values', draw: 'chosen', hide: 'chosen', isOn: (it) => it.chosenSlots === 'all' },
+  { label: 'Notes on the lanes', hide: 'notes', isOn: (it) => it.showsNotes },
   { label: 'Violations', hide: 'violation', isOn: (it) => it.showsViolation },
 ];
 
