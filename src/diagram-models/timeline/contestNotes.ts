@@ -1,8 +1,8 @@
 import { getAcceptorsAt } from '../../cluster/members';
 import { getMessageCategory } from '../../cluster/messages';
 import { describeMessage } from '../../cluster/presenters';
-import { formatBallot } from '../../paxos/ballot';
-import { NO_OP } from '../../paxos/value';
+import { type Ballot, compareBallots, formatBallot } from '../../paxos/ballot';
+import { NO_OP, type Value } from '../../paxos/value';
 import { isSameVote } from '../../paxos/vote';
 import { getSlotFacts } from '../../protocol-api/historyVariables';
 import type { Snapshot } from '../../scenario/run';
@@ -16,7 +16,12 @@ import { listDecisions } from '../../session/explanation/contest';
 import type { TracedMessage } from '../../session/indexes/runTrace';
 import { getLogCell } from '../../session/queries/logCells';
 import { type Address, formatAddress } from '../../sim/address';
-import type { Label, TimelineArrow, TimelineNote } from '../../ui/diagrams/timeline/model';
+import {
+  getText,
+  type Label,
+  type TimelineArrow,
+  type TimelineNote,
+} from '../../ui/diagrams/timeline/model';
 import type { TimelineSource } from './buildTimelineModel';
 import { createLabel, getValuePart, type LabelContext } from './labelParts';
 
@@ -76,7 +81,7 @@ function createMark(
 
 /** What a ballot's proposer wanted, why its phase 2 has its value, and why it was rejected. */
 export function getBallotNotes(
-  { ballot, startedAt, ownValue, proposal, rejection, rejectedBy }: ContestBallot,
+  { ballot, startedAt, ownValue, proposal, abandonedAt, rejection, rejectedBy }: ContestBallot,
   slot: number,
   context: Context,
 ): readonly TimelineNote[] {
@@ -110,29 +115,46 @@ export function getBallotNotes(
       createNote(
         ballot.server,
         proposal.eventIndex,
-        describeReason(formatAddress(ballot.server), proposal, context),
+        describeReason(formatAddress(ballot.server), proposal, ownValue === null, context),
       ),
     );
+  if (abandonedAt !== null) {
+    const full = `${formatAddress(ballot.server)} learns the decision: no phase 2`;
+    const note = createNote(ballot.server, abandonedAt, [
+      createLabel([full], 'strong'),
+      createLabel(['no phase 2'], 'strong'),
+    ]);
+    notes.push({ ...note, importance: 'normal' });
+  }
   if (rejection) {
     const { request, reply, promised } = rejection;
     const kind = getMessageCategory(request.message);
     const toLines = (...texts: string[]): Label[] =>
       texts.map((text) => createLabel([text], 'fault'));
     const subject = `${rejectedBy.map(formatAddress).join(', ')} ${rejectedBy.length > 1 ? 'reject' : 'rejects'}`;
-    const higher = formatBallot(promised);
-    // A prepare is also refused if its own ballot has got there first.
-    const isRepeat = higher === name;
+    const [cause, briefCause] = describeRefusal(ballot, promised, context);
     notes.push({
       ...createNote(reply.from, reply.sentEventIndex, [[]]),
-      lines: toLines(
-        subject,
-        `${kind} ${name}:`,
-        `${isRepeat ? 'already ' : ''}${context.terms.promised} ${higher}`,
-      ),
-      briefLines: toLines('rejects', name, isRepeat ? 'as seen' : `< ${higher}`),
+      lines: toLines(subject, `${kind} ${name}:`, cause),
+      briefLines: toLines('rejects', name, briefCause),
     });
   }
   return notes;
+}
+
+/** Why an acceptor with this promise refused the ballot, in full and in brief. */
+function describeRefusal(
+  ballot: Ballot,
+  promised: Ballot,
+  { terms }: Context,
+): readonly [full: string, brief: string] {
+  const order = compareBallots(ballot, promised);
+  const name = formatBallot(promised);
+  if (order < 0) return [`${terms.promised} ${name}`, `< ${name}`];
+  // A prepare is also refused if its own ballot has got there first.
+  if (order === 0) return [`already ${terms.promised} ${name}`, 'as seen'];
+  // Under a leader, an acceptor votes only in the very ballot that it has promised.
+  return [`not ${terms.promised} yet`, `(not ${terms.promised})`];
 }
 
 type Wording = readonly [full: Label, brief?: Label];
@@ -141,14 +163,15 @@ type Wording = readonly [full: Label, brief?: Label];
 function describeReason(
   proposer: string,
   { basis, value, highest, beaten, report }: ContestProposal,
+  isLeader: boolean,
   context: Context,
 ): Wording {
   if (basis === 'againstRule') return [createLabel(['rule broken'], 'warning')];
   if (!highest) {
-    const result = value === NO_OP ? 'no-op' : 'own value';
+    const [full, brief] = nameFreeValue(proposer, value, isLeader);
     return [
-      createLabel([`no vote reported: ${result}`], 'strong'),
-      createLabel([`no vote: ${result}`], 'strong'),
+      createLabel([`no vote reported: ${full}`], 'strong'),
+      createLabel([`no vote: ${brief}`], 'strong'),
     ];
   }
   const chip = getValuePart(value, context);
@@ -174,6 +197,20 @@ function describeReason(
       'strong',
     ),
   ];
+}
+
+/** What a proposer proposes if no vote binds it, in full and in brief. */
+function nameFreeValue(proposer: string, value: Value, isLeader: boolean): readonly string[] {
+  if (value === NO_OP) return ['no-op', 'no-op'];
+  if (isLeader) return ['client’s value', 'client’s value'];
+  return [`${proposer}’s own value`, 'own value'];
+}
+
+/** Among marks, a bare "crashed" between two lanes could belong to either. */
+export function nameCrashedServer(note: TimelineNote): TimelineNote {
+  if (!note.isCrash) return note;
+  const text = `${formatAddress(note.lane)} ${getText(note.lines)}`;
+  return { ...note, lines: [createLabel([text], 'fault')], briefLines: note.lines };
 }
 
 export function getDecisionNote({ slot }: Contest, context: Context): readonly TimelineNote[] {

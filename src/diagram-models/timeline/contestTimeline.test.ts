@@ -11,7 +11,9 @@ import { getStatedOrigin } from '../../session/narration/claims/contest.testkit'
 import { findFalseMilestoneSentences } from '../../session/narration/claims/milestones.testkit';
 import { findFalseSentences, observeRun } from '../../session/narration/claims/outcome.testkit';
 import { findOutcome } from '../../session/narration/outcome';
+import { getLeaders } from '../../session/narration/requestOutlook';
 import { findTarget } from '../../ui/diagrams/timeline/findTarget';
+import { layoutTimeline } from '../../ui/diagrams/timeline/layout';
 import { getText } from '../../ui/diagrams/timeline/model';
 import { playContest } from './contests.testkit';
 import { buildFocusedTimeline } from './focusedTimeline';
@@ -21,6 +23,9 @@ const PICTURES = [
   { width: 1234, height: 263, em: 14 },
   { width: 978, height: 263, em: 14 },
 ];
+
+/** The plot on a phone that is 390 px wide, in em. */
+const PHONE_PLOT = { width: 22, height: 18, spacing: 'even', zoom: 1, maxStretch: 4 };
 
 const getMarks = ({ labels }) => labels.filter(({ request }) => request.kind === 'mark');
 const getTexts = ({ labels }) => labels.map(({ request }) => getText(request.rows));
@@ -98,8 +103,10 @@ function checkNamedMessages({ session, state }, { arrows, notes }) {
     });
   expect(new Set(named)).toEqual(new Set(due));
 
-  for (const { lines, ballot } of notes) {
-    const [, servers, promised] = /^(.*) rejects? .*promised (.*)$/.exec(getText(lines)) ?? [];
+  for (const { lines, briefLines = [], ballot } of notes) {
+    const [, lower, higher] = /(\S+) < (\S+)/.exec(getText(briefLines)) ?? [];
+    if (lower) expect(lower.localeCompare(higher, 'en', { numeric: true })).toBeLessThan(0);
+    const [, servers, promised] = /^(.*) rejects? .*promised (\d.*)$/.exec(getText(lines)) ?? [];
     for (const server of servers?.split(', ') ?? []) {
       const replies = trace.messages.filter(
         ({ from, to, sentEventIndex }) =>
@@ -114,11 +121,25 @@ function checkNamedMessages({ session, state }, { arrows, notes }) {
   }
 }
 
+/** A ballot is said to have no phase 2 only where its proposer learns the decision, having sent no accept in it. */
+function checkAbandonedBallots({ state }, { notes, contest: { slot } }) {
+  const { snapshot, trace } = state();
+  const asked = getSlotFacts(snapshot.facts, slot).asked.map(({ ballot }) => formatBallot(ballot));
+  for (const { lines, lane, at, ballot } of notes) {
+    if (!getText(lines).endsWith('no phase 2')) continue;
+    expect(asked).not.toContain(ballot);
+    expect(trace.marks).toContainEqual(
+      expect.objectContaining({ kind: 'decide', seq: slot, server: lane, eventIndex: at.step }),
+    );
+  }
+}
+
 function checkLayout(model, layout) {
   const foldedCount = Number(/(\d+) more ballot/.exec(getTexts(layout).join())?.[1] ?? 0);
   const folded = model.contest.foldable.slice(0, foldedCount);
   const due = model.notes.filter(
-    ({ ballot, isSaidOnce }) => ballot && !folded.includes(ballot) && !isSaidOnce,
+    ({ ballot, isSaidOnce, importance }) =>
+      ballot && !folded.includes(ballot) && !isSaidOnce && importance !== 'normal',
   );
   const missing = due.filter((note) => !layout.labels.some(({ request }) => request.note === note));
   expect(missing.map(({ lines }) => getText(lines))).toEqual([]);
@@ -175,6 +196,7 @@ describe.each([
         hadMarks = true;
         checkMarks(run, model);
         checkReasons(run, model);
+        checkAbandonedBallots(run, model);
         checkNamedMessages(run, model);
         for (const picture of PICTURES) checkLayout(model, layOut(model, run.state(), picture));
       });
@@ -219,6 +241,59 @@ test('ballots that do not fit are folded, but not one that a reason names', () =
       ),
     ),
   );
+});
+
+test.each(['multi', 'pmmc'])(
+  'an accept that is rejected for want of a promise is not called lower in %s',
+  (protocol) => {
+    const run = openRun({ protocol, peers: 5 });
+    run.call();
+    run.goByPhase(1);
+    run.act({ type: 'crash', node: getLeaders(run.state().snapshot.world)[0] });
+    const uninformed = 1;
+    for (let i = 0; i < 2000 && !run.state().snapshot.facts.calls[0].returnedAt; i++) {
+      for (const { id, to, from, message } of run.state().snapshot.world.wires)
+        if (
+          describeMessage(message).category === 'prepare' &&
+          (to === uninformed) !== (from === uninformed)
+        )
+          run.act({ type: 'drop', wire: id });
+      run.step();
+    }
+    const model = buildFocusedTimeline(run.source(), { filter: FILTER });
+    const wordings = model.notes.map(({ lines, briefLines = [] }) =>
+      getText([...lines, ...briefLines]),
+    );
+    expect(wordings).toContainEqual(
+      expect.stringMatching(/^S1 rejects accept .*not promised yet .*\(not promised\)$/),
+    );
+  },
+);
+
+test('a rival that learns the decision in phase 1 says so, and so does the caption', () => {
+  const run = playContest('basic', 1);
+  expect(getTexts(run.layout())).toContain('S1 learns the decision: no phase 2');
+  expect(run.caption()).toContain('S1 learned the decision and gave up Y');
+});
+
+test('a phone leaves out the promises that votes imply, rather than a ballot that must stay', () => {
+  let condensed = 0;
+  for (let seed = 0; seed < 8; seed++) {
+    const model = buildFocusedTimeline(playContest('basic', seed).source(), { filter: FILTER });
+    const layout = layoutTimeline(model, PHONE_PLOT);
+    if (!layout.model.footnote.includes('A implies P') || layout.model.firstStep > model.firstStep)
+      continue;
+    condensed++;
+    const drawn = getMarks(layout).map(({ request }) => request.note);
+    const missing = model.notes.filter(
+      (note) => note.mark && !drawn.includes(note) && !model.contest.foldable.includes(note.ballot),
+    );
+    for (const { mark, lane, ballot } of missing) {
+      expect(mark.state).toBe('promised');
+      expect(drawn.some((vote) => vote.lane === lane && vote.ballot === ballot)).toBe(true);
+    }
+  }
+  expect(condensed).toBeGreaterThan(0);
 });
 
 test('panning back to the first ballot keeps the marks', () => {

@@ -31,7 +31,13 @@ import {
   type TimelineOptions,
   type TimelineSource,
 } from './buildTimelineModel';
-import { getBallotNotes, getDecisionNote, getMarks, getOtherSlotNotes } from './contestNotes';
+import {
+  getBallotNotes,
+  getDecisionNote,
+  getMarks,
+  getOtherSlotNotes,
+  nameCrashedServer,
+} from './contestNotes';
 import { createLabel, getValuePart, type LabelContext } from './labelParts';
 import { DEFAULT_STYLE } from './timelineStyle';
 
@@ -70,8 +76,9 @@ export function buildContestTimeline(
       if (given === 'pointed') return given;
       if (traced.sentEventIndex < firstStep) return 'absent';
       // A slide may hide a message, but not the cause of a mark.
-      const hasArrived = getMessageFateAt(traced, options.lastStep) === 'received';
-      if (story.has(traced.id) && (given !== 'absent' || hasArrived))
+      const fate = getMessageFateAt(traced, options.lastStep);
+      const isOfStory = story.has(traced.id) && fate !== 'crashed';
+      if (isOfStory && (given !== 'absent' || fate === 'received'))
         return given === 'evidence' ? given : 'strong';
       if (given === 'absent') return given;
       if (acted.has(traced.id)) return 'evidence';
@@ -99,7 +106,7 @@ export function buildContestTimeline(
   const notes = [
     ...marks,
     ...contest.ballots.flatMap((ballot) => getBallotNotes(ballot, contest.slot, context)),
-    ...model.notes,
+    ...model.notes.map(nameCrashedServer),
     ...getDecisionNote(contest, context),
     ...getOtherSlotNotes(contest, model.arrows, context),
   ].sort((a, b) => a.at.step - b.at.step);
@@ -140,12 +147,14 @@ function selectStory(source: TimelineSource, contest: Contest): ReadonlySet<numb
   const story = [...changes, ...decisions].flatMap(
     ({ eventIndex }) => getCause(source, eventIndex) ?? [],
   );
-  for (const { messages, proposal, rejection } of ballots) {
+  for (const { messages, proposal, abandonedAt, rejection } of ballots) {
     if (rejection) story.push(rejection.request, rejection.reply);
+    const phase1End = proposal?.eventIndex ?? abandonedAt ?? Infinity;
+    const phase2End = decisions[0]?.eventIndex ?? Infinity;
     for (const one of messages) {
       const category = getMessageCategory(one.message);
       const fate = getMessageFateAt(one, source.eventIndex);
-      const phaseEnd = (category === 'promise' ? proposal : decisions[0])?.eventIndex ?? Infinity;
+      const phaseEnd = category === 'promise' ? phase1End : phase2End;
       const isReply = category === 'promise' || category === 'accepted';
       const isCounted = isReply && fate === 'received' && (one.endEventIndex ?? 0) <= phaseEnd;
       const isOnItsWay = fate === 'underWay' && phaseEnd === Infinity && !isRoutine(one);
@@ -255,8 +264,7 @@ function getKey(
   if (choices.length > 0) symbols.push(`★ ${terms.chosen} by these votes`);
   if (arrows.some(({ status }) => status === 'dropped')) symbols.push('✕ lost');
   if (waits.some(({ status }) => status === 'expired')) symbols.push('bar: timer');
-  if (ballots.every(({ ownValue }) => ownValue === null))
-    symbols.push('a leader starts with no own value');
+  if (ballots.every(({ ownValue }) => ownValue === null)) symbols.push('a leader has no own value');
   const order = ballots
     .map(({ ballot }) => ballot)
     .sort(compareBallots)

@@ -39,6 +39,8 @@ export interface ContestBallot {
   readonly messages: readonly TracedMessage[];
   /** Null until phase 2. */
   readonly proposal: ContestProposal | null;
+  /** The event at which its proposer learned the decision and so left out phase 2; otherwise null. */
+  readonly abandonedAt: number | null;
   /** The first of its messages that an acceptor refused. */
   readonly rejection: Rejection | null;
   /** All acceptors that refused the same phase because of the same promise. */
@@ -212,15 +214,29 @@ function explainBallot(
       request.message.kind === rejection?.request.message.kind &&
       isSameBallot(promised, rejection.promised),
   );
+  const proposal = explainProposal(source, slot, ballot, messages);
   return {
     ballot,
     startedAt: first.sentEventIndex,
     ownValue: findOwnValue(source, slot, first),
     messages,
-    proposal: explainProposal(source, slot, ballot, messages),
+    proposal,
+    abandonedAt: proposal ? null : findAbandonment(source, slot, first),
     rejection,
     rejectedBy: [...new Set(alike.map(({ reply }) => reply.from))],
   };
+}
+
+/** Where the proposer learned the decision, if this was its latest ballot then. A leader goes on for other slots. */
+function findAbandonment(source: RunSource, slot: number, prepare: TracedMessage): number | null {
+  if (getProtocol(source.snapshot.protocol).hasLeader) return null;
+  const decision = listDecisions(source, slot).find(({ server }) => server === prepare.from);
+  if (!decision) return null;
+  const latest = listRequests(source, slot).findLast(
+    ({ from, sentEventIndex }) => from === prepare.from && sentEventIndex < decision.eventIndex,
+  );
+  const wasLatest = latest !== undefined && getBallotName(latest) === getBallotName(prepare);
+  return wasLatest ? decision.eventIndex : null;
 }
 
 function findReply(source: RunSource, request: TracedMessage): TracedMessage | undefined {

@@ -1,5 +1,5 @@
 import { getMessageCategory } from '../../cluster/messages';
-import { formatBallot, isSameBallot } from '../../paxos/ballot';
+import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
@@ -43,6 +43,7 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
     describeDecidingProposal(contest, choice),
     ...describeClients(contest, source),
     describePreemption(contest, choice),
+    describeAbandonment(contest, choice),
   ].filter((one) => one !== null);
 }
 
@@ -95,9 +96,10 @@ const describeHigherVote = (highest: Vote, beaten: Vote): string =>
   `${formatValue(highest.value)} at ${formatBallot(highest.ballot)} beats ${formatValue(beaten.value)} at ${formatBallot(beaten.ballot)}`;
 
 function describePreemption({ ballots }: Contest, choice: ChosenValue): Consequence | null {
-  const rejected = ballots.flatMap(({ rejection, ...rest }) =>
-    rejection ? { ...rest, ...rejection } : [],
-  );
+  // Under a leader, an accept is also rejected if it overtakes its prepare, which preempts nobody.
+  const rejected = ballots
+    .flatMap(({ rejection, ...rest }) => (rejection ? { ...rest, ...rejection } : []))
+    .filter(({ ballot, promised }) => compareBallots(ballot, promised) <= 0);
   for (const first of rejected) {
     const proposer = first.ballot.server;
     const rival = first.promised.server;
@@ -123,6 +125,19 @@ function describePreemption({ ballots }: Contest, choice: ChosenValue): Conseque
     at: reply.sentEventIndex,
     text: `${formatAddress(reply.from)} rejected ${formatAddress(request.from)}’s ${refused}`,
   };
+}
+
+/** A rival that came too late has neither adopted a value nor had to be rejected. */
+function describeAbandonment({ ballots }: Contest, choice: ChosenValue): Consequence | null {
+  for (const { ballot, ownValue, abandonedAt } of ballots.toReversed()) {
+    if (abandonedAt === null || ownValue === null || ownValue === choice.value) continue;
+    const proposer = formatAddress(ballot.server);
+    return {
+      at: abandonedAt,
+      text: `${proposer} learned the decision and gave up ${formatValue(ownValue)}`,
+    };
+  }
+  return null;
 }
 
 /** A client whose request has lost gets another slot, or is still waiting. */

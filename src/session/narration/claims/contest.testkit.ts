@@ -1,3 +1,4 @@
+import { getMessageBallot } from '../../../cluster/messages';
 import { compareBallots, formatBallot } from '../../../paxos/ballot';
 import { formatValue } from '../../../paxos/ruleText';
 import { getAdoptedBallot } from '../../explanation/valueRoute';
@@ -27,12 +28,20 @@ export function getStatedOrigin(record, eventIndex, slot) {
   return origin ? formatBallot(origin) : null;
 }
 
+const hasOwnValue = (run, server, own) =>
+  run.steps.some(
+    ({ node, explanations }) =>
+      node === Number(server) &&
+      explanations.some(({ because }) => because.own && formatValue(because.own) === own),
+  );
+
 const wasPreempted = (run, loser, winner) =>
   run.messages.some(
     (one) =>
       one.category === 'reject' &&
       one.to === Number(loser) &&
-      one.higherBallot.server === Number(winner),
+      one.higherBallot.server === Number(winner) &&
+      compareBallots(getMessageBallot(one.message), one.higherBallot) < 0,
   );
 
 export const CONTEST_CLAIMS = [
@@ -59,13 +68,7 @@ export const CONTEST_CLAIMS = [
   [
     /^S(\d) had to adopt (.+) from (\S+)(?: instead of (.+))?$/,
     (run, server, value, origin, own) =>
-      listOrigins(run, server, value).includes(origin) &&
-      (!own ||
-        run.steps.some(
-          ({ node, explanations }) =>
-            node === Number(server) &&
-            explanations.some(({ because }) => because.own && formatValue(because.own) === own),
-        )),
+      listOrigins(run, server, value).includes(origin) && (!own || hasOwnValue(run, server, own)),
   ],
   [
     /^(.+) at (\S+) beats (.+) at (\S+), so S(\d) (?:had to|must) propose \1$/,
@@ -76,6 +79,21 @@ export const CONTEST_CLAIMS = [
         const low = ballots.find((vote) => isVote(vote, loser, lower));
         return high && low && compareBallots(high.ballot, low.ballot) > 0;
       }),
+  ],
+  [
+    /^S(\d) learned the decision and gave up (.+)$/,
+    (run, server, own) =>
+      hasOwnValue(run, server, own) &&
+      run.slots.some(
+        ({ chosen, proposed }) =>
+          chosen.length > 0 && !has(chosen, own) && proposed.map(formatValue).includes(own),
+      ) &&
+      run.trace.marks.some(
+        (mark) =>
+          mark.kind === 'decide' &&
+          mark.server === Number(server) &&
+          mark.eventIndex <= run.steps.length,
+      ),
   ],
   [
     /^S(\d) and S(\d) preempted each other$/,

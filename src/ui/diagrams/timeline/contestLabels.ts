@@ -49,15 +49,21 @@ const COST_PER_EM = 0.5;
 
 const RANKS: readonly Importance[] = ['evidence', 'essential', 'normal', 'minor'];
 
-/** The marks of a contest, and then its labels from the most important on. */
+export function getMarkRequests(
+  { notes }: TimelineModel,
+  lanes: LaneLayout,
+  style: ContestDetail['marks'],
+): readonly LabelRequest[] {
+  return notes.filter(({ mark }) => mark).map((note) => getMarkRequest(note, lanes, style));
+}
+
+/** The labels between a contest's marks, from the most important on. */
 export function getContestRequests(
   model: TimelineModel,
   lanes: LaneLayout,
   detail: ContestDetail,
+  marks: readonly LabelRequest[],
 ): readonly LabelRequest[] {
-  const marks = model.notes
-    .filter(({ mark }) => mark)
-    .map((note) => getMarkRequest(note, lanes, detail));
   const notes = model.notes.filter(
     (note) => !note.mark && getText(note.lines) !== '' && !isRepeated(note, model),
   );
@@ -74,15 +80,9 @@ export function getContestRequests(
       .filter(({ isPast }) => !isPast)
       .map((wait) => ({ ...getWaitRequest(wait, lanes, 'brief'), importance: 'minor' as const })),
   ];
-  return [
-    ...marks,
-    ...labels
-      .sort((a, b) => RANKS.indexOf(a.importance) - RANKS.indexOf(b.importance))
-      .map((label) => ({
-        ...label,
-        isOptional: !detail.requires.includes(label.importance),
-      })),
-  ];
+  return labels
+    .sort((a, b) => RANKS.indexOf(a.importance) - RANKS.indexOf(b.importance))
+    .map((label) => ({ ...label, isOptional: !detail.requires.includes(label.importance) }));
 }
 
 function isRepeated(note: TimelineNote, { notes }: TimelineModel): boolean {
@@ -96,10 +96,10 @@ function isRepeated(note: TimelineNote, { notes }: TimelineModel): boolean {
 function getMarkRequest(
   note: TimelineNote,
   lanes: LaneLayout,
-  { marks }: ContestDetail,
+  style: ContestDetail['marks'],
 ): LabelRequest {
-  const lines = marks === 'words' ? note.lines : (note.briefLines ?? note.lines);
-  const rows = marks === 'stacked' ? lines : [getParts(lines)];
+  const lines = style === 'words' ? note.lines : (note.briefLines ?? note.lines);
+  const rows = style === 'stacked' ? lines : [getParts(lines)];
   const width = Math.max(...rows.map(getLabelWidth)) + 2 * MARK_PADDING.x;
   const height = rows.length * LINE_HEIGHT + 2 * MARK_PADDING.y;
   const { step } = note.at;
@@ -193,9 +193,10 @@ function getActionRequest(
   };
 }
 
-/** The rows for labels: above the first lane, between any two, and below the last. */
+/** The rows for labels: two above the first lane, one between any two, and one below the last. */
 function getRowTops({ ys }: LaneLayout): readonly number[] {
   return [
+    Math.min(...ys) - NOTE_OFFSET - 2 * LABEL_HEIGHT - MAX_STEM,
     Math.min(...ys) - NOTE_OFFSET - LABEL_HEIGHT,
     ...pairs(ys, (above, below) => (above + below - LABEL_HEIGHT) / 2),
     Math.max(...ys) + NOTE_OFFSET,

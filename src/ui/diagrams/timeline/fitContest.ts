@@ -1,24 +1,35 @@
-import { least } from 'd3-array';
 import { binarySearchFirst } from '../../../lib/binarySearch';
 import { getTextWidth } from '../textWidth';
-import { type ContestDetail, getContestRequests, MIN_GAP_FOR_ROWS } from './contestLabels';
+import {
+  type ContestDetail,
+  getContestRequests,
+  getMarkRequests,
+  MIN_GAP_FOR_ROWS,
+} from './contestLabels';
+import { foldBallots, foldPromises } from './foldContest';
 import type { LaneLayout } from './geometry';
 import { LINE_HEIGHT } from './geometry';
 import type { StepScale } from './labelCandidates';
 import type { LabelRequest } from './labelRequests';
 import type { TimelineLayout } from './layout';
-import type { TimelineArrow, TimelineContest, TimelineModel, TimelineNote } from './model';
+import type { TimelineContest, TimelineModel } from './model';
 import { getText } from './model';
 import { type ContestPacking, createContestPacker, placeContestArrow } from './packContest';
 import { findPosition, type Obstacles, type PlacedLabel } from './placement';
 import { cutBefore, getMoments } from './window';
 
-/** One way to draw a contest. */
-interface Form {
-  readonly detail: ContestDetail;
+/** What is left out of a contest that does not fit. */
+interface Folding {
   /** How many ballots are folded away. */
   readonly folded: number;
+  /** Whether a promise is left out if its acceptor went on to vote in that ballot. */
+  readonly foldsPromises: boolean;
   readonly firstStep: number;
+}
+
+/** One way to draw a contest. */
+interface Form extends Folding {
+  readonly detail: ContestDetail;
   /** In em. The form is used only if its messages can be this wide. */
   readonly minHop: number;
   /** The form is used only if none of its notes lies on an arrow. */
@@ -29,6 +40,13 @@ interface ContestFit extends Pick<TimelineLayout, 'model' | 'arrows' | 'labels' 
   readonly xs: ContestPacking['xs'];
   readonly form: Form;
   readonly hop: number;
+}
+
+/** What is drawn of a contest, before any label is placed. */
+interface Content {
+  readonly model: TimelineModel;
+  readonly marks: readonly LabelRequest[];
+  readonly packMarks: ReturnType<typeof createContestPacker>;
 }
 
 const WORDS: ContestDetail = {
@@ -42,7 +60,7 @@ const BRIEF: ContestDetail = { ...LETTERS, notes: 'brief', actions: 'brief' };
 
 /** From the widest to the narrowest. Ballots are folded only if none of these fits. */
 const DETAILS: readonly Pick<Form, 'detail' | 'minHop'>[] = [
-  { detail: WORDS, minHop: 3.5 },
+  { detail: WORDS, minHop: 4.2 },
   { detail: LETTERS, minHop: 1.3 },
   { detail: { ...BRIEF, actions: 'full' }, minHop: 0.7 },
   { detail: BRIEF, minHop: 0.4 },
@@ -89,39 +107,60 @@ function followPlan(whole: TimelineModel, lanes: LaneLayout, width: number): Con
   if (PLAN_FITS.get(plan)?.size !== size)
     PLAN_FITS.set(plan, { size, fit: findFit(plan, lanes, width) });
   const fit = PLAN_FITS.get(plan)?.fit;
-  const showsAll = fit?.form.folded === 0 && fit.form.firstStep === whole.firstStep;
+  const showsAll =
+    fit?.form.folded === 0 && !fit.form.foldsPromises && fit.form.firstStep === whole.firstStep;
   if (!fit || !showsAll) return null;
-  return tryForm(whole, lanes, width, fit.form, fit);
+  return tryForm(getContent(whole, lanes, fit.form), lanes, width, fit.form, fit);
 }
 
 function findFit(whole: TimelineModel, lanes: LaneLayout, width: number): ContestFit | null {
   const details = DETAILS.filter(
     ({ detail }) => detail.marks !== 'stacked' || lanes.gap >= MIN_GAP_FOR_STACKING,
   );
-  function findDetail(folded: number, firstStep: number, candidates = details): ContestFit | null {
+  // Most forms fail because of their marks alone, and several forms have the same marks.
+  const contents = new Map<string, Content>();
+  function findDetail(folding: Folding, candidates = details): ContestFit | null {
     for (const candidate of candidates) {
-      const fit = tryForm(whole, lanes, width, { ...candidate, folded, firstStep });
+      const form = { ...candidate, ...folding };
+      const key = [form.folded, form.foldsPromises, form.firstStep, form.detail.marks].join();
+      const content = contents.get(key) ?? getContent(whole, lanes, form);
+      contents.set(key, content);
+      const fit = tryForm(content, lanes, width, form);
       if (fit) return fit;
     }
     return null;
   }
-  const fits = (folded: number, firstStep: number): boolean =>
-    findDetail(folded, firstStep, details.slice(-2)) !== null;
+  const fits = (folding: Folding): boolean =>
+    findDetail(folding, details.slice(-2).reverse()) !== null;
+  const foldableCount = whole.contest?.foldable.length ?? 0;
+  function foldFewest(folding: Folding): ContestFit | null {
+    if (!fits({ ...folding, folded: foldableCount })) return null;
+    const folded = binarySearchFirst(foldableCount, (count) => fits({ ...folding, folded: count }));
+    return findDetail({ ...folding, folded });
+  }
+  /** The ballots that must stay may still be too wide. The user then pans to the oldest marks. */
+  function beginLater(): ContestFit | null {
+    const folding = { folded: foldableCount, foldsPromises: true };
+    const starts = getMoments(whole).map(({ step }) => ({ ...folding, firstStep: step }));
+    const start = starts[binarySearchFirst(starts.length, (i) => fits(starts[i] as Folding))];
+    return start ? findDetail(start) : null;
+  }
 
+  const unfolded = { folded: 0, foldsPromises: false, firstStep: whole.firstStep };
   const clear = lanes.gap >= MIN_GAP_FOR_ROWS ? CLEAR_DETAILS : [];
-  const complete = findDetail(0, whole.firstStep, [...clear, ...details]);
-  if (complete) return complete;
-  const folded = binarySearchFirst(whole.contest?.foldable.length ?? 0, (count) =>
-    fits(count, whole.firstStep),
+  return (
+    findDetail(unfolded, [...clear, ...details]) ??
+    foldFewest(unfolded) ??
+    foldFewest({ ...unfolded, foldsPromises: true }) ??
+    beginLater()
   );
-  // As on a phone, the ballots that must stay may still be too wide. The user then pans to the oldest marks.
-  const starts = [whole.firstStep, ...getMoments(whole).map(({ step }) => step)];
-  const fitFromLater = (): ContestFit | null => {
-    const firstStep =
-      starts[binarySearchFirst(starts.length, (i) => fits(folded, starts[i] as number))];
-    return firstStep === undefined ? null : findDetail(folded, firstStep);
-  };
-  return findDetail(folded, whole.firstStep) ?? fitFromLater();
+}
+
+function getContent(whole: TimelineModel, lanes: LaneLayout, form: Form): Content {
+  const shown = foldBallots(cutBefore(whole, form.firstStep), form.folded);
+  const model = form.foldsPromises ? foldPromises(shown) : shown;
+  const marks = getMarkRequests(model, lanes, form.detail.marks);
+  return { model, marks, packMarks: createContestPacker(model, marks, lanes) };
 }
 
 /**
@@ -129,55 +168,48 @@ function findFit(whole: TimelineModel, lanes: LaneLayout, width: number): Contes
  * stretches the arrows around it, so a label gets room only if it has found no place without.
  */
 function tryForm(
-  whole: TimelineModel,
+  { model, marks, packMarks }: Content,
   lanes: LaneLayout,
   width: number,
   form: Form,
   plan?: ContestFit,
 ): ContestFit | null {
-  const model = foldBallots(cutBefore(whole, form.firstStep), form.folded);
-  const requests = getContestRequests(model, lanes, form.detail);
-  const reserved = new Set(requests.filter(({ kind }) => kind === 'mark'));
   const planned = plan && getPlannedXs(model, plan);
   const hops = plan ? [plan.hop] : HOPS.filter((hop) => hop >= form.minHop);
-  for (;;) {
-    const pack = createContestPacker(
-      model,
-      requests.filter((request) => reserved.has(request)),
-      lanes,
-    );
+  function packWidest(pack: Content['packMarks']): ContestPacking | null {
     const packWith = (index: number): ContestPacking | null =>
       pack({ width, hop: hops[index] as number, planned });
     if (!packWith(hops.length - 1)) return null;
-    const widest = binarySearchFirst(hops.length - 1, (index) => packWith(index) !== null);
-    const { xs, crosses, labels: packed } = packWith(widest) as ContestPacking;
+    return packWith(binarySearchFirst(hops.length - 1, (index) => packWith(index) !== null));
+  }
 
+  let packing = packWidest(packMarks);
+  if (!packing) return null;
+  const requests = getContestRequests(model, lanes, form.detail, marks);
+  const reserved = new Set<LabelRequest>();
+  while (packing) {
+    const { xs, hop, crosses, labels: packed } = packing;
     const xOf: StepScale = (step) => xs.get(step) ?? 0;
-    const marks = packed.filter(({ request }) => request.kind === 'mark');
-    const arrows = model.arrows.map((arrow) => placeContestArrow(arrow, xOf, lanes, marks));
+    const placedMarks = packed.filter(({ request }) => request.kind === 'mark');
+    const arrows = model.arrows.map((arrow) => placeContestArrow(arrow, xOf, lanes, placedMarks));
     const area = { arrows, crosses, width, height: lanes.bottom + 0.01 };
-    const labels = placeOtherLabels(requests, xOf, { ...area, labels: packed });
-    const placed = labels.filter(({ cost }) => cost < 1 || !form.isClear || plan !== undefined);
+    const brief = placeOtherLabels(requests, xOf, { ...area, labels: packed });
+    const placed = brief.filter(({ cost }) => cost < 1 || !form.isClear || plan !== undefined);
     const missing = requests.filter(
       (request) => !request.isOptional && !placed.some((label) => label.request === request),
     );
-    if (missing.length === 0)
-      return {
-        form,
-        hop: hops[widest] as number,
-        model,
-        arrows,
-        labels: lengthenLabels(
-          getContestRequests(model, lanes, { ...form.detail, notes: 'full', actions: 'full' }),
-          xOf,
-          { ...area, labels },
-        ),
-        xs,
-        xOf,
-      };
+    if (missing.length === 0) {
+      const fullDetail: ContestDetail = { ...form.detail, notes: 'full', actions: 'full' };
+      const fullRequests = getContestRequests(model, lanes, fullDetail, marks);
+      const labels = lengthenLabels(fullRequests, xOf, { ...area, labels: brief });
+      return { form, hop, model, arrows, labels, xs, xOf };
+    }
     if (missing.every((request) => reserved.has(request))) return null;
     for (const request of missing) reserved.add(request);
+    const due = [...marks, ...requests.filter((request) => reserved.has(request))];
+    packing = packWidest(createContestPacker(model, due, lanes));
   }
+  return null;
 }
 
 /** The plan's positions, and for each message in flight the place where it will end. */
@@ -197,7 +229,7 @@ function placeOtherLabels(
   obstacles: Obstacles,
 ): readonly PlacedLabel[] {
   let { labels } = obstacles;
-  for (const request of requests.filter(({ kind }) => kind !== 'mark')) {
+  for (const request of requests) {
     const others = labels.filter((label) => label.request !== request);
     const limit = request.isOptional ? MAX_COVERED_ARROWS + 1 : Infinity;
     const position = findPosition(request, xOf, { ...obstacles, labels: others }, limit);
@@ -225,36 +257,18 @@ function lengthenLabels(
   return labels;
 }
 
-/** Replaces some ballots by a line that counts them. */
-function foldBallots(model: TimelineModel, count: number): TimelineModel {
-  const folded = new Set(model.contest?.foldable.slice(0, count));
-  const isFolded = ({ ballot }: TimelineArrow | TimelineNote): boolean => folded.has(ballot ?? '');
-  const moments = [
-    ...model.notes.filter(isFolded).map(({ at }) => at),
-    ...model.arrows.filter(isFolded).map(({ sent }) => sent),
-  ];
-  const at = least(
-    moments.filter(({ step }) => step >= model.firstStep),
-    ({ step }) => step,
-  );
-  if (!at) return model;
-  const label = `${count} more ${count === 1 ? 'ballot' : 'ballots'}`;
-  return {
-    ...model,
-    arrows: model.arrows.filter((arrow) => !isFolded(arrow)),
-    notes: model.notes.filter((note) => !isFolded(note)),
-    markers: [...model.markers, { kind: 'fold', at, label, importance: 'evidence' }],
-  };
-}
-
 /** As much of the key as fits in one line. */
 function writeKey({ contest, firstStep }: TimelineModel, form: Form, width: number): string {
   const { slotName, key } = contest as TimelineContest;
   const hint = form.firstStep > firstStep ? '← more' : '';
   const letters = form.detail.marks === 'words' ? '' : key.letters;
+  const implication = form.foldsPromises ? 'A implies P' : '';
   // Without room for both, the letters need their key more than the slot needs its name.
-  const hasRoomForSlot = getTextWidth([hint, slotName, letters].join(' · ')) <= width;
-  const parts = [hint, hasRoomForSlot ? slotName : '', letters, ...key.symbols].filter(Boolean);
+  const hasRoomForSlot =
+    getTextWidth([hint, slotName, letters, implication].filter(Boolean).join(' · ')) <= width;
+  const parts = [hint, hasRoomForSlot ? slotName : '', letters, implication, ...key.symbols].filter(
+    Boolean,
+  );
   while (parts.length > 1 && getTextWidth(parts.join(' · ')) > width) parts.pop();
   return parts.join(' · ');
 }

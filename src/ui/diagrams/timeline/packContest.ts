@@ -11,6 +11,7 @@ import { getMoments } from './window';
 
 export interface ContestPacking {
   readonly xs: ReadonlyMap<number, number>;
+  readonly hop: number;
   /** The marks, and the labels for which room was reserved. */
   readonly labels: readonly PlacedLabel[];
   /** Those that no label may cover. */
@@ -174,7 +175,7 @@ export function createContestPacker(
       if (x > width) return null;
       for (const lane of touched) laneEnds.set(lane, x + reach);
     }
-    return { xs, labels, crosses: crosses.filter(({ isPale }) => !isPale) };
+    return { xs, hop, labels, crosses: crosses.filter(({ isPale }) => !isPale) };
   };
 }
 
