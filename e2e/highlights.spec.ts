@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LIBRARY_LESSON_IDS, loadBundled } from '../src/scenario/catalogue.testkit';
 import { COURSE_LESSONS } from '../src/scenario/course/course';
+import { isTourScenario, TOUR } from '../src/scenario/course/tour';
 import { type DeckSlide, listDeck, listSlides } from './courseDeck';
 import { expect, sharedPageTest, test } from './test';
 
@@ -40,7 +41,16 @@ for (const lesson of COURSE_LESSONS)
     await expectTargetsSeen(page, listDeck(lesson));
   });
 
-for (const id of LIBRARY_LESSON_IDS)
+sharedPageTest('the tour: what it points at is seen', async ({ page }) => {
+  await page.goto(`./#view=stage&scenario=${TOUR.id}`);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('The problem');
+  await expectTargetsSeen(page, [
+    ...TOUR.textFirst.map(() => null),
+    ...TOUR.scenarios.flatMap(listSlides),
+  ]);
+});
+
+for (const id of LIBRARY_LESSON_IDS.filter((one) => !isTourScenario(one)))
   sharedPageTest(`${id}: what it points at is seen`, async ({ page }) => {
     await openLesson(page, id);
     await expectTargetsSeen(page, listSlides(id));

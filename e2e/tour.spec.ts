@@ -161,20 +161,26 @@ async function expectDrawn(page: Page, drawn: Drawn, isPhone: boolean): Promise<
   expect(texts.join(' ')).not.toMatch(UNTAUGHT_WORDS);
 }
 
-/** Where each arrow begins and where its head is, by the arrow's id. A lost message has no head. */
-const readArrows = (page: Page): Promise<Record<string, string>> =>
-  page.locator('.timeline-arrow:not([data-status="dropped"])').evaluateAll((arrows) =>
-    Object.fromEntries(
-      arrows.map((arrow) => {
-        const ends = [
-          ...arrow.querySelectorAll<SVGPolylineElement>('.timeline-line, .timeline-head'),
-        ]
-          .map((line) => DOMPoint.fromPoint(line.points[0]).matrixTransform(line.getScreenCTM()))
-          .map(({ x, y }) => `${Math.round(x)},${Math.round(y)}`);
-        return [arrow.getAttribute('data-message'), ends.join(' to ')];
+/**
+ * The lanes' heights, and each arrow's left and right end by its id. An arrow's own height would not
+ * do, because it stops at the edge of a mark once there is one. A lost message has no head.
+ */
+const readPlaces = (page: Page): Promise<[name: string, place: string][]> =>
+  page.evaluate(() => {
+    const getStartX = (line: SVGPolylineElement): number =>
+      Math.round(DOMPoint.fromPoint(line.points[0]).matrixTransform(line.getScreenCTM()).x);
+    const arrows = [...document.querySelectorAll('.timeline-arrow:not([data-status="dropped"])')];
+    const names = [...document.querySelectorAll('.timeline svg text')].filter(({ textContent }) =>
+      /^[SC]\d$/.test(textContent),
+    );
+    return [
+      ...names.map((name) => [name.textContent, `${Math.round(name.getBoundingClientRect().y)}`]),
+      ...arrows.map((arrow) => {
+        const lines = arrow.querySelectorAll<SVGPolylineElement>('.timeline-line, .timeline-head');
+        return [`arrow ${arrow.getAttribute('data-message')}`, [...lines].map(getStartX).join()];
       }),
-    ),
-  );
+    ];
+  });
 
 for (const [width, height, tag] of [
   [1366, 650, ['@fast']],
@@ -203,14 +209,16 @@ for (const [width, height, tag] of [
       await test.step(text, () => expectDrawn(page, drawn, isPhone));
       // On one slide, a phone takes room from the timeline to show the stores in place of the machines.
       const showsStores = isPhone && i === findSlide('replies to C1');
-      for (const [id, place] of Object.entries(showsStores ? {} : await readArrows(page))) {
-        const arrow = `${picture} ${id}`;
-        expect(place, `${arrow} on slide ${i + 1}`).toBe(places.get(arrow) ?? place);
-        places.set(arrow, place);
+      for (const [name, place] of showsStores ? [] : await readPlaces(page)) {
+        const item = `${name} of ${picture}`;
+        expect(place, `${item} on slide ${i + 1}`).toBe(places.get(item) ?? place);
+        places.set(item, place);
       }
       await next(page);
     }
-    expect(places.size).toBeGreaterThan(SLIDES.length);
+    expect([...places.keys()]).toEqual(
+      expect.arrayContaining(['S1 of figures', `arrow 1 of ${TOUR.id}`]),
+    );
     await expect(page.getByRole('heading', { name: 'Recap' })).toBeVisible();
     await page.getByRole('button', { name: 'Open the sandbox' }).click();
     await expect(page).toHaveURL(/#view=sandbox$/);
@@ -260,10 +268,12 @@ test('a reload keeps the slide, and Back crosses into the chapter before', async
     await openSlide(page, SLIDES[slide - 1].text);
     await next(page);
     await expect(caption(page)).toHaveText(SLIDES[slide].text);
+    await new Paxoscope(page).sessionKept();
     await page.reload();
     await expect(caption(page)).toHaveText(SLIDES[slide].text);
     await page.getByRole('button', { name: 'Back', exact: true }).click();
     await expect(caption(page)).toHaveText(SLIDES[slide - 1].text);
+    await new Paxoscope(page).sessionKept();
     await page.reload();
     await expect(caption(page)).toHaveText(SLIDES[slide - 1].text);
   }
