@@ -2,9 +2,10 @@ import type { TimelineSource } from '../diagram-models/timeline/buildTimelineMod
 import type { VocabularyName } from '../paxos/vocabulary';
 import type { Scenario } from '../scenario/format';
 import type { Snapshot } from '../scenario/run';
+import type { Branch } from '../session/branches/branch';
 import { getScriptedRun } from '../session/lesson/scriptedRun';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
-import { resolveSlideHighlight } from '../session/queries/slideHighlight';
+import { resolveSlideHighlight, type SlideHighlight } from '../session/queries/slideHighlight';
 import type { TimelineModel } from '../ui/diagrams/timeline/model';
 import { buildSlideTimeline } from './slideTimeline';
 
@@ -19,20 +20,14 @@ export function buildSlidePlan(
 ): TimelineModel | null {
   const branch = getScriptedRun(scenario);
   if (!branch) return null;
-  const { trace, eventIndex, snapshot, slides, slideEventIndexes } = branch;
-  const highlights = slides.flatMap(({ point = null }, slide) => {
-    const atSlide = branch.snapshotAt(slideEventIndexes[slide] as number) as Snapshot;
-    return resolveSlideHighlight(atSlide, point, trace.messages) ?? [];
-  });
-  const last = highlights.at(-1);
-  const pointed = new Set(highlights.flatMap(({ messages }) => [...messages]));
+  const { trace, eventIndex, snapshot, slides } = branch;
   const options = resolveSlideOptions(scenario, { slide: slides.length - 1 });
   const plan = buildSlideTimeline(
     { scenario, trace, records: branch, eventIndex, snapshot, vocabulary },
     0,
     // A phone has no room to set aside for notes.
     isPhone ? { ...options, showsNotes: false } : options,
-    last ? { ...last, messages: pointed } : null,
+    mergeHighlights(branch),
     null,
     isPhone,
   );
@@ -50,6 +45,24 @@ export function buildWhatIfPlan(
   leftAtEvent: number,
   isPhone: boolean,
 ): TimelineModel {
-  const highlight = resolveSlideHighlight(atRest.snapshot, options.point, atRest.trace.messages);
+  // The messages from before the what-if keep the room that they had on the slides.
+  const script = getScriptedRun(atRest.scenario);
+  const highlight = script && mergeHighlights(script);
   return buildSlideTimeline(atRest, leftAtEvent, options, highlight, leftAtEvent, isPhone);
+}
+
+/** The last slide's highlight, with the messages that any slide points at. */
+function mergeHighlights({
+  slides,
+  slideEventIndexes,
+  snapshotAt,
+  trace,
+}: Branch): SlideHighlight | null {
+  const highlights = slides.flatMap(({ point = null }, slide) => {
+    const snapshot = snapshotAt(slideEventIndexes[slide] as number) as Snapshot;
+    return resolveSlideHighlight(snapshot, point, trace.messages) ?? [];
+  });
+  const last = highlights.at(-1);
+  const messages = new Set(highlights.flatMap((one) => [...one.messages]));
+  return last ? { ...last, messages } : null;
 }
