@@ -16,16 +16,20 @@ import './slideFigure.css';
  * which something can go wrong has that line from its start, so that nothing moves when it does.
  */
 export function SlideFigure(props: SlideDiagramsProps): ReactNode {
-  const { showsBug, showsViolation, hasRoomForMachines } = props.options;
+  const { showsBug, showsViolation, hasRoomForMachines, diagrams } = props.options;
   const hasStatus = useSession(
     ({ scenario, snapshot: { world, violations } }) =>
       canViolate(scenario) || Boolean(world.broken?.length) || violations.length > 0,
   );
-  const isLowPhone = useMediaQuery(`${BREAKPOINTS.phone} and (not ${BREAKPOINTS.tall})`);
-  const omitted = isLowPhone && props.isTall ? findOmittedPart(props.options) : null;
+  // Three stacked pictures would leave the timeline too low, so a tablet keeps the log beside it.
+  const isCrowded =
+    Boolean(props.isTall) && hasRoomForMachines && diagrams.join() === 'timeline,log';
+  const isPhone = useMediaQuery(BREAKPOINTS.phone);
+  const isTall = isCrowded ? isPhone : Boolean(props.isTall);
+  const omitted = isCrowded && isPhone ? findOmittedPart(props.options) : null;
   return (
     <div className="slide-figure">
-      <SlideDiagrams {...props} omitsLog={omitted === 'log'} />
+      <SlideDiagrams {...props} isTall={isTall} omitsLog={omitted === 'log'} />
       {hasRoomForMachines && omitted !== 'machines' && <SlideMachines {...props} />}
       {hasStatus && (
         <div className="slide-status" aria-live="polite">
@@ -38,12 +42,10 @@ export function SlideFigure(props: SlideDiagramsProps): ReactNode {
 }
 
 /**
- * A low phone has room for only one of the log and the machines below a timeline. The log stays if
+ * A phone has room for only one of the log and the machines below a timeline. The log stays if
  * the slide points at a part of it that the machines do not show, such as the store.
  */
-function findOmittedPart(options: SlideOptions): 'log' | 'machines' | null {
-  const { hasRoomForMachines, machines, diagrams, point } = options;
-  if (!hasRoomForMachines || diagrams.join() !== 'timeline,log') return null;
+function findOmittedPart({ machines, point }: SlideOptions): 'log' | 'machines' {
   const needsLog = machines === null || point?.some((target) => 'part' in target);
   return needsLog ? 'machines' : 'log';
 }

@@ -25,12 +25,12 @@ export function fitToPlan(whole: TimelineModel, lanes: LaneLayout, room: Room): 
   const getEnd = (start: number, planned: number | undefined): number =>
     planned === undefined ? Math.min(room.width, scale(start) + UNPLANNED_WIDTH) : scale(planned);
   const ends = new Map<number, number>();
-  for (const { id, sent, end, status } of model.arrows)
-    if (status === 'pending')
-      ends.set(
-        end.step,
-        getEnd(sent.step, plan.model.arrows.find((one) => one.id === id)?.end.step),
-      );
+  for (const { id, sent, end, status } of model.arrows) {
+    const planned = plan.model.arrows.find((one) => one.id === id)?.end.step;
+    // The step of a lost message's cross depends on the focus, so it may differ from the plan's.
+    const isPlannedLoss = status === 'dropped' && planned !== undefined;
+    if (status === 'pending' || isPlannedLoss) ends.set(end.step, getEnd(sent.step, planned));
+  }
   for (const { lane, from, to, status } of model.waits ?? []) {
     const planned = plan.model.waits?.find(
       (one) => one.lane === lane && one.from.step === from.step,
