@@ -30,9 +30,15 @@ export function PanelLayout(): ReactElement {
   return <SplitView key={split.storageKey} split={split} />;
 }
 
+/** A phone has the height for so many lanes and rows of the log at once. */
+const MAX_PHONE_SERVERS = 3;
+
 function PanelList({ shown }: { readonly shown: readonly PanelName[] }): ReactElement {
   const layout = useSessionPart('layout');
   const list = useRef<HTMLDivElement>(null);
+  const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
+  const hasDetails = useHasDetails();
+  const fitsPicture = serverCount <= MAX_PHONE_SERVERS && !hasDetails;
   // A requested panel may be scrolled out of view. Details opens at the top of the list.
   useEffect(
     () =>
@@ -47,7 +53,7 @@ function PanelList({ shown }: { readonly shown: readonly PanelName[] }): ReactEl
     [layout],
   );
   return (
-    <div ref={list} className="panel-list">
+    <div ref={list} className="panel-list" data-fits-picture={fitsPicture}>
       {listPanels(shown).map(({ id, panels }) => (
         <ListedPane key={id} id={id} panels={panels} />
       ))}

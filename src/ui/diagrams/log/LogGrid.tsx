@@ -140,6 +140,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
       data-density={density}
       data-auto-height={hasAutoHeight || undefined}
       data-single-line={layout.isSingleLine || undefined}
+      data-overflows={layout.overflows || undefined}
       data-shared={rows ? true : undefined}
       data-row-cards={layout.hasFieldsBelow || undefined}
       style={rows && { fontSize: rows.fontSize }}

@@ -88,6 +88,7 @@ const VOTE_WIDTH = 7.3;
 /** A cell that holds "forgotten", or a short value with its ballot or "✓✓". */
 const BRIEF_WIDTH = 4.8;
 const BALLOT_WIDTH = 2.4;
+const CHECKS_WIDTH = 1.9;
 const VALUE_MARGIN = 0.6;
 const MAX_VALUE_WIDTH = 9;
 /** From the width that a cell needs to a comfortable one, and to the most that it gets. */
@@ -254,6 +255,9 @@ export function layoutLogGrid(model: LogGridModel, options: LayoutOptions): LogL
     if (!options.isPhone || beside.visibleColumns >= MIN_COLUMNS) return beside;
     const below = arrange(model, options, isSingleLine, true);
     const gainsSlots = below.visibleColumns > beside.visibleColumns;
+    // In a low panel, seeing every server matters more than wider cells or a further slot.
+    const hidesServers = options.density === 'compact' && isSingleLine && below.overflows;
+    if (hidesServers && beside.cellWidth >= BRIEF_WIDTH) return beside;
     const isTooNarrow =
       beside.cellWidth < STATUS_WIDTH || (gainsSlots && beside.visibleColumns < 2);
     return isTooNarrow || (gainsSlots && !below.overflows) ? below : beside;
@@ -273,11 +277,16 @@ function arrange(
   // A change of acceptors shows only across several slots, so a phone's cells are as narrow as a status.
   const isTight = isPhone && density === 'presentation' && model.membersHeading !== undefined;
   const padding = PADDING[density];
-  const nameWidth = getNameWidth(model, isSingleLine, isPhone);
+  // A hole shows only beside the slot that it blocks, so a phone's low panel shortens names and statuses.
+  const isCramped = isPhone && isSingleLine && density === 'compact';
+  const isBrief = isCramped && !hasFieldsBelow && model.columnCount > 1;
+  const hasBareNames = model.hasBareNames || isCramped;
+  const nameWidth = getNameWidth({ ...model, hasBareNames }, isSingleLine, isPhone);
   const headHeight = getHeadHeight(model);
   const besideValue = density === 'compact' ? VALUE_MARGIN : BALLOT_WIDTH;
   const [needed, narrow] = getCellWidths(model, isSingleLine, besideValue);
-  const least = isTight ? STATUS_WIDTH : narrow;
+  const shortened = isBrief ? Math.max(BRIEF_WIDTH, getValueWidth(model) + CHECKS_WIDTH) : narrow;
+  const least = isTight ? STATUS_WIDTH : shortened;
   const widths = [needed, least] as const;
   const getWidth = (columns: number, cell: number, fields: readonly LogField[]): number =>
     2 * padding + nameWidth + columns * (cell + GAP) + getFieldsWidth(fields);
