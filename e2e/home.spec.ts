@@ -89,33 +89,6 @@ test('under reduced motion it starts paused', async ({ page }) => {
   await expect(live.getByRole('button', { name: 'Play' })).toBeVisible();
 });
 
-for (const [width, height] of [
-  [1366, 650],
-  [1536, 730],
-  [1920, 950],
-  [1024, 768],
-  [820, 1100],
-  [390, 664],
-])
-  test(`at ${width}×${height}, the first frame is a labelled round whose reply can be dropped`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const { live } = await openHome(page);
-    await page.clock.resume();
-    for (const hasText of [/prepare/, /promise/, /accept(?!ed)/, /chosen/])
-      await expect(live.locator('.timeline-label', { hasText }).first()).toBeInViewport({
-        ratio: 0.99,
-      });
-    await expect(live.locator('.log-field')).toHaveCount(9);
-    await live
-      .getByRole('button', { name: /^reply/ })
-      .last()
-      .click();
-    await expect(live).toContainText(/reply was dropped\. C1 retried/);
-  });
-
 test('the header is the same on every screen, and a full-screen slide has none', async ({
   page,
 }) => {

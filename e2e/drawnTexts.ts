@@ -1,0 +1,98 @@
+import type { Page } from '@playwright/test';
+
+/** A piece of text that is drawn, and why it cannot be read in full, if it cannot. */
+export interface DrawnText {
+  readonly text: string;
+  readonly problem: 'clipped' | 'covered' | 'overlapped' | 'scrolled away' | null;
+}
+
+/**
+ * Every text that is drawn in the elements of `selector`, judged by where its letters are. Tests of
+ * the DOM alone also pass for text that is hidden, cut off or behind something else.
+ */
+export async function findDrawnTexts(page: Page, selector: string): Promise<DrawnText[]> {
+  return page.evaluate((rootSelector) => {
+    const TOLERANCE = 1.5;
+
+    /** A line's box is higher than its letters, and may overlap the next line harmlessly. */
+    function getLetterBoxes(node: Node): DOMRect[] {
+      const range = document.createRange();
+      range.selectNodeContents(node);
+      return [...range.getClientRects()]
+        .filter(({ width }) => width > 1)
+        .map(({ x, y, width, height }) => new DOMRect(x, y + height * 0.2, width, height * 0.6));
+    }
+
+    function getAncestors(element: Element | null): Element[] {
+      return element ? [element, ...getAncestors(element.parentElement)] : [];
+    }
+
+    function isDrawn(element: Element): boolean {
+      const isForScreenReaders = getAncestors(element).some(
+        (one) => getComputedStyle(one).clipPath === 'inset(50%)',
+      );
+      const options = { visibilityProperty: true, opacityProperty: true };
+      return element.checkVisibility(options) && !isForScreenReaders;
+    }
+
+    /** Whether an ancestor cuts the text off, hides all of it, or can scroll to it. */
+    function findClipping(element: Element, box: DOMRect): DrawnText['problem'] | 'hidden' {
+      for (const ancestor of getAncestors(element)) {
+        const { overflowX, overflowY, display, position } = getComputedStyle(ancestor);
+        const hasBox = display !== 'contents' && display !== 'inline';
+        const edge = ancestor.getBoundingClientRect();
+        const excessX = Math.max(edge.left - box.left, box.right - edge.right);
+        const excessY = Math.max(edge.top - box.top, box.bottom - edge.bottom);
+        for (const [overflow, excess, size] of [
+          [overflowX, excessX, box.width],
+          [overflowY, excessY, box.height],
+        ] as const) {
+          if (!hasBox || overflow === 'visible' || excess <= TOLERANCE) continue;
+          if (overflow === 'auto') return 'scrolled away';
+          return excess >= size ? 'hidden' : 'clipped';
+        }
+        if (position === 'fixed') break;
+      }
+      return null;
+    }
+
+    /** The first element with a fill of its own that lies on top of the text. */
+    function findCover(element: Element, box: DOMRect): Element | undefined {
+      const stack = document.elementsFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+      const depth = stack.findIndex((one) => one.contains(element));
+      return stack.slice(0, depth).find((one) => {
+        const isFilled = /^rgb\(/.test(getComputedStyle(one).backgroundColor);
+        return isFilled && !element.contains(one);
+      });
+    }
+
+    const overlaps = (a: DOMRect, b: DOMRect): boolean =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE;
+
+    const pieces: { node: Node; box: DOMRect; problem: DrawnText['problem'] }[] = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const node = walker.currentNode;
+      const element = node.parentElement;
+      if (!node.textContent.trim() || !isDrawn(element)) continue;
+      for (const box of getLetterBoxes(node)) {
+        const clipping = findClipping(element, box);
+        if (clipping === 'hidden') continue;
+        const cover = clipping ? undefined : findCover(element, box);
+        // A toast lies on the header by design, and a list scrolls behind its sticky form.
+        if (cover?.closest('.toast') && element.closest('.app-header')) continue;
+        const isBehindForm = cover?.closest('.panel-list > [data-pane="Key/value"]');
+        const covering = isBehindForm ? 'scrolled away' : 'covered';
+        pieces.push({ node, box, problem: cover ? covering : clipping });
+      }
+    }
+    const readable = pieces.filter(({ problem }) => problem === null);
+    for (const piece of readable)
+      if (readable.some(({ node, box }) => node !== piece.node && overlaps(box, piece.box)))
+        piece.problem = 'overlapped';
+    return pieces
+      .filter(({ node }) => node.parentElement.closest(rootSelector))
+      .map(({ node, problem }) => ({ text: node.textContent.trim(), problem }));
+  }, selector);
+}

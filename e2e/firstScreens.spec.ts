@@ -1,0 +1,231 @@
+import type { Locator, Page } from '@playwright/test';
+import { findDrawnTexts } from './drawnTexts';
+import { findLayoutProblems } from './layoutProblems';
+import { Paxoscope } from './paxoscope';
+import { expect, test } from './test';
+
+// The screens of a first visit, in the windows that visitors really have.
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const WINDOWS = [
+  { width: 1366, height: 650 },
+  { width: 1536, height: 730 },
+  { width: 1920, height: 950 },
+  { width: 1024, height: 768 },
+  { width: 820, height: 1100 },
+  { width: 390, height: 664 },
+];
+
+const PHASES = ['prepare', 'promise', 'accept', 'accepted', 'decided'];
+/** More presses than the tour needs, so that a tour without an end fails. */
+const MAX_PRESSES = 80;
+
+/** Some diagrams are laid out a frame after their size is known. */
+async function waitForLayout(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    await document.fonts.ready;
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  });
+}
+
+/** Lists the texts that cannot be read even by scrolling. */
+async function findDamagedTexts(page: Page, selector = 'body'): Promise<string[]> {
+  await waitForLayout(page);
+  const texts = await findDrawnTexts(page, selector);
+  return texts
+    .filter(({ problem }) => problem !== null && problem !== 'scrolled away')
+    .map(({ text, problem }) => `${problem}: ${text}`);
+}
+
+async function readTexts(page: Page, selector: string): Promise<string[]> {
+  const texts = await findDrawnTexts(page, selector);
+  return texts.filter(({ problem }) => problem === null).map(({ text }) => text);
+}
+
+async function expectPhases(page: Page): Promise<void> {
+  const words = (await readTexts(page, '.timeline-label')).flatMap((text) => text.split(' '));
+  expect.soft(words, 'the phases’ names').toEqual(expect.arrayContaining(PHASES));
+}
+
+/** Each of the three servers must show its Done, its Min and this entry of its store. */
+async function expectLogFields(page: Page, entry: string): Promise<void> {
+  const headings = expect.arrayContaining(['Done', 'Min', 'store']);
+  expect.soft(await readTexts(page, '.log')).toEqual(headings);
+  for (const field of ['done', 'min'])
+    expect.soft(await readTexts(page, `[data-field="${field}"] b`), field).toHaveLength(3);
+  const entries = await readTexts(page, '[data-field="store"] b');
+  expect.soft(entries.filter((text) => text === entry)).toHaveLength(3);
+}
+
+async function getBoxes(locators: readonly Locator[]): Promise<unknown[]> {
+  return Promise.all(locators.map((one) => one.boundingBox()));
+}
+
+async function put(scope: Paxoscope, key: string): Promise<void> {
+  await scope.page.getByRole('textbox', { name: 'Key' }).fill(key);
+  await scope.button('Put').click();
+  await scope.button('Go to end').click();
+  await expect(scope.narration).toContainText(new RegExp(`${key}=. is answered`));
+}
+
+/** Plays a request by `next` and drops its reply. Neither that nor its notice may move the screen. */
+async function checkRequest(scope: Paxoscope, next: Locator, caption: Locator): Promise<void> {
+  const { page } = scope;
+  const steady = [next, scope.button('Put'), scope.panel('Timeline'), scope.panel('Log')];
+  await waitForLayout(page);
+  const boxes = await getBoxes(steady);
+  async function playUntil(outcome: RegExp): Promise<void> {
+    for (let sentence = ''; !outcome.test(sentence); sentence = await caption.textContent()) {
+      const before = await caption.textContent();
+      await next.click();
+      await expect(caption).not.toHaveText(before);
+      expect.soft(await findDamagedTexts(page), await caption.textContent()).toEqual([]);
+      expect.soft(await getBoxes(steady)).toEqual(boxes);
+    }
+  }
+
+  await scope.button('Put').click();
+  await playUntil(/is answered/);
+  await expectPhases(page);
+  await expectLogFields(page, 'a: x');
+
+  await scope.onTimeline(/^reply/).press('Enter');
+  await expect(scope.button('Undo this')).toBeInViewport({ ratio: 1 });
+  expect(await getBoxes(steady)).toEqual(boxes);
+  await playUntil(/C1 retried/);
+  await expectLogFields(page, 'a: x');
+
+  await page.clock.fastForward(60_000);
+  await expect(scope.button('Undo this')).toBeHidden();
+  expect(await getBoxes(steady)).toEqual(boxes);
+  expect(await findLayoutProblems(page)).toEqual([]);
+}
+
+/** Only the visitor's presses then move the run, and a notice stays until the test ends it. */
+async function openSandbox(page: Page, options = ''): Promise<Paxoscope> {
+  const scope = new Paxoscope(page);
+  await page.clock.install();
+  await page.goto(`./#view=sandbox${options}`);
+  await expect(scope.button('Put')).toBeVisible();
+  return scope;
+}
+
+for (const viewport of WINDOWS)
+  test.describe(`${viewport.width}×${viewport.height}`, () => {
+    test.use({ viewport });
+
+    test('Home starts with a labelled round, whose reply can be dropped', async ({ page }) => {
+      const scope = new Paxoscope(page);
+      await page.goto('./');
+      await expect(scope.onTimeline(/^reply/)).toBeVisible();
+      expect.soft(await findDamagedTexts(page, '.app-header, .hero')).toEqual([]);
+      await expectPhases(page);
+      const isPhone = viewport.width < 540;
+      if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
+      await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
+      await expectLogFields(page, 'b: 2');
+
+      await scope.onTimeline(/^reply/).click();
+      await expect(scope.panel('Live cluster')).toContainText(/reply was dropped\. C1 retried/);
+      expect.soft(await findDamagedTexts(page, '.hero')).toEqual([]);
+      expect(await findLayoutProblems(page)).toEqual([]);
+    });
+
+    test('every slide of the tour is whole, and Next stays in place', async ({ page }) => {
+      const scope = new Paxoscope(page);
+      const next = scope.button('Next');
+      const option = page.locator('button.question-option:enabled').first();
+      const progress = page.locator('.slide-dots');
+      await page.goto('./');
+      await page.getByRole('link', { name: 'Paxos in ten minutes' }).click();
+      await expect(next).toBeEnabled();
+      await waitForLayout(page);
+      const box = await next.boundingBox();
+
+      async function checkSlide(): Promise<void> {
+        await expect(page.locator('.presentation main')).toBeVisible();
+        const slide = await progress.getAttribute('aria-label');
+        await waitForLayout(page);
+        // A slide must be whole without scrolling.
+        const texts = await findDrawnTexts(page, 'body');
+        expect
+          .soft(
+            texts.filter(({ problem }) => problem !== null),
+            slide,
+          )
+          .toEqual([]);
+        expect.soft(await findLayoutProblems(page), slide).toEqual([]);
+      }
+
+      let presses = 0;
+      await checkSlide();
+      while ((await next.isVisible()) && presses++ < MAX_PRESSES) {
+        expect.soft(await next.boundingBox()).toEqual(box);
+        const before = await page.locator('.presentation').innerText();
+        await ((await option.isVisible()) ? option : next).click();
+        await expect.poll(() => page.locator('.presentation').innerText()).not.toBe(before);
+        await checkSlide();
+      }
+      await expect(next).toBeHidden();
+      await expect(scope.button('Continue in the sandbox')).toBeInViewport({ ratio: 1 });
+    });
+
+    test('the sandbox shows a whole request, and holds still', async ({ page }) => {
+      const scope = await openSandbox(page);
+      await checkRequest(scope, scope.button('Next phase'), scope.narration);
+    });
+
+    test('Present shows a whole request, and holds still', async ({ page }) => {
+      const scope = await openSandbox(page);
+      await scope.button('Present').click();
+      await expect(scope.button('Next')).toBeVisible();
+      await checkRequest(scope, scope.button('Next'), page.locator('.presentation-caption'));
+      const controls = await page.locator('.presentation-controls').boundingBox();
+      expect(controls.height).toBeLessThan(viewport.height / 4);
+    });
+  });
+
+test.describe('an embed at 720×450', () => {
+  test.use({ viewport: { width: 720, height: 450 } });
+
+  for (const regions of ['', '&regions=cluster;timeline,log'])
+    test(`the sandbox is whole, with its playback bar in one row${regions}`, async ({ page }) => {
+      const scope = await openSandbox(page);
+      await put(scope, 'a');
+      await scope.button('Share').click();
+      const link = new URL(await page.getByRole('textbox', { name: /link/i }).first().inputValue());
+      await page.goto('about:blank');
+      await page.goto(`${link}&embed${regions}`);
+      await expect(scope.narration).toContainText('is answered');
+      expect.soft(await findDamagedTexts(page)).toEqual([]);
+      await expectLogFields(page, 'a: x');
+      const play = await scope.button('Play').boundingBox();
+      const slider = await scope.position.boundingBox();
+      expect(slider.y).toBeLessThan(play.y + play.height);
+      expect(await findLayoutProblems(page)).toEqual([]);
+    });
+});
+
+test('on a phone, the requests take one row, and the keyboard reaches the rest of their panel', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const scope = await openSandbox(page);
+  await put(scope, 'a');
+  const key = await page.getByRole('textbox', { name: 'Key' }).boundingBox();
+  expect((await scope.button('Get').boundingBox()).y).toBeLessThan(key.y + key.height);
+  await scope.button('Request options').press('Shift+Tab');
+  await expect(scope.button('+ Client')).toBeInViewport({ ratio: 1 });
+});
+
+for (const width of [1280, 390])
+  test(`the keys of a store keep their order at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 844 });
+    const scope = await openSandbox(page);
+    await put(scope, 'a');
+    for (const key of ['b', 'a']) {
+      await put(scope, key);
+      await expect(page.getByLabel(/^S1, key\/value store/).locator('b')).toHaveText([/^a/, /^b/]);
+    }
+  });
