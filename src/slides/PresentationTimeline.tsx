@@ -10,6 +10,7 @@ import { Timeline } from '../ui/diagrams/timeline/Timeline';
 import { useMediaQuery } from '../ui/useMediaQuery';
 import { buildSlideTimeline, findFocusStep } from './slideTimeline';
 import type { SlideDisplay } from './useSlideDisplay';
+import { useSlidePlan } from './useSlidePlan';
 
 export function useSlideTimeline({ options, spotlight }: SlideDisplay): TimelineModel {
   const source = useTimelineSource();
@@ -17,10 +18,12 @@ export function useSlideTimeline({ options, spotlight }: SlideDisplay): Timeline
   const focusStep = useSession((state) => findFocusStep(state, record.getSlideEventIndex));
   const leftAtEvent = useSession(({ lesson }) => lesson.leftAtEvent);
   const isPhone = useMediaQuery(BREAKPOINTS.phone);
-  return useMemo(
-    () => buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone),
-    [source, focusStep, options, spotlight, leftAtEvent, isPhone],
-  );
+  const plan = useSlidePlan(source, options, isPhone);
+  return useMemo(() => {
+    const model = buildSlideTimeline(source, focusStep, options, spotlight, leftAtEvent, isPhone);
+    // A plan is of use only to a picture of its own kind.
+    return plan && plan.contest?.slot === model.contest?.slot ? { ...model, plan } : model;
+  }, [source, focusStep, options, spotlight, leftAtEvent, isPhone, plan]);
 }
 
 interface PresentationTimelineProps {

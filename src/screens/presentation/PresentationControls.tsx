@@ -10,6 +10,7 @@ import { useDeckSlide } from '../../page/hooks/useDeckSlide';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import type { SlideOptions } from '../../session/lesson/slideOptions';
 import { GoToSlideForm } from './GoToSlideForm';
+import { isTourDeck } from './isTourDeck';
 import { PresentationNext } from './PresentationNext';
 import { PresentationNote } from './PresentationNote';
 import { PresentationTitle } from './PresentationTitle';
@@ -33,6 +34,7 @@ export function PresentationControls(props: PresentationControlsProps) {
   const isPlaying = useSession(({ player }) => player === 'slideshow');
   const typedSlide = useStore(ui, (state) => state.typedSlide);
   const { leftAtSlide } = useSession((state) => state.lesson);
+  const isTour = useStore(useSessionPart('order'), isTourDeck);
   const isExercise = useAttempt() !== null;
   const { slide } = useSlideProgress();
   const hasPlaylist = useStore(useSessionPart('order')) !== null;
@@ -66,12 +68,14 @@ export function PresentationControls(props: PresentationControlsProps) {
         ) : (
           <div className="presentation-return">
             <button type="button" className="presentation-button" onClick={returnToLesson}>
-              <Undo2 aria-hidden="true" /> Back to the lesson
+              <Undo2 aria-hidden="true" /> {isTour ? 'Back to the tour' : 'Back to the lesson'}
             </button>
           </div>
         )}
       </div>
-      {isOwnRun ? children : <PresentationNote options={options} />}
+      {isOwnRun && children}
+      {/* The tour's captions announce its runs and its click, and its chapter's name needs the room. */}
+      {!isOwnRun && !isTour && <PresentationNote options={options} />}
       <PresentationTools presentation={presentation} isOwnRun={isOwnRun} />
       <button
         type="button"
