@@ -69,6 +69,25 @@ for (const [device, viewport] of Object.entries(SIZES))
       await expect(page).toHaveTitle(title);
     });
 
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`at ${viewport.width} px, the loading message covers no label of Home's picture`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await openEarly(page, './');
+    const labels = picture(page).locator(':is(.timeline-label, .state-row):visible');
+    await expect(labels.first()).toBeVisible();
+    const message = await page.locator('.page-loading').boundingBox();
+    for (const label of await labels.all()) {
+      const { y, height } = await label.boundingBox();
+      const isBelowFold = y > viewport.height;
+      if (!isBelowFold) expect(y + height).toBeLessThanOrEqual(message.y);
+    }
+  });
+
 test('every lesson shows its title early, also under a former id and in a subfolder', async ({
   page,
   misdeeds,

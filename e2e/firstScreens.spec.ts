@@ -125,6 +125,7 @@ for (const viewport of WINDOWS)
       if (isPhone) await scope.panel('State machines').scrollIntoViewIfNeeded();
       await expect(scope.panel('State machines')).toBeInViewport({ ratio: 1 });
       await expectLogFields(page, 'b: 2');
+      expect(await readTexts(page, '.machine-strip')).toContain('a majority accepted');
 
       await scope.onTimeline(/^reply/).click();
       await expect(scope.panel('Live cluster')).toContainText(/reply was dropped\. C1 retried/);
@@ -142,20 +143,16 @@ for (const viewport of WINDOWS)
       await expect(next).toBeEnabled();
       await waitForLayout(page);
       const box = await next.boundingBox();
+      const problems: string[] = [];
 
       async function checkSlide(): Promise<void> {
         await expect(page.locator('.presentation main')).toBeVisible();
         const slide = await progress.getAttribute('aria-label');
         await waitForLayout(page);
         // A slide must be whole without scrolling.
-        const texts = await findDrawnTexts(page, 'body');
-        expect
-          .soft(
-            texts.filter(({ problem }) => problem !== null),
-            slide,
-          )
-          .toEqual([]);
-        expect.soft(await findLayoutProblems(page), slide).toEqual([]);
+        for (const { text, problem } of await findDrawnTexts(page, 'body'))
+          if (problem) problems.push(`${slide}, ${problem}: ${text}`);
+        for (const problem of await findLayoutProblems(page)) problems.push(`${slide}, ${problem}`);
       }
 
       let presses = 0;
@@ -163,12 +160,14 @@ for (const viewport of WINDOWS)
       while ((await next.isVisible()) && presses++ < MAX_PRESSES) {
         expect.soft(await next.boundingBox()).toEqual(box);
         const before = await page.locator('.presentation').innerText();
-        await ((await option.isVisible()) ? option : next).click();
+        if (await option.isVisible()) await option.click();
+        await next.click();
         await expect.poll(() => page.locator('.presentation').innerText()).not.toBe(before);
         await checkSlide();
       }
+      expect(problems).toEqual([]);
       await expect(next).toBeHidden();
-      await expect(scope.button('Continue in the sandbox')).toBeInViewport({ ratio: 1 });
+      await expect(scope.button('Open the sandbox')).toBeInViewport({ ratio: 1 });
     });
 
     test('the sandbox shows a whole request, and holds still', async ({ page }) => {
@@ -229,3 +228,37 @@ for (const width of [1280, 390])
       await expect(page.getByLabel(/^S1, key\/value store/).locator('b')).toHaveText([/^a/, /^b/]);
     }
   });
+
+test('on a phone, a hole looks empty beside the decision that it blocks', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const scope = await openSandbox(page);
+  await scope.button('Try').click();
+  await scope.button('Make a hole').click();
+  const hole = page.locator('.log-cell[data-hole][data-state="promised"]').first();
+  await expect(async () => {
+    await scope.button('Next phase').click();
+    expect(await hole.isVisible()).toBe(true);
+  }).toPass({ intervals: [0] });
+  await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
+  await expect(scope.cell(/^S2, instance 1, decided/)).toBeInViewport({ ratio: 1 });
+  const fill = await scope.panel('Log').evaluate((one) => getComputedStyle(one).backgroundColor);
+  await expect(hole).toHaveCSS('background-color', fill);
+});
+
+test('the sweep finds text that is hidden, clipped, covered or overlapped', async ({ page }) => {
+  const place = 'position: absolute; top: 0; left: 0';
+  await page.setContent(`
+    <p>whole</p>
+    <p style="opacity: 0">transparent</p>
+    <p style="clip-path: inset(50%)">for screen readers</p>
+    <p style="overflow: hidden; width: 1em">long</p>
+    <p style="position: relative">behind<b style="${place}; width: 9em; height: 2em; background: red"></b></p>
+    <p style="position: relative">one<b style="${place}">other</b></p>`);
+  expect(await findDrawnTexts(page, 'body')).toEqual([
+    { text: 'whole', problem: null },
+    { text: 'long', problem: 'clipped' },
+    { text: 'behind', problem: 'covered' },
+    { text: 'one', problem: 'overlapped' },
+    { text: 'other', problem: 'overlapped' },
+  ]);
+});

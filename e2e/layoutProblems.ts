@@ -23,7 +23,9 @@ export async function findLayoutProblems(page: Page | Frame): Promise<string[]> 
 
     for (const panel of all('[data-region]')) {
       const { width, height } = panel.getBoundingClientRect();
-      if (width < 220 || height < 120) fail('small', panel, `${width}x${height}`);
+      // Beside a slide's lanes, the log is only as wide as the columns that the slide asks for.
+      const fitsColumns = panel.matches('.slide-diagrams .timeline-with-log [data-region="Log"]');
+      if ((width < 220 && !fitsColumns) || height < 120) fail('small', panel, `${width}x${height}`);
     }
 
     // Users expect to scroll in a panel's body, and its controls are repetitive.

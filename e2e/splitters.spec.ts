@@ -46,3 +46,24 @@ test('panel sizes saved by earlier releases are restored', async ({ page }) => {
   // Details has a fifth of the window, less the margins and the gap between the panels.
   await expect.poll(() => widthOf(scope.panel('Inspector'))).toBeCloseTo((1280 - 34) / 5, -1);
 });
+
+test('a divider that was saved when the log was below the cluster is ignored', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await scope.openPaused();
+  const defaultBox = await scope.panel('Timeline').boundingBox();
+  await page.evaluate(() =>
+    localStorage.setItem('paxoscope.react-resizable-panels:details:rows', '{"top":30,"bottom":70}'),
+  );
+  await page.reload();
+  await expect(scope.panel('Timeline')).toBeVisible();
+  expect(await scope.panel('Timeline').boundingBox()).toEqual(defaultBox);
+
+  await page.getByRole('separator', { name: 'Resize top and bottom' }).press('ArrowDown');
+  await expect.poll(() => scope.panel('Timeline').boundingBox()).not.toEqual(defaultBox);
+  const movedBox = await scope.panel('Timeline').boundingBox();
+  await expect
+    .poll(() => page.evaluate(() => Object.keys(localStorage).join()))
+    .toContain('picture:rows');
+  await page.reload();
+  await expect.poll(() => scope.panel('Timeline').boundingBox()).toEqual(movedBox);
+});

@@ -59,6 +59,7 @@ async function showPicture(): Promise<void> {
     styled.style.cssText = styled.dataset.style ?? '';
   shadow.append(...content.children);
   keepPlaceIn(shadow);
+  host.toggleAttribute('data-home', shadow.querySelector('.home') !== null);
   host.hidden = false;
   document.title = picture.title;
 

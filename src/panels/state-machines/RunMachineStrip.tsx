@@ -4,9 +4,14 @@ import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getCaptionSubject } from '../../session/queries/stripSubject';
 import { MachineStrip } from './MachineStrip';
 
+interface RunMachineStripProps {
+  /** The caption sums up everything so far, and not only the latest phase. */
+  readonly showsWholeRun?: boolean;
+}
+
 /** The strip of a run without slides, which follows the run's caption. */
-export function RunMachineStrip(): ReactElement {
+export function RunMachineStrip({ showsWholeRun }: RunMachineStripProps): ReactElement {
   const records = useSessionPart('record');
   const subject = useSession(useShallow((state) => getCaptionSubject(state, records)));
-  return <MachineStrip subject={subject} />;
+  return <MachineStrip subject={showsWholeRun ? { ...subject, firstEvent: 1 } : subject} />;
 }

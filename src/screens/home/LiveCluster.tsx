@@ -17,6 +17,7 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
   const [isPaused, setPaused] = useState(prefersStill);
   const isVisible = useIsPageVisible();
   const sentence = useStore(run.session.store, run.getSentence);
+  const isOpening = useStore(run.session.store, run.isOpening);
   // If a statechart cannot be downloaded, it is the page that has to say so.
   const reportError = useSessionPart('reportError');
   const session = useMemo(() => ({ ...run.session, reportError }), [run, reportError]);
@@ -47,7 +48,7 @@ export function LiveCluster({ run }: LiveProps): ReactElement {
           </button>
         </div>
         <LivePicture run={run} />
-        <RunMachineStrip />
+        <RunMachineStrip showsWholeRun={isOpening} />
       </SessionProvider>
       <p className="live-hint">
         {isTouch ? 'Tap' : 'Click'} an arrow to drop the message, or a server’s line to crash it

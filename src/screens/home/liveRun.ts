@@ -37,6 +37,8 @@ export interface LiveRun {
   readonly session: Session;
   /** The sandbox's caption, for a visitor who knows nothing yet. */
   getSentence(state: SessionState): string;
+  /** Whether this is still the first frame, which shows a whole round at once. */
+  isOpening(state: SessionState): boolean;
   setRunning(isRunning: boolean): void;
   /** The run holds still while the visitor points at an arrow. */
   setPointing(isPointing: boolean): void;
@@ -205,6 +207,7 @@ export function createLiveRun(frames: FrameScheduler): LiveRun {
   return {
     session,
     getSentence,
+    isOpening: ({ snapshot }) => snapshot === opening,
     setRunning(wanted: boolean): void {
       isRunning = wanted;
       playOrPause();
