@@ -185,6 +185,7 @@ const readPlaces = (page: Page): Promise<[name: string, place: string][]> =>
 for (const [width, height, tag] of [
   [1366, 650, ['@fast']],
   [1024, 768, []],
+  [820, 1100, []],
   [PHONE_WIDTH, 664, []],
 ] as const) {
   const isPhone = width === PHONE_WIDTH;

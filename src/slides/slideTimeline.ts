@@ -135,8 +135,13 @@ export function buildSlideTimeline(
     pinned: [...pointed, ...causes],
     focusStep,
     style: getStyle(slide),
-    getEmphasis: ({ id }) =>
-      pointed.has(id) && drawn.has(id) ? 'pointed' : (drawn.get(id) ?? 'absent'),
+    getEmphasis(message) {
+      const emphasis = drawn.get(message.id);
+      if (!emphasis) return 'absent';
+      // A growing timeline keeps so many labels that the user's own action could lose its own.
+      if (options.isGrowing && isDroppedByUser(message, slide)) return 'evidence';
+      return pointed.has(message.id) ? 'pointed' : emphasis;
+    },
     showsNote: (note) =>
       !isAboutPaleMessages(note, slide, drawn) && !(isPhone && startsUnlabelledRound(note, slide)),
     showsWait({ node, ending }, kind, matters) {
@@ -153,6 +158,11 @@ export function buildSlideTimeline(
   }
   const model = buildTimelineModel(source, timeline);
   return isPhone ? { ...model, spans: model.spans.map((span) => fitSpan(span, slide)) } : model;
+}
+
+function isDroppedByUser({ endEventIndex: end }: TracedMessage, slide: TimelineSlide): boolean {
+  const isInWhatIf = end !== null && end >= slide.departure && end <= slide.eventIndex;
+  return isInWhatIf && slide.records.eventAt(end)?.type === 'drop';
 }
 
 /** A slide has marks if it asks for them. A what-if also gets them once a rival ballot begins, as the sandbox does. */
