@@ -47,7 +47,7 @@ export function PresentationControls(props: PresentationControlsProps) {
     ({ lesson }) => slide <= 0 && (textSlide !== null || (isFirst && !lesson.question)),
   );
   return (
-    <footer className="presentation-controls" data-idle={isIdle}>
+    <footer className="presentation-controls" data-idle={isIdle} data-tour={isTour}>
       <button
         type="button"
         className="presentation-button"
