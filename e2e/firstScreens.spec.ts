@@ -243,6 +243,10 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
   await expect(scope.cell(/^S2, instance 1, decided/)).toBeInViewport({ ratio: 1 });
   const fill = await scope.panel('Log').evaluate((one) => getComputedStyle(one).backgroundColor);
   await expect(hole).toHaveCSS('background-color', fill);
+
+  await scope.button('Go to end').click();
+  await expect(scope.cell(/^S2, instance 0/)).toContainText('no-op');
+  expect(await findDamagedTexts(page, '.log')).toEqual([]);
 });
 
 test('the sweep finds text that is hidden, clipped, covered or overlapped', async ({ page }) => {

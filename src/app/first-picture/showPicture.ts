@@ -4,7 +4,7 @@ import { readProgressText } from '../../page/course/courseProgress';
 import { hasPlaylistToContinue } from '../../page/course/playlistProgress';
 import { getFileUrl } from '../../page/scenarios/bundledFiles';
 import { browserSessionStorage } from '../browserSessionStorage';
-import { getPictureLink, getStartTheme, type StoredState } from './choosePicture';
+import { getPictureLink, getStartTheme, HOME_LINK, type StoredState } from './choosePicture';
 import { keepPlaceIn } from './takeOver';
 import type { FirstPicture, PicturedScreen } from './types';
 
@@ -59,7 +59,7 @@ async function showPicture(): Promise<void> {
     styled.style.cssText = styled.dataset.style ?? '';
   shadow.append(...content.children);
   keepPlaceIn(shadow);
-  host.toggleAttribute('data-home', shadow.querySelector('.home') !== null);
+  host.toggleAttribute('data-home', link === HOME_LINK);
   host.hidden = false;
   document.title = picture.title;
 

@@ -88,7 +88,7 @@ const VOTE_WIDTH = 7.3;
 /** A cell that holds "forgotten", or a short value with its ballot or "✓✓". */
 const BRIEF_WIDTH = 4.8;
 const BALLOT_WIDTH = 2.4;
-const CHECKS_WIDTH = 1.9;
+const CHECKS_WIDTH = 1.5;
 const VALUE_MARGIN = 0.6;
 const MAX_VALUE_WIDTH = 9;
 /** From the width that a cell needs to a comfortable one, and to the most that it gets. */
