@@ -86,6 +86,7 @@ export function getBallotNotes(
   context: Context,
 ): readonly TimelineNote[] {
   const name = formatBallot(ballot);
+  const proposer = formatAddress(ballot.server);
   const createNote = (
     lane: Address,
     step: number,
@@ -103,11 +104,9 @@ export function getBallotNotes(
     const chip = getValuePart(ownValue, context);
     const start = ownValue === NO_OP ? context.records.snapshotAt(startedAt - 1) : undefined;
     const fillsHole = start !== undefined && getLogCell(start, ballot.server, slot).hole;
-    const label = createLabel(
-      [fillsHole ? 'hole:' : '', `${formatAddress(ballot.server)}’s own value`, chip],
-      'strong',
-    );
-    const brief = createLabel([fillsHole ? 'hole: own' : 'own', chip], 'strong');
+    const cause = fillsHole ? 'hole:' : '';
+    const label = createLabel([cause, `${proposer}’s own value`, chip], 'strong');
+    const brief = createLabel([cause, `${proposer}’s own`, chip], 'strong');
     notes.push({ ...createNote(ballot.server, startedAt, [label, brief]), isSaidOnce: true });
   }
   if (proposal)
@@ -115,16 +114,16 @@ export function getBallotNotes(
       createNote(
         ballot.server,
         proposal.eventIndex,
-        describeReason(formatAddress(ballot.server), proposal, ownValue === null, context),
+        describeReason(proposer, proposal, ownValue === null, context),
       ),
     );
   if (abandonedAt !== null) {
-    const full = `${formatAddress(ballot.server)} learns the decision: no phase 2`;
+    const full = `${proposer} learns the decision: no phase 2`;
     const note = createNote(ballot.server, abandonedAt, [
       createLabel([full], 'strong'),
-      createLabel(['no phase 2'], 'strong'),
+      createLabel([`${proposer}: no phase 2`], 'strong'),
     ]);
-    notes.push({ ...note, importance: 'normal' });
+    notes.push({ ...note, importance: 'essential' });
   }
   if (rejection) {
     const { request, reply, promised } = rejection;
@@ -136,7 +135,7 @@ export function getBallotNotes(
     notes.push({
       ...createNote(reply.from, reply.sentEventIndex, [[]]),
       lines: toLines(subject, `${kind} ${name}:`, cause),
-      briefLines: toLines('rejects', name, briefCause),
+      briefLines: toLines(`${formatAddress(reply.from)} rejects`, name, briefCause),
     });
   }
   return notes;
@@ -159,7 +158,7 @@ function describeRefusal(
 
 type Wording = readonly [full: Label, brief?: Label];
 
-/** The full wording names the proposer, because a note between two lanes could belong to either. */
+/** A wording names the proposer if it can, because a note between two lanes could belong to either. */
 function describeReason(
   proposer: string,
   { basis, value, highest, beaten, report }: ContestProposal,
@@ -177,9 +176,9 @@ function describeReason(
   const chip = getValuePart(value, context);
   const origin = formatBallot(highest.ballot);
   if (!beaten) {
-    const adopts = ['adopts', chip, 'from', origin];
+    const adopts = [proposer, 'adopts', chip, 'from', origin];
     return [
-      createLabel([proposer, ...adopts, report ? '' : '(its own vote)'], 'strong'),
+      createLabel([...adopts, report ? '' : '(its own vote)'], 'strong'),
       createLabel(adopts, 'strong'),
     ];
   }
@@ -251,6 +250,7 @@ export function getOtherSlotNotes(
       at: sent,
       lines: [describe(position)],
       briefLines: [describe(shortPosition)],
+      namesOtherSlot: true,
     });
   }
   // A new leader may propose in many slots at once, and there is room to insist on only a few.

@@ -139,7 +139,7 @@ function checkLayout(model, layout) {
   const folded = model.contest.foldable.slice(0, foldedCount);
   const due = model.notes.filter(
     ({ ballot, isSaidOnce, importance }) =>
-      ballot && !folded.includes(ballot) && !isSaidOnce && importance !== 'normal',
+      ballot && !folded.includes(ballot) && !isSaidOnce && importance !== 'essential',
   );
   const missing = due.filter((note) => !layout.labels.some(({ request }) => request.note === note));
   expect(missing.map(({ lines }) => getText(lines))).toEqual([]);
@@ -164,6 +164,13 @@ function checkLayout(model, layout) {
       step: request.step,
     });
   }
+}
+
+/** If several promises report the adopted vote, the caption and the picture must pick the same one. */
+function checkReporter(run, { arrows }) {
+  const [, server] = /S(\d)’s promise reported/.exec(run.caption()) ?? [];
+  const reports = arrows.filter(({ label }) => label && getText([label]).startsWith('reports'));
+  if (server) expect(reports.map(({ from }) => from)).toContain(Number(server));
 }
 
 function checkCaption(run) {
@@ -196,6 +203,7 @@ describe.each([
         hadMarks = true;
         checkMarks(run, model);
         checkReasons(run, model);
+        checkReporter(run, model);
         checkAbandonedBallots(run, model);
         checkNamedMessages(run, model);
         for (const picture of PICTURES) checkLayout(model, layOut(model, run.state(), picture));
@@ -274,6 +282,10 @@ test('a rival that learns the decision in phase 1 says so, and so does the capti
   const run = playContest('basic', 1);
   expect(getTexts(run.layout())).toContain('S1 learns the decision: no phase 2');
   expect(run.caption()).toContain('S1 learned the decision and gave up Y');
+});
+
+test('the caption gives the reason of the ballot that chose before that of a later one', () => {
+  expect(playContest('basic', 53).caption()).toMatch(/S4 had to adopt Y from 1\.S3.* Y won/);
 });
 
 test('a phone leaves out the promises that votes imply, rather than a ballot that must stay', () => {

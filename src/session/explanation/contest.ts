@@ -295,7 +295,8 @@ function explainProposal(
   const reporters = counted
     .filter(({ vote }) => vote && highest && isSameVote(vote, highest))
     .map(({ acceptor }) => acceptor);
-  const report = messages.find(
+  // Of several such promises, the captions name the last.
+  const report = messages.findLast(
     ({ from, fate, message }) =>
       reporters.includes(from) && fate === 'received' && getMessageCategory(message) === 'promise',
   );

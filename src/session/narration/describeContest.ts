@@ -47,14 +47,13 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   ].filter((one) => one !== null);
 }
 
-/** The last proposer that had to give up its own value, or else the one that got the value chosen. */
+/** The ballot that chose, if a vote bound it. Otherwise the last one that had to give up its own value says more. */
 function describeDecidingProposal({ ballots }: Contest, choice: ChosenValue): Consequence | null {
-  const gaveUp = ballots.findLast(
-    ({ ownValue, proposal }) =>
-      proposal?.value === choice.value && ownValue !== null && ownValue !== choice.value,
-  );
+  const gaveUp = ({ ownValue, proposal }: ContestBallot): boolean =>
+    proposal?.value === choice.value && ownValue !== null && ownValue !== choice.value;
   const chooser = ballots.find(({ ballot }) => isSameBallot(ballot, choice.ballot));
-  const told = chooser?.proposal?.beaten ? chooser : (gaveUp ?? chooser);
+  const wasBound = chooser !== undefined && (gaveUp(chooser) || Boolean(chooser.proposal?.beaten));
+  const told = wasBound ? chooser : (ballots.findLast(gaveUp) ?? chooser);
   if (!told?.proposal) return null;
   return {
     at: told.proposal.eventIndex - 0.5,

@@ -52,7 +52,7 @@ export function foldPromises(model: TimelineModel): TimelineModel {
     focus !== 'past' || notes.some(({ mark, at }) => mark && at.step === end.step);
   return {
     ...model,
-    notes: notes.filter((note) => !implied.includes(note)),
+    notes: notes.filter((note) => !implied.includes(note) && !note.namesOtherSlot),
     arrows: arrows.filter((arrow) => hasEffect(arrow) && !isOfImplied(arrow)),
   };
 }

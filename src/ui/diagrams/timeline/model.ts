@@ -124,6 +124,8 @@ export interface TimelineNote {
   readonly briefLines?: readonly Label[];
   /** It is left out if its lane has said the same before. */
   readonly isSaidOnce?: boolean;
+  /** It names the pale round of another slot, and goes when that does. */
+  readonly namesOtherSlot?: boolean;
   /** The span that it names. It then has no dot. */
   readonly span?: TimelineSpan;
   /** Which labels go first if there is no room for all. */
