@@ -146,3 +146,42 @@ test('a hole is made and filled by clicks on the log, presented and reloaded', {
     await expect(user.cell(new RegExp(`^${server}, instance 2, decided: pear`))).toBeVisible();
   }
 });
+
+test('the README’s first minute works as written', async ({ page }) => {
+  const user = await openSandbox(page);
+  const playUntilCaption = (hasText) => user.playUntil(user.narration.filter({ hasText }));
+  await user.send('Put', 'a=x ok');
+
+  await user.pointAtArrow(/^reply C1\.1/);
+  await page.mouse.down();
+  await page.mouse.up();
+  await playUntilCaption('without applying a=x again');
+  await user.button('Undo').click();
+  await playUntilCaption('a=x is answered');
+
+  const name = await user.button('S3 in the timeline: crash it').boundingBox();
+  await page.mouse.click(name.x + name.width + 20, name.y + name.height / 2, { button: 'right' });
+  await page.getByRole('menuitem', { name: 'Propose here…' }).click();
+  await user.button('Propose').click();
+  await playUntilCaption(/pear won instance 0.*a=x was chosen in instance 1/);
+  await expect(
+    user.panel('Timeline').getByRole('img', { name: /accepted pear at 1\.S3, chosen/ }),
+  ).toHaveCount(2);
+
+  await user
+    .cell(/^S1, instance \d, untouched/)
+    .last()
+    .click();
+  await user.button('Propose').click();
+  const hole = user.cell(/^S1, instance 2, .*hole/);
+  await user.playUntil(hole);
+  await hole.click();
+  await user.button('Fill with a no-op').click();
+  await user.playUntil(user.cell(/^S3, instance 2, decided: no-op/));
+
+  const lane = await user.button('S2 in the timeline: crash it').boundingBox();
+  await page.mouse.click(lane.x + lane.width + 20, lane.y + lane.height / 2);
+  await user.playUntil(user.server('S2, crashed'));
+  await user.button('Present').click();
+  await expect(user.button('S2 in the timeline: restart it')).toBeVisible();
+});

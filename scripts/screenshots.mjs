@@ -62,13 +62,10 @@ async function animateHome() {
   await page.close();
 }
 
-/** The sandbox at rest, after a click has dropped the reply of a finished Put. */
+/** The sandbox, where the proposer of a Put has crashed and a no-op has filled the hole that it left. */
 async function sandbox() {
   const page = await open('view=sandbox');
-  await page.getByRole('button', { name: 'Put', exact: true }).click();
-  await page.clock.runFor(20_000);
-  const timeline = page.getByRole('region', { name: 'Timeline', exact: true });
-  await timeline.getByRole('button', { name: /^reply/ }).dispatchEvent('click');
+  await page.getByRole('button', { name: 'Make a hole' }).click();
   await page.mouse.move(0, 0);
   await page.clock.runFor(30_000);
   await page.screenshot({ path: join(docs, 'sandbox.png') });

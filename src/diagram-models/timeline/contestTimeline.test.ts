@@ -281,7 +281,15 @@ test.each(['multi', 'pmmc'])(
 test('a rival that learns the decision in phase 1 says so, and so does the caption', () => {
   const run = playContest('basic', 1);
   expect(getTexts(run.layout())).toContain('S1 learns the decision: no phase 2');
-  expect(run.caption()).toContain('S1 learned the decision and gave up Y');
+  expect(run.caption()).toContain('S1 learned the decision before it could propose Y');
+});
+
+test('the caption says where a request was chosen after it lost to a direct proposal', () => {
+  const run = openRun({});
+  run.call();
+  run.act({ type: 'call', node: 3, request: { type: 'start', seq: 0, value: 'Y' } });
+  run.goByPhase();
+  expect(run.caption()).toMatch(/Y won instance 0 at 1\.S3\..* a=x was chosen in instance 1\.$/);
 });
 
 test('the caption gives the reason of the ballot that chose before that of a later one', () => {

@@ -1,10 +1,11 @@
+import { range } from 'd3-array';
 import { getMessageCategory } from '../../cluster/messages';
 import { compareBallots, formatBallot, isSameBallot } from '../../paxos/ballot';
 import { phrase } from '../../paxos/phrase';
 import { formatValue } from '../../paxos/ruleText';
 import { NO_OP } from '../../paxos/value';
 import type { Vote } from '../../paxos/vote';
-import type { ChosenValue } from '../../protocol-api/historyVariables';
+import { type ChosenValue, getSlotFacts } from '../../protocol-api/historyVariables';
 import { formatAddress } from '../../sim/address';
 import {
   type Contest,
@@ -12,9 +13,11 @@ import {
   type ContestProposal,
   findChoiceEvent,
   findLatestContest,
+  listDecisions,
 } from '../explanation/contest';
 import type { RunSource } from '../explanation/recentEvents';
 import type { Milestone } from '../playback/milestones';
+import { getHighestSlot } from '../queries/logCells';
 import type { Consequence, OutcomeSource } from './consequences';
 import { formatServerList } from './describeEnvironment';
 import { describeAnswer } from './describeState';
@@ -41,7 +44,8 @@ export function describeContest(contest: Contest, source: OutcomeSource): readon
   return [
     result,
     describeDecidingProposal(contest, choice),
-    ...describeClients(contest, source),
+    ...describeLaterChoices(contest, source),
+    ...describeWaitingClients(source),
     describePreemption(contest, choice),
     describeAbandonment(contest, choice),
   ].filter((one) => one !== null);
@@ -133,27 +137,34 @@ function describeAbandonment({ ballots }: Contest, choice: ChosenValue): Consequ
     const proposer = formatAddress(ballot.server);
     return {
       at: abandonedAt,
-      text: `${proposer} learned the decision and gave up ${formatValue(ownValue)}`,
+      text: `${proposer} learned the decision before it could propose ${formatValue(ownValue)}`,
     };
   }
   return null;
 }
 
-/** A client whose request has lost gets another slot, or is still waiting. */
-function describeClients(
-  { slot }: Contest,
-  { requests, snapshot }: OutcomeSource,
+function describeWaitingClients({ requests }: OutcomeSource): readonly Consequence[] {
+  return requests
+    .filter(({ attempts, endedAt }) => attempts.length > 0 && !Number.isFinite(endedAt))
+    .map((request) => ({ at: request.endedAt, text: describeAnswer(request), isRequired: true }));
+}
+
+/** A client's request that has lost the slot gets a later one. */
+function describeLaterChoices(
+  { slot, ballots, choices }: Contest,
+  source: OutcomeSource,
 ): readonly Consequence[] {
+  const { snapshot } = source;
   const { position } = getProtocolLabels(snapshot.protocol);
-  return requests.flatMap((request): Consequence | [] => {
-    const { choice, attempts, endedAt, value } = request;
-    if (attempts.length === 0) return [];
-    if (!Number.isFinite(endedAt))
-      return { at: endedAt, text: describeAnswer(request), isRequired: true };
-    if (!choice || choice.slot === slot) return [];
+  const losers = new Set(ballots.flatMap(({ ownValue, proposal }) => [ownValue, proposal?.value]));
+  losers.delete(NO_OP);
+  for (const { value } of choices) losers.delete(value);
+  return range(slot + 1, getHighestSlot(snapshot) + 1).flatMap((later): Consequence | [] => {
+    const [chosen] = getSlotFacts(snapshot.facts, later).chosen;
+    if (!chosen || !losers.delete(chosen.value)) return [];
     return {
-      at: choice.eventIndex,
-      text: phrase`${formatValue(value)} was chosen in ${position} ${choice.slot}`,
+      at: listDecisions(source, later)[0]?.eventIndex ?? source.eventIndex,
+      text: phrase`${formatValue(chosen.value)} was chosen in ${position} ${later}`,
       isRequired: true,
     };
   });

@@ -81,7 +81,7 @@ export const CONTEST_CLAIMS = [
       }),
   ],
   [
-    /^S(\d) learned the decision and gave up (.+)$/,
+    /^S(\d) learned the decision before it could propose (.+)$/,
     (run, server, own) =>
       hasOwnValue(run, server, own) &&
       run.slots.some(
