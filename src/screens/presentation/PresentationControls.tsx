@@ -60,7 +60,7 @@ export function PresentationControls(props: PresentationControlsProps) {
       </button>
       <PresentationNext />
       <div className="presentation-progress">
-        <PresentationTitle />
+        <PresentationTitle isOwnRun={isOwnRun} />
         {isOwnRun ? null : typedSlide !== null ? (
           <GoToSlideForm typed={typedSlide} onClose={() => ui.setState({ typedSlide: null })} />
         ) : leftAtSlide === null || isExercise ? (
