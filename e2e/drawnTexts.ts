@@ -60,10 +60,9 @@ export async function findDrawnTexts(page: Page, selector: string): Promise<Draw
     function findCover(element: Element, box: DOMRect): Element | undefined {
       const stack = document.elementsFromPoint(box.x + box.width / 2, box.y + box.height / 2);
       const depth = stack.findIndex((one) => one.contains(element));
-      return stack.slice(0, depth).find((one) => {
-        const isFilled = /^rgb\(/.test(getComputedStyle(one).backgroundColor);
-        return isFilled && !element.contains(one);
-      });
+      const isFilled = (one: Element): boolean =>
+        getComputedStyle(one).backgroundColor.startsWith('rgb(');
+      return stack.slice(0, depth).find(isFilled);
     }
 
     const overlaps = (a: DOMRect, b: DOMRect): boolean =>

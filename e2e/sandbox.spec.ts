@@ -49,6 +49,8 @@ for (const { input, viewport } of DEVICES)
       await user.activate(user.button('Play'));
       expect(user.activations).toBeLessThanOrEqual(5);
 
+      // A phone has scrolled to the cluster, and a panel out of view is not drawn while the run plays.
+      await user.panel('Log').scrollIntoViewIfNeeded();
       await user.playUntil(user.cell(/^S2, instance 0, .*hole/));
       await user.playUntil(user.cell(/^S2, instance 0, decided: no-op/));
       await user.playUntil(user.request('a=x ok'));
