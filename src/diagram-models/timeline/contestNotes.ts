@@ -106,7 +106,7 @@ export function getBallotNotes(
     const fillsHole = start !== undefined && getLogCell(start, ballot.server, slot).hole;
     const cause = fillsHole ? 'hole:' : '';
     const label = createLabel([cause, `${proposer}’s own value`, chip], 'strong');
-    const brief = createLabel([cause, `${proposer}’s own`, chip], 'strong');
+    const brief = createLabel([cause, 'own', chip], 'strong');
     notes.push({ ...createNote(ballot.server, startedAt, [label, brief]), isSaidOnce: true });
   }
   if (proposal)
@@ -121,7 +121,7 @@ export function getBallotNotes(
     const full = `${proposer} learns the decision: no phase 2`;
     const note = createNote(ballot.server, abandonedAt, [
       createLabel([full], 'strong'),
-      createLabel([`${proposer}: no phase 2`], 'strong'),
+      createLabel(['no phase 2'], 'strong'),
     ]);
     notes.push({ ...note, importance: 'essential' });
   }
@@ -135,7 +135,7 @@ export function getBallotNotes(
     notes.push({
       ...createNote(reply.from, reply.sentEventIndex, [[]]),
       lines: toLines(subject, `${kind} ${name}:`, cause),
-      briefLines: toLines(`${formatAddress(reply.from)} rejects`, name, briefCause),
+      briefLines: toLines('rejects', name, briefCause),
     });
   }
   return notes;
@@ -158,7 +158,7 @@ function describeRefusal(
 
 type Wording = readonly [full: Label, brief?: Label];
 
-/** A wording names the proposer if it can, because a note between two lanes could belong to either. */
+/** The full wording names the proposer, because a note between two lanes could belong to either. */
 function describeReason(
   proposer: string,
   { basis, value, highest, beaten, report }: ContestProposal,
@@ -176,9 +176,9 @@ function describeReason(
   const chip = getValuePart(value, context);
   const origin = formatBallot(highest.ballot);
   if (!beaten) {
-    const adopts = [proposer, 'adopts', chip, 'from', origin];
+    const adopts = ['adopts', chip, 'from', origin];
     return [
-      createLabel([...adopts, report ? '' : '(its own vote)'], 'strong'),
+      createLabel([proposer, ...adopts, report ? '' : '(its own vote)'], 'strong'),
       createLabel(adopts, 'strong'),
     ];
   }

@@ -225,7 +225,7 @@ test('without a slide, a race has its rejected round and a hole the round that f
   );
   expect(labels).toMatchInlineSnapshot(`
     [
-      "promised 1.S1 | S1’s own value pear | promised 1.S3 | S3’s own value plum | promised 1.S1 | S3 rejects prepare 1.S1: promised 1.S3 | promised 1.S3 | promised 1.S3 | no vote reported: S1’s own value | accepted 1.S3 plum ★ | no vote reported: S3’s own value | accepted 1.S3 plum ★ | accepted 1.S3 plum | decided",
+      "promised 1.S1 | S1’s own value pear | promised 1.S3 | own plum | promised 1.S1 | rejects 1.S1 < 1.S3 | promised 1.S3 | promised 1.S3 | no vote reported: S1’s own value | accepted 1.S3 plum ★ | no vote reported: S3’s own value | accepted 1.S3 plum ★ | accepted 1.S3 plum | decided",
       "promised 1.S1 | S1’s own value a=x | request a=x | promised 1.S1 | S1 crashed | promised 1.S1 | timed out | retry a=x | instance 1: a=x ★ | promised 1.S2 | hole: S2’s own value no-op | promised 1.S2 | accepted 1.S2 no-op ★ | no vote reported: no-op | accepted 1.S2 no-op ★ | decided | reply ok",
       "leader 1.S2 | leader 1.S3 | promised 1.S3 | promised 1.S2 | promised 1.S3 | accepted 1.S2 pear | no vote reported: client’s value | accepted 1.S3 plum ★ | no vote reported: client’s value | S1, S3 reject accept 1.S2: promised 1.S3 | accepted 1.S3 plum ★ | S2 rejects accept 1.S3: not promised yet | decided | promised 1.S3",
       "leader 1.S2 | P 1.S2 | P 1.S2 | P 1.S2 | A 1.S2 plum ★ | no vote: client’s value | A 1.S2 plum ★ | A 1.S2 plum | decided | crashed | P 1.S3 | P 1.S3 | A 1.S3 plum | S3 adopts plum from 1.S2 | slot 1: no-op ★ | reports plum | A 1.S3 plum",

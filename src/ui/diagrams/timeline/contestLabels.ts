@@ -67,8 +67,9 @@ export function getContestRequests(
   const notes = model.notes.filter(
     (note) => !note.mark && getText(note.lines) !== '' && !isRepeated(note, model),
   );
+  const names = new Map(model.lanes.map(({ id, name }) => [id, name]));
   const labels = [
-    ...notes.map((note) => getNoteRequest(note, lanes, detail)),
+    ...notes.map((note) => getNoteRequest(note, names.get(note.lane) ?? '', lanes, detail)),
     ...model.markers.filter(({ label }) => label).map((marker) => getMarkerRequest(marker, lanes)),
     ...model.arrows.flatMap((arrow) => {
       if (!arrow.label) return [];
@@ -117,12 +118,25 @@ function getMarkRequest(
   };
 }
 
+/** Where the lanes are close together, a brief note could belong to either, so it begins with its lane's name. */
+function getBriefLines(
+  { lines, briefLines, ballot }: TimelineNote,
+  lanes: LaneLayout,
+  laneName: string,
+): readonly Label[] {
+  const isAmbiguous = ballot !== undefined && lanes.gap < MIN_GAP_FOR_ROWS;
+  if (!briefLines || !isAmbiguous) return briefLines ?? lines;
+  const { tone = 'plain' } = briefLines[0]?.[0] ?? {};
+  return [[{ text: `${laneName}:`, tone }], ...briefLines];
+}
+
 function getNoteRequest(
   note: TimelineNote,
+  laneName: string,
   lanes: LaneLayout,
   detail: ContestDetail,
 ): LabelRequest {
-  const lines = detail.notes === 'full' ? note.lines : (note.briefLines ?? note.lines);
+  const lines = detail.notes === 'full' ? note.lines : getBriefLines(note, lanes, laneName);
   // Between two lanes that are far apart, several short rows fit between the arrows.
   const isInnerLane = lanes.ys.slice(1, -1).includes(lanes.yOf(note.lane));
   const rows = isInnerLane && lanes.gap >= MIN_GAP_FOR_ROWS ? lines : [joinIntoRow(lines)];
