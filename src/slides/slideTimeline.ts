@@ -21,7 +21,12 @@ import { getProtocolLabels } from '../session/narration/protocolLabels';
 import { getHighestSlot } from '../session/queries/logCells';
 import type { SlideHighlight } from '../session/queries/slideHighlight';
 import type { SessionState } from '../session/state';
-import type { TimelineModel, TimelineNote, TimelineSpan } from '../ui/diagrams/timeline/model';
+import type {
+  Label,
+  TimelineModel,
+  TimelineNote,
+  TimelineSpan,
+} from '../ui/diagrams/timeline/model';
 import { frameQuorums } from './frameQuorums';
 import { getEmphasis, isInStep, type TimelineSlide } from './messageEmphasis';
 
@@ -43,6 +48,8 @@ const NOTES_BESIDE_LOG: readonly NoteKind[] = [
 
 /** What remains on a slide that hides its notes. */
 const ESSENTIAL_NOTES: readonly NoteKind[] = ['status', 'chosen'];
+
+const REJECTED: Label = [{ text: 'rejected', tone: 'fault' }];
 
 /** So many of the latest messages are in focus once the viewer has left the script. */
 const WHAT_IF_MESSAGES = 3;
@@ -153,7 +160,7 @@ export function buildSlideTimeline(
   const contest = findSlideContest(slide, highlight);
   if (contest) {
     const marked = buildContestTimeline(source, contest, timeline);
-    const notes = marked.notes.filter((note) => showsContestNote(note, slide, isPhone));
+    const notes = marked.notes.flatMap((note) => selectContestNote(note, slide, isPhone));
     return frameQuorums({ ...marked, notes }, highlight);
   }
   const model = buildTimelineModel(source, timeline);
@@ -180,19 +187,23 @@ function findSlideContest(slide: TimelineSlide, highlight: SlideHighlight | null
 }
 
 /**
- * A growing timeline would fill up with the reasons of earlier steps, so of those it keeps only each
- * proposer's own value, and on a phone none.
+ * A growing timeline would fill up with the reasons of earlier steps. Of those it keeps only each
+ * proposer's own value and one word for a rejection, and on a phone none.
  */
-function showsContestNote(
+function selectContestNote(
   note: TimelineNote,
   { options, focusStep }: TimelineSlide,
   isPhone: boolean,
-): boolean {
+): TimelineNote | [] {
   const isReason = note.ballot !== undefined && !note.mark;
-  if (!isReason) return true;
-  const isKept = note.isSaidOnce && !isPhone;
-  const isOutdated = options.isGrowing && note.at.step < focusStep && !isKept;
-  return options.showsNotes && !isOutdated;
+  if (!isReason) return note;
+  if (!options.showsNotes) return [];
+  const isOutdated = options.isGrowing && note.at.step < focusStep;
+  if (!isOutdated) return note;
+  if (isPhone) return [];
+  if (note.isSaidOnce) return note;
+  const isRejection = note.lines[0]?.[0]?.tone === 'fault';
+  return isRejection ? { ...note, lines: [REJECTED], briefLines: [REJECTED] } : [];
 }
 
 /** With many lanes, a message to the next lane is labelled where "leader" would be. */

@@ -42,7 +42,7 @@ function describeMin(source: LogSource, rows: readonly LogRowView[]): string {
   const [min] = mins;
   const lowestDone = Math.min(...rows.map(({ progress }) => progress.done ?? -1));
   if (source.fields.includes('done') && mins.size === 1 && min === lowestDone + 1)
-    return min === 0 ? 'Min = 0: not all have called Done' : `Min = lowest Done + 1 = ${min}`;
+    return min === 0 ? 'Min = 0: a server has no Done yet' : `Min = lowest Done + 1 = ${min}`;
   const followsHeard = rows.every(
     ({ progress, heardProgress }) =>
       progress.firstKept === Math.min(...heardProgress.map(({ slot }) => slot ?? -1)) + 1,

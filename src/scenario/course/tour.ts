@@ -26,8 +26,8 @@ const RECAP: SlideText = {
   heading: 'Recap',
   text: [
     '- Paxos chooses at most one value per instance, so all servers apply the same log.',
-    '- A value is chosen once a majority accepts it in one ballot.',
-    '- A proposer adopts the highest-ballot vote that a majority reports. Majorities overlap, so a chosen value never changes.',
+    '- In phase 1, a majority promises to reject lower ballots. If any of them reports a vote, the proposer adopts the one with the highest ballot.',
+    '- In phase 2, a value is chosen once a majority accepts it. Majorities overlap, so later proposers find it and keep it.',
     '- No-ops fill holes. An instance is forgotten once every server has applied it.',
   ].join('\n'),
   notes:

@@ -47,7 +47,7 @@ export function writeBlockedGarbageCollection(script: ScriptBuilder): void {
   const last = first + 3;
   const { firstKept } = getLogProgress(script.simulate(), script.servers.indexOf(acceptor) + 1);
   script.say(
-    `${victim} blocks garbage collection: the others choose **d=4** in ${slotName} ${last}, but keep every ${slotName} from ${firstKept} on. Restart ${victim} and press Put to free them.`,
+    `${victim} blocks garbage collection: the others choose **d=4** in ${slotName} ${last}, but keep every ${slotName} from ${firstKept} on. Restart ${victim} and send more requests to free them.`,
     isApplied,
     { chosen: { slot: last } },
     { not: { min: { peer: acceptor, test: { atLeast: firstKept + 1 } } } },
