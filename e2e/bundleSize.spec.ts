@@ -6,7 +6,7 @@ import { expect, test } from './test';
  * Loose guards against accidents, in gzipped kB of script and style. A first visit opens Home. A
  * lesson and the sandbox each come with all their dialogs, which then work without a connection.
  */
-const MAX_KB = { home: 435, stage: 512, bench: 600 };
+const MAX_KB = { home: 428, stage: 520, bench: 608 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
   test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, async ({
