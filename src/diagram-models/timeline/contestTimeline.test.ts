@@ -296,6 +296,12 @@ test('the caption gives the reason of the ballot that chose before that of a lat
   expect(playContest('basic', 53).caption()).toMatch(/S4 had to adopt Y from 1\.S3.* Y won/);
 });
 
+test('the key explains the rejections that have no note', () => {
+  const getKey = (seed) => playContest('basic', seed).layout().model.footnote;
+  expect(getKey(68)).toContain('pale red: more rejections');
+  expect(getKey(62)).not.toContain('rejections');
+});
+
 test('a phone leaves out the promises that votes imply, rather than a ballot that must stay', () => {
   let condensed = 0;
   for (let seed = 0; seed < 8; seed++) {

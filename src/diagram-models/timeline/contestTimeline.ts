@@ -267,6 +267,9 @@ function getKey(
   const symbols: string[] = [];
   if (choices.length > 0) symbols.push(`★ ${terms.chosen} by these votes`);
   if (arrows.some(({ status }) => status === 'dropped')) symbols.push('✕ lost');
+  // Only each ballot's first rejection has a note.
+  if (arrows.some(({ category, focus }) => category === 'reject' && focus === 'past'))
+    symbols.push('pale red: more rejections');
   if (waits.some(({ status }) => status === 'expired')) symbols.push('bar: timer');
   if (ballots.every(({ ownValue }) => ownValue === null)) symbols.push('a leader has no own value');
   const order = ballots
