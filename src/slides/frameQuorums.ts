@@ -19,9 +19,11 @@ function findQuorum({ notes }: TimelineModel, servers: readonly Address[]): Time
   const shared = groups(marks, ({ mark, ballot }) => `${mark?.state} ${ballot}`)
     .map(([, alike]) => alike)
     .findLast((alike) => servers.every((server) => alike.some(({ lane }) => lane === server)));
-  if (!shared) return null;
+  const state = shared?.[0]?.mark?.state;
+  if (!shared || !state) return null;
   return {
     label: formatList(servers.map(formatAddress)),
+    state,
     steps: shared.map(({ at }) => at.step),
   };
 }

@@ -28,7 +28,7 @@ const RECAP: SlideText = {
     '- Paxos chooses at most one value per instance, so all servers apply the same log.',
     '- In phase 1, a majority promises to reject lower ballots. If any of them reports a vote, the proposer adopts the one with the highest ballot.',
     '- In phase 2, a value is chosen once a majority accepts it. Majorities overlap, so later proposers find it and keep it.',
-    '- No-ops fill holes. An instance is forgotten once every server has applied it.',
+    '- No-ops fill holes. An instance is forgotten once every server is known to have applied it.',
   ].join('\n'),
   notes:
     'In the sandbox you can send requests, drop messages and crash servers. The course takes each of these ideas in turn, and shows what goes wrong without it.',

@@ -14,7 +14,7 @@ interface QuorumFramesProps {
 /** A tinted band from mark to mark of each quorum, which shows the lanes that quorums share. */
 export function QuorumFrames({ layout, fontSize }: QuorumFramesProps): ReactNode {
   const px = createToPixels(fontSize);
-  return layout.model.quorums?.map(({ label, steps }) => {
+  return layout.model.quorums?.map(({ label, state, steps }) => {
     const marks = layout.labels.filter(
       ({ request }) => request.kind === 'mark' && steps.includes(request.step),
     );
@@ -30,7 +30,7 @@ export function QuorumFrames({ layout, fontSize }: QuorumFramesProps): ReactNode
       ...edges.map(({ right }) => right).reverse(),
     ];
     return (
-      <g key={label} className="timeline-quorum">
+      <g key={label} className="timeline-quorum" data-state={state}>
         <title>{`Quorum of ${label}`}</title>
         <polygon points={corners.join(' ')} />
       </g>

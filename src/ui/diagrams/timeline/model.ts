@@ -50,6 +50,8 @@ export interface TimelineContest {
 
 export interface TimelineQuorum {
   readonly label: string;
+  /** What its servers have done, which gives it the colour of their marks. */
+  readonly state: LaneMark['state'];
   /** The steps of its marks. */
   readonly steps: readonly number[];
 }
