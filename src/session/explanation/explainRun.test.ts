@@ -99,7 +99,7 @@ describe('the subject', () => {
       expect.arrayContaining([
         expect.stringMatching(/adopts a=x from 1\.S1/),
         expect.stringMatching(/dropped$/),
-        'crashed',
+        'S1 crashed',
       ]),
     );
   });
