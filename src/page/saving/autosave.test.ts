@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { openTestPage } from '../../app/createPageSession.testkit';
 import { encodeSessionForAutosave } from '../url/sessionLink';
+import { startAutosave } from './autosave';
 
 /** Session storage that the test controls. */
 function drawer(text: string | null) {
@@ -76,4 +77,18 @@ test('an invalid preference is reported and removed', async () => {
   const { state } = await openTestPage('', { storage });
   expect(state().toast?.text).toContain('“colour”');
   expect(saved).toEqual([expect.objectContaining({ polls: false })]);
+});
+
+test('saving at once ends only when the run is stored, even if a later save takes over', async () => {
+  const { session } = await openTestPage('scenario=opening');
+  const { kept, outside } = drawer(null);
+  const encodings = [];
+  const share = () => new Promise((resolve) => encodings.push(resolve));
+  const save = startAutosave(session, share, outside.lastSession);
+  const storedAtEnd = save().then(() => kept.text);
+  void save();
+  encodings[0]({ ok: true, text: 'first' });
+  await new Promise((resolve) => setImmediate(resolve));
+  encodings[1]({ ok: true, text: 'second' });
+  expect(await storedAtEnd).toBe('second');
 });

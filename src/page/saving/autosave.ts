@@ -22,6 +22,7 @@ export function startAutosave(
   let hasMoved = false;
   /** Lets a later save supersede an earlier one that is still encoding. */
   let latest = 0;
+  let latestSave = Promise.resolve();
   /** A run that was too large stays too large as it grows. */
   let tooLarge: Pick<SessionState, 'scenario' | 'length'> | null = null;
 
@@ -31,10 +32,18 @@ export function startAutosave(
     // Long-running work is saved once it has finished.
     if (work || (tooLarge?.scenario === scenario && length >= tooLarge.length)) return;
     hasMoved = false;
+    latestSave = encodeAndStore();
+    await latestSave;
+  }
+
+  async function encodeAndStore(): Promise<void> {
+    const { scenario, length } = session.store.getState();
     const mine = ++latest;
     const position = getRunPosition(session.store.getState());
     const encoded = await share();
-    if (mine !== latest || session.isPartlyLoaded()) return;
+    // The caller may reload the page next, so it must wait until the later save is stored.
+    if (mine !== latest) return latestSave;
+    if (session.isPartlyLoaded()) return;
     tooLarge = encoded.ok ? null : { scenario, length };
     storage.save(encoded.ok ? encoded.text : null, position);
     if (isSaved && !encoded.ok)
