@@ -55,14 +55,14 @@ export function buildContestTimeline(
 ): TimelineModel {
   const { records, snapshot, vocabulary } = source;
   const firstStep = findFirstStep(source, contest);
-  const story = selectStory(source, contest);
+  const decisive = selectDecisiveMessages(source, contest);
   const acted = findActedMessages(source, firstStep, options.lastStep);
   const model = buildTimelineModel(source, {
     ...options,
     firstStep,
     focusStep: firstStep,
     messageCount: Infinity,
-    pinned: [...(options.pinned ?? []), ...story, ...acted.keys()],
+    pinned: [...(options.pinned ?? []), ...decisive, ...acted.keys()],
     style: {
       ...options.style,
       noteKinds: ['status'],
@@ -77,8 +77,8 @@ export function buildContestTimeline(
       if (traced.sentEventIndex < firstStep) return 'absent';
       // A slide may hide a message, but not the cause of a mark.
       const fate = getMessageFateAt(traced, options.lastStep);
-      const isOfStory = story.has(traced.id) && fate !== 'crashed';
-      if (isOfStory && (given !== 'absent' || fate === 'received'))
+      const isDecisive = decisive.has(traced.id) && fate !== 'crashed';
+      if (isDecisive && (given !== 'absent' || fate === 'received'))
         return given === 'evidence' ? given : 'strong';
       if (given === 'absent') return given;
       if (acted.has(traced.id)) return 'evidence';
@@ -133,7 +133,7 @@ function findFirstStep(source: TimelineSource, { firstEvent }: Contest): number 
 }
 
 /** The ids of the messages that left a mark, moved a proposer on, or are still on their way. */
-function selectStory(source: TimelineSource, contest: Contest): ReadonlySet<number> {
+function selectDecisiveMessages(source: TimelineSource, contest: Contest): ReadonlySet<number> {
   const { slot, ballots, changes } = contest;
   const decisions = listDecisions(source, slot);
   const chosenAt = findChoiceEvent(contest) ?? Infinity;
@@ -144,11 +144,11 @@ function selectStory(source: TimelineSource, contest: Contest): ReadonlySet<numb
     startedAt > chosenAt &&
     source.records.eventAt(startedAt)?.type === 'fire';
   const idle = new Set(ballots.filter(isIdle).flatMap(({ messages }) => messages));
-  const story = [...changes, ...decisions].flatMap(
+  const decisive = [...changes, ...decisions].flatMap(
     ({ eventIndex }) => getCause(source, eventIndex) ?? [],
   );
   for (const { messages, proposal, abandonedAt, rejection } of ballots) {
-    if (rejection) story.push(rejection.request, rejection.reply);
+    if (rejection) decisive.push(rejection.request, rejection.reply);
     const phase1End = proposal?.eventIndex ?? abandonedAt ?? Infinity;
     const phase2End = decisions[0]?.eventIndex ?? Infinity;
     for (const one of messages) {
@@ -158,10 +158,10 @@ function selectStory(source: TimelineSource, contest: Contest): ReadonlySet<numb
       const isReply = category === 'promise' || category === 'accepted';
       const isCounted = isReply && fate === 'received' && (one.endEventIndex ?? 0) <= phaseEnd;
       const isOnItsWay = fate === 'underWay' && phaseEnd === Infinity && !isRoutine(one);
-      if (isCounted || isOnItsWay) story.push(one);
+      if (isCounted || isOnItsWay) decisive.push(one);
     }
   }
-  return new Set(story.filter((one) => !idle.has(one)).map(({ id }) => id));
+  return new Set(decisive.filter((one) => !idle.has(one)).map(({ id }) => id));
 }
 
 const ACTION_WORDS: Readonly<Partial<Record<ClusterEvent['type'], string>>> = {
