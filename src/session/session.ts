@@ -12,6 +12,7 @@ import { createExercisePlayer, type ExercisePlayer } from './lesson/exercisePlay
 import { createLessonNavigation, type LessonNavigation } from './lesson/lessonNavigation';
 import { createLessonPlayer, type LessonPlayer } from './lesson/lessonPlayer';
 import type { EventNarration } from './narration/narrator';
+import type { PictureName } from './pictures';
 import type { VirtualClock } from './playback/clock';
 import { createPlayback, type PlaybackControls } from './playback/playback';
 import { createRenderScheduler, type RenderScheduler } from './playback/renderScheduler';
@@ -58,6 +59,8 @@ export interface Session {
   keepRun(): () => void;
   select(target: SelectionTarget | null): void;
   hover(target: SelectionTarget | null): void;
+  /** The choice lasts until another run is opened. */
+  choosePicture(picture: PictureName | null): void;
   /** Shows this server as separate roles; null for none. */
   unfold(server: Address | null): void;
   openForm(form: OpenDialog | null): void;
@@ -185,6 +188,7 @@ export function createSession(
     hover(hover) {
       if (!isSameTarget(hover, store.getState().hover)) store.setState({ hover });
     },
+    choosePicture: (picture) => store.setState({ picture }),
     unfold: (unfolded) => store.setState({ unfolded }),
     openForm: (form) => store.setState({ form }),
     updatePreferences(change) {

@@ -21,8 +21,10 @@ import { parseUrlOptions, type UrlOptions } from './urlHash';
 import {
   createHash,
   getDisplayUrlOptions,
+  getPictureUrlOptions,
   getScenarioUrlOptions,
   hasContentOption,
+  setHashPicture,
   setHashView,
   showsRun,
   withoutSlide,
@@ -107,9 +109,10 @@ export function createNavigation(options: NavigationOptions): Navigation {
   }
 
   function address(view = layout.getState().view): string {
-    const { theme } = session.store.getState().preferences;
-    const display = getDisplayUrlOptions(history.hash(), layout.getState(), theme);
-    return createHash(view, [...contentOptions(), ...display]);
+    const { preferences, picture } = session.store.getState();
+    const display = getDisplayUrlOptions(history.hash(), layout.getState(), preferences.theme);
+    const drawing = showsRun(view) ? getPictureUrlOptions(picture) : [];
+    return createHash(view, [...contentOptions(), ...display, ...drawing]);
   }
 
   function bookmark(view = layout.getState().view): Bookmark {
@@ -257,6 +260,10 @@ export function createNavigation(options: NavigationOptions): Navigation {
     sharedLinks.set(key, history.hash());
     replace(address());
     onArrive();
+  });
+  session.store.subscribe(({ picture }, before) => {
+    // The address holds the picture, so that a reload keeps it.
+    if (picture !== before.picture) replace(setHashPicture(history.hash(), picture));
   });
   drafts.store.subscribe(({ openId }, before) => {
     if (openId !== null || before.openId !== null) followDraft();

@@ -146,6 +146,7 @@ async function openLivePlace(
   if (!opened || (session.store.getState().scenario !== place.scenario && draft === null)) return;
   if (!opened.hasDeck) order.setState(null, true);
   restorePosition(page, place);
+  session.choosePicture(place.picture);
   layout.setState({ columns, full });
 }
 
@@ -190,6 +191,7 @@ async function openNamedPlace(
   }
   if (place.regions) layout.setState({ columns: place.regions });
   if (place.full) layout.setState({ full: place.full });
+  if (place.picture) session.choosePicture(place.picture);
   applyPreferences(session, place);
   if (isNewRun && place.kind === 'link') startLinkedRun(session, place, view);
 }

@@ -40,7 +40,10 @@ export interface StoredPlace extends UrlOptions {
 
 /** A place that this page has left. It holds the run's actions, not its snapshots. */
 export interface LivePlace
-  extends Pick<SessionState, 'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson'>,
+  extends Pick<
+      SessionState,
+      'scenario' | 'scenarioId' | 'eventIndex' | 'selection' | 'lesson' | 'picture'
+    >,
     Pick<PageLayout, 'view' | 'columns' | 'full' | 'practice'> {
   readonly kind: 'live';
   readonly draft: string | null;
@@ -90,7 +93,7 @@ export const createPlace = (options: Partial<Omit<StoredPlace, 'kind'>>): Stored
 
 export function capturePlace({ session, layout, order, imported, drafts }: PageStores): LivePlace {
   const state = session.store.getState();
-  const { scenario, scenarioId, eventIndex, selection, lesson } = state;
+  const { scenario, scenarioId, eventIndex, selection, lesson, picture } = state;
   const { view, columns, full, practice } = layout.getState();
   return {
     kind: 'live',
@@ -106,6 +109,7 @@ export function capturePlace({ session, layout, order, imported, drafts }: PageS
     eventIndex,
     selection,
     lesson,
+    picture,
     ...session.record.getCurrentRun(),
     imported: imported.getState(),
   };

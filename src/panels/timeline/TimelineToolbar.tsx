@@ -1,10 +1,11 @@
 import { LocateFixed, Maximize2, Minus, Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { PanelMenu } from '../../page/components/Panel';
-import { useSession, useSessionPart } from '../../page/hooks/useSession';
+import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { MenuItem } from '../../ui/Menu';
+import { PictureSwitch } from './PictureSwitch';
 import type { TimelineView } from './useTimelineView';
 
 /** The filter lists the latest slots. Any other can be reached by selecting it in the log. */
@@ -12,6 +13,7 @@ const MAX_LISTED_SLOTS = 12;
 
 export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
   const updatePreferences = useSessionPart('updatePreferences');
+  const hasDetails = useHasDetails();
   const { showsRoutine } = view.filter;
   const zoomButtons = [
     ['Zoom out', '−', Minus, () => view.zoomBy(-1)],
@@ -25,6 +27,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
   ] as const;
   return (
     <div className="timeline-tools">
+      <PictureSwitch />
       {!view.isFollowing && (
         <button
           type="button"
@@ -34,7 +37,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
           <LocateFixed size={14} aria-hidden="true" /> Follow
         </button>
       )}
-      <SlotFilter view={view} />
+      {hasDetails && <SlotFilter view={view} />}
       <PanelMenu label="Show">
         <MenuItem
           label="Events spaced by their time"
@@ -47,18 +50,19 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
           onSelect={() => updatePreferences({ heartbeats: showsRoutine ? 'faded' : 'full' })}
         />
       </PanelMenu>
-      {zoomButtons.map(([name, key, Icon, onClick]) => (
-        <button
-          key={name}
-          type="button"
-          className="button button-link"
-          aria-label={name}
-          title={`${name} (${key})`}
-          onClick={onClick}
-        >
-          <Icon size={14} aria-hidden="true" />
-        </button>
-      ))}
+      {hasDetails &&
+        zoomButtons.map(([name, key, Icon, onClick]) => (
+          <button
+            key={name}
+            type="button"
+            className="button button-link"
+            aria-label={name}
+            title={`${name} (${key})`}
+            onClick={onClick}
+          >
+            <Icon size={14} aria-hidden="true" />
+          </button>
+        ))}
     </div>
   );
 }

@@ -23,7 +23,7 @@ const GOOD_TIMELINE_WIDTH = 37;
  */
 export const SANDBOX_ROOM = {
   request: { timelineWidth: 50, usedColumns: 3 },
-  contest: { timelineWidth: 70, usedColumns: 2 },
+  contest: { timelineWidth: 70, usedColumns: 3 },
 } as const;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
