@@ -26,6 +26,7 @@ import { DEFAULT_PREFERENCES, type PreferenceStorage } from './preferences';
 import { getFocusedSlot } from './queries/focusedSlot';
 import { getPropertyStatement } from './queries/safety';
 import type { SelectionTarget } from './queries/selectionTarget';
+import { assignValueStyles } from './queries/valueBadges';
 import type { CaptionTopic, Problem, SessionState } from './state';
 
 export interface SessionOptions {
@@ -137,6 +138,7 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     const { selection, snapshot, lesson, problem } = store.getState();
     const { remark } = branch.snapshot.cue;
     branchManager.noteMove();
+    assignValueStyles(store.getState().scenario, branch.trace.requests);
     // Once the user has acted, a lesson's script is over, and another script's captions are not shown.
     const isHidden =
       branch.departures.length > 0 &&

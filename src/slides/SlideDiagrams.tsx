@@ -4,6 +4,7 @@ import { useDiagramsFade } from '../page/hooks/useTransition';
 import { resolveSlideOptions, type SlideOptions } from '../session/lesson/slideOptions';
 import type { SlideTransition } from '../session/lesson/slideTransition';
 import { measureLog } from '../ui/diagrams/log/layout';
+import { withRoomForColumns } from '../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../ui/diagrams/TimelineWithLog';
 import { PresentationCluster } from './PresentationCluster';
 import { PresentationLog } from './PresentationLog';
@@ -88,14 +89,15 @@ function SlideLog(display: SlideDisplay): ReactNode {
 function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
   const timeline = useSlideTimeline(display);
   const fullLog = useSlideLog(display);
-  // Marks need the room that the log keeps for the slots of later slides.
+  // Columns need the room that the log keeps for the slots of later slides.
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
-  const log = timeline.contest ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const log = timeline.hasOnlyColumns ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog
       lanes={timeline.lanes.map(({ id }) => id)}
       serverCount={log.model.rows.length}
-      log={measureLog(log.model, log.columnCount)}
+      log={timeline.hasOnlyColumns ? withRoomForColumns(measures) : measures}
       renderTimeline={(rows) => <PresentationTimeline model={timeline} rows={rows} />}
       // Mounted anew once the card is measured, the log knows its width before it is painted.
       renderLog={(rows) => <PresentationLog key={rows.scale.step()} log={log} rows={rows} />}

@@ -1,9 +1,9 @@
 import { type ReactElement, useId } from 'react';
-import { usePageSession } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { capitalize } from '../../paxos/protocolLabels';
 import { PICTURE_NAMES, type PictureName } from '../../session/pictures';
 import { useShownPicture } from './useShownPicture';
+import { useTimelineView } from './useTimelineView';
 import './pictureSwitch.css';
 
 interface PictureSwitchProps {
@@ -13,7 +13,7 @@ interface PictureSwitchProps {
 
 /** Chooses how the run is drawn. */
 export function PictureSwitch({ offersCluster = false }: PictureSwitchProps): ReactElement {
-  const session = usePageSession();
+  const view = useTimelineView();
   const groupName = useId();
   const { position } = useProtocolTerms();
   const shown = useShownPicture(offersCluster);
@@ -34,7 +34,7 @@ export function PictureSwitch({ offersCluster = false }: PictureSwitchProps): Re
             checked={name === shown}
             readOnly
             // A click on the picture that the product chose makes it the user's choice, which no change event reports.
-            onClick={() => session.choosePicture(name)}
+            onClick={() => view.showPicture(name)}
           />
           {labels[name]}
         </label>

@@ -2,8 +2,7 @@ import type { ReactElement } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
-import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
-import { findLatestContest } from '../../session/explanation/contest';
+import { useSession } from '../../page/hooks/useSession';
 import { SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
@@ -14,19 +13,13 @@ import './timelineAndLogPanel.css';
 export function TimelineAndLogPanel(): ReactElement {
   const lanes = useSession(useShallow(getFocusedLanes));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
-  const records = useSessionPart('record');
-  const hasDetails = useHasDetails();
-  const isContest = useSession(
-    (state) => !hasDetails && findLatestContest({ ...state, records }) !== null,
-  );
-  const room = SANDBOX_ROOM[isContest ? 'contest' : 'request'];
   return (
     <div className="timeline-and-log">
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}
-        log={useLogMeasures(room.usedColumns)}
-        timelineWidth={room.timelineWidth}
+        log={useLogMeasures(SANDBOX_ROOM.usedColumns)}
+        timelineWidth={SANDBOX_ROOM.timelineWidth}
         renderTimeline={(rows) => (
           <ThrottledRender pace="close">
             <TimelinePanel rows={rows} />

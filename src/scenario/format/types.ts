@@ -171,6 +171,7 @@ export const DRAW_NAMES = [
   'slots',
   'piggyback',
   'marks',
+  'instances',
   'ids',
   'chosen',
   'bug',

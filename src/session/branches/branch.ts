@@ -152,7 +152,7 @@ export function createBranch(run: Run): Branch {
       at,
       history.eventOf(id) as ClusterEvent,
       history.recordOf(id) as ClusterOutcome,
-      after.world,
+      after,
     );
     trace = log.snapshot();
     trackSlides(at, after);
@@ -162,7 +162,7 @@ export function createBranch(run: Run): Branch {
   function truncate(): void {
     if (eventIndex === path.length - 1) return;
     path = path.slice(0, eventIndex + 1);
-    log.cutBack(eventIndex);
+    log.cutBack(eventIndex, history.stateAt(path[eventIndex] as SnapshotId));
     slideLog.cutBack(eventIndex);
     questionLog.cutBack(eventIndex);
     while ((departures.at(-1) ?? 0) > eventIndex) departures.pop();
@@ -207,7 +207,7 @@ export function createBranch(run: Run): Branch {
         const all = createRunTraceBuilder(run);
         for (const [i, id] of ids.entries()) {
           const [event, record] = [history.eventOf(id), history.recordOf(id)];
-          if (event && record) all.append(i, event, record, history.stateAt(id).world);
+          if (event && record) all.append(i, event, record, history.stateAt(id));
         }
         return all.snapshot();
       },

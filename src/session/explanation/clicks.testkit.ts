@@ -15,7 +15,7 @@ export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 const PICTURE = { width: 1234, height: 263, em: 14 };
 
 export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
-  const room = SANDBOX_ROOM[model.contest ? 'contest' : 'request'];
+  const room = SANDBOX_ROOM;
   const usedColumns = getHighestSlot(snapshot) - getProtocolLabels(snapshot.protocol).first + 1;
   const shape = getLogShape({
     snapshot,
