@@ -74,7 +74,7 @@ test('Servers and Protocol keep the client and the speed, and a leader can be cr
   await list('Servers').selectOption('5');
   await expect(user.button('Crash the leader')).toHaveCount(0);
   await list('Protocol').selectOption('multi');
-  await user.playUntil(user.server('S5, up'));
+  await user.playUntil(user.lane('S5'));
   await expect(user.button('Put')).toBeVisible();
   await expect(list('Speed')).toHaveValue('0.02');
   await user.activate(user.button('Crash the leader'));
@@ -96,7 +96,7 @@ test('two clicks show the harm of a bug, and Undo brings the run back', async ({
 for (const input of ['mouse', 'keyboard'] as const) {
   test(`a hole that nobody waits for is filled by ${input}`, async ({ page }) => {
     const user = await openSandbox(page, input);
-    await user.server('S2, up').focus();
+    await user.lane('S2').focus();
     await page.keyboard.press('s');
     await page.getByRole('textbox', { name: 'Instance' }).fill('1');
     await page.keyboard.press('Enter');
@@ -116,6 +116,7 @@ for (const input of ['mouse', 'keyboard'] as const) {
 
 test('a double click crashes a server once, and its menu has no Done', async ({ page }) => {
   const user = await openSandbox(page, 'mouse');
+  await user.pictureChoice('Cluster').click();
   await user.server('S2, up').dblclick();
   await user.playUntil(caption(user, 'S2 crashed'));
   await expect(user.position).toHaveValue('1');

@@ -206,7 +206,7 @@ test.describe('an embed at 720×450', () => {
     });
 });
 
-test('on a phone, the requests take one row, and the keyboard reaches the rest of their panel', async ({
+test('on a phone, the requests take one row, and their options are one press away', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -214,8 +214,9 @@ test('on a phone, the requests take one row, and the keyboard reaches the rest o
   await put(scope, 'a');
   const key = await page.getByRole('textbox', { name: 'Key' }).boundingBox();
   expect((await scope.button('Get').boundingBox()).y).toBeLessThan(key.y + key.height);
-  await scope.button('Request options').press('Shift+Tab');
-  await expect(scope.button('+ Client')).toBeInViewport({ ratio: 1 });
+  await scope.button('C1 Requests and clients').press('Enter');
+  for (const name of ['+ Client', 'Request options'])
+    await expect(scope.button(name)).toBeInViewport({ ratio: 1 });
 });
 
 for (const width of [1280, 390])
@@ -241,7 +242,9 @@ test('on a phone, a hole looks empty beside the decision that it blocks', async 
   }).toPass({ intervals: [0] });
   await expect(scope.panel('Timeline')).toBeInViewport({ ratio: 1 });
   await expect(scope.cell(/^S2, instance 1, decided/)).toBeInViewport({ ratio: 1 });
-  const fill = await scope.panel('Log').evaluate((one) => getComputedStyle(one).backgroundColor);
+  const fill = await page
+    .locator('.picture-card')
+    .evaluate((one) => getComputedStyle(one).backgroundColor);
   await expect(hole).toHaveCSS('background-color', fill);
 
   await scope.button('Go to end').click();

@@ -66,6 +66,16 @@ export class Paxoscope {
     return this.panel('Cluster').getByRole('button', { name });
   }
 
+  /** A server's name in the timeline, which offers to crash it or to restart it. */
+  lane(server: string, offer: 'crash' | 'restart' = 'crash'): Locator {
+    return this.button(`${server} in the timeline: ${offer} it`);
+  }
+
+  /** A choice of the timeline's switch. */
+  pictureChoice(name: string): Locator {
+    return this.page.getByRole('radio', { name, exact: true });
+  }
+
   /** A message in flight in the cluster diagram. */
   message(name: string): Locator {
     return this.panel('Cluster').getByRole('button', { name, exact: true });

@@ -26,6 +26,8 @@ const findPoint = (user, name) =>
 const getFaults = (page) => page.locator('.run-marks [data-kind="fault"]');
 
 test('a click that closes a menu, or has Control down, does not act', async ({ page }) => {
+  // This window has room for both the timeline and the cluster.
+  await page.setViewportSize({ width: 1280, height: 1000 });
   const user = await finishPut(page);
   const reply = await findPoint(user, /^reply/);
   for (const open of [

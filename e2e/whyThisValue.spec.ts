@@ -33,6 +33,7 @@ test('“Why this value?” does not pin the panels after a new request', async 
   await scope.button('Append').click();
   await scope.toEnd();
   await expect(scope.narration).toContainText('a+=y is answered');
+  await scope.pictureChoice('Cluster').click();
   for (const name of ['Cluster', 'State machines'])
     await expect(scope.panel(name)).toContainText('instance 1');
 });

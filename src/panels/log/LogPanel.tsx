@@ -1,19 +1,15 @@
 import { type ReactNode, useMemo } from 'react';
-import { flushSync } from 'react-dom';
 import { useShallow } from 'zustand/react/shallow';
-import { getPresenter } from '../../cluster/presenters';
 import { buildLogModel, getLogShape } from '../../diagram-models/log/buildLogModel';
 import type { FieldReader } from '../../diagram-models/log/logFields';
-import type { LogFieldId, LogHighlights } from '../../diagram-models/log/logSource';
+import type { LogHighlights } from '../../diagram-models/log/logSource';
 import { clamp } from '../../lib/geometry';
-import { SELECT_COMMAND } from '../../page/commands/clusterCommands';
 import { handleKeyOnTarget } from '../../page/commands/keyDispatch';
 import { Panel, PanelMenu } from '../../page/components/Panel';
 import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
-import type { PageSession } from '../../page/pageSession';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
@@ -22,9 +18,8 @@ import type { LogMeasures } from '../../ui/diagrams/log/layout';
 import { measureScrollingLog } from '../../ui/diagrams/log/layout';
 import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
-import { restoreFocus } from '../../ui/focusTracking';
-import { MenuItem } from '../../ui/Menu';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
+import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
 import { getEmptyStoreNotes, getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
@@ -36,21 +31,12 @@ interface LogPanelProps {
 
 /** The sandbox's log: each server's slots, markers and store. */
 export function LogPanel({ rows }: LogPanelProps) {
-  const session = usePageSession();
   const choice = useLogFields();
   const tools = (
     <>
-      <button
-        type="button"
-        className="button button-link log-why"
-        onClick={() =>
-          explainSlot(session, { kind: 'instance', seq: session.store.getState().focus })
-        }
-      >
-        Why this value?
-      </button>
+      <ExplainValueButton />
       <PanelMenu label="Show">
-        <FieldToggles {...choice} />
+        <LogFieldToggles />
       </PanelMenu>
     </>
   );
@@ -60,26 +46,6 @@ export function LogPanel({ rows }: LogPanelProps) {
         <SessionLog {...choice} rows={rows} />
       </LogMenus>
     </Panel>
-  );
-}
-
-function FieldToggles({ fields, toggle }: LogFieldChoice): ReactNode {
-  const { leader, log } = getPresenter(useSession(({ snapshot }) => snapshot.protocol));
-  const hasClients = useSession(({ snapshot }) => snapshot.world.clerks.length > 0);
-  const labels = useProtocolTerms();
-  const max = log.getMarkers(labels).find(({ of }) => of === 'lastHeard');
-  const renderToggle = (id: LogFieldId, label: string) => (
-    <MenuItem label={label} checked={fields.includes(id)} onSelect={() => toggle(id)} />
-  );
-  return (
-    <>
-      {renderToggle('heard', 'What each server has heard')}
-      {hasClients && renderToggle('duplicates', 'Each client’s last reply (duplicate table)')}
-      {max && renderToggle('max', `Each server’s highest ${labels.position} (${max.label})`)}
-      {leader &&
-        renderToggle('promise', `The ballot ${labels.promised} for all ${labels.position}s`)}
-      {log.getQueuedValues && renderToggle('window', 'Each replica’s window')}
-    </>
   );
 }
 
@@ -202,16 +168,6 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       actions={actions}
     />
   );
-}
-
-/** Opens "Why this value?". If that takes the log's place, it takes the focus too. */
-function explainSlot(session: PageSession, slot: SelectionTarget): void {
-  const heading = document.activeElement as HTMLElement | null;
-  flushSync(() => SELECT_COMMAND.perform(session, slot));
-  if (heading?.isConnected) return;
-  restoreFocus(document.querySelector('[data-region="Inspector"] .panel-size'), heading);
-  // A low window shows only the top of a panel.
-  document.querySelector('[data-region="Inspector"]')?.scrollIntoView({ block: 'nearest' });
 }
 
 function useLogHighlights(): LogHighlights {

@@ -1,5 +1,5 @@
 import { LocateFixed, Maximize2, Minus, Plus } from 'lucide-react';
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { PanelMenu } from '../../page/components/Panel';
 import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
@@ -12,9 +12,7 @@ import type { TimelineView } from './useTimelineView';
 const MAX_LISTED_SLOTS = 12;
 
 export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
-  const updatePreferences = useSessionPart('updatePreferences');
   const hasDetails = useHasDetails();
-  const { showsRoutine } = view.filter;
   const zoomButtons = [
     ['Zoom out', '−', Minus, () => view.zoomBy(-1)],
     ['Zoom in', '+', Plus, () => view.zoomBy(1)],
@@ -28,27 +26,10 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
   return (
     <div className="timeline-tools">
       <PictureSwitch />
-      {!view.isFollowing && (
-        <button
-          type="button"
-          className="button button-link"
-          onClick={() => view.update({ lastStep: null })}
-        >
-          <LocateFixed size={14} aria-hidden="true" /> Follow
-        </button>
-      )}
+      <FollowButton view={view} />
       {hasDetails && <SlotFilter view={view} />}
       <PanelMenu label="Show">
-        <MenuItem
-          label="Events spaced by their time"
-          checked={view.spacing === 'time'}
-          onSelect={() => view.update({ spacing: view.spacing === 'time' ? 'even' : 'time' })}
-        />
-        <MenuItem
-          label="Routine events: heartbeats, acknowledgements, retries"
-          checked={showsRoutine}
-          onSelect={() => updatePreferences({ heartbeats: showsRoutine ? 'faded' : 'full' })}
-        />
+        <TimelineToggles view={view} />
       </PanelMenu>
       {hasDetails &&
         zoomButtons.map(([name, key, Icon, onClick]) => (
@@ -64,6 +45,40 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
           </button>
         ))}
     </div>
+  );
+}
+
+/** Returns to the present after the user has panned away from it. */
+export function FollowButton({ view }: { readonly view: TimelineView }): ReactNode {
+  if (view.isFollowing) return null;
+  return (
+    <button
+      type="button"
+      className="button button-link"
+      onClick={() => view.update({ lastStep: null })}
+    >
+      <LocateFixed size={14} aria-hidden="true" /> Follow
+    </button>
+  );
+}
+
+/** The menu items that change what the timeline draws. */
+export function TimelineToggles({ view }: { readonly view: TimelineView }): ReactElement {
+  const updatePreferences = useSessionPart('updatePreferences');
+  const { showsRoutine } = view.filter;
+  return (
+    <>
+      <MenuItem
+        label="Events spaced by their time"
+        checked={view.spacing === 'time'}
+        onSelect={() => view.update({ spacing: view.spacing === 'time' ? 'even' : 'time' })}
+      />
+      <MenuItem
+        label="Routine events: heartbeats, acknowledgements, retries"
+        checked={showsRoutine}
+        onSelect={() => updatePreferences({ heartbeats: showsRoutine ? 'faded' : 'full' })}
+      />
+    </>
   );
 }
 

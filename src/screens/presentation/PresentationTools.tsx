@@ -17,14 +17,14 @@ import { FullPageLink } from './embed/FullPageLink';
 /** Code, the way out to the sandbox or the full page, and a menu of the presenter's tools. */
 export function PresentationTools({
   presentation,
-  isOwnRun,
 }: {
   readonly presentation: PresentationContext;
-  readonly isOwnRun: boolean;
 }): ReactElement {
+  const { isOwnRun } = presentation;
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
   const isSwitched = useStore(presentation.ui, (state) => state.isSwitched);
+  const isClusterChosen = useSession(({ picture }) => picture === 'cluster');
   const quizMe = useSession((state) => state.preferences.quizMe);
   const hasOptionalQuestions = useSession(
     ({ scenario }) =>
@@ -59,7 +59,7 @@ export function PresentationTools({
         <MenuItem
           label="Timeline"
           shortcut="L"
-          checked={isSwitched !== isOwnRun}
+          checked={isOwnRun ? !isClusterChosen : isSwitched}
           onSelect={() => perform('timeline')}
         />
         {hasOptionalQuestions && (

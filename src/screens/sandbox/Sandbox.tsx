@@ -13,13 +13,15 @@ import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
 import { PanelLayout } from './layout/PanelLayout';
 import { PrintLayout } from './layout/PrintLayout';
+import { SandboxPicture } from './picture/SandboxPicture';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
 import { RunSettings } from './toolbar/RunSettings';
 import { Toolbar } from './toolbar/Toolbar';
+import { useShowsOnePicture } from './useShowsOnePicture';
 import './sandbox.css';
 
-/** The sandbox screen: toolbar, caption, panels and playback bar. */
+/** The sandbox screen: toolbar, caption, picture or panels, and playback bar. */
 export function Sandbox(): ReactElement {
   const session = usePageSession();
   const isEmbedded = useEmbeddedIn() !== null;
@@ -55,7 +57,7 @@ export function Sandbox(): ReactElement {
         </ErrorBoundary>
         <div className="sandbox-panels">
           <ErrorBoundary key={String(isEditing)} name="The layout">
-            {isEditing ? <LessonEditor menu={!isEmbedded && <MoreMenu />} /> : <PanelLayout />}
+            {isEditing ? <LessonEditor menu={!isEmbedded && <MoreMenu />} /> : <RunView />}
           </ErrorBoundary>
         </div>
         {isPrinted && <PrintLayout />}
@@ -72,4 +74,8 @@ export function Sandbox(): ReactElement {
       </ErrorBoundary>
     </>
   );
+}
+
+function RunView(): ReactElement {
+  return useShowsOnePicture() ? <SandboxPicture /> : <PanelLayout />;
 }
