@@ -43,9 +43,10 @@ export function SlideDiagrams(props: SlideDiagramsProps) {
   const slide = useSession(({ lesson }) => lesson.slide);
   const changesDiagrams = useCallback(
     ({ origin }: SlideTransition) => {
-      const [left, shown] = [origin, { slide }].map((stop) =>
-        resolveSlideOptions(scenario, stop).diagrams.join(),
-      );
+      const [left, shown] = [origin, { slide }].map((stop) => {
+        const { diagrams, picture } = resolveSlideOptions(scenario, stop);
+        return [...diagrams, picture].join();
+      });
       return left !== shown;
     },
     [scenario, slide],

@@ -26,8 +26,11 @@ export function buildSlideColumns(
   highlight: SlideHighlight | null,
   leftAtEvent: number | null,
 ): TimelineModel | null {
-  if (options.picture === 'instances')
-    return pointAtSlot(buildInstancesTimeline(source), highlight);
+  if (options.picture === 'instances') {
+    const showsMin = options.introducedParts.includes('min');
+    const model = buildInstancesTimeline(source, { showsMin, hidesOwnValues: !options.showsNotes });
+    return pointAtSlot(model, highlight);
+  }
   const slot =
     options.picture === 'ballots'
       ? (highlight?.seq ?? findLatestContest(source)?.slot ?? getHighestSlot(source.snapshot))
@@ -68,10 +71,10 @@ function mapColumns(
 
 /** The column of the slot that the slide points at stays in view. */
 const pointAtSlot = (model: TimelineModel, highlight: SlideHighlight | null): TimelineModel =>
-  mapColumns(model, (column) => ({
-    ...column,
-    isKept: column.slot !== undefined && column.slot === highlight?.seq,
-  }));
+  mapColumns(model, (column) => {
+    const isPointed = column.slot !== undefined && column.slot === highlight?.seq;
+    return isPointed ? { ...column, importance: 'kept' } : column;
+  });
 
 /** Outlines the marks of the messages that the slide points at, and frames its quorums. */
 function pointAtMarks(
@@ -93,7 +96,7 @@ function pointAtMarks(
       (servers) => all.findLast((one) => hasAgreed(one, servers)) === column,
     );
     const isPointed = quorum !== undefined || marks.some(({ isEmphasized }) => isEmphasized);
-    return { ...column, marks, quorum, isKept: column.isKept || isPointed };
+    return { ...column, marks, quorum, importance: isPointed ? 'kept' : column.importance };
   });
 }
 

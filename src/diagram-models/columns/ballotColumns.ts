@@ -145,7 +145,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
       : [{ text: lateness, tone: 'strong' } as const, ...value];
   const footer = describeResult(context, entry, position);
   const marks = [
-    ...responses.filter(isShown).flatMap((one) => getMark(context, phase, one) ?? []),
+    ...responses.filter(isShown).flatMap((one) => getMark(context, entry, one) ?? []),
     ...delayed.filter(isShown).map((one) => getDelayedMark(context, one)),
   ];
   const steps = responses.map(({ eventIndex }) => eventIndex);
@@ -163,10 +163,17 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     footer: footer.length > 0 ? footer : undefined,
     line: { kind: 'solid', tone },
     proposer: origin === null ? ballot.ballot.server : undefined,
-    counted: ballotName,
-    isKept: isDecisive(context.contest, ballot),
+    group: ballotName,
+    importance: getImportance(context.contest, ballot),
     minWidth: PHASE_WIDTH,
   };
+}
+
+function getImportance(contest: Contest, ballot: ContestBallot): Column['importance'] {
+  if (isDecisive(contest, ballot)) return 'kept';
+  // A ballot that ended in phase 1 has left no vote that anyone could adopt.
+  const hasEnded = ballot.abandonedAt !== null || ballot.supersededAt !== null;
+  return hasEnded && !ballot.proposal ? 'minor' : undefined;
 }
 
 /** Whether a ballot chose the value, or cast the vote that the choosing or the latest ballot adopted. */
@@ -249,10 +256,11 @@ function describeChoice(
 
 function getMark(
   context: Context,
-  phase: BallotPhase,
+  entry: PhaseEntry,
   response: AcceptorResponse,
 ): ColumnMark | null {
-  const look = getLook(context, phase, response);
+  const { phase } = entry;
+  const look = getLook(context, entry, response);
   if (!look) return null;
   const { acceptor: lane, request, eventIndex, result, vote } = response;
   const report = vote
@@ -279,7 +287,7 @@ const REPLY_FATES: Readonly<Record<NonNullable<ColumnMark['reply']>, string>> = 
 /** Null for an acceptor that was down, which its lane already says. */
 function getLook(
   context: Context,
-  phase: BallotPhase,
+  { phase, origin }: PhaseEntry,
   { result, vote, replyFate }: AcceptorResponse,
 ): Pick<ColumnMark, 'kind' | 'label' | 'reply'> | null {
   const { proposal } = phase.ballot;
@@ -307,7 +315,7 @@ function getLook(
       return {
         kind: 'rejected',
         label: [{ text: 'rejects' }],
-        reply: hasMajority ? 'late' : reply,
+        reply: hasMajority && origin === null ? 'late' : undefined,
       };
     }
     case 'ignored':
@@ -375,6 +383,7 @@ function getDecisionColumn(context: Context, { decisions }: DecisionsEntry): Col
     heading: [[{ text: terms.decided, tone: 'decided' }], [getChip(context, first.value)]],
     marks: marks.sort((a, b) => a.lane - b.lane),
     line: { kind: 'solid', tone: 'decided' },
+    importance: 'kept',
     proposer: announcements[0]?.from,
   };
 }

@@ -45,6 +45,10 @@ export interface InstanceOptions extends HistoryOptions {
   readonly pannedBy?: number | undefined;
   /** A proposal from this event on names the client's message that started it. */
   readonly requestsFrom?: number | undefined;
+  /** By default Min has a row once it has moved, or keeps several slots. */
+  readonly showsMin?: boolean;
+  /** A slide that asks what a server will propose must not give the answer away. */
+  readonly hidesOwnValues?: boolean;
 }
 
 /** A longer catch-up is shown by its first and last slots. */
@@ -74,7 +78,7 @@ export function buildInstanceColumns(source: ColumnSource, options: InstanceOpti
   return {
     columns,
     stretches,
-    row: getMinRow(source, history),
+    row: getMinRow(source, history, options),
     unit: terms.position,
     earlierCount: start.decidedCount,
     pannedBy: options.pannedBy,
@@ -94,7 +98,12 @@ function getColumn(source: ColumnSource, entry: HistoryEntry, options: InstanceO
     case 'decided':
       return withRequest(source, getDecidedColumn(source, entry), entry.proposal, options);
     case 'unfinished':
-      return withRequest(source, getUnfinishedColumn(source, entry), entry.proposal, options);
+      return withRequest(
+        source,
+        getUnfinishedColumn(source, entry, options),
+        entry.proposal,
+        options,
+      );
     case 'catchUp':
       return getCatchUpColumn(source, entry);
     case 'status':
@@ -152,7 +161,7 @@ function getDecidedColumn(source: ColumnSource, entry: DecidedEntry): Column {
     line: { kind: 'solid', styleIndex: chip.styleIndex ?? null },
     proposer,
     slot,
-    counted: String(slot),
+    group: String(slot),
   };
 }
 
@@ -182,7 +191,7 @@ function getCatchUpColumn(source: ColumnSource, { server, decisions }: CatchUpEn
     name: [`${name} catches up on ${slots}`, ...from].join(' '),
     firstStep: first.eventIndex,
     lastStep: last.eventIndex,
-    heading: [`${name} catches up`, ...from].map((text) => [{ text }]),
+    heading: ['catches up', ...from].map((text) => [{ text }]),
     marks: [{ lane: server, kind: 'decided', label }],
     line: { kind: 'dashed', tone: 'plain' },
     slot: last.slot,
@@ -194,6 +203,7 @@ interface Progress {
   readonly value: ProposalEvent['value'];
   readonly responses: readonly AcceptorResponse[];
   readonly isChosen: boolean;
+  readonly isInPhase1: boolean;
 }
 
 /** Looking back at an old proposal replays events, so that is done once. */
@@ -217,19 +227,27 @@ function findProgress(source: ColumnSource, { proposal, lastEvent }: UnfinishedE
     value: phase?.ballot.proposal?.value ?? proposal.value,
     responses: phase?.responses ?? [],
     isChosen: phase !== undefined && findDecidingVote(phase) !== undefined,
+    isInPhase1: phase?.kind === 'prepare',
     seenIn,
   };
   PROGRESS.set(proposal, progress);
   return progress;
 }
 
-function getUnfinishedColumn(source: ColumnSource, entry: UnfinishedEntry): Column {
+function getUnfinishedColumn(
+  source: ColumnSource,
+  entry: UnfinishedEntry,
+  options: InstanceOptions,
+): Column {
   const { proposal, overtakenAt } = entry;
   const isRunning = !Number.isFinite(overtakenAt);
   const { slot, server, eventIndex } = proposal;
   const { terms } = source;
-  const { value, responses, isChosen } = findProgress(source, entry);
-  const chip = getChip(source, value);
+  const { value, responses, isChosen, isInPhase1 } = findProgress(source, entry);
+  const hidesValue = options.hidesOwnValues === true && isRunning && isInPhase1;
+  const chip: LabelPart = hidesValue
+    ? { text: 'prepare', tone: 'phase-1' }
+    : getChip(source, value);
   const hasVoted = responses.some(
     ({ acceptor, result }) => acceptor === server && result === 'accepted',
   );
@@ -246,7 +264,7 @@ function getUnfinishedColumn(source: ColumnSource, entry: UnfinishedEntry): Colu
       ? `${terms[result]} by ${formatServers(alike.map(({ acceptor }) => acceptor))}`
       : [];
   });
-  const about = `${terms.Position} ${slot}, ${state}: ${formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
+  const about = `${terms.Position} ${slot}, ${state}: ${hidesValue ? 'phase 1' : formatValueLabel(value)}, proposed by ${formatAddress(server)}`;
   const lastResponse = greatest(responses, (one) => one.eventIndex)?.eventIndex ?? eventIndex;
   return {
     key: `unfinished ${slot} ${eventIndex}`,
@@ -292,10 +310,11 @@ function getResponseMark(source: ColumnSource, response: AcceptorResponse): Colu
 function getMinRow(
   { terms, snapshot }: ColumnSource,
   { start, changes }: SlotHistory,
+  { showsMin }: InstanceOptions,
 ): ValueRow | undefined {
   const { min, minHeldBy, decidedCount } = changes.at(-1)?.after ?? start;
   const keepsSeveral = minHeldBy.length > 0 && decidedCount >= MIN_SLOTS_HELD;
-  if (min === terms.first && !keepsSeveral) return undefined;
+  if (!(showsMin ?? (min > terms.first || keepsSeveral))) return undefined;
   const values = getPeriods((standing) => String(standing.min), start, changes).map(
     ({ from, label = '' }) => ({ position: from, text: label }),
   );

@@ -7,7 +7,7 @@ import type { ColumnsModel } from '../../ui/diagrams/columns/model';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
 import { type BallotOptions, buildBallotColumns } from '../columns/ballotColumns';
 import type { ColumnSource } from '../columns/columnParts';
-import { buildInstanceColumns } from '../columns/instanceColumns';
+import { buildInstanceColumns, type InstanceOptions } from '../columns/instanceColumns';
 import type { TimelineSource } from './buildTimelineModel';
 
 // The two pictures that consist of columns alone.
@@ -21,9 +21,15 @@ export const toColumnSource = (source: TimelineSource): ColumnSource => ({
 });
 
 /** *Instances*: the whole run. */
-export function buildInstancesTimeline(source: TimelineSource, pannedBy = 0): TimelineModel {
-  const minEntries = MAX_COLUMNS_IN_VIEW + pannedBy;
-  return toTimeline(source, buildInstanceColumns(toColumnSource(source), { minEntries, pannedBy }));
+export function buildInstancesTimeline(
+  source: TimelineSource,
+  options: Omit<InstanceOptions, 'minEntries'> = {},
+): TimelineModel {
+  const minEntries = MAX_COLUMNS_IN_VIEW + (options.pannedBy ?? 0);
+  return toTimeline(
+    source,
+    buildInstanceColumns(toColumnSource(source), { ...options, minEntries }),
+  );
 }
 
 /** *Ballots*: the phases of one slot. It has no columns if nothing has been proposed there. */

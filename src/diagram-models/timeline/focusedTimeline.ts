@@ -1,6 +1,7 @@
 import { isClerk } from '../../protocol-api/clerkCalls';
 import type { ScriptHighlightTarget } from '../../scenario/format';
 import { explainRun, type RunExplanation } from '../../session/explanation/explainRun';
+import { findLaterSlot } from '../../session/explanation/openRound';
 import { prefer } from '../../session/explanation/rounds';
 import { getMessageFateAt, type TracedMessage } from '../../session/indexes/runTrace';
 import { getMessageEndedAt, type TimelineFilter } from '../../session/indexes/traceSelections';
@@ -80,8 +81,9 @@ export function buildFocusedTimeline(
     eventIndex: lastStep,
     snapshot: records.snapshotAt(lastStep) ?? snapshot,
   };
-  const { openSlot } = options;
   const whole = explainRun(seen, filter.slot);
+  const followsRun = options.closesRounds && filter.slot === null;
+  const openSlot = options.openSlot ?? (followsRun ? findLaterSlot(seen, whole.slot) : undefined);
   const isOtherSlot = openSlot !== undefined && openSlot !== whole.slot;
   const explanation = isOtherSlot ? explainRun(seen, openSlot) : whole;
   const scripted = applySlide(seen, explanation, options);

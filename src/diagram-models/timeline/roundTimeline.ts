@@ -67,7 +67,7 @@ export function buildRoundTimeline(
     keptStep: options.keptStep === undefined ? undefined : Math.max(start, options.keptStep),
     notedSlot: slot,
     getEmphasis: (message) => (isInRound(message) ? options.getEmphasis(message) : 'absent'),
-    style: { ...options.style, slotNaming: 'never' },
+    style: { ...options.style, slotNaming: 'never', hasFootnote: false },
   });
 
   const isDrawnAsArrows = (event: SlotEvent): boolean =>

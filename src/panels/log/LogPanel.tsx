@@ -12,11 +12,12 @@ import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
+import { getHighestMin } from '../../session/queries/logMarkers';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogMeasures } from '../../ui/diagrams/log/layout';
 import { measureScrollingLog } from '../../ui/diagrams/log/layout';
-import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
+import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
@@ -90,7 +91,12 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
   const revealColumn = useSession(({ selection, focus }) =>
     selection && selection.kind !== 'server' ? focus - labels.first : null,
   );
-  const model = useMemo(() => {
+  const earlierMin = useSession(({ captionTopic }) => {
+    const parts = typeof captionTopic === 'object' ? captionTopic.parts : [];
+    const collection = parts.find(({ kind }) => kind === 'min');
+    return collection ? getHighestMin(collection.step.before) : Infinity;
+  });
+  const model = useMemo((): LogGridModel => {
     const built = buildLogModel({
       snapshot,
       scenario,
@@ -102,6 +108,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     if (built.columnCount > 0)
       return {
         ...built,
+        justForgottenCount: Math.max(0, (built.forgottenCount ?? 0) + labels.first - earlierMin),
         notes: [
           ...getUnawaitedHoleNotes({ snapshot, scenario, labels }),
           ...built.notes,
@@ -117,19 +124,18 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         ? 'No server has accepted anything yet.'
         : `Nothing has been proposed yet. ${hint}`;
     return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
-  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen]);
+  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, earlierMin]);
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
     const noted = model.notes.flatMap(({ slot }) =>
       slot === undefined ? [] : slot - labels.first,
     );
-    const boundary = model.forgottenCount ?? 0;
     // A selected slot is revealed only once, so that Newest can leave it.
     const focus = revealColumn === null ? focusedSlot - labels.first : newest;
     // The end of the log comes first with Details open, or if a reconfiguration takes effect there.
     const followsEnd = isDetailed || newest + labels.first > getHighestSlot(snapshot);
-    return [followsEnd ? newest : focus, focus, ...noted, newest, boundary, boundary - 1];
+    return [followsEnd ? newest : focus, focus, ...noted];
   }, [model, snapshot, labels, focusedSlot, revealColumn, isDetailed]);
   const actions = useMemo<LogGridActions>(
     () => ({

@@ -3,15 +3,20 @@ import { useShallow } from 'zustand/react/shallow';
 import { getFocusedLanes } from '../../diagram-models/timeline/focusedTimeline';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
 import { useSession } from '../../page/hooks/useSession';
+import { isClerk } from '../../protocol-api/clerkCalls';
 import { SANDBOX_ROOM } from '../../ui/diagrams/rowScale';
 import { TimelineWithLog } from '../../ui/diagrams/TimelineWithLog';
 import { LogPanel, useLogMeasures } from '../log/LogPanel';
 import { TimelinePanel } from './TimelinePanel';
+import { useShownPicture } from './useShownPicture';
 import './timelineAndLogPanel.css';
 
 /** The sandbox's main picture. Its two regions take turns to render while the run moves fast. */
 export function TimelineAndLogPanel(): ReactElement {
-  const lanes = useSession(useShallow(getFocusedLanes));
+  const allLanes = useSession(useShallow(getFocusedLanes));
+  // Columns have no clients' lanes. The first client's room goes to their headings.
+  const hasArrows = useShownPicture(false) === 'messages';
+  const lanes = hasArrows ? allLanes : allLanes.filter((lane, i) => i === 0 || !isClerk(lane));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   return (
     <div className="timeline-and-log">

@@ -198,7 +198,7 @@ function SessionTimeline(props: SessionTimelineProps): ReactElement {
   const lastStep = wantedStep < source.eventIndex ? wantedStep : undefined;
   const openSlot = view.lastStep === null ? openedRound?.slot : undefined;
   // With Details open, or zoomed out, the room that the focus leaves goes to the past.
-  const showsPast = hasDetails || zoom < 1;
+  const showsPast = hasDetails || zoom < 1 || view.showsAllSlots;
   const minMessages = showsPast ? Math.max(MIN_MESSAGES, width / PIXELS_PER_MESSAGE) : 0;
   const pinned = selection.messages;
   const point = useSession(({ lesson }) => (lesson.leftAtEvent === null ? lesson.point : null));

@@ -52,11 +52,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
 export function FollowButton({ view }: { readonly view: TimelineView }): ReactNode {
   if (view.isFollowing) return null;
   return (
-    <button
-      type="button"
-      className="button button-link"
-      onClick={() => view.update({ lastStep: null })}
-    >
+    <button type="button" className="button button-link" onClick={view.follow}>
       <LocateFixed size={14} aria-hidden="true" /> Follow
     </button>
   );
@@ -65,9 +61,21 @@ export function FollowButton({ view }: { readonly view: TimelineView }): ReactNo
 /** The menu items that change what the timeline draws. */
 export function TimelineToggles({ view }: { readonly view: TimelineView }): ReactElement {
   const updatePreferences = useSessionPart('updatePreferences');
+  const hasDetails = useHasDetails();
+  const { position } = useProtocolTerms();
   const { showsRoutine } = view.filter;
   return (
     <>
+      {!hasDetails && (
+        <MenuItem
+          label={`Messages of all ${position}s`}
+          checked={view.showsAllSlots}
+          onSelect={() => {
+            view.update({ showsAllSlots: !view.showsAllSlots });
+            view.showPicture('messages');
+          }}
+        />
+      )}
       <MenuItem
         label="Events spaced by their time"
         checked={view.spacing === 'time'}

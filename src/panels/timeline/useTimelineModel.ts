@@ -34,7 +34,7 @@ export function useTimelineModel(
   messageOptions: FocusedTimelineOptions,
 ): TimelineModel {
   const model = useMemo(() => {
-    if (picture === 'instances') return buildInstancesTimeline(source, pannedBy);
+    if (picture === 'instances') return buildInstancesTimeline(source, { pannedBy });
     if (picture !== 'ballots') return buildFocusedTimeline(source, messageOptions);
     return buildBallotsTimeline(source, slot ?? findCurrentSlot(source), { pannedBy });
   }, [source, picture, slot, pannedBy, messageOptions]);

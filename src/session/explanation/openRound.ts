@@ -10,6 +10,20 @@ const MAX_SLOT_EVENTS = 200;
 const isAboutOtherSlot = (event: SlotEvent, slot: number | null): boolean =>
   'slot' in event && event.slot !== slot;
 
+/** The slot of the latest proposal, if the run has gone on to that since anything happened in this one. */
+export function findLaterSlot(
+  { trace, eventIndex }: Position,
+  slot: number | null,
+): number | undefined {
+  const end = countSlotEvents(trace.slotEvents, eventIndex);
+  const events = trace.slotEvents.slice(Math.max(0, end - MAX_SLOT_EVENTS), end);
+  const last = events.findLast((event) => 'slot' in event && event.slot === slot);
+  const proposal = events.findLast((event) => event.kind === 'proposal');
+  const hasGoneOn =
+    last?.kind === 'decision' && proposal !== undefined && proposal.eventIndex > last.eventIndex;
+  return hasGoneOn ? proposal.slot : undefined;
+}
+
 /**
  * The first event that the round in a slot can claim for itself. That is just after whatever
  * happened last in another slot before this one's latest proposal, or else its latest decision.

@@ -81,7 +81,10 @@ function getPhase(
   if (!first) return null;
   const acceptors = getAcceptorsAt(source.snapshot.world, slot);
   const majority = majoritySize(acceptors.length);
-  const sent = groups(requests, ({ to }) => to).filter(([to]) => acceptors.includes(to));
+  // A leader goes on resending its prepare, which no longer matters once it has proposed.
+  const endedAt = kind === 'prepare' ? (ballot.proposal?.eventIndex ?? Infinity) : Infinity;
+  const relevant = requests.filter(({ sentEventIndex }) => sentEventIndex <= endedAt);
+  const sent = groups(relevant, ({ to }) => to).filter(([to]) => acceptors.includes(to));
   const responses = sent.map(([, copies]) => getResponse(source, slot, copies));
   const asksItselfDirectly =
     acceptors.includes(first.from) && !sent.some(([to]) => to === first.from);

@@ -244,7 +244,13 @@ const ACTIONS = [
     /(?:was|were) (held|released)/,
     (run, verb) => run.actions.some(({ event }) => event.type === VERB_TYPES[verb]),
   ],
-  [/There were several faults and repairs/, (run) => run.actions.length > 3],
+  [
+    /There were several faults( and repairs)?/,
+    (run, repairs) =>
+      run.actions.length > 3 &&
+      (!repairs ||
+        run.actions.some(({ event }) => /restart|resume|heal|mend|hear|release/.test(event.type))),
+  ],
 ];
 
 const CONSEQUENCES = [

@@ -2,7 +2,8 @@ import type { CSSProperties, ReactElement, ReactNode, SVGProps } from 'react';
 import { memoByValue } from '../../memoByValue';
 import type { TimelineTarget } from '../timeline/findTarget';
 import { getLabelWidth, type LaneLayout } from '../timeline/geometry';
-import { createToPixels, LabelText, type ToPixels } from '../timeline/LabelText';
+import { BASELINE, createToPixels, LabelText, type ToPixels } from '../timeline/LabelText';
+import { getText } from '../timeline/model';
 import { getCrossPoints } from '../timeline/paths';
 import { getColumnTarget, getMarkTarget } from './findColumnTarget';
 import {
@@ -35,6 +36,7 @@ export function Columns(props: ColumnsProps): ReactElement {
   const { layout, lanes, fontSize, getTargetProps, getEntryProps } = props;
   const px = createToPixels(fontSize);
   const { row } = layout;
+  const key = layout.texts.find(({ kind }) => kind === 'key');
   return (
     <>
       {layout.delays.map(({ lane, from, x1, x2, y, detourY, tone, to }) => {
@@ -76,7 +78,12 @@ export function Columns(props: ColumnsProps): ReactElement {
             d={row.holds.map(({ x1, x2 }) => `M${px(x1)} ${px(row.y)}H${px(x2)}`).join('')}
           />
         )}
-        <Texts texts={layout.texts} fontSize={fontSize} />
+        <Texts texts={layout.texts.filter(({ kind }) => kind !== 'key')} fontSize={fontSize} />
+        {key && (
+          <text className="timeline-axis" y={px(key.box.y + key.box.height / 2 + BASELINE)}>
+            {getText([key.label])}
+          </text>
+        )}
       </g>
     </>
   );

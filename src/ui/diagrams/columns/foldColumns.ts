@@ -8,8 +8,8 @@
  * A kept column, such as the one in which a value was chosen, is folded after all others.
  */
 
-import { range, sum } from 'd3-array';
-import type { ColumnsModel } from './model';
+import { groups, range, sum } from 'd3-array';
+import type { Column, ColumnsModel } from './model';
 
 /** A column in view, or a fold. It stands for the columns from `first` to `last`. */
 export interface ShownColumn {
@@ -36,31 +36,50 @@ export function foldColumns(
 ): readonly ShownColumn[] {
   const { columns, pannedBy = 0 } = model;
   const end = Math.max(1, columns.length - pannedBy);
-  const isKept = (index: number): boolean => pannedBy === 0 && columns[index]?.isKept === true;
-  const older = range(end - 1);
-  const foldingOrder = [...older.filter((index) => !isKept(index)), ...older.filter(isKept)];
   const folded = new Set(range(end, columns.length));
   const getWidth = ({ first, fold }: ShownColumn): number =>
     fold ? foldWidth : (widths[first] ?? 0);
 
   // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
   let columnsWidth = sum(widths.slice(0, end));
-  for (const next of [...foldingOrder, null]) {
+  for (const next of [...getFoldingOrder(columns.slice(0, end), pannedBy > 0), null]) {
     if (columnsWidth <= room) {
       const shown = listShown(model, folded, end);
       if (sum(shown, getWidth) <= room) return shown;
     }
     if (next === null) break;
-    folded.add(next);
-    columnsWidth -= widths[next] ?? 0;
+    for (const index of next) if (!folded.has(index)) columnsWidth -= widths[index] ?? 0;
+    for (const index of next) folded.add(index);
   }
   return [];
+}
+
+/** The steps of folding, each with the indexes of its columns. The last column is never folded. */
+function getFoldingOrder(
+  columns: readonly Column[],
+  isPanned: boolean,
+): readonly (readonly number[])[] {
+  const older = range(columns.length - 1);
+  const singly = older.map((index) => [index]);
+  // A user who pans wants to see what is next to the edge, important or not.
+  if (isPanned) return singly;
+  const latestGroup = columns.findLast(({ group }) => group !== undefined)?.group;
+  const whole = groups(older, (index) => columns[index]?.group ?? index)
+    .filter(
+      ([group]) =>
+        group !== latestGroup ||
+        columns.some((one) => one.group === group && one.importance === 'minor'),
+    )
+    .map(([, indexes]) => indexes);
+  const having = (importance: Column['importance']): readonly (readonly number[])[] =>
+    whole.filter(([first = 0]) => columns[first]?.importance === importance);
+  return [...having('minor'), ...having(undefined), ...singly];
 }
 
 function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number): ShownColumn[] {
   const { columns, earlierCount } = model;
   const isFolded = (index: number): boolean => index < 0 || folded.has(index);
-  const inView = new Set(columns.filter((_, i) => !isFolded(i)).map(({ counted }) => counted));
+  const inView = new Set(columns.filter((_, i) => !isFolded(i)).map(({ group }) => group));
   const shown: ShownColumn[] = [];
   // The position -1 stands for everything that is older than the model.
   let first = earlierCount > 0 ? -1 : 0;
@@ -69,7 +88,7 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
     while (isFolded(first) && folded.has(last + 1)) last++;
     const hidden = columns
       .slice(Math.max(0, first), last + 1)
-      .flatMap(({ counted }) => (counted === undefined || inView.has(counted) ? [] : counted));
+      .flatMap(({ group }) => (group === undefined || inView.has(group) ? [] : group));
     const count = new Set(hidden).size + (first < 0 ? earlierCount : 0);
     const place = first >= end ? 'later' : shown.length === 0 ? 'earlier' : 'more';
     shown.push({

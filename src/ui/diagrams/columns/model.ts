@@ -38,10 +38,10 @@ export interface Column {
   readonly slot?: number | undefined;
   /** The client's message that the first row of its heading stands for. */
   readonly request?: ColumnMessage | undefined;
-  /** A fold counts the different values of this among its columns. */
-  readonly counted?: string | undefined;
-  /** It is folded only when nothing else is left to fold. */
-  readonly isKept?: boolean | undefined;
+  /** The instance or ballot that it belongs to. Such columns are folded and counted together. */
+  readonly group?: string | undefined;
+  /** A `minor` column is folded first, and a `kept` one only when nothing else is left to fold. */
+  readonly importance?: 'minor' | 'kept' | undefined;
   /** Room for marks that may still come, in em, so that later columns need not move. */
   readonly minWidth?: number | undefined;
   /** The lanes of a quorum, which are framed. */

@@ -66,7 +66,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
       {title && (
         <text
           className="timeline-title"
-          x={px(title.x + 0.4)}
+          x={px(title.x + 0.2)}
           y={px(title.height / 2 + BASELINE + 0.05)}
         >
           {model.title}
@@ -92,15 +92,13 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
         const y = lanes.yOf(stub.from);
         const length = Math.sign(lanes.yOf(stub.to) - y) * STUB_SHARE * lanes.gap;
         return (
-          <g
+          <path
             key={stub.id}
             className="timeline-stub"
             data-tone={getArrowTone(stub)}
-            role="img"
-            aria-label={stub.name}
-          >
-            <path d={`M${px(x)} ${px(y)}l${px(STUB_WIDTH)} ${px(length)}`} />
-          </g>
+            {...{ role: 'img', 'aria-label': stub.name }}
+            d={`M${px(x)} ${px(y)}l${px(STUB_WIDTH)} ${px(length)}`}
+          />
         );
       })}
       {waits?.map((wait, i) => (
@@ -184,7 +182,7 @@ export function Lanes({ layout, width, nameWidth, revealAfter = -1, px }: LanesP
             </text>
           ))}
         <text
-          x={isCaptionAtEnd ? px(width) : 0}
+          x={isCaptionAtEnd ? px(hasOpenRound ? width - 1 : width) : 0}
           y={axisY}
           textAnchor={isCaptionAtEnd ? 'end' : 'start'}
         >

@@ -23,7 +23,7 @@ import {
   MIN_BOTTOM_MARGIN,
 } from './geometry';
 import type { StepScale } from './labelCandidates';
-import { getArrowRequest, getLabelRequests } from './labelRequests';
+import { getArrowRequest, getLabelRequests, type LabelRequest } from './labelRequests';
 import type { TimelineModel } from './model';
 import {
   findPosition,
@@ -100,7 +100,7 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   const { fit, columns } = divideWidth(whole, lanes, options);
   const { model, left } = fit;
   const gutter = columns ? getGutter(model) : 0;
-  const title = placeTitle(model, left - gutter);
+  const title = placeTitle(model, left);
 
   // The labels are placed as if the arrows began at 0, and then moved along with them.
   const unmoved = model.arrows.map((arrow) => placeArrow(arrow, fit.xOf, lanes));
@@ -202,9 +202,27 @@ function divideWidth(
     );
     const fit = fitToPlan(whole, lanes, { ...options, wantedLeft });
     const columns = placeColumns(fit.left - gutter, fit.left);
-    if (columns) return { fit, columns };
+    if (columns) return { fit: omitRepeatedSpanNames(fit, columns), columns };
   }
   return { fit: fitToPlan(whole, lanes, { ...options, wantedLeft: 0 }), columns: null };
+}
+
+/** A crash or a hole that a column in view has named needs no second name among the arrows. */
+function omitRepeatedSpanNames(fit: ArrowsFit, { stretches, folds }: ColumnsLayout): ArrowsFit {
+  const firstInView = folds.at(-1)?.x2 ?? 0;
+  function isRepeated({ note }: LabelRequest): boolean {
+    const span = note?.span;
+    if (!span || span.kind === 'leading' || span.from.step >= fit.model.firstStep) return false;
+    return stretches.some(
+      ({ lane, kind, x1, to }) =>
+        lane === span.lane && kind === span.kind && to === null && x1 > firstInView,
+    );
+  }
+  return {
+    ...fit,
+    requests: fit.requests.filter((request) => !isRepeated(request)),
+    reserved: fit.reserved.filter(({ request }) => !isRepeated(request)),
+  };
 }
 
 function placeTitle({ title }: TimelineModel, x: number): Box | null {
