@@ -55,7 +55,10 @@ function checkMarks({ session: { record }, state }, columns, slot) {
       );
       if (mark.kind === 'promised')
         expect(formatBallot(after), `S${address} at ${at}`).toBe(mark.ballot);
-      if (mark.kind === 'rejected') expect(formatBallot(after ?? null)).not.toBe(mark.ballot);
+      // A prepare is also rejected if it arrives after its own accept.
+      const hasPromisedIt = formatBallot(before ?? null) === mark.ballot;
+      if (mark.kind === 'rejected' && (getPhase(mark.column) === 'accept' || !hasPromisedIt))
+        expect(formatBallot(after ?? null)).not.toBe(mark.ballot);
       if (mark.kind === 'accepted' || (mark.kind === 'promised' && before !== after))
         changes.push(at);
     }
@@ -149,7 +152,7 @@ describe.each([
         checkLayouts(model, run.state());
       });
       const proposers = state().trace.slotEvents.filter(
-        ({ kind, isRedundant }) => kind === 'proposal' && !isRedundant,
+        ({ kind, isRedundant }) => kind === 'proposal' && (protocol === 'basic' || !isRedundant),
       );
       const hasRivals =
         new Set(proposers.filter((one) => one.slot === slot).map(({ server }) => server)).size > 1;

@@ -64,7 +64,15 @@ function scanSlotEvents({ trace, eventIndex }: Position): PictureChoice {
       undecided = undecided.filter(({ slot }) => slot !== event.slot);
       running = running.filter(({ slot }) => slot !== event.slot);
     }
-    if (event.kind !== 'proposal' || event.isRedundant) continue;
+    if (event.kind !== 'proposal') continue;
+    if (event.isRedundant) {
+      // A server that is behind runs into decided slots all the time, but the user's own proposal there is a rival.
+      const isUsers = trace.requests[requestCount - 1]?.eventIndex === event.eventIndex;
+      const earlier = events.filter((other) => other.kind === 'proposal');
+      if (isUsers && choice === MESSAGES)
+        choice = judgeProposal(event, earlier.slice(0, earlier.indexOf(event)), []);
+      continue;
+    }
     if (choice === MESSAGES) choice = judgeProposal(event, undecided, running);
     undecided.push(event);
     running.push(event);
@@ -77,13 +85,13 @@ const isReturn = ({ kind }: SlotEvent): boolean => kind === 'restart' || kind ==
 
 function judgeProposal(
   proposal: ProposalEvent,
-  undecided: readonly ProposalEvent[],
+  earlier: readonly ProposalEvent[],
   running: readonly ProposalEvent[],
 ): Verdict {
   const { slot, server, value, after } = proposal;
   const isHole = after.servers.some(({ lastDecided }) => lastDecided > slot);
   if (value === NO_OP || isHole) return MESSAGES;
-  const hasRival = undecided.some((other) => other.slot === slot && other.server !== server);
+  const hasRival = earlier.some((other) => other.slot === slot && other.server !== server);
   if (hasRival) return { picture: 'ballots', contestedSlot: slot };
   const overlaps = running.some(
     (other) => other.slot !== slot && other.value !== value && other.value !== NO_OP,

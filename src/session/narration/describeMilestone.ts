@@ -15,7 +15,7 @@ import { formatAddress } from '../../sim/address';
 import type { Envelope } from '../../sim/world';
 import type { BranchStep } from '../branches/branch';
 import { getAdoptedBallot } from '../explanation/valueRoute';
-import type { MilestonePart } from '../playback/milestoneParts';
+import { isRejectedAccept, type MilestonePart } from '../playback/milestoneParts';
 import type { Milestone } from '../playback/milestones';
 import { getLogCell } from '../queries/logCells';
 import { formatServerList } from './describeEnvironment';
@@ -183,6 +183,10 @@ function getWording(part: MilestonePart): Wording | null {
     ];
   }
   if (hasBug || isResend) return null;
+  if (kind === 'rejected' && outcome.ended && isRejectedAccept(step)) {
+    const { ballot } = describeMessage(outcome.ended.wire.message);
+    return [describeStep(part), `${server} rejects accept ${formatBallot(ballot)}.`];
+  }
   if (kind === 'chosen' && choice) {
     const isChosen = phrase`${formatValue(choice.value)} is now chosen in ${place}`;
     const voters =

@@ -73,6 +73,8 @@ export interface ColumnsRoom {
   /** The width for the columns, and that of the whole plot, along which lasting stretches go on. */
   readonly width: number;
   readonly plotWidth: number;
+  /** There are no arrows beside the columns. */
+  readonly isWholePlot: boolean;
   readonly height: number;
   /** The room left of the plot, where the lanes have their names. */
   readonly nameWidth: number;
@@ -174,8 +176,11 @@ export function layoutColumns(
   if (model.columns.length === 0) return null;
   const rows = getRows(lanes, room.servers);
   const widths = getWidths(model, rows.headingCount);
-  const shown = foldColumns(model, widths, FOLD_WIDTH + GAP, room.width + 0.01);
-  if (shown.length === 0) return null;
+  const folded = foldColumns(model, widths, FOLD_WIDTH + GAP, room.width + 0.01);
+  if (folded.length === 0 && !room.isWholePlot) return null;
+  // A picture without arrows shows its last column even if that leaves no room for a fold.
+  const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
+  const shown = folded.length > 0 ? folded : [{ first: last, last, fold: null }];
   const getWidth = ({ first, fold }: ShownColumn): number =>
     fold ? FOLD_WIDTH + GAP : (widths[first] as number);
   // Columns that reserve room keep their places, and so cannot be spread to fill the plot.

@@ -177,11 +177,19 @@ function divideWidth(
 ): { readonly fit: ArrowsFit; readonly columns: ColumnsLayout | null } {
   const { width, height, nameWidth = 0 } = options;
   const servers = whole.lanes.flatMap(({ id, isClient }) => (isClient ? [] : id));
+  const isWholePlot = whole.hasOnlyColumns ?? false;
   const placeColumns = (room: number, plotWidth: number): ColumnsLayout | null =>
     whole.columns
-      ? layoutColumns(whole.columns, lanes, { width: room, plotWidth, height, nameWidth, servers })
+      ? layoutColumns(whole.columns, lanes, {
+          width: room,
+          plotWidth,
+          isWholePlot,
+          height,
+          nameWidth,
+          servers,
+        })
       : null;
-  if (whole.hasOnlyColumns) {
+  if (isWholePlot) {
     const fit = { model: whole, requests: [], reserved: [], xOf: () => 0, left: width };
     return { fit, columns: placeColumns(width, width + END_MARGIN) };
   }
