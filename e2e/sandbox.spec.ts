@@ -22,7 +22,7 @@ for (const { input, viewport } of DEVICES)
       await user.enterSandbox();
       await speedUp(page);
       await user.send('Put', 'a=x ok');
-      await user.activate(user.lane('S3'));
+      await user.activateLane('S3');
       await user.send('Get', 'get a → x');
       expect(user.activations).toBeLessThanOrEqual(5);
 
@@ -30,7 +30,7 @@ for (const { input, viewport } of DEVICES)
       await expect(user.cell(/^S1, instance 0, decided/)).toBeVisible();
       await user.expectAccessible();
 
-      await user.activate(user.lane('S3', 'restart'));
+      await user.activateLane('S3', 'restart');
       await user.playUntil(user.cell(/^S3, instance 1, decided/));
       // Done values travel on Paxos messages, so it takes another request to spread them.
       await user.send('Append', 'a+=y ok');
@@ -44,9 +44,8 @@ for (const { input, viewport } of DEVICES)
       const user = new Visitor(page, input);
       await user.enterSandbox();
       await user.activate(user.button('Put'));
-      await user.activate(user.button('Step'));
-      await user.activate(user.lane('S1'));
-      await user.activate(user.button('Play'));
+      await user.playUntil(user.onTimeline(/^prepare .*S1 to S2/));
+      await user.activateLane('S1');
       expect(user.activations).toBeLessThanOrEqual(5);
 
       await user.playUntil(user.cell(/^S2, instance 0, .*hole/));

@@ -3,7 +3,7 @@ import type { StripRole } from '../../session/queries/stripRoles';
 import { formatState } from '../inspector/roles/statechartLabels';
 
 /** The row has room for the usual path only, so any other state borrows a place from its end. */
-export function trimToUsualPath(role: StripRole): RoleView {
+export function trimToUsualPath(role: RoleView & Pick<StripRole, 'summary'>): RoleView {
   const { machine, summary, state, main } = role;
   const needed = machine.states.filter((name) => name === state || name === main?.from);
   const kept = [...new Set([...needed, ...machine.states])].slice(0, summary.usualStateCount);

@@ -3,9 +3,11 @@ import type { ReactElement, ReactNode } from 'react';
 import { PanelMenu } from '../../page/components/Panel';
 import { useHasDetails, useSession, useSessionPart } from '../../page/hooks/useSession';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import { capitalize } from '../../paxos/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { MenuItem } from '../../ui/Menu';
 import { PictureSwitch } from './PictureSwitch';
+import { useShownPicture } from './useShownPicture';
 import type { TimelineView } from './useTimelineView';
 
 /** The filter lists the latest slots. Any other can be reached by selecting it in the log. */
@@ -29,6 +31,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
       <FollowButton view={view} />
       {hasDetails && <SlotFilter view={view} />}
       <PanelMenu label="Show">
+        {hasDetails && <PictureMenuItems />}
         <TimelineToggles view={view} />
       </PanelMenu>
       {hasDetails &&
@@ -80,6 +83,26 @@ export function TimelineToggles({ view }: { readonly view: TimelineView }): Reac
       />
     </>
   );
+}
+
+/** The switch's choices, since the tools of Details leave a narrow panel no room for it. */
+function PictureMenuItems(): ReactElement[] {
+  const choosePicture = useSessionPart('choosePicture');
+  const shown = useShownPicture(false);
+  const { position } = useProtocolTerms();
+  const pictures = [
+    ['messages', 'Messages as arrows'],
+    ['ballots', 'Ballots as columns'],
+    ['instances', `${capitalize(position)}s as columns`],
+  ] as const;
+  return pictures.map(([name, label]) => (
+    <MenuItem
+      key={name}
+      label={label}
+      checked={name === shown}
+      onSelect={() => choosePicture(name)}
+    />
+  ));
 }
 
 function SlotFilter({ view }: { readonly view: TimelineView }): ReactElement {
