@@ -10,9 +10,9 @@ import { type Branch, createBranch } from './branches/branch';
 import { createBranchManager } from './branches/branchManager';
 import { createEventSearchController, EMPTY_EVENT_SEARCH } from './eventSearchController';
 import {
+  endsWithAction,
   getDefaultSteppingMode,
   getLessonPosition,
-  isLesson,
   type LessonPosition,
   type RequestedStop,
 } from './lesson/slides';
@@ -137,10 +137,10 @@ export function createSessionCore(scenario: Scenario, id: string | null, options
     const { selection, snapshot, lesson, problem } = store.getState();
     const { remark } = branch.snapshot.cue;
     branchManager.noteMove();
-    // Once the user has acted, a lesson's script is over, and another script's captions are not shown.
+    // Once the user has acted, a lesson or an experiment is over, and another script's captions are not shown.
     const isHidden =
       branch.departures.length > 0 &&
-      (isLesson(branch.run.scenario) ||
+      (endsWithAction(branch.run.scenario) ||
         (lesson.stepping === 'events' &&
           branch.run.scenario.script[remark?.step ?? -1]?.verb === 'say'));
     if (remark && remark !== snapshot.cue.remark && !isHidden)

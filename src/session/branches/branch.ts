@@ -7,7 +7,7 @@ import { createRunTraceBuilder, type RunTrace } from '../indexes/runTrace';
 import type { EventSequence } from '../lesson/lessonCalls';
 import { continueWithoutScript } from '../lesson/lessonCalls';
 import { getQuestions, type QuizQuestion } from '../lesson/questions';
-import { createSlideTracker, getSlides, isLesson, type Slide } from '../lesson/slides';
+import { createSlideTracker, endsWithAction, getSlides, type Slide } from '../lesson/slides';
 import { type EventSummary, summarizeEvent } from '../narration/eventSummary';
 import { isRoutineHeartbeat } from '../queries/heartbeats';
 import { isExternalEvent } from './externalEvents';
@@ -127,7 +127,7 @@ export function createBranch(run: Run): Branch {
   };
 
   const idAt = (at: number) => path[at] as SnapshotId;
-  let stopsWithAction = isLesson(run.scenario);
+  let stopsWithAction = endsWithAction(run.scenario);
   const hasLeftLesson = (at: number): boolean =>
     stopsWithAction && (departures[0] ?? Infinity) <= at;
   const getEventsAfter = (at: number): EventSequence =>
