@@ -227,25 +227,33 @@ for (const [width, height, tag] of [
     await expect(page.locator('.timeline-arrow')).toHaveCount(0);
   });
 
-  test(`the invited drop shows its outcome in three presses at ${width} px`, async ({ page }) => {
+  test(`the invited drop plays its outcome, and Next goes on at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openSlide(page, 'Try it');
     expect(SLIDES.filter(({ text }) => /click/i.test(text))).toHaveLength(1);
     await page.getByRole('button', { name: /^accept .*S1 to S2/ }).click();
     await expect(caption(page)).toContainText('What if the accept from S1 to S2 is lost?');
     await expectVisible(page.locator('.timeline-label'), /dropped/);
-    await next(page);
     await expect(caption(page)).toContainText('chosen in instance 0: S1 and S3 accepted it');
     await expectVisible(page.locator('.timeline-label'), /★ chosen/);
-    await next(page);
-    await next(page);
     await expect(caption(page)).toContainText('S1 and S3 were still a majority.');
-    await next(page);
-    await expect(caption(page)).toContainText('Try it');
     await next(page);
     await expect(caption(page)).toHaveText(SLIDES[findSlide('Try it') + 1].text);
   });
 }
+
+test('the invited crash plays its outcome, unless Back stops it', async ({ page }) => {
+  await openSlide(page, 'Try it');
+  const name = await new Paxoscope(page).lane('S2').boundingBox();
+  const crash = () => page.mouse.click(name.x + name.width + 20, name.y + name.height / 2);
+  await crash();
+  await expect(caption(page)).toContainText('What if S2 crashes?');
+  await page.keyboard.press('PageUp');
+  await expect(caption(page)).toContainText('Try it');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toHaveCount(0);
+  await crash();
+  await expect(caption(page)).toContainText('still a majority');
+});
 
 test('the recap leads to lesson 1, and the tour is no progress in the course', async ({ page }) => {
   await openSlide(page, 'Min moves to 2');
