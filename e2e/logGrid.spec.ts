@@ -33,3 +33,38 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
       await expect(scope.cell(/^S1, key\/value store/)).toHaveClass('log-field');
     }
   });
+
+test('the arrow keys work after the log’s form has closed', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  await page.goto('./#view=sandbox');
+  await scope.cell(/^S2, instance 1/).press('Enter');
+  await expect(scope.button('Propose')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(scope.cell(/^S2, instance 1/)).toBeFocused();
+  await page.keyboard.press('ArrowLeft');
+  await expect(scope.cell(/^S2, instance 0/)).toBeFocused();
+});
+
+test('the note on Min appears once a server holds it up', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const footer = page.locator('.log-footer');
+  await page.goto('./#view=sandbox');
+  await scope.button('Put').click();
+  await scope.toEnd();
+  await expect(footer).toHaveText('Min');
+  await scope.lane('S3').click();
+  await scope.button('Put').click();
+  await scope.toEnd();
+  await expect(footer).toContainText('S3 is holding up garbage collection');
+});
+
+test('in PMMC, a crashed replica’s cell offers no proposal', async ({ page }) => {
+  const scope = new Paxoscope(page);
+  const label = page.locator('.log-cell > .click-label');
+  await page.goto('./#view=sandbox&protocol=pmmc');
+  await scope.lane('S1').click();
+  await scope.cell(/^S2, slot 2/).hover();
+  await expect(label).toHaveText('propose…');
+  await scope.cell(/^S1, slot 2/).hover();
+  await expect(label).toHaveCount(0);
+});

@@ -20,7 +20,13 @@ import type { LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
-import { getEmptyStoreNotes, getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
+import {
+  getEmptyStoreNotes,
+  getUnawaitedHoleNotes,
+  getWindowNotes,
+  isGarbageCollectionHeldUp,
+  withoutGarbageCollectionNotes,
+} from './panelNotes';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
@@ -91,7 +97,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     selection && selection.kind !== 'server' ? focus - labels.first : null,
   );
   const model = useMemo(() => {
-    const built = buildLogModel({
+    const whole = buildLogModel({
       snapshot,
       scenario,
       labels,
@@ -99,6 +105,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsChosen,
       ...getFieldOptions({ fields, toggled }),
     });
+    const explainsMin = isDetailed || isGarbageCollectionHeldUp(snapshot);
+    const built = explainsMin ? whole : withoutGarbageCollectionNotes(whole);
     if (built.columnCount > 0)
       return {
         ...built,
@@ -117,7 +125,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         ? 'No server has accepted anything yet.'
         : `Nothing has been proposed yet. ${hint}`;
     return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
-  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen]);
+  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed]);
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
