@@ -21,7 +21,13 @@ import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/lo
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
 import { ExplainValueButton, explainSlot, LogFieldToggles } from './LogTools';
-import { getEmptyStoreNotes, getUnawaitedHoleNotes, getWindowNotes } from './panelNotes';
+import {
+  getEmptyStoreNotes,
+  getUnawaitedHoleNotes,
+  getWindowNotes,
+  isGarbageCollectionHeldUp,
+  withoutGarbageCollectionNotes,
+} from './panelNotes';
 import { isEssentialField, type LogFieldChoice, useLogFields } from './useLogFields';
 import './logPanel.css';
 
@@ -97,7 +103,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
     return collection ? getHighestMin(collection.step.before) : Infinity;
   });
   const model = useMemo((): LogGridModel => {
-    const built = buildLogModel({
+    const whole = buildLogModel({
       snapshot,
       scenario,
       labels,
@@ -105,6 +111,8 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
       showsChosen,
       ...getFieldOptions({ fields, toggled }),
     });
+    const explainsMin = isDetailed || isGarbageCollectionHeldUp(snapshot);
+    const built = explainsMin ? whole : withoutGarbageCollectionNotes(whole);
     if (built.columnCount > 0)
       return {
         ...built,
@@ -124,7 +132,7 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         ? 'No server has accepted anything yet.'
         : `Nothing has been proposed yet. ${hint}`;
     return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
-  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, earlierMin]);
+  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, earlierMin]);
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;
