@@ -170,7 +170,7 @@ export function buildFocusedTimeline(
   return buildRoundTimeline(source, timeline, {
     slot: openSlot ?? pointedSlot ?? explanation.slot,
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
-    exempt: stepped?.id,
+    exempt: scripted ? undefined : stepped?.id,
     hidesColumns: options.hidesColumns ?? false,
   });
 }

@@ -132,7 +132,17 @@ function SessionLog({ fields, toggled, isDetailed, rows }: LogFieldChoice & LogP
         ? 'No server has accepted anything yet.'
         : `Nothing has been proposed yet. ${hint}`;
     return { ...built, boundaryLabel: null, notes: [{ kind: 'info', text } as const] };
-  }, [snapshot, scenario, labels, fields, toggled, highlights, showsChosen, isDetailed, earlierMin]);
+  }, [
+    snapshot,
+    scenario,
+    labels,
+    fields,
+    toggled,
+    highlights,
+    showsChosen,
+    isDetailed,
+    earlierMin,
+  ]);
   const focusedSlot = useSession((state) => state.focus);
   const keptColumns = useMemo(() => {
     const newest = model.columnCount - 1;

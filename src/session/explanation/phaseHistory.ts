@@ -48,11 +48,9 @@ interface Happening {
 export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHistory {
   const { trace } = source;
   const builder = createBuilder();
-  // A leader's phase 1 is part of the picture only if the slot had to wait for it.
-  const phases = listPhases(source, contest).filter(
-    ({ startedAt }) => startedAt >= contest.firstEvent,
-  );
-  const first = Math.max(1, countSlotEvents(trace.slotEvents, contest.firstEvent - 1));
+  const firstEvent = findStart(contest);
+  const phases = listPhases(source, contest).filter(({ startedAt }) => startedAt >= firstEvent);
+  const first = Math.max(1, countSlotEvents(trace.slotEvents, firstEvent - 1));
   const events = trace.slotEvents.slice(
     first,
     countSlotEvents(trace.slotEvents, findEnd(source, contest)),
@@ -82,6 +80,10 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
     changes,
   };
 }
+
+/** The first leader's election is left out unless the slot had to wait for it. A rival's always matters. */
+const findStart = ({ firstEvent, ballots }: Contest): number =>
+  Math.min(firstEvent, ...ballots.slice(1).map(({ startedAt }) => startedAt));
 
 /** The faults that follow a contest belong to it until the next request. */
 function findEnd({ trace, eventIndex }: RunSource, { lastEvent, choices }: Contest): number {

@@ -70,8 +70,9 @@ export interface PlacedFold extends Extent, Fold {
 }
 
 export interface ColumnsRoom {
-  /** The width for the columns, and that of the whole plot, along which lasting stretches go on. */
+  /** The width for the columns, where lasting stretches end, and the width of the whole plot. */
   readonly width: number;
+  readonly stretchEnd: number;
   readonly plotWidth: number;
   /** There are no arrows beside the columns. */
   readonly isWholePlot: boolean;
@@ -207,7 +208,7 @@ export function layoutColumns(
     }
   }
 
-  const scale = createPositionScale(places, room.plotWidth);
+  const scale = createPositionScale(places, room.stretchEnd);
   const stretches = model.stretches
     .map((stretch) => ({ ...stretch, ...scale.getExtent(stretch) }))
     .filter(({ x1, x2 }) => x2 > x1);
@@ -301,7 +302,7 @@ interface PositionScale {
   getExtent(period: Pick<Stretch, 'from' | 'to'>): Extent;
 }
 
-function createPositionScale(places: readonly Place[], plotWidth: number): PositionScale {
+function createPositionScale(places: readonly Place[], stretchEnd: number): PositionScale {
   const find = (position: number): Place | undefined =>
     places.find(({ first, last }) => position >= first && position < last + 1);
   function xOf(position: number): number {
@@ -312,7 +313,7 @@ function createPositionScale(places: readonly Place[], plotWidth: number): Posit
   return {
     xOf,
     isInView: (position) => find(position)?.fold === null,
-    getExtent: ({ from, to }) => ({ x1: xOf(from), x2: to === null ? plotWidth : xOf(to) }),
+    getExtent: ({ from, to }) => ({ x1: xOf(from), x2: to === null ? stretchEnd : xOf(to) }),
   };
 }
 
@@ -362,7 +363,7 @@ function placeRow(
     const end = next ? next.x - getTextWidth(next.text) / 2 - 2 * TEXT_OFFSET : plotWidth;
     for (const hold of holds) {
       const x1 = Math.max(getEnd(), hold.x1);
-      const x2 = Math.min(end, hold.x2);
+      const x2 = hold.to === null ? end : Math.min(end, hold.x2);
       if (x2 <= x1) continue;
       const reason: Label = [{ text: hold.label ?? '' }];
       const hasRoom = getLabelWidth(reason) <= x2 - x1;

@@ -178,11 +178,12 @@ function divideWidth(
   const { width, height, nameWidth = 0 } = options;
   const servers = whole.lanes.flatMap(({ id, isClient }) => (isClient ? [] : id));
   const isWholePlot = whole.hasOnlyColumns ?? false;
-  const placeColumns = (room: number, plotWidth: number): ColumnsLayout | null =>
+  const placeColumns = (room: number, stretchEnd: number): ColumnsLayout | null =>
     whole.columns
       ? layoutColumns(whole.columns, lanes, {
           width: room,
-          plotWidth,
+          stretchEnd,
+          plotWidth: width,
           isWholePlot,
           height,
           nameWidth,
