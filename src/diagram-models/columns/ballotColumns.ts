@@ -67,8 +67,13 @@ export function buildBallotColumns(
 ): ColumnsModel {
   const { entries, start, changes } = getPhaseHistory(source, contest);
   const context = { ...source, ...options, contest, entries };
+  const latestFault = entries.findLast(({ kind }) => kind === 'status');
   const all = entries.map((entry, position) => {
-    if (entry.kind === 'status') return getStatusColumn(source, entry.event);
+    if (entry.kind === 'status') {
+      const column = getStatusColumn(source, entry.event);
+      // The user's latest click stays in sight.
+      return entry === latestFault ? { ...column, importance: 'kept' as const } : column;
+    }
     return entry.kind === 'phase'
       ? getPhaseColumn(context, entry, position)
       : getDecisionColumn(context, entry);
@@ -172,7 +177,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
 function getImportance(contest: Contest, ballot: ContestBallot): Column['importance'] {
   if (isDecisive(contest, ballot)) return 'kept';
   // A ballot that ended in phase 1 has left no vote that anyone could adopt.
-  const hasEnded = ballot.abandonedAt !== null || ballot.supersededAt !== null;
+  const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
   return hasEnded && !ballot.proposal ? 'minor' : undefined;
 }
 

@@ -19,6 +19,10 @@ function getHint(
   if (world.nodes.some(({ status }) => status === 'crashed'))
     return `${verb} a crashed server to restart it`;
   if (picture === 'cluster') return `${verb} a message to drop it, a server to crash it`;
+  if (picture === 'instances')
+    return `${verb} a column to see its messages, or a lane to crash its server`;
+  if (picture === 'ballots')
+    return `${verb} a mark to drop its message, or a lane to crash its server`;
   // A finger cannot point, so on the timeline its first tap only shows what a second would do.
   if (isTouch) return 'Tap twice to drop an arrow or crash a server';
   return 'Click an arrow to drop it, or a lane to crash its server';
