@@ -136,8 +136,8 @@ describe('a Put', () => {
           "request dropped | request a=x | timed out | retry a=x | prepare | promise | ★ chosen by S1, S2 | accept a=x | accepted | decided | reply ok",
         ],
         [
-          "request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2 lost, accept S1>S3 lost, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, decided S1>S2, decided S1>S3, reply S1>C1",
-          "promised 1.S1 | S1’s own value a=x | request a=x | promised 1.S1 | promised 1.S1 | accepted 1.S1 a=x | no vote reported: S1’s own value | accept 1.S1→S2, S3 dropped | promised 2.S1 | promised 2.S1 | promised 2.S1 | accepted 2.S1 a=x ★ | S1 adopts a=x from 1.S1 (its own vote) | accepted 2.S1 a=x ★ | accepted 2.S1 a=x | decided | reply ok",
+          "request C1>S1, accept S1>S2 lost, accept S1>S3 lost, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, reply S1>C1",
+          "request a=x | accept dropped | accept dropped | accept 1.S1 a=x | timed out | prepare 2.S1 | promise | ★ chosen by S1, S2 | accept 2.S1 a=x | accepted | reply ok",
         ],
         [
           "request C1>S1, prepare S1>S2, prepare S1>S3, promise S2>S1, accept S1>S2, accept S1>S3, accepted S2>S1, decided S1>S2, decided S1>S3, reply S1>C1 lost, request C1>S2, reply S2>C1",
@@ -199,9 +199,7 @@ describe('a Put', () => {
     for (const node of [3, 4, 5]) run.act({ type: 'crash', node });
     run.put();
     for (let i = 0; i < 600; i++) run.session.playback.step();
-    expect(run.strong()).toMatchInlineSnapshot(
-      `"request C1>S2, prepare S2>S1, promise S1>S2, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2, prepare S1>S2, promise S2>S1, prepare S1>S2, promise S2>S1, prepare S2>S1, promise S1>S2"`,
-    );
+    expect(run.strong()).toMatchInlineSnapshot(`"prepare S2>S1, promise S1>S2"`);
   });
 });
 

@@ -13,7 +13,7 @@ import { isRunning } from '../../session/playback/visibleChanges';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { resolveSlideHighlight } from '../../session/queries/slideHighlight';
 import type { Address } from '../../sim/address';
-import type { TimelineModel } from '../../ui/diagrams/timeline/model';
+import type { Label, TimelineModel } from '../../ui/diagrams/timeline/model';
 import {
   buildTimelineModel,
   getAllLanes,
@@ -161,18 +161,35 @@ export function buildFocusedTimeline(
       return matters && sends.includes(endEventIndex);
     },
   } satisfies TimelineOptions;
-  if (!options.closesRounds) return buildTimelineModel(source, timeline);
+  if (!options.closesRounds) return nameOwnVote(buildTimelineModel(source, timeline), explanation);
   const pointedSlot =
     scripted &&
     getAccepts(strong)
       .map(({ message }) => getMessageSlot(message))
       .at(-1);
-  return buildRoundTimeline(source, timeline, {
+  const model = buildRoundTimeline(source, timeline, {
     slot: openSlot ?? pointedSlot ?? explanation.slot,
     requestedAt: Math.min(...explanation.requests.map(({ first }) => first.sentEventIndex)),
     exempt: scripted ? undefined : stepped?.id,
     hidesColumns: options.hidesColumns ?? false,
   });
+  return nameOwnVote(model, explanation);
+}
+
+/** No promise shows why a proposer that adopts its own vote had to, so its accepts say it. */
+function nameOwnVote(model: TimelineModel, { adoption }: RunExplanation): TimelineModel {
+  if (!adoption || adoption.promise) return model;
+  const addReason = (line: Label): Label =>
+    line.flatMap(
+      (part): Label =>
+        part.kind === 'value' ? [{ text: 'own vote', kind: 'term' }, part] : [part],
+    );
+  const arrows = model.arrows.map((arrow) =>
+    adoption.accepts.some(({ id }) => id === arrow.id)
+      ? { ...arrow, lines: arrow.lines.map(addReason) }
+      : arrow,
+  );
+  return { ...model, arrows };
 }
 
 /** The messages that retell a whole run: each request, and each message that the user acted on. */

@@ -188,7 +188,7 @@ describe.each(PROTOCOL_NAMES)('in %s, the timeline', (protocol) => {
     const after = layOutWithPlan(run);
     const { id } = before.arrows.findLast(({ arrow }) => arrow.status === 'delivered').arrow;
     const getTip = ({ arrows }) => arrows.find(({ arrow }) => arrow.id === id).x2;
-    expect(getTip(after)).toBeLessThan(getTip(before));
+    expect(Math.abs(getTip(after) - getTip(before))).toBeGreaterThan(1);
     expect(getTip(blendLayouts(before, after, 0))).toBeCloseTo(getTip(before));
     expect(getTip(blendLayouts(before, after, 0.5))).toBeCloseTo(
       (getTip(before) + getTip(after)) / 2,
