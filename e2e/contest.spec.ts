@@ -257,8 +257,8 @@ test('an old leader’s late accept is rejected', async ({ page }) => {
 });
 
 for (const [width, height, pictureWidth] of [
-  [1280, 720, 1234],
-  [1024, 768, 978],
+  [1280, 720, 1232],
+  [1024, 768, 976],
   [820, 1100, null],
 ])
   test(`at ${width}×${height}, a dropped reply leaves the phases, Done, Min and the store in view`, async ({

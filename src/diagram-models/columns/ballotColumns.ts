@@ -169,13 +169,21 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     line: { kind: 'solid', tone },
     proposer: origin === null ? ballot.ballot.server : undefined,
     group: ballotName,
-    importance: getImportance(context.contest, ballot),
+    importance: getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
   };
 }
 
-function getImportance(contest: Contest, ballot: ContestBallot): Column['importance'] {
-  if (isDecisive(contest, ballot)) return 'kept';
+function getImportance({ contest, entries }: Context, ballot: ContestBallot): Column['importance'] {
+  // The user may still want to release an accept that is held.
+  const hasPendingAccept = entries.some(
+    (entry) =>
+      entry.kind === 'phase' &&
+      entry.phase.kind === 'accept' &&
+      entry.phase.ballot === ballot &&
+      entry.responses.some(({ result }) => result === 'inFlight'),
+  );
+  if (hasPendingAccept || isDecisive(contest, ballot)) return 'kept';
   // A ballot that ended in phase 1 has left no vote that anyone could adopt.
   const hasEnded = ballot.supersededAt !== null || contest.choices.length > 0;
   return hasEnded && !ballot.proposal ? 'minor' : undefined;

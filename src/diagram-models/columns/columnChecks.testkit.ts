@@ -12,7 +12,7 @@ import { getText } from '../../ui/diagrams/timeline/model';
 /** The joined picture on a laptop and in a window of 1024×768. */
 const PICTURES = [
   { width: 1320, height: 330, em: 14 },
-  { width: 978, height: 263, em: 14 },
+  { width: 976, height: 263, em: 14 },
 ];
 
 /** The plot on a phone that is 390 px wide, in em. */

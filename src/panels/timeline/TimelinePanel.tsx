@@ -52,7 +52,6 @@ const { atPastMessage: _past, atMoment: _moment, ...PRESENT_CLICKS } = SANDBOX_C
 
 const MIN_MESSAGES = 12;
 const MESSAGES_PER_KEY_PRESS = 3;
-const MIN_COLUMNS_IN_VIEW = 2;
 
 interface TimelinePanelProps {
   /** Where the log has its rows, if the lanes run into it. */
@@ -93,7 +92,7 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
 
   /** Moves the view by a number of messages or columns; negative is back in time. */
   function pan(count: number): void {
-    const limit = Math.max(0, columnCount.current - MIN_COLUMNS_IN_VIEW);
+    const limit = Math.max(0, columnCount.current - 1);
     if (hasArrows) view.pan(count);
     else view.update(({ pannedBy }) => ({ pannedBy: clamp(pannedBy - count, 0, limit) }));
   }

@@ -17,7 +17,7 @@ import { choosePicture } from './choosePicture';
 
 export const FILTER = { slot: null, showsRoutine: false, showsPolls: false };
 /** The joined timeline and log in a window of 1280×720. `e2e/picture.spec.ts` checks the width. */
-const PICTURE = { width: 1234, height: 263, em: 14 };
+const PICTURE = { width: 1232, height: 263, em: 14 };
 
 export function layOut(model, { snapshot, scenario }, picture = PICTURE) {
   const room = SANDBOX_ROOM;

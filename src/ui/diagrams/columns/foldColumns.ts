@@ -21,6 +21,7 @@ export interface ShownColumn {
 export interface Fold {
   /** The side to which it lets the user pan. */
   readonly direction: -1 | 1;
+  readonly count: number;
   readonly rows: readonly string[];
 }
 
@@ -103,6 +104,6 @@ function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number
 
 function describeFold(count: number, place: 'earlier' | 'more' | 'later', unit: string): Fold {
   const direction = place === 'later' ? 1 : -1;
-  if (count === 0) return { direction, rows: [place, 'events'] };
-  return { direction, rows: [`${count} ${place}`, count === 1 ? unit : `${unit}s`] };
+  if (count === 0) return { direction, count, rows: [place, 'events'] };
+  return { direction, count, rows: [`${count} ${place}`, count === 1 ? unit : `${unit}s`] };
 }

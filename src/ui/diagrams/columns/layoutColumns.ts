@@ -91,7 +91,10 @@ const MARK_PADDING = 0.25;
 const SYMBOL_SIZE = 1.1;
 /** The proposer's arrowhead, to the left of its mark. */
 export const ARROWHEAD_WIDTH = 0.6;
-const FOLD_WIDTH = 5.4;
+const FOLD_WIDTH = 5;
+/** On a phone a fold has only its count, which leaves room for another column. */
+const NARROW_PLOT = 30;
+const NARROW_FOLD_WIDTH = 2.2;
 const TEXT_OFFSET = 0.2;
 /** The room that the headings need above the first lane, and a footer below the last. */
 export const HEADING_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + 2 * LINE_HEIGHT;
@@ -177,13 +180,14 @@ export function layoutColumns(
   if (model.columns.length === 0) return null;
   const rows = getRows(lanes, room.servers);
   const widths = getWidths(model, rows.headingCount);
-  const folded = foldColumns(model, widths, FOLD_WIDTH + GAP, room.width + 0.01);
+  const foldWidth = room.plotWidth < NARROW_PLOT ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
+  const folded = foldColumns(model, widths, foldWidth + GAP, room.width + 0.01);
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
   const shown = folded.length > 0 ? folded : [{ first: last, last, fold: null }];
   const getWidth = ({ first, fold }: ShownColumn): number =>
-    fold ? FOLD_WIDTH + GAP : (widths[first] as number);
+    fold ? foldWidth + GAP : (widths[first] as number);
   // Columns that reserve room keep their places, and so cannot be spread to fill the plot.
   const maySpread = !model.columns.some(({ minWidth }) => minWidth);
   const spare = Math.max(0, room.width - sum(shown, getWidth));
@@ -199,7 +203,7 @@ export function layoutColumns(
     right += getWidth(one) + extraGap;
     if (one.fold) {
       const pannedBy = getPannedBy(model, one, shown);
-      folds.push({ ...one.fold, ...placeFold(one.fold, x1, rows), pannedBy });
+      folds.push({ ...one.fold, ...placeFold(one.fold, { x1, x2 }, rows), pannedBy });
       places.push({ ...one, x: x2, right });
     } else {
       const placed = placeColumn(model.columns[one.first] as Column, x1, rows);
@@ -276,14 +280,15 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom };
 }
 
-/** Its text stands between the first two lanes if the heading has only one row. */
-function placeFold(fold: Fold, x1: number, rows: Rows): Omit<PlacedFold, keyof Fold | 'pannedBy'> {
-  const x = x1 + FOLD_WIDTH / 2;
+function placeFold(fold: Fold, { x1, x2 }: Extent, rows: Rows): Omit<PlacedFold, keyof Fold | 'pannedBy'> {
+  const x = (x1 + x2) / 2;
   const headingBottom = Math.max(rows.headingBottom, 2 * LINE_HEIGHT);
-  const labels = fold.rows.map((text) => [{ text }]);
+  const isNarrow = x2 - x1 < FOLD_WIDTH - 0.01;
+  const brief = [fold.count > 0 ? `+${fold.count}` : '…'];
+  const labels = (isNarrow ? brief : fold.rows).map((text) => [{ text }]);
   return {
     x1,
-    x2: x1 + FOLD_WIDTH,
+    x2,
     texts: placeHeading(labels, x, { ...rows, headingBottom }),
     top: headingBottom - 2 * LINE_HEIGHT,
     bottom: rows.footerTop,
