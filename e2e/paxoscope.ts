@@ -179,7 +179,9 @@ export class Paxoscope {
   }
 
   private async drawn(): Promise<string> {
-    const parts = ['Cluster', 'Timeline', 'Log'].map((name) => {
+    // Without Details, the cluster is drawn only if it is chosen or has room of its own.
+    const hasCluster = (await this.panel('Cluster').count()) > 0;
+    const parts = [...(hasCluster ? ['Cluster'] : []), 'Timeline', 'Log'].map((name) => {
       return this.panel(name).evaluate((element) => {
         // Like `outerHTML`, but ignoring attribute order and the empty `style` that React leaves.
         const written = (node: Node): string => {
