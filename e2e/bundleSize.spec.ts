@@ -25,6 +25,19 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   });
 }
 
+const MAX_PRACTICE_KB = 390;
+
+test(`Practice loads under ${MAX_PRACTICE_KB} kB of script and style`, async ({ page }) => {
+  const loaded = codeLoadedBy(page);
+  await page.goto('./#view=practice');
+  await expect(page.getByRole('tablist').first()).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const files = [...new Map(await Promise.all(loaded))];
+  const sum = files.reduce((total, [, bytes]) => total + bytes, 0);
+  expect(sum, JSON.stringify(files, null, 1)).toBeLessThan(MAX_PRACTICE_KB * 1000);
+  expect(sum, 'the scripts were measured').toBeGreaterThan(50_000);
+});
+
 /** The name and size of each script and stylesheet. The list grows as the page loads. */
 function codeLoadedBy(page: Page): readonly Promise<readonly [string, number]>[] {
   const loaded: Promise<readonly [string, number]>[] = [];

@@ -29,7 +29,7 @@ export async function openTestPage(
     storage: { load: () => ({}), save: () => {} },
     link: parseUrlOptions(`#paused&${address}`),
     loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
-    loadCatalogue: () => loadCatalogue(fetchShipped),
+    loadCatalogue: (size) => loadCatalogue(fetchShipped, size),
     fetchPlaylist: (name) => fetchBundledPlaylist(fetchShipped, name),
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,

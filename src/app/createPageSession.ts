@@ -54,10 +54,11 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
   const first = findFirstPlace(options);
   options.prepare?.(first.view);
   let catalogue: readonly CatalogueEntry[] = [];
-  const catalogueLoad = options.loadCatalogue().then(
+  const catalogueLoad = options.loadCatalogue('short').then(
     (entries) => (catalogue = entries),
     () => [],
   );
+  let fullCatalogue: readonly CatalogueEntry[] | undefined;
   await rescueDrafts(lastSession, options.drafts);
 
   const originals = rememberingOriginals(options.loadScenario);
@@ -171,6 +172,10 @@ export async function createPageSession(options: PageOptions): Promise<PageSessi
       ...opening,
       get catalogue() {
         return catalogue;
+      },
+      async loadFullCatalogue() {
+        fullCatalogue ??= await options.loadCatalogue('full');
+        return fullCatalogue;
       },
       load: loadScenario,
       openSandbox: () => openingBy(openIn('sandbox')).openSandbox(),

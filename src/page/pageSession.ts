@@ -12,7 +12,7 @@ import type { CoursePlace } from './course/coursePlace';
 import type { DraftEnvironment, Drafts } from './drafts/drafts';
 import type { LayoutStorage, LayoutStore, PageView } from './layout';
 import type { SafetyPanelStore } from './safetyPanelStore';
-import type { CatalogueEntry, ScenarioLoadResult } from './scenarios/loadScenario';
+import type { CatalogueEntry, CatalogueSize, ScenarioLoadResult } from './scenarios/loadScenario';
 import type { ScreenActions } from './screenActions';
 import type { CheckProgress, ImportedContent } from './trace/traceState';
 import type { TraceChecker } from './trace/workerChecker';
@@ -26,7 +26,7 @@ export interface PageOptions extends SessionOptions {
   readonly link: UrlOptions;
   /** With a digest, loads that version if it is still available. */
   loadScenario(id: string, digest?: string): Promise<ScenarioLoadResult>;
-  loadCatalogue(): Promise<readonly CatalogueEntry[]>;
+  loadCatalogue(size: CatalogueSize): Promise<readonly CatalogueEntry[]>;
   /** Reads the file of a bundled playlist. */
   fetchPlaylist(name: string): Promise<string>;
   readonly lastSession: SavedSessionStorage;
@@ -108,8 +108,10 @@ export interface PageSession extends Session {
 }
 
 export interface ScenarioActions {
-  /** The bundled scenarios. */
+  /** The bundled scenarios, without the texts that only Search needs. */
   readonly catalogue: readonly CatalogueEntry[];
+  /** The same with those texts. It is downloaded once, or again after a failure. */
+  loadFullCatalogue(): Promise<readonly CatalogueEntry[]>;
   /** Loads a bundled scenario without opening it. */
   load(id: string): Promise<ScenarioLoadResult>;
   /** Opens a bundled scenario. */

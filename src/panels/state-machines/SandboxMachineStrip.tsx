@@ -1,12 +1,12 @@
 import { ChevronDown } from 'lucide-react';
 import { type ReactElement, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useSession, useSessionPart } from '../../page/hooks/useSession';
 import { getCaptionSubject, type StripSubject } from '../../session/queries/stripSubject';
 import { type Address, formatAddress } from '../../sim/address';
 import { Menu, MenuItem } from '../../ui/Menu';
 import { memoByValue } from '../../ui/memoByValue';
-import { CodeDialog } from '../inspector/roles/CodeDialog';
 import { getPickedServer, usePickServer } from './pickedServer';
 import { StripRoles, StripSlot } from './StripRoles';
 import { keepActingRoles } from './stripRow';
@@ -19,6 +19,8 @@ interface SandboxMachineStripProps {
 }
 
 /** An open dialog stays with its server while the strip goes on to another. */
+const loadCodeDialog = () => import('../inspector/roles/CodeDialog');
+
 interface OpenCode {
   readonly server: Address;
   readonly role: string;
@@ -35,6 +37,8 @@ export function SandboxMachineStrip({ isBrief }: SandboxMachineStripProps): Reac
   const { server, seq } = subject;
   const roles = keepActingRoles(useStripRoles(subject));
   const [openCode, setOpenCode] = useState<OpenCode | null>(null);
+  const dialog = useDownload(openCode && loadCodeDialog, () => setOpenCode(null));
+  usePrefetch(loadCodeDialog);
   return (
     <section className="machine-strip" aria-label="State machines" data-brief={isBrief}>
       <StripRoles roles={roles} onOpen={(role) => setOpenCode({ server, role })}>
@@ -43,8 +47,8 @@ export function SandboxMachineStrip({ isBrief }: SandboxMachineStripProps): Reac
           <ServerMenu server={server} isPicked={picked !== null} /> <StripSlot seq={seq} />
         </span>
       </StripRoles>
-      {openCode && (
-        <CodeDialog
+      {openCode && dialog && (
+        <dialog.CodeDialog
           subject={{ server: openCode.server, seq }}
           role={openCode.role}
           onClose={() => setOpenCode(null)}

@@ -1,7 +1,8 @@
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ErrorBoundary } from '../../page/components/ErrorBoundary';
 import { ThrottledRender } from '../../page/components/ThrottledRender';
+import { useDownload, usePrefetch } from '../../page/hooks/useDownload';
 import { useEmbeddedIn } from '../../page/hooks/useEmbeddedIn';
 import { useKeyboardShortcuts } from '../../page/hooks/useKeyboardShortcuts';
 import { usePageSession } from '../../page/hooks/useSession';
@@ -11,8 +12,8 @@ import { LessonEditor } from '../editor/LessonEditor';
 import { ActiveDialog } from './ActiveDialog';
 import { LessonCaption } from './caption/LessonCaption';
 import { NarrationBar } from './caption/NarrationBar';
-import { PanelLayout } from './layout/PanelLayout';
 import { PrintLayout } from './layout/PrintLayout';
+import { loadPanelLayout } from './loadPanelLayout';
 import { SandboxPicture } from './picture/SandboxPicture';
 import { PlaybackBar } from './playback/PlaybackBar';
 import { MoreMenu } from './toolbar/MoreMenu';
@@ -76,6 +77,13 @@ export function Sandbox(): ReactElement {
   );
 }
 
-function RunView(): ReactElement {
-  return useShowsOnePicture() ? <SandboxPicture /> : <PanelLayout />;
+/** If the panels cannot be downloaded, Details closes again. */
+function RunView(): ReactNode {
+  const { layout } = usePageSession();
+  const showsOnePicture = useShowsOnePicture();
+  const panels = useDownload(showsOnePicture ? null : loadPanelLayout, () =>
+    layout.setState({ view: 'sandbox', columns: null, full: null }),
+  );
+  usePrefetch(loadPanelLayout);
+  return showsOnePicture ? <SandboxPicture /> : panels && <panels.PanelLayout />;
 }
