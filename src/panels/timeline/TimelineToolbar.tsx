@@ -31,7 +31,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
       <FollowButton view={view} />
       {hasDetails && <SlotFilter view={view} />}
       <PanelMenu label="Show">
-        {hasDetails && <PictureMenuItems />}
+        {hasDetails && <PictureMenuItems view={view} />}
         <TimelineToggles view={view} />
       </PanelMenu>
       {hasDetails &&
@@ -55,11 +55,7 @@ export function TimelineToolbar({ view }: { readonly view: TimelineView }) {
 export function FollowButton({ view }: { readonly view: TimelineView }): ReactNode {
   if (view.isFollowing) return null;
   return (
-    <button
-      type="button"
-      className="button button-link"
-      onClick={() => view.update({ lastStep: null })}
-    >
+    <button type="button" className="button button-link" onClick={view.follow}>
       <LocateFixed size={14} aria-hidden="true" /> Follow
     </button>
   );
@@ -68,9 +64,21 @@ export function FollowButton({ view }: { readonly view: TimelineView }): ReactNo
 /** The menu items that change what the timeline draws. */
 export function TimelineToggles({ view }: { readonly view: TimelineView }): ReactElement {
   const updatePreferences = useSessionPart('updatePreferences');
+  const hasDetails = useHasDetails();
+  const { position } = useProtocolTerms();
   const { showsRoutine } = view.filter;
   return (
     <>
+      {!hasDetails && (
+        <MenuItem
+          label={`Messages of all ${position}s`}
+          checked={view.showsAllSlots}
+          onSelect={() => {
+            view.update({ showsAllSlots: !view.showsAllSlots });
+            view.showPicture('messages');
+          }}
+        />
+      )}
       <MenuItem
         label="Events spaced by their time"
         checked={view.spacing === 'time'}
@@ -86,8 +94,7 @@ export function TimelineToggles({ view }: { readonly view: TimelineView }): Reac
 }
 
 /** The switch's choices, since the tools of Details leave a narrow panel no room for it. */
-function PictureMenuItems(): ReactElement[] {
-  const choosePicture = useSessionPart('choosePicture');
+function PictureMenuItems({ view }: { readonly view: TimelineView }): ReactElement[] {
   const shown = useShownPicture(false);
   const { position } = useProtocolTerms();
   const pictures = [
@@ -100,7 +107,7 @@ function PictureMenuItems(): ReactElement[] {
       key={name}
       label={label}
       checked={name === shown}
-      onSelect={() => choosePicture(name)}
+      onSelect={() => view.showPicture(name)}
     />
   ));
 }
