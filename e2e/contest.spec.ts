@@ -16,7 +16,11 @@ class Whiteboard extends Paxoscope {
   async begin(protocol, servers, clients = 1) {
     await this.page.goto(`./#view=sandbox&protocol=${protocol}`);
     await this.page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
-    if (clients > 1) await this.button('+ Client').click();
+    if (clients > 1) {
+      await this.button('C1 Requests and clients').click();
+      await this.button('+ Client').click();
+      await this.page.keyboard.press('Escape');
+    }
     await this.button('Present').click();
     await expect(this.caption).toBeVisible();
   }

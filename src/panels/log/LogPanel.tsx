@@ -10,13 +10,14 @@ import { useHighlights } from '../../page/hooks/useHighlights';
 import { usePageSession, useSession } from '../../page/hooks/useSession';
 import { useTransitionFrame } from '../../page/hooks/useTransition';
 import { useProtocolTerms } from '../../page/hooks/useVocabulary';
+import type { PictureName } from '../../session/pictures';
 import { getLogCellKey, type Highlight } from '../../session/queries/highlight';
 import { getHighestSlot } from '../../session/queries/logCells';
-import { getHighestMin } from '../../session/queries/logMarkers';
+import { getHighestMin, getLogProgress } from '../../session/queries/logMarkers';
 import { isSameTarget, type SelectionTarget } from '../../session/queries/selectionTarget';
 import { LogGrid, type LogGridActions } from '../../ui/diagrams/log/LogGrid';
 import type { LogMeasures } from '../../ui/diagrams/log/layout';
-import { measureScrollingLog } from '../../ui/diagrams/log/layout';
+import { measureScrollingLog, measureYieldingLog } from '../../ui/diagrams/log/layout';
 import type { LogGridModel, LogHighlight, LogTarget } from '../../ui/diagrams/log/model';
 import type { SharedRows } from '../../ui/diagrams/rowScale';
 import { CELL_OFFER_LABELS, findCellOffer, LogMenus } from './LogMenus';
@@ -64,7 +65,7 @@ const getFieldOptions = ({ fields, toggled }: Pick<LogFieldChoice, 'fields' | 't
 });
 
 /** The room that the log needs beside the timeline. A step of the run does not render this again. */
-export function useLogMeasures(maxUsedColumns: number): LogMeasures {
+export function useLogMeasures(maxUsedColumns: number, picture: PictureName): LogMeasures {
   const choice = useLogFields();
   const labels = useProtocolTerms();
   return useSession(
@@ -80,7 +81,21 @@ export function useLogMeasures(maxUsedColumns: number): LogMeasures {
       const usedColumns = getHighestSlot(snapshot) - labels.first + 1;
       // With Details open, even a single slot gets the room to spell out its state.
       const minColumns = choice.isDetailed ? 2 : 1;
-      return measureScrollingLog(shape, essential, clamp(usedColumns, minColumns, maxUsedColumns));
+      const usual = measureScrollingLog(
+        shape,
+        essential,
+        clamp(usedColumns, minColumns, maxUsedColumns),
+      );
+      if (picture === 'messages') return usual;
+      // The forgotten slots share one column.
+      const lowestMin = Math.min(
+        ...snapshot.world.nodes.map(({ address }) => getLogProgress(snapshot, address).firstKept),
+      );
+      const columns = usedColumns - Math.max(0, lowestMin - labels.first - 1);
+      // A contest for the only slot has nothing to do with Done and Min.
+      const isOnlyContest = picture === 'ballots' && usedColumns <= 1;
+      const fields = isOnlyContest ? essential.filter(({ id }) => id === 'store') : essential;
+      return measureYieldingLog(shape, usual, fields, clamp(columns, 1, maxUsedColumns + 1));
     }),
   );
 }

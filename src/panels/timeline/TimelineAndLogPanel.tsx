@@ -15,7 +15,8 @@ import './timelineAndLogPanel.css';
 export function TimelineAndLogPanel(): ReactElement {
   const allLanes = useSession(useShallow(getFocusedLanes));
   // Columns have no clients' lanes. The first client's room goes to their headings.
-  const hasArrows = useShownPicture(false) === 'messages';
+  const picture = useShownPicture(false);
+  const hasArrows = picture === 'messages';
   const lanes = hasArrows ? allLanes : allLanes.filter((lane, i) => i === 0 || !isClerk(lane));
   const serverCount = useSession(({ snapshot }) => snapshot.world.nodes.length);
   return (
@@ -23,8 +24,8 @@ export function TimelineAndLogPanel(): ReactElement {
       <TimelineWithLog
         lanes={lanes}
         serverCount={serverCount}
-        log={useLogMeasures(SANDBOX_ROOM.usedColumns)}
-        timelineWidth={SANDBOX_ROOM.timelineWidth}
+        log={useLogMeasures(SANDBOX_ROOM.usedColumns, picture)}
+        timelineWidth={hasArrows ? SANDBOX_ROOM.timelineWidth : SANDBOX_ROOM.columnsWidth}
         renderTimeline={(rows) => (
           <ThrottledRender pace="close">
             <TimelinePanel rows={rows} />

@@ -19,9 +19,9 @@ const MIN_TIMELINE_WIDTH = 17.5;
 const GOOD_TIMELINE_WIDTH = 37;
 /**
  * How the sandbox divides its width, in em and in the log's columns. The timeline has room for a
- * round beside a few columns. All its pictures get the same width, so that the log stays put.
+ * round beside a few columns. Beside columns alone, the log gives way until they have `columnsWidth`.
  */
-export const SANDBOX_ROOM = { timelineWidth: 68, usedColumns: 3 } as const;
+export const SANDBOX_ROOM = { timelineWidth: 68, columnsWidth: 56, usedColumns: 3 } as const;
 /** Text is enlarged as long as the rows stay this high, in em. */
 const GOOD_ROW_HEIGHT = 4.6;
 const MAX_ROW_HEIGHT = 7.5;

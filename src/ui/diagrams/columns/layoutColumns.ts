@@ -280,7 +280,11 @@ function placeColumn(column: Column, x1: number, rows: Rows): PlacedColumn {
   return { column, x, x1, x2, marks, texts, top: rows.headingBottom, bottom };
 }
 
-function placeFold(fold: Fold, { x1, x2 }: Extent, rows: Rows): Omit<PlacedFold, keyof Fold | 'pannedBy'> {
+function placeFold(
+  fold: Fold,
+  { x1, x2 }: Extent,
+  rows: Rows,
+): Omit<PlacedFold, keyof Fold | 'pannedBy'> {
   const x = (x1 + x2) / 2;
   const headingBottom = Math.max(rows.headingBottom, 2 * LINE_HEIGHT);
   const isNarrow = x2 - x1 < FOLD_WIDTH - 0.01;

@@ -153,6 +153,9 @@ export function measureLog(model: LogShape, columnCount: number): LogMeasures {
 const getNarrowCellWidth = (model: LogShape): number =>
   getCellWidths(model, false, VALUE_MARGIN)[1];
 
+const getCompactCellWidth = (model: LogShape): number =>
+  Math.max(BRIEF_WIDTH, getValueWidth(model) + VALUE_MARGIN);
+
 /**
  * For a log that scrolls: a few narrow slots with the essential fields, or more slots with all.
  * @param usedColumns how many slots have something to show
@@ -171,6 +174,22 @@ export function measureScrollingLog(
     minWidth: getWidth(clamp(usedColumns, 1, MIN_COLUMNS), essential) + MIN_EMPTY_ROOM,
     width: getWidth(PANEL_COLUMNS + 1, model.fields),
   };
+}
+
+/**
+ * Beside columns, a log that scrolls gives way further: down to its slots in use as compact cells,
+ * without empty columns.
+ * @param usual what it takes if the columns have room enough
+ */
+export function measureYieldingLog(
+  model: LogShape,
+  usual: LogMeasures,
+  fields: readonly LogField[],
+  columns: number,
+): LogMeasures {
+  const cellWidth = columns > 1 ? getCompactCellWidth(model) : getNarrowCellWidth(model);
+  const least = columns * (cellWidth + GAP) - GAP + getFieldsWidth(fields) + SLACK;
+  return { ...usual, minWidth: Math.min(least, usual.minWidth), width: usual.minWidth };
 }
 
 /** Leaves out the least important fields for as long as the others crowd the slots. */
@@ -234,7 +253,7 @@ const countNeededColumns = ({ columnCount, forgottenCount = 0 }: LogGridModel): 
  */
 function fitScrollingColumns(model: LogGridModel, width: number): Columns {
   const narrow = getNarrowCellWidth(model);
-  const compact = Math.max(BRIEF_WIDTH, getValueWidth(model) + VALUE_MARGIN);
+  const compact = getCompactCellWidth(model);
   const needed = countNeededColumns(model);
   const getRoom = (fields: readonly LogField[]): number => width + GAP - getFieldsWidth(fields);
   const count = (room: number, cell = narrow): number => Math.floor(room / (cell + GAP) + 0.01);

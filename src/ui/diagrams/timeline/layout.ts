@@ -91,7 +91,9 @@ const DOT_ROOM = 0.5;
 const CLIENT_NAME_WIDTH = 2.3;
 const MIN_GUTTER = 0.8;
 /** A round that has only begun keeps this much room to grow into. */
-const MIN_ARROWS_WIDTH = 21;
+const MIN_ROUND_WIDTH = 21;
+/** Enough for the decision with which a server catches up. */
+const MIN_ARROWS_WIDTH = 9;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
   const whole = options.spacing === 'even' ? moveCursorToFootnote(given) : given;
@@ -204,8 +206,11 @@ function divideWidth(
   // The plan knows the columns that are still to come, so the arrows need not move for them.
   const wanted = (whole.plan ?? whole).columns;
   if (wanted?.columns.length) {
+    const hasRound = (whole.plan ?? whole).arrows.some(({ category }) =>
+      ['request', 'prepare', 'accept'].includes(category),
+    );
     const wantedLeft = clamp(
-      width - MIN_ARROWS_WIDTH,
+      width - (hasRound ? MIN_ROUND_WIDTH : MIN_ARROWS_WIDTH),
       0,
       measureColumns(wanted) + gutter + MIN_GUTTER,
     );
