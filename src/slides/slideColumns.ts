@@ -73,7 +73,7 @@ function mapColumns(
 const pointAtSlot = (model: TimelineModel, highlight: SlideHighlight | null): TimelineModel =>
   mapColumns(model, (column) => {
     const isPointed = column.slot !== undefined && column.slot === highlight?.seq;
-    return isPointed ? { ...column, importance: 'kept' } : column;
+    return isPointed ? { ...column, importance: 'pointed' } : column;
   });
 
 /** Outlines the marks of the messages that the slide points at, and frames its quorums. */
@@ -96,7 +96,7 @@ function pointAtMarks(
       (servers) => all.findLast((one) => hasAgreed(one, servers)) === column,
     );
     const isPointed = quorum !== undefined || marks.some(({ isEmphasized }) => isEmphasized);
-    return { ...column, marks, quorum, importance: isPointed ? 'kept' : column.importance };
+    return { ...column, marks, quorum, importance: isPointed ? 'pointed' : column.importance };
   });
 }
 

@@ -27,7 +27,7 @@ import type {
   Delay,
   Stretch,
 } from '../../ui/diagrams/columns/model';
-import { getText, type Label, type Tone } from '../../ui/diagrams/timeline/model';
+import { getText, type Label, type LabelPart, type Tone } from '../../ui/diagrams/timeline/model';
 import {
   type ColumnSource,
   getChip,
@@ -166,11 +166,27 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     heading: [title, detail],
     marks: marks.sort((a, b) => a.lane - b.lane),
     footer: footer.length > 0 ? footer : undefined,
+    brief: abbreviate(title, detail, footer),
     line: { kind: 'solid', tone },
     proposer: origin === null ? ballot.ballot.server : undefined,
     group: ballotName,
     importance: getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
+  };
+}
+
+/** One part to a row. A word that matters more than the phase, such as "adopts", takes its place. */
+function abbreviate(title: Label, detail: Label, footer: Label): Column['brief'] {
+  const [phase, ballot] = title as [LabelPart, LabelPart];
+  const word = detail.find(({ tone }) => tone === 'strong');
+  const chips = detail.filter(({ kind }) => kind === 'value');
+  const rows = [[{ ...phase, text: word?.text ?? phase.text }], [ballot], chips];
+  const [result] = footer;
+  const isStar = result?.tone === 'chosen';
+  const text = isStar ? '★' : result?.tone === 'fault' ? 'too low' : result?.text;
+  return {
+    heading: rows.filter((row) => row.length > 0),
+    footer: result && text ? [{ ...result, text }] : undefined,
   };
 }
 
@@ -302,7 +318,7 @@ function getLook(
   context: Context,
   { phase, origin }: PhaseEntry,
   { result, vote, replyFate }: AcceptorResponse,
-): Pick<ColumnMark, 'kind' | 'label' | 'reply'> | null {
+): Pick<ColumnMark, 'kind' | 'label' | 'briefLabel' | 'reply'> | null {
   const { proposal } = phase.ballot;
   const reply = replyFate === 'counted' ? undefined : replyFate;
   switch (result) {
@@ -310,14 +326,19 @@ function getLook(
       // A promise that is still in flight when phase 2 begins will not count either.
       const fate = reply === 'inFlight' && proposal ? 'late' : reply;
       if (!vote)
-        return { kind: 'promised', label: [{ text: context.terms.promised }], reply: fate };
+        return {
+          kind: 'promised',
+          label: [{ text: context.terms.promised }],
+          briefLabel: [{ text: 'yes' }],
+          reply: fate,
+        };
       const chip = getChip(context, vote.value);
       // A class would otherwise think that the proposer has broken the rule.
       const wasMissed = fate === 'late' && proposal !== null && vote.value !== proposal.value;
       const label = wasMissed
         ? [chip, { text: 'too late' }]
         : [{ text: 'has' }, chip, { text: formatBallot(vote.ballot) }];
-      return { kind: 'promised', label, reply: fate };
+      return { kind: 'promised', label, briefLabel: [chip], reply: fate };
     }
     case 'accepted':
       return { kind: 'accepted', label: [getChip(context, proposal?.value ?? '')], reply };
@@ -328,6 +349,7 @@ function getLook(
       return {
         kind: 'rejected',
         label: [{ text: 'rejects' }],
+        briefLabel: [{ text: 'no' }],
         reply: hasMajority && origin === null ? 'late' : undefined,
       };
     }

@@ -25,45 +25,68 @@ export interface Fold {
   readonly rows: readonly string[];
 }
 
-/**
- * @param widths of each column, in em
- * @returns nothing if not even the last column fits
- */
-export function foldColumns(
-  model: ColumnsModel,
-  widths: readonly number[],
-  foldWidth: number,
-  room: number,
-): readonly ShownColumn[] {
+/** In em. */
+export interface FoldingRoom {
+  /** Of each column, and of a fold, with the gap after it. */
+  readonly widths: readonly number[];
+  readonly foldWidth: number;
+  readonly width: number;
+  /** Folds between the columns would take most of a phone's width, so it shows neighbouring columns only. */
+  readonly isNarrow: boolean;
+}
+
+/** Empty if not even the last column fits. */
+export function foldColumns(model: ColumnsModel, room: FoldingRoom): readonly ShownColumn[] {
   const { columns, pannedBy = 0 } = model;
   const end = Math.max(1, columns.length - pannedBy);
-  const folded = new Set(range(end, columns.length));
+  const foldOldest = (last: number): readonly ShownColumn[] =>
+    foldUntilFitting(
+      model,
+      room,
+      last,
+      range(last - 1).map((index) => [index]),
+    );
+  // A user who pans wants to see what is next to the edge, important or not.
+  if (pannedBy > 0) return foldOldest(end);
+  if (!room.isNarrow) return foldUntilFitting(model, room, end, getFoldingOrder(columns));
+
+  const pointed = range(end).filter((index) => columns[index]?.importance === 'pointed');
+  const showsPointed = (shown: readonly ShownColumn[]): boolean =>
+    pointed.every((index) => shown.some(({ first, fold }) => first === index && !fold));
+  const ends = range(end, pointed.at(-1) ?? end - 1, -1);
+  return ends.map(foldOldest).find(showsPointed) ?? foldOldest(end);
+}
+
+/**
+ * @param end the columns from this one on are folded in any case
+ * @param order the steps of folding, each with the indexes of its columns
+ */
+function foldUntilFitting(
+  model: ColumnsModel,
+  { widths, foldWidth, width }: FoldingRoom,
+  end: number,
+  order: readonly (readonly number[])[],
+): readonly ShownColumn[] {
+  const folded = new Set(range(end, model.columns.length));
   const getWidth = ({ first, fold }: ShownColumn): number =>
     fold ? foldWidth : (widths[first] ?? 0);
-
   // Most columns of a long run are folded, so folds are counted only once the others fit by themselves.
   let columnsWidth = sum(widths.slice(0, end));
-  for (const next of [...getFoldingOrder(columns.slice(0, end), pannedBy > 0), null]) {
-    if (columnsWidth <= room) {
-      const shown = listShown(model, folded, end);
-      if (sum(shown, getWidth) <= room) return shown;
+  for (const next of [...order, []]) {
+    const shown = columnsWidth <= width ? listShown(model, folded, end) : null;
+    if (shown && sum(shown, getWidth) <= width) return shown;
+    for (const index of next.filter((one) => !folded.has(one))) {
+      folded.add(index);
+      columnsWidth -= widths[index] ?? 0;
     }
-    if (next === null) break;
-    for (const index of next) if (!folded.has(index)) columnsWidth -= widths[index] ?? 0;
-    for (const index of next) folded.add(index);
   }
   return [];
 }
 
-/** The steps of folding, each with the indexes of its columns. The last column is never folded. */
-function getFoldingOrder(
-  columns: readonly Column[],
-  isPanned: boolean,
-): readonly (readonly number[])[] {
+/** Whole ballots go before parts of one, and the last column is never folded. */
+function getFoldingOrder(columns: readonly Column[]): readonly (readonly number[])[] {
   const older = range(columns.length - 1);
   const singly = older.map((index) => [index]);
-  // A user who pans wants to see what is next to the edge, important or not.
-  if (isPanned) return singly;
   const latestGroup = columns.findLast(({ group }) => group !== undefined)?.group;
   const whole = groups(older, (index) => columns[index]?.group ?? index)
     .filter(
@@ -72,9 +95,15 @@ function getFoldingOrder(
         columns.some((one) => one.group === group && one.importance === 'minor'),
     )
     .map(([, indexes]) => indexes);
-  const having = (importance: Column['importance']): readonly (readonly number[])[] =>
-    whole.filter(([first = 0]) => columns[first]?.importance === importance);
-  return [...having('minor'), ...having(undefined), ...singly];
+  const isAll = (indexes: readonly number[], importance: Column['importance']): boolean =>
+    indexes.every((index) => columns[index]?.importance === importance);
+  return [
+    ...whole.filter((indexes) => isAll(indexes, 'minor')),
+    ...whole.filter((indexes) => isAll(indexes, undefined)),
+    ...singly.filter((indexes) => !isAll(indexes, 'kept') && !isAll(indexes, 'pointed')),
+    ...singly.filter((indexes) => isAll(indexes, 'kept')),
+    ...singly,
+  ];
 }
 
 function listShown(model: ColumnsModel, folded: ReadonlySet<number>, end: number): ShownColumn[] {

@@ -92,9 +92,10 @@ const SYMBOL_SIZE = 1.1;
 /** The proposer's arrowhead, to the left of its mark. */
 export const ARROWHEAD_WIDTH = 0.6;
 const FOLD_WIDTH = 5;
-/** On a phone a fold has only its count, which leaves room for another column. */
-const NARROW_PLOT = 30;
-const NARROW_FOLD_WIDTH = 2.2;
+/** On a phone a fold has only its count, and columns stand closer together. */
+export const NARROW_PLOT = 30;
+const NARROW_FOLD_WIDTH = 2;
+const NARROW_GAP = 0.4;
 const TEXT_OFFSET = 0.2;
 /** The room that the headings need above the first lane, and a footer below the last. */
 export const HEADING_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + 2 * LINE_HEIGHT;
@@ -102,7 +103,7 @@ export const FOOTER_ROOM = MARK_HEIGHT / 2 + TEXT_OFFSET + LINE_HEIGHT;
 
 /** The width that all columns take together. */
 export const measureColumns = (model: ColumnsModel): number =>
-  sum(getWidths(model, 2)) + (model.earlierCount > 0 ? FOLD_WIDTH + GAP : 0);
+  sum(getWidths(model, 2, GAP)) + (model.earlierCount > 0 ? FOLD_WIDTH + GAP : 0);
 
 function getMarkWidth({ kind, label }: ColumnMark): number {
   if (!label) return SYMBOL_SIZE;
@@ -110,9 +111,12 @@ function getMarkWidth({ kind, label }: ColumnMark): number {
   return Math.max(MARK_HEIGHT, getLabelWidth(label) + padding);
 }
 
-/** In a low picture, the heading's rows share one line. */
-const getHeadingRows = ({ heading }: Column, rowCount: number): readonly Label[] =>
-  heading.length > rowCount ? [heading.flat()] : heading;
+/** In a low picture, the heading's first rows share one line. */
+function getHeadingRows({ heading }: Column, rowCount: number): readonly Label[] {
+  if (heading.length <= rowCount) return heading;
+  const joined = heading.length - rowCount + 1;
+  return [heading.slice(0, joined).flat(), ...heading.slice(joined)];
+}
 
 function getBodyWidth(column: Column, headingRows: number): number {
   const { marks, footer, proposer, minWidth = 0 } = column;
@@ -126,12 +130,16 @@ function getBodyWidth(column: Column, headingRows: number): number {
 }
 
 /** Each width includes the label of a stretch that begins in the column, and the gap after it. */
-function getWidths({ columns, stretches }: ColumnsModel, headingRows: number): number[] {
+function getWidths(
+  { columns, stretches }: ColumnsModel,
+  headingRows: number,
+  gap: number,
+): number[] {
   return columns.map((column, index) => {
     const body = getBodyWidth(column, headingRows);
     const labelled = stretches.filter(({ from, label }) => from === index && label);
     const reach = max(labelled, (one) => getLabelStart(column) + getStretchLabelWidth(one));
-    return body / 2 + Math.max(body / 2, reach ?? 0) + GAP;
+    return body / 2 + Math.max(body / 2, reach ?? 0) + gap;
   });
 }
 
@@ -158,15 +166,16 @@ function getRows(lanes: LaneLayout, servers: readonly number[]): Rows {
   const markHeight = Math.min(MARK_HEIGHT, lanes.gap - 0.15);
   const firstLane = lanes.yOf(servers[0] ?? 0);
   const lastLane = lanes.yOf(servers.at(-1) ?? 0);
-  const spare = Math.max(0, Math.min(0.3, firstLane - HEADING_ROOM));
-  const headingBottom = firstLane - markHeight / 2 - TEXT_OFFSET - spare;
+  const roomAbove = firstLane - markHeight / 2 - TEXT_OFFSET;
+  // The headings stand a little further from the marks if that costs them no row.
+  const headingBottom = roomAbove - Math.min(0.3, (roomAbove + 0.01) % LINE_HEIGHT);
   return {
     lanes,
     markHeight,
     firstLane,
     lastLane,
     headingBottom,
-    headingCount: headingBottom + 0.01 >= 2 * LINE_HEIGHT ? 2 : 1,
+    headingCount: Math.max(1, Math.floor(headingBottom / LINE_HEIGHT + 0.01)),
     footerTop: lastLane + markHeight / 2 + TEXT_OFFSET,
   };
 }
@@ -179,15 +188,22 @@ export function layoutColumns(
 ): ColumnsLayout | null {
   if (model.columns.length === 0) return null;
   const rows = getRows(lanes, room.servers);
-  const widths = getWidths(model, rows.headingCount);
-  const foldWidth = room.plotWidth < NARROW_PLOT ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
-  const folded = foldColumns(model, widths, foldWidth + GAP, room.width + 0.01);
+  const isNarrow = room.plotWidth < NARROW_PLOT;
+  const gap = isNarrow ? NARROW_GAP : GAP;
+  const widths = getWidths(model, rows.headingCount, gap);
+  const foldWidth = isNarrow ? NARROW_FOLD_WIDTH : FOLD_WIDTH;
+  const folded = foldColumns(model, {
+    widths,
+    foldWidth: foldWidth + gap,
+    width: room.width + 0.01,
+    isNarrow,
+  });
   if (folded.length === 0 && !room.isWholePlot) return null;
   // A picture without arrows shows its last column even if that leaves no room for a fold.
   const last = Math.max(0, model.columns.length - 1 - (model.pannedBy ?? 0));
   const shown = folded.length > 0 ? folded : [{ first: last, last, fold: null }];
   const getWidth = ({ first, fold }: ShownColumn): number =>
-    fold ? foldWidth + GAP : (widths[first] as number);
+    fold ? foldWidth + gap : (widths[first] as number);
   // Columns that reserve room keep their places, and so cannot be spread to fill the plot.
   const maySpread = !model.columns.some(({ minWidth }) => minWidth);
   const spare = Math.max(0, room.width - sum(shown, getWidth));
@@ -198,8 +214,8 @@ export function layoutColumns(
   const places: Place[] = [];
   let right = 0;
   for (const one of shown) {
-    const x1 = right + (GAP + extraGap) / 2;
-    const x2 = x1 + getWidth(one) - GAP;
+    const x1 = right + (gap + extraGap) / 2;
+    const x2 = x1 + getWidth(one) - gap;
     right += getWidth(one) + extraGap;
     if (one.fold) {
       const pannedBy = getPannedBy(model, one, shown);
@@ -230,7 +246,7 @@ export function layoutColumns(
         scale.isInView(one.from) ? labelStretch(model, one, rows) : [],
       ),
       ...(row?.texts ?? []),
-      ...placeKey(model.key, rows, room, row !== null),
+      ...placeKey(model, rows, room, row !== null),
     ],
     right,
   };
@@ -386,14 +402,15 @@ function placeRow(
 
 /** The key takes the last row if that is free, or else the first. */
 function placeKey(
-  parts: readonly string[],
-  { footerTop, headingBottom }: Rows,
+  { key: parts, columns }: ColumnsModel,
+  { footerTop, headingCount }: Rows,
   { width, height }: ColumnsRoom,
   hasRow: boolean,
 ): PlacedText[] {
+  const headingRows = Math.max(2, ...columns.map(({ heading }) => heading.length));
   const lastRow = height - LINE_HEIGHT;
   const fitsBelow = lastRow + 0.01 >= footerTop + LINE_HEIGHT * (hasRow ? 2 : 1);
-  const fitsAbove = headingBottom >= 3 * LINE_HEIGHT;
+  const fitsAbove = headingCount > headingRows;
   const label = parts
     .map((_, i): Label => [{ text: parts.slice(0, i + 1).join(' · ') }])
     .findLast((one) => getLabelWidth(one) <= width);

@@ -31,6 +31,8 @@ export interface Column {
   readonly heading: readonly Label[];
   readonly marks: readonly ColumnMark[];
   readonly footer?: Label | undefined;
+  /** For a phone. This heading may have three rows. */
+  readonly brief?: Pick<Column, 'heading' | 'footer'> | undefined;
   readonly line?: ColumnLine | undefined;
   /** The lane that gets the proposer's arrowhead. */
   readonly proposer?: number | undefined;
@@ -40,8 +42,8 @@ export interface Column {
   readonly request?: ColumnMessage | undefined;
   /** The instance or ballot that it belongs to. Such columns are folded and counted together. */
   readonly group?: string | undefined;
-  /** A `minor` column is folded first, and a `kept` one only when nothing else is left to fold. */
-  readonly importance?: 'minor' | 'kept' | undefined;
+  /** A `minor` column is folded first, a `kept` one after all ordinary ones, and a `pointed` one last. */
+  readonly importance?: 'minor' | 'kept' | 'pointed' | undefined;
   /** Room for marks that may still come, in em, so that later columns need not move. */
   readonly minWidth?: number | undefined;
   /** The lanes of a quorum, which are framed. */
@@ -75,6 +77,7 @@ export interface ColumnMark {
   readonly kind: MarkKind;
   /** Inside the mark. Without it, the mark is a symbol. */
   readonly label?: Label | undefined;
+  readonly briefLabel?: Label | undefined;
   /** Just above a symbol. */
   readonly word?: string | undefined;
   /** What became of the reply, unless the proposer has counted it. */

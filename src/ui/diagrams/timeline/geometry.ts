@@ -79,7 +79,7 @@ export function measurePlot(
 }
 
 /** Room above the first lane and below the last, in addition to what a note needs. */
-export interface LaneInsets {
+interface LaneInsets {
   readonly top: number;
   readonly bottom: number;
 }

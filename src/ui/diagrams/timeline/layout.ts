@@ -1,6 +1,8 @@
 import { bisectLeft } from 'd3-array';
 import { type ScaleBand, scaleLinear } from 'd3-scale';
 import { type Box, clamp } from '../../../lib/geometry';
+import { abbreviateColumns } from '../columns/abbreviateColumns';
+import { createColumnLaneScale } from '../columns/columnLanes';
 import { findColumnStepAt } from '../columns/findColumnTarget';
 import {
   type ColumnsLayout,
@@ -8,6 +10,7 @@ import {
   HEADING_ROOM,
   layoutColumns,
   measureColumns,
+  NARROW_PLOT,
 } from '../columns/layoutColumns';
 import { getTextWidth } from '../textWidth';
 import type { Fit } from './fitToLabels';
@@ -16,7 +19,6 @@ import {
   createLaneScale,
   END_MARGIN,
   LANE_MARGIN,
-  type LaneInsets,
   type LaneLayout,
   LINE_HEIGHT,
   layoutLanes,
@@ -96,8 +98,9 @@ const MIN_ROUND_WIDTH = 21;
 const MIN_ARROWS_WIDTH = 9;
 
 export function layoutTimeline(given: TimelineModel, options: LayoutOptions): TimelineLayout {
-  const whole = options.spacing === 'even' ? moveCursorToFootnote(given) : given;
-  const scale = options.laneScale ?? createLaneScale(whole.lanes, options.height, getInsets(whole));
+  const worded = abbreviateIfNarrow(given, options.width);
+  const whole = options.spacing === 'even' ? moveCursorToFootnote(worded) : worded;
+  const scale = options.laneScale ?? createOwnLaneScale(whole, options);
   const lanes = layoutLanes(whole.lanes, options.height, scale);
   const { fit, columns } = divideWidth(whole, lanes, options);
   const { model, left } = fit;
@@ -158,12 +161,27 @@ export function layoutTimeline(given: TimelineModel, options: LayoutOptions): Ti
   };
 }
 
-/** Columns need room for their headings, unless a client's lane gives it, and for the rows below them. */
-function getInsets({ columns, lanes, hasOnlyColumns }: TimelineModel): LaneInsets {
-  if (!columns && !hasOnlyColumns) return { top: 0, bottom: 0 };
-  const top = lanes.some(({ isClient }) => isClient) ? 0 : HEADING_ROOM - LANE_MARGIN + 0.1;
-  const rowsHeight = hasOnlyColumns && columns?.row ? LINE_HEIGHT : 0;
-  return { top, bottom: FOOTER_ROOM - MIN_BOTTOM_MARGIN + 0.1 + rowsHeight };
+function abbreviateIfNarrow(model: TimelineModel, width: number): TimelineModel {
+  const { columns, hasOnlyColumns } = model;
+  const isCramped =
+    columns && hasOnlyColumns && width < NARROW_PLOT && measureColumns(columns) > width;
+  return isCramped ? { ...model, columns: abbreviateColumns(columns) } : model;
+}
+
+/** Columns beside arrows need room for their footers, and for their headings unless a client's lane gives it. */
+function createOwnLaneScale(
+  { columns, lanes, hasOnlyColumns }: TimelineModel,
+  { width, height }: LayoutOptions,
+): ScaleBand<number> {
+  if (hasOnlyColumns)
+    return createColumnLaneScale(
+      lanes.map(({ id }) => id),
+      height,
+      columns,
+    );
+  if (!columns || width < NARROW_PLOT) return createLaneScale(lanes, height);
+  const top = lanes.some(({ isClient }) => isClient) ? 0 : HEADING_ROOM - LANE_MARGIN;
+  return createLaneScale(lanes, height, { top, bottom: FOOTER_ROOM - MIN_BOTTOM_MARGIN });
 }
 
 const getGutter = ({ lanes }: TimelineModel): number =>
@@ -205,7 +223,8 @@ function divideWidth(
   const gutter = getGutter(whole);
   // The plan knows the columns that are still to come, so the arrows need not move for them.
   const wanted = (whole.plan ?? whole).columns;
-  if (wanted?.columns.length) {
+  // On a phone the arrows need the whole width, and the columns' rows would take their height.
+  if (wanted?.columns.length && (options.laneScale || width >= NARROW_PLOT)) {
     const hasRound = (whole.plan ?? whole).arrows.some(({ category }) =>
       ['request', 'prepare', 'accept'].includes(category),
     );
