@@ -90,9 +90,9 @@ function SlideLog(display: SlideDisplay): ReactNode {
 function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
   const timeline = useSlideTimeline(display);
   const fullLog = useSlideLog(display);
-  // Columns need the room that the log keeps for the slots of later slides.
+  // Ballots need the room that the log keeps for the slots of later slides.
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
-  const log = timeline.hasOnlyColumns ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const log = display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
   const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog
