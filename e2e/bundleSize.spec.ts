@@ -4,9 +4,9 @@ import { expect, test } from './test';
 
 /**
  * Loose guards against accidents, in gzipped kB of script and style. A first visit opens Home. A
- * lesson and the sandbox each come with all their dialogs, which then work without a connection.
+ * lesson and the sandbox each come with the dialogs that save work, and `bench` also with Details.
  */
-const MAX_KB = { home: 428, stage: 520, bench: 608 };
+const MAX_KB = { home: 441, stage: 487, sandbox: 567, bench: 634 };
 
 for (const [view, maxKb] of Object.entries(MAX_KB)) {
   test(`the first screen of the ${view} loads under ${maxKb} kB of script and style`, async ({
@@ -14,7 +14,7 @@ for (const [view, maxKb] of Object.entries(MAX_KB)) {
   }) => {
     const loaded = codeLoadedBy(page);
     await page.goto(`./#paused&view=${view}`);
-    const name = view === 'home' ? 'Timeline' : 'Cluster';
+    const name = view === 'home' || view === 'sandbox' ? 'Timeline' : 'Cluster';
     await expect(page.getByRole('region', { name, exact: true })).toBeVisible();
     await page.waitForLoadState('networkidle');
     // The first picture shares its stylesheets with the page.
