@@ -92,7 +92,8 @@ function SlideTimelineWithLog(display: SlideDisplay): ReactNode {
   const fullLog = useSlideLog(display);
   // Ballots need the room that the log keeps for the slots of later slides.
   const usedColumns = Math.min(fullLog.columnCount, fullLog.model.columnCount);
-  const log = display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
+  const log =
+    display.options.picture === 'ballots' ? { ...fullLog, columnCount: usedColumns } : fullLog;
   const measures = measureLog(log.model, log.columnCount);
   return (
     <TimelineWithLog

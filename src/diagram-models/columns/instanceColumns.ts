@@ -280,7 +280,7 @@ function getUnfinishedColumn(
   };
 }
 
-/** A click on a cross lets the message arrive. Any other mark opens the column's messages. */
+/** A click on a cross or on a message in flight acts on that message. Any other mark opens the column's messages. */
 function getResponseMark(source: ColumnSource, response: AcceptorResponse): ColumnMark | null {
   const { acceptor: lane, result, request, reply, replyFate } = response;
   switch (result) {
@@ -294,13 +294,10 @@ function getResponseMark(source: ColumnSource, response: AcceptorResponse): Colu
     case 'rejected':
       return { lane, kind: 'rejected', label: [{ text: 'rejects' }] };
     case 'inFlight':
-      return { lane, kind: 'pending' };
-    case 'lost':
-      return {
-        lane,
-        kind: 'lost',
-        message: request ? getColumnMessage(source, request) : undefined,
-      };
+    case 'lost': {
+      const message = request ? getColumnMessage(source, request) : undefined;
+      return { lane, kind: result === 'lost' ? 'lost' : 'pending', message };
+    }
     case 'ignored':
     case 'unreachable':
       return null;

@@ -11,6 +11,7 @@ import {
 import { choosePicture } from '../../session/explanation/choosePicture';
 import { findLatestContest } from '../../session/explanation/contest';
 import { explainRun } from '../../session/explanation/explainRun';
+import { findLaterSlot } from '../../session/explanation/openRound';
 import type { PictureName } from '../../session/pictures';
 import { getHighestSlot } from '../../session/queries/logCells';
 import type { TimelineModel } from '../../ui/diagrams/timeline/model';
@@ -43,8 +44,9 @@ export function useTimelineModel(
 }
 
 /** *Ballots* stays on a contest while its loser tries another slot. */
-const findCurrentSlot = (source: TimelineSource): number =>
-  choosePicture(source).contestedSlot ??
-  findLatestContest(source)?.slot ??
-  explainRun(source).slot ??
-  getHighestSlot(source.snapshot);
+function findCurrentSlot(source: TimelineSource): number {
+  const contested = choosePicture(source).contestedSlot ?? findLatestContest(source)?.slot;
+  if (contested !== undefined) return contested;
+  const { slot } = explainRun(source);
+  return findLaterSlot(source, slot) ?? slot ?? getHighestSlot(source.snapshot);
+}

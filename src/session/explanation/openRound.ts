@@ -20,7 +20,7 @@ export function findLaterSlot(
   const last = events.findLast((event) => 'slot' in event && event.slot === slot);
   const proposal = events.findLast((event) => event.kind === 'proposal');
   const hasGoneOn =
-    last?.kind === 'decision' && proposal !== undefined && proposal.eventIndex > last.eventIndex;
+    last !== undefined && proposal !== undefined && proposal.eventIndex > last.eventIndex;
   return hasGoneOn ? proposal.slot : undefined;
 }
 
