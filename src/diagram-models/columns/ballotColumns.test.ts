@@ -218,6 +218,22 @@ test('ballots that do not fit are folded, but not the one that chose or the one 
   );
 });
 
+test('messages that arrive after the choice do not fold the column that chose', () => {
+  const run = openRun({ protocol: 'pmmc' });
+  run.call();
+  run.goByPhase(1);
+  const [leader] = getLeaders(run.state().snapshot.world);
+  for (const { id } of run.state().snapshot.world.wires) run.act({ type: 'hold', wire: id });
+  run.act({ type: 'pause', node: leader });
+  run.goByPhase();
+  run.act({ type: 'resume', node: leader });
+  for (const { id } of run.state().snapshot.world.held) run.act({ type: 'release', wire: id });
+  run.goByPhase();
+  const layout = run.layout('ballots');
+  expect(layout.columns.folds).not.toEqual([]);
+  expect(listNames(layout)).toContainEqual(expect.stringMatching(/★ chosen$/));
+});
+
 test('on a phone, panning reaches every column', () => {
   const run = playContest('basic', 4);
   const { columns } = buildPicture(run.source(), 'ballots').columns;

@@ -155,6 +155,9 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   ];
   const steps = responses.map(({ eventIndex }) => eventIndex);
   const firstStep = origin === null ? startedAt : Math.min(...steps);
+  // What arrives after the decision does not explain it, so it must not fold the columns that do.
+  const followsDecision = context.entries.slice(0, position).some((one) => one.kind === 'decisions');
+  const isTooLate = origin !== null && followsDecision;
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
     name: [title, detail, footer]
@@ -170,7 +173,7 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
     line: { kind: 'solid', tone },
     proposer: origin === null ? ballot.ballot.server : undefined,
     group: ballotName,
-    importance: getImportance(context, ballot),
+    importance: isTooLate ? undefined : getImportance(context, ballot),
     minWidth: PHASE_WIDTH,
   };
 }
