@@ -234,6 +234,29 @@ test('messages that arrive after the choice do not fold the column that chose', 
   expect(listNames(layout)).toContainEqual(expect.stringMatching(/★ chosen$/));
 });
 
+test.each(['basic', 'multi', 'pmmc'])(
+  'a server that was cut off learns the decision after the network is healed in %s',
+  (protocol) => {
+    const run = openRun({ protocol });
+    run.call();
+    run.goByPhase(1);
+    const [proposer = 1] = getLeaders(run.state().snapshot.world);
+    const cutOff = proposer === 2 ? 3 : 2;
+    const others = [1, 2, 3].filter((server) => server !== cutOff);
+    run.act({ type: 'partition', groups: [others, [cutOff]] });
+    run.goByPhase();
+    run.act({ type: 'heal' });
+    run.goByPhase();
+    const { columns } = buildBallotsTimeline(run.source(), protocol === 'basic' ? 0 : 1).columns;
+    const healedAt = columns.findIndex(({ name }) => /healed/.test(name));
+    const learnedAt = columns.findIndex(({ marks }) =>
+      marks.some(({ kind, lane }) => kind === 'learned' && lane === cutOff),
+    );
+    expect(healedAt).toBeGreaterThan(0);
+    expect(learnedAt).toBeGreaterThan(healedAt);
+  },
+);
+
 test('on a phone, panning reaches every column', () => {
   const run = playContest('basic', 4);
   const { columns } = buildPicture(run.source(), 'ballots').columns;

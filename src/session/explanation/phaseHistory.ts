@@ -100,6 +100,7 @@ function createBuilder() {
   const latestChanges = new Map<Address, number>();
   const latestReturns = new Map<Address, number>();
   let latestChoice = -1;
+  let latestNetworkChange = -1;
 
   const push = (entry: PhaseHistoryEntry): number => entries.push(entry) - 1;
   const getPhaseEntry = (position: number): PhaseEntry => entries[position] as PhaseEntry;
@@ -142,6 +143,7 @@ function createBuilder() {
     const fits =
       entry?.kind === 'decisions' &&
       latestMark < position &&
+      latestNetworkChange < position &&
       entry.decisions[0]?.value === decision.value;
     if (fits) entry.decisions.push(decision);
     else push({ kind: 'decisions', decisions: [decision] });
@@ -174,6 +176,7 @@ function createBuilder() {
         event.kind === 'decision';
       if (hasNoEntry) return entries.length - (event.kind === 'lead' ? 1 : 0.5);
       const position = push({ kind: 'status', event });
+      if (event.kind === 'network') latestNetworkChange = position;
       if (event.kind === 'restart' || event.kind === 'resume')
         latestReturns.set(event.server, position);
       return position;

@@ -102,7 +102,12 @@ const CLAUSES = [
         (one) =>
           one.category === 'accept' &&
           formatBallot(one.ballot) === ballot &&
-          one.endEventIndex === findSent(run, server, 'reject').sentEventIndex,
+          run.sent.some(
+            ({ from, category, sentEventIndex }) =>
+              from === Number(server) &&
+              category === 'reject' &&
+              sentEventIndex === one.endEventIndex,
+          ),
       ),
   ],
   [/^S(\d) has a hole in \w+ (\d+)/, (run, server, slot) => hadHole(run, slot, server)],
