@@ -186,6 +186,27 @@ test('a race shows which rejection ended a ballot, and the caption names it', ()
   );
 });
 
+test('a rejection that is in flight or lost does not look like one that has arrived', () => {
+  const run = openRun({});
+  start(run, 1, 'X');
+  start(run, 3, 'Y');
+  const findRejection = () =>
+    run
+      .state()
+      .snapshot.world.wires.find(
+        ({ message, from, to }) =>
+          from === 2 && to === 1 && describeMessage(message).category === 'reject',
+      );
+  const getMark = () =>
+    buildBallotsTimeline(run.source(), 0)
+      .columns.columns.flatMap(({ marks }) => marks)
+      .find(({ kind, lane }) => kind === 'rejected' && lane === 2);
+  for (let i = 0; i < 50 && !findRejection(); i++) run.step();
+  expect(getMark().reply).toBe('inFlight');
+  run.act({ type: 'drop', wire: findRejection().id });
+  expect(getMark().reply).toBe('lost');
+});
+
 test('one proposer’s retry stays as arrows', () => {
   const run = openRun({});
   start(run, 1, 'X');

@@ -156,7 +156,9 @@ function getPhaseColumn(context: Context, entry: PhaseEntry, position: number): 
   const steps = responses.map(({ eventIndex }) => eventIndex);
   const firstStep = origin === null ? startedAt : Math.min(...steps);
   // What arrives after the decision does not explain it, so it must not fold the columns that do.
-  const followsDecision = context.entries.slice(0, position).some((one) => one.kind === 'decisions');
+  const followsDecision = context.entries
+    .slice(0, position)
+    .some((one) => one.kind === 'decisions');
   const isTooLate = origin !== null && followsDecision;
   return {
     key: `${kind} ${ballotName} ${firstStep}`,
@@ -349,11 +351,13 @@ function getLook(
       const hasMajority =
         phase.kind === 'prepare' ? proposal !== null : findDecidingVote(phase) !== undefined;
       // A rejection that stopped nobody must not look like the one that ended a ballot.
+      const stoppedNobody = hasMajority && origin === null;
+      const hasArrived = reply !== 'lost' && reply !== 'inFlight';
       return {
         kind: 'rejected',
         label: [{ text: 'rejects' }],
         briefLabel: [{ text: 'no' }],
-        reply: hasMajority && origin === null ? 'late' : undefined,
+        reply: stoppedNobody ? 'late' : hasArrived ? undefined : reply,
       };
     }
     case 'ignored':

@@ -103,9 +103,9 @@ function InteractiveTimeline({ view, rows }: InteractiveTimelineProps): ReactEle
     const target = findSelectable(event.target);
     if (shiftKey && key === 'ArrowLeft') pan(-MESSAGES_PER_KEY_PRESS);
     else if (shiftKey && key === 'ArrowRight') pan(MESSAGES_PER_KEY_PRESS);
-    else if (key === '+' || key === '=') view.zoomBy(1);
-    else if (key === '-' || key === '_') view.zoomBy(-1);
-    else if (key === '0') view.update({ zoom: 0, lastStep: null });
+    else if (hasArrows && (key === '+' || key === '=')) view.zoomBy(1);
+    else if (hasArrows && (key === '-' || key === '_')) view.zoomBy(-1);
+    else if (hasArrows && key === '0') view.update({ zoom: 0, lastStep: null });
     else if (!handleKeyOnTarget(session, target, event)) return;
     event.preventDefault();
     event.stopPropagation();

@@ -121,9 +121,9 @@ export function useTimelineView() {
       const { trace, eventIndex } = store.getState();
       // A gesture may change the view several times between two renders.
       update((current) => {
-        const from = Math.min(current.lastStep ?? eventIndex, eventIndex);
+        const from = Math.min(current.lastStep ?? openedRound?.lastStep ?? eventIndex, eventIndex);
         const step = findStepAfterMessages(trace, filter, from, messages);
-        return { lastStep: step !== null && step < eventIndex ? step : null };
+        return { lastStep: step !== null && step < eventIndex ? step : null, openedColumn: null };
       });
     },
   };

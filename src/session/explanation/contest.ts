@@ -89,7 +89,7 @@ export function listDecisions(
   return all.filter((mark) => mark.eventIndex <= eventIndex);
 }
 
-/** A snapshot has only one past. */
+/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
 const LATEST_CONTESTS = new WeakMap<Snapshot, Contest | null>();
 
 /**

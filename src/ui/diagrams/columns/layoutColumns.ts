@@ -368,9 +368,9 @@ function placeRow(
   { height, nameWidth, plotWidth }: ColumnsRoom,
   right: number,
 ): (NonNullable<ColumnsLayout['row']> & { readonly texts: readonly PlacedText[] }) | null {
-  // A low picture lets the row begin a little earlier, since letters do not fill their line.
-  const top = Math.min(footerTop + LINE_HEIGHT, height - LINE_HEIGHT);
-  if (!row || top < footerTop + LINE_HEIGHT - 0.01) return null;
+  const top = footerTop + LINE_HEIGHT;
+  const hasRoom = top + LINE_HEIGHT <= height + 0.01;
+  if (!row || !hasRoom) return null;
   const name = placeText('row', [{ text: row.name, tone: 'strong' }], -nameWidth, top);
   const texts = [name];
   const getEnd = (): number => max(texts, ({ box }) => box.x + box.width + TEXT_OFFSET) ?? 0;

@@ -1,3 +1,16 @@
+/*
+ * Makes the arrows fit a given width. `packSteps.ts` says how wide they are with certain labels, and
+ * this file gives up one thing after another until the focus fits:
+ *
+ *   1. inline labels      accept 1.S1 a=x
+ *   2. stacked labels     the same in two rows
+ *   3. brief labels       accept a=x
+ *   4. fewer labels
+ *   5. arrows closer together, and then the beginning of the focus
+ *
+ * The past gets the width that is left.
+ */
+
 import { binarySearchFirst } from '../../../lib/binarySearch';
 import { clamp } from '../../../lib/geometry';
 import type { LaneLayout } from './geometry';

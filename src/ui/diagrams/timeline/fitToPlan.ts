@@ -1,3 +1,12 @@
+/*
+ * Keeps arrows still while a run plays. Fitting each frame by itself would move all arrows whenever
+ * one is added. So the plan, which is the picture that the run will grow into, is fitted once, and
+ * each frame takes its positions from it:
+ *
+ *   plan     request   prepare   promise   accept   accepted
+ *   frame    request   prepare   promise
+ */
+
 import { scaleLinear } from 'd3-scale';
 import { type Fit, fitToLabels, type Room } from './fitToLabels';
 import type { LaneLayout } from './geometry';

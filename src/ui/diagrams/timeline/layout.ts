@@ -1,3 +1,14 @@
+/*
+ * Turns a timeline's model into positions, all in em. It divides the width between the columns and
+ * the arrows, and then places the arrows' labels:
+ *
+ *   names | columns                  | gutter | arrows
+ *   S1    | [0] [1] [crashed]        | C1     | request, prepare, promise, …
+ *         | columns/layoutColumns.ts |        | fitToPlan.ts, fitToLabels.ts, placement.ts
+ *
+ * Ballots and Instances have no arrows, so their columns get the whole width.
+ */
+
 import { bisectLeft } from 'd3-array';
 import { type ScaleBand, scaleLinear } from 'd3-scale';
 import { type Box, clamp } from '../../../lib/geometry';

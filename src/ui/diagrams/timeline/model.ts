@@ -13,7 +13,7 @@ export interface TimelineModel {
   readonly firstStep: number;
   /** If not everything fits, the oldest steps are cut off, but never this one. */
   readonly currentStep: number;
-  /** Nor is this one, or any after it. */
+  /** This step and all after it are never cut off either. */
   readonly keptStep?: number | undefined;
   /**
    * The steps from this one on are in focus: they give up labels rather than be cut off. Earlier

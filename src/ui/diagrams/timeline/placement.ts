@@ -1,3 +1,16 @@
+/*
+ * Chooses a position for each label once the arrows stand. A label has a list of candidate boxes. A
+ * box that overlaps another label is ruled out, and of the others the cheapest wins:
+ *
+ *   candidate for "accept"         cost
+ *   on another strong arrow        1
+ *   on a pale arrow                0.3
+ *   near another strong arrow      up to 0.1
+ *   clear of everything            0
+ *
+ * A label whose cheapest box costs too much for its importance is left out.
+ */
+
 import { type Box, boxesOverlap } from '../../../lib/geometry';
 import {
   getArrowSegment,
