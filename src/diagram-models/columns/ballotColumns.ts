@@ -116,7 +116,8 @@ function getKey(
     [true, '▸ proposer'],
     [marks.some(({ kind }) => kind === 'accepted'), `amber: ${terms.accepted}`],
     [marks.some(({ reply }) => reply === 'late'), 'pale: too late to count'],
-    [marks.some(({ kind, reply }) => kind === 'lost' || reply === 'lost'), '✕ lost'],
+    [marks.some(({ kind }) => kind === 'lost'), '✕ lost'],
+    [marks.some(({ reply }) => reply === 'lost'), 'small ✕: only the reply was lost'],
     [
       marks.some(({ kind, reply }) => kind === 'pending' || reply === 'inFlight'),
       'dotted: in flight',
