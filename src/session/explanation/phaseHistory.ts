@@ -50,7 +50,10 @@ export function getPhaseHistory(source: RunSource, contest: Contest): PhaseHisto
   const builder = createBuilder();
   const firstEvent = findStart(contest);
   const phases = listPhases(source, contest).filter(({ startedAt }) => startedAt >= firstEvent);
-  const first = Math.max(1, countSlotEvents(trace.slotEvents, firstEvent - 1));
+  // A fault between the request and the first ballot may be the cause of the contest.
+  const request = trace.requests[countRequests(trace, firstEvent) - 1];
+  const firstFault = request?.eventIndex ?? firstEvent;
+  const first = Math.max(1, countSlotEvents(trace.slotEvents, firstFault - 1));
   const events = trace.slotEvents.slice(
     first,
     countSlotEvents(trace.slotEvents, findEnd(source, contest)),
