@@ -16,15 +16,12 @@ for (const protocol of ['basic', 'multi', 'pmmc'])
     await scope.button('Details').click();
     await expect(page.locator('.log-column[aria-selected="true"]')).toHaveCount(0);
     const names = scope.panel('Log').getByRole('rowheader', { name: /^S\d/ });
-    for (const [servers, slots] of [
-      [3, protocol === 'basic' ? 4 : 3],
-      [5, protocol === 'basic' ? 4 : 3],
-      [9, protocol === 'basic' ? 4 : 3],
-    ]) {
+    for (const servers of [3, 5, 9]) {
       await page.getByRole('combobox', { name: 'Servers' }).selectOption(String(servers));
       await scope.button('Put').click();
       await expect(names).toHaveCount(servers);
-      await expect(page.locator('.log-column')).toHaveCount(slots);
+      // These are the slot in use, and two empty ones in which to propose.
+      await expect(page.locator('.log-column')).toHaveCount(3);
       await expect(page.locator('.log-heading')).toHaveText(
         protocol === 'basic' ? ['Done', 'Min', 'store'] : ['Applied', 'First kept', 'store'],
       );

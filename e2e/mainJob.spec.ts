@@ -115,7 +115,7 @@ test.describe('in the sandbox', { tag: '@fast' }, () => {
     // Done values travel on Paxos messages, so it takes another request to spread them.
     await user.send('Append', 'a+=y ok');
     await user.playUntil(min(user, 'S1', '[12]'));
-    await expect(user.cell(/^S1, instances? 0\b.*, forgotten/)).toBeVisible();
+    await expect(user.cell(/^S1, instance [01], forgotten/).first()).toBeVisible();
     for (const server of SERVERS) await user.playUntil(store(user, server, 'a: xy'));
   });
 });
@@ -167,9 +167,8 @@ test('the README’s first minute works as written', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Propose here…' }).click();
   await user.button('Propose').click();
   await playUntilCaption(/pear was chosen in instance 0.*a=x was then chosen in instance 1/);
-  await expect(
-    user.panel('Timeline').getByRole('img', { name: /accepted pear at 1\.S3, chosen/ }),
-  ).toHaveCount(2);
+  await expect(user.pictureChoice('Ballots')).toBeChecked();
+  await expect(page.getByLabel('accept 1.S3, own pear, ★ chosen')).toHaveCount(1);
 
   await user
     .cell(/^S1, instance \d, untouched/)
@@ -182,6 +181,8 @@ test('the README’s first minute works as written', async ({ page }) => {
   await user.button('Fill with a no-op').click();
   await user.playUntil(user.cell(/^S3, instance 2, decided: no-op/));
 
+  await user.pictureChoice('Instances').click();
+  await expect(page.getByLabel(/^Instance 2: no-op/)).toHaveCount(1);
   const lane = await user.button('S2 in the timeline: crash it').boundingBox();
   await page.mouse.click(lane.x + lane.width + 20, lane.y + lane.height / 2);
   await user.playUntil(user.lane('S2', 'restart'));

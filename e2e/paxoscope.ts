@@ -126,7 +126,10 @@ export class Paxoscope {
   /** Scrolls the log to an instance by keyboard. */
   async showInstance(instance: number): Promise<void> {
     await this.firstInstances();
-    for (let i = 0; i <= instance; i++) await this.page.keyboard.press('ArrowRight');
+    // Instances are numbered from 0 and slots from 1.
+    const countsFromOne = await this.page.getByRole('grid', { name: /by slot$/ }).isVisible();
+    for (let i = countsFromOne ? 1 : 0; i <= instance; i++)
+      await this.page.keyboard.press('ArrowRight');
   }
 
   async toEnd(): Promise<void> {

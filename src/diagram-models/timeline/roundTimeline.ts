@@ -72,11 +72,14 @@ export function buildRoundTimeline(
 
   const isDrawnAsArrows = (event: SlotEvent): boolean =>
     event.eventIndex >= model.firstStep && (!('slot' in event) || event.slot === slot);
+  // The thick lane already shows the first leader. A click beside its column would undo the first request.
+  const isFirstElection = ({ kind, eventIndex }: SlotEvent): boolean =>
+    kind === 'lead' && eventIndex < (trace.requests[0]?.eventIndex ?? 0);
   const columns = hidesColumns
     ? undefined
     : buildInstanceColumns(seen, {
         minEntries: MAX_COLUMNS_IN_VIEW,
-        isLeftOut: isDrawnAsArrows,
+        isLeftOut: (event) => isDrawnAsArrows(event) || isFirstElection(event),
         requestsFrom: requestedAt,
       });
   const stubs = model.arrows.filter(({ id, focus }) => {
