@@ -1,4 +1,6 @@
 import type { CSSProperties, ReactElement, ReactNode, SVGProps } from 'react';
+import { formatList } from '../../../paxos/ruleText';
+import { formatAddress } from '../../../sim/address';
 import { memoByValue } from '../../memoByValue';
 import type { TimelineTarget } from '../timeline/findTarget';
 import { getLabelWidth, type LaneLayout } from '../timeline/geometry';
@@ -282,6 +284,7 @@ function renderQuorum({ column, marks }: PlacedColumn, px: ToPixels): ReactNode 
   const right = Math.max(...members.map(({ box }) => box.x + box.width)) + margin;
   // Neighbours share one frame, and a lane that is not in the quorum interrupts it.
   const firsts = members.filter(({ mark }) => !column.quorum?.includes(mark.lane - 1));
+  const servers = formatList(members.map(({ mark }) => formatAddress(mark.lane)));
   return firsts.map(({ mark, box }) => {
     const last = members.find(
       (one) => one.mark.lane >= mark.lane && !column.quorum?.includes(one.mark.lane + 1),
@@ -297,7 +300,9 @@ function renderQuorum({ column, marks }: PlacedColumn, px: ToPixels): ReactNode 
         width={px(right - left)}
         height={px(bottom - box.y + margin)}
         rx={px(0.5)}
-      />
+      >
+        <title>{`Quorum of ${servers}`}</title>
+      </rect>
     );
   });
 }
