@@ -116,7 +116,7 @@ export interface ImportedStep {
   readonly from: Address | null;
   /** Null for a broadcast. */
   readonly to: Address | null;
-  /** The line records the arrival of a peer's message to itself, not its sending. */
+  /** The line records the arrival of a peer's message to itself, which was sent earlier. */
   readonly isReceipt?: boolean;
   /** The instance or slot; null if the step is about all slots or none. */
   readonly position: number | null;

@@ -43,8 +43,18 @@ export interface UnparsedLine {
 /** What keeps a message from being read, where mapping one more field would not help. */
 export type Obstacle = 'unread-votes' | 'no-command' | 'unsound-mapping' | 'shared-class';
 
-/** Why a DSLabs log may not show every message: a receipt has no send, or a message is not read. */
-export type MessageGap = 'unsent' | 'skipped';
+/** Why a DSLabs log may not show every message. Each has another remedy. */
+export type MessageGap =
+  /** A receipt has no send. */
+  | 'unsent'
+  /** A message is not read, and may have a ballot. */
+  | 'skipped'
+  /** A message is not read, and has log entries. */
+  | 'skipped-log'
+  /** A message that prints no fields is not read. */
+  | 'unprinted'
+  /** The user's pattern has matched a message, so only its groups are read. */
+  | 'pattern';
 
 /** What one non-empty line means. In JSON, each value counts as a line. */
 export type ClassifiedLine = { readonly line: number; readonly gap?: MessageGap } & (

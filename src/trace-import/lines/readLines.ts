@@ -20,7 +20,7 @@ import {
 } from './printedStruct';
 import { findOkInWords, parseOkWord } from './replyStatus';
 import { MAX_VALUE_LENGTH } from './shortenValue';
-import { onlyForwardsCommand } from './skippedMessages';
+import { getSkippedGap, onlyForwardsCommand } from './skippedMessages';
 import { isDslabsLog, parseDslabsOutput, parseTestOutput } from './testOutput';
 
 const DAMAGED = {
@@ -69,7 +69,7 @@ export function* parseEntriesWithRules(
     else {
       item = readMatch(found, parser, line, content, isNew);
       if (isDslabs && !dslabsRules.includes(found.rule) && mentionsDslabsMessage(content))
-        item = { ...item, gap: 'skipped' };
+        item = { ...item, gap: 'pattern' };
       else if (mismatches?.unsent.has(index)) item = { ...item, gap: 'unsent' };
     }
     isContinuation = found?.match[0].includes('\n') ?? false;
@@ -196,7 +196,7 @@ function readMatch(
   const kind = rule.kind ?? parser.getKind(name);
   if (kind === undefined && isIrrelevantMessage(name)) {
     const hasEntries = parsed && parser.read(parsed, '').entries.length > 0;
-    return { line, type: 'irrelevant', ...(hasEntries && { gap: 'skipped' }) };
+    return { line, type: 'irrelevant', ...(hasEntries && { gap: 'skipped-log' }) };
   }
   const isSkipped = kind === IGNORED_KIND || kind === FORWARD_KIND;
   if (kind === undefined || isSkipped) {
@@ -204,7 +204,8 @@ function readMatch(
     if (isForward) return { line, type: 'irrelevant' };
     // A message whose fields cannot be seen could be anything.
     const isMessage = parsed ? hasPaxosFields(parsed.struct, parser.read(parsed, '')) : true;
-    const gap = isMessage || /ballot/i.test(message ?? '') ? ({ gap: 'skipped' } as const) : {};
+    const mayHoldVote = isMessage || /ballot/i.test(message ?? '');
+    const gap = mayHoldVote ? { gap: getSkippedGap(parsed && parser.read(parsed, '')) } : {};
     if (isSkipped) return { line, type: 'irrelevant', ...gap };
     return { line, type: 'unknown', name, isMessage, ...gap };
   }

@@ -1,6 +1,7 @@
 import { listUnknownFields, SHAPES } from './fieldNames';
 import { isNodeName, isPrintedCommand } from './fieldShapes';
 import { FORWARD_KIND, IGNORED_KIND } from './lineRules';
+import type { MessageGap } from './logEntries';
 import type { MessageContent } from './messageFields';
 import { holdsVotes } from './printedVotes';
 
@@ -11,15 +12,24 @@ import { holdsVotes } from './printedVotes';
 export function onlyForwardsCommand(
   kind: string | undefined,
   message: string,
-  { parts, fields, entries }: MessageContent,
+  content: MessageContent,
 ): boolean {
-  const hasLog = entries.length > 0 || fields.some(holdsVotes);
-  if (hasLog) return false;
+  const { parts, fields } = content;
+  if (hasLog(content)) return false;
   if (kind === FORWARD_KIND) return true;
   const namesBallot = parts.has('ballot') || /ballot/i.test(message);
   const mayHideBallot = listUnknownFields(fields).some(([, text]) => mayBeBallot(text));
   return kind === IGNORED_KIND && !namesBallot && !mayHideBallot;
 }
+
+/** @param content null if the message prints no fields */
+export function getSkippedGap(content: MessageContent | null): MessageGap {
+  if (!content) return 'unprinted';
+  return hasLog(content) ? 'skipped-log' : 'skipped';
+}
+
+const hasLog = ({ entries, fields }: MessageContent): boolean =>
+  entries.length > 0 || fields.some(holdsVotes);
 
 const mayBeBallot = (text: string): boolean =>
   SHAPES.ballot.test(text) && !isNodeName(text) && !isPrintedCommand(text);

@@ -65,5 +65,15 @@ export function parseDslabsOutput(content: string): TestOutput {
 
 export const isDslabsLog = (text: string): boolean => text.includes('[dslabs.framework.Node]');
 
+/**
+ * The number in a DSLabs header such as "TEST 2: …". It is all that the header shares with the name
+ * of the test's method, `test02Basic`, which a trace writer logs.
+ */
+export const findAnnouncedNumber = (title: string | null): string | undefined =>
+  /^TEST (\d+):/.exec(title ?? '')?.[1];
+
+export const findMethodNumber = (title: string | null): string | undefined =>
+  /^test0*(\d+)/.exec(title ?? '')?.[1];
+
 /** A DSLabs search test explores many executions and logs them all, interleaved. */
 export const isSearchTest = (title: string | null): boolean => title?.includes('[SEARCH]') ?? false;

@@ -130,6 +130,8 @@ export interface TraceLedger {
   promises(ballot: Ballot, slot: number | null): readonly SeenPromise[];
   /** The lowest slot for which each acceptor has promised this ballot. */
   lowestPromisedSlots(ballot: Ballot): ReadonlyMap<Address, number>;
+  /** Whether a prepare or a promise shows that this ballot has begun phase 1. */
+  isPrepared(ballot: Ballot, slot: number | null): boolean;
   /** The first peer to use this ballot. */
   owner(ballot: Ballot, slot: number | null): { peer: Address; line: number } | undefined;
   at(slot: number): SlotRecord;
@@ -155,6 +157,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   const promises = createSlotTable<SeenPromise[]>();
   const lowestPromisedSlots = createSlotTable<number, Address>();
   const owners = createSlotTable<{ peer: Address; line: number }>();
+  const prepared = createSlotTable<true>();
   const slots = new Map<number, SlotRecord>();
 
   /** A Multi-Paxos promise covers all slots. */
@@ -184,7 +187,11 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     noteBound(step);
     if (trace.hasAllMessages) noteEntries(step);
     switch (step.act) {
+      case 'prepare':
+        notePrepared(step);
+        return null;
       case 'promise':
+        notePrepared(step);
         notePromise(step);
         return null;
       case 'accept':
@@ -220,6 +227,10 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
   function noteOwner({ act, from, position: slot, ballot, line }: ImportedStep): void {
     if ((act !== 'prepare' && act !== 'accept') || from === null || ballot === null) return;
     if (!owners(ballot).has(place(slot))) owners(ballot).set(place(slot), { peer: from, line });
+  }
+
+  function notePrepared({ position: slot, ballot }: ImportedStep): void {
+    if (ballot !== null) prepared(ballot).set(place(slot), true);
   }
 
   const reached = (acceptor: Address, slot: number | null) =>
@@ -358,6 +369,7 @@ export function createTraceLedger(trace: ImportedTrace, countsOwnVotes = false):
     clearedBy: (acceptor) => cleared.get(acceptor) ?? -1,
     forgottenOn: (peer, slot) => forgotten(peer).get(slot),
     promises: (ballot, slot) => promises(ballot).get(place(slot)) ?? [],
+    isPrepared: (ballot, slot) => prepared(ballot).has(place(slot)),
     owner: (ballot, slot) => owners(ballot).get(place(slot)),
     at,
     note,

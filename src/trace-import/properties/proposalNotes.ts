@@ -8,6 +8,7 @@ import {
   findSupport,
   needsNoPromises,
   type Proposal,
+  skipsPhase1OnPurpose,
   withEarlierPromises,
 } from './proposals';
 import { citeLines, formatSlotSuffix } from './sentenceParts';
@@ -38,7 +39,7 @@ export function noteLatePromises(
 ): PropertyNote | null {
   if (!hasLeader(context.trace)) return null;
   const early = withEarlierPromises(context, proposal);
-  if (early.promises.length >= context.ledger.majority || needsNoPromises(context, proposal))
+  if (early.promises.length >= context.ledger.majority || skipsPhase1OnPurpose(context, proposal))
     return null;
   return findSupport(context, proposal).isSafe ? noteShortfall(context, early) : null;
 }

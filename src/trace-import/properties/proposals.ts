@@ -152,6 +152,17 @@ export function needsNoPromises(context: LineCheckContext, proposal: Proposal): 
   return [...ballots.values()].every((other) => compareBallots(other.ballot, ballot) >= 0);
 }
 
+/**
+ * Whether a proposal with too few promises is no sign of miscounting. Round 0 is safe without them,
+ * but a proposer that asks for promises means to wait for a majority.
+ */
+export function skipsPhase1OnPurpose(context: LineCheckContext, proposal: Proposal): boolean {
+  const { ballot, position } = proposal;
+  if (isSettled(context, ballot, position)) return true;
+  const isPrepared = (context.fullLedger ?? context.ledger).isPrepared(ballot, position);
+  return !isPrepared && needsNoPromises(context, proposal);
+}
+
 /** A vote between a proposal's ballot and the latest one that proposed the same value. */
 export interface ConflictingVote extends SeenVote {
   readonly acceptor: Address;

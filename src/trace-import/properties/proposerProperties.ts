@@ -33,6 +33,7 @@ import {
   isUnprepared,
   needsNoPromises,
   type Proposal,
+  skipsPhase1OnPurpose,
 } from './proposals';
 import {
   citeLines,
@@ -102,7 +103,8 @@ export const promiseQuorumProperty: ImportedProperty = {
     if (promises.length >= ledger.majority) return noteLatePromises(context, proposal) ?? 'holds';
     if (promises.length + unseen >= ledger.majority || !ledger.isMajorityKnown) return 'untold';
     if (isUnprepared(context, proposal)) return noteSkippedPhase(context, proposal);
-    if (needsNoPromises(context, proposal)) return null;
+    if (skipsPhase1OnPurpose(context, proposal)) return null;
+    if (needsNoPromises(context, proposal)) return noteShortfall(context, proposal);
     const { isSafe, reached } = findSupport(context, proposal);
     if (isSafe) return noteShortfall(context, proposal);
     // The value is what makes it unsafe, which the next property reports.

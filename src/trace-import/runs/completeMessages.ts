@@ -164,21 +164,3 @@ function pairRepliesOfShape(
       paired[index] = { ...it, position: requests.only.position, ballot: requests.only.ballot };
   }
 }
-
-/**
- * A reply to oneself may be logged when it is sent and again when it arrives. The second line says
- * nothing about the acceptor's state at that time.
- */
-export function markSelfReceipts(statements: readonly LogStatement[]): readonly LogStatement[] {
-  const sent = new Map<RawPeer, Set<string>>();
-  return statements.map((it) => {
-    const { kind, peer, from, to, position, ballot, ok } = it;
-    if (kind.act === 'crash' || kind.act === 'restart') sent.delete(peer);
-    if (!isReply(it) || it.isReceipt || from !== peer || (to ?? peer) !== peer) return it;
-    const key = `${kind.act} ${position} ${ballot?.text} ${ok !== false}`;
-    const keys = sent.get(peer) ?? new Set<string>();
-    if (to === peer && keys.has(key)) return { ...it, isReceipt: true };
-    sent.set(peer, keys.add(key));
-    return it;
-  });
-}

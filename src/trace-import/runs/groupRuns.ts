@@ -1,3 +1,4 @@
+import { findAnnouncedNumber, findMethodNumber } from '../lines/testOutput';
 import type { UnreadSummary } from '../lines/unreadLines';
 import type { RawPeer } from './peers';
 import type { RawRun } from './splitRuns';
@@ -25,8 +26,16 @@ export interface RunGroup {
 export function groupRuns(files: readonly (readonly RunPart[])[]): RunGroup[] {
   const groups = groupEvents(files.map((parts) => parts.filter(hasEvents)));
   const byName = new Map<string, RunGroup[]>();
-  const namesOf = ({ id, title }: RunPart) =>
-    [id && `id ${id}`, title && `title ${title}`].filter((name) => name !== null);
+  function namesOf({ id, title }: RunPart): string[] {
+    const method = findMethodNumber(title);
+    const names = [id && `id ${id}`, title && `title ${title}`, method && `method ${method}`];
+    return names.filter((name) => typeof name === 'string');
+  }
+  function findNamesakes(part: RunPart): readonly RunGroup[] {
+    const announced = findAnnouncedNumber(part.title);
+    const byMethod = announced === undefined ? undefined : byName.get(`method ${announced}`);
+    return byMethod ?? byName.get(namesOf(part)[0] ?? '') ?? [];
+  }
   function register(group: RunGroup): void {
     for (const name of new Set(group.parts.flatMap(namesOf))) {
       const named = byName.get(name) ?? [];
@@ -39,7 +48,7 @@ export function groupRuns(files: readonly (readonly RunPart[])[]): RunGroup[] {
   for (const file of files)
     for (const part of file.filter((it) => !hasEvents(it))) {
       // A header that recurs in one file is another execution of its test.
-      const same = (byName.get(namesOf(part)[0] ?? '') ?? []).filter(({ parts }) =>
+      const same = findNamesakes(part).filter(({ parts }) =>
         parts.some((it) => it.id !== null || !isInFile(it, file)),
       );
       for (const group of same) group.eventless.push(part);

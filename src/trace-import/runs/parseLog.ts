@@ -20,9 +20,9 @@ import {
   describeBallotOrder,
   listBallotOrders,
 } from './ballotOrders';
-import { completeMessages, markSelfReceipts } from './completeMessages';
+import { completeMessages } from './completeMessages';
 import type { DeclaredAcceptors } from './declaredCluster';
-import { groupRuns, type RunGroup } from './groupRuns';
+import { groupRuns, type RunGroup, type RunPart } from './groupRuns';
 import { dropInitialVotes } from './initialVotes';
 import { findLateLines } from './lateLines';
 import { findMappedLine } from './mappedLine';
@@ -30,6 +30,7 @@ import { isChronological, mergeStatements } from './mergeStatements';
 import { findMessageGap, type MessageGapReason } from './messageGaps';
 import { type ParsedFile, parseFile } from './parseFile';
 import { countPeers, isNumbered, MAX_IMPORTED_PEERS, type RawPeer } from './peers';
+import { markSelfReceipts } from './selfReplies';
 import type { LogStatement } from './statement';
 import { screenUnreadContent } from './unreadContent';
 import { screenMappings } from './unsoundMappings';
@@ -236,7 +237,9 @@ function completeRun(group: RunGroup) {
   const sound = screenMappings(all);
   const completed = completeMessages(sound.statements, isOneFile);
   const readable = screenUnreadContent(completed.statements);
-  const statements = markSelfReceipts(readable.statements);
+  const isAllRead = completed.problems.length + sound.problems.length === 0;
+  const logsLocalCalls = isAllRead && group.parts.every(isWholeDslabsTest);
+  const statements = markSelfReceipts(readable.statements, logsLocalCalls);
   // Of several problems on one line, the last in this list explains the others.
   const problems = [...readable.problems, ...completed.problems, ...sound.problems];
   const problemsByLine = new Map(problems.map((it) => [it.line, it]));
@@ -248,6 +251,10 @@ function completeRun(group: RunGroup) {
     statements: isMerged ? mergeStatements(statements) : statements,
   };
 }
+
+/** Whether the part begins with its test's header, and shows no sign of a lost or unread send. */
+const isWholeDslabsTest = ({ isDslabs, mayHaveLateLines, unread, gap }: RunPart): boolean =>
+  isDslabs && !mayHaveLateLines && unread.messages === 0 && gap?.gap !== 'unsent';
 
 /** Among numbered peers, one that never appears may just be silent. */
 function describeUnknownAcceptor(

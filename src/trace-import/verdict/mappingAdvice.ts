@@ -10,6 +10,9 @@ const UNSUPPORTED_FORM = `This form of message is not supported, so ${LOG_JSON}.
 
 export const SHARED_CLASS_ADVICE = `One class for both phases is not supported: give each phase its own classes, or ${LOG_JSON}.`;
 
+export const PRINT_FIELDS_ADVICE =
+  'Make the message print its class and all its fields, with @Data or a toString such as "P1b(ballot=…, votes=…)"';
+
 export const OBSTACLE_ADVICE: Readonly<Record<Obstacle, string>> = {
   'unread-votes': `Print each vote with a field for its slot, its ballot and its command, or ${LOG_JSON}.`,
   'no-command': UNSUPPORTED_FORM,

@@ -12,7 +12,12 @@ import { formatPeerNames } from '../properties/sentenceParts';
 import type { ImportedRun, LineStats, RunReading } from '../runs/parseLog';
 import { findUndeclaredVote, formatLineReference, getPeerName, type ImportedTrace } from '../trace';
 import { getLeadingDoubt } from './finding';
-import { adviseOnField, OBSTACLE_ADVICE, SHARED_CLASS_ADVICE } from './mappingAdvice';
+import {
+  adviseOnField,
+  OBSTACLE_ADVICE,
+  PRINT_FIELDS_ADVICE,
+  SHARED_CLASS_ADVICE,
+} from './mappingAdvice';
 
 // The sentences of a verdict, shared by the page and the command line.
 
@@ -130,6 +135,9 @@ function describeUncheckedLeaders({ trace, reading, checkResult }: CheckedRun): 
   const causes = {
     unsent: `the message on ${line} has no send. Log with --log-level FINEST, and keep every line`,
     skipped: `the message on ${line} is not read, and may carry a promise or a vote. If it only forwards one command, map its class with "forward = NAME"`,
+    'skipped-log': `the message on ${line} is not read, and carries log entries`,
+    unprinted: `the message on ${line} is not read, and may carry a promise or a vote. ${PRINT_FIELDS_ADVICE}`,
+    pattern: `one of your patterns matches the message on ${line}, and a pattern cannot read votes. ${PRINT_FIELDS_ADVICE}, and remove the pattern`,
     unread: 'some messages were not understood',
     'no-start': 'the log is not one file that begins with the test’s header',
     filtered: 'the log shows no promise arriving',
@@ -313,13 +321,16 @@ function describeUnreadLines(
       : messages === 1
         ? 'A line that looks like a Paxos message was not understood'
         : `${formatThousands(messages)} lines that look like Paxos messages were not understood`;
+  // In a DSLabs log, a pattern would turn off the check of leaders.
+  const fallback = isDslabs
+    ? `${PRINT_FIELDS_ADVICE}.`
+    : 'Add patterns for these lines. If they are not about Paxos, remove them or add an "ignore" pattern.';
   return {
     code: 'not-understood',
     problem: `${problem}${messages === 1 ? ':' : ', starting with'} ${nameFirstUnread(trace, unread)}.`,
     advice: first?.isInvalid
       ? `Fix the lines like ${place}: ${first.reason}.`
-      : ((first?.name ? describeUnknownNames(unread) : null) ??
-        'Add patterns for these lines. If they are not about Paxos, remove them or add an "ignore" pattern.'),
+      : ((first?.name ? describeUnknownNames(unread) : null) ?? fallback),
   };
 }
 

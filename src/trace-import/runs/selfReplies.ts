@@ -1,0 +1,32 @@
+import type { RawPeer } from './peers';
+import { isReply, type LogStatement } from './statement';
+
+/**
+ * Decides which line of a reply to oneself shows the acceptor's state. If the reply has a logged
+ * send, that is the line, and its receipt may come much later. If it has none although it would
+ * have been logged, the server has called its own handler, so the receipt is the line.
+ * @param logsLocalCalls the framework logs such a call as a receipt, and no send is lost or unread
+ */
+export function markSelfReceipts(
+  statements: readonly LogStatement[],
+  logsLocalCalls: boolean,
+): readonly LogStatement[] {
+  const isSend = (it: LogStatement): boolean => it.from === it.peer && !it.isReceipt;
+  // A log at a coarser level has no sends at all.
+  const actsWithSends = new Set(statements.filter(isSend).map(({ kind }) => kind.act));
+  const sent = new Map<RawPeer, Set<string>>();
+  return statements.map((it) => {
+    const { kind, peer, from, to, position, ballot, ok } = it;
+    if (kind.act === 'crash' || kind.act === 'restart') sent.delete(peer);
+    if (!isReply(it) || from !== peer || (to ?? peer) !== peer) return it;
+    const key = `${kind.act} ${position} ${ballot?.text} ${ok !== false}`;
+    const keys = sent.get(peer) ?? new Set<string>();
+    if (it.isReceipt) {
+      const isLocalCall = logsLocalCalls && actsWithSends.has(kind.act) && !keys.has(key);
+      return isLocalCall ? { ...it, isReceipt: false } : it;
+    }
+    if (to === peer && keys.has(key)) return { ...it, isReceipt: true };
+    sent.set(peer, keys.add(key));
+    return it;
+  });
+}
