@@ -11,14 +11,6 @@ const SCREEN_MODULES = {
   presentation: '/screens/presentation/Presentation.tsx',
 };
 
-/** By the `view` of a link that has no picture. Their code is fetched while the page's script starts. */
-const VIEW_MODULES = {
-  stage: SCREEN_MODULES.presentation,
-  sandbox: '/screens/sandbox/Sandbox.tsx',
-  bench: '/screens/sandbox/Sandbox.tsx',
-  practice: '/screens/practice/Practice.tsx',
-};
-
 /**
  * Renders Home and the lessons' title slides, and adds the script that shows them while the page
  * downloads.
@@ -46,18 +38,13 @@ export function firstPictures() {
         const rendered = await rendering;
         /** @type {PicturedScreen[]} */
         const screens = Object.entries(SCREEN_MODULES).map(([name, module]) => ({
-          pictureUrls: Object.entries(rendered[name]).map(([link, picture]) => [
-            link,
-            emit('first-picture.json', JSON.stringify(picture)),
-          ]),
+          links: Object.keys(rendered[name]),
           ...listDownloads(bundle, module),
         }));
-        const viewScripts = Object.entries(VIEW_MODULES).map(([view, module]) => [
-          view,
-          listDownloads(bundle, module).scripts,
-        ]);
+        const pictures = Object.assign({}, ...Object.values(rendered));
+        const url = emit('first-pictures.json', JSON.stringify(pictures));
         const script = await bundleScript(root, 'showPicture.ts', 'iife', {
-          define: { SCREENS: JSON.stringify(screens), VIEW_SCRIPTS: JSON.stringify(viewScripts) },
+          define: { SCREENS: JSON.stringify(screens), PICTURES_URL: JSON.stringify(url) },
         });
         const page = /** @type {import('vite').Rolldown.OutputAsset} */ (bundle['index.html']);
         // It blocks the first paint, which must have the right theme.

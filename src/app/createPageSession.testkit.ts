@@ -14,22 +14,17 @@ import { createPageSession } from './createPageSession';
 /**
  * Opens a paused page for a URL hash, with the bundled scenarios. Frames run only when the test
  * asks.
- * @param now the clock that limits the work of one frame
  */
-export async function openTestPage(
-  address: string,
-  outside: Partial<PageOptions> = {},
-  now = () => 0,
-) {
+export async function openTestPage(address: string, outside: Partial<PageOptions> = {}) {
   const explorer = createFakeExplorer();
   let waiting: ((milliseconds: number) => void)[] = [];
   let frameTime = 0;
   const session: PageSession = await createPageSession({
-    frames: { request: (callback) => void waiting.push(callback), now },
+    frames: { request: (callback) => void waiting.push(callback), now: () => 0 },
     storage: { load: () => ({}), save: () => {} },
     link: parseUrlOptions(`#paused&${address}`),
     loadScenario: (id, digest) => loadBundledScenario(fetchShipped, id, digest),
-    loadCatalogue: (size) => loadCatalogue(fetchShipped, size),
+    loadCatalogue: () => loadCatalogue(fetchShipped),
     fetchPlaylist: (name) => fetchBundledPlaylist(fetchShipped, name),
     lastSession: { load: () => null, save: () => {}, onIdle: () => {} },
     explorer: explorer.explorer,

@@ -31,7 +31,7 @@ export function findFirstPlace(options: PageOptions): FirstPlace {
     step: null,
     run,
     deck: playlistStorage?.load() ?? null,
-    ...lastSession.loadDetails?.(run),
+    position: lastSession.loadPosition?.(run) ?? null,
     // Someone who left off in the course returns to it, also in a new tab.
     presentsDeck: !link.view && !lastView,
   });

@@ -70,7 +70,7 @@ async function main(root: HTMLElement): Promise<void> {
     isEmbedded,
     prepare: preloadView,
     loadScenario: (id, digest) => loadBundledScenario(fetchText, id, digest),
-    loadCatalogue: (size) => loadCatalogue(fetchText, size),
+    loadCatalogue: () => loadCatalogue(fetchText),
     fetchPlaylist: (name) => fetchBundledPlaylist(fetchText, name),
   });
   await whenViewPreloaded();

@@ -144,7 +144,7 @@ function describeGarbageCollection(
   const text =
     stuck.length > 0
       ? `${formatSubject(stuck)} holding up garbage collection: ${observer} has not heard ${awaited} from ${stuck.length === 1 ? 'it' : 'them'}.`
-      : `${formatServers(blockers)} reached ${awaited}, but ${observer} keeps ${labels.position} ${slot} until it hears so.`;
+      : `${observer} keeps ${labels.position} ${slot} until it hears ${awaited} from ${formatServers(blockers)}.`;
   return [{ kind: 'gc', slot, text, isEmphasized: isPointedAt(source, named, 'blocking') }];
 }
 

@@ -11,6 +11,7 @@ import { getProtocolLabels } from '../../session/narration/protocolLabels';
 import { getHighestSlot } from '../../session/queries/logCells';
 import { type Address, CLERK_ADDRESS_BASE, formatAddress } from '../../sim/address';
 import { microsToMs } from '../../sim/time';
+import { omitParts } from '../../ui/diagrams/timeline/labelRequests';
 import type {
   TimelineArrow,
   TimelineMarker,
@@ -26,7 +27,7 @@ import { createArrow, shortenDrop } from './timelineArrows';
 import { getNotes, MAX_DESCRIBED_STEPS } from './timelineNotes';
 import { describeNetworkChange, getSpans } from './timelineSpans';
 import { DEFAULT_STYLE, type Emphasis, type TimelineStyle } from './timelineStyle';
-import { getWaits, type WaitFilter } from './timelineWaits';
+import { findHoleWait, getWaits, type WaitFilter } from './timelineWaits';
 import { type EventWindow, findHiddenReplies, getVisibleEvents } from './visibleEvents';
 
 /** One branch of a run, up to a cursor. */
@@ -46,8 +47,6 @@ export interface TimelineOptions extends EventWindow {
   /** Notes and timers before this event are past. Without it, none is. */
   readonly focusStep?: number;
   readonly keptStep?: number | undefined;
-  /** Notes and timers are only about this slot. By default that is the filter's. */
-  readonly notedSlot?: number | null;
   readonly style?: Partial<TimelineStyle>;
   /** By default every message is strong. */
   getEmphasis?(message: TracedMessage): Emphasis;
@@ -86,7 +85,8 @@ export function buildTimelineModel(
   const timeline = selectContent(source, options);
   const { style, firstStep, focusStep, drawn, getEmphasis, isSampled } = timeline;
   const strong = drawn.filter((one) => getEmphasis(one) !== 'pale');
-  const arrows = drawn.map((message) => buildArrow(timeline, message, strong));
+  const hole = style.namesHoles ? findHoleWait(source, strong) : null;
+  const arrows = drawn.map((message) => buildArrow(timeline, message, strong, hole !== null));
   const lanes = getLanes(timeline, arrows);
   const hasLane = ({ lane }: { lane: Address }): boolean => lanes.some(({ id }) => id === lane);
   const waits = buildWaits(timeline, arrows).filter(hasLane);
@@ -96,9 +96,12 @@ export function buildTimelineModel(
   return {
     lanes,
     arrows: style.shortensDrops ? arrows.map((arrow) => shortenDrop(arrow, focusStep)) : arrows,
-    notes: notes.filter((note) => hasLane(note) && (options.showsNote?.(note) ?? true)),
+    notes: notes.filter(
+      (note) =>
+        hasLane(note) && note.at.step !== hole?.to.step && (options.showsNote?.(note) ?? true),
+    ),
     spans: buildSpans(timeline).filter(hasLane),
-    waits,
+    waits: hole ? [...waits.filter(({ to }) => to.step !== hole.to.step), hole] : waits,
     markers: buildMarkers(timeline, arrows),
     firstStep,
     keptStep: options.keptStep,
@@ -150,10 +153,12 @@ function selectContent(source: TimelineSource, options: TimelineOptions): Timeli
   };
 }
 
+/** @param isSlotNamed a hole names the slot, so only accepts still need to */
 function buildArrow(
   timeline: Timeline,
   message: TracedMessage,
   strong: readonly TracedMessage[],
+  isSlotNamed: boolean,
 ): TimelineArrow {
   const { snapshot, style, pinned, getLane } = timeline;
   const isVerbose = style.labels === 'full if pinned' && pinned.has(message.id);
@@ -165,7 +170,8 @@ function buildArrow(
     message.id !== style.unabridged &&
     !style.doneCarriers.includes(message.id);
   const label = isShort ? getFocusLabel(arrow, strong, snapshot) : arrow.lines;
-  const [heading = [], ...rest] = label;
+  const [heading = [], ...rest] =
+    isShort && isSlotNamed && arrow.category !== 'accept' ? omitParts(label, 'slot') : label;
   const client = [message.from, message.to].find((one) => getLane(one) !== one);
   const lines = [client ? [{ text: `${formatAddress(client)}:` }, ...heading] : heading, ...rest];
   const isNamedDrop = focus === 'evidence' && arrow.dropLabel === 'dropped';
@@ -197,16 +203,15 @@ function getLanes(
     .map((id) => ({
       id,
       name: id === SHARED_CLIENT_LANE ? 'Clients' : formatAddress(id),
-      ...(id >= SHARED_CLIENT_LANE && { isClient: true }),
       ...(id in style.laneRoles && { roles: style.laneRoles[id] ?? '' }),
     }));
 }
 
 function buildWaits(timeline: Timeline, arrows: readonly TimelineArrow[]): TimelineWait[] {
   const { firstStep, focusStep, style, options } = timeline;
-  const { lastStep, filter, notedSlot = filter.slot, showsWait } = options;
+  const { lastStep, filter, showsWait } = options;
   const isBrief = style.timers === 'brief';
-  const window = { firstStep, lastStep, slot: notedSlot, arrows, showsWait, isBrief };
+  const window = { firstStep, lastStep, slot: filter.slot, arrows, showsWait, isBrief };
   return getWaits(timeline, window).map((wait) => ({
     ...wait,
     isPast: wait.to.step < focusStep && style.timers !== 'all strong',
@@ -219,7 +224,7 @@ function buildNotes(
   waits: readonly TimelineWait[],
 ): TimelineNote[] {
   const { records, snapshot, options, style, focusStep, drawn, marks, pinned } = timeline;
-  const { lastStep, filter, notedSlot = filter.slot } = options;
+  const { lastStep, filter } = options;
   const quiet =
     style.notesEverything && options.focusStep !== undefined
       ? range(Math.max(focusStep, lastStep - MAX_DESCRIBED_STEPS / 2), lastStep + 1)
@@ -258,8 +263,7 @@ function buildNotes(
     steps: steps.length <= MAX_DESCRIBED_STEPS ? steps.filter(hasCause) : [],
     arrows: arrows.filter(({ id }) => !reduced.some((one) => one.id === id)),
     marks: marks.filter(
-      ({ kind, server, seq, eventIndex: step }) =>
-        (notedSlot === null || seq === null || seq === notedSlot) &&
+      ({ kind, server, eventIndex: step }) =>
         (kind === 'lead' || !expiries.has(step)) &&
         (kind !== 'stepDown' ||
           style.notesEverything ||
@@ -267,7 +271,7 @@ function buildNotes(
           hasStrongCause(step)) &&
         (kind !== 'missedHeartbeat' || style.notesMissedHeartbeats),
     ),
-    slot: notedSlot,
+    slot: filter.slot,
     focusStep,
   };
   return getNotes(source, timeline);

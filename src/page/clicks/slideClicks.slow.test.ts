@@ -29,14 +29,8 @@ function* tryEverySlide(id) {
   for (let slide = 0; slide < state().lesson.slides; slide++) {
     telling.goToSlide(slide);
     if (session.exercise.getAttempt()) continue;
-    const getPlace = () => [state().lesson.slide, digestSnapshot(state().snapshot)];
-    // A short what-if is part of its slide, so it ends where Next would have led.
-    if (state().scenario.playback?.shortWhatIfs && slide < state().lesson.slides - 1)
-      telling.next();
-    const destination = getPlace();
-    telling.goToSlide(slide);
+    const digest = digestSnapshot(state().snapshot);
     for (const click of listClicks(lesson, slide)) {
-      telling.goToSlide(slide);
       click.perform(session);
       const name = `${id}, slide ${slide + 1}: ${telling.describeActions()}`;
       const captions = [];
@@ -44,14 +38,17 @@ function* tryEverySlide(id) {
         captions.push(telling.describeStop());
         telling.next();
       }
-      expect(getPlace(), name).toEqual(destination);
+      expect([state().lesson.slide, digestSnapshot(state().snapshot)], name).toEqual([
+        slide,
+        digest,
+      ]);
       expect(captions.at(-1), name).toMatch(/\w.*\.$/);
       yield { name, presses: captions.length, captions };
     }
   }
 }
 
-test('from every slide, a drop and a crash end with an outcome and return to the lesson', () => {
+test('from every slide, a drop and a crash end with an outcome and return to the slide', () => {
   const whatIfs = LESSON_IDS.flatMap((id) => [...tryEverySlide(id)]);
   expect(median(whatIfs, ({ presses }) => presses)).toBeLessThanOrEqual(5);
   const long = whatIfs.filter(({ presses }) => presses > 12);

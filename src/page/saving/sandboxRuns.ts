@@ -1,7 +1,6 @@
 import type { Run } from '../../scenario/run';
 import type { Session } from '../../session/session';
 import type { LayoutStore, PageView } from '../layout';
-import { getRunId } from './runIds';
 
 /** How many replaced runs Undo can bring back. */
 const MAX_KEPT_RUNS = 10;
@@ -15,22 +14,15 @@ export interface SandboxRuns {
   isOpen(): boolean;
   /** Reopens the run that was replaced last. False if there is none. */
   restore(): boolean;
-  /** Makes the run with this id the open one, and keeps the other. False if it is not in memory. */
-  switchTo(id: string): boolean;
   /** Counts the open run as the user's, although they have not left the sandbox with it. */
   adopt(): void;
   /** Drops the replaced runs. */
   forget(): void;
 }
 
-interface KeptRun {
-  readonly id: string;
-  reopen(): void;
-}
-
 export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxRuns {
   const { store, record } = session;
-  let kept: readonly KeptRun[] = [];
+  let kept: readonly (() => void)[] = [];
   /** The user's run that was open when they last left the sandbox. */
   let left: Run | null = null;
 
@@ -48,11 +40,6 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
     store.setState({ hasReplacedRun: kept.length > 0 });
   }
 
-  const getOpenId = (): string => getRunId(store.getState().scenario);
-
-  const withOpenRun = (runs: readonly KeptRun[]): readonly KeptRun[] =>
-    isOpen() ? [...runs, { id: getOpenId(), reopen: session.keepRun() }] : runs;
-
   function adopt(): void {
     if (isOwnWork()) left = record.getCurrentRun().run;
   }
@@ -60,28 +47,18 @@ export function keepSandboxRuns(session: Session, layout: LayoutStore): SandboxR
   layout.subscribe(({ view }, before) => {
     if (isSandboxView(before.view) && !isSandboxView(view)) adopt();
   });
-  session.onReplace(() => setKept(withOpenRun(kept)));
+  session.onReplace(() => isOpen() && setKept([...kept, session.keepRun()]));
 
   return {
     isOpen,
     adopt,
     forget: (): void => setKept([]),
     restore(): boolean {
-      const last = kept.at(-1);
+      const reopen = kept.at(-1);
       const others = kept.slice(0, -1);
-      last?.reopen();
+      reopen?.();
       setKept(others);
-      return last !== undefined;
-    },
-    switchTo(id: string): boolean {
-      if (id === getOpenId()) return true;
-      const wanted = kept.findLast((run) => run.id === id);
-      if (!wanted) return false;
-      const others = withOpenRun(kept.filter((run) => run !== wanted));
-      wanted.reopen();
-      setKept(others);
-      adopt();
-      return true;
+      return reopen !== undefined;
     },
   };
 }

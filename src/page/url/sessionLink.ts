@@ -6,17 +6,13 @@ import type { RunLink } from '../../scenario/sharing/link/linkBody';
 import {
   encodeSharedRun,
   matchesSharedSnapshot,
-  type ResolvedLink,
   resolveLinkScenario,
 } from '../../scenario/sharing/link/sharedRun';
 import { MAX_RUN_EVENTS } from '../../scenario/sharing/replay';
 import type { SelectionTarget } from '../../session/queries/selectionTarget';
 import type { Session } from '../../session/session';
 import type { Problem } from '../../session/state';
-import { decodeEarlierRuns } from '../saving/earlierRuns';
-import { setRunId } from '../saving/runIds';
 import type { ScenarioLoadResult } from '../scenarios/loadScenario';
-import type { RunMemory } from './place';
 
 const whole = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000_000));
 
@@ -63,12 +59,11 @@ export function encodeSessionForAutosave(
   );
 }
 
-/** Resolves to null if the run was restored exactly, or was replaced during its replay. */
+/** Resolves to null if the run was restored exactly. */
 export async function openSessionLink(
   session: Session,
   text: string,
   loadScenario: (id: string, digest: string) => Promise<ScenarioLoadResult>,
-  memory?: RunMemory,
 ): Promise<Problem | null> {
   const decoded = await decodeRunLink(text, selectionTargetSchema);
   if (!decoded.ok) return toProblem(decoded);
@@ -78,25 +73,19 @@ export async function openSessionLink(
   if (loaded && 'problem' in loaded) return loaded.problem;
   const opened = resolveLinkScenario(link, loaded?.scenario ?? null);
   if (!opened.ok) return toProblem(opened);
-  return replayLink(session, link, opened, memory);
+  const id = 'id' in link.source ? link.source.id : null;
+  return replayLink(session, link, opened.scenario, id, opened.changed);
 }
 
 async function replayLink(
   session: Session,
   link: RunLink<SelectionTarget | null>,
-  { scenario, changed }: ResolvedLink,
-  memory: RunMemory | undefined,
+  scenario: Scenario,
+  id: string | null,
+  changed: boolean,
 ): Promise<Problem | null> {
-  const { source, path, cursor, selection } = link;
-  const id = 'id' in source ? source.id : null;
-  const earlierRuns = memory?.earlierRuns ? decodeEarlierRuns(memory.earlierRuns, path) : [];
-  if (memory) setRunId(scenario, memory.id);
-  const replay = session.openRunPath(scenario, id, path, cursor, selection, earlierRuns ?? []);
-  const { run } = session.record.getCurrentRun();
-  const stopped = await replay;
-  if (session.record.getCurrentRun().run !== run) return null;
-  if (!earlierRuns)
-    session.notices.showToast('Your run is back, but its saved undo history is damaged.');
+  const { path, cursor, selection } = link;
+  const stopped = await session.openRunPath(scenario, id, path, cursor, selection);
   if (stopped !== null)
     return { title: 'The run in this link could not be fully replayed', reason: stopped };
   if (matchesSharedSnapshot(link, session.store.getState().snapshot)) return null;

@@ -27,12 +27,7 @@ export const ACTION_CHOICES: readonly DrawingChoice[] = [
 
 export const LABEL_CHOICES: readonly DrawingChoice[] = [
   { label: 'Slot or instance', draw: 'slots', isOn: (it) => it.namesSlots },
-  { label: 'Ballots as columns', draw: 'marks', isOn: (it) => it.picture === 'ballots' },
-  {
-    label: 'The whole run as columns',
-    draw: 'instances',
-    isOn: (it) => it.picture === 'instances',
-  },
+  { label: 'Promises and votes on the lanes', draw: 'marks', isOn: (it) => it.showsMarks },
   { label: 'Piggybacked progress', draw: 'piggyback', isOn: (it) => it.showsPiggyback },
   { label: 'Request ids, on all slides', draw: 'ids', isOn: (it) => it.showsRequestIds },
 ];

@@ -7,7 +7,7 @@ import {
   withBlockableGarbageCollection,
   writeBlockedGarbageCollection,
 } from './blockedGarbageCollection';
-import { withClientsForHole, writeHole } from './hole';
+import { writeHole } from './hole';
 import { writeLeaderCrash } from './leaderCrash';
 import { writeRace } from './race';
 import { createScriptBuilder, type ScriptBuilder } from './scriptBuilder';
@@ -23,13 +23,8 @@ export interface Experiment {
 }
 
 const EXPERIMENTS: readonly Experiment[] = [
-  {
-    title: 'Race two proposers',
-    panel: 'Timeline',
-    adjustCluster: (cluster) => ({ ...cluster, clerks: 2 }),
-    write: writeRace,
-  },
-  { title: 'Make a hole', panel: 'Log', adjustCluster: withClientsForHole, write: writeHole },
+  { title: 'Race two proposers', panel: 'Timeline', write: writeRace },
+  { title: 'Make a hole', panel: 'Log', write: writeHole },
   {
     title: 'Block garbage collection',
     panel: 'Log',
@@ -49,12 +44,18 @@ export function getExperiments(protocol: ProtocolName): readonly Experiment[] {
 /** All other settings are the sandbox's, because the scripts rely on its timing. */
 export function createExperimentScenario(
   { title, adjustCluster = (cluster) => cluster, write }: Experiment,
-  { protocol, peers, sync }: Pick<ClusterSettings, 'protocol' | 'peers' | 'sync'>,
+  {
+    protocol,
+    peers,
+    clerks,
+    sync,
+  }: Pick<ClusterSettings, 'protocol' | 'peers' | 'clerks' | 'sync'>,
 ): Scenario {
   const empty = createNewRun(createSandboxScenario(), {
     protocol,
     sync,
     peers: Math.max(MIN_SERVERS, peers),
+    clerks: Math.max(1, clerks),
   });
   const builder = createScriptBuilder(adjustCluster(empty.cluster));
   write(builder);
@@ -65,12 +66,12 @@ export function createExperimentScenario(
   return { ...rest, title, cluster, script, origin, playback };
 }
 
-/** Opens a scenario as an experiment, and plays it event by event from its first caption. */
+/** Opens a scenario at its first caption and plays it event by event. */
 export function playExperiment(session: Session, scenario: Scenario, onPlaying?: () => void): void {
   const { step: _step, ...playback } = scenario.playback ?? {
     speed: session.store.getState().speed,
   };
-  session.open({ ...scenario, playback: { ...playback, slideButtons: false } }, null);
+  session.open({ ...scenario, playback }, null);
   session.lesson.goToSlide(0, () => {
     session.playback.autoplay();
     onPlaying?.();

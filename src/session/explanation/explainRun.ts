@@ -49,7 +49,7 @@ export interface RunExplanation {
 /** A longer catch-up is shown by its end. */
 const MAX_CATCH_UP_MESSAGES = 4;
 
-/** The result depends only on a snapshot's past, so it can be cached by snapshot. */
+/** A snapshot has only one past. */
 const EXPLANATIONS = new WeakMap<Snapshot, RunExplanation>();
 
 /**

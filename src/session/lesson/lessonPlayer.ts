@@ -40,7 +40,7 @@ export interface LessonPlayer
   goToSlide(slide: number): void;
   /** True after the last slide, its questions and its exercise. */
   isOver(): boolean;
-  /** Whether a what-if shows its outcome, so that Next leaves it. */
+  /** Whether a what-if shows its outcome, so that Next returns to the slide. */
   hasWhatIfEnded(): boolean;
   /** The slideshow stays on each slide long enough to read it. */
   toggleSlideshow(): void;
@@ -78,8 +78,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   const { playlist, ...cursor } = createPlaylistCursor(store, options.open, goToRunSlide);
   const isOver = (): boolean => isLessonOver(getSituation());
   const next = (): void => run('next');
-  const isWhatIfUnfinished = (): boolean => isInWhatIf() && !whatIf.hasEnded();
-  const slideshow = createSlideshow(core, { transition, isOver, isWhatIfUnfinished, next });
+  const startSlideshow = createSlideshow(core, { transition, isOver, next });
   let hostDeck: HostDeck | null = null;
 
   const showsOwnRun = (): boolean =>
@@ -87,7 +86,6 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
   const isInWhatIf = (): boolean =>
     store.getState().lesson.leftAtSlide !== null && !showsOwnRun() && !exercise.getAttempt();
   const hasWhatIfEnded = (): boolean => isInWhatIf() && whatIf.hasEnded();
-  const hasShortWhatIfs = (): boolean => store.getState().scenario.playback?.shortWhatIfs ?? false;
 
   function getSituation(): LessonSituation {
     const state = store.getState();
@@ -98,7 +96,6 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       questionBehind: findQuestionBehind(state),
       isOwnRun: showsOwnRun(),
       hasWhatIfEnded: hasWhatIfEnded(),
-      hasShortWhatIfs: hasShortWhatIfs(),
       playlist: getPlaylistSituation(playlist.getState(), state),
       exercise: getExerciseSituation(state, playlist.getState(), exercise),
       hostDeck: hostDeck && { hasSlides: hostDeck.hasSlides() },
@@ -141,8 +138,6 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
         if (whatIf.hasEnded()) core.pause();
         return motion.start(eventIndex, origin);
       case 'stepWhatIfBack':
-        // A what-if that plays by itself would go forward again.
-        core.pause();
         return whatIf.previousPhase();
       case 'stepOwnRun':
         return nextPhase();
@@ -150,10 +145,6 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
         return options.playback.previousPhase();
       case 'returnToLesson':
         return whatIf.returnToLesson();
-      case 'continueLesson':
-        whatIf.returnToLesson();
-        // A question that the what-if interrupted is still to be answered.
-        return store.getState().lesson.question ? undefined : next();
       case 'startExercise':
         return exercise.startOver();
       case 'leaveExercise':
@@ -233,7 +224,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
       const attempt = getSituation().exercise;
       // The slideshow would otherwise continue the attempt.
       if (attempt !== 'ahead' && attempt?.hasBegun) exercise.startOver();
-      slideshow.start();
+      startSlideshow();
     },
     selectAnswer(option) {
       const { question } = store.getState().lesson;
@@ -242,11 +233,7 @@ export function createLessonPlayer(core: SessionCore, options: LessonPlayerOptio
     joinHostDeck(deck) {
       hostDeck = deck;
     },
-    perform(...action) {
-      const isPerformed = whatIf.perform(...action);
-      if (isPerformed && hasShortWhatIfs()) slideshow.playWhatIf();
-      return isPerformed;
-    },
+    perform: whatIf.perform,
     describeActions: whatIf.describeActions,
     describeStop: whatIf.describeStop,
   };
